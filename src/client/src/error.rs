@@ -1,5 +1,4 @@
-//! Failures as the Java clients throw them. Serves the tools, which print class and message; invariant: the class is the
-//! fully qualified name of Kafka's (or the JDK's) exception.
+//! Errors modelled on the Java clients' exceptions, so that tools can print the same fully qualified class name and message.
 
 use crate::LogLine;
 use ottla_wire::ErrorCode;
@@ -14,7 +13,7 @@ pub struct JavaError {
     pub message: Option<String>,
     /// What caused it (`Caused by:` in a stack trace).
     pub cause: Option<Box<JavaError>>,
-    /// Lines that were logged before a client could not be made; empty otherwise.
+    /// The lines logged before a client's constructor failed. Empty for other errors.
     pub log: Vec<LogLine>,
 }
 
@@ -44,19 +43,18 @@ impl JavaError {
         JavaError::new("java.lang.IllegalStateException", message)
     }
 
-    /// The exception of an error code; the broker's message, or the code's own where it gave none
-    /// (`Errors.exception(message)`).
+    /// The exception for an error code, with the broker's message or else the default one (`Errors.exception(message)`).
     pub fn from_error_code(code: ErrorCode, message: Option<&str>) -> JavaError {
         JavaError::new(code.exception_class(), message.unwrap_or_else(|| code.message()))
     }
 
-    /// The error of a response's code and message; `None` for NONE.
+    /// Converts a response's error code and message. Returns `None` for `NONE`.
     pub fn from_code(code: i16, message: Option<&str>) -> Option<JavaError> {
         let code = ErrorCode::from_code(code);
         (!code.is_none()).then(|| JavaError::from_error_code(code, message))
     }
 
-    /// The same with a cause.
+    /// Sets the cause.
     #[must_use]
     pub fn caused_by(mut self, cause: JavaError) -> JavaError {
         self.cause = Some(Box::new(cause));
@@ -68,12 +66,12 @@ impl JavaError {
         self.class.rsplit('.').next().unwrap_or(&self.class)
     }
 
-    /// Whether it is Kafka's `ApiException`: a broker could have said it.
-    pub(crate) fn is_of_api(&self) -> bool {
+    /// Whether this is a subclass of Kafka's `ApiException`.
+    pub(crate) fn is_api_exception(&self) -> bool {
         self.class.starts_with("org.apache.kafka.common.errors.") || self.is("BufferExhaustedException")
     }
 
-    /// Whether the same may be tried again (Kafka's `RetriableException`).
+    /// Whether this is a subclass of Kafka's `RetriableException`.
     pub fn is_retriable(&self) -> bool {
         self.is("BufferExhaustedException")
             || ErrorCode::ALL.iter().any(|code| code.is_retriable() && self.class == code.exception_class())
@@ -84,7 +82,7 @@ impl JavaError {
         self.message.as_deref().unwrap_or_default()
     }
 
-    /// Whether it is of this class, named without its package.
+    /// Whether the exception has this simple class name.
     pub fn is(&self, simple_name: &str) -> bool {
         self.simple_name() == simple_name
     }

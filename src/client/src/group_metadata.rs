@@ -1,5 +1,5 @@
-//! A consumer as a member of its group. Serves transactions that commit a consumer's offsets; invariant: it names the
-//! generation that the offsets were read in, so that a member that lost its partitions is refused (KIP-447).
+//! A consumer's group metadata, sent with transactional offset commits. It includes the generation, so that the coordinator can
+//! fence a member that has lost its partitions (KIP-447).
 
 use std::fmt;
 
@@ -17,7 +17,7 @@ pub struct ConsumerGroupMetadata {
 }
 
 impl ConsumerGroupMetadata {
-    /// A group without a member: its offsets are committed whoever reads.
+    /// Metadata with only a group ID. Commits that use it skip member fencing.
     pub fn new(group_id: impl Into<String>) -> ConsumerGroupMetadata {
         ConsumerGroupMetadata {
             group_id: group_id.into(),

@@ -1,7 +1,7 @@
-//! Log lines of the clients. Serves the tools, which print them as log4j does; invariant: only lines that Kafka's tools
-//! show (WARN and above) are made, in the wording of the Java clients.
+//! Client log lines, which the tools print in log4j's format. They use the Java clients' wording and cover only WARN and above,
+//! the levels that Kafka's tools show.
 
-/// How serious a line is, in log4j's words.
+/// A log4j level.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Level {
     /// `WARN`.
@@ -11,7 +11,7 @@ pub enum Level {
 }
 
 impl Level {
-    /// The word in the log.
+    /// The level's name in a log line.
     pub const fn as_str(self) -> &'static str {
         match self {
             Level::Warn => "WARN",
@@ -23,7 +23,7 @@ impl Level {
 /// One line: the tool prints `[yyyy-MM-dd HH:mm:ss,SSS] WARN text (logger)`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogLine {
-    /// How serious.
+    /// The log level.
     pub level: Level,
     /// The text, with the client's prefix such as `[Producer clientId=console-producer] `.
     pub text: String,
@@ -31,7 +31,7 @@ pub struct LogLine {
     pub logger: &'static str,
 }
 
-/// Collects the lines of one client; the prefix is put before each.
+/// Collects one client's log lines and prefixes each of them.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Log {
     prefix: String,
@@ -44,12 +44,12 @@ impl Log {
         Log { prefix, lines: Vec::new() }
     }
 
-    /// A WARN line.
+    /// Logs at WARN level.
     pub(crate) fn warn(&mut self, logger: &'static str, text: impl AsRef<str>) {
         self.line(Level::Warn, logger, text.as_ref());
     }
 
-    /// An ERROR line.
+    /// Logs at ERROR level.
     pub(crate) fn error(&mut self, logger: &'static str, text: impl AsRef<str>) {
         self.line(Level::Error, logger, text.as_ref());
     }

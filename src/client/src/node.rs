@@ -1,8 +1,8 @@
-//! Brokers as clients know them. Serves all clients; invariant: a bootstrap server has a negative id.
+//! A broker's ID and address. Bootstrap servers have negative IDs.
 
 use std::net::IpAddr;
 
-/// A broker as clients know it; shown as `localhost:9092 (id: 1 rack: null isFenced: false)`.
+/// A broker endpoint, displayed as `localhost:9092 (id: 1 rack: null isFenced: false)`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Node {
     /// Its id; negative for bootstrap servers.

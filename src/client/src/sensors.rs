@@ -56,7 +56,7 @@ pub enum Sensor {
     RecordsLead,
     RecordsPerRequest,
     RecordsSent,
-    /// Of Produce and Fetch requests only.
+    /// Covers only Produce and Fetch requests.
     RequestLatency,
     RequestsInFlight,
     SyncLatency,
@@ -67,7 +67,7 @@ pub enum Sensor {
     WaitingThreads,
 }
 
-/// What a measurement is about. Its metric has this as a tag.
+/// The scope of a measurement, which becomes the metric's tag.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Scope {
     /// The whole client. It includes the measurements of all other scopes.
@@ -85,7 +85,7 @@ pub enum Scope {
 pub struct Sample {
     /// When the first value was recorded.
     pub start: Time,
-    /// How many there are.
+    /// The number of values.
     pub count: f64,
     /// Their sum.
     pub sum: f64,

@@ -1,5 +1,5 @@
-//! Settings from text. Serves the three clients' configurations; invariant: the checks and the texts of Kafka's
-//! `ConfigDef`, in the order in which the client's definition lists its settings.
+//! Parses client configuration properties. Validation follows Kafka's `ConfigDef`, with the same messages and in the order in
+//! which each client defines its settings.
 
 use crate::network::{NetworkConfig, backoff::Backoff, bootstrap, metadata::Metadata};
 use crate::{JavaError, Level, LogLine, Node};
@@ -7,8 +7,8 @@ use ottla_wire::config::{ConfigKind, ConfigValue, Validator, absence, config_key
 use ottla_world::Resolver;
 use std::collections::BTreeMap;
 
-/// Reads settings one after the other; the first bad one is the error. What is not given, and what a value has to satisfy, stands in the
-/// registry.
+/// Typed access to a client's properties. Defaults and validators come from the configuration registry, and the first invalid
+/// value is the error.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Settings<'a> {
     kind: ConfigKind,
@@ -20,19 +20,18 @@ impl<'a> Settings<'a> {
         Settings { kind, map }
     }
 
-    /// Checks all settings that this kind of client has, whether this engine lives by them or not; what a list says twice counts once, and
-    /// is told.
+    /// Validates every known setting, including those that the engine ignores. Returns warnings for duplicate list items.
     pub(crate) fn check(&self) -> Result<Vec<LogLine>, JavaError> {
         let known = self.map.iter().filter_map(|(name, value)| Some((config_key(self.kind, name)?, value)));
         let mut log = Vec::new();
         for (key, value) in known {
             let checked = match ConfigValue::parse(key.name, key.ty, value) {
                 Ok(ConfigValue::List(given)) => {
-                    let once = distinct(&given);
-                    if once.len() < given.len() && key.validator != Validator::Any {
-                        log.push(duplicates(key.name, &given, &once));
+                    let unique = distinct(&given);
+                    if unique.len() < given.len() && key.validator != Validator::Any {
+                        log.push(duplicates(key.name, &given, &unique));
                     }
-                    key.validator.check(key.name, &ConfigValue::List(once))
+                    key.validator.check(key.name, &ConfigValue::List(unique))
                 }
                 _ => validate(key, value),
             };
@@ -45,50 +44,50 @@ impl<'a> Settings<'a> {
         Ok(log)
     }
 
-    /// Whether the user gave it.
+    /// Whether the setting was given explicitly.
     pub(crate) fn has(&self, name: &str) -> bool {
         self.map.contains_key(name)
     }
 
-    /// A text as given.
+    /// The trimmed value, if it was given explicitly.
     pub(crate) fn text(&self, name: &str) -> Option<&'a str> {
         self.map.get(name).map(|value| value.trim())
     }
 
-    /// A value, checked; `None` where nothing is given and there is no default.
+    /// The validated value, or `None` if it is unset and has no default.
     fn value(&self, name: &str) -> Result<Option<ConfigValue>, JavaError> {
         let Some(key) = config_key(self.kind, name) else { return Ok(None) };
         let text = self.map.get(name).map(String::as_str).or(key.default);
         text.map(|text| parse_valid(key, text)).transpose().map_err(|error| JavaError::config(error.to_string()))
     }
 
-    /// A number.
+    /// A LONG setting.
     pub(crate) fn long(&self, name: &str) -> Result<i64, JavaError> {
         Ok(self.value(name)?.and_then(|value| value.number()).unwrap_or(0))
     }
 
-    /// A number of type INT.
+    /// An INT setting.
     pub(crate) fn int(&self, name: &str) -> Result<i32, JavaError> {
         self.long(name).map(|value| i32::try_from(value).unwrap_or(i32::MAX))
     }
 
-    /// A length of time in milliseconds, or another number that is never below 0.
+    /// A non-negative number, such as a duration in milliseconds.
     pub(crate) fn unsigned(&self, name: &str) -> Result<u64, JavaError> {
         self.long(name).map(|ms| u64::try_from(ms).unwrap_or(0))
     }
 
-    /// A switch.
+    /// A BOOLEAN setting.
     pub(crate) fn boolean(&self, name: &str) -> Result<bool, JavaError> {
         Ok(self.value(name)?.and_then(|value| value.boolean()).unwrap_or(false))
     }
 
-    /// A word of those that are allowed.
+    /// A validated STRING setting.
     pub(crate) fn word(&self, name: &str) -> Result<&'a str, JavaError> {
         self.value(name)?;
         Ok(value_of(self.kind, self.map, name).unwrap_or_default())
     }
 
-    /// One of these words, whatever their case, where the registry leaves the check to the client.
+    /// A string that must match one of `words`, ignoring case. Used for settings that the registry does not validate.
     pub(crate) fn one_of_ignoring_case(&self, name: &str, words: &[&str]) -> Result<&'a str, JavaError> {
         let text = self.word(name)?;
         if words.iter().any(|word| word.eq_ignore_ascii_case(text)) {
@@ -100,13 +99,13 @@ impl<'a> Settings<'a> {
         )))
     }
 
-    /// A text that is not empty, if given.
+    /// An optional string that must not be empty.
     pub(crate) fn non_empty(&self, name: &str) -> Result<Option<&'a str>, JavaError> {
         self.value(name)?;
         Ok(self.text(name))
     }
 
-    /// Classes of the user's own are not there; `failure` is the text of the outer exception.
+    /// Rejects custom reporter and interceptor classes, which cannot be loaded. `failure` is the outer exception's message.
     fn check_classes(&self, failure: &str) -> Result<(), JavaError> {
         let missing = ["metric.reporters", "interceptor.classes"].iter().find_map(|name| {
             self.list(name)?.into_iter().find(|class| *class != "org.apache.kafka.common.metrics.JmxReporter")
@@ -117,31 +116,31 @@ impl<'a> Settings<'a> {
         Err(JavaError::new("org.apache.kafka.common.KafkaException", failure).caused_by(cause))
     }
 
-    /// Items between commas.
+    /// A comma-separated list.
     pub(crate) fn list(&self, name: &str) -> Option<Vec<&'a str>> {
         let text = self.text(name)?;
         Some(text.split(',').map(str::trim).filter(|item| !item.is_empty()).collect())
     }
 }
 
-/// Each item once, where it stood first.
+/// Removes duplicates, keeping the first occurrence of each item.
 fn distinct(items: &[String]) -> Vec<String> {
     let is_first = |(index, item): &(usize, &String)| !items[..*index].contains(item);
     items.iter().enumerate().filter(is_first).map(|(_, item)| item.clone()).collect()
 }
 
-/// What `ConfigDef` says of a list with items that stand there more than once.
-fn duplicates(name: &str, given: &[String], once: &[String]) -> LogLine {
+/// The warning that `ConfigDef` logs for a list with duplicates.
+fn duplicates(name: &str, given: &[String], unique: &[String]) -> LogLine {
     let text = format!(
         "Configuration key \"{name}\" contains duplicate values. Duplicates will be removed. The original value is: [{}], the \
          updated value is: [{}]",
         given.join(", "),
-        once.join(", ")
+        unique.join(", ")
     );
     LogLine { level: Level::Warn, text, logger: "org.apache.kafka.common.config.ConfigDef" }
 }
 
-/// What all clients share.
+/// The settings common to all clients.
 #[derive(Clone, Debug)]
 pub(crate) struct CommonConfig {
     pub(crate) request_timeout_ms: u64,
@@ -207,7 +206,7 @@ impl CommonConfig {
         self.resolved(bootstrap::parse(servers, resolver), failure)
     }
 
-    /// The bootstrap servers or controllers of an admin client; true for controllers (`AdminBootstrapAddresses`, KIP-919).
+    /// An admin client's bootstrap nodes, and whether they are controllers (`AdminBootstrapAddresses`, KIP-919).
     pub(crate) fn admin_bootstrap(
         &mut self,
         settings: &Settings<'_>,

@@ -1,5 +1,4 @@
-//! The request of a call, and the errors of a call that is given up. Serves the engine; invariant: the versions named are
-//! those the body can be written in.
+//! Builds the request for an admin call, and records the errors of a failed call.
 
 use super::Admin;
 use super::call::{Call, Operation, Work};
@@ -8,19 +7,19 @@ use super::{cluster, configs, groups, leaders, manage, topics, transactions};
 use crate::JavaError;
 use ottla_wire::{RequestKind, messages::MetadataRequest};
 
-/// A request with the lowest and the highest version it can be written in.
+/// A request with the lowest and highest API versions that can encode it.
 pub(super) type Body = (RequestKind, (i16, i16));
 
-/// The request of a call that has `timeout_ms` left.
+/// Builds the request for a call that has `timeout_ms` left.
 pub(super) fn for_call(admin: &Admin, call: &Call, timeout_ms: u64) -> Body {
     let empty = || (RequestKind::Metadata(MetadataRequest::default().with_topics(Some(Vec::new()))), (1, 13));
-    if call.work == Work::Refresh && admin.asks_controllers {
+    if call.work == Work::Refresh && admin.uses_bootstrap_controllers {
         return cluster::controllers_body();
     }
     let Some(operation) = call.operation.and_then(|id| admin.operations.get(&id)) else { return empty() };
     let timeout_ms = i32::try_from(timeout_ms.min(admin.request_timeout_ms)).unwrap_or(i32::MAX);
     let request = &operation.request;
-    if let Some(body) = transactions::ask(request, &call.work) {
+    if let Some(body) = transactions::build_request(request, &call.work) {
         return body;
     }
     match &call.work {
@@ -30,31 +29,31 @@ pub(super) fn for_call(admin: &Admin, call: &Call, timeout_ms: u64) -> Body {
                 .or_else(|| cluster::body(request, timeout_ms))
                 .or_else(|| manage::body(request, timeout_ms))
                 .unwrap_or_else(empty);
-            (for_endpoint(body, admin.asks_controllers), versions)
+            (for_endpoint(body, admin.uses_bootstrap_controllers), versions)
         }
         Work::TopicPage(from) => topics::page(request, from.as_ref()),
         Work::DescribeConfigs(resources) => configs::describe(request, resources),
         Work::AlterConfigs(changes) => configs::alter(request, changes),
         Work::FindLeaders(partitions) => leaders::find(partitions),
-        Work::OnLeader(partitions) => leaders::ask(request, partitions, timeout_ms),
+        Work::OnLeader(partitions) => leaders::build_request(request, partitions, timeout_ms),
         Work::FindCoordinators(ids) => groups::find(request, ids),
-        Work::OnCoordinator(ids, classic) => groups::ask(request, ids, *classic),
-        Work::OnBroker(_) => groups::ask_broker(request),
+        Work::OnCoordinator(ids, classic) => groups::build_request(request, ids, *classic),
+        Work::OnBroker(_) => groups::build_broker_request(request),
     }
 }
 
-/// Of the controllers, the endpoints are asked for, not of the brokers.
-fn for_endpoint(body: RequestKind, asks_controllers: bool) -> RequestKind {
+/// Makes DescribeCluster request the controllers' endpoints if the client uses `bootstrap.controllers`.
+fn for_endpoint(body: RequestKind, uses_bootstrap_controllers: bool) -> RequestKind {
     match body {
-        RequestKind::DescribeCluster(body) if asks_controllers => {
+        RequestKind::DescribeCluster(body) if uses_bootstrap_controllers => {
             RequestKind::DescribeCluster(body.with_endpoint_type(2))
         }
         body => body,
     }
 }
 
-/// The way to do the same at brokers that do not know the newer API; `None` if there is none.
-pub(super) fn older_work(work: &Work) -> Option<Work> {
+/// The fallback for brokers that do not support the newer API, if there is one.
+pub(super) fn fallback_work(work: &Work) -> Option<Work> {
     match work {
         Work::TopicPage(None) => Some(Work::Once),
         Work::OnCoordinator(ids, false) => Some(Work::OnCoordinator(ids.clone(), true)),
@@ -62,7 +61,7 @@ pub(super) fn older_work(work: &Work) -> Option<Work> {
     }
 }
 
-/// Leaves out what this version cannot carry.
+/// Removes the fields that `version` does not support.
 pub(super) fn downgrade(request: RequestKind, version: i16) -> RequestKind {
     match request {
         RequestKind::Metadata(body) => RequestKind::Metadata(crate::network::for_version(body, version)),
@@ -73,7 +72,7 @@ pub(super) fn downgrade(request: RequestKind, version: i16) -> RequestKind {
     }
 }
 
-/// Gives the error of a call that is given up to each thing it was for; false if it is the error of the whole question.
+/// Records a failed call's error for each resource in the call. Returns false if the whole operation must fail instead.
 pub(super) fn fail_each(operation: &mut Operation, work: &Work, error: &JavaError) -> bool {
     use AdminResponse as A;
     match (work, &mut operation.answer) {

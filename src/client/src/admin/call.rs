@@ -1,5 +1,5 @@
-//! Calls and operations. Serves the admin client's engine; invariant: an operation is done when none of its calls is open
-//! (Kafka's `KafkaAdminClient.Call`, `AdminApiDriver`).
+//! Splits an admin operation into calls, one per request (Kafka's `KafkaAdminClient.Call`, `AdminApiDriver`). The operation
+//! completes when its last call does.
 
 use super::request::{AdminRequest, AlterConfigOp, ConfigResource, ConfigResourceType};
 use super::response::AdminResponse;
@@ -11,68 +11,68 @@ use std::collections::BTreeMap;
 /// Which node a call goes to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Target {
-    /// The least loaded, once the metadata are there.
+    /// The least loaded node, once metadata is available.
     Any,
-    /// The least loaded, bootstrap servers too.
+    /// The least loaded node, which may be a bootstrap server.
     Bootstrap,
-    /// What the metadata name as controller (with KRaft: a broker that forwards).
+    /// The controller named in the metadata. With KRaft, this is a broker that forwards the request.
     Controller,
-    /// This broker.
+    /// The broker with this ID.
     Node(i32),
 }
 
-/// What a call asks.
+/// The step of an operation that a call performs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Work {
-    /// The client's own metadata.
+    /// Refreshes the client's metadata.
     Refresh,
-    /// The whole operation at once.
+    /// Performs the whole operation in one request.
     Once,
-    /// A page of topic descriptions, from a topic and partition on.
+    /// Fetches a page of topic descriptions, starting at the given topic and partition.
     TopicPage(Option<(String, i32)>),
-    /// Settings of these.
+    /// Describes the configuration of these resources.
     DescribeConfigs(Vec<ConfigResource>),
-    /// Changes of these.
+    /// Alters the configuration of these resources.
     AlterConfigs(Vec<(ConfigResource, Vec<AlterConfigOp>)>),
-    /// Who leads these.
+    /// Looks up the leaders of these partitions.
     FindLeaders(Vec<TopicPartition>),
-    /// The operation for these, at their leader.
+    /// Sends the request for these partitions to their leader.
     OnLeader(Vec<TopicPartition>),
-    /// Who coordinates these groups.
+    /// Looks up the coordinators of these groups or transactional IDs.
     FindCoordinators(Vec<String>),
-    /// The operation for these groups, at their coordinator; `true`: by the API of classic groups.
+    /// Sends the request for these IDs to their coordinator. The flag selects the classic group API.
     OnCoordinator(Vec<String>, bool),
-    /// Which brokers there are.
+    /// Lists the brokers.
     FindBrokers,
-    /// The operation at this broker.
+    /// Sends the request to this broker.
     OnBroker(i32),
 }
 
 /// One request with its retries.
 #[derive(Clone, Debug)]
 pub(super) struct Call {
-    /// The operation it is part of; `None` for the client's own.
+    /// The parent operation, or `None` for a metadata refresh.
     pub(super) operation: Option<CallId>,
     pub(super) name: String,
     pub(super) target: Target,
     pub(super) work: Work,
     pub(super) deadline: Time,
-    /// The deadline by the wall clock.
+    /// The deadline in wall-clock time.
     pub(super) deadline_ms: i64,
     pub(super) tries: u32,
     pub(super) next_try: Time,
-    /// A node was found for it that is being connected.
+    /// Whether a node has been chosen and the call is waiting to be sent to it.
     pub(super) assigned: bool,
 }
 
 impl Call {
-    /// When it is given up: a whole millisecond after its deadline, since Java counts in these
-    /// (`TimeoutProcessor.callHasExpired`). An answer that comes before counts.
+    /// The expiry time, one millisecond after the deadline because Java compares whole milliseconds
+    /// (`TimeoutProcessor.callHasExpired`). A response that arrives before then is still accepted.
     pub(super) fn expires_at(&self) -> Time {
         self.deadline.plus_millis(1)
     }
 
-    /// Whether it is given up at `now`.
+    /// Whether the call has expired at `now`.
     pub(super) fn is_expired(&self, now: Time) -> bool {
         self.expires_at() <= now
     }
@@ -96,10 +96,10 @@ impl CallError {
     }
 }
 
-/// The result of reading an answer.
-pub(super) type Answered = Result<(), CallError>;
+/// The result of handling a response.
+pub(super) type CallResult = Result<(), CallError>;
 
-/// A question of the owner while it is being answered.
+/// An admin request in progress, with its partial response.
 #[derive(Clone, Debug)]
 pub(super) struct Operation {
     pub(super) request: AdminRequest,
@@ -107,14 +107,14 @@ pub(super) struct Operation {
     pub(super) deadline: Time,
     pub(super) deadline_ms: i64,
     pub(super) open_calls: u64,
-    /// Attempts over all calls, for the text of a time-out.
+    /// The number of attempts across all calls, reported in timeout messages.
     pub(super) tries: u32,
 }
 
-/// A call to be made: its name in Java, its node, its work.
-type Planned = (String, Target, Work);
+/// A planned call: its name in the Java client, its target and its work.
+type PlannedCall = (String, Target, Work);
 
-/// Whether a controller may be asked (`NodeProvider.supportsUseControllers`).
+/// Whether the request can be sent directly to a controller (`NodeProvider.supportsUseControllers`).
 pub(super) fn is_for_controllers(request: &AdminRequest) -> bool {
     use AdminRequest as Q;
     matches!(
@@ -129,8 +129,8 @@ pub(super) fn is_for_controllers(request: &AdminRequest) -> bool {
     )
 }
 
-/// The first calls of a request, with their names in Java, and the empty answer.
-pub(super) fn plan(request: &AdminRequest) -> (Vec<Planned>, AdminResponse) {
+/// Returns the initial calls for a request, and an empty response for them to fill in.
+pub(super) fn plan(request: &AdminRequest) -> (Vec<PlannedCall>, AdminResponse) {
     let once = |name: &str, target| vec![(name.to_owned(), target, Work::Once)];
     use AdminRequest as Q;
     use AdminResponse as A;
@@ -178,8 +178,8 @@ pub(super) fn plan(request: &AdminRequest) -> (Vec<Planned>, AdminResponse) {
     }
 }
 
-/// The calls about quotas, features, access control and versions.
-fn plan_management(request: &AdminRequest) -> Option<(Vec<Planned>, AdminResponse)> {
+/// Plans the calls for quotas, features, ACLs and API versions.
+fn plan_management(request: &AdminRequest) -> Option<(Vec<PlannedCall>, AdminResponse)> {
     use AdminRequest as Q;
     use AdminResponse as A;
     let (name, target, answer) = match request {
@@ -202,8 +202,8 @@ fn plan_management(request: &AdminRequest) -> Option<(Vec<Planned>, AdminRespons
     Some((vec![(name.to_owned(), target, Work::Once)], answer))
 }
 
-/// The calls about partitions that their leaders answer.
-fn plan_leaders(request: &AdminRequest) -> (Vec<Planned>, AdminResponse) {
+/// Plans the calls that go to partition leaders.
+fn plan_leaders(request: &AdminRequest) -> (Vec<PlannedCall>, AdminResponse) {
     let (name, partitions, answer) = match request {
         AdminRequest::ListOffsets { partitions, .. } => {
             ("listOffsets", partitions.keys().cloned().collect(), AdminResponse::Offsets(BTreeMap::new()))
@@ -216,8 +216,8 @@ fn plan_leaders(request: &AdminRequest) -> (Vec<Planned>, AdminResponse) {
     (vec![(format!("{name}(api=METADATA)"), Target::Any, Work::FindLeaders(partitions))], answer)
 }
 
-/// The calls about groups, and those to every broker.
-fn plan_groups(request: &AdminRequest) -> (Vec<Planned>, AdminResponse) {
+/// Plans the calls for groups and log directories.
+fn plan_groups(request: &AdminRequest) -> (Vec<PlannedCall>, AdminResponse) {
     use AdminRequest as Q;
     use AdminResponse as A;
     let groups = |name: &str, groups: &[String]| {
@@ -268,7 +268,7 @@ fn plan_groups(request: &AdminRequest) -> (Vec<Planned>, AdminResponse) {
     }
 }
 
-/// The settings of one broker are known to that broker alone; the rest may be asked anywhere.
+/// Groups resources by target node. A broker's configuration must be requested from that broker; any node can handle the rest.
 fn by_target<T: Clone>(items: &[T], resource: impl Fn(&T) -> &ConfigResource) -> Vec<(Target, Vec<T>)> {
     let mut groups: Vec<(Target, Vec<T>)> = Vec::new();
     for item in items {

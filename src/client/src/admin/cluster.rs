@@ -1,8 +1,8 @@
-//! The cluster as a whole: brokers, quorum, features, elections, reassignments. Serves the engine; invariant: an error of
-//! the whole response is an error of the whole call.
+//! Cluster-wide admin calls: brokers, the metadata quorum, features, leader elections and reassignments. A top-level error in a
+//! response fails the whole call.
 
 use super::body::Body;
-use super::call::{Answered, CallError, Operation};
+use super::call::{CallError, CallResult, Operation};
 use super::request::{AdminRequest, ElectionType};
 use super::response::{
     AdminResponse, ClusterDescription, FeatureMetadata, PartitionReassignment, QuorumInfo, QuorumReplica,
@@ -53,12 +53,12 @@ pub(super) fn by_topic<'a>(partitions: impl IntoIterator<Item = &'a TopicPartiti
     topics
 }
 
-/// What a client that talks to controllers asks for its metadata (`makeControllerMetadataCall`).
+/// The metadata request of a client that uses `bootstrap.controllers` (`makeControllerMetadataCall`).
 pub(super) fn controllers_body() -> Body {
     (RequestKind::DescribeCluster(DescribeClusterRequest::default().with_endpoint_type(2)), (1, 2))
 }
 
-/// The controllers of such an answer, and the active one.
+/// Extracts the controllers and the active controller's ID from a DescribeCluster response.
 pub(super) fn controllers(response: &DescribeClusterResponse) -> (Vec<Node>, Option<i32>) {
     let mut cluster = ClusterDescription { cluster_id: String::new(), controller: None, nodes: Vec::new() };
     match read_cluster(&mut cluster, response) {
@@ -67,7 +67,7 @@ pub(super) fn controllers(response: &DescribeClusterResponse) -> (Vec<Node>, Opt
     }
 }
 
-/// The request of an operation of this module.
+/// Builds the request for a cluster operation. Returns `None` for other operations.
 pub(super) fn body(request: &AdminRequest, timeout_ms: i32) -> Option<Body> {
     Some(match request {
         AdminRequest::DescribeCluster { include_fenced_brokers } => {
@@ -136,21 +136,21 @@ fn alter_body(
     AlterPartitionReassignmentsRequest::default().with_timeout_ms(timeout_ms).with_topics(topics.collect())
 }
 
-fn whole(code: i16, message: Option<&str>) -> Answered {
+fn check_error(code: i16, message: Option<&str>) -> CallResult {
     match ErrorCode::from_code(code) {
         ErrorCode::None => Ok(()),
         error => Err(CallError::from_code(error, message)),
     }
 }
 
-/// Reads the answer to an operation of this module; `None` if it is not one.
-pub(super) fn answer(operation: &mut Operation, response: &ResponseKind) -> Option<Answered> {
+/// Handles the response to a cluster operation. Returns `None` for other operations.
+pub(super) fn answer(operation: &mut Operation, response: &ResponseKind) -> Option<CallResult> {
     Some(match (&mut operation.answer, response) {
         (AdminResponse::Cluster(cluster), ResponseKind::DescribeCluster(response)) => read_cluster(cluster, response),
         (AdminResponse::Quorum(quorum), ResponseKind::DescribeQuorum(response)) => read_quorum(quorum, response),
         (AdminResponse::Features(features), ResponseKind::ApiVersions(response)) => {
             read_features(features, response);
-            whole(response.error_code, None)
+            check_error(response.error_code, None)
         }
         (AdminResponse::LeadersElected(each), ResponseKind::ElectLeaders(response)) => read_elections(each, response),
         (AdminResponse::Reassignments(moves), ResponseKind::ListPartitionReassignments(response)) => {
@@ -164,7 +164,7 @@ pub(super) fn answer(operation: &mut Operation, response: &ResponseKind) -> Opti
                     moves.insert(TopicPartition::new(topic.name.to_string(), p.partition_index), reassignment);
                 }
             }
-            whole(response.error_code, response.error_message.as_deref())
+            check_error(response.error_code, response.error_message.as_deref())
         }
         (AdminResponse::ReassignmentsAltered(each), ResponseKind::AlterPartitionReassignments(response)) => {
             for topic in &response.responses {
@@ -174,14 +174,14 @@ pub(super) fn answer(operation: &mut Operation, response: &ResponseKind) -> Opti
                     each.insert(key, error.map_or(Ok(()), Err));
                 }
             }
-            whole(response.error_code, response.error_message.as_deref())
+            check_error(response.error_code, response.error_message.as_deref())
         }
         _ => return None,
     })
 }
 
-fn read_cluster(cluster: &mut ClusterDescription, response: &DescribeClusterResponse) -> Answered {
-    whole(response.error_code, response.error_message.as_deref())?;
+fn read_cluster(cluster: &mut ClusterDescription, response: &DescribeClusterResponse) -> CallResult {
+    check_error(response.error_code, response.error_message.as_deref())?;
     let node = |b: &ottla_wire::messages::describe_cluster_response::DescribeClusterBroker| Node {
         id: b.broker_id.0,
         host: b.host.to_string(),
@@ -195,12 +195,12 @@ fn read_cluster(cluster: &mut ClusterDescription, response: &DescribeClusterResp
     Ok(())
 }
 
-fn read_quorum(quorum: &mut QuorumInfo, response: &DescribeQuorumResponse) -> Answered {
-    whole(response.error_code, response.error_message.as_deref())?;
+fn read_quorum(quorum: &mut QuorumInfo, response: &DescribeQuorumResponse) -> CallResult {
+    check_error(response.error_code, response.error_message.as_deref())?;
     let Some(partition) = response.topics.first().and_then(|topic| topic.partitions.first()) else {
         return Err(CallError::from_code(ErrorCode::UnknownServerError, None));
     };
-    whole(partition.error_code, partition.error_message.as_deref())?;
+    check_error(partition.error_code, partition.error_message.as_deref())?;
     let time = |ms: i64| Some(ms).filter(|ms| *ms >= 0);
     let replica = |r: &ReplicaState| QuorumReplica {
         replica_id: r.replica_id.0,
@@ -232,8 +232,8 @@ fn read_features(features: &mut FeatureMetadata, response: &ApiVersionsResponse)
 fn read_elections(
     each: &mut BTreeMap<TopicPartition, Result<(), JavaError>>,
     response: &ElectLeadersResponse,
-) -> Answered {
-    whole(response.error_code, None)?;
+) -> CallResult {
+    check_error(response.error_code, None)?;
     for topic in &response.replica_election_results {
         for p in &topic.partition_result {
             let error = JavaError::from_code(p.error_code, p.error_message.as_deref());

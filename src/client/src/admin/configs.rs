@@ -1,8 +1,8 @@
-//! Settings of topics, brokers and groups. Serves the engine; invariant: each resource asked for has an answer of its own.
+//! Admin calls that describe and alter the configuration of topics, brokers and groups. Each resource has its own result.
 
 use super::Admin;
 use super::body::Body;
-use super::call::{Answered, Call};
+use super::call::{Call, CallResult};
 use super::request::{AdminRequest, AlterConfigOp, ConfigResource, ConfigResourceType};
 use super::response::{AdminResponse, ConfigEntry, ConfigSource};
 use crate::JavaError;
@@ -18,7 +18,7 @@ use ottla_wire::{
     str_bytes,
 };
 
-/// The request for settings.
+/// Builds a DescribeConfigs request.
 pub(super) fn describe(request: &AdminRequest, resources: &[ConfigResource]) -> Body {
     let (synonyms, documentation) = match request {
         AdminRequest::DescribeConfigs { include_synonyms, include_documentation, .. } => {
@@ -45,9 +45,13 @@ fn resource_of(code: i8, name: &str) -> Option<ConfigResource> {
     Some(ConfigResource { resource_type, name: name.to_owned() })
 }
 
-/// Reads settings.
-pub(super) fn described(admin: &mut Admin, call: &Call, response: &DescribeConfigsResponse) -> Answered {
-    let Some((_, AdminResponse::Configs(each))) = admin.answer_of(call) else { return Ok(()) };
+/// Handles a DescribeConfigs response.
+pub(super) fn handle_describe_response(
+    admin: &mut Admin,
+    call: &Call,
+    response: &DescribeConfigsResponse,
+) -> CallResult {
+    let Some((_, AdminResponse::Configs(each))) = admin.partial_response(call) else { return Ok(()) };
     for result in &response.results {
         let Some(resource) = resource_of(result.resource_type, &result.resource_name) else { continue };
         let outcome = match JavaError::from_code(result.error_code, result.error_message.as_deref()) {
@@ -77,7 +81,7 @@ fn entry(config: &DescribeConfigsResourceResult) -> ConfigEntry {
     }
 }
 
-/// The request for changes of settings.
+/// Builds an IncrementalAlterConfigs request.
 pub(super) fn alter(request: &AdminRequest, changes: &[(ConfigResource, Vec<AlterConfigOp>)]) -> Body {
     let validate_only = matches!(request, AdminRequest::IncrementalAlterConfigs { validate_only: true, .. });
     let config = |op: &AlterConfigOp| {
@@ -103,9 +107,13 @@ pub(super) fn alter(request: &AdminRequest, changes: &[(ConfigResource, Vec<Alte
     (RequestKind::IncrementalAlterConfigs(body), (0, 1))
 }
 
-/// Reads what became of changes.
-pub(super) fn altered(admin: &mut Admin, call: &Call, response: &IncrementalAlterConfigsResponse) -> Answered {
-    let Some((_, AdminResponse::ConfigsAltered(each))) = admin.answer_of(call) else { return Ok(()) };
+/// Handles an IncrementalAlterConfigs response.
+pub(super) fn handle_alter_response(
+    admin: &mut Admin,
+    call: &Call,
+    response: &IncrementalAlterConfigsResponse,
+) -> CallResult {
+    let Some((_, AdminResponse::ConfigsAltered(each))) = admin.partial_response(call) else { return Ok(()) };
     for result in &response.responses {
         let Some(resource) = resource_of(result.resource_type, &result.resource_name) else { continue };
         let error = JavaError::from_code(result.error_code, result.error_message.as_deref());

@@ -1,8 +1,8 @@
-//! Descriptions of groups, by the API of the new protocol first, then by that of classic groups. Serves
-//! `DescribeConsumerGroups`; invariant: each group has one description or one error (`DescribeConsumerGroupsHandler`).
+//! Describes consumer groups with ConsumerGroupDescribe, and falls back to DescribeGroups for classic groups (Kafka's
+//! `DescribeConsumerGroupsHandler`). Each group gets either a description or an error.
 
 use super::Admin;
-use super::call::{Answered, Call, CallError, Target, Work};
+use super::call::{Call, CallError, CallResult, Target, Work};
 use super::response::{AdminResponse, GroupDescription, MemberDescription};
 use crate::consumer::read_assignment;
 use crate::{JavaError, Node, TopicPartition};
@@ -23,16 +23,16 @@ pub(super) fn coordinator(admin: &Admin, call: &Call) -> Node {
     admin.network.metadata.nodes.get(&id).cloned().unwrap_or_else(|| Node::new(id, "", 0))
 }
 
-/// Reads descriptions of groups of the new protocol; the others are asked for as classic groups.
+/// Handles a ConsumerGroupDescribe response. Groups that were not found are retried with DescribeGroups.
 pub(super) fn modern(
     admin: &mut Admin,
     call: &Call,
-    asked: &[String],
+    requested: &[String],
     response: &ConsumerGroupDescribeResponse,
-) -> Answered {
+) -> CallResult {
     let coordinator = coordinator(admin, call);
     let mut classic: Vec<String> = Vec::new();
-    for id in asked {
+    for id in requested {
         let Some(group) = response.groups.iter().find(|g| g.group_id.as_str() == id) else {
             classic.push(id.clone());
             continue;
@@ -53,7 +53,8 @@ pub(super) fn modern(
             }
             error @ (ErrorCode::GroupIdNotFound | ErrorCode::UnsupportedVersion) => {
                 classic.push(id.clone());
-                // These words say more than those of the old API; they stay if that does not know the group either.
+                // This message is more informative than the classic API's, so keep it in case that API cannot find the group
+                // either.
                 if let Some(message) = group.error_message.as_deref() {
                     insert(admin, call, id, Err(JavaError::from_error_code(error, Some(message))));
                 }
@@ -69,7 +70,7 @@ pub(super) fn modern(
 }
 
 pub(super) fn insert(admin: &mut Admin, call: &Call, id: &str, description: Result<GroupDescription, JavaError>) {
-    if let Some((_, AdminResponse::GroupDescriptions(each))) = admin.answer_of(call) {
+    if let Some((_, AdminResponse::GroupDescriptions(each))) = admin.partial_response(call) {
         each.insert(id.to_owned(), description);
     }
 }
@@ -91,19 +92,19 @@ fn modern_member(member: &modern_response::Member) -> MemberDescription {
     }
 }
 
-/// Whether the new API has said already that there is no such group.
-fn is_refused(admin: &mut Admin, call: &Call, id: &str) -> bool {
-    let answer = admin.answer_of(call);
+/// Whether ConsumerGroupDescribe has already returned an error for the group.
+fn has_error(admin: &mut Admin, call: &Call, id: &str) -> bool {
+    let answer = admin.partial_response(call);
     matches!(answer, Some((_, AdminResponse::GroupDescriptions(each))) if matches!(each.get(id), Some(Err(_))))
 }
 
-/// Reads descriptions of classic groups.
-pub(super) fn classic(admin: &mut Admin, call: &Call, response: &DescribeGroupsResponse) -> Answered {
+/// Handles a DescribeGroups response.
+pub(super) fn classic(admin: &mut Admin, call: &Call, response: &DescribeGroupsResponse) -> CallResult {
     let coordinator = coordinator(admin, call);
     for group in &response.groups {
         let id = group.group_id.to_string();
         let error = ErrorCode::from_code(group.error_code);
-        if error == ErrorCode::GroupIdNotFound && is_refused(admin, call, &id) {
+        if error == ErrorCode::GroupIdNotFound && has_error(admin, call, &id) {
             continue;
         }
         if !error.is_none() {

@@ -1,7 +1,6 @@
-//! Sending calls, trying them again, giving them up. Serves the admin client; invariant: one call in flight a node, and
-//! every call ends at its deadline (Kafka's `AdminClientRunnable`).
+//! Sends, retries and expires admin calls (Kafka's `AdminClientRunnable`). At most one call per node is in flight.
 
-use super::call::{Answered, Call, CallError, Operation, Target, Work};
+use super::call::{Call, CallError, CallResult, Operation, Target, Work};
 use super::request::AdminRequest;
 use super::response::{AdminEvent, AdminResponse};
 use super::{Admin, body, cluster, configs, groups, leaders, manage, topics, transactions};
@@ -13,9 +12,9 @@ use ottla_world::{Context, Time};
 const METADATA_LOGGER: &str = "org.apache.kafka.clients.admin.internals.AdminMetadataManager";
 
 impl Admin {
-    /// Puts the first calls of a request in line.
+    /// Starts an operation and queues its initial calls.
     pub(super) fn start(&mut self, cx: &Context<'_>, id: CallId, request: AdminRequest, timeout_ms: u64) {
-        if self.asks_controllers && !super::call::is_for_controllers(&request) {
+        if self.uses_bootstrap_controllers && !super::call::is_for_controllers(&request) {
             let text = "This Admin API is not yet supported when communicating directly with the controller quorum.";
             let error = JavaError::kafka("UnsupportedEndpointTypeException", text);
             return self.events.push(AdminEvent { call: id, result: Err(error) });
@@ -31,7 +30,7 @@ impl Admin {
         self.finish_if_done(id);
     }
 
-    /// Puts one more call of an operation in line, not to be sent before `next_try`.
+    /// Queues another call for an operation, to be sent no earlier than `next_try`.
     pub(super) fn add_call(&mut self, id: CallId, name: String, target: Target, work: Work, next_try: Time) {
         let Some(operation) = self.operations.get_mut(&id) else { return };
         operation.open_calls += 1;
@@ -48,9 +47,9 @@ impl Admin {
         });
     }
 
-    /// Does what is due.
+    /// Handles responses, expires overdue calls and sends the calls that are ready.
     pub(super) fn advance(&mut self, cx: &mut Context<'_>) {
-        self.take_answers(cx);
+        self.handle_completions(cx);
         self.expire_calls(cx);
         self.maybe_refresh(cx);
         let now = cx.now();
@@ -64,7 +63,7 @@ impl Admin {
     }
 
     fn try_send(&mut self, cx: &mut Context<'_>, call: &mut Call) -> bool {
-        let node = match self.provide(cx, call.target) {
+        let node = match self.choose_node(cx, call.target) {
             Ok(Some(node)) => node,
             Ok(None) => {
                 call.assigned = false;
@@ -83,7 +82,7 @@ impl Admin {
         let (request, versions) = body::for_call(self, call, remaining_ms);
         let version = self.network.version(node.id, ottla_wire::request_api_key(&request), versions.0, versions.1);
         let Some(version) = version else {
-            if let Some(older) = body::older_work(&call.work) {
+            if let Some(older) = body::fallback_work(&call.work) {
                 call.work = older;
                 return self.try_send(cx, call);
             }
@@ -93,7 +92,7 @@ impl Admin {
             return true;
         };
         let body = body::downgrade(request, version);
-        // The deadline of the call ends it, not a time-out of the request.
+        // Add a margin so that the call's deadline expires before the request timeout.
         let timeout_ms = remaining_ms.saturating_add(1000);
         let outgoing = Outgoing { body, version, correlation_id: None, timeout_ms, expects_response: true };
         let tag = self.network.send(cx, node.id, outgoing);
@@ -101,8 +100,8 @@ impl Admin {
         true
     }
 
-    /// The node for a call; `None` if there is none yet.
-    fn provide(&mut self, cx: &mut Context<'_>, target: Target) -> Result<Option<Node>, JavaError> {
+    /// Chooses the node for a call. Returns `None` if no node is available yet.
+    fn choose_node(&mut self, cx: &mut Context<'_>, target: Target) -> Result<Option<Node>, JavaError> {
         if target == Target::Bootstrap {
             let node = self.network.least_loaded(cx);
             if node.is_none() && !self.network.metadata.is_bootstrap && !self.network.has_ready_node() {
@@ -118,8 +117,8 @@ impl Admin {
         }
         let metadata = &self.network.metadata;
         let node = match target {
-            // Whatever a controller may be asked, the active one is asked (`LeastLoadedBrokerOrActiveKController`).
-            _ if self.asks_controllers => metadata.controller.and_then(|id| metadata.nodes.get(&id)),
+            // With `bootstrap.controllers`, every call goes to the active controller (`LeastLoadedBrokerOrActiveKController`).
+            _ if self.uses_bootstrap_controllers => metadata.controller.and_then(|id| metadata.nodes.get(&id)),
             Target::Any | Target::Bootstrap => return Ok(self.network.least_loaded(cx)),
             Target::Controller => metadata.controller.and_then(|id| metadata.nodes.get(&id)),
             Target::Node(id) => metadata.nodes.get(&id),
@@ -131,12 +130,12 @@ impl Admin {
         Ok(node)
     }
 
-    fn take_answers(&mut self, cx: &mut Context<'_>) {
+    fn handle_completions(&mut self, cx: &mut Context<'_>) {
         for completion in self.network.take_completions() {
             let Some((_, call)) = self.in_flight.remove(&completion.tag) else { continue };
             match completion.outcome {
                 Outcome::Response(response) => {
-                    if let Err(error) = self.answered(cx, &call, &response) {
+                    if let Err(error) = self.handle_response(cx, &call, &response) {
                         self.call_failed(cx, call, error);
                     } else {
                         self.call_done(&call);
@@ -162,7 +161,7 @@ impl Admin {
         }
     }
 
-    fn answered(&mut self, cx: &mut Context<'_>, call: &Call, response: &ResponseKind) -> Answered {
+    fn handle_response(&mut self, cx: &mut Context<'_>, call: &Call, response: &ResponseKind) -> CallResult {
         match (&call.work, response) {
             (Work::Refresh, ResponseKind::Metadata(response)) => {
                 self.refreshed(cx.now(), response);
@@ -177,42 +176,44 @@ impl Admin {
             (Work::Once, response) => {
                 let id = call.operation.unwrap_or_default();
                 let Some(operation) = self.operations.get_mut(&id) else { return Ok(()) };
-                let answered = topics::answer(operation, response).or_else(|| cluster::answer(operation, response));
-                let answered = answered.or_else(|| manage::answer(operation, response));
-                let answered = answered.unwrap_or(Ok(()));
-                if let Err(error) = &answered
+                let result = topics::answer(operation, response).or_else(|| cluster::answer(operation, response));
+                let result = result.or_else(|| manage::answer(operation, response));
+                let result = result.unwrap_or(Ok(()));
+                if let Err(error) = &result
                     && error.error.is("NotControllerException")
                 {
                     self.network.metadata.controller = None;
                     self.refresh.wanted = true;
                 }
-                answered
+                result
             }
             (Work::TopicPage(_), ResponseKind::DescribeTopicPartitions(response)) => {
-                topics::page_answered(self, call, response)
+                topics::handle_page_response(self, call, response)
             }
             (Work::DescribeConfigs(_), ResponseKind::DescribeConfigs(response)) => {
-                configs::described(self, call, response)
+                configs::handle_describe_response(self, call, response)
             }
             (Work::AlterConfigs(_), ResponseKind::IncrementalAlterConfigs(response)) => {
-                configs::altered(self, call, response)
+                configs::handle_alter_response(self, call, response)
             }
             (Work::FindLeaders(partitions), ResponseKind::Metadata(response)) => {
-                leaders::found(self, cx, call, partitions, response)
+                leaders::handle_lookup_response(self, cx, call, partitions, response)
             }
             (Work::OnCoordinator(..) | Work::OnLeader(_) | Work::OnBroker(_), response)
-                if !transactions::is_moved(response)
-                    && let Some(answered) = transactions::answered(self, call, response) =>
+                if !transactions::is_coordinator_moved(response)
+                    && let Some(result) = transactions::handle_response(self, call, response) =>
             {
-                answered
+                result
             }
-            (Work::OnLeader(partitions), response) => leaders::answered(self, cx, call, partitions, response),
-            (Work::FindCoordinators(asked), ResponseKind::FindCoordinator(response)) => {
-                groups::found(self, cx, call, asked, response)
+            (Work::OnLeader(partitions), response) => leaders::handle_response(self, cx, call, partitions, response),
+            (Work::FindCoordinators(requested), ResponseKind::FindCoordinator(response)) => {
+                groups::handle_lookup_response(self, cx, call, requested, response)
             }
-            (Work::OnCoordinator(asked, _), response) => groups::answered(self, cx, call, asked, response),
-            (Work::FindBrokers, ResponseKind::Metadata(response)) => groups::brokers_found(self, call, response),
-            (Work::OnBroker(id), response) => groups::broker_answered(self, call, *id, response),
+            (Work::OnCoordinator(requested, _), response) => {
+                groups::handle_response(self, cx, call, requested, response)
+            }
+            (Work::FindBrokers, ResponseKind::Metadata(response)) => groups::handle_broker_list(self, call, response),
+            (Work::OnBroker(id), response) => groups::handle_broker_response(self, call, *id, response),
             _ => Err(CallError::from_code(ErrorCode::UnknownServerError, None)),
         }
     }
@@ -233,29 +234,29 @@ impl Admin {
         }
     }
 
-    /// Tries a call again, or gives it up (`Call.fail`).
+    /// Retries a failed call if possible, and otherwise fails it permanently (`Call.fail`).
     pub(super) fn call_failed(&mut self, cx: &mut Context<'_>, mut call: Call, failure: CallError) {
         let now = cx.now();
-        let backoff_ms = self.retry.draw_ms(cx.rng(), call.tries);
+        let backoff_ms = self.retry.delay_ms(cx.rng(), call.tries);
         call.tries = call.tries.saturating_add(1);
         call.next_try = now.plus_millis(backoff_ms);
         call.assigned = false;
         let CallError { error, retriable } = failure;
         let is_late = call.deadline <= now;
-        let is_over = i64::from(call.tries) > self.retries;
-        if !is_late && retriable && !is_over {
+        let retries_exhausted = i64::from(call.tries) > self.retries;
+        if !is_late && retriable && !retries_exhausted {
             if let Some(operation) = call.operation.and_then(|id| self.operations.get_mut(&id)) {
                 operation.tries = operation.tries.max(call.tries);
             }
             return self.pending.push(call);
         }
-        let error = if (is_late || (retriable && is_over)) && !error.is("TimeoutException") {
+        let error = if (is_late || (retriable && retries_exhausted)) && !error.is("TimeoutException") {
             let next_try_ms = cx.wall_ms().saturating_add_unsigned(backoff_ms);
             self.timed_out(cx.wall_ms(), &call, next_try_ms).caused_by(error)
         } else {
             error
         };
-        self.give_up(cx, &call, error);
+        self.fail_permanently(cx, &call, error);
     }
 
     fn timed_out(&self, now_ms: i64, call: &Call, next_try_ms: i64) -> JavaError {
@@ -266,7 +267,7 @@ impl Admin {
         ))
     }
 
-    fn give_up(&mut self, cx: &mut Context<'_>, call: &Call, error: JavaError) {
+    fn fail_permanently(&mut self, cx: &mut Context<'_>, call: &Call, error: JavaError) {
         let Some(id) = call.operation else { return self.refresh_failed(cx, error) };
         let Some(operation) = self.operations.get_mut(&id) else { return };
         let has_own_errors = body::fail_each(operation, &call.work, &error);
@@ -285,9 +286,9 @@ impl Admin {
         let late: Vec<Call> = late;
         for call in late {
             if matches!(call.work, Work::FindLeaders(_)) && call.tries > 0 && !self.network.metadata.is_bootstrap {
-                // Java looks up again and again without a pause, so that its time is over while it does (`enqueue`).
+                // Java retries the lookup without backoff, so it reaches the deadline in `enqueue`.
                 let error = self.timed_out(cx.wall_ms(), &call, cx.wall_ms());
-                self.give_up(cx, &call, error);
+                self.fail_permanently(cx, &call, error);
                 continue;
             }
             let what = if call.assigned { "to send the call." } else { "for a node assignment." };
@@ -298,7 +299,7 @@ impl Admin {
             self.in_flight.values().filter(|(_, call)| call.is_expired(now)).map(|(node, _)| *node).collect();
         if !stuck.is_empty() {
             stuck.into_iter().for_each(|node| self.network.disconnect(cx, node));
-            self.take_answers(cx);
+            self.handle_completions(cx);
         }
     }
 
@@ -342,7 +343,7 @@ impl Admin {
         self.refresh.retry_at = cx.now().plus_millis(self.retry.initial_ms);
         if error.is("UnsupportedVersionException") {
             let text = "The remote node is not a BROKER that supports the METADATA api.";
-            // The exception that was logged stands in the line after the text.
+            // The logger prints the exception on the line after the message.
             self.network.log.warn(METADATA_LOGGER, format!("{text}\n{error}"));
             self.network.log.warn(METADATA_LOGGER, format!("Fatal error during metadata update\n{error}"));
             self.refresh.fatal = Some(error);
@@ -352,7 +353,7 @@ impl Admin {
     fn compute_wakeup(&self, now: Time) -> Option<Time> {
         let mut times: Vec<Time> = Vec::new();
         for call in &self.pending {
-            // As in Java, calls that wait for a node are looked at again every retry.backoff.ms.
+            // As in Java, calls that are waiting for a node are rechecked every `retry.backoff.ms`.
             let again = now.plus_millis(self.retry.initial_ms.max(1));
             times.push(if call.next_try > now { call.next_try } else { again });
             times.push(call.expires_at());
@@ -365,8 +366,8 @@ impl Admin {
         times.into_iter().filter(|at| *at > now).min()
     }
 
-    /// The answer being made for a call, if its operation is still there.
-    pub(super) fn answer_of(&mut self, call: &Call) -> Option<(&AdminRequest, &mut AdminResponse)> {
+    /// The request and partial response of a call's operation, if the operation is still in progress.
+    pub(super) fn partial_response(&mut self, call: &Call) -> Option<(&AdminRequest, &mut AdminResponse)> {
         let operation = self.operations.get_mut(&call.operation?)?;
         Some((&operation.request, &mut operation.answer))
     }

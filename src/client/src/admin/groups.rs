@@ -1,9 +1,9 @@
-//! Questions to coordinators and to every broker. Serves the calls about groups and log directories; invariant: a group
-//! whose coordinator moved is looked up again (Kafka's `CoordinatorStrategy`, `AllBrokersStrategy`).
+//! Admin calls for groups and log directories, sent to coordinators or to each broker (Kafka's `CoordinatorStrategy`,
+//! `AllBrokersStrategy`). If a coordinator has moved, the lookup is retried.
 
 use super::Admin;
 use super::body::Body;
-use super::call::{Answered, Call, CallError, Target, Work};
+use super::call::{Call, CallError, CallResult, Target, Work};
 use super::describe;
 use super::log_dirs;
 use super::request::AdminRequest;
@@ -26,7 +26,7 @@ use ottla_wire::{
 use ottla_world::{Context, Time};
 use std::collections::BTreeMap;
 
-/// The request for coordinators.
+/// Builds a FindCoordinator request.
 pub(super) fn find(request: &AdminRequest, ids: &[String]) -> Body {
     let is_transactional =
         matches!(request, AdminRequest::DescribeTransactions { .. } | AdminRequest::FenceProducers { .. });
@@ -44,7 +44,7 @@ fn base_name(call: &Call) -> &str {
     call.name.split('(').next().unwrap_or_default()
 }
 
-fn api_of(request: &AdminRequest) -> &'static str {
+fn api_name(request: &AdminRequest) -> &'static str {
     match request {
         AdminRequest::ListConsumerGroupOffsets { .. } => "OFFSET_FETCH",
         AdminRequest::AlterConsumerGroupOffsets { .. } => "OFFSET_COMMIT",
@@ -58,19 +58,19 @@ fn api_of(request: &AdminRequest) -> &'static str {
     }
 }
 
-/// Reads who coordinates, and asks them.
-pub(super) fn found(
+/// Handles the FindCoordinator response and queues the pending request for each coordinator.
+pub(super) fn handle_lookup_response(
     admin: &mut Admin,
     cx: &mut Context<'_>,
     call: &Call,
-    asked: &[String],
+    requested: &[String],
     response: &FindCoordinatorResponse,
-) -> Answered {
+) -> CallResult {
     let mut by_node: BTreeMap<i32, Vec<String>> = BTreeMap::new();
-    let mut again: Vec<String> = Vec::new();
-    for id in asked {
-        // Older brokers take one key at a time, the first, and do not repeat it; the others are asked for again.
-        let is_first = asked.first() == Some(id);
+    let mut to_retry: Vec<String> = Vec::new();
+    for id in requested {
+        // Older brokers look up only the first key and do not echo it. The other keys are retried.
+        let is_first = requested.first() == Some(id);
         let answer = response.coordinators.iter().find(|c| c.key.as_str() == id || (c.key.is_empty() && is_first));
         let error = answer.map_or(ErrorCode::CoordinatorNotAvailable, |c| ErrorCode::from_code(c.error_code));
         match (answer, error) {
@@ -80,7 +80,7 @@ pub(super) fn found(
                 by_node.entry(node.id).or_default().push(id.clone());
                 admin.network.metadata.nodes.entry(node.id).or_insert(node);
             }
-            (_, error) if error.is_retriable() => again.push(id.clone()),
+            (_, error) if error.is_retriable() => to_retry.push(id.clone()),
             (answer, error) => {
                 let message = answer.and_then(|c| c.error_message.as_deref());
                 fail_group(admin, call, id, CallError::from_code(error, message))?;
@@ -89,7 +89,7 @@ pub(super) fn found(
     }
     let Some(operation) = call.operation else { return Ok(()) };
     let request = admin.operations.get(&operation).map(|o| &o.request);
-    let api = request.map_or("", |r| super::transactions::api_of(r).unwrap_or_else(|| api_of(r)));
+    let api = request.map_or("", |r| super::transactions::api_name(r).unwrap_or_else(|| api_name(r)));
     let one_by_one = matches!(request, Some(AdminRequest::FenceProducers { .. }));
     let max = if one_by_one { 1 } else { usize::MAX };
     let parts = by_node.iter().flat_map(|(node, ids)| ids.chunks(max).map(|ids| (*node, ids.to_vec())));
@@ -97,23 +97,23 @@ pub(super) fn found(
         let name = format!("{}(api={api})", base_name(call));
         admin.add_call(operation, name, Target::Node(node), Work::OnCoordinator(ids, false), Time::ZERO);
     }
-    look_up_again(admin, cx, call, again);
+    retry_lookup(admin, cx, call, to_retry);
     Ok(())
 }
 
-/// Looks coordinators up once more, after a back-off.
-pub(super) fn look_up_again(admin: &mut Admin, cx: &mut Context<'_>, call: &Call, ids: Vec<String>) {
+/// Retries the coordinator lookup after a backoff.
+pub(super) fn retry_lookup(admin: &mut Admin, cx: &mut Context<'_>, call: &Call, ids: Vec<String>) {
     let Some(id) = call.operation.filter(|_| !ids.is_empty()) else { return };
     let Some(operation) = admin.operations.get_mut(&id) else { return };
     operation.tries = operation.tries.saturating_add(1);
-    let backoff_ms = admin.retry.draw_ms(cx.rng(), operation.tries);
+    let backoff_ms = admin.retry.delay_ms(cx.rng(), operation.tries);
     let name = format!("{}(api=FIND_COORDINATOR)", base_name(call));
     admin.add_call(id, name, Target::Any, Work::FindCoordinators(ids), cx.now().plus_millis(backoff_ms));
 }
 
-/// The error of one group; of the whole question if it is about one group only.
-pub(super) fn fail_group(admin: &mut Admin, call: &Call, id: &str, error: CallError) -> Answered {
-    match admin.answer_of(call) {
+/// Records the error for one group, or fails the call if the operation has no per-group results.
+pub(super) fn fail_group(admin: &mut Admin, call: &Call, id: &str, error: CallError) -> CallResult {
+    match admin.partial_response(call) {
         Some((_, AdminResponse::GroupDescriptions(each))) => {
             each.insert(id.to_owned(), Err(error.error));
         }
@@ -128,9 +128,9 @@ pub(super) fn fail_group(admin: &mut Admin, call: &Call, id: &str, error: CallEr
     Ok(())
 }
 
-/// The request to a coordinator.
-pub(super) fn ask(request: &AdminRequest, ids: &[String], classic: bool) -> Body {
-    if let Some(body) = share_groups::ask(request, ids) {
+/// Builds the request for a coordinator.
+pub(super) fn build_request(request: &AdminRequest, ids: &[String], classic: bool) -> Body {
+    if let Some(body) = share_groups::build_request(request, ids) {
         return body;
     }
     let group_ids = || ids.iter().map(|id| group_id(id)).collect::<Vec<_>>();
@@ -143,8 +143,8 @@ pub(super) fn ask(request: &AdminRequest, ids: &[String], classic: bool) -> Body
                 };
                 topics.map(topic).collect()
             });
-            let asked = OffsetFetchRequestGroup::default().with_group_id(group_id(group)).with_topics(topics);
-            let body = OffsetFetchRequest::default().with_groups(vec![asked]).with_require_stable(*require_stable);
+            let requested = OffsetFetchRequestGroup::default().with_group_id(group_id(group)).with_topics(topics);
+            let body = OffsetFetchRequest::default().with_groups(vec![requested]).with_require_stable(*require_stable);
             (RequestKind::OffsetFetch(body), (1, 9))
         }
         AdminRequest::AlterConsumerGroupOffsets { group, offsets } => {
@@ -190,28 +190,28 @@ fn commit(group: &str, offsets: &BTreeMap<TopicPartition, OffsetAndMetadata>) ->
         .with_topics(topics.collect())
 }
 
-/// Reads a coordinator's answer.
-pub(super) fn answered(
+/// Handles a coordinator's response.
+pub(super) fn handle_response(
     admin: &mut Admin,
     cx: &mut Context<'_>,
     call: &Call,
-    asked: &[String],
+    requested: &[String],
     response: &ResponseKind,
-) -> Answered {
-    let error = group_error(asked, response);
-    if is_moved(error) || super::transactions::is_moved(response) {
-        look_up_again(admin, cx, call, asked.to_vec());
+) -> CallResult {
+    let error = group_error(requested, response);
+    if is_coordinator_moved(error) || super::transactions::is_coordinator_moved(response) {
+        retry_lookup(admin, cx, call, requested.to_vec());
         return Ok(());
     }
     if error == ErrorCode::CoordinatorLoadInProgress {
         return Err(CallError::from_code(error, None));
     }
     match response {
-        ResponseKind::ConsumerGroupDescribe(response) => describe::modern(admin, call, asked, response),
+        ResponseKind::ConsumerGroupDescribe(response) => describe::modern(admin, call, requested, response),
         ResponseKind::DescribeGroups(response) => describe::classic(admin, call, response),
-        ResponseKind::OffsetFetch(response) => offsets_listed(admin, call, response),
+        ResponseKind::OffsetFetch(response) => handle_offsets_response(admin, call, response),
         ResponseKind::DeleteGroups(response) => {
-            let Some((_, AdminResponse::GroupsDeleted(each))) = admin.answer_of(call) else { return Ok(()) };
+            let Some((_, AdminResponse::GroupsDeleted(each))) = admin.partial_response(call) else { return Ok(()) };
             for result in &response.results {
                 let error = JavaError::from_code(result.error_code, None);
                 each.insert(result.group_id.to_string(), error.map_or(Ok(()), Err));
@@ -219,7 +219,9 @@ pub(super) fn answered(
             Ok(())
         }
         ResponseKind::OffsetCommit(response) => {
-            let Some((_, AdminResponse::GroupOffsetsAltered(each))) = admin.answer_of(call) else { return Ok(()) };
+            let Some((_, AdminResponse::GroupOffsetsAltered(each))) = admin.partial_response(call) else {
+                return Ok(());
+            };
             for topic in &response.topics {
                 for p in &topic.partitions {
                     let key = TopicPartition::new(topic.name.to_string(), p.partition_index);
@@ -232,7 +234,9 @@ pub(super) fn answered(
             if !error.is_none() {
                 return Err(CallError { retriable: false, ..CallError::from_code(error, None) });
             }
-            let Some((_, AdminResponse::GroupOffsetsDeleted(each))) = admin.answer_of(call) else { return Ok(()) };
+            let Some((_, AdminResponse::GroupOffsetsDeleted(each))) = admin.partial_response(call) else {
+                return Ok(());
+            };
             for topic in &response.topics {
                 for p in &topic.partitions {
                     let key = TopicPartition::new(topic.name.to_string(), p.partition_index);
@@ -241,19 +245,19 @@ pub(super) fn answered(
             }
             Ok(())
         }
-        response => share_groups::answered(admin, call, response),
+        response => share_groups::handle_response(admin, call, response),
     }
 }
 
-fn is_moved(error: ErrorCode) -> bool {
+fn is_coordinator_moved(error: ErrorCode) -> bool {
     matches!(error, ErrorCode::NotCoordinator | ErrorCode::CoordinatorNotAvailable)
 }
 
-/// The error that concerns the coordinator, or the group as a whole.
-fn group_error(asked: &[String], response: &ResponseKind) -> ErrorCode {
+/// Extracts the coordinator-level or group-level error from a response.
+fn group_error(requested: &[String], response: &ResponseKind) -> ErrorCode {
     let transient = |code: i16| {
         let error = ErrorCode::from_code(code);
-        is_moved(error) || error == ErrorCode::CoordinatorLoadInProgress
+        is_coordinator_moved(error) || error == ErrorCode::CoordinatorLoadInProgress
     };
     let codes: Vec<i16> = match response {
         ResponseKind::ConsumerGroupDescribe(r) => r.groups.iter().map(|g| g.error_code).collect(),
@@ -264,18 +268,18 @@ fn group_error(asked: &[String], response: &ResponseKind) -> ErrorCode {
         ResponseKind::OffsetCommit(r) => r.topics.iter().flat_map(|t| &t.partitions).map(|p| p.error_code).collect(),
         response => share_groups::errors(response),
     };
-    // Groups of one request share their coordinator: what one says of it holds for all.
-    debug_assert!(!asked.is_empty());
+    // All groups in a request share a coordinator, so a coordinator error for one applies to all.
+    debug_assert!(!requested.is_empty());
     codes.into_iter().find(|code| transient(*code)).map_or(ErrorCode::None, ErrorCode::from_code)
 }
 
-fn offsets_listed(admin: &mut Admin, call: &Call, response: &OffsetFetchResponse) -> Answered {
+fn handle_offsets_response(admin: &mut Admin, call: &Call, response: &OffsetFetchResponse) -> CallResult {
     let Some(group) = response.groups.first() else { return Ok(()) };
     let error = ErrorCode::from_code(group.error_code);
     if !error.is_none() {
         return Err(CallError::from_code(error, None));
     }
-    let Some((_, AdminResponse::GroupOffsets(offsets))) = admin.answer_of(call) else { return Ok(()) };
+    let Some((_, AdminResponse::GroupOffsets(offsets))) = admin.partial_response(call) else { return Ok(()) };
     for topic in &group.topics {
         for p in &topic.partitions {
             if p.error_code != 0 {
@@ -293,8 +297,8 @@ fn offsets_listed(admin: &mut Admin, call: &Call, response: &OffsetFetchResponse
     Ok(())
 }
 
-/// Reads which brokers there are, and asks each.
-pub(super) fn brokers_found(admin: &mut Admin, call: &Call, response: &MetadataResponse) -> Answered {
+/// Handles the Metadata response and queues a call for each broker.
+pub(super) fn handle_broker_list(admin: &mut Admin, call: &Call, response: &MetadataResponse) -> CallResult {
     admin.network.metadata.set_nodes(response);
     if response.brokers.is_empty() {
         return Err(CallError::from_code(
@@ -303,7 +307,7 @@ pub(super) fn brokers_found(admin: &mut Admin, call: &Call, response: &MetadataR
         ));
     }
     let Some(id) = call.operation else { return Ok(()) };
-    let api = admin.operations.get(&id).and_then(|o| super::transactions::api_of(&o.request));
+    let api = admin.operations.get(&id).and_then(|o| super::transactions::api_name(&o.request));
     let name = api.map_or_else(|| "listGroups".to_owned(), |api| format!("{}(api={api})", base_name(call)));
     for broker in &response.brokers {
         let node = broker.node_id.0;
@@ -312,8 +316,8 @@ pub(super) fn brokers_found(admin: &mut Admin, call: &Call, response: &MetadataR
     Ok(())
 }
 
-/// The request to each broker.
-pub(super) fn ask_broker(request: &AdminRequest) -> Body {
+/// Builds the request that is sent to each broker.
+pub(super) fn build_broker_request(request: &AdminRequest) -> Body {
     match request {
         AdminRequest::ListGroups { states, types, .. } => {
             let mut body = ListGroupsRequest::default();
@@ -333,20 +337,25 @@ pub(super) fn ask_broker(request: &AdminRequest) -> Body {
     }
 }
 
-/// Reads a broker's answer.
-pub(super) fn broker_answered(admin: &mut Admin, call: &Call, broker: i32, response: &ResponseKind) -> Answered {
+/// Handles one broker's response.
+pub(super) fn handle_broker_response(
+    admin: &mut Admin,
+    call: &Call,
+    broker: i32,
+    response: &ResponseKind,
+) -> CallResult {
     match response {
-        ResponseKind::ListGroups(response) => groups_listed(admin, call, response),
+        ResponseKind::ListGroups(response) => handle_list_groups_response(admin, call, response),
         ResponseKind::AlterReplicaLogDirs(response) => {
-            if let Some((_, AdminResponse::ReplicaLogDirsAltered(each))) = admin.answer_of(call) {
-                each.extend(log_dirs::altered(response));
+            if let Some((_, AdminResponse::ReplicaLogDirsAltered(each))) = admin.partial_response(call) {
+                each.extend(log_dirs::parse_alter_response(response));
             }
             Ok(())
         }
         ResponseKind::DescribeLogDirs(response) => {
             let error = JavaError::from_code(response.error_code, None);
-            let dirs = error.map_or_else(|| Ok(log_dirs::described(response)), Err);
-            if let Some((_, AdminResponse::LogDirs(each))) = admin.answer_of(call) {
+            let dirs = error.map_or_else(|| Ok(log_dirs::parse_describe_response(response)), Err);
+            if let Some((_, AdminResponse::LogDirs(each))) = admin.partial_response(call) {
                 each.insert(broker, dirs);
             }
             Ok(())
@@ -355,13 +364,13 @@ pub(super) fn broker_answered(admin: &mut Admin, call: &Call, broker: i32, respo
     }
 }
 
-fn groups_listed(admin: &mut Admin, call: &Call, response: &ListGroupsResponse) -> Answered {
+fn handle_list_groups_response(admin: &mut Admin, call: &Call, response: &ListGroupsResponse) -> CallResult {
     let error = ErrorCode::from_code(response.error_code);
     if matches!(error, ErrorCode::CoordinatorLoadInProgress | ErrorCode::CoordinatorNotAvailable) {
         return Err(CallError::from_code(error, None));
     }
     let Some((AdminRequest::ListGroups { protocol_types, .. }, AdminResponse::Groups { groups, errors })) =
-        admin.answer_of(call)
+        admin.partial_response(call)
     else {
         return Ok(());
     };
@@ -378,14 +387,14 @@ fn groups_listed(admin: &mut Admin, call: &Call, response: &ListGroupsResponse) 
         state: g.group_state.to_string(),
         group_type: group_type(g.group_type.as_str()).to_owned(),
     }));
-    // Java keeps them in a hash map.
+    // Match the iteration order of Java's `HashMap`.
     let by_id: BTreeMap<String, GroupListing> = groups.drain(..).map(|g| (g.group_id.clone(), g)).collect();
     let order = hash_map_order(by_id.keys().map(String::as_str));
     groups.extend(order.into_iter().filter_map(|id| by_id.get(id).cloned()));
     Ok(())
 }
 
-/// How `GroupType` spells a type; brokers send it in small letters.
+/// Converts the broker's lowercase group type to its `GroupType` name.
 fn group_type(sent: &str) -> &'static str {
     match sent.to_ascii_lowercase().as_str() {
         "consumer" => "Consumer",

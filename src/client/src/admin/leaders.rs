@@ -1,9 +1,9 @@
-//! Questions that only a partition's leader can answer. Serves ListOffsets and DeleteRecords; invariant: a partition whose
-//! leader is not known, or was another one, is looked up again (Kafka's `PartitionLeaderStrategy`).
+//! Admin calls that go to partition leaders, such as ListOffsets and DeleteRecords (Kafka's `PartitionLeaderStrategy`). If a
+//! leader is unknown or has changed, the lookup is retried.
 
 use super::Admin;
 use super::body::Body;
-use super::call::{Answered, Call, CallError, Target, Work};
+use super::call::{Call, CallError, CallResult, Target, Work};
 use super::cluster::by_topic;
 use super::request::{AdminRequest, OffsetSpec};
 use super::response::{AdminResponse, ListedOffset};
@@ -23,7 +23,7 @@ const LIST_OFFSETS_LOGGER: &str = "org.apache.kafka.clients.admin.internals.List
 const LEADERS_LOGGER: &str = "org.apache.kafka.clients.admin.internals.PartitionLeaderStrategy";
 const DELETE_RECORDS_LOGGER: &str = "org.apache.kafka.clients.admin.internals.DeleteRecordsHandler";
 
-/// The request for the leaders.
+/// Builds the Metadata request that looks up the leaders.
 pub(super) fn find(partitions: &[TopicPartition]) -> Body {
     let topics = by_topic(partitions).into_keys();
     let topics = topics.map(|name| MetadataRequestTopic::default().with_name(Some(topic_name(name))));
@@ -35,7 +35,8 @@ fn name(call: &Call) -> &str {
     call.name.split('(').next().unwrap_or_default()
 }
 
-/// What is logged of a topic's error and why its partitions fail; `None` if it may pass. Only who asks for offsets does not wait for a topic.
+/// The log message and failure reason for a fatal topic error, or `None` if it is not fatal. An unknown topic is fatal only for
+/// `listOffsets`.
 fn topic_error(error: ErrorCode, topic: &str, lists_offsets: bool) -> Option<(String, String)> {
     match error {
         ErrorCode::None => None,
@@ -56,17 +57,17 @@ fn topic_error(error: ErrorCode, topic: &str, lists_offsets: bool) -> Option<(St
     }
 }
 
-/// Reads who leads, and asks the leaders.
-pub(super) fn found(
+/// Handles the Metadata response and queues the pending request for each leader.
+pub(super) fn handle_lookup_response(
     admin: &mut Admin,
     cx: &mut Context<'_>,
     call: &Call,
     partitions: &[TopicPartition],
     response: &MetadataResponse,
-) -> Answered {
+) -> CallResult {
     admin.network.metadata.set_nodes(response);
     let mut by_leader: BTreeMap<i32, Vec<TopicPartition>> = BTreeMap::new();
-    let mut again: Vec<TopicPartition> = Vec::new();
+    let mut to_retry: Vec<TopicPartition> = Vec::new();
     let mut failed: BTreeSet<&str> = BTreeSet::new();
     let operation = call.operation.and_then(|id| admin.operations.get(&id));
     let lists_offsets = matches!(operation.map(|o| &o.request), Some(AdminRequest::ListOffsets { .. }));
@@ -85,35 +86,35 @@ pub(super) fn found(
         let found = topic.and_then(|t| t.partitions.iter().find(|p| p.partition_index == partition.partition));
         match found.map(|p| p.leader_id.0).filter(|id| *id >= 0) {
             Some(leader) => by_leader.entry(leader).or_default().push(partition.clone()),
-            None => again.push(partition.clone()),
+            None => to_retry.push(partition.clone()),
         }
     }
     let Some(id) = call.operation else { return Ok(()) };
     let request = admin.operations.get(&id).map(|o| &o.request);
     let api = match request {
         Some(AdminRequest::DeleteRecords { .. }) => "DELETE_RECORDS",
-        other => other.and_then(super::transactions::api_of).unwrap_or("LIST_OFFSETS"),
+        other => other.and_then(super::transactions::api_name).unwrap_or("LIST_OFFSETS"),
     };
     for (leader, partitions) in by_leader {
         let name = format!("{}(api={api})", name(call));
         admin.add_call(id, name, Target::Node(leader), Work::OnLeader(partitions), Time::ZERO);
     }
-    look_up_again(admin, cx, call, again);
+    retry_lookup(admin, cx, call, to_retry);
     Ok(())
 }
 
-/// Looks leaders up once more, after a back-off.
-fn look_up_again(admin: &mut Admin, cx: &mut Context<'_>, call: &Call, partitions: Vec<TopicPartition>) {
+/// Retries the leader lookup after a backoff.
+fn retry_lookup(admin: &mut Admin, cx: &mut Context<'_>, call: &Call, partitions: Vec<TopicPartition>) {
     let Some(id) = call.operation.filter(|_| !partitions.is_empty()) else { return };
     let Some(operation) = admin.operations.get_mut(&id) else { return };
     operation.tries = operation.tries.saturating_add(1);
-    let backoff_ms = admin.retry.draw_ms(cx.rng(), operation.tries);
+    let backoff_ms = admin.retry.delay_ms(cx.rng(), operation.tries);
     let name = format!("{}(api=METADATA)", name(call));
     admin.add_call(id, name, Target::Any, Work::FindLeaders(partitions), cx.now().plus_millis(backoff_ms));
 }
 
 fn fail(admin: &mut Admin, call: &Call, partition: &TopicPartition, error: JavaError) {
-    match admin.answer_of(call) {
+    match admin.partial_response(call) {
         Some((_, AdminResponse::Offsets(each))) => {
             each.insert(partition.clone(), Err(error));
         }
@@ -124,8 +125,8 @@ fn fail(admin: &mut Admin, call: &Call, partition: &TopicPartition, error: JavaE
     }
 }
 
-/// The request to a leader.
-pub(super) fn ask(request: &AdminRequest, partitions: &[TopicPartition], timeout_ms: i32) -> Body {
+/// Builds the request for a leader.
+pub(super) fn build_request(request: &AdminRequest, partitions: &[TopicPartition], timeout_ms: i32) -> Body {
     let topics = by_topic(partitions).into_iter();
     let key = |topic: &str, partition: i32| TopicPartition::new(topic, partition);
     match request {
@@ -161,7 +162,7 @@ pub(super) fn ask(request: &AdminRequest, partitions: &[TopicPartition], timeout
     }
 }
 
-/// The first version that knows this kind of offset.
+/// The lowest ListOffsets version that supports `spec`.
 fn lowest_version(spec: OffsetSpec) -> i16 {
     match spec {
         OffsetSpec::Latest | OffsetSpec::Earliest | OffsetSpec::Timestamp(_) => 1,
@@ -172,15 +173,15 @@ fn lowest_version(spec: OffsetSpec) -> i16 {
     }
 }
 
-/// Reads a leader's answer.
-pub(super) fn answered(
+/// Handles a leader's response.
+pub(super) fn handle_response(
     admin: &mut Admin,
     cx: &mut Context<'_>,
     call: &Call,
     partitions: &[TopicPartition],
     response: &ResponseKind,
-) -> Answered {
-    let mut again: Vec<TopicPartition> = Vec::new();
+) -> CallResult {
+    let mut to_retry: Vec<TopicPartition> = Vec::new();
     for partition in partitions {
         let result = match response {
             ResponseKind::ListOffsets(response) => {
@@ -201,8 +202,8 @@ pub(super) fn answered(
             continue;
         };
         match ErrorCode::from_code(code) {
-            ErrorCode::None => take(admin, call, partition, offset, timestamp_ms, epoch),
-            error if error.is_retriable() => again.push(partition.clone()),
+            ErrorCode::None => record_offset(admin, call, partition, offset, timestamp_ms, epoch),
+            error if error.is_retriable() => to_retry.push(partition.clone()),
             error => {
                 let (request, logger) = match response {
                     ResponseKind::ListOffsets(_) => ("ListOffsets", LIST_OFFSETS_LOGGER),
@@ -217,12 +218,19 @@ pub(super) fn answered(
             }
         }
     }
-    look_up_again(admin, cx, call, again);
+    retry_lookup(admin, cx, call, to_retry);
     Ok(())
 }
 
-fn take(admin: &mut Admin, call: &Call, partition: &TopicPartition, offset: i64, timestamp_ms: i64, epoch: i32) {
-    match admin.answer_of(call) {
+fn record_offset(
+    admin: &mut Admin,
+    call: &Call,
+    partition: &TopicPartition,
+    offset: i64,
+    timestamp_ms: i64,
+    epoch: i32,
+) {
+    match admin.partial_response(call) {
         Some((_, AdminResponse::Offsets(each))) => {
             let leader_epoch = Some(epoch).filter(|epoch| *epoch >= 0);
             each.insert(partition.clone(), Ok(ListedOffset { offset, timestamp_ms, leader_epoch }));

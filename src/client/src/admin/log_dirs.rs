@@ -1,4 +1,4 @@
-//! Directories of brokers. Serves the admin client; invariant: each replica has a row of its own.
+//! Admin calls that describe log directories and move replicas between them.
 
 use super::{LogDir, ReplicaInfo, body::Body};
 use crate::{JavaError, TopicPartition};
@@ -13,7 +13,7 @@ use ottla_wire::{
 };
 use std::collections::BTreeMap;
 
-/// The request to move a broker's replicas to directories.
+/// Builds an AlterReplicaLogDirs request.
 pub(super) fn alter(dirs: &BTreeMap<TopicPartition, String>) -> Body {
     let mut by_dir: BTreeMap<&str, BTreeMap<&str, Vec<i32>>> = BTreeMap::new();
     for (partition, dir) in dirs {
@@ -30,8 +30,10 @@ pub(super) fn alter(dirs: &BTreeMap<TopicPartition, String>) -> Body {
     (RequestKind::AlterReplicaLogDirs(request), (1, 2))
 }
 
-/// Reads what became of it.
-pub(super) fn altered(response: &AlterReplicaLogDirsResponse) -> BTreeMap<TopicPartition, Result<(), JavaError>> {
+/// Extracts the result for each partition.
+pub(super) fn parse_alter_response(
+    response: &AlterReplicaLogDirsResponse,
+) -> BTreeMap<TopicPartition, Result<(), JavaError>> {
     let rows = response.results.iter().flat_map(|topic| {
         topic.partitions.iter().map(|p| {
             let partition = TopicPartition::new(topic.topic_name.to_string(), p.partition_index);
@@ -41,8 +43,8 @@ pub(super) fn altered(response: &AlterReplicaLogDirsResponse) -> BTreeMap<TopicP
     rows.collect()
 }
 
-/// Reads what a broker says of its directories.
-pub(super) fn described(response: &DescribeLogDirsResponse) -> BTreeMap<String, LogDir> {
+/// Extracts the broker's log directories, keyed by path.
+pub(super) fn parse_describe_response(response: &DescribeLogDirsResponse) -> BTreeMap<String, LogDir> {
     let dir = |result: &DescribeLogDirsResult| {
         let replicas = result.topics.iter().flat_map(|topic| {
             topic.partitions.iter().map(|p| {

@@ -1,8 +1,7 @@
-//! Quotas, credentials, features, access control, versions, and brokers that leave. Serves the engine; invariant: an error of the whole response is
-//! an error of the whole call.
+//! Admin calls for quotas, SCRAM credentials, features, ACLs, API versions and node removal.
 
 use super::body::Body;
-use super::call::{Answered, CallError, Operation};
+use super::call::{CallError, CallResult, Operation};
 use super::request::{AclBinding, AdminRequest, ConfigResource, ConfigResourceType, NewCredential, QuotaMatch};
 use super::response::{AdminResponse, QuotaEntry};
 use crate::JavaError;
@@ -27,7 +26,7 @@ use ottla_wire::{
     str_bytes,
 };
 
-/// The request of an operation of this module.
+/// Builds the request for a management operation. Returns `None` for other operations.
 pub(super) fn body(request: &AdminRequest, timeout_ms: i32) -> Option<Body> {
     Some(match request {
         AdminRequest::DescribeClientQuotas { components, strict } => {
@@ -172,24 +171,24 @@ fn acls(request: &AdminRequest) -> Option<Body> {
     })
 }
 
-fn whole(code: i16, message: Option<&str>) -> Answered {
+fn check_error(code: i16, message: Option<&str>) -> CallResult {
     match ErrorCode::from_code(code) {
         ErrorCode::None => Ok(()),
         error => Err(CallError::from_code(error, message)),
     }
 }
 
-/// Reads the answer to an operation of this module; `None` if it is not one.
-pub(super) fn answer(operation: &mut Operation, response: &ResponseKind) -> Option<Answered> {
+/// Handles the response to a management operation. Returns `None` for other operations.
+pub(super) fn answer(operation: &mut Operation, response: &ResponseKind) -> Option<CallResult> {
     use AdminResponse as A;
     use ResponseKind as R;
     Some(match (&mut operation.answer, response) {
         (A::ClientQuotas(entries), R::DescribeClientQuotas(response)) => {
             *entries = response.entries.iter().flatten().map(quota).collect();
-            whole(response.error_code, response.error_message.as_deref())
+            check_error(response.error_code, response.error_message.as_deref())
         }
         (A::Done, R::AlterClientQuotas(response)) => {
-            first(response.entries.iter().map(|entry| (entry.error_code, entry.error_message.as_deref())))
+            first_error(response.entries.iter().map(|entry| (entry.error_code, entry.error_message.as_deref())))
         }
         (A::Credentials(users), R::DescribeUserScramCredentials(response)) => {
             let known = response.results.iter().filter(|result| result.error_code == 0);
@@ -198,20 +197,20 @@ pub(super) fn answer(operation: &mut Operation, response: &ResponseKind) -> Opti
                 .extend(known.map(|result| {
                     (result.user.to_string(), result.credential_infos.iter().filter_map(info).collect())
                 }));
-            whole(response.error_code, response.error_message.as_deref())
+            check_error(response.error_code, response.error_message.as_deref())
         }
         (A::Done, R::AlterUserScramCredentials(response)) => {
-            first(response.results.iter().map(|result| (result.error_code, result.error_message.as_deref())))
+            first_error(response.results.iter().map(|result| (result.error_code, result.error_message.as_deref())))
         }
-        (A::Done, R::RemoveRaftVoter(response)) => whole(response.error_code, response.error_message.as_deref()),
-        (A::Done, R::UnregisterBroker(response)) => whole(response.error_code, response.error_message.as_deref()),
-        (A::Done, R::DescribeAcls(response)) => whole(response.error_code, response.error_message.as_deref()),
+        (A::Done, R::RemoveRaftVoter(response)) => check_error(response.error_code, response.error_message.as_deref()),
+        (A::Done, R::UnregisterBroker(response)) => check_error(response.error_code, response.error_message.as_deref()),
+        (A::Done, R::DescribeAcls(response)) => check_error(response.error_code, response.error_message.as_deref()),
         (A::Done, R::CreateAcls(response)) => {
-            first(response.results.iter().map(|result| (result.error_code, result.error_message.as_deref())))
+            first_error(response.results.iter().map(|result| (result.error_code, result.error_message.as_deref())))
         }
-        (A::Done, R::DeleteAcls(response)) => {
-            first(response.filter_results.iter().map(|result| (result.error_code, result.error_message.as_deref())))
-        }
+        (A::Done, R::DeleteAcls(response)) => first_error(
+            response.filter_results.iter().map(|result| (result.error_code, result.error_message.as_deref())),
+        ),
         (A::ConfigResources(found), R::ListConfigResources(response)) => {
             use ConfigResourceType::{Broker, BrokerLogger, ClientMetrics, Group, Topic};
             for resource in &response.config_resources {
@@ -221,32 +220,33 @@ pub(super) fn answer(operation: &mut Operation, response: &ResponseKind) -> Opti
                     found.push(ConfigResource { resource_type: kind, name });
                 }
             }
-            whole(response.error_code, None)
+            check_error(response.error_code, None)
         }
         (A::FeaturesUpdated(each), R::UpdateFeatures(response)) => {
             if let AdminRequest::UpdateFeatures { updates, .. } = &operation.request {
                 let names = updates.iter().map(|(name, ..)| name.clone());
-                each.extend(names.map(|name| (name.clone(), update_of(response, &name))));
+                each.extend(names.map(|name| (name.clone(), feature_result(response, &name))));
             }
             Ok(())
         }
         (A::ApiVersions(ranges), R::ApiVersions(response)) => {
             *ranges = response.api_keys.iter().map(|key| (key.api_key, key.min_version, key.max_version)).collect();
-            whole(response.error_code, None)
+            check_error(response.error_code, None)
         }
         _ => return None,
     })
 }
 
-fn first<'a>(mut errors: impl Iterator<Item = (i16, Option<&'a str>)>) -> Answered {
-    errors.try_for_each(|(code, message)| whole(code, message))
+fn first_error<'a>(mut errors: impl Iterator<Item = (i16, Option<&'a str>)>) -> CallResult {
+    errors.try_for_each(|(code, message)| check_error(code, message))
 }
 
-fn update_of(response: &UpdateFeaturesResponse, name: &str) -> Result<(), JavaError> {
-    let of_all = JavaError::from_code(response.error_code, response.error_message.as_deref());
+fn feature_result(response: &UpdateFeaturesResponse, name: &str) -> Result<(), JavaError> {
+    let top_level_error = JavaError::from_code(response.error_code, response.error_message.as_deref());
     let own = response.results.iter().find(|result| &*result.feature == name);
-    let of_one = || own.and_then(|result| JavaError::from_code(result.error_code, result.error_message.as_deref()));
-    of_all.or_else(of_one).map_or(Ok(()), Err)
+    let feature_error =
+        || own.and_then(|result| JavaError::from_code(result.error_code, result.error_message.as_deref()));
+    top_level_error.or_else(feature_error).map_or(Ok(()), Err)
 }
 
 fn quota(entry: &EntryData) -> QuotaEntry {

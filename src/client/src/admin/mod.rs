@@ -1,5 +1,5 @@
-//! The admin client. Serves kafka-topics, kafka-configs, kafka-consumer-groups and their kin; invariant: each call is
-//! answered by exactly one event, at its time-out at the latest.
+//! The admin client, used by kafka-topics, kafka-configs, kafka-consumer-groups and similar tools. Each call completes with
+//! exactly one event, no later than its timeout.
 
 mod body;
 mod call;
@@ -45,17 +45,17 @@ pub use crate::compat::Each;
 
 /// An admin client inside a process (Kafka's `KafkaAdminClient`).
 ///
-/// The owner gives it every [`Input`] (`handle`), then lets it work (`poll`), then takes events and log lines.
+/// The owning process passes every [`Input`] to `handle`, calls `poll`, and then drains the events and log lines.
 #[derive(Clone, Debug)]
 pub struct Admin {
     network: NetworkClient,
-    /// It was given `bootstrap.controllers`: it talks to the quorum itself.
-    asks_controllers: bool,
+    /// Whether `bootstrap.controllers` is set, so that the client connects directly to the controllers.
+    uses_bootstrap_controllers: bool,
     refresh: Refresh,
     operations: BTreeMap<CallId, Operation>,
-    /// Calls that wait for a node or for their next try.
+    /// Calls that are waiting for a node or for a retry.
     pending: Vec<Call>,
-    /// By the network's number: the node and the call.
+    /// In-flight calls and their node IDs, keyed by request tag.
     in_flight: BTreeMap<u64, (i32, Call)>,
     retry: Backoff,
     retries: i64,
@@ -69,7 +69,7 @@ pub struct Admin {
 }
 
 impl Admin {
-    /// An admin client with these settings (Kafka's names). Nothing happens before the first call.
+    /// Creates an admin client from Kafka configuration properties. It does not connect until the first call.
     ///
     /// # Errors
     /// `ConfigException` for a bad value; `KafkaException: Failed to create new KafkaAdminClient` with a cause for
@@ -95,13 +95,13 @@ impl Admin {
             let outer = JavaError::new("org.apache.kafka.common.KafkaException", failure);
             return Err(outer.caused_by(JavaError::config(text)));
         }
-        let (nodes, asks_controllers) = common.admin_bootstrap(&settings, resolver, failure)?;
+        let (nodes, uses_bootstrap_controllers) = common.admin_bootstrap(&settings, resolver, failure)?;
         let client_id = settings.text("client.id").filter(|id| !id.is_empty()).unwrap_or("adminclient-1");
         let log = Log::new(format!("[AdminClient clientId={client_id}] "));
         let network = NetworkClient::new(common.network(client_id, 1, false), common.metadata(nodes, true), log);
         Ok(Admin {
             network,
-            asks_controllers,
+            uses_bootstrap_controllers,
             refresh: Refresh::default(),
             operations: BTreeMap::new(),
             pending: Vec::new(),
@@ -118,12 +118,12 @@ impl Admin {
         })
     }
 
-    /// Asks; answered by one [`AdminEvent`] within `default.api.timeout.ms`.
+    /// Starts a call, which completes with one [`AdminEvent`] within `default.api.timeout.ms`.
     pub fn call(&mut self, cx: &mut Context<'_>, request: AdminRequest) -> CallId {
         self.call_within(cx, request, None)
     }
 
-    /// Asks with a time-out of its own, in milliseconds (`AbstractOptions.timeoutMs`).
+    /// Starts a call with its own timeout in milliseconds (`AbstractOptions.timeoutMs`).
     pub fn call_within(&mut self, cx: &mut Context<'_>, request: AdminRequest, timeout_ms: Option<u64>) -> CallId {
         let id = CallId(self.next_call);
         self.next_call += 1;
@@ -132,7 +132,7 @@ impl Admin {
         id
     }
 
-    /// Closes the connections; calls that are not answered never will be.
+    /// Closes the connections. Pending calls never complete.
     pub fn close(&mut self, cx: &mut Context<'_>) {
         self.network.close(cx);
         self.operations.clear();
@@ -141,12 +141,12 @@ impl Admin {
         self.wakeup = None;
     }
 
-    /// Takes an input; true if it was for one of its connections. `Wake` may be passed too.
+    /// Handles an input, which may be `Wake`. Returns true if it belongs to one of this client's connections.
     pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> bool {
         self.network.handle(cx, input)
     }
 
-    /// Does what is due; to be called after each input and each call.
+    /// Performs pending work. Call this after each input and each API call.
     pub fn poll(&mut self, cx: &mut Context<'_>) {
         loop {
             self.advance(cx);
@@ -156,12 +156,12 @@ impl Admin {
         }
     }
 
-    /// When `poll` wants to be called at the latest.
+    /// The latest time at which `poll` must be called again.
     pub fn next_wakeup(&self) -> Option<Time> {
         self.wakeup
     }
 
-    /// The brokers that it knows. Bootstrap servers have negative ids.
+    /// The known brokers. Bootstrap servers have negative IDs.
     pub fn brokers(&self) -> Vec<&crate::Node> {
         self.network.metadata.nodes.values().collect()
     }

@@ -1,26 +1,25 @@
-//! When the admin client asks for its own metadata. Serves the engine; invariant: one question at a time (Kafka's
-//! `AdminMetadataManager`).
+//! Schedules the admin client's metadata refreshes (Kafka's `AdminMetadataManager`). Only one refresh runs at a time.
 
 use crate::JavaError;
 use ottla_world::Time;
 
-/// The state of the metadata.
+/// The metadata refresh state.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Refresh {
-    /// Asked for as soon as the back-off allows.
+    /// Whether to refresh as soon as the backoff allows.
     pub(super) wanted: bool,
-    /// On its way.
+    /// Whether a refresh is in progress.
     pub(super) pending: bool,
-    /// When they are too old.
+    /// When the current metadata expires.
     pub(super) expires: Time,
-    /// Not to be asked for before.
+    /// The earliest time for the next attempt.
     pub(super) retry_at: Time,
-    /// Why they never will be had.
+    /// The fatal error that prevents fetching metadata, if any.
     pub(super) fatal: Option<JavaError>,
 }
 
 impl Refresh {
-    /// When to ask next.
+    /// The time of the next refresh.
     pub(super) fn next_at(&self) -> Time {
         let wanted = if self.wanted { Time::ZERO } else { self.expires };
         wanted.max(self.retry_at)

@@ -1,103 +1,103 @@
-//! What can be asked of an admin client. Serves the tools; invariant: one variant a method of Kafka's `Admin`.
+//! Admin client requests, with one variant per method of Kafka's `Admin`.
 
 use crate::{OffsetAndMetadata, TopicPartition};
 use ottla_wire::scram::ScramMechanism;
 use std::collections::BTreeMap;
 use uuid::Uuid;
 
-/// Names one call: 0, 1, 2, …
+/// Identifies a call. IDs count up from 0.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct CallId(pub u64);
 
-/// A question or an order to the cluster.
+/// An admin operation and its arguments.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AdminRequest {
     /// `listTopics`.
     ListTopics {
-        /// Internal topics too.
+        /// Whether to include internal topics.
         list_internal: bool,
     },
     /// `describeTopics` by name.
     DescribeTopics {
-        /// Names.
+        /// The topic names.
         topics: Vec<String>,
     },
     /// `describeTopics` by id.
     DescribeTopicIds {
-        /// Ids.
+        /// The topic IDs.
         ids: Vec<Uuid>,
     },
     /// `createTopics`.
     CreateTopics {
-        /// What to create.
+        /// The topics to create.
         topics: Vec<NewTopic>,
-        /// Only ask whether it could be done.
+        /// Validates the request without applying it.
         validate_only: bool,
     },
     /// `deleteTopics` by name.
     DeleteTopics {
-        /// Names.
+        /// The topic names.
         topics: Vec<String>,
     },
     /// `createPartitions`.
     CreatePartitions {
-        /// By topic.
+        /// The new partitions of each topic.
         topics: BTreeMap<String, NewPartitions>,
-        /// Only ask whether it could be done.
+        /// Validates the request without applying it.
         validate_only: bool,
     },
     /// `describeConfigs`.
     DescribeConfigs {
-        /// Of what.
+        /// The resources to describe.
         resources: Vec<ConfigResource>,
-        /// With the levels below each value.
+        /// Whether to include each setting's synonyms.
         include_synonyms: bool,
-        /// With the documentation of each setting.
+        /// Whether to include each setting's documentation.
         include_documentation: bool,
     },
     /// `incrementalAlterConfigs`.
     IncrementalAlterConfigs {
-        /// What to change.
+        /// The changes for each resource.
         changes: Vec<(ConfigResource, Vec<AlterConfigOp>)>,
-        /// Only ask whether it could be done.
+        /// Validates the request without applying it.
         validate_only: bool,
     },
     /// `listOffsets`.
     ListOffsets {
-        /// Which offset of which partition.
+        /// The offset to look up for each partition.
         partitions: BTreeMap<TopicPartition, OffsetSpec>,
-        /// The latest offset is the last stable one.
+        /// Whether to return the last stable offset as the latest offset.
         read_committed: bool,
     },
     /// `electLeaders`.
     ElectLeaders {
-        /// Which kind.
+        /// The election type.
         election_type: ElectionType,
-        /// For which partitions; all if `None`.
+        /// The partitions, or `None` for all.
         partitions: Option<Vec<TopicPartition>>,
     },
     /// `listPartitionReassignments`.
     ListPartitionReassignments {
-        /// For which partitions; all if `None`.
+        /// The partitions, or `None` for all.
         partitions: Option<Vec<TopicPartition>>,
     },
     /// `alterPartitionReassignments`.
     AlterPartitionReassignments {
-        /// The replicas wanted; `None` cancels.
+        /// The target replicas. `None` cancels the reassignment.
         reassignments: BTreeMap<TopicPartition, Option<Vec<i32>>>,
     },
     /// `describeCluster`.
     DescribeCluster {
-        /// Fenced brokers too.
+        /// Whether to include fenced brokers.
         include_fenced_brokers: bool,
     },
     /// `listGroups` (and `listConsumerGroups`).
     ListGroups {
-        /// Only in these states; all if empty.
+        /// Filters by group state, unless empty.
         states: Vec<String>,
-        /// Only of these types; all if empty.
+        /// Filters by group type, unless empty.
         types: Vec<String>,
-        /// Only with these protocol types (`consumer`, `share`, empty text); all if empty.
+        /// Filters by protocol type (`consumer`, `share` or `""`), unless empty.
         protocol_types: Vec<String>,
     },
     /// `describeConsumerGroups`.
@@ -109,7 +109,7 @@ pub enum AdminRequest {
     ListConsumerGroupOffsets {
         /// The group.
         group: String,
-        /// Of which partitions; all committed ones if `None`.
+        /// The partitions, or `None` for all that have a committed offset.
         partitions: Option<Vec<TopicPartition>>,
         /// Wait for open transactions.
         require_stable: bool,
@@ -118,14 +118,14 @@ pub enum AdminRequest {
     AlterConsumerGroupOffsets {
         /// The group.
         group: String,
-        /// The positions.
+        /// The offsets to commit.
         offsets: BTreeMap<TopicPartition, OffsetAndMetadata>,
     },
     /// `deleteConsumerGroupOffsets`.
     DeleteConsumerGroupOffsets {
         /// The group.
         group: String,
-        /// Of which partitions.
+        /// The partitions whose offsets are deleted.
         partitions: Vec<TopicPartition>,
     },
     /// `deleteConsumerGroups`.
@@ -138,7 +138,7 @@ pub enum AdminRequest {
         /// Group ids.
         groups: Vec<String>,
     },
-    /// `listShareGroupOffsets`, of all partitions.
+    /// `listShareGroupOffsets` for all partitions.
     ListShareGroupOffsets {
         /// The group.
         group: String,
@@ -147,14 +147,14 @@ pub enum AdminRequest {
     AlterShareGroupOffsets {
         /// The group.
         group: String,
-        /// Where it is to begin.
+        /// The new start offsets.
         offsets: BTreeMap<TopicPartition, i64>,
     },
     /// `deleteShareGroupOffsets`.
     DeleteShareGroupOffsets {
         /// The group.
         group: String,
-        /// Of which topics.
+        /// The topics whose offsets are deleted.
         topics: Vec<String>,
     },
     /// `deleteShareGroups`.
@@ -164,38 +164,38 @@ pub enum AdminRequest {
     },
     /// `deleteRecords`.
     DeleteRecords {
-        /// All below this offset; -1 is the high watermark.
+        /// Records below these offsets are deleted. -1 means the high watermark.
         before: BTreeMap<TopicPartition, i64>,
     },
-    /// `alterReplicaLogDirs`, of one broker.
+    /// `alterReplicaLogDirs` for one broker.
     AlterReplicaLogDirs {
-        /// Which broker.
+        /// The broker ID.
         broker: i32,
-        /// The directories its replicas are to have.
+        /// The target log directory of each replica.
         dirs: BTreeMap<TopicPartition, String>,
     },
     /// `describeLogDirs`.
     DescribeLogDirs {
-        /// Of which brokers.
+        /// The broker IDs.
         brokers: Vec<i32>,
     },
     /// `describeMetadataQuorum`.
     DescribeMetadataQuorum,
     /// `describeFeatures`.
     DescribeFeatures {
-        /// The node to ask; none for any.
+        /// The node to query, or `None` for any.
         node: Option<i32>,
     },
     /// `updateFeatures`.
     UpdateFeatures {
-        /// Feature, level, and whether it may rise (1), fall safely (2) or fall at any price (3).
+        /// The feature, level and upgrade type: 1 upgrade, 2 safe downgrade, 3 unsafe downgrade.
         updates: Vec<(String, i16, i8)>,
-        /// Only ask whether it could be done.
+        /// Validates the request without applying it.
         validate_only: bool,
     },
     /// `unregisterBroker`.
     UnregisterBroker {
-        /// Its id.
+        /// The broker ID.
         broker: i32,
     },
     /// `removeRaftVoter`.
@@ -207,56 +207,56 @@ pub enum AdminRequest {
     },
     /// `describeClientQuotas`.
     DescribeClientQuotas {
-        /// Types of entities (`user`, `client-id`, `ip`) and which of them.
+        /// A filter for each entity type (`user`, `client-id`, `ip`).
         components: Vec<(String, QuotaMatch)>,
-        /// Only entities of just these types.
+        /// Whether to exclude entities that have other types as well.
         strict: bool,
     },
     /// `alterClientQuotas` of one entity.
     AlterClientQuotas {
-        /// Types and names; no name is the default.
+        /// Entity types and names. `None` selects the default entity.
         entity: Vec<(String, Option<String>)>,
-        /// Keys and the bits of their values; `None` takes a quota away.
+        /// Quota keys and values, as `f64` bits. `None` removes the quota.
         ops: Vec<(String, Option<u64>)>,
     },
     /// `describeUserScramCredentials`.
     DescribeUserScramCredentials {
-        /// Whose; of all users if none is named.
+        /// The users to describe, or all users if empty.
         users: Vec<String>,
     },
     /// `alterUserScramCredentials` of one user.
     AlterUserScramCredentials {
-        /// Whose.
+        /// The user name.
         user: String,
-        /// What is taken away.
+        /// The mechanisms whose credentials are deleted.
         deletions: Vec<ScramMechanism>,
-        /// What is set.
+        /// The credentials to add or replace.
         upsertions: Vec<NewCredential>,
     },
     /// `listConfigResources`.
     ListConfigResources {
-        /// Of which types.
+        /// The resource types to list.
         types: Vec<ConfigResourceType>,
     },
-    /// `describeAcls`, all of them.
+    /// `describeAcls` without a filter.
     DescribeAcls,
     /// `createAcls`.
     CreateAcls {
-        /// What to allow or deny.
+        /// The ACLs to create.
         bindings: Vec<AclBinding>,
     },
     /// `deleteAcls`.
     DeleteAcls {
-        /// What to take back.
+        /// The ACLs to delete.
         bindings: Vec<AclBinding>,
     },
-    /// `listTransactions`, of every broker.
+    /// `listTransactions`, sent to every broker.
     ListTransactions {
-        /// Only those that began longer ago, in milliseconds.
+        /// Lists only transactions that have been running longer than this.
         running_longer_than_ms: Option<i64>,
-        /// Only those of these producers, if any are named.
+        /// Filters by producer ID, unless empty.
         producer_ids: Vec<i64>,
-        /// Only ids that match this expression.
+        /// Lists only transactional IDs that match this regular expression.
         pattern: Option<String>,
     },
     /// `describeTransactions`.
@@ -266,42 +266,42 @@ pub enum AdminRequest {
     },
     /// `describeProducers`.
     DescribeProducers {
-        /// Of these partitions.
+        /// The partitions to describe.
         partitions: Vec<TopicPartition>,
-        /// As this broker knows them, else as the leaders do.
+        /// The broker to query, or `None` for each partition's leader.
         broker: Option<i32>,
     },
-    /// `abortTransaction`: a marker past the coordinator.
+    /// `abortTransaction`: writes an abort marker directly, bypassing the coordinator.
     AbortTransaction {
-        /// Where the transaction is open.
+        /// The partition with the open transaction.
         partition: TopicPartition,
-        /// Whose it is.
+        /// The producer ID.
         producer_id: i64,
         /// The producer's epoch.
         producer_epoch: i16,
-        /// The epoch of the coordinator that would write it.
+        /// The coordinator epoch to write in the marker.
         coordinator_epoch: i32,
     },
-    /// `fenceProducers`: what they have open is aborted.
+    /// `fenceProducers`, which also aborts their open transactions.
     FenceProducers {
         /// Transactional ids.
         ids: Vec<String>,
-        /// The time-out of transactions that the ids get with it, in milliseconds.
+        /// The transaction timeout sent in InitProducerId.
         timeout_ms: i32,
     },
-    /// What a broker speaks (`NodeApiVersions`).
+    /// Lists the API versions that a broker supports (`NodeApiVersions`).
     ApiVersions {
-        /// Which.
+        /// The broker ID.
         broker: i32,
     },
 }
 
-/// A password as it is sent: salted.
+/// A SCRAM credential with a salted password.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NewCredential {
-    /// How it is hashed.
+    /// The SCRAM mechanism.
     pub mechanism: ScramMechanism,
-    /// How often.
+    /// The iteration count.
     pub iterations: i32,
     /// Random bytes.
     pub salt: Vec<u8>,
@@ -309,27 +309,27 @@ pub struct NewCredential {
     pub salted_password: Vec<u8>,
 }
 
-/// Which entities of a type a quota is for.
+/// A filter on the name of a quota entity.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum QuotaMatch {
-    /// The one of this name.
+    /// Matches this name.
     Exact(String),
-    /// The default.
+    /// Matches the default entity.
     Default,
-    /// All.
+    /// Matches any entity.
     Any,
 }
 
-/// Who may do what with what, in Kafka's codes.
+/// An ACL binding, using Kafka's numeric codes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct AclBinding {
     /// `ResourceType`: 2 topic, 3 group, 4 cluster, 5 transactional id, 6 delegation token.
     pub resource_type: i8,
-    /// Its name.
+    /// The resource name.
     pub resource_name: String,
     /// `PatternType`: 3 literal, 4 prefixed.
     pub pattern_type: i8,
-    /// Such as `User:alice`.
+    /// The principal, such as `User:alice`.
     pub principal: String,
     /// `*` for every host.
     pub host: String,
@@ -342,28 +342,28 @@ pub struct AclBinding {
 /// A topic to be created.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct NewTopic {
-    /// Its name.
+    /// The topic name.
     pub name: String,
-    /// Partitions; the broker's default if `None`.
+    /// The partition count, or `None` for the broker's default.
     pub partitions: Option<i32>,
-    /// Replicas of each; the broker's default if `None`.
+    /// The replication factor, or `None` for the broker's default.
     pub replication_factor: Option<i16>,
-    /// Replicas by partition, instead of the two above.
+    /// An explicit replica assignment, used instead of the two fields above.
     pub assignments: BTreeMap<i32, Vec<i32>>,
-    /// Settings.
+    /// The topic configuration.
     pub configs: BTreeMap<String, String>,
 }
 
 /// More partitions for a topic.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct NewPartitions {
-    /// How many there shall be.
+    /// The new total number of partitions.
     pub total_count: i32,
-    /// Replicas of the new ones, if given.
+    /// An optional replica assignment for the new partitions.
     pub assignments: Option<Vec<Vec<i32>>>,
 }
 
-/// What has settings.
+/// The type of a configurable resource.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ConfigResourceType {
     /// A topic.
@@ -391,12 +391,12 @@ impl ConfigResourceType {
     }
 }
 
-/// One thing with settings.
+/// A configurable resource.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct ConfigResource {
-    /// What it is.
+    /// The resource type.
     pub resource_type: ConfigResourceType,
-    /// Its name.
+    /// The resource name.
     pub name: String,
 }
 
@@ -415,37 +415,37 @@ impl ConfigResource {
 /// One change of a setting.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AlterConfigOp {
-    /// Set it.
+    /// Sets the value.
     Set(String, String),
-    /// Back to its default.
+    /// Resets the value to its default.
     Delete(String),
-    /// Add to a list.
+    /// Appends to a list value.
     Append(String, String),
-    /// Take from a list.
+    /// Removes from a list value.
     Subtract(String, String),
 }
 
-/// Which offset (Kafka's `OffsetSpec`).
+/// The offset to look up (Kafka's `OffsetSpec`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OffsetSpec {
-    /// The end.
+    /// The end offset.
     Latest,
-    /// The log start.
+    /// The log start offset.
     Earliest,
-    /// Of the record with the largest time stamp.
+    /// The offset of the record with the largest timestamp.
     MaxTimestamp,
-    /// The first one on the broker's own disk.
+    /// The first offset on the broker's local disk.
     EarliestLocal,
-    /// The last one in tiered storage.
+    /// The last offset in tiered storage.
     LatestTiered,
-    /// The first one not in tiered storage.
+    /// The first offset not yet uploaded to tiered storage.
     EarliestPendingUpload,
-    /// The first at or after this time, in milliseconds since 1970.
+    /// The first offset at or after this Unix timestamp, in milliseconds.
     Timestamp(i64),
 }
 
 impl OffsetSpec {
-    /// The time stamp that stands for it in ListOffsets.
+    /// The value of the timestamp field in a ListOffsets request.
     pub const fn timestamp(self) -> i64 {
         match self {
             OffsetSpec::Latest => -1,
@@ -459,11 +459,11 @@ impl OffsetSpec {
     }
 }
 
-/// Kinds of elections.
+/// The type of a leader election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ElectionType {
-    /// Back to the first replica.
+    /// Elects the preferred (first) replica.
     Preferred,
-    /// To any live replica, though records may be lost.
+    /// Elects any live replica, even if records may be lost.
     Unclean,
 }

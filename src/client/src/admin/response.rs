@@ -1,140 +1,139 @@
-//! What an admin client answers. Serves the tools; invariant: one variant a question, and what has an error of its own in
-//! Kafka's `Admin` (a topic, a partition, a group) has its own `Result` here.
+//! Admin client results. Where Kafka's `Admin` reports errors per topic, partition or group, each has its own `Result`.
 
 use crate::{CallId, ConfigResource, JavaError, Node, OffsetAndMetadata, TopicPartition};
 use ottla_wire::scram::ScramMechanism;
 use std::collections::{BTreeMap, BTreeSet};
 use uuid::Uuid;
 
-/// The end of one call.
+/// The completion of a call.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AdminEvent {
-    /// Which call.
+    /// The call's ID.
     pub call: CallId,
-    /// The answer, or why the whole call failed.
+    /// The response, or the error that failed the whole call.
     pub result: Result<AdminResponse, JavaError>,
 }
 
-/// An answer, or the error of this one thing.
+/// A separate result for each key.
 pub type ResultMap<K, V> = BTreeMap<K, Result<V, JavaError>>;
 
-/// Answers, each to the request of the same name.
+/// The response to an admin request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AdminResponse {
-    /// By name.
+    /// Topic listings by name.
     Topics(BTreeMap<String, TopicListing>),
-    /// By name.
+    /// Topic descriptions by name.
     TopicDescriptions(ResultMap<String, TopicDescription>),
-    /// By id.
+    /// Topic descriptions by ID.
     TopicDescriptionsById(ResultMap<Uuid, TopicDescription>),
-    /// By name.
+    /// The result for each topic.
     TopicsCreated(ResultMap<String, CreatedTopic>),
-    /// By name.
+    /// The result for each topic.
     TopicsDeleted(ResultMap<String, ()>),
-    /// By topic.
+    /// The result for each topic.
     PartitionsCreated(ResultMap<String, ()>),
-    /// By resource.
+    /// The configuration of each resource.
     Configs(ResultMap<ConfigResource, Vec<ConfigEntry>>),
-    /// By resource.
+    /// The result for each resource.
     ConfigsAltered(ResultMap<ConfigResource, ()>),
-    /// By partition.
+    /// The offset of each partition.
     Offsets(ResultMap<TopicPartition, ListedOffset>),
-    /// By partition; those that needed no election are errors (`ElectionNotNeededException`), but absent when all
-    /// partitions were asked for.
+    /// The result for each partition. A partition that needed no election has an `ElectionNotNeededException`, or is omitted if
+    /// the request was for all partitions.
     LeadersElected(ResultMap<TopicPartition, ()>),
-    /// Those that are being moved.
+    /// The reassignments in progress.
     Reassignments(BTreeMap<TopicPartition, PartitionReassignment>),
-    /// By partition.
+    /// The result for each partition.
     ReassignmentsAltered(ResultMap<TopicPartition, ()>),
     /// The cluster.
     Cluster(ClusterDescription),
-    /// The groups in the brokers' order, and the errors of brokers that could not be asked.
+    /// The groups, and the errors from brokers that failed to list theirs.
     Groups {
         /// Groups.
         groups: Vec<GroupListing>,
         /// Errors.
         errors: Vec<JavaError>,
     },
-    /// By group.
+    /// The description of each group.
     GroupDescriptions(ResultMap<String, GroupDescription>),
-    /// Committed offsets by partition; `None` where nothing is committed (only for partitions asked for).
+    /// Committed offsets by partition. An explicitly requested partition without one maps to `None`.
     GroupOffsets(BTreeMap<TopicPartition, Option<OffsetAndMetadata>>),
-    /// By partition.
+    /// The result for each partition.
     GroupOffsetsAltered(ResultMap<TopicPartition, ()>),
-    /// By partition.
+    /// The result for each partition.
     GroupOffsetsDeleted(ResultMap<TopicPartition, ()>),
-    /// By group.
+    /// The result for each group.
     GroupsDeleted(ResultMap<String, ()>),
-    /// Where a share group stands, by partition; `None` where nobody has read.
+    /// A share group's offsets by partition, or `None` if the partition has no start offset yet.
     SharePositions(BTreeMap<TopicPartition, Option<SharePosition>>),
-    /// By topic.
+    /// The result for each topic.
     ShareGroupOffsetsDeleted(ResultMap<String, ()>),
-    /// By partition: the new log start.
+    /// The new log start offset of each partition.
     RecordsDeleted(ResultMap<TopicPartition, i64>),
-    /// By partition.
+    /// The result for each partition.
     ReplicaLogDirsAltered(ResultMap<TopicPartition, ()>),
-    /// By broker: directories by path.
+    /// Each broker's log directories, keyed by path.
     LogDirs(ResultMap<i32, BTreeMap<String, LogDir>>),
     /// The controllers' quorum.
     Quorum(QuorumInfo),
     /// The cluster's features.
     Features(FeatureMetadata),
-    /// By feature.
+    /// The result for each feature.
     FeaturesUpdated(ResultMap<String, ()>),
     /// Entities with their quotas.
     ClientQuotas(Vec<QuotaEntry>),
-    /// How users' passwords are hashed: mechanism and iterations, in the order of the answer; users who have none are left out.
+    /// Each user's SCRAM mechanisms and iteration counts, in response order. Users without credentials are omitted.
     Credentials(Vec<(String, Vec<(ScramMechanism, i32)>)>),
-    /// What has settings.
+    /// The configurable resources.
     ConfigResources(Vec<ConfigResource>),
-    /// By broker.
+    /// The transactions on each broker.
     Transactions(ResultMap<i32, Vec<TransactionListing>>),
-    /// By transactional id.
+    /// The description of each transactional ID.
     TransactionDescriptions(ResultMap<String, TransactionDescription>),
-    /// By partition: the producers that wrote there lately.
+    /// The active producers of each partition.
     Producers(ResultMap<TopicPartition, Vec<ProducerState>>),
-    /// By partition.
+    /// The result for each partition.
     TransactionAborted(ResultMap<TopicPartition, ()>),
-    /// By transactional id.
+    /// The result for each transactional ID.
     ProducersFenced(ResultMap<String, ()>),
     /// API keys with their lowest and highest versions.
     ApiVersions(Vec<(i16, i16, i16)>),
-    /// It is done.
+    /// The operation succeeded and returns no data.
     Done,
 }
 
 /// An entity with its quotas.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QuotaEntry {
-    /// Types and names; no name is the default.
+    /// Entity types and names. `None` means the default entity.
     pub entity: Vec<(String, Option<String>)>,
-    /// Keys and the bits of their values.
+    /// Quota values by key, as `f64` bits.
     pub values: BTreeMap<String, u64>,
 }
 
-/// A topic in a list.
+/// An entry returned by `listTopics`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TopicListing {
     /// Its id.
     pub id: Uuid,
-    /// Whether Kafka uses it for itself.
+    /// Whether this is an internal topic.
     pub is_internal: bool,
 }
 
-/// A topic in full.
+/// A topic's description.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TopicDescription {
     /// Its name.
     pub name: String,
     /// Its id.
     pub id: Uuid,
-    /// Whether Kafka uses it for itself.
+    /// Whether this is an internal topic.
     pub is_internal: bool,
     /// Its partitions by number.
     pub partitions: Vec<PartitionDescription>,
 }
 
-/// A partition in full.
+/// A partition's leader and replicas.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PartitionDescription {
     /// Its number.
@@ -143,41 +142,41 @@ pub struct PartitionDescription {
     pub leader: Option<i32>,
     /// Its replicas, in order of preference.
     pub replicas: Vec<i32>,
-    /// The in-sync ones, in the controller's order.
+    /// The in-sync replicas, in the controller's order.
     pub isr: Vec<i32>,
-    /// Eligible leader replicas, if the broker says so.
+    /// The eligible leader replicas, if the broker reports them.
     pub elr: Option<Vec<i32>>,
-    /// Last known eligible leader replicas, if the broker says so.
+    /// The last known eligible leader replicas, if the broker reports them.
     pub last_known_elr: Option<Vec<i32>>,
     /// Replicas that are not online.
     pub offline: Vec<i32>,
 }
 
-/// What became of a new topic.
+/// A newly created topic.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CreatedTopic {
     /// Its id.
     pub id: Uuid,
-    /// How many partitions it got.
+    /// The partition count.
     pub partitions: i32,
-    /// How many replicas each got.
+    /// The replication factor.
     pub replication_factor: i16,
 }
 
-/// A setting as it stands.
+/// A setting and its current value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ConfigEntry {
     /// Its name.
     pub name: String,
     /// Its value; hidden if sensitive.
     pub value: Option<String>,
-    /// Which level it is from.
+    /// The source of the value.
     pub source: ConfigSource,
     /// Cannot be changed while the broker runs.
     pub is_read_only: bool,
-    /// Its value is not told.
+    /// Whether the value is sensitive and therefore hidden.
     pub is_sensitive: bool,
-    /// The levels it could be from, highest first, if asked for: name, value, level.
+    /// The synonyms (name, value, source) in order of precedence, if requested.
     pub synonyms: Vec<(String, Option<String>, ConfigSource)>,
     /// The type's code (1 boolean, 2 string, 3 int, 4 short, 5 long, 6 double, 7 list, 8 class, 9 password).
     pub config_type: i8,
@@ -185,7 +184,7 @@ pub struct ConfigEntry {
     pub documentation: Option<String>,
 }
 
-/// The level a setting is from.
+/// The source of a configuration value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ConfigSource {
     /// Set for this topic.
@@ -194,7 +193,7 @@ pub enum ConfigSource {
     DynamicBroker,
     /// Set for all brokers while they run.
     DynamicDefaultBroker,
-    /// From the broker's file.
+    /// Set in the broker's properties file.
     StaticBroker,
     /// Built in.
     Default,
@@ -204,12 +203,12 @@ pub enum ConfigSource {
     ClientMetrics,
     /// Set for this group.
     Group,
-    /// Something newer.
+    /// A source that this client does not recognize.
     Unknown,
 }
 
 impl ConfigSource {
-    /// By Kafka's code in DescribeConfigs.
+    /// Converts the source code of a DescribeConfigs response.
     pub const fn from_code(code: i8) -> ConfigSource {
         match code {
             1 => ConfigSource::DynamicTopic,
@@ -240,7 +239,7 @@ impl ConfigSource {
     }
 }
 
-/// An offset that was asked for.
+/// An offset returned by `listOffsets`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ListedOffset {
     /// The offset; -1 if there is none.
@@ -251,14 +250,14 @@ pub struct ListedOffset {
     pub leader_epoch: Option<i32>,
 }
 
-/// A partition on the move.
+/// A reassignment in progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PartitionReassignment {
-    /// All replicas now.
+    /// The current replicas.
     pub replicas: Vec<i32>,
-    /// Those that come.
+    /// The replicas being added.
     pub adding: Vec<i32>,
-    /// Those that go.
+    /// The replicas being removed.
     pub removing: Vec<i32>,
 }
 
@@ -267,40 +266,40 @@ pub struct PartitionReassignment {
 pub struct ClusterDescription {
     /// Its id.
     pub cluster_id: String,
-    /// The broker that answers for the controller, if known.
+    /// The node reported as the controller, if known.
     pub controller: Option<Node>,
     /// Its brokers.
     pub nodes: Vec<Node>,
 }
 
-/// Where a share group stands in a partition (`SharePartitionOffsetInfo`).
+/// A share group's progress in a partition (`SharePartitionOffsetInfo`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SharePosition {
-    /// The first record that is not done with.
+    /// The offset of the first record whose delivery is not complete.
     pub start_offset: i64,
     /// The leader epoch of the partition.
     pub leader_epoch: Option<i32>,
-    /// How many records are not done with; `None` if the brokers can't tell.
+    /// The number of records whose delivery is not complete, if the broker reports it.
     pub lag: Option<i64>,
 }
 
-/// A transactional id in a list.
+/// An entry returned by `listTransactions`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TransactionListing {
     /// The id.
     pub transactional_id: String,
     /// Its producer.
     pub producer_id: i64,
-    /// Such as `Ongoing`.
+    /// The transaction state, such as `Ongoing`.
     pub state: String,
 }
 
-/// A transactional id in full.
+/// The description of a transactional ID.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TransactionDescription {
     /// The broker that coordinates it.
     pub coordinator_id: i32,
-    /// Such as `Ongoing`.
+    /// The transaction state, such as `Ongoing`.
     pub state: String,
     /// Its producer.
     pub producer_id: i64,
@@ -310,11 +309,11 @@ pub struct TransactionDescription {
     pub timeout_ms: i32,
     /// When the transaction began, in milliseconds since 1970.
     pub start_ms: Option<i64>,
-    /// Where it has written.
+    /// The partitions in the transaction.
     pub partitions: BTreeSet<TopicPartition>,
 }
 
-/// A producer as a partition knows it.
+/// A producer's state in one partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ProducerState {
     /// Its id.
@@ -323,15 +322,15 @@ pub struct ProducerState {
     pub producer_epoch: i32,
     /// The sequence of its last record, -1 for none in this epoch.
     pub last_sequence: i32,
-    /// When it wrote last, in milliseconds since 1970.
+    /// The Unix timestamp of its last write, in milliseconds.
     pub last_timestamp_ms: i64,
     /// The epoch of the coordinator that wrote its last marker.
     pub coordinator_epoch: Option<i32>,
-    /// Where its open transaction begins.
+    /// The first offset of its open transaction.
     pub transaction_start_offset: Option<i64>,
 }
 
-/// A group in a list.
+/// An entry returned by `listGroups`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GroupListing {
     /// Its id.
@@ -344,7 +343,7 @@ pub struct GroupListing {
     pub group_type: String,
 }
 
-/// A group in full.
+/// A group's description.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GroupDescription {
     /// Its id.
@@ -376,20 +375,20 @@ pub struct MemberDescription {
     pub client_id: String,
     /// Its host, such as `/127.0.0.1`.
     pub host: String,
-    /// What it reads.
+    /// The current assignment.
     pub assignment: BTreeSet<TopicPartition>,
-    /// What it shall read (new protocol only).
+    /// The target assignment (new protocol only).
     pub target_assignment: Option<BTreeSet<TopicPartition>>,
     /// Its epoch (new protocol only).
     pub member_epoch: Option<i32>,
-    /// Whether it speaks the new protocol in a group that is being upgraded.
+    /// Whether the member uses the new protocol in a group that is being upgraded.
     pub upgraded: Option<bool>,
 }
 
-/// A directory of a broker.
+/// A broker's log directory.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogDir {
-    /// Why it can't be used.
+    /// The error, if the directory is unusable.
     pub error: Option<JavaError>,
     /// Size and lag of each replica, and whether it is a future one.
     pub replicas: BTreeMap<TopicPartition, ReplicaInfo>,
@@ -402,11 +401,11 @@ pub struct LogDir {
 /// A replica in a directory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ReplicaInfo {
-    /// Bytes.
+    /// The log size in bytes.
     pub size_bytes: i64,
-    /// Offsets behind.
+    /// The replica's lag in offsets.
     pub offset_lag: i64,
-    /// Being moved here from another directory.
+    /// Whether this is a future replica, being moved here from another directory.
     pub is_future: bool,
 }
 
@@ -417,13 +416,13 @@ pub struct QuorumInfo {
     pub leader_id: i32,
     /// The leader's epoch.
     pub leader_epoch: i64,
-    /// Committed up to here.
+    /// The high watermark of the metadata log.
     pub high_watermark: i64,
-    /// Those who vote.
+    /// The voters.
     pub voters: Vec<QuorumReplica>,
-    /// Those who follow.
+    /// The observers, which replicate the log but do not vote.
     pub observers: Vec<QuorumReplica>,
-    /// Where the voters listen: id, then listener, host and port of each endpoint.
+    /// Each voter's endpoints (listener, host, port), keyed by node ID.
     pub nodes: BTreeMap<i32, Vec<(String, String, u16)>>,
 }
 
@@ -445,10 +444,10 @@ pub struct QuorumReplica {
 /// The cluster's features.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FeatureMetadata {
-    /// Levels in force by feature: lowest, highest.
+    /// The minimum and maximum finalized level of each feature.
     pub finalized: BTreeMap<String, (i16, i16)>,
-    /// The epoch of that.
+    /// The epoch of the finalized features.
     pub finalized_epoch: Option<i64>,
-    /// Levels the broker could do: lowest, highest.
+    /// The minimum and maximum supported level of each feature.
     pub supported: BTreeMap<String, (i16, i16)>,
 }

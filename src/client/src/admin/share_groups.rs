@@ -1,9 +1,9 @@
-//! Share groups: described, and where they stand (Kafka's `DescribeShareGroupsHandler`, `ListShareGroupOffsetsHandler` and their kin).
-//! Serves the calls to coordinators; invariant: each group, topic or partition has one answer.
+//! Admin calls that describe share groups and manage their offsets (Kafka's `DescribeShareGroupsHandler`,
+//! `ListShareGroupOffsetsHandler` and related handlers).
 
 use super::Admin;
 use super::body::Body;
-use super::call::{Answered, Call, CallError};
+use super::call::{Call, CallError, CallResult};
 use super::describe::{coordinator, insert};
 use super::request::AdminRequest;
 use super::response::{AdminResponse, GroupDescription, MemberDescription, SharePosition};
@@ -23,17 +23,17 @@ use ottla_wire::{
 };
 use std::collections::BTreeMap;
 
-/// The request to a coordinator, if the question is about share groups.
-pub(super) fn ask(request: &AdminRequest, ids: &[String]) -> Option<Body> {
+/// Builds the request for a share group operation. Returns `None` for other operations.
+pub(super) fn build_request(request: &AdminRequest, ids: &[String]) -> Option<Body> {
     Some(match request {
         AdminRequest::DescribeShareGroups { .. } => {
             let ids = ids.iter().map(|id| group_id(id)).collect();
             (RequestKind::ShareGroupDescribe(ShareGroupDescribeRequest::default().with_group_ids(ids)), (1, 1))
         }
         AdminRequest::ListShareGroupOffsets { group } => {
-            let asked =
+            let requested =
                 DescribeShareGroupOffsetsRequestGroup::default().with_group_id(group_id(group)).with_topics(None);
-            let body = DescribeShareGroupOffsetsRequest::default().with_groups(vec![asked]);
+            let body = DescribeShareGroupOffsetsRequest::default().with_groups(vec![requested]);
             (RequestKind::DescribeShareGroupOffsets(body), (0, 1))
         }
         AdminRequest::AlterShareGroupOffsets { group, offsets } => {
@@ -62,7 +62,7 @@ pub(super) fn ask(request: &AdminRequest, ids: &[String]) -> Option<Body> {
     })
 }
 
-/// The errors of an answer that may concern the coordinator; none if the answer is not about share groups.
+/// The group-level error codes in a share group response. Empty for other responses.
 pub(super) fn errors(response: &ResponseKind) -> Vec<i16> {
     match response {
         ResponseKind::ShareGroupDescribe(r) => r.groups.iter().map(|group| group.error_code).collect(),
@@ -73,37 +73,41 @@ pub(super) fn errors(response: &ResponseKind) -> Vec<i16> {
     }
 }
 
-fn refused(code: i16, message: Option<&str>) -> Answered {
+fn check_fatal_error(code: i16, message: Option<&str>) -> CallResult {
     match ErrorCode::from_code(code) {
         ErrorCode::None => Ok(()),
         error => Err(CallError { retriable: false, ..CallError::from_code(error, message) }),
     }
 }
 
-fn each(code: i16, message: Option<&str>) -> Result<(), JavaError> {
+fn to_result(code: i16, message: Option<&str>) -> Result<(), JavaError> {
     JavaError::from_code(code, message).map_or(Ok(()), Err)
 }
 
-/// Reads a coordinator's answer about share groups.
-pub(super) fn answered(admin: &mut Admin, call: &Call, response: &ResponseKind) -> Answered {
+/// Handles a coordinator's response to a share group request.
+pub(super) fn handle_response(admin: &mut Admin, call: &Call, response: &ResponseKind) -> CallResult {
     match response {
-        ResponseKind::ShareGroupDescribe(r) => described(admin, call, r),
-        ResponseKind::DescribeShareGroupOffsets(r) => offsets_listed(admin, call, r)?,
+        ResponseKind::ShareGroupDescribe(r) => handle_describe_response(admin, call, r),
+        ResponseKind::DescribeShareGroupOffsets(r) => handle_offsets_response(admin, call, r)?,
         ResponseKind::AlterShareGroupOffsets(r) => {
-            refused(r.error_code, r.error_message.as_deref())?;
-            let Some((_, AdminResponse::GroupOffsetsAltered(all))) = admin.answer_of(call) else { return Ok(()) };
+            check_fatal_error(r.error_code, r.error_message.as_deref())?;
+            let Some((_, AdminResponse::GroupOffsetsAltered(all))) = admin.partial_response(call) else {
+                return Ok(());
+            };
             for topic in &r.responses {
                 for p in &topic.partitions {
                     let key = TopicPartition::new(topic.topic_name.to_string(), p.partition_index);
-                    all.insert(key, each(p.error_code, p.error_message.as_deref()));
+                    all.insert(key, to_result(p.error_code, p.error_message.as_deref()));
                 }
             }
         }
         ResponseKind::DeleteShareGroupOffsets(r) => {
-            refused(r.error_code, r.error_message.as_deref())?;
-            let Some((_, AdminResponse::ShareGroupOffsetsDeleted(all))) = admin.answer_of(call) else { return Ok(()) };
+            check_fatal_error(r.error_code, r.error_message.as_deref())?;
+            let Some((_, AdminResponse::ShareGroupOffsetsDeleted(all))) = admin.partial_response(call) else {
+                return Ok(());
+            };
             for topic in &r.responses {
-                all.insert(topic.topic_name.to_string(), each(topic.error_code, topic.error_message.as_deref()));
+                all.insert(topic.topic_name.to_string(), to_result(topic.error_code, topic.error_message.as_deref()));
             }
         }
         _ => return Err(CallError::from_code(ErrorCode::UnknownServerError, None)),
@@ -111,7 +115,7 @@ pub(super) fn answered(admin: &mut Admin, call: &Call, response: &ResponseKind) 
     Ok(())
 }
 
-fn described(admin: &mut Admin, call: &Call, response: &ShareGroupDescribeResponse) {
+fn handle_describe_response(admin: &mut Admin, call: &Call, response: &ShareGroupDescribeResponse) {
     let coordinator = coordinator(admin, call);
     for group in &response.groups {
         let id = group.group_id.to_string();
@@ -152,14 +156,14 @@ fn member(member: &Member) -> MemberDescription {
     }
 }
 
-fn offsets_listed(
+fn handle_offsets_response(
     admin: &mut Admin,
     call: &Call,
     response: &DescribeShareGroupOffsetsResponse,
 ) -> Result<(), CallError> {
     let Some(group) = response.groups.first() else { return Ok(()) };
-    refused(group.error_code, group.error_message.as_deref())?;
-    let Some((_, AdminResponse::SharePositions(all))) = admin.answer_of(call) else { return Ok(()) };
+    check_fatal_error(group.error_code, group.error_message.as_deref())?;
+    let Some((_, AdminResponse::SharePositions(all))) = admin.partial_response(call) else { return Ok(()) };
     for topic in &group.topics {
         for p in topic.partitions.iter().filter(|p| p.error_code == 0) {
             let lag = LAG.get(&p.unknown_tagged_fields);

@@ -1,13 +1,13 @@
-//! The admin client against scripted brokers: where calls go, how they are tried again, how they end.
+//! Tests the admin client's routing, retries and timeouts against scripted brokers.
 
 use super::*;
 use crate::TopicPartition;
 use crate::testing::{AdminTool, Bench, Override, Topics};
 use ottla_wire::{ApiKey, ErrorCode};
 
-fn bench(brokers: i32, say: Vec<Override>) -> Bench {
+fn bench(brokers: i32, overrides: Vec<Override>) -> Bench {
     let topics = Topics::from([("t".to_owned(), vec![1, 2]), ("u".to_owned(), vec![1, -1])]);
-    Bench::new(brokers, &topics, say)
+    Bench::new(brokers, &topics, overrides)
 }
 
 fn create(name: &str) -> AdminRequest {
@@ -65,7 +65,7 @@ fn without_a_broker_calls_time_out_waiting_for_a_node() {
 }
 
 #[test]
-fn a_call_that_nobody_answers_ends_at_its_deadline() {
+fn unanswered_call_times_out_at_its_deadline() {
     let mut bench = bench(1, vec![Override::Nothing(ApiKey::CreateTopics, 0)]);
     let pid = bench.start(AdminTool::new(&[], vec![create("new")]));
     bench.until_ms(59_000);
@@ -131,7 +131,7 @@ fn groups_are_listed_described_and_their_offsets_read() {
 }
 
 #[test]
-fn a_broker_answers_for_its_own_settings() {
+fn broker_config_is_requested_from_that_broker() {
     let mut bench = bench(2, Vec::new());
     let resources = vec![ConfigResource::broker("2"), ConfigResource::topic("t")];
     let request = AdminRequest::DescribeConfigs { resources, include_synonyms: true, include_documentation: false };
@@ -143,7 +143,7 @@ fn a_broker_answers_for_its_own_settings() {
 }
 
 #[test]
-fn a_controllers_port_is_no_broker() {
+fn controller_port_is_rejected_as_bootstrap_server() {
     let mut bench = bench(1, vec![Override::Controller]);
     let pid = bench.start(AdminTool::new(&[], vec![AdminRequest::ListTopics { list_internal: true }]));
     bench.until_ms(1000);
@@ -154,7 +154,7 @@ fn a_controllers_port_is_no_broker() {
 }
 
 #[test]
-fn controllers_are_asked_what_they_answer_and_nothing_else() {
+fn bootstrap_controllers_rejects_unsupported_calls() {
     let config = |pairs: &[(&str, &str)]| {
         let pairs = pairs.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned()));
         pairs.collect::<std::collections::BTreeMap<String, String>>()

@@ -1,9 +1,8 @@
-//! Topics: listing, describing, making, deleting. Serves the engine; invariant: each topic asked for has an answer of its
-//! own.
+//! Admin calls that list, describe, create and delete topics. Each topic has its own result.
 
 use super::Admin;
 use super::body::Body;
-use super::call::{Answered, Call, CallError, Operation, Target, Work};
+use super::call::{Call, CallError, CallResult, Operation, Target, Work};
 use super::request::{AdminRequest, NewPartitions, NewTopic};
 use super::response::{AdminResponse, CreatedTopic, PartitionDescription, TopicDescription, TopicListing};
 use crate::JavaError;
@@ -22,7 +21,7 @@ use ottla_wire::{
     str_bytes, topic_name,
 };
 
-/// The most partitions in one page of descriptions.
+/// The maximum number of partitions per DescribeTopicPartitions response.
 const PAGE_PARTITIONS: i32 = 2000;
 
 fn ids(brokers: &[i32]) -> Vec<BrokerId> {
@@ -33,7 +32,7 @@ pub(super) fn numbers(brokers: &[BrokerId]) -> Vec<i32> {
     brokers.iter().map(|id| id.0).collect()
 }
 
-/// The request of an operation that needs one request only.
+/// Builds the request for a single-request topic operation. Returns `None` for other operations.
 pub(super) fn body(request: &AdminRequest, timeout_ms: i32) -> Option<Body> {
     Some(match request {
         AdminRequest::ListTopics { .. } => {
@@ -101,8 +100,8 @@ fn new_partitions(name: &str, new: &NewPartitions) -> CreatePartitionsTopic {
         .with_assignments(assignments)
 }
 
-/// Reads the answer to an operation of this module; `None` if it is not one.
-pub(super) fn answer(operation: &mut Operation, response: &ResponseKind) -> Option<Answered> {
+/// Handles the response to a topic operation. Returns `None` for other operations.
+pub(super) fn answer(operation: &mut Operation, response: &ResponseKind) -> Option<CallResult> {
     let result = |code: i16, message: Option<&str>| JavaError::from_code(code, message).map_or(Ok(()), Err);
     let Operation { request, answer, .. } = operation;
     match (answer, response) {
@@ -180,7 +179,7 @@ fn described(topic: &MetadataResponseTopic) -> Result<TopicDescription, JavaErro
     Ok(TopicDescription { name, id: topic.topic_id, is_internal: topic.is_internal, partitions })
 }
 
-/// The request for a page of descriptions, from a topic and partition on.
+/// Builds a DescribeTopicPartitions request that starts at the cursor `from`.
 pub(super) fn page(request: &AdminRequest, from: Option<&(String, i32)>) -> Body {
     let AdminRequest::DescribeTopics { topics } = request else {
         return (RequestKind::DescribeTopicPartitions(DescribeTopicPartitionsRequest::default()), (0, 0));
@@ -198,9 +197,13 @@ pub(super) fn page(request: &AdminRequest, from: Option<&(String, i32)>) -> Body
     (RequestKind::DescribeTopicPartitions(body), (0, 0))
 }
 
-/// Reads a page of descriptions, and asks for the next one.
-pub(super) fn page_answered(admin: &mut Admin, call: &Call, response: &DescribeTopicPartitionsResponse) -> Answered {
-    let Some((_, AdminResponse::TopicDescriptions(each))) = admin.answer_of(call) else { return Ok(()) };
+/// Handles a page of topic descriptions and requests the next page, if any.
+pub(super) fn handle_page_response(
+    admin: &mut Admin,
+    call: &Call,
+    response: &DescribeTopicPartitionsResponse,
+) -> CallResult {
+    let Some((_, AdminResponse::TopicDescriptions(each))) = admin.partial_response(call) else { return Ok(()) };
     for topic in &response.topics {
         let name = topic.name.as_ref().map(|name| name.to_string()).unwrap_or_default();
         if let Some(error) = JavaError::from_code(topic.error_code, None) {

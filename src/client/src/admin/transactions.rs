@@ -1,10 +1,12 @@
-//! Questions about transactions. Serves kafka-transactions; invariant: coordinators are asked for transactional ids, leaders (or the broker
-//! named) for producers of partitions (`DescribeTransactionsHandler`, `ListTransactionsHandler`, `DescribeProducersHandler`,
-//! `AbortTransactionHandler`, `FenceProducersHandler`).
+//! Admin calls for kafka-transactions (Kafka's `DescribeTransactionsHandler`, `ListTransactionsHandler`,
+//! `DescribeProducersHandler`, `AbortTransactionHandler`, `FenceProducersHandler`).
+//!
+//! Requests for transactional IDs go to their coordinators. Requests for a partition's producers go to its leader, unless the
+//! caller names a broker.
 
 use super::Admin;
 use super::body::Body;
-use super::call::{Answered, Call, CallError, Target, Work};
+use super::call::{Call, CallError, CallResult, Target, Work};
 use super::cluster::by_topic;
 use super::request::{AdminRequest, AdminRequest as Q};
 use super::response::{AdminResponse, AdminResponse as A, ProducerState, TransactionDescription, TransactionListing};
@@ -21,10 +23,10 @@ use ottla_wire::{
 };
 use std::collections::BTreeMap;
 
-type Planned = (String, Target, Work);
+type PlannedCall = (String, Target, Work);
 
-/// The first calls about transactions, and the empty answer; `None` for other requests.
-pub(super) fn plan(request: &AdminRequest) -> Option<(Vec<Planned>, AdminResponse)> {
+/// Returns the initial calls and an empty response for a transaction operation, or `None` for other operations.
+pub(super) fn plan(request: &AdminRequest) -> Option<(Vec<PlannedCall>, AdminResponse)> {
     let coordinators = |name: &str, ids: &[String]| {
         vec![(format!("{name}(api=FIND_COORDINATOR)"), Target::Any, Work::FindCoordinators(ids.to_vec()))]
     };
@@ -55,8 +57,8 @@ pub(super) fn plan(request: &AdminRequest) -> Option<(Vec<Planned>, AdminRespons
     })
 }
 
-/// The API that follows the look-up, as Kafka names it.
-pub(super) fn api_of(request: &AdminRequest) -> Option<&'static str> {
+/// Kafka's name for the API that is called after the lookup.
+pub(super) fn api_name(request: &AdminRequest) -> Option<&'static str> {
     match request {
         Q::DescribeTransactions { .. } => Some("DESCRIBE_TRANSACTIONS"),
         Q::FenceProducers { .. } => Some("INIT_PRODUCER_ID"),
@@ -67,8 +69,8 @@ pub(super) fn api_of(request: &AdminRequest) -> Option<&'static str> {
     }
 }
 
-/// The request to a coordinator, a leader or a broker; `None` for other requests.
-pub(super) fn ask(request: &AdminRequest, work: &Work) -> Option<Body> {
+/// Builds the request for a coordinator, leader or broker. Returns `None` for other operations.
+pub(super) fn build_request(request: &AdminRequest, work: &Work) -> Option<Body> {
     match (request, work) {
         (Q::ListTransactions { running_longer_than_ms, producer_ids, pattern }, Work::OnBroker(_)) => {
             let mut body = ListTransactionsRequest::default()
@@ -90,7 +92,7 @@ pub(super) fn ask(request: &AdminRequest, work: &Work) -> Option<Body> {
             Some((RequestKind::DescribeTransactions(body), (0, 0)))
         }
         (Q::FenceProducers { timeout_ms, .. }, Work::OnCoordinator(ids, _)) => {
-            // One id a request: each is a call of its own.
+            // InitProducerId takes one transactional ID, so each ID has its own call.
             let body = InitProducerIdRequest::default()
                 .with_transactional_id(ids.first().map(|id| transactional_id(id)))
                 .with_transaction_timeout_ms(*timeout_ms)
@@ -121,8 +123,8 @@ pub(super) fn ask(request: &AdminRequest, work: &Work) -> Option<Body> {
     }
 }
 
-/// Where the coordinator of these moved, they are looked up again; nothing else to do.
-pub(super) fn is_moved(response: &ResponseKind) -> bool {
+/// Whether the transaction coordinator has moved and must be looked up again.
+pub(super) fn is_coordinator_moved(response: &ResponseKind) -> bool {
     let code = match response {
         ResponseKind::DescribeTransactions(r) => r.transaction_states.first().map_or(0, |state| state.error_code),
         ResponseKind::InitProducerId(r) => r.error_code,
@@ -131,19 +133,21 @@ pub(super) fn is_moved(response: &ResponseKind) -> bool {
     matches!(ErrorCode::from_code(code), ErrorCode::NotCoordinator | ErrorCode::CoordinatorNotAvailable)
 }
 
-/// Reads an answer about transactions; `None` for other ones.
-pub(super) fn answered(admin: &mut Admin, call: &Call, response: &ResponseKind) -> Option<Answered> {
+/// Handles the response to a transaction operation. Returns `None` for other responses.
+pub(super) fn handle_response(admin: &mut Admin, call: &Call, response: &ResponseKind) -> Option<CallResult> {
     Some(match (response, &call.work) {
-        (ResponseKind::ListTransactions(response), Work::OnBroker(broker)) => listed(admin, call, *broker, response),
-        (ResponseKind::DescribeTransactions(response), _) => described(admin, call, response),
+        (ResponseKind::ListTransactions(response), Work::OnBroker(broker)) => {
+            handle_list_response(admin, call, *broker, response)
+        }
+        (ResponseKind::DescribeTransactions(response), _) => handle_describe_response(admin, call, response),
         (ResponseKind::InitProducerId(response), Work::OnCoordinator(ids, _)) => {
             let error = ErrorCode::from_code(response.error_code);
-            // CONCURRENT_TRANSACTIONS: what the producer left open is being aborted.
+            // CONCURRENT_TRANSACTIONS means that the producer's open transaction is still being aborted.
             if error.is_retriable() {
                 return Some(Err(CallError::from_code(error, None)));
             }
             let result = JavaError::from_code(response.error_code, None).map_or(Ok(()), Err);
-            if let (Some((_, A::ProducersFenced(each))), Some(id)) = (admin.answer_of(call), ids.first()) {
+            if let (Some((_, A::ProducersFenced(each))), Some(id)) = (admin.partial_response(call), ids.first()) {
                 each.insert(id.clone(), result);
             }
             Ok(())
@@ -157,7 +161,7 @@ pub(super) fn answered(admin: &mut Admin, call: &Call, response: &ResponseKind) 
                 return Some(Err(CallError::from_code(error, None)));
             }
             let result = JavaError::from_code(code, None).map_or(Ok(()), Err);
-            if let Some((_, A::TransactionAborted(each))) = admin.answer_of(call) {
+            if let Some((_, A::TransactionAborted(each))) = admin.partial_response(call) {
                 each.extend(partitions.iter().map(|partition| (partition.clone(), result.clone())));
             }
             Ok(())
@@ -168,7 +172,12 @@ pub(super) fn answered(admin: &mut Admin, call: &Call, response: &ResponseKind) 
 
 const LIST_LOGGER: &str = "org.apache.kafka.clients.admin.internals.ListTransactionsHandler";
 
-fn listed(admin: &mut Admin, call: &Call, broker: i32, response: &ListTransactionsResponse) -> Answered {
+fn handle_list_response(
+    admin: &mut Admin,
+    call: &Call,
+    broker: i32,
+    response: &ListTransactionsResponse,
+) -> CallResult {
     let error = ErrorCode::from_code(response.error_code);
     if matches!(error, ErrorCode::CoordinatorLoadInProgress | ErrorCode::CoordinatorNotAvailable) {
         return Err(CallError::from_code(error, None));
@@ -189,13 +198,13 @@ fn listed(admin: &mut Admin, call: &Call, broker: i32, response: &ListTransactio
             Err(JavaError::from_error_code(error, Some(&text)))
         }
     };
-    if let Some((_, A::Transactions(each))) = admin.answer_of(call) {
+    if let Some((_, A::Transactions(each))) = admin.partial_response(call) {
         each.insert(broker, result);
     }
     Ok(())
 }
 
-fn described(admin: &mut Admin, call: &Call, response: &DescribeTransactionsResponse) -> Answered {
+fn handle_describe_response(admin: &mut Admin, call: &Call, response: &DescribeTransactionsResponse) -> CallResult {
     let Target::Node(coordinator_id) = call.target else { return Ok(()) };
     for state in &response.transaction_states {
         let id = state.transactional_id.to_string();
@@ -229,14 +238,14 @@ fn described(admin: &mut Admin, call: &Call, response: &DescribeTransactionsResp
                 Err(JavaError::from_error_code(error, Some(&text)))
             }
         };
-        if let Some((_, A::TransactionDescriptions(each))) = admin.answer_of(call) {
+        if let Some((_, A::TransactionDescriptions(each))) = admin.partial_response(call) {
             each.insert(id, result);
         }
     }
     Ok(())
 }
 
-fn producers(admin: &mut Admin, call: &Call, response: &DescribeProducersResponse) -> Answered {
+fn producers(admin: &mut Admin, call: &Call, response: &DescribeProducersResponse) -> CallResult {
     for topic in &response.topics {
         for row in &topic.partitions {
             let error = ErrorCode::from_code(row.error_code);
@@ -254,7 +263,7 @@ fn producers(admin: &mut Admin, call: &Call, response: &DescribeProducersRespons
             let active = row.active_producers.iter().map(producer).collect();
             let message = row.error_message.as_deref();
             let result = JavaError::from_code(row.error_code, message).map_or(Ok(active), Err);
-            if let Some((_, A::Producers(each))) = admin.answer_of(call) {
+            if let Some((_, A::Producers(each))) = admin.partial_response(call) {
                 each.insert(TopicPartition::new(topic.name.to_string(), row.partition_index), result);
             }
         }
@@ -262,7 +271,7 @@ fn producers(admin: &mut Admin, call: &Call, response: &DescribeProducersRespons
     Ok(())
 }
 
-/// Gives the error of a call that is given up to each thing it was for; false if it was for something else.
+/// Records a failed call's error for each ID, partition or broker in the call. Returns false for other operations.
 pub(super) fn fail_each(answer: &mut AdminResponse, work: &Work, error: &JavaError) -> bool {
     match (work, answer) {
         (Work::FindCoordinators(ids) | Work::OnCoordinator(ids, _), A::TransactionDescriptions(each)) => {

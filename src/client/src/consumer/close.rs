@@ -1,5 +1,5 @@
-//! Closing a consumer. Serves the tools on their way out; invariant: positions are committed, then the group is left, then
-//! the connections close, all within 30 seconds (Kafka's `KafkaConsumer.close`).
+//! Closes a consumer: commits its offsets, leaves the group and closes its connections, all within 30 seconds (Kafka's
+//! `KafkaConsumer.close`).
 
 use super::commit::{Commit, CommitKind};
 use super::{Consumer, PendingRequest};
@@ -8,21 +8,21 @@ use std::collections::BTreeSet;
 
 const CLOSE_TIMEOUT_MS: u64 = 30_000;
 
-/// How far closing is; each step has the same deadline.
+/// The progress of `close`. All steps share one deadline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Closing {
-    /// Not begun.
+    /// `close` has not been called.
     Open,
-    /// The last commit is on its way.
+    /// Waiting for the final commit.
     Committing(Time),
-    /// The coordinator is told.
+    /// Waiting for the response to the leave request.
     Leaving(Time),
-    /// Done.
+    /// The consumer is closed.
     Closed,
 }
 
 impl Closing {
-    /// When closing is given up.
+    /// The deadline of a close in progress.
     pub(super) fn deadline(self) -> Option<Time> {
         match self {
             Closing::Committing(at) | Closing::Leaving(at) => Some(at),
@@ -63,15 +63,16 @@ impl Consumer {
             if self.subscription.is_group_managed() {
                 let held: BTreeSet<_> = self.subscription.partitions.keys().cloned().collect();
                 let is_lost = self.coordinator.generation < 0;
-                self.give_back(held, is_lost);
+                self.revoke_partitions(held, is_lost);
                 self.leave(cx, "the consumer is being closed");
             }
         }
         if let Closing::Leaving(deadline) = self.closing {
-            let waits = |asked: &PendingRequest| matches!(asked, PendingRequest::Leave | PendingRequest::Commit(_));
-            if !self.asked.values().any(waits) || deadline <= now {
+            let waits =
+                |requested: &PendingRequest| matches!(requested, PendingRequest::Leave | PendingRequest::Commit(_));
+            if !self.requested.values().any(waits) || deadline <= now {
                 self.network.close(cx);
-                self.asked.clear();
+                self.requested.clear();
                 self.wakeup = None;
                 self.closing = Closing::Closed;
             }

@@ -1,5 +1,5 @@
-//! From fetched bytes to records. Serves `poll_records`; invariant: what was fetched for another position than the present
-//! one is thrown away (Kafka's `FetchCollector`, `CompletedFetch`).
+//! Parses fetched data into records for `poll_records` (Kafka's `FetchCollector`, `CompletedFetch`). Data that no longer
+//! matches the partition's position is discarded.
 
 use super::Consumer;
 use super::ConsumerEvent;
@@ -15,7 +15,7 @@ use std::collections::{BTreeSet, VecDeque};
 
 const LOGGER: &str = "org.apache.kafka.clients.consumer.internals.FetchCollector";
 
-/// What one fetch brought of one partition.
+/// One partition's data from a fetch response.
 #[derive(Clone, Debug)]
 pub(crate) struct Fetched {
     pub(crate) partition: TopicPartition,
@@ -24,21 +24,21 @@ pub(crate) struct Fetched {
     preferred_replica: i32,
     log_start_offset: i64,
     records: Bytes,
-    /// Producer id and first offset of each aborted transaction, by offset.
+    /// The first offset and producer ID of each aborted transaction, sorted by offset.
     aborted: Vec<(i64, i64)>,
     parsed: Option<Parsed>,
 }
 
-/// Records ready to be handed out.
+/// Records that are ready to be returned to the application.
 #[derive(Clone, Debug, Default)]
 struct Parsed {
     records: VecDeque<ConsumerRecord>,
     /// The uncompressed size of those records.
     bytes: usize,
-    /// The offset behind everything that was fetched.
+    /// The offset after the last fetched batch.
     next_offset: i64,
     last_epoch: Option<i32>,
-    broken: Option<JavaError>,
+    parse_error: Option<JavaError>,
 }
 
 impl Fetched {
@@ -62,7 +62,7 @@ impl Fetched {
         }
     }
 
-    /// Nothing in it and nothing to say.
+    /// Whether there are no records, no error and no preferred read replica.
     fn is_empty(&self) -> bool {
         self.error.is_none() && self.records.is_empty() && self.preferred_replica < 0
     }
@@ -83,7 +83,7 @@ impl Fetched {
                 let batch = match batch {
                     Ok(batch) if !check_crcs || batch.verify_crc().is_ok() => batch,
                     _ => {
-                        parsed.broken = Some(corrupt(partition, parsed.next_offset));
+                        parsed.parse_error = Some(corrupt(partition, parsed.next_offset));
                         break;
                     }
                 };
@@ -103,7 +103,7 @@ impl Fetched {
                     Ok(records) if !skipped => parsed.take(partition, &batch, records, *offset),
                     Ok(_) => {}
                     Err(_) => {
-                        parsed.broken = Some(corrupt(partition, parsed.next_offset));
+                        parsed.parse_error = Some(corrupt(partition, parsed.next_offset));
                         break;
                     }
                 }
@@ -150,7 +150,7 @@ impl Consumer {
                 continue;
             }
             let room = self.config.max_poll_records - records.len() as u64;
-            if self.hand_out(cx, &mut fetched, room, &mut records) {
+            if self.drain_records(cx, &mut fetched, room, &mut records) {
                 self.buffered.push_front(fetched);
                 break;
             }
@@ -158,20 +158,20 @@ impl Consumer {
         records
     }
 
-    /// Throws away answers without anything in them, so that the next fetch can go out.
+    /// Discards empty fetch results so that the next fetch can be sent.
     pub(super) fn drop_empty(&mut self, _cx: &mut Context<'_>) {
         self.buffered.retain(|fetched| !fetched.is_empty());
     }
 
-    /// Whether the partition is still read from where the fetch began, or from where it was handed out up to.
+    /// Whether the partition is still being fetched and its position matches the buffered data.
     pub(super) fn is_current(&self, fetched: &Fetched) -> bool {
         let state = self.subscription.partitions.get(&fetched.partition);
         let position = state.filter(|s| s.state == FetchState::Fetching).and_then(|s| s.position);
         position.is_some_and(|position| position.offset == fetched.offset)
     }
 
-    /// Moves records out of a fetch; true if it holds more.
-    pub(super) fn hand_out(
+    /// Moves up to `room` records into `records` and advances the position. Returns true if more remain.
+    pub(super) fn drain_records(
         &mut self,
         cx: &mut Context<'_>,
         fetched: &mut Fetched,
@@ -195,7 +195,7 @@ impl Consumer {
             Some(last) => (last.offset + 1, last.leader_epoch),
             None => (parsed.next_offset, parsed.last_epoch),
         };
-        let broken = parsed.broken.clone().filter(|_| !more && taken.is_empty());
+        let parse_error = parsed.parse_error.clone().filter(|_| !more && taken.is_empty());
         let position = self.subscription.partitions.get_mut(&fetched.partition).and_then(|s| s.position.as_mut());
         if let Some(position) = position {
             position.offset = next;
@@ -205,7 +205,7 @@ impl Consumer {
         self.record_consumed(&fetched.partition, count, bytes);
         self.record_position(&fetched.partition, next, fetched.log_start_offset);
         records.extend(taken);
-        if let Some(error) = broken {
+        if let Some(error) = parse_error {
             self.fail(error);
         }
         more

@@ -1,5 +1,5 @@
-//! Committed offsets: writing and reading them. Serves the consumer; invariant: only positions of handed-out records are
-//! committed, under the generation they were read in (Kafka's `ConsumerCoordinator`).
+//! Commits offsets and fetches committed offsets (Kafka's `ConsumerCoordinator`). Auto-commit covers only records already
+//! returned to the application, and a member's commits carry its generation.
 
 use super::coordinator::{LOGGER, MemberState};
 use super::record::{ConsumerEvent, OffsetAndMetadata};
@@ -18,7 +18,7 @@ use ottla_wire::{
 use ottla_world::{Context, Time};
 use std::collections::BTreeMap;
 
-/// The class that commits for members of consumer groups.
+/// The logger for commits under the KIP-848 protocol.
 const MANAGER: &str = "org.apache.kafka.clients.consumer.internals.CommitRequestManager";
 
 pub(crate) type Offsets = BTreeMap<TopicPartition, OffsetAndMetadata>;
@@ -30,9 +30,9 @@ pub(crate) enum CommitKind {
     Auto,
     /// Before a rejoin.
     Prepare,
-    /// Asked for; given up at this time.
-    Asked(Time),
-    /// On closing; given up at this time.
+    /// Requested by the application, and retried until this deadline.
+    Explicit(Time),
+    /// Triggered by `close`, and retried until this deadline.
     Close(Time),
 }
 
@@ -41,11 +41,11 @@ pub(crate) enum CommitKind {
 pub(crate) struct Commit {
     pub(crate) offsets: Offsets,
     pub(crate) kind: CommitKind,
-    /// Not to be sent before.
+    /// The earliest time to send it.
     pub(crate) at: Time,
 }
 
-/// The text of Java's map of offsets, in the order of its hash map.
+/// Formats offsets as Java's `HashMap` does, in the same order.
 pub(crate) fn offsets_text(offsets: &Offsets) -> String {
     let mut buckets: u32 = 16;
     while offsets.len() as u64 * 4 > u64::from(buckets) * 3 {
@@ -81,14 +81,15 @@ const TOO_LATE: &str = "Commit cannot be completed since the group has already r
                         reducing the maximum size of batches returned in poll() with max.poll.records.";
 
 impl Consumer {
-    /// Sets the next automatic commit.
+    /// Schedules the next auto-commit.
     pub(super) fn schedule_auto_commit(&mut self, now: Time) {
         if self.config.auto_commit {
             self.coordinator.next_auto_commit = now.plus_millis(self.config.auto_commit_interval_ms);
         }
     }
 
-    /// Commits by itself if it is time and no rebalance is on; called as Java does, before records are handed out.
+    /// Auto-commits if the interval has elapsed and no rebalance is in progress. As in Java, this runs before records are
+    /// returned.
     pub(super) fn maybe_auto_commit(&mut self, cx: &mut Context<'_>) {
         let rejoins = self.subscription.is_group_managed()
             && (self.coordinator.state != MemberState::Stable || self.coordinator.rejoin_needed);
@@ -98,17 +99,17 @@ impl Consumer {
         }
     }
 
-    /// Commits all positions without being asked.
+    /// Auto-commits the positions of all assigned partitions.
     pub(super) fn auto_commit(&mut self, cx: &mut Context<'_>, prepare: bool) {
         let kind = if prepare { CommitKind::Prepare } else { CommitKind::Auto };
         let commit = Commit { offsets: self.subscription.all_consumed(), kind, at: cx.now() };
         self.send_commit(cx, commit);
     }
 
-    /// Sends a commit, or ends it at once if there is nothing to send.
+    /// Sends a commit, or completes it immediately if it has no offsets.
     pub(super) fn send_commit(&mut self, cx: &mut Context<'_>, commit: Commit) {
         if commit.offsets.is_empty() {
-            return self.commit_ended(cx, commit, None);
+            return self.complete_commit(cx, commit, None);
         }
         let managed = self.subscription.is_group_managed();
         if managed && !self.config.is_consumer_protocol && self.coordinator.state != MemberState::Stable {
@@ -118,18 +119,18 @@ impl Consumer {
             } else {
                 commit_failed(NOT_A_MEMBER)
             };
-            return self.commit_ended(cx, commit, Some((error, false)));
+            return self.complete_commit(cx, commit, Some((error, false)));
         }
         if !self.ensure_coordinator(cx) {
             let error = JavaError::from_error_code(ErrorCode::CoordinatorNotAvailable, None);
-            return self.commit_ended(cx, commit, Some((error, true)));
+            return self.complete_commit(cx, commit, Some((error, true)));
         }
         let Some(node) = self.coordinator.node.clone() else { return };
         let member =
             if managed { (self.coordinator.generation, self.coordinator.member_id.as_str()) } else { (-1, "") };
         let body = self.commit_request(&commit.offsets, member);
         let oldest = if self.config.is_consumer_protocol { 9 } else { 2 };
-        self.ask(cx, &node, RequestKind::OffsetCommit(body), (oldest, 9), PendingRequest::Commit(commit));
+        self.send_request(cx, &node, RequestKind::OffsetCommit(body), (oldest, 9), PendingRequest::Commit(commit));
     }
 
     /// The request that commits these offsets under this generation and member ID.
@@ -154,24 +155,24 @@ impl Consumer {
             .with_topics(topics.collect())
     }
 
-    /// Takes the answer to OffsetCommit.
-    pub(super) fn commit_answered(&mut self, cx: &mut Context<'_>, commit: Commit, outcome: &Outcome) {
+    /// Handles an OffsetCommit response.
+    pub(super) fn handle_commit_response(&mut self, cx: &mut Context<'_>, commit: Commit, outcome: &Outcome) {
         let Outcome::Response(response) = outcome else {
-            self.coordinator_lost(cx, true);
+            self.mark_coordinator_unknown(cx, true);
             let error = JavaError::from_error_code(ErrorCode::NetworkException, None);
-            return self.commit_ended(cx, commit, Some((error, true)));
+            return self.complete_commit(cx, commit, Some((error, true)));
         };
         let ResponseKind::OffsetCommit(response) = response.as_ref() else { return };
-        self.coordinator_answered();
+        self.reset_coordinator_backoff();
         let failed = response.topics.iter().flat_map(|topic| {
             let name = topic.name.to_string();
             topic.partitions.iter().map(move |p| (TopicPartition::new(name.as_str(), p.partition_index), p.error_code))
         });
         let failed = failed.map(|(p, code)| (p, ErrorCode::from_code(code))).find(|(_, error)| !error.is_none());
-        let Some((partition, error)) = failed else { return self.commit_ended(cx, commit, None) };
+        let Some((partition, error)) = failed else { return self.complete_commit(cx, commit, None) };
         if self.config.is_consumer_protocol {
             let ended = self.member_commit_error(cx, error, commit.kind);
-            return self.commit_ended(cx, commit, Some(ended));
+            return self.complete_commit(cx, commit, Some(ended));
         }
         let offset = commit.offsets.get(&partition).map_or(-1, |o| o.offset);
         let text = format!("Offset commit failed on partition {partition} at offset {offset}: {}", error.message());
@@ -181,14 +182,14 @@ impl Consumer {
             self.network.log.error(LOGGER, text);
         }
         let ended = self.commit_error(cx, error);
-        self.commit_ended(cx, commit, Some(ended));
+        self.complete_commit(cx, commit, Some(ended));
     }
 
-    /// The exception of a refused commit, and whether it may be tried again.
+    /// Handles a commit error. Returns the exception and whether it is retriable.
     fn commit_error(&mut self, cx: &mut Context<'_>, error: ErrorCode) -> (JavaError, bool) {
         match error {
             ErrorCode::CoordinatorNotAvailable | ErrorCode::NotCoordinator | ErrorCode::RequestTimedOut => {
-                self.coordinator_lost(cx, false);
+                self.mark_coordinator_unknown(cx, false);
                 (JavaError::from_error_code(error, None), true)
             }
             ErrorCode::RebalanceInProgress => {
@@ -214,7 +215,7 @@ impl Consumer {
         }
     }
 
-    /// The same for members of consumer groups (`CommitRequestManager`).
+    /// Like `commit_error`, for the KIP-848 protocol (`CommitRequestManager`).
     fn member_commit_error(&mut self, cx: &mut Context<'_>, error: ErrorCode, kind: CommitKind) -> (JavaError, bool) {
         match error {
             ErrorCode::UnknownMemberId => {
@@ -229,7 +230,7 @@ impl Consumer {
                     "OffsetCommit failed for member {id} with stale member epoch error. Last epoch sent: {epoch}"
                 );
                 self.network.log.error(MANAGER, text);
-                // Before a rebalance it is worth another try in the epoch of now.
+                // A commit before a rebalance is retried with the current member epoch.
                 let retries = kind == CommitKind::Prepare && self.coordinator.generation > 0;
                 let text = format!("OffsetCommit failed with stale member epoch. {}", error.message());
                 (commit_failed(&text), retries)
@@ -238,14 +239,14 @@ impl Consumer {
         }
     }
 
-    /// A commit is over, or is tried again.
-    fn commit_ended(&mut self, cx: &mut Context<'_>, commit: Commit, error: Option<(JavaError, bool)>) {
+    /// Completes a commit, or schedules a retry.
+    fn complete_commit(&mut self, cx: &mut Context<'_>, commit: Commit, error: Option<(JavaError, bool)>) {
         let now = cx.now();
         let retry_at = now.plus_millis(self.config.retry.initial_ms);
         let is_retriable = error.as_ref().is_some_and(|(_, retriable)| *retriable);
         let error = error.map(|(error, _)| error);
         match (commit.kind, error) {
-            (CommitKind::Asked(until) | CommitKind::Close(until), Some(_)) if is_retriable && until > retry_at => {
+            (CommitKind::Explicit(until) | CommitKind::Close(until), Some(_)) if is_retriable && until > retry_at => {
                 self.waiting_commits.push(Commit { at: retry_at, ..commit });
             }
             (CommitKind::Prepare, Some(_)) if is_retriable => {
@@ -275,7 +276,7 @@ impl Consumer {
                     self.coordinator.prepare_commit = Some(true);
                 }
             }
-            (CommitKind::Asked(_), error) => {
+            (CommitKind::Explicit(_), error) => {
                 self.events.push(ConsumerEvent::Committed { offsets: commit.offsets, error });
             }
             (CommitKind::Close(_), error) => {
@@ -290,7 +291,7 @@ impl Consumer {
         }
     }
 
-    /// Sends commits whose time to be tried again has come.
+    /// Resends the commits whose backoff has elapsed.
     pub(super) fn retry_commits(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
         for commit in std::mem::take(&mut self.waiting_commits) {
@@ -302,10 +303,10 @@ impl Consumer {
         }
     }
 
-    /// Asks the coordinator for the positions of new partitions, then resets those without one; true while they wait.
-    pub(super) fn ask_committed(&mut self, cx: &mut Context<'_>) {
+    /// Fetches the committed offsets of newly assigned partitions. Without a group, resets their positions instead.
+    pub(super) fn fetch_committed_offsets(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
-        let waiting = self.subscription.to_ask(now, |state| state == FetchState::Initializing);
+        let waiting = self.subscription.partitions_to_request(now, |state| state == FetchState::Initializing);
         if waiting.is_empty() || self.coordinator.fetching_committed || self.coordinator.committed_retry_at > now {
             return;
         }
@@ -318,7 +319,7 @@ impl Consumer {
         let Some(node) = self.coordinator.node.clone() else { return };
         let body = self.offset_fetch_request(&waiting, true);
         self.coordinator.fetching_committed = true;
-        self.ask(cx, &node, RequestKind::OffsetFetch(body), (1, 9), PendingRequest::Committed(waiting));
+        self.send_request(cx, &node, RequestKind::OffsetFetch(body), (1, 9), PendingRequest::Committed(waiting));
     }
 
     /// The request for the group's committed offsets of these partitions.
@@ -344,39 +345,49 @@ impl Consumer {
         OffsetFetchRequest::default().with_groups(vec![group]).with_require_stable(require_stable)
     }
 
-    fn reset_initializing(&mut self, asked: &[TopicPartition]) {
-        if let Err(error) = self.subscription.reset_initializing(asked) {
+    fn reset_initializing(&mut self, requested: &[TopicPartition]) {
+        if let Err(error) = self.subscription.reset_initializing(requested) {
             self.fail(error);
         }
     }
 
-    /// Takes the answer to OffsetFetch.
-    pub(super) fn committed_answered(&mut self, cx: &mut Context<'_>, asked: &[TopicPartition], outcome: &Outcome) {
+    /// Handles an OffsetFetch response.
+    pub(super) fn handle_offset_fetch_response(
+        &mut self,
+        cx: &mut Context<'_>,
+        requested: &[TopicPartition],
+        outcome: &Outcome,
+    ) {
         self.coordinator.fetching_committed = false;
         let Outcome::Response(response) = outcome else {
             self.coordinator.committed_retry_at = cx.now().plus_millis(self.config.retry.initial_ms);
-            return self.coordinator_lost(cx, true);
+            return self.mark_coordinator_unknown(cx, true);
         };
         let ResponseKind::OffsetFetch(response) = response.as_ref() else { return };
-        self.coordinator_answered();
+        self.reset_coordinator_backoff();
         let error = response.groups.first().map_or(ErrorCode::None, |g| ErrorCode::from_code(g.error_code));
         if !error.is_none() {
             self.coordinator.committed_retry_at = cx.now().plus_millis(self.config.retry.initial_ms);
             if Consumer::is_lost_coordinator(error) {
-                self.coordinator_lost(cx, false);
+                self.mark_coordinator_unknown(cx, false);
             } else if !error.is_retriable() && !self.config.is_consumer_protocol {
                 let text = format!("Unexpected error in fetch offset response: {}", error.message());
                 self.fail(JavaError::new("org.apache.kafka.common.KafkaException", text));
             }
             return;
         }
-        if self.take_committed(cx, asked, response) {
-            self.reset_initializing(asked);
+        if self.seek_to_committed(cx, requested, response) {
+            self.reset_initializing(requested);
         }
     }
 
-    /// Moves to the committed positions; false if some are not to be had yet.
-    fn take_committed(&mut self, cx: &Context<'_>, asked: &[TopicPartition], response: &OffsetFetchResponse) -> bool {
+    /// Seeks to the committed offsets. Returns false if any of them is not available yet.
+    fn seek_to_committed(
+        &mut self,
+        cx: &Context<'_>,
+        requested: &[TopicPartition],
+        response: &OffsetFetchResponse,
+    ) -> bool {
         let topics = response.groups.iter().flat_map(|group| &group.topics);
         let answers: BTreeMap<TopicPartition, (ErrorCode, i64, i32)> = topics
             .flat_map(|topic| {
@@ -387,14 +398,14 @@ impl Consumer {
             })
             .collect();
         let mut complete = true;
-        for partition in asked {
+        for partition in requested {
             let waits =
                 self.subscription.partitions.get(partition).is_some_and(|s| s.state == FetchState::Initializing);
             match answers.get(partition).filter(|_| waits) {
                 Some((ErrorCode::None, offset, epoch)) if *offset >= 0 => {
                     let epoch = Some(*epoch).filter(|epoch| *epoch >= 0);
                     if let Some(epoch) = epoch {
-                        self.network.metadata.saw_epoch(partition, epoch);
+                        self.network.metadata.update_last_seen_epoch(partition, epoch);
                     }
                     self.subscription.seek(partition, *offset, epoch, &self.network.metadata);
                 }

@@ -1,4 +1,4 @@
-//! The consumer's settings. Serves the consumer; invariant: the checks of Kafka's `ConsumerConfig`, with its texts.
+//! The consumer's configuration, with the validation and error messages of Kafka's `ConsumerConfig`.
 
 use super::assignor::Assignor;
 use crate::settings::{CommonConfig, Settings};
@@ -8,12 +8,12 @@ use ottla_wire::java::parse_duration_ms;
 use ottla_world::Resolver;
 use std::collections::BTreeMap;
 
-/// Where to begin without a position.
+/// The `auto.offset.reset` strategy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Reset {
     Earliest,
     Latest,
-    /// So many milliseconds before now (KIP-1106).
+    /// This many milliseconds before the current time (KIP-1106).
     ByDuration(i64),
 }
 
@@ -23,7 +23,7 @@ pub(crate) struct ConsumerConfig {
     pub(crate) client_id: String,
     pub(crate) group_id: Option<String>,
     pub(crate) group_instance_id: Option<String>,
-    /// `group.protocol`: consumer (KIP-848), not classic.
+    /// Whether `group.protocol` is `consumer` (KIP-848).
     pub(crate) is_consumer_protocol: bool,
     /// `group.remote.assignor`.
     pub(crate) remote_assignor: Option<String>,
@@ -39,7 +39,7 @@ pub(crate) struct ConsumerConfig {
     pub(crate) fetch_max_bytes: i32,
     pub(crate) fetch_max_wait_ms: i32,
     pub(crate) retry: Backoff,
-    /// `None`: no reset, an error instead.
+    /// `auto.offset.reset`. With `None`, a missing offset is an error.
     pub(crate) reset: Option<Reset>,
     pub(crate) check_crcs: bool,
     pub(crate) request_timeout_ms: u64,
@@ -80,7 +80,7 @@ impl super::Consumer {
 }
 
 impl ConsumerConfig {
-    /// Reads and checks the settings, and what they share with other clients.
+    /// Parses and validates the consumer settings, the common client settings and the bootstrap servers.
     pub(crate) fn read(
         map: &BTreeMap<String, String>,
         resolver: Resolver<'_>,
@@ -142,7 +142,7 @@ impl ConsumerConfig {
         Ok((config, common, nodes))
     }
 
-    /// What a log line of this consumer begins with.
+    /// The prefix of this consumer's log lines.
     pub(crate) fn log_prefix(&self) -> String {
         let group = self.group_id.as_deref().unwrap_or("null");
         match &self.group_instance_id {
@@ -166,7 +166,7 @@ fn assignors(s: &Settings<'_>) -> Result<Vec<Assignor>, JavaError> {
         return Ok(vec![Assignor::Range, Assignor::CooperativeSticky]);
     };
     let find = |class: &&str| {
-        Assignor::of_class(class).ok_or_else(|| {
+        Assignor::from_class_name(class).ok_or_else(|| {
             let text = format!("{class} ClassNotFoundException exception occurred");
             JavaError::new("org.apache.kafka.common.KafkaException", text)
                 .caused_by(JavaError::new("java.lang.ClassNotFoundException", *class))
@@ -195,7 +195,7 @@ fn reset(s: &Settings<'_>) -> Result<Option<Reset>, JavaError> {
     }
 }
 
-/// Whether the new protocol (KIP-848) is to be spoken. The settings of the classic one are refused beside it, and the other way round.
+/// Returns whether `group.protocol` is `consumer` (KIP-848), and rejects settings that belong to the other protocol.
 fn check_protocol(s: &Settings<'_>) -> Result<bool, JavaError> {
     let protocol = s.word("group.protocol")?;
     let refuse = |name: &str, protocol: &str| {
@@ -223,7 +223,7 @@ mod tests {
     }
 
     #[test]
-    fn bad_values_have_javas_texts() {
+    fn invalid_values_have_java_error_messages() {
         let cases: &[(&[(&str, &str)], &str)] = &[
             (
                 &[("isolation.level", "committed")],
@@ -256,7 +256,7 @@ mod tests {
     }
 
     #[test]
-    fn resets_and_names() {
+    fn parses_offset_reset_and_client_id() {
         assert_eq!(read(&[]).unwrap().reset, Some(Reset::Latest));
         assert_eq!(read(&[("auto.offset.reset", "none")]).unwrap().reset, None);
         let by_duration = read(&[("auto.offset.reset", "by_duration:PT1H")]).unwrap().reset;

@@ -1,6 +1,5 @@
-//! The member's side of a classic group: finding the coordinator, heartbeats, being thrown out. Serves the consumer;
-//! invariant: a member speaks to one coordinator at a time and knows the generation it speaks for (Kafka's
-//! `AbstractCoordinator`).
+//! Coordinator discovery, and heartbeats under the classic group protocol (Kafka's `AbstractCoordinator`). A member tracks one
+//! coordinator and one generation at a time.
 
 use super::assignor::Assignor;
 use super::join::PendingAssignment;
@@ -18,31 +17,31 @@ use ottla_world::{Context, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) const LOGGER: &str = "org.apache.kafka.clients.consumer.internals.ConsumerCoordinator";
-/// The class that looks for the coordinator of members of consumer groups.
+/// The logger for coordinator discovery under the KIP-848 protocol.
 const MANAGER: &str = "org.apache.kafka.clients.consumer.internals.CoordinatorRequestManager";
-/// How often those say that they have none, in milliseconds.
+/// The interval between warnings about a missing coordinator.
 const LOG_INTERVAL_MS: u64 = 60_000;
 
-/// Where a member is in its group.
+/// The state of a classic group member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum MemberState {
     Unjoined,
-    /// JoinGroup is sent.
+    /// Waiting for the JoinGroup response.
     Preparing,
-    /// Joined; SyncGroup is to be answered.
+    /// Waiting for the SyncGroup response.
     Completing,
     Stable,
 }
 
-/// What a member knows of its group and of its coordinator.
+/// A member's group and coordinator state.
 #[derive(Clone, Debug)]
 pub(crate) struct Coordinator {
-    /// The coordinator, under its own connection number.
+    /// The coordinator, with a separate node ID so that it gets its own connection.
     pub(crate) node: Option<Node>,
     finding: bool,
     pub(super) find_retry_at: Time,
     find_attempts: u32,
-    /// Since when there is none, and how long that was when it was told last.
+    /// When the coordinator became unknown. `logged_ms` is the duration reported in the last warning.
     missing_since: Option<Time>,
     logged_ms: u64,
     pub(crate) state: MemberState,
@@ -53,13 +52,13 @@ pub(crate) struct Coordinator {
     pub(super) rejoin_needed: bool,
     pub(super) rejoin_reason: String,
     pub(super) needs_prepare: bool,
-    /// The commit before a rejoin: in flight, or done.
+    /// The commit before a rejoin: `Some(false)` while pending, `Some(true)` once complete.
     pub(super) prepare_commit: Option<bool>,
     pub(super) prepare_deadline: Time,
     pub(super) join_in_flight: bool,
     pub(super) join_retry_at: Time,
-    pub(super) leading: Option<PendingAssignment>,
-    /// Partition counts the leader assigned by.
+    pub(super) pending_assignment: Option<PendingAssignment>,
+    /// The partition counts that the leader used for the last assignment.
     pub(super) snapshot: Option<BTreeMap<String, i32>>,
     pub(super) joined_topics: Option<BTreeSet<String>>,
     heartbeat_in_flight: bool,
@@ -69,7 +68,7 @@ pub(crate) struct Coordinator {
     pub(super) next_auto_commit: Time,
     pub(super) fetching_committed: bool,
     pub(super) committed_retry_at: Time,
-    /// What the heartbeats died of.
+    /// The fatal error that stopped the heartbeats.
     failed: Option<JavaError>,
 }
 
@@ -94,7 +93,7 @@ impl Coordinator {
             prepare_deadline: Time::MAX,
             join_in_flight: false,
             join_retry_at: Time::ZERO,
-            leading: None,
+            pending_assignment: None,
             snapshot: None,
             joined_topics: None,
             heartbeat_in_flight: false,
@@ -113,7 +112,7 @@ impl Coordinator {
         reason.clone_into(&mut self.rejoin_reason);
     }
 
-    /// The generation is lost, and with `forget_member` the member id too.
+    /// Resets the generation and requests a rejoin. With `forget_member`, also clears the member ID.
     pub(super) fn reset(&mut self, reason: &str, forget_member: bool) {
         self.state = MemberState::Unjoined;
         self.generation = -1;
@@ -132,17 +131,17 @@ impl Coordinator {
         format!("Generation{{generationId={id}, memberId='{member}', protocol='{protocol}'}}")
     }
 
-    /// In the group since the JoinGroup response: heartbeats go.
-    fn beats(&self) -> bool {
+    /// Whether heartbeats are enabled. They start with the JoinGroup response.
+    fn heartbeats_enabled(&self) -> bool {
         matches!(self.state, MemberState::Completing | MemberState::Stable) && self.failed.is_none()
     }
 
-    /// When something is due, after `now`.
+    /// The timers that expire after `now`.
     pub(super) fn wakeups(&self, now: Time) -> impl Iterator<Item = Time> {
-        let beats = self.beats();
-        let heartbeat = Some(self.heartbeat_at).filter(|_| beats && !self.heartbeat_in_flight);
-        let session = Some(self.session_deadline).filter(|_| beats);
-        let poll = Some(self.poll_deadline).filter(|_| beats);
+        let heartbeats_enabled = self.heartbeats_enabled();
+        let heartbeat = Some(self.heartbeat_at).filter(|_| heartbeats_enabled && !self.heartbeat_in_flight);
+        let session = Some(self.session_deadline).filter(|_| heartbeats_enabled);
+        let poll = Some(self.poll_deadline).filter(|_| heartbeats_enabled);
         let prepare = Some(self.prepare_deadline).filter(|_| self.prepare_commit.is_some());
         let auto_commit = Some(self.next_auto_commit);
         let retries = [self.find_retry_at, self.join_retry_at, self.committed_retry_at].map(Some);
@@ -152,7 +151,7 @@ impl Coordinator {
 }
 
 impl Consumer {
-    /// Whether the coordinator is known; looks for it otherwise.
+    /// Returns whether the coordinator is known, and starts a lookup if it is not.
     pub(super) fn ensure_coordinator(&mut self, cx: &mut Context<'_>) -> bool {
         let now = cx.now();
         if let Some(node) = &self.coordinator.node {
@@ -161,32 +160,32 @@ impl Consumer {
             if !backs_off {
                 return true;
             }
-            self.coordinator_lost(cx, true);
+            self.mark_coordinator_unknown(cx, true);
         }
         if self.coordinator.finding || self.coordinator.find_retry_at > now {
             return false;
         }
         let Some(node) = self.network.least_loaded(cx) else {
-            self.find_later(cx);
+            self.schedule_coordinator_lookup(cx);
             return false;
         };
         let group = self.config.group_id.clone().unwrap_or_default();
         let body = FindCoordinatorRequest::default().with_key_type(0).with_coordinator_keys(vec![str_bytes(&group)]);
         self.coordinator.finding = true;
-        self.ask(cx, &node, RequestKind::FindCoordinator(body), (1, 6), PendingRequest::FindCoordinator);
+        self.send_request(cx, &node, RequestKind::FindCoordinator(body), (1, 6), PendingRequest::FindCoordinator);
         false
     }
 
-    fn find_later(&mut self, cx: &mut Context<'_>) {
-        self.tell_missing(cx.now());
-        let backoff_ms = self.config.retry.draw_ms(cx.rng(), self.coordinator.find_attempts);
+    fn schedule_coordinator_lookup(&mut self, cx: &mut Context<'_>) {
+        self.warn_if_coordinator_missing(cx.now());
+        let backoff_ms = self.config.retry.delay_ms(cx.rng(), self.coordinator.find_attempts);
         self.coordinator.find_attempts = self.coordinator.find_attempts.saturating_add(1);
         self.coordinator.find_retry_at = cx.now().plus_millis(backoff_ms);
         self.network.metadata.request_update();
     }
 
-    /// Says once a minute for how long there was no coordinator, as members of consumer groups do.
-    fn tell_missing(&mut self, now: Time) {
+    /// Under the KIP-848 protocol, logs once a minute how long the coordinator has been unknown.
+    fn warn_if_coordinator_missing(&mut self, now: Time) {
         let since = *self.coordinator.missing_since.get_or_insert(now);
         let ms = now.since(since) / 1000;
         if self.config.is_consumer_protocol && ms / LOG_INTERVAL_MS > self.coordinator.logged_ms / LOG_INTERVAL_MS {
@@ -196,8 +195,8 @@ impl Consumer {
         }
     }
 
-    /// Takes the answer to FindCoordinator.
-    pub(super) fn coordinator_found(&mut self, cx: &mut Context<'_>, outcome: &Outcome) {
+    /// Handles a FindCoordinator response.
+    pub(super) fn handle_find_coordinator_response(&mut self, cx: &mut Context<'_>, outcome: &Outcome) {
         self.coordinator.finding = false;
         let found: Option<&FindCoordinatorResponse> = match outcome {
             Outcome::Response(response) => match response.as_ref() {
@@ -206,7 +205,9 @@ impl Consumer {
             },
             _ => None,
         };
-        let Some(answer) = found.and_then(|r| r.coordinators.first()) else { return self.find_later(cx) };
+        let Some(answer) = found.and_then(|r| r.coordinators.first()) else {
+            return self.schedule_coordinator_lookup(cx);
+        };
         match ErrorCode::from_code(answer.error_code) {
             ErrorCode::None => {
                 let port = u16::try_from(answer.port).unwrap_or(0);
@@ -215,50 +216,50 @@ impl Consumer {
                 self.network.ready(cx, &node);
                 self.coordinator.node = Some(node);
             }
-            error if error.is_retriable() => self.find_later(cx),
+            error if error.is_retriable() => self.schedule_coordinator_lookup(cx),
             ErrorCode::GroupAuthorizationFailed => {
                 let group = self.config.group_id.clone().unwrap_or_default();
                 let text = format!("Not authorized to access group: {group}");
                 self.fail(JavaError::kafka("GroupAuthorizationException", text));
-                self.find_later(cx);
+                self.schedule_coordinator_lookup(cx);
             }
             error => {
                 self.fail(JavaError::from_error_code(error, answer.error_message.as_deref()));
-                self.find_later(cx);
+                self.schedule_coordinator_lookup(cx);
             }
         }
     }
 
-    /// The coordinator has to be found anew (`markCoordinatorUnknown`).
-    pub(super) fn coordinator_lost(&mut self, cx: &mut Context<'_>, disconnected: bool) {
+    /// Forgets the coordinator so that it is looked up again (`markCoordinatorUnknown`).
+    pub(super) fn mark_coordinator_unknown(&mut self, cx: &mut Context<'_>, disconnected: bool) {
         let Some(node) = self.coordinator.node.take() else { return };
         (self.coordinator.missing_since, self.coordinator.logged_ms) = (Some(cx.now()), 0);
         if disconnected {
-            let backoff_ms = self.config.retry.draw_ms(cx.rng(), self.coordinator.find_attempts);
+            let backoff_ms = self.config.retry.delay_ms(cx.rng(), self.coordinator.find_attempts);
             self.coordinator.find_attempts = self.coordinator.find_attempts.saturating_add(1);
             self.coordinator.find_retry_at = cx.now().plus_millis(backoff_ms);
         } else {
-            self.mailbox.drop_unsent(node.id);
+            self.request_queue.drop_unsent(node.id);
             self.network.disconnect(cx, node.id);
         }
     }
 
-    /// A request to the coordinator got an answer.
-    pub(super) fn coordinator_answered(&mut self) {
+    /// Resets the lookup backoff after a response from the coordinator.
+    pub(super) fn reset_coordinator_backoff(&mut self) {
         self.coordinator.find_attempts = 0;
     }
 
-    /// An error that says the broker is not the coordinator, or not yet.
+    /// Whether the error requires a new coordinator lookup.
     pub(super) fn is_lost_coordinator(error: ErrorCode) -> bool {
         matches!(error, ErrorCode::CoordinatorNotAvailable | ErrorCode::NotCoordinator)
     }
 
-    /// The application is in Java's `poll`, or was until now.
+    /// Restarts the `max.poll.interval.ms` timer.
     pub(super) fn reset_poll_deadline(&mut self, now: Time) {
         self.coordinator.poll_deadline = now.plus_millis(self.config.max_poll_interval_ms);
     }
 
-    /// Begins the time-outs of a member that just joined.
+    /// Starts the heartbeat, session and poll timers after a join.
     pub(super) fn reset_heartbeat(&mut self, now: Time) {
         self.coordinator.heartbeat_in_flight = false;
         self.coordinator.heartbeat_at = now.plus_millis(self.config.heartbeat_interval_ms);
@@ -266,7 +267,8 @@ impl Consumer {
         self.reset_poll_deadline(now);
     }
 
-    /// The application did not poll in time. Only the client knows: to its group it says that it leaves.
+    /// Records that `max.poll.interval.ms` was exceeded. The client must report this, because the coordinator only sees the
+    /// member leave.
     pub(super) fn note_late_poll(&self, cx: &mut Context<'_>) {
         cx.note(Fact::Member(MemberFact {
             group: self.config.group_id.clone().unwrap_or_default(),
@@ -276,8 +278,8 @@ impl Consumer {
         }));
     }
 
-    /// What Java's heartbeat thread does.
-    pub(super) fn beat(&mut self, cx: &mut Context<'_>) {
+    /// Checks the session and poll timeouts and sends a heartbeat if one is due, like Java's heartbeat thread.
+    pub(super) fn poll_heartbeat(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
         if let Some(error) = self.coordinator.failed.clone() {
             if self.reported_failure.as_ref() != Some(&error) {
@@ -286,12 +288,12 @@ impl Consumer {
             }
             return;
         }
-        if !self.coordinator.beats() || !self.ensure_coordinator(cx) {
+        if !self.coordinator.heartbeats_enabled() || !self.ensure_coordinator(cx) {
             return;
         }
         if self.coordinator.session_deadline <= now {
             self.coordinator.session_deadline = now.plus_millis(self.config.session_timeout_ms);
-            self.coordinator_lost(cx, false);
+            self.mark_coordinator_unknown(cx, false);
             self.ensure_coordinator(cx);
         } else if self.coordinator.poll_deadline <= now {
             self.network.log.warn(
@@ -318,11 +320,11 @@ impl Consumer {
         self.coordinator.heartbeat_in_flight = true;
         self.coordinator.heartbeat_at = cx.now().plus_millis(self.config.heartbeat_interval_ms);
         let generation = self.coordinator.generation;
-        self.ask(cx, &node, RequestKind::Heartbeat(body), (0, 4), PendingRequest::Heartbeat(generation));
+        self.send_request(cx, &node, RequestKind::Heartbeat(body), (0, 4), PendingRequest::Heartbeat(generation));
     }
 
-    /// Takes the answer to a heartbeat of this generation.
-    pub(super) fn heartbeat_answered(&mut self, cx: &mut Context<'_>, generation: i32, outcome: &Outcome) {
+    /// Handles the response to a heartbeat sent in `generation`.
+    pub(super) fn handle_heartbeat_response(&mut self, cx: &mut Context<'_>, generation: i32, outcome: &Outcome) {
         let now = cx.now();
         self.coordinator.heartbeat_in_flight = false;
         let answer = match outcome {
@@ -334,9 +336,9 @@ impl Consumer {
         };
         let Some(error) = answer else {
             self.coordinator.heartbeat_at = now.plus_millis(self.config.retry.initial_ms);
-            return self.coordinator_lost(cx, true);
+            return self.mark_coordinator_unknown(cx, true);
         };
-        self.coordinator_answered();
+        self.reset_coordinator_backoff();
         let unchanged = generation == self.coordinator.generation;
         match error {
             ErrorCode::None => self.coordinator.session_deadline = now.plus_millis(self.config.session_timeout_ms),
@@ -348,7 +350,7 @@ impl Consumer {
             }
             error if Consumer::is_lost_coordinator(error) => {
                 self.coordinator.heartbeat_at = now.plus_millis(self.config.retry.initial_ms);
-                self.coordinator_lost(cx, false);
+                self.mark_coordinator_unknown(cx, false);
             }
             ErrorCode::IllegalGeneration | ErrorCode::UnknownMemberId if unchanged => {
                 let reason = format!("encountered {error} from HEARTBEAT response");
@@ -367,7 +369,7 @@ impl Consumer {
         }
     }
 
-    /// Whether the heartbeats died: no more joining.
+    /// Whether a fatal heartbeat error prevents the member from rejoining.
     pub(super) fn has_failed_heartbeat(&self) -> bool {
         self.coordinator.failed.is_some()
     }

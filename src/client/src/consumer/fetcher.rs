@@ -1,5 +1,5 @@
-//! Fetching. Serves `poll_records`; invariant: one fetch in flight a node, and no fetch from a node of whose partitions there
-//! are records that were not handed out (Kafka's `Fetcher`, `AbstractFetch`).
+//! Sends fetch requests and buffers the responses (Kafka's `Fetcher`, `AbstractFetch`). Each node has at most one fetch in
+//! flight, and gets none while its records are still buffered.
 
 use super::collect::Fetched;
 use super::session::topics_of;
@@ -14,12 +14,12 @@ use ottla_wire::{
 use ottla_world::{Context, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The newest version of Fetch, by topic id.
+/// The highest Fetch version used, which identifies topics by ID.
 const FETCH_VERSION: i16 = 17;
-/// The newest version of Fetch that goes by topic name.
+/// The highest Fetch version that identifies topics by name.
 const FETCH_BY_NAME_VERSION: i16 = 12;
 
-/// A partition in a fetch: where from.
+/// A partition and the offset to fetch from.
 #[derive(Clone, Debug)]
 pub(crate) struct FetchFrom {
     pub(crate) partition: TopicPartition,
@@ -33,7 +33,7 @@ impl Consumer {
         read_from(self.subscription.partitions.get(partition)?, now)
     }
 
-    /// Sends a fetch to each node that leads partitions to be read and has none in flight. Paused partitions are left out.
+    /// Sends a fetch to each node that has fetchable partitions and no fetch in flight. Skips paused partitions.
     pub(super) fn send_fetches(&mut self, cx: &mut Context<'_>, paused: &BTreeSet<TopicPartition>) {
         if self.subscription.pending_revocation {
             return;
@@ -78,16 +78,17 @@ impl Consumer {
         }
     }
 
-    /// Nodes of whose partitions there are records that were not handed out: a fetch from there would leave those partitions
-    /// out, so it would drop them from the session and, if the others have nothing new, keep them from being read until its wait
-    /// is over. What is left of partitions that are not read now holds nobody up (`AbstractFetch.bufferedNodes`).
+    /// The nodes that have buffered records for fetchable partitions (`AbstractFetch.bufferedNodes`).
+    ///
+    /// A fetch to such a node would omit the buffered partitions. That would remove them from the fetch session and, if the
+    /// other partitions have no new records, delay them by `fetch.max.wait.ms`.
     fn buffered_nodes(&self, now: Time) -> BTreeSet<i32> {
         let states = self.buffered.iter().filter_map(|f| self.subscription.partitions.get(&f.partition));
         states.filter(|s| s.state == FetchState::Fetching).filter_map(|s| read_from(s, now)).collect()
     }
 
     fn send_fetch(&mut self, cx: &mut Context<'_>, node: &Node, from: Vec<FetchFrom>) {
-        // The version decides between names and ids, so the connection has to be there first.
+        // Connect first: the negotiated version determines whether the request uses topic names or IDs.
         if !self.network.ready(cx, node) {
             return;
         }
@@ -113,8 +114,8 @@ impl Consumer {
             .with_min_bytes(self.config.fetch_min_bytes)
             .with_max_bytes(self.config.fetch_max_bytes)
             .with_isolation_level(i8::from(self.config.read_committed));
-        if version >= 7 && self.keeps_sessions {
-            request = self.sessions.entry(node.id).or_default().ask(request, wanted);
+        if version >= 7 && self.uses_fetch_sessions {
+            request = self.sessions.entry(node.id).or_default().build_request(request, wanted);
         } else {
             request.topics = topics_of(wanted);
         }
@@ -123,13 +124,19 @@ impl Consumer {
         }
         let body = RequestKind::Fetch(request);
         let timeout_ms = self.config.request_timeout_ms;
-        let tag = self.mailbox.send(cx, &mut self.network, node, body, (version, version), timeout_ms);
+        let tag = self.request_queue.send(cx, &mut self.network, node, body, (version, version), timeout_ms);
         self.fetching.insert(node.id, tag);
-        self.asked.insert(tag, PendingRequest::Fetch(node.id, from));
+        self.requested.insert(tag, PendingRequest::Fetch(node.id, from));
     }
 
-    /// Takes the end of a fetch; what it brought waits to be handed out.
-    pub(super) fn fetched(&mut self, cx: &mut Context<'_>, node: i32, from: &[FetchFrom], outcome: &Outcome) {
+    /// Handles the outcome of a fetch and buffers its data for the next poll.
+    pub(super) fn handle_fetch_response(
+        &mut self,
+        cx: &mut Context<'_>,
+        node: i32,
+        from: &[FetchFrom],
+        outcome: &Outcome,
+    ) {
         self.fetching.remove(&node);
         let Outcome::Response(response) = outcome else {
             if let Some(session) = self.sessions.get_mut(&node) {
@@ -143,9 +150,9 @@ impl Consumer {
             return;
         };
         let ResponseKind::Fetch(response) = response.as_ref() else { return };
-        self.metrics.answered(response.throttle_time_ms);
-        if let Some(Err(error)) = self.sessions.get_mut(&node).map(|session| session.answered(response)) {
-            // A session that is over is begun anew at once.
+        self.metrics.on_response(response.throttle_time_ms);
+        if let Some(Err(error)) = self.sessions.get_mut(&node).map(|session| session.on_response(response)) {
+            // After a session error, start a new session without backoff.
             if !matches!(error, ErrorCode::FetchSessionIdNotFound | ErrorCode::InvalidFetchSessionEpoch) {
                 self.pause_all(cx, from);
             }
@@ -184,7 +191,7 @@ impl Consumer {
     }
 }
 
-/// The node that a partition is read from: the follower it was told to read from for a while, or its leader.
+/// The node to fetch from: the preferred read replica until it expires, otherwise the leader.
 fn read_from(state: &PartitionState, now: Time) -> Option<i32> {
     let preferred = state.preferred_replica.filter(|(_, until)| *until > now).map(|(id, _)| id);
     preferred.or_else(|| state.position.and_then(|position| position.leader))

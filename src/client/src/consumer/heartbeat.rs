@@ -1,5 +1,5 @@
-//! Heartbeats of a member of a consumer group. Serves `membership`; invariant: a heartbeat holds what changed since the last one that was
-//! answered, and all when the member joins or an answer is missing (Kafka's `ConsumerHeartbeatRequestManager`).
+//! Heartbeats under the KIP-848 protocol (Kafka's `ConsumerHeartbeatRequestManager`). A heartbeat carries only the fields that
+//! have changed, except on joining or after a failure, when it carries all of them.
 
 use super::membership::{LocalAssignment, MEMBERSHIP_LOGGER, Phase};
 use super::{Consumer, PendingRequest};
@@ -18,14 +18,14 @@ use std::collections::BTreeSet;
 
 const LOGGER: &str = "org.apache.kafka.clients.consumer.internals.ConsumerHeartbeatRequestManager";
 const REQUEST: &str = "ConsumerGroupHeartbeatRequest";
-/// A member that leaves.
-const LEFT_EPOCH: i32 = -1;
-/// A static member that will be back.
-const AWAY_EPOCH: i32 = -2;
+/// The member epoch that means the member is leaving.
+const LEAVE_GROUP_MEMBER_EPOCH: i32 = -1;
+/// The member epoch that means a static member is leaving temporarily.
+const LEAVE_GROUP_STATIC_MEMBER_EPOCH: i32 = -2;
 const NOT_SUPPORTED: &str = "The cluster does not support the new CONSUMER group protocol. Set group.protocol=classic on the \
                              consumer configs to revert to the CLASSIC protocol until the cluster is upgraded.";
 
-/// What the coordinator was told last.
+/// The fields last sent to the coordinator.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Sent {
     has_settings: bool,
@@ -33,7 +33,7 @@ pub(crate) struct Sent {
     local: Option<LocalAssignment>,
 }
 
-/// The warning of a member that leaves its group while it knows no coordinator.
+/// The warning logged when a member leaves while its coordinator is unknown.
 pub(crate) fn leave_skipped(member_id: &str, epoch: i32) -> String {
     format!(
         "Heartbeat to leave group cannot be sent (most probably due to coordinator not known/available). Member {member_id} \
@@ -42,8 +42,8 @@ pub(crate) fn leave_skipped(member_id: &str, epoch: i32) -> String {
 }
 
 impl Consumer {
-    /// Leaves if the application did not poll in time; true if so.
-    pub(super) fn polls_too_rarely(&mut self, cx: &mut Context<'_>) -> bool {
+    /// Leaves the group and returns true if `max.poll.interval.ms` was exceeded.
+    pub(super) fn leave_if_poll_expired(&mut self, cx: &mut Context<'_>) -> bool {
         if self.coordinator.poll_deadline > cx.now() {
             return false;
         }
@@ -61,7 +61,7 @@ impl Consumer {
         true
     }
 
-    /// The application polls again after it was away for too long.
+    /// Rejoins when the application polls again after exceeding `max.poll.interval.ms`.
     pub(super) fn rejoin_if_stale(&mut self, cx: &mut Context<'_>) {
         if self.membership.phase == Phase::Stale {
             let late_us = cx.now().as_micros().saturating_sub(self.coordinator.poll_deadline.as_micros());
@@ -76,7 +76,7 @@ impl Consumer {
         }
     }
 
-    /// Joining and having come to an assignment are told at once, all else in its time.
+    /// Sends a heartbeat if the interval has elapsed, or immediately to join or to acknowledge an assignment.
     pub(super) fn maybe_send_heartbeat(&mut self, cx: &mut Context<'_>) {
         let (now, membership) = (cx.now(), &self.membership);
         let is_urgent = matches!(membership.phase, Phase::Joining | Phase::Acknowledging);
@@ -89,45 +89,55 @@ impl Consumer {
         self.acknowledged();
         self.membership.in_flight = true;
         self.membership.next_heartbeat = now.plus_millis(self.membership.interval_ms);
-        let stay = self.membership.stay;
-        self.ask(cx, &node, RequestKind::ConsumerGroupHeartbeat(body), (0, 1), PendingRequest::Beat(stay));
+        let join_count = self.membership.join_count;
+        self.send_request(
+            cx,
+            &node,
+            RequestKind::ConsumerGroupHeartbeat(body),
+            (0, 1),
+            PendingRequest::ConsumerHeartbeat(join_count),
+        );
     }
 
     fn heartbeat_request(&mut self) -> ConsumerGroupHeartbeatRequest {
-        let says_all = self.membership.phase == Phase::Joining;
+        let send_all_fields = self.membership.phase == Phase::Joining;
         let sent = &mut self.membership.sent;
         let mut body = ConsumerGroupHeartbeatRequest::default()
             .with_group_id(group_id(self.config.group_id.as_deref().unwrap_or_default()))
             .with_member_id(str_bytes(&self.coordinator.member_id))
             .with_member_epoch(self.coordinator.generation.max(0))
             .with_instance_id(self.config.group_instance_id.as_deref().map(str_bytes));
-        if says_all || !sent.has_settings {
+        if send_all_fields || !sent.has_settings {
             body.rebalance_timeout_ms = i32::try_from(self.config.max_poll_interval_ms).unwrap_or(i32::MAX);
             body.server_assignor = self.config.remote_assignor.as_deref().map(str_bytes);
             sent.has_settings = true;
         }
-        if says_all || sent.topics.as_ref() != Some(&self.subscription.topics) {
+        if send_all_fields || sent.topics.as_ref() != Some(&self.subscription.topics) {
             let names = self.subscription.topics.iter().map(|name| topic_name(name));
             body.subscribed_topic_names = Some(names.collect());
             sent.topics = Some(self.subscription.topics.clone());
         }
-        if says_all || sent.local.as_ref() != Some(&self.membership.current) {
+        if send_all_fields || sent.local.as_ref() != Some(&self.membership.current) {
             let row = |(id, partitions): (&Uuid, &BTreeSet<i32>)| {
                 TopicPartitions::default().with_topic_id(*id).with_partitions(partitions.iter().copied().collect())
             };
             body.topic_partitions = Some(self.membership.current.partitions.iter().map(row).collect());
             sent.local = Some(self.membership.current.clone());
         }
-        if says_all && !self.config.client_rack.is_empty() {
+        if send_all_fields && !self.config.client_rack.is_empty() {
             body.rack_id = Some(str_bytes(&self.config.client_rack));
         }
         body
     }
 
-    /// Tells the coordinator that it leaves, once, whatever the answer; true if there was somebody to tell.
+    /// Leaves the group with a single heartbeat, which is not retried. Returns whether it was sent.
     pub(super) fn leave_consumer_group(&mut self, cx: &mut Context<'_>) -> bool {
         let node = self.coordinator.node.clone().filter(|_| self.membership.is_in_group());
-        let epoch = if self.config.group_instance_id.is_some() { AWAY_EPOCH } else { LEFT_EPOCH };
+        let epoch = if self.config.group_instance_id.is_some() {
+            LEAVE_GROUP_STATIC_MEMBER_EPOCH
+        } else {
+            LEAVE_GROUP_MEMBER_EPOCH
+        };
         if node.is_none() && self.membership.is_in_group() {
             let text = leave_skipped(&self.coordinator.member_id, epoch);
             self.network.log.warn(MEMBERSHIP_LOGGER, text);
@@ -138,16 +148,21 @@ impl Consumer {
                 .with_member_id(str_bytes(&self.coordinator.member_id))
                 .with_member_epoch(epoch)
                 .with_instance_id(self.config.group_instance_id.as_deref().map(str_bytes));
-            self.ask(cx, node, RequestKind::ConsumerGroupHeartbeat(body), (0, 1), PendingRequest::Leave);
+            self.send_request(cx, node, RequestKind::ConsumerGroupHeartbeat(body), (0, 1), PendingRequest::Leave);
         }
         self.membership.phase = Phase::Outside;
         self.set_member_epoch(0);
         node.is_some()
     }
 
-    /// Takes the answer to a heartbeat of this stay in the group.
-    pub(super) fn beat_answered(&mut self, cx: &mut Context<'_>, stay: u64, outcome: &Outcome) {
-        if stay != self.membership.stay || !self.membership.is_in_group() {
+    /// Handles a ConsumerGroupHeartbeat response, unless the member has left or rejoined since the request.
+    pub(super) fn handle_consumer_heartbeat_response(
+        &mut self,
+        cx: &mut Context<'_>,
+        join_count: u64,
+        outcome: &Outcome,
+    ) {
+        if join_count != self.membership.join_count || !self.membership.is_in_group() {
             return;
         }
         self.membership.in_flight = false;
@@ -165,18 +180,18 @@ impl Consumer {
                 return self.fatal(JavaError::kafka("UnsupportedVersionException", NOT_SUPPORTED));
             }
             _ => {
-                self.beat_later(cx);
-                return self.coordinator_lost(cx, true);
+                self.schedule_heartbeat_retry(cx);
+                return self.mark_coordinator_unknown(cx, true);
             }
         };
-        self.coordinator_answered();
+        self.reset_coordinator_backoff();
         match ErrorCode::from_code(response.error_code) {
-            ErrorCode::None => self.beat_accepted(cx, response),
-            error => self.beat_refused(cx, error, response.error_message.as_deref().unwrap_or_default()),
+            ErrorCode::None => self.on_heartbeat_success(cx, response),
+            error => self.on_heartbeat_error(cx, error, response.error_message.as_deref().unwrap_or_default()),
         }
     }
 
-    fn beat_accepted(&mut self, cx: &Context<'_>, response: &ConsumerGroupHeartbeatResponse) {
+    fn on_heartbeat_success(&mut self, cx: &Context<'_>, response: &ConsumerGroupHeartbeatResponse) {
         let interval_ms = u64::try_from(response.heartbeat_interval_ms).unwrap_or(0);
         if interval_ms != self.membership.interval_ms {
             self.membership.interval_ms = interval_ms;
@@ -191,28 +206,28 @@ impl Consumer {
             let row = |topic: &ottla_wire::messages::consumer_group_heartbeat_response::TopicPartitions| {
                 (topic.topic_id, topic.partitions.iter().copied().collect())
             };
-            self.take_target(assignment.topic_partitions.iter().map(row).collect());
+            self.set_target_assignment(assignment.topic_partitions.iter().map(row).collect());
         }
     }
 
-    /// Everything is said again after a while.
-    fn beat_later(&mut self, cx: &mut Context<'_>) {
-        let backoff_ms = self.config.retry.draw_ms(cx.rng(), self.membership.failures);
+    /// Schedules a full heartbeat after a backoff.
+    fn schedule_heartbeat_retry(&mut self, cx: &mut Context<'_>) {
+        let backoff_ms = self.config.retry.delay_ms(cx.rng(), self.membership.failures);
         self.membership.failures = self.membership.failures.saturating_add(1);
         self.membership.sent = Sent::default();
         self.membership.retry_at = cx.now().plus_millis(backoff_ms);
         self.membership.next_heartbeat = cx.now();
     }
 
-    fn beat_refused(&mut self, cx: &mut Context<'_>, error: ErrorCode, message: &str) {
-        self.beat_later(cx);
+    fn on_heartbeat_error(&mut self, cx: &mut Context<'_>, error: ErrorCode, message: &str) {
+        self.schedule_heartbeat_retry(cx);
         let instance = self.config.group_instance_id.clone().unwrap_or_else(|| "null".to_owned());
         let text = match error {
             ErrorCode::CoordinatorLoadInProgress => return,
             error if Consumer::is_lost_coordinator(error) => {
-                // As soon as there is another one.
+                // Retry as soon as the new coordinator is found.
                 self.membership.retry_at = cx.now();
-                return self.coordinator_lost(cx, false);
+                return self.mark_coordinator_unknown(cx, false);
             }
             ErrorCode::FencedMemberEpoch | ErrorCode::UnknownMemberId => return self.fenced(cx),
             ErrorCode::UnsupportedVersion => {

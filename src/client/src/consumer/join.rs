@@ -1,5 +1,5 @@
-//! Joining, being assigned, leaving. Serves the coordinator client; invariant: what a member gives up is given up before it
-//! asks to join again, and its positions are committed before that (Kafka's `ConsumerCoordinator`).
+//! JoinGroup, SyncGroup and LeaveGroup under the classic protocol (Kafka's `ConsumerCoordinator`). Before rejoining, a member
+//! auto-commits its offsets and then revokes partitions.
 
 use super::assignor::{Assignor, MemberSubscription};
 use super::coordinator::{LOGGER, MemberState};
@@ -21,17 +21,17 @@ use ottla_wire::{
 use ottla_world::{Context, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What the leader has to assign.
+/// The input for the assignment that the group leader has yet to compute.
 #[derive(Clone, Debug)]
 pub(crate) struct PendingAssignment {
     assignor: Assignor,
     members: BTreeMap<String, MemberSubscription>,
-    /// The metadata update that has to be passed first.
+    /// If set, the assignment waits for metadata newer than this version.
     after_update: Option<u64>,
 }
 
 impl Consumer {
-    /// Whether all members give everything up at each rebalance.
+    /// Whether rebalances are eager, so that members revoke all their partitions.
     pub(super) fn is_eager(&self) -> bool {
         !self.config.assignors.iter().all(|assignor| assignor.is_cooperative())
     }
@@ -55,19 +55,20 @@ impl Consumer {
         topics.filter_map(count).collect()
     }
 
-    /// The same with -1 for topics that are not there (yet): their coming is a change too (Kafka: `MetadataSnapshot`).
+    /// Like `partition_counts`, with -1 for missing topics so that their creation counts as a change (Kafka's
+    /// `MetadataSnapshot`).
     fn snapshot_of<'a>(&self, topics: impl Iterator<Item = &'a String>) -> BTreeMap<String, i32> {
         topics.map(|topic| (topic.clone(), self.network.metadata.partition_count(topic).unwrap_or(-1))).collect()
     }
 
-    /// One step towards being a member with an assignment (`joinGroupIfNeeded`).
+    /// Starts or continues a join if one is needed (`joinGroupIfNeeded`).
     pub(super) fn advance_join(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
         if self.has_failed_heartbeat() || !self.ensure_coordinator(cx) {
             return;
         }
         if self.coordinator.join_in_flight {
-            return self.advance_leading(cx);
+            return self.maybe_perform_assignment(cx);
         }
         let metadata = &self.network.metadata;
         if matches!(self.subscription.kind, Kind::Pattern(_)) && metadata.is_bootstrap {
@@ -84,7 +85,7 @@ impl Consumer {
         self.send_join(cx, &owned);
     }
 
-    /// Commits and gives partitions back; false while the commit is on its way (`onJoinPrepare`).
+    /// Commits offsets and revokes partitions. Returns false while the commit is pending (`onJoinPrepare`).
     fn prepare_join(&mut self, cx: &mut Context<'_>) -> bool {
         let now = cx.now();
         if self.config.auto_commit && self.coordinator.prepare_commit.is_none() {
@@ -106,21 +107,21 @@ impl Consumer {
         let held: BTreeSet<TopicPartition> = self.subscription.partitions.keys().cloned().collect();
         let is_lost = self.coordinator.generation < 0 || self.coordinator.member_id.is_empty();
         if is_lost {
-            self.give_back(held, true);
+            self.revoke_partitions(held, true);
         } else if self.is_eager() {
-            self.give_back(held, false);
+            self.revoke_partitions(held, false);
         } else {
             let topics = &self.subscription.topics;
             let unwanted = held.into_iter().filter(|p| !topics.contains(&p.topic)).collect();
-            self.give_back(unwanted, false);
+            self.revoke_partitions(unwanted, false);
         }
         self.coordinator.snapshot = None;
         self.subscription.pending_revocation = false;
         true
     }
 
-    /// Stops reading partitions and says so.
-    pub(super) fn give_back(&mut self, partitions: BTreeSet<TopicPartition>, lost: bool) {
+    /// Removes partitions from the assignment and emits a `Revoked` or `Lost` event.
+    pub(super) fn revoke_partitions(&mut self, partitions: BTreeSet<TopicPartition>, lost: bool) {
         if partitions.is_empty() {
             return;
         }
@@ -155,18 +156,19 @@ impl Consumer {
         self.coordinator.state = MemberState::Preparing;
         self.coordinator.join_in_flight = true;
         let timeout_ms = self.config.request_timeout_ms.max(self.config.max_poll_interval_ms + 5000);
-        let tag = self.mailbox.send(cx, &mut self.network, &node, RequestKind::JoinGroup(body), (5, 9), timeout_ms);
-        self.asked.insert(tag, PendingRequest::Join);
+        let tag =
+            self.request_queue.send(cx, &mut self.network, &node, RequestKind::JoinGroup(body), (5, 9), timeout_ms);
+        self.requested.insert(tag, PendingRequest::Join);
     }
 
-    /// Takes the answer to JoinGroup.
-    pub(super) fn joined(&mut self, cx: &mut Context<'_>, outcome: &Outcome) {
+    /// Handles a JoinGroup response.
+    pub(super) fn handle_join_response(&mut self, cx: &mut Context<'_>, outcome: &Outcome) {
         let Outcome::Response(response) = outcome else { return self.join_disconnected(cx) };
         let ResponseKind::JoinGroup(response) = response.as_ref() else { return };
-        self.coordinator_answered();
+        self.reset_coordinator_backoff();
         match ErrorCode::from_code(response.error_code) {
             ErrorCode::None if self.coordinator.state == MemberState::Preparing => self.join_accepted(cx, response),
-            ErrorCode::None => self.join_again(cx, "UnjoinedGroupException", 0),
+            ErrorCode::None => self.retry_join(cx, "UnjoinedGroupException", 0),
             ErrorCode::MemberIdRequired => {
                 self.coordinator.member_id = response.member_id.to_string();
                 self.coordinator.generation = -1;
@@ -175,7 +177,7 @@ impl Consumer {
                 self.coordinator.join_in_flight = false;
                 self.coordinator.request_rejoin(&reason);
             }
-            error => self.join_refused(cx, error, false),
+            error => self.handle_join_error(cx, error, false),
         }
     }
 
@@ -184,7 +186,7 @@ impl Consumer {
         self.coordinator.state = MemberState::Completing;
         self.coordinator.generation = response.generation_id;
         self.coordinator.member_id = response.member_id.to_string();
-        self.coordinator.protocol = Assignor::of_name(&name);
+        self.coordinator.protocol = Assignor::from_protocol_name(&name);
         self.reset_heartbeat(cx.now());
         let is_leader = response.leader == response.member_id && !response.skip_assignment;
         let Some(assignor) = self.coordinator.protocol.filter(|_| is_leader) else {
@@ -203,22 +205,25 @@ impl Consumer {
         let unknown = topics.iter().any(|topic| self.network.metadata.partition_count(topic).is_none());
         topics.into_iter().for_each(|topic| self.network.metadata.add_topic(topic, Time::MAX));
         let after_update = unknown.then(|| self.network.metadata.request_update_without_backoff());
-        self.coordinator.leading = Some(PendingAssignment { assignor, members, after_update });
-        self.advance_leading(cx);
+        self.coordinator.pending_assignment = Some(PendingAssignment { assignor, members, after_update });
+        self.maybe_perform_assignment(cx);
     }
 
-    /// The leader assigns, once its metadata are fresh enough.
-    pub(super) fn advance_leading(&mut self, cx: &mut Context<'_>) {
+    /// On the group leader, computes the assignment and sends SyncGroup once the metadata is up to date.
+    pub(super) fn maybe_perform_assignment(&mut self, cx: &mut Context<'_>) {
         let version = self.network.metadata.update_version;
-        let is_fresh = |leading: &mut PendingAssignment| leading.after_update.is_none_or(|after| version > after);
-        let Some(leading) = self.coordinator.leading.take_if(is_fresh) else { return };
+        let is_fresh = |pending_assignment: &mut PendingAssignment| {
+            pending_assignment.after_update.is_none_or(|after| version > after)
+        };
+        let Some(pending_assignment) = self.coordinator.pending_assignment.take_if(is_fresh) else { return };
         if self.coordinator.state != MemberState::Completing {
-            // A heartbeat has found meanwhile that the group went on without it: there is no generation to assign for.
-            return self.join_again(cx, "UnknownMemberIdException", 0);
+            // A heartbeat error has reset the generation in the meantime, so the member must rejoin.
+            return self.retry_join(cx, "UnknownMemberIdException", 0);
         }
-        let topics: BTreeSet<String> = leading.members.values().flat_map(|m| m.topics.iter().cloned()).collect();
+        let topics: BTreeSet<String> =
+            pending_assignment.members.values().flat_map(|m| m.topics.iter().cloned()).collect();
         let counts = self.partition_counts(topics.iter());
-        let assignment = leading.assignor.assign(&counts, &leading.members);
+        let assignment = pending_assignment.assignor.assign(&counts, &pending_assignment.members);
         self.coordinator.snapshot = Some(self.snapshot_of(topics.iter()));
         let assignments = assignment.into_iter().map(|(member, partitions)| {
             SyncGroupRequestAssignment::default()
@@ -229,7 +234,7 @@ impl Consumer {
     }
 
     fn send_sync(&mut self, cx: &mut Context<'_>, assignments: Vec<SyncGroupRequestAssignment>) {
-        let Some(node) = self.coordinator.node.clone() else { return self.join_again(cx, "DisconnectException", 0) };
+        let Some(node) = self.coordinator.node.clone() else { return self.retry_join(cx, "DisconnectException", 0) };
         let body = SyncGroupRequest::default()
             .with_group_id(group_id(&self.config.group_id.clone().unwrap_or_default()))
             .with_generation_id(self.coordinator.generation)
@@ -239,14 +244,14 @@ impl Consumer {
             .with_protocol_name(self.coordinator.protocol.map(|assignor| str_bytes(assignor.name())))
             .with_assignments(assignments);
         let generation = self.coordinator.generation;
-        self.ask(cx, &node, RequestKind::SyncGroup(body), (5, 5), PendingRequest::Sync(generation));
+        self.send_request(cx, &node, RequestKind::SyncGroup(body), (5, 5), PendingRequest::Sync(generation));
     }
 
-    /// Takes the answer to the SyncGroup of this generation.
-    pub(super) fn synced(&mut self, cx: &mut Context<'_>, generation: i32, outcome: &Outcome) {
+    /// Handles the response to a SyncGroup request sent in `generation`.
+    pub(super) fn handle_sync_response(&mut self, cx: &mut Context<'_>, generation: i32, outcome: &Outcome) {
         let Outcome::Response(response) = outcome else { return self.join_disconnected(cx) };
         let ResponseKind::SyncGroup(response) = response.as_ref() else { return };
-        self.coordinator_answered();
+        self.reset_coordinator_backoff();
         match ErrorCode::from_code(response.error_code) {
             ErrorCode::None => {
                 let is_current =
@@ -254,10 +259,10 @@ impl Consumer {
                 if is_current {
                     self.join_complete(cx, &response.assignment);
                 } else {
-                    self.join_again(cx, "IllegalGenerationException", 0);
+                    self.retry_join(cx, "IllegalGenerationException", 0);
                 }
             }
-            error => self.join_refused(cx, error, true),
+            error => self.handle_join_error(cx, error, true),
         }
     }
 
@@ -285,14 +290,14 @@ impl Consumer {
         Some(assigned)
     }
 
-    /// Takes the assignment (`onJoinComplete`).
+    /// Applies the new assignment (`onJoinComplete`).
     fn join_complete(&mut self, cx: &mut Context<'_>, assignment: &Bytes) {
         let Some(assigned) = self.accept_assignment(assignment) else { return };
         let owned: BTreeSet<TopicPartition> = self.subscription.partitions.keys().cloned().collect();
         if !self.is_eager() {
             let revoked: BTreeSet<TopicPartition> = owned.difference(&assigned).cloned().collect();
             if !revoked.is_empty() {
-                self.give_back(revoked, false);
+                self.revoke_partitions(revoked, false);
                 self.coordinator.request_rejoin("need to revoke partitions and re-join");
             }
         }
@@ -303,14 +308,14 @@ impl Consumer {
     }
 
     fn join_disconnected(&mut self, cx: &mut Context<'_>) {
-        self.coordinator_lost(cx, true);
-        self.join_again(cx, "DisconnectException", self.config.retry.initial_ms);
+        self.mark_coordinator_unknown(cx, true);
+        self.retry_join(cx, "DisconnectException", self.config.retry.initial_ms);
     }
 
-    /// The round failed: another one after a while.
-    fn join_again(&mut self, cx: &Context<'_>, exception: &str, after_ms: u64) {
+    /// Abandons the failed join and retries after `after_ms`.
+    fn retry_join(&mut self, cx: &Context<'_>, exception: &str, after_ms: u64) {
         self.coordinator.join_in_flight = false;
-        self.coordinator.leading = None;
+        self.coordinator.pending_assignment = None;
         if self.coordinator.state != MemberState::Unjoined {
             self.coordinator.state = MemberState::Unjoined;
         }
@@ -320,35 +325,35 @@ impl Consumer {
         }
     }
 
-    /// JoinGroup or, when it was done, SyncGroup ended in an error.
-    fn join_refused(&mut self, cx: &mut Context<'_>, error: ErrorCode, is_sync: bool) {
+    /// Handles an error in a JoinGroup or SyncGroup response.
+    fn handle_join_error(&mut self, cx: &mut Context<'_>, error: ErrorCode, is_sync: bool) {
         let exception = error.exception();
         match error {
             ErrorCode::UnknownMemberId | ErrorCode::IllegalGeneration => {
                 self.coordinator.reset("", error == ErrorCode::UnknownMemberId);
-                self.join_again(cx, exception, 0);
+                self.retry_join(cx, exception, 0);
             }
-            ErrorCode::RebalanceInProgress => self.join_again(cx, exception, 0),
+            ErrorCode::RebalanceInProgress => self.retry_join(cx, exception, 0),
             error if Consumer::is_lost_coordinator(error) => {
-                self.coordinator_lost(cx, false);
-                self.join_again(cx, exception, self.config.retry.initial_ms);
+                self.mark_coordinator_unknown(cx, false);
+                self.retry_join(cx, exception, self.config.retry.initial_ms);
             }
             ErrorCode::CoordinatorLoadInProgress if !is_sync => {
-                self.join_again(cx, exception, self.config.retry.initial_ms);
+                self.retry_join(cx, exception, self.config.retry.initial_ms);
             }
             error => {
                 let failure = self.join_failure(error, is_sync);
-                self.join_again(cx, failure.simple_name(), self.config.retry.max_ms);
+                self.retry_join(cx, failure.simple_name(), self.config.retry.max_ms);
                 self.fail(failure);
             }
         }
     }
 
-    /// What the application hears of an error that no other try mends, which is logged before unless it is a surprise after a join.
+    /// Returns the exception for a non-retriable error. Logs all JoinGroup errors, but only fencing for SyncGroup.
     fn join_failure(&mut self, error: ErrorCode, is_sync: bool) -> JavaError {
         let (group, request) =
             (self.config.group_id.clone().unwrap_or_default(), if is_sync { "SyncGroup" } else { "JoinGroup" });
-        let surprise = |text: String| JavaError::new("org.apache.kafka.common.KafkaException", text);
+        let unexpected = |text: String| JavaError::new("org.apache.kafka.common.KafkaException", text);
         let (message, thrown) = match error {
             ErrorCode::FencedInstanceId => {
                 let instance = self.config.group_instance_id.clone().unwrap_or_default();
@@ -364,7 +369,7 @@ impl Consumer {
                 let message = format!("{request} failed due to fatal error: {}", error.message());
                 (Some(message).filter(|_| !is_sync), JavaError::from_error_code(error, Some(&text)))
             }
-            error if is_sync => (None, surprise(format!("Unexpected error from SyncGroup: {}", error.message()))),
+            error if is_sync => (None, unexpected(format!("Unexpected error from SyncGroup: {}", error.message()))),
             ErrorCode::UnsupportedVersion => {
                 let text = "JoinGroup failed due to unsupported version error. Please unset field group.instance.id and retry \
                             to see if the problem resolves";
@@ -381,7 +386,7 @@ impl Consumer {
             }
             error => (
                 Some(format!("JoinGroup failed due to unexpected error: {}", error.message())),
-                surprise(format!("Unexpected error in join group response: {}", error.message())),
+                unexpected(format!("Unexpected error in join group response: {}", error.message())),
             ),
         };
         if let Some(text) = message {
@@ -390,7 +395,7 @@ impl Consumer {
         thrown
     }
 
-    /// Leaves the group, as dynamic members do; true if the coordinator was told.
+    /// Leaves the group. Returns whether a request was sent; static members of a classic group send none.
     pub(super) fn leave(&mut self, cx: &mut Context<'_>, reason: &str) -> bool {
         if self.config.is_consumer_protocol {
             return self.leave_consumer_group(cx);
@@ -405,7 +410,7 @@ impl Consumer {
             let body = LeaveGroupRequest::default()
                 .with_group_id(group_id(&self.config.group_id.clone().unwrap_or_default()))
                 .with_members(vec![member]);
-            self.ask(cx, node, RequestKind::LeaveGroup(body), (3, 5), PendingRequest::Leave);
+            self.send_request(cx, node, RequestKind::LeaveGroup(body), (3, 5), PendingRequest::Leave);
         }
         self.coordinator.reset(reason, true);
         self.coordinator.join_in_flight = false;

@@ -1,14 +1,14 @@
-//! A member of a consumer group (KIP-848) against a scripted coordinator: what it says and when, and what it makes of errors.
+//! Tests the heartbeats and error handling of a KIP-848 member against a scripted coordinator.
 
 use crate::testing::{Bench, ConsumerTool, Override, Topics};
 use crate::{ConsumerEvent, TopicPartition};
 use ottla_wire::{ApiKey, ErrorCode, messages::ConsumerGroupHeartbeatRequest};
 use ottla_world::Pid;
 
-const BEAT: ApiKey = ApiKey::ConsumerGroupHeartbeat;
+const HEARTBEAT: ApiKey = ApiKey::ConsumerGroupHeartbeat;
 
-fn start(say: Vec<Override>, settings: &[(&str, &str)], close_at_ms: Option<u64>) -> (Bench, Pid) {
-    let mut bench = Bench::new(1, &Topics::from([("t".to_owned(), vec![1, 1])]), say);
+fn start(overrides: Vec<Override>, settings: &[(&str, &str)], close_at_ms: Option<u64>) -> (Bench, Pid) {
+    let mut bench = Bench::new(1, &Topics::from([("t".to_owned(), vec![1, 1])]), overrides);
     let own = [("group.id", "g"), ("client.id", "c"), ("group.protocol", "consumer")];
     let mut tool = ConsumerTool::new(&[&own[..], settings].concat());
     tool.consumer.subscribe(&["t".to_owned()]).unwrap();
@@ -22,19 +22,19 @@ fn owned(beat: &ConsumerGroupHeartbeatRequest) -> Option<usize> {
 }
 
 #[test]
-fn it_joins_acknowledges_beats_and_leaves() {
+fn member_joins_acknowledges_heartbeats_and_leaves() {
     let (mut bench, pid) = start(Vec::new(), &[("group.remote.assignor", "range")], Some(12_000));
     bench.until_ms(11_000);
     let partitions = [0, 1].map(|p| TopicPartition::new("t", p)).to_vec();
     assert_eq!(bench.tool::<ConsumerTool>(pid).events[0].1, ConsumerEvent::Assigned { partitions });
     let beats = bench.broker(1).group.beats.clone();
-    let said: Vec<_> = beats
+    let sent_fields: Vec<_> = beats
         .iter()
         .map(|b| (b.member_epoch, b.subscribed_topic_names.is_some(), b.rebalance_timeout_ms, owned(b)))
         .collect();
-    // Everything, then that it has what it was given, then every five seconds that it lives.
+    // A full heartbeat, then the acknowledgement of the assignment, then an empty heartbeat every five seconds.
     assert_eq!(
-        said,
+        sent_fields,
         [(0, true, 300_000, Some(0)), (1, false, -1, Some(2)), (1, false, -1, None), (1, false, -1, None)]
     );
     assert_eq!((beats[0].server_assignor.as_deref(), beats[0].member_id.len()), (Some("range"), 22));
@@ -46,7 +46,7 @@ fn it_joins_acknowledges_beats_and_leaves() {
 }
 
 #[test]
-fn a_static_member_says_that_it_will_be_back() {
+fn static_member_leaves_temporarily() {
     let (mut bench, _) = start(Vec::new(), &[("group.instance.id", "till")], Some(1000));
     bench.until_ms(2000);
     let last = bench.broker(1).group.beats.last().cloned().unwrap();
@@ -54,8 +54,8 @@ fn a_static_member_says_that_it_will_be_back() {
 }
 
 #[test]
-fn who_is_fenced_loses_its_partitions_and_joins_again() {
-    let (mut bench, pid) = start(vec![Override::Error(BEAT, 2, ErrorCode::FencedMemberEpoch)], &[], None);
+fn fenced_member_loses_partitions_and_rejoins() {
+    let (mut bench, pid) = start(vec![Override::Error(HEARTBEAT, 2, ErrorCode::FencedMemberEpoch)], &[], None);
     bench.until_ms(6000);
     let kinds: Vec<&str> = bench
         .tool::<ConsumerTool>(pid)
@@ -74,15 +74,15 @@ fn who_is_fenced_loses_its_partitions_and_joins_again() {
 }
 
 #[test]
-fn after_a_missing_answer_all_is_said_again() {
+fn full_heartbeat_follows_a_lost_response() {
     let (mut bench, _) = start(
-        vec![Override::Close(BEAT, 2), Override::Error(BEAT, 3, ErrorCode::CoordinatorLoadInProgress)],
+        vec![Override::Close(HEARTBEAT, 2), Override::Error(HEARTBEAT, 3, ErrorCode::CoordinatorLoadInProgress)],
         &[],
         None,
     );
     bench.until_ms(8000);
 
-    // The one that got no answer is not among them.
+    // The broker does not record the heartbeat on which it closed the connection.
     let beats = &bench.broker(1).group.beats;
     for beat in &beats[2..4] {
         assert_eq!((beat.member_epoch, beat.subscribed_topic_names.is_some(), owned(beat)), (1, true, Some(2)));
@@ -90,7 +90,7 @@ fn after_a_missing_answer_all_is_said_again() {
 }
 
 #[test]
-fn what_no_other_try_mends_is_told_in_javas_words() {
+fn fatal_errors_have_java_messages() {
     let cases = [
         (ErrorCode::UnsupportedAssignor, "failed due to UNSUPPORTED_ASSIGNOR: because", "UnsupportedAssignorException"),
         (
@@ -105,7 +105,7 @@ fn what_no_other_try_mends_is_told_in_javas_words() {
         ),
     ];
     for (error, words, class) in cases {
-        let (mut bench, pid) = start(vec![Override::Error(BEAT, 0, error)], &[], None);
+        let (mut bench, pid) = start(vec![Override::Error(HEARTBEAT, 0, error)], &[], None);
         bench.until_ms(3000);
         let tool: &ConsumerTool = bench.tool(pid);
         let texts = tool.texts();
@@ -117,9 +117,9 @@ fn what_no_other_try_mends_is_told_in_javas_words() {
 }
 
 #[test]
-fn who_finds_no_coordinator_says_so_once_a_minute() {
-    let nobody = |nth| Override::Error(ApiKey::FindCoordinator, nth, ErrorCode::CoordinatorNotAvailable);
-    let (mut bench, pid) = start((0..1000).map(nobody).collect(), &[], None);
+fn missing_coordinator_is_logged_once_a_minute() {
+    let unavailable = |nth| Override::Error(ApiKey::FindCoordinator, nth, ErrorCode::CoordinatorNotAvailable);
+    let (mut bench, pid) = start((0..1000).map(unavailable).collect(), &[], None);
     bench.until_ms(150_000);
     let events = bench.tool::<ConsumerTool>(pid).texts();
     let words = "WARN [Consumer clientId=c, groupId=g] Consumer has been disconnected from the group coordinator for ";

@@ -1,6 +1,5 @@
-//! The member's side of a consumer group (KIP-848): what it has, what it shall have, and how it gets there. Serves the consumer; invariant:
-//! partitions are given up, their positions committed before, and only then is that told to the coordinator (Kafka's
-//! `ConsumerMembershipManager`).
+//! Group membership under the KIP-848 protocol (Kafka's `ConsumerMembershipManager`). To reconcile its assignment with the
+//! target, a member commits offsets, revokes partitions, and only then acknowledges the assignment.
 
 use super::coordinator::MemberState;
 use super::record::ConsumerEvent;
@@ -13,28 +12,28 @@ use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) const MEMBERSHIP_LOGGER: &str = "org.apache.kafka.clients.consumer.internals.ConsumerMembershipManager";
 
-/// Where a member is in its group.
+/// The state of a member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Phase {
-    /// Not in the group: not yet, or no more.
+    /// Not in the group.
     Outside,
-    /// The next heartbeat asks to be let in.
+    /// The next heartbeat joins the group.
     Joining,
-    /// It has to come to another assignment.
+    /// The current assignment differs from the target.
     Reconciling,
-    /// It did; the next heartbeat says so.
+    /// Reconciliation is complete, and the next heartbeat acknowledges it.
     Acknowledging,
     Stable,
-    /// It left because the application did not poll; it comes back when that polls again.
+    /// The member left after exceeding `max.poll.interval.ms`, and rejoins at the next poll.
     Stale,
-    /// An error that no other try mends.
+    /// The member hit a non-retriable error.
     Fatal,
 }
 
-/// An assignment by topic ids. Each change has a number: the same partitions may be told anew.
+/// An assignment by topic ID. A local epoch distinguishes repeated assignments of the same partitions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct LocalAssignment {
-    /// -1: there was none yet.
+    /// The local epoch, or -1 before the first assignment.
     epoch: i32,
     pub(super) partitions: BTreeMap<Uuid, BTreeSet<i32>>,
 }
@@ -45,22 +44,22 @@ impl LocalAssignment {
     }
 }
 
-/// What a member knows of itself.
+/// A member's assignment and heartbeat state.
 #[derive(Clone, Debug)]
 pub(crate) struct Membership {
     pub(super) phase: Phase,
     pub(super) current: LocalAssignment,
     target: LocalAssignment,
     pub(super) sent: Sent,
-    /// Told by the coordinator.
+    /// The heartbeat interval set by the coordinator.
     pub(super) interval_ms: u64,
     pub(super) next_heartbeat: Time,
-    /// No heartbeat before, whatever there is to say.
+    /// The end of the retry backoff, which also delays urgent heartbeats.
     pub(super) retry_at: Time,
     pub(super) failures: u32,
     pub(super) in_flight: bool,
-    /// How often it joined: answers to what it sent before do not count.
-    pub(super) stay: u64,
+    /// Incremented on each join, so that responses to earlier requests can be ignored.
+    pub(super) join_count: u64,
 }
 
 impl Membership {
@@ -75,7 +74,7 @@ impl Membership {
             retry_at: Time::ZERO,
             failures: 0,
             in_flight: false,
-            stay: 0,
+            join_count: 0,
         }
     }
 
@@ -83,7 +82,7 @@ impl Membership {
         matches!(self.phase, Phase::Joining | Phase::Reconciling | Phase::Acknowledging | Phase::Stable)
     }
 
-    /// The moments at which something is due.
+    /// The heartbeat and retry timers.
     pub(super) fn wakeups(&self) -> impl Iterator<Item = Time> {
         let beats = self.is_in_group() && !self.in_flight;
         [self.next_heartbeat, self.retry_at].into_iter().filter(move |_| beats)
@@ -91,58 +90,58 @@ impl Membership {
 }
 
 impl Consumer {
-    /// One step as a member: in, towards its assignment, and what there is to say.
+    /// Joins the group, reconciles the assignment and sends a heartbeat, as needed.
     pub(super) fn advance_membership(&mut self, cx: &mut Context<'_>) {
         let waits_for_topics = matches!(self.subscription.kind, Kind::Pattern(_)) && self.network.metadata.is_bootstrap;
-        if self.membership.phase == Phase::Outside && !self.at_work && !waits_for_topics {
+        if self.membership.phase == Phase::Outside && !self.is_processing && !waits_for_topics {
             self.enter_group(cx);
         }
         if !self.membership.is_in_group() || !self.ensure_coordinator(cx) {
             return;
         }
-        if self.polls_too_rarely(cx) {
+        if self.leave_if_poll_expired(cx) {
             return;
         }
-        if !self.at_work {
+        if !self.is_processing {
             self.reconcile(cx);
         }
         self.maybe_send_heartbeat(cx);
     }
 
-    /// Asks to be let in, as a member without partitions.
+    /// Starts joining the group with an empty assignment.
     pub(super) fn enter_group(&mut self, cx: &mut Context<'_>) {
         if self.coordinator.member_id.is_empty() {
             self.coordinator.member_id = java::uuid_text(java::random_uuid(|| cx.rng().uuid_bytes()));
         }
-        let stay = self.membership.stay + 1;
-        self.membership = Membership { phase: Phase::Joining, stay, ..Membership::new() };
+        let join_count = self.membership.join_count + 1;
+        self.membership = Membership { phase: Phase::Joining, join_count, ..Membership::new() };
         self.coordinator.prepare_commit = None;
         self.coordinator.rejoin_needed = false;
         self.set_member_epoch(0);
     }
 
-    /// Commits go under this epoch, or under none before the first one.
+    /// Sets the member epoch used in commits. Epoch 0 is stored as generation -1.
     pub(super) fn set_member_epoch(&mut self, epoch: i32) {
         self.coordinator.generation = if epoch > 0 { epoch } else { -1 };
         self.coordinator.state = if epoch > 0 { MemberState::Stable } else { MemberState::Unjoined };
     }
 
-    /// Everything it had belongs to others now.
+    /// Drops all assigned partitions and reports them as lost.
     pub(super) fn lose_assignment(&mut self) {
         let held = self.subscription.partitions.keys().cloned().collect();
-        self.give_back(held, true);
+        self.revoke_partitions(held, true);
         self.subscription.pending_revocation = false;
         self.membership.current = LocalAssignment::none();
         self.membership.target = LocalAssignment::none();
     }
 
-    /// The coordinator does not know it any more: it begins anew.
+    /// Drops the assignment and rejoins after the coordinator has fenced the member.
     pub(super) fn fenced(&mut self, cx: &mut Context<'_>) {
         self.lose_assignment();
         self.enter_group(cx);
     }
 
-    /// There is no sense in going on: the application hears why.
+    /// Enters the fatal state and reports the error to the application.
     pub(super) fn fatal(&mut self, error: JavaError) {
         self.membership.phase = Phase::Fatal;
         let (id, epoch) = (&self.coordinator.member_id, self.coordinator.generation.max(0));
@@ -153,8 +152,8 @@ impl Consumer {
         self.set_member_epoch(0);
     }
 
-    /// The coordinator names an assignment (`processAssignmentReceived`).
-    pub(super) fn take_target(&mut self, partitions: BTreeMap<Uuid, BTreeSet<i32>>) {
+    /// Stores the target assignment from the coordinator (`processAssignmentReceived`).
+    pub(super) fn set_target_assignment(&mut self, partitions: BTreeMap<Uuid, BTreeSet<i32>>) {
         let membership = &mut self.membership;
         if membership.target.epoch < 0 || membership.target.partitions != partitions {
             membership.target = LocalAssignment { epoch: membership.target.epoch + 1, partitions };
@@ -162,7 +161,7 @@ impl Consumer {
         membership.phase = if membership.current == membership.target { Phase::Stable } else { Phase::Reconciling };
     }
 
-    /// After a heartbeat that said what it has.
+    /// Leaves the `Acknowledging` phase once the heartbeat has been built.
     pub(super) fn acknowledged(&mut self) {
         let membership = &mut self.membership;
         if membership.phase == Phase::Acknowledging {
@@ -194,16 +193,16 @@ impl Consumer {
         Some((known, assigned))
     }
 
-    /// Goes to the target as far as its topics are known (`maybeReconcile`): commits, gives back, takes over.
+    /// Reconciles the part of the target whose topics are known: commits, revokes, then assigns (`maybeReconcile`).
     fn reconcile(&mut self, cx: &mut Context<'_>) {
         let Some((known, assigned)) = self.resolve_target() else { return };
         self.network.sensors.start_rebalance(cx.now());
         let owned: BTreeSet<TopicPartition> = self.subscription.partitions.keys().cloned().collect();
         let revoked: BTreeSet<TopicPartition> = owned.difference(&assigned).cloned().collect();
-        if !self.has_committed_before(cx, !revoked.is_empty()) {
+        if !self.commit_before_reconcile(cx, !revoked.is_empty()) {
             return;
         }
-        self.give_back(revoked, false);
+        self.revoke_partitions(revoked, false);
         self.network.sensors.finish_rebalance();
         self.subscription.assign(&assigned);
         self.events.push(ConsumerEvent::Assigned { partitions: assigned.difference(&owned).cloned().collect() });
@@ -212,8 +211,9 @@ impl Consumer {
         self.membership.phase = Phase::Acknowledging;
     }
 
-    /// Whether the positions are committed, or could not be in time; nothing is read meanwhile that has to be given back.
-    fn has_committed_before(&mut self, cx: &mut Context<'_>, revokes: bool) -> bool {
+    /// Auto-commits before reconciling. Returns true once the commit has completed or timed out. If partitions are being
+    /// revoked, fetching pauses until then.
+    fn commit_before_reconcile(&mut self, cx: &mut Context<'_>, revokes: bool) -> bool {
         if !self.config.auto_commit {
             return true;
         }

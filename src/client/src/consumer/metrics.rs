@@ -1,24 +1,23 @@
-//! What a consumer counts. Serves the performance test and pictures; invariant: totals that only grow and maxima (Kafka's
-//! `consumer-fetch-manager-metrics`, from which the names come).
+//! Consumer metrics for the performance test and the diagram, named after Kafka's `consumer-fetch-manager-metrics`.
 
 use crate::{Scope, Sensor, Sensors, TopicPartition};
 use ottla_world::Time;
 use std::collections::BTreeMap;
 
-/// Totals since the consumer was made.
+/// Totals since the consumer was created.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ConsumerMetrics {
-    /// Fetches that were answered.
+    /// The number of fetch responses.
     pub fetches: u64,
-    /// Sum of the times that brokers held the consumer back, in milliseconds: `fetch-throttle-time-avg`.
+    /// The total throttle time, used for `fetch-throttle-time-avg`.
     pub throttle_ms: u64,
     /// `fetch-throttle-time-max`.
     pub longest_throttle_ms: u64,
 }
 
 impl ConsumerMetrics {
-    /// A fetch was answered.
-    pub(super) fn answered(&mut self, throttle_ms: i32) {
+    /// Records a fetch response.
+    pub(super) fn on_response(&mut self, throttle_ms: i32) {
         let throttle_ms = u64::try_from(throttle_ms).unwrap_or(0);
         self.fetches += 1;
         self.throttle_ms += throttle_ms;
@@ -27,7 +26,7 @@ impl ConsumerMetrics {
 }
 
 impl super::Consumer {
-    /// What it has counted.
+    /// The consumer's fetch totals.
     pub fn metrics(&self) -> ConsumerMetrics {
         self.metrics
     }

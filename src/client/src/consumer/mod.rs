@@ -1,5 +1,5 @@
-//! The consumer. Serves the console consumer and its kin; invariant: a position moves only over records that were handed
-//! out, and only such positions are committed.
+//! The consumer, used by the console consumer and similar tools. Positions advance when records are returned to the
+//! application, so auto-commit never covers records that are only buffered.
 
 mod assignor;
 mod close;
@@ -49,39 +49,39 @@ use regex::Regex;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use subscription::{FetchState, Kind, SubscriptionState};
 
-/// A question that is on its way.
+/// A request that is waiting for its response.
 #[derive(Clone, Debug)]
 enum PendingRequest {
     FindCoordinator,
     Join,
-    /// In this generation.
+    /// SyncGroup, with the generation it was sent in.
     Sync(i32),
-    /// In this generation.
+    /// Heartbeat, with the generation it was sent in.
     Heartbeat(i32),
-    /// A heartbeat of a consumer group's member, in this stay.
-    Beat(u64),
+    /// ConsumerGroupHeartbeat, with the member's join count.
+    ConsumerHeartbeat(u64),
     Leave,
     Commit(Commit),
     Committed(Vec<TopicPartition>),
     ListOffsets(Vec<(TopicPartition, FetchState)>),
     Epochs(Vec<(TopicPartition, FetchState)>),
-    /// Of this node.
+    /// Fetch, with the node ID and the requested partitions.
     Fetch(i32, Vec<FetchFrom>),
 }
 
-/// A consumer inside a process (Kafka's `KafkaConsumer`, of both group protocols).
+/// A consumer inside a process (Kafka's `KafkaConsumer`). It supports both group protocols.
 ///
-/// The owner gives it every [`Input`] (`handle`), then lets it work (`poll`), then takes records
-/// ([`Consumer::poll_records`]), events and log lines. Everything that Java's `poll` does between records happens in
-/// `poll` and `poll_records`. While the application works on records it calls `keep_alive` instead, and is woken by
-/// [`Consumer::next_wakeup`], so that heartbeats go on as from Java's threads.
+/// The owning process passes every [`Input`] to `handle`, calls `poll`, and then drains the records
+/// ([`Consumer::poll_records`]), events and log lines. Together, `poll` and `poll_records` correspond to Java's `poll`. While
+/// processing records, the application calls `keep_alive` at [`Consumer::next_wakeup`] instead, so that heartbeats continue as
+/// they do on Java's background thread.
 #[derive(Clone, Debug)]
 pub struct Consumer {
     config: ConsumerConfig,
     metadata_max_age_ms: u64,
     network: NetworkClient,
-    mailbox: UnsentRequests,
-    asked: BTreeMap<u64, PendingRequest>,
+    request_queue: UnsentRequests,
+    requested: BTreeMap<u64, PendingRequest>,
     subscription: SubscriptionState,
     coordinator: Coordinator,
     membership: Membership,
@@ -89,10 +89,10 @@ pub struct Consumer {
     fetching: BTreeMap<i32, u64>,
     /// Fetch sessions by node.
     sessions: BTreeMap<i32, session::FetchSession>,
-    keeps_sessions: bool,
-    /// Nodes to read from that cannot be reached now.
+    uses_fetch_sessions: bool,
+    /// Nodes whose fetches are waiting for the reconnect backoff.
     reconnects: BTreeSet<i32>,
-    /// What was fetched and not handed out.
+    /// Fetched data that has not been returned to the application yet.
     buffered: VecDeque<Fetched>,
     waiting_commits: Vec<Commit>,
     close_committed: bool,
@@ -101,14 +101,14 @@ pub struct Consumer {
     log: Vec<LogLine>,
     reported_failure: Option<JavaError>,
     metrics: ConsumerMetrics,
-    /// The application works on records: no rebalance.
-    at_work: bool,
+    /// Whether the application is processing records, which defers rebalances.
+    is_processing: bool,
     polled_at: Option<Time>,
     wakeup: Option<Time>,
 }
 
 impl Consumer {
-    /// A consumer with these settings (Kafka's names). Nothing happens before it subscribes or is assigned partitions.
+    /// Creates a consumer from Kafka configuration properties. It is idle until it subscribes or is assigned partitions.
     ///
     /// # Errors
     /// `ConfigException` for a bad value or combination; `KafkaException: Failed to construct kafka consumer` with a
@@ -130,15 +130,15 @@ impl Consumer {
         Ok(Consumer {
             metadata_max_age_ms: common.metadata_max_age_ms,
             network,
-            mailbox: UnsentRequests::default(),
-            asked: BTreeMap::new(),
+            request_queue: UnsentRequests::default(),
+            requested: BTreeMap::new(),
             subscription: SubscriptionState::new(config.reset),
             config,
             coordinator: Coordinator::new(),
             membership: Membership::new(),
             fetching: BTreeMap::new(),
             sessions: BTreeMap::new(),
-            keeps_sessions: true,
+            uses_fetch_sessions: true,
             reconnects: BTreeSet::new(),
             buffered: VecDeque::new(),
             waiting_commits: Vec::new(),
@@ -148,22 +148,22 @@ impl Consumer {
             log: common.log,
             reported_failure: None,
             metrics: ConsumerMetrics::default(),
-            at_work: false,
+            is_processing: false,
             polled_at: None,
             wakeup: None,
         })
     }
 
-    /// The same, naming all partitions in each fetch, as clients do that have no fetch sessions (librdkafka).
+    /// Disables fetch sessions, so that every fetch lists all partitions, as in librdkafka.
     #[must_use]
     pub fn without_fetch_sessions(self) -> Consumer {
-        Consumer { keeps_sessions: false, ..self }
+        Consumer { uses_fetch_sessions: false, ..self }
     }
 
-    /// Reads these topics as a member of its group.
+    /// Subscribes to these topics.
     ///
     /// # Errors
-    /// `InvalidGroupIdException` without a group id; a topic without a name.
+    /// `InvalidGroupIdException` without a `group.id`; `IllegalArgumentException` for an empty topic name.
     pub fn subscribe(&mut self, topics: &[String]) -> Result<(), JavaError> {
         self.require_group()?;
         if topics.iter().any(|topic| topic.trim().is_empty()) {
@@ -176,8 +176,8 @@ impl Consumer {
         Ok(())
     }
 
-    /// Reads all topics whose whole name matches, as a member of its group; internal topics too unless
-    /// `exclude.internal.topics`.
+    /// Subscribes to all topics whose whole name matches `pattern`. Includes internal topics unless `exclude.internal.topics`
+    /// is set.
     ///
     /// # Errors
     /// A bad expression as `java.util.regex.PatternSyntaxException`; `InvalidGroupIdException` without a group id.
@@ -204,35 +204,35 @@ impl Consumer {
         Err(JavaError::kafka("InvalidGroupIdException", text))
     }
 
-    /// Reads these partitions, without a group's help.
+    /// Assigns these partitions manually, without group management.
     pub fn assign(&mut self, partitions: &[TopicPartition]) {
         self.subscription.kind = Kind::Assigned;
         self.subscription.assign(&partitions.iter().cloned().collect());
         partitions.iter().for_each(|p| self.network.metadata.add_topic(&p.topic, Time::MAX));
     }
 
-    /// The topics it reads or is about to read.
+    /// The subscribed and assigned topics.
     pub fn topics(&self) -> BTreeSet<&str> {
         let assigned = self.subscription.partitions.keys().map(|partition| &partition.topic);
         self.subscription.topics.iter().chain(assigned).map(String::as_str).collect()
     }
 
-    /// Its group, if one shares the partitions out.
+    /// The group ID, if the group manages the assignment.
     pub fn group(&self) -> Option<&str> {
         self.config.group_id.as_deref().filter(|_| self.subscription.is_group_managed())
     }
 
-    /// Whether it leaves out what is not committed (`isolation.level`).
+    /// Whether `isolation.level` is `read_committed`.
     pub fn reads_committed(&self) -> bool {
         self.config.read_committed
     }
 
-    /// The partitions it reads now.
+    /// The currently assigned partitions.
     pub fn assignment(&self) -> Vec<TopicPartition> {
         self.subscription.partitions.keys().cloned().collect()
     }
 
-    /// The next record of the partition shall be the one at `offset`.
+    /// Sets the partition's position to `offset`.
     ///
     /// # Errors
     /// `IllegalStateException` if the partition is not assigned.
@@ -246,12 +246,12 @@ impl Consumer {
         Ok(())
     }
 
-    /// Goes to the first records of these partitions.
+    /// Seeks to the beginning of these partitions.
     pub fn seek_to_beginning(&mut self, partitions: &[TopicPartition]) {
         self.reset_to_end_of_log(partitions, Reset::Earliest);
     }
 
-    /// Goes to the ends of these partitions.
+    /// Seeks to the end of these partitions.
     pub fn seek_to_end(&mut self, partitions: &[TopicPartition]) {
         self.reset_to_end_of_log(partitions, Reset::Latest);
     }
@@ -263,22 +263,22 @@ impl Consumer {
         }
     }
 
-    /// The offset of the next record to be handed out, if it is known yet.
+    /// The offset of the next record to be returned, if known.
     pub fn position(&self, partition: &TopicPartition) -> Option<i64> {
         self.subscription.partitions.get(partition)?.position.map(|position| position.offset)
     }
 
-    /// When its application last asked for records, if ever.
+    /// When the application last polled for records.
     pub fn polled_at(&self) -> Option<Time> {
         self.polled_at
     }
 
-    /// After how long without that it leaves its group (`max.poll.interval.ms`).
+    /// The value of `max.poll.interval.ms`.
     pub fn max_poll_interval_ms(&self) -> u64 {
         self.config.max_poll_interval_ms
     }
 
-    /// How many records lie between its position and the end that it was told last (`currentLag`); `None` before it has read.
+    /// The last known high watermark minus the position (`currentLag`), or `None` before the first fetch.
     pub fn current_lag(&self, partition: &TopicPartition) -> Option<i64> {
         let state = self.subscription.partitions.get(partition)?;
         Some((state.high_watermark? - state.position?.offset).max(0))
@@ -304,7 +304,7 @@ impl Consumer {
         })
     }
 
-    /// Up to `max.poll.records` records; the positions move behind them. [`Consumer::next_poll`] says when to ask again.
+    /// Returns up to `max.poll.records` records and advances the positions past them. Call it again at [`Consumer::next_poll`].
     pub fn poll_records(&mut self, cx: &mut Context<'_>) -> Vec<ConsumerRecord> {
         if self.closing != close::Closing::Open {
             return Vec::new();
@@ -321,43 +321,42 @@ impl Consumer {
         records
     }
 
-    /// Commits these positions (all positions if `None`); answered by [`ConsumerEvent::Committed`].
+    /// Commits these offsets, or all current positions if `None`. Completes with [`ConsumerEvent::Committed`].
     pub fn commit(&mut self, cx: &mut Context<'_>, offsets: Option<BTreeMap<TopicPartition, OffsetAndMetadata>>) {
         let offsets = offsets.unwrap_or_else(|| self.subscription.all_consumed());
         let until = cx.now().plus_millis(60_000);
-        self.send_commit(cx, Commit { offsets, kind: CommitKind::Asked(until), at: cx.now() });
-        // In Java a commit waits for its answer, and never joins the group again: that is left to `poll`.
+        self.send_commit(cx, Commit { offsets, kind: CommitKind::Explicit(until), at: cx.now() });
+        // In Java, only `poll` rejoins the group. A commit just waits for its response.
         self.keep_alive(cx);
     }
 
-    /// Takes an input; true if it was for one of its connections. `Wake` may be passed too.
+    /// Handles an input, which may be `Wake`. Returns true if it belongs to one of this client's connections.
     pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> bool {
         self.network.handle(cx, input)
     }
 
-    /// Does what is due for an application that waits for records; to be called after each input and each call. As long as it
-    /// waits it counts as polling.
+    /// Performs pending work while the application waits for records, and resets the `max.poll.interval.ms` timer. Call this
+    /// after each input and each API call.
     pub fn poll(&mut self, cx: &mut Context<'_>) {
         self.poll_to_fetch(cx, false);
     }
 
-    /// What goes on while the application works on the records of its last `poll_records`: heartbeats, answers, fetches. It
-    /// does not give partitions back or join again, as Java does that in `poll` only.
+    /// Performs background work while the application processes records: heartbeats, responses and fetches. It does not revoke
+    /// partitions or rejoin, because Java does that only in `poll`.
     pub fn keep_alive(&mut self, cx: &mut Context<'_>) {
-        self.at_work = true;
+        self.is_processing = true;
         self.poll(cx);
-        self.at_work = false;
+        self.is_processing = false;
     }
 
-    /// Fetches go out when records were taken, or when there are none to be taken: one that went out before would leave
-    /// the partitions of those records out, and hold their leader's connection until its wait is over
-    /// (`ClassicKafkaConsumer.poll`).
+    /// Performs pending work, and sends fetches if records were just taken or the buffer is empty. An earlier fetch would omit
+    /// the buffered partitions and block their leader's connection for up to `fetch.max.wait.ms` (`ClassicKafkaConsumer.poll`).
     fn poll_to_fetch(&mut self, cx: &mut Context<'_>, taken: bool) {
         if self.is_closed() {
             return;
         }
         loop {
-            self.take_answers(cx);
+            self.handle_completions(cx);
             self.subscription.metadata_changed(&self.network.metadata, self.config.exclude_internal_topics);
             let error = self.network.take_fatal().or_else(|| self.network.metadata.take_invalid_topics());
             if let Some(error) = error {
@@ -367,10 +366,10 @@ impl Consumer {
             if self.closing == close::Closing::Open && (taken || self.buffered.is_empty()) {
                 self.send_fetches(cx, &BTreeSet::new());
             }
-            self.mailbox.poll(cx, &mut self.network);
+            self.request_queue.poll(cx, &mut self.network);
             self.network.poll(cx);
-            self.mailbox.poll(cx, &mut self.network);
-            if !self.mailbox.has_ended() && !self.network.has_completions() {
+            self.request_queue.poll(cx, &mut self.network);
+            if !self.request_queue.has_completed_requests() && !self.network.has_completions() {
                 break;
             }
         }
@@ -386,41 +385,40 @@ impl Consumer {
             return self.advance_close(cx);
         }
         self.reconnects.clear();
-        if !self.at_work && self.membership.phase != membership::Phase::Stale {
+        if !self.is_processing && self.membership.phase != membership::Phase::Stale {
             self.reset_poll_deadline(cx.now());
         }
-        if self.at_work && mutation::is(Mutation::SilentAtWork) {
+        if self.is_processing && mutation::is(Mutation::SilentAtWork) {
             return;
         }
         if self.subscription.is_group_managed() && self.config.is_consumer_protocol {
             self.advance_membership(cx);
         } else if self.subscription.is_group_managed() {
-            self.beat(cx);
-            if !self.at_work {
+            self.poll_heartbeat(cx);
+            if !self.is_processing {
                 self.advance_join(cx);
             }
         }
-        self.ask_committed(cx);
-        self.ask_offsets(cx);
+        self.fetch_committed_offsets(cx);
+        self.reset_and_validate_positions(cx);
     }
 
-    /// The brokers that it knows. Bootstrap servers have negative ids.
+    /// The known brokers. Bootstrap servers have negative IDs.
     pub fn brokers(&self) -> Vec<&crate::Node> {
         self.network.metadata.nodes.values().collect()
     }
 
-    /// When the client itself has something to do next: `poll`, or `keep_alive` of an application at work, is to be called then
-    /// at the latest. Records that wait to be taken have no part in it.
+    /// The latest time at which `poll` or `keep_alive` must be called again. Buffered records do not affect it.
     pub fn next_wakeup(&self) -> Option<Time> {
         self.wakeup
     }
 
-    /// When an application that waits for records is to call `poll` and `poll_records` next: at once if there are some.
+    /// When a waiting application should next call `poll` and `poll_records`: immediately if records are buffered.
     pub fn next_poll(&self) -> Option<Time> {
         if self.has_records() { Some(Time::ZERO) } else { self.next_wakeup() }
     }
 
-    /// Whether `poll_records` would find something.
+    /// Whether `poll_records` has buffered data to process.
     fn has_records(&self) -> bool {
         self.closing == close::Closing::Open && !self.subscription.pending_revocation && !self.buffered.is_empty()
     }
@@ -437,11 +435,11 @@ impl Consumer {
             .filter(|at| *at > now && *at < Time::MAX)
             .min();
         let connect = self.coordinator_connect_at(now);
-        let mailbox = self.mailbox.next_wakeup(&self.network, now);
-        [own, connect, mailbox, self.network.next_wakeup()].into_iter().flatten().min()
+        let request_queue = self.request_queue.next_wakeup(&self.network, now);
+        [own, connect, request_queue, self.network.next_wakeup()].into_iter().flatten().min()
     }
 
-    /// When the coordinator, or a node to ask for it, can be tried again.
+    /// When the reconnect backoff for the coordinator ends.
     fn coordinator_connect_at(&self, now: Time) -> Option<Time> {
         let node = self.coordinator.node.as_ref().and_then(|node| self.network.can_connect_at(node.id));
         node.filter(|at| *at > now)
@@ -463,40 +461,42 @@ impl Consumer {
         self.events.push(ConsumerEvent::Failed { error });
     }
 
-    fn ask(
+    fn send_request(
         &mut self,
         cx: &mut Context<'_>,
         node: &Node,
         body: RequestKind,
         versions: (i16, i16),
-        asked: PendingRequest,
+        requested: PendingRequest,
     ) {
         let timeout_ms = self.config.request_timeout_ms;
-        let tag = self.mailbox.send(cx, &mut self.network, node, body, versions, timeout_ms);
-        self.asked.insert(tag, asked);
+        let tag = self.request_queue.send(cx, &mut self.network, node, body, versions, timeout_ms);
+        self.requested.insert(tag, requested);
     }
 
-    fn take_answers(&mut self, cx: &mut Context<'_>) {
-        for Completion { tag, outcome, .. } in self.mailbox.take(&mut self.network) {
-            if let Some(asked) = self.asked.remove(&tag) {
-                self.handle_response(cx, asked, &outcome);
+    fn handle_completions(&mut self, cx: &mut Context<'_>) {
+        for Completion { tag, outcome, .. } in self.request_queue.take(&mut self.network) {
+            if let Some(requested) = self.requested.remove(&tag) {
+                self.handle_response(cx, requested, &outcome);
             }
         }
     }
 
-    fn handle_response(&mut self, cx: &mut Context<'_>, asked: PendingRequest, outcome: &Outcome) {
-        match asked {
-            PendingRequest::FindCoordinator => self.coordinator_found(cx, outcome),
-            PendingRequest::Join => self.joined(cx, outcome),
-            PendingRequest::Sync(generation) => self.synced(cx, generation, outcome),
-            PendingRequest::Heartbeat(generation) => self.heartbeat_answered(cx, generation, outcome),
-            PendingRequest::Beat(stay) => self.beat_answered(cx, stay, outcome),
+    fn handle_response(&mut self, cx: &mut Context<'_>, requested: PendingRequest, outcome: &Outcome) {
+        match requested {
+            PendingRequest::FindCoordinator => self.handle_find_coordinator_response(cx, outcome),
+            PendingRequest::Join => self.handle_join_response(cx, outcome),
+            PendingRequest::Sync(generation) => self.handle_sync_response(cx, generation, outcome),
+            PendingRequest::Heartbeat(generation) => self.handle_heartbeat_response(cx, generation, outcome),
+            PendingRequest::ConsumerHeartbeat(join_count) => {
+                self.handle_consumer_heartbeat_response(cx, join_count, outcome)
+            }
             PendingRequest::Leave => {}
-            PendingRequest::Commit(commit) => self.commit_answered(cx, commit, outcome),
-            PendingRequest::Committed(partitions) => self.committed_answered(cx, &partitions, outcome),
-            PendingRequest::ListOffsets(partitions) => self.offsets_listed(cx, &partitions, outcome),
-            PendingRequest::Epochs(partitions) => self.epochs_answered(cx, &partitions, outcome),
-            PendingRequest::Fetch(node, from) => self.fetched(cx, node, &from, outcome),
+            PendingRequest::Commit(commit) => self.handle_commit_response(cx, commit, outcome),
+            PendingRequest::Committed(partitions) => self.handle_offset_fetch_response(cx, &partitions, outcome),
+            PendingRequest::ListOffsets(partitions) => self.handle_list_offsets_response(cx, &partitions, outcome),
+            PendingRequest::Epochs(partitions) => self.handle_leader_epoch_response(cx, &partitions, outcome),
+            PendingRequest::Fetch(node, from) => self.handle_fetch_response(cx, node, &from, outcome),
         }
     }
 }

@@ -1,5 +1,5 @@
-//! Positions that have to be asked for: resets and validations. Serves the consumer; invariant: an answer counts only while
-//! the partition still waits for it (Kafka's `OffsetFetcher`).
+//! Resets positions with ListOffsets and validates them with OffsetForLeaderEpoch (Kafka's `OffsetFetcher`). A returned offset
+//! is ignored if the partition's fetch state has changed since the request.
 
 use super::config::Reset;
 use super::subscription::{FetchState, Position};
@@ -21,16 +21,16 @@ const LOGGER: &str = "org.apache.kafka.clients.consumer.internals.OffsetFetcherU
 type Wanted = (TopicPartition, FetchState, Option<i32>);
 
 impl Consumer {
-    /// Asks leaders about partitions that wait for a reset or a validation.
-    pub(super) fn ask_offsets(&mut self, cx: &mut Context<'_>) {
+    /// Sends requests to the leaders of partitions that need a reset or validation.
+    pub(super) fn reset_and_validate_positions(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
-        let resets = self.subscription.to_ask(now, |state| matches!(state, FetchState::AwaitReset(_)));
-        self.ask_leaders(cx, resets, true);
-        let validations = self.subscription.to_ask(now, |state| state == FetchState::AwaitValidation);
-        self.ask_leaders(cx, validations, false);
+        let resets = self.subscription.partitions_to_request(now, |state| matches!(state, FetchState::AwaitReset(_)));
+        self.send_to_leaders(cx, resets, true);
+        let validations = self.subscription.partitions_to_request(now, |state| state == FetchState::AwaitValidation);
+        self.send_to_leaders(cx, validations, false);
     }
 
-    fn ask_leaders(&mut self, cx: &mut Context<'_>, partitions: Vec<TopicPartition>, resets: bool) {
+    fn send_to_leaders(&mut self, cx: &mut Context<'_>, partitions: Vec<TopicPartition>, resets: bool) {
         let now = cx.now();
         let mut by_node: BTreeMap<i32, (Node, Vec<Wanted>)> = BTreeMap::new();
         for partition in partitions {
@@ -38,7 +38,7 @@ impl Consumer {
             let Some(state) = self.subscription.partitions.get_mut(&partition) else { continue };
             match leader {
                 Some((node, epoch)) => {
-                    state.asked = true;
+                    state.requested = true;
                     let wanted = (partition, state.state, epoch);
                     by_node.entry(node.id).or_insert_with(|| (node, Vec::new())).1.push(wanted);
                 }
@@ -52,14 +52,14 @@ impl Consumer {
         for (node, wanted) in by_node.into_values() {
             let partitions: Vec<(TopicPartition, FetchState)> =
                 wanted.iter().map(|(partition, state, _)| (partition.clone(), *state)).collect();
-            let (body, versions, asked) = if resets {
+            let (body, versions, requested) = if resets {
                 (self.list_offsets(cx, wanted), (1, 10), PendingRequest::ListOffsets(partitions))
             } else {
                 (self.epochs_request(wanted), (2, 4), PendingRequest::Epochs(partitions))
             };
             let timeout_ms = self.config.request_timeout_ms;
-            let tag = self.mailbox.send(cx, &mut self.network, &node, body, versions, timeout_ms);
-            self.asked.insert(tag, asked);
+            let tag = self.request_queue.send(cx, &mut self.network, &node, body, versions, timeout_ms);
+            self.requested.insert(tag, requested);
         }
     }
 
@@ -71,11 +71,11 @@ impl Consumer {
                 FetchState::AwaitReset(Reset::ByDuration(ms)) => cx.wall_ms() - ms,
                 _ => -1,
             };
-            let asked = ListOffsetsPartition::default()
+            let requested = ListOffsetsPartition::default()
                 .with_partition_index(partition.partition)
                 .with_current_leader_epoch(epoch.unwrap_or(-1))
                 .with_timestamp(timestamp);
-            topics.entry(partition.topic).or_default().push(asked);
+            topics.entry(partition.topic).or_default().push(requested);
         }
         let topics = topics.into_iter().map(|(name, partitions)| {
             ListOffsetsTopic::default().with_name(topic_name(&name)).with_partitions(partitions)
@@ -91,11 +91,11 @@ impl Consumer {
         let mut topics: BTreeMap<String, Vec<OffsetForLeaderPartition>> = BTreeMap::new();
         for (partition, _, epoch) in wanted {
             let position = self.subscription.partitions.get(&partition).and_then(|state| state.position);
-            let asked = OffsetForLeaderPartition::default()
+            let requested = OffsetForLeaderPartition::default()
                 .with_partition(partition.partition)
                 .with_current_leader_epoch(epoch.unwrap_or(-1))
                 .with_leader_epoch(position.and_then(|p| p.offset_epoch).unwrap_or(-1));
-            topics.entry(partition.topic).or_default().push(asked);
+            topics.entry(partition.topic).or_default().push(requested);
         }
         let topics = topics.into_iter().map(|(name, partitions)| {
             OffsetForLeaderTopic::default().with_topic(topic_name(&name)).with_partitions(partitions)
@@ -105,11 +105,11 @@ impl Consumer {
         RequestKind::OffsetForLeaderEpoch(request)
     }
 
-    /// Takes the answer to ListOffsets.
-    pub(super) fn offsets_listed(
+    /// Handles a ListOffsets response.
+    pub(super) fn handle_list_offsets_response(
         &mut self,
         cx: &mut Context<'_>,
-        asked: &[(TopicPartition, FetchState)],
+        requested: &[(TopicPartition, FetchState)],
         outcome: &Outcome,
     ) {
         let response = match outcome {
@@ -119,15 +119,15 @@ impl Consumer {
             },
             _ => None,
         };
-        for (partition, state) in asked {
+        for (partition, state) in requested {
             let topic = response.and_then(|r| r.topics.iter().find(|t| t.name.as_str() == partition.topic));
-            let answer = topic.and_then(|t| t.partitions.iter().find(|p| p.partition_index == partition.partition));
-            let Some(answer) = answer else {
-                self.ask_later(cx, partition);
+            let result = topic.and_then(|t| t.partitions.iter().find(|p| p.partition_index == partition.partition));
+            let Some(result) = result else {
+                self.schedule_offset_retry(cx, partition);
                 continue;
             };
-            match ErrorCode::from_code(answer.error_code) {
-                ErrorCode::None => self.reset_to(cx, partition, *state, answer.offset, answer.leader_epoch),
+            match ErrorCode::from_code(result.error_code) {
+                ErrorCode::None => self.reset_to(cx, partition, *state, result.offset, result.leader_epoch),
                 error => self.offset_error(cx, partition, error, "ListOffset"),
             }
         }
@@ -139,21 +139,21 @@ impl Consumer {
             return;
         }
         if offset < 0 {
-            // Nothing as young as asked for: the end.
+            // No record is at or after the timestamp, so reset to the end of the log.
             self.subscription.request_reset(partition, Some(Reset::Latest));
-            return self.ask_later(cx, partition);
+            return self.schedule_offset_retry(cx, partition);
         }
         if epoch >= 0 {
-            self.network.metadata.saw_epoch(partition, epoch);
+            self.network.metadata.update_last_seen_epoch(partition, epoch);
         }
         self.subscription.seek(partition, offset, None, &self.network.metadata);
     }
 
-    /// Takes the answer to OffsetForLeaderEpoch.
-    pub(super) fn epochs_answered(
+    /// Handles an OffsetForLeaderEpoch response.
+    pub(super) fn handle_leader_epoch_response(
         &mut self,
         cx: &mut Context<'_>,
-        asked: &[(TopicPartition, FetchState)],
+        requested: &[(TopicPartition, FetchState)],
         outcome: &Outcome,
     ) {
         let response = match outcome {
@@ -163,26 +163,27 @@ impl Consumer {
             },
             _ => None,
         };
-        for (partition, state) in asked {
+        for (partition, state) in requested {
             let topic = response.and_then(|r| r.topics.iter().find(|t| t.topic.as_str() == partition.topic));
-            let answer = topic.and_then(|t| t.partitions.iter().find(|p| p.partition == partition.partition));
+            let result = topic.and_then(|t| t.partitions.iter().find(|p| p.partition == partition.partition));
             let waits = self.subscription.partitions.get(partition).filter(|s| s.state == *state);
             let Some(position) = waits.and_then(|s| s.position) else { continue };
-            let Some(answer) = answer else {
-                self.ask_later(cx, partition);
+            let Some(result) = result else {
+                self.schedule_offset_retry(cx, partition);
                 continue;
             };
-            match ErrorCode::from_code(answer.error_code) {
+            match ErrorCode::from_code(result.error_code) {
                 ErrorCode::None => {
-                    self.validated(partition, position, answer.leader_epoch, answer.end_offset);
+                    self.complete_validation(partition, position, result.leader_epoch, result.end_offset);
                 }
                 error => self.offset_error(cx, partition, error, "OffsetsForLeaderEpoch"),
             }
         }
     }
 
-    /// The position is on the leader's log up to `end_offset` of its epoch (`maybeCompleteValidation`).
-    fn validated(&mut self, partition: &TopicPartition, position: Position, epoch: i32, end_offset: i64) {
+    /// Compares the position with the end offset of its epoch on the leader, and handles truncation
+    /// (`maybeCompleteValidation`).
+    fn complete_validation(&mut self, partition: &TopicPartition, position: Position, epoch: i32, end_offset: i64) {
         let unknown = epoch < 0 || end_offset < 0;
         if !unknown && end_offset >= position.offset {
             return self.subscription.seek_validated(partition, position);
@@ -210,14 +211,14 @@ impl Consumer {
             );
         }
         self.network.metadata.request_update();
-        self.ask_later(cx, partition);
+        self.schedule_offset_retry(cx, partition);
     }
 
-    fn ask_later(&mut self, cx: &Context<'_>, partition: &TopicPartition) {
+    fn schedule_offset_retry(&mut self, cx: &Context<'_>, partition: &TopicPartition) {
         self.network.metadata.request_update();
         let at = cx.now().plus_millis(self.config.retry.initial_ms);
         if let Some(state) = self.subscription.partitions.get_mut(partition) {
-            state.asked = false;
+            state.requested = false;
             state.retry_at = at;
         }
     }

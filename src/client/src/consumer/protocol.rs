@@ -1,5 +1,5 @@
-//! The bytes that members of a classic group exchange through the coordinator. Serves join and sync; invariant: Kafka's
-//! `ConsumerProtocol`, version 3, with the version in front.
+//! Encodes and decodes the subscriptions and assignments in JoinGroup and SyncGroup: Kafka's `ConsumerProtocol` version 3,
+//! prefixed with the version number.
 
 use super::assignor::{Assignor, MemberSubscription};
 use crate::TopicPartition;
@@ -26,14 +26,14 @@ fn by_topic<'a>(partitions: impl IntoIterator<Item = &'a TopicPartition>) -> BTr
 fn with_version(message: &impl Encodable) -> Bytes {
     let mut bytes = BytesMut::new();
     bytes.put_i16(VERSION);
-    // Texts longer than the protocol allows cannot be subscribed; an empty body is then refused by the coordinator.
+    // Encoding fails if a string exceeds the protocol's limit. Send an empty body, which the coordinator rejects.
     if message.encode(&mut bytes, VERSION).is_err() {
         bytes.truncate(2);
     }
     bytes.freeze()
 }
 
-/// What an assignor was last told of its own member, for as long as the consumer lives (`onAssignment`).
+/// The member's last assignment, which its assignor remembers across rebalances (`onAssignment`).
 #[derive(Clone, Debug)]
 pub(crate) struct LastAssignment {
     pub(crate) assignor: Assignor,
@@ -41,7 +41,7 @@ pub(crate) struct LastAssignment {
     pub(crate) generation: i32,
 }
 
-/// What a member says about itself to the leader.
+/// Encodes a member's subscription.
 pub(crate) fn subscription(
     assignor: Assignor,
     topics: &[String],
@@ -61,8 +61,8 @@ pub(crate) fn subscription(
     with_version(&message)
 }
 
-/// What the sticky assignors add: the last assignment (sticky, whose members have given it up by now) or its generation
-/// (cooperative-sticky).
+/// The assignor's user data: the last assignment for `sticky`, whose members have already revoked it, or its generation for
+/// `cooperative-sticky`.
 fn user_data(assignor: Assignor, last: Option<&LastAssignment>) -> Option<Bytes> {
     let mut bytes = BytesMut::new();
     match assignor {
@@ -84,7 +84,7 @@ fn user_data(assignor: Assignor, last: Option<&LastAssignment>) -> Option<Bytes>
     Some(bytes.freeze())
 }
 
-/// Reads what a member said; `None` for bytes that are none of it.
+/// Decodes a subscription. Returns `None` if it is malformed.
 pub(crate) fn read_subscription(assignor: Assignor, bytes: &Bytes) -> Option<MemberSubscription> {
     let mut bytes = bytes.clone();
     let version = bytes.try_get_i16().ok()?;
@@ -97,7 +97,7 @@ pub(crate) fn read_subscription(assignor: Assignor, bytes: &Bytes) -> Option<Mem
         (Assignor::CooperativeSticky, Some(mut data)) if data.remaining() >= 4 && generation < 0 => {
             generation = data.get_i32();
         }
-        // An eager member has given everything up: only its memory counts.
+        // An eager member has revoked all its partitions, so its previous assignment comes from the user data.
         (Assignor::Sticky, data) => {
             let mut data = data.unwrap_or_default();
             owned = partitions(&mut data).unwrap_or_default();
@@ -108,7 +108,7 @@ pub(crate) fn read_subscription(assignor: Assignor, bytes: &Bytes) -> Option<Mem
     Some(MemberSubscription { instance_id: None, topics, owned, generation })
 }
 
-/// A count of things that take at least two bytes each, so that it can be believed.
+/// Reads an array length, and checks that at least two bytes remain per element.
 fn count(bytes: &mut Bytes) -> Option<usize> {
     let count = usize::try_from(bytes.try_get_i32().ok()?).ok()?;
     (count <= bytes.remaining() / 2).then_some(count)
@@ -134,7 +134,7 @@ fn partitions(bytes: &mut Bytes) -> Option<Vec<TopicPartition>> {
     Some(partitions)
 }
 
-/// What the leader gives a member.
+/// Encodes a member's assignment.
 pub(crate) fn assignment(partitions: &[TopicPartition]) -> Bytes {
     let topics = by_topic(partitions)
         .into_iter()
@@ -142,17 +142,17 @@ pub(crate) fn assignment(partitions: &[TopicPartition]) -> Bytes {
     with_version(&ConsumerProtocolAssignment::default().with_assigned_partitions(topics.collect()).with_user_data(None))
 }
 
-/// The partitions that a member says it has, in the metadata of a JoinGroup request; `None` for bytes that are none.
+/// The owned partitions in a JoinGroup subscription, or `None` if it is malformed.
 pub fn owned_partitions(subscription: &Bytes) -> Option<Vec<TopicPartition>> {
     read_subscription(Assignor::Range, subscription).map(|subscription| subscription.owned)
 }
 
-/// The partitions that a member is given, in the assignment of a SyncGroup response; `None` for bytes that are none.
+/// The partitions in a SyncGroup assignment, or `None` if it is malformed.
 pub fn assigned_partitions(assignment: &Bytes) -> Option<Vec<TopicPartition>> {
     read_assignment(assignment)
 }
 
-/// Reads what the leader gave; `None` for bytes that are none of it.
+/// Decodes an assignment. Returns `None` if it is malformed.
 pub(crate) fn read_assignment(bytes: &Bytes) -> Option<Vec<TopicPartition>> {
     let mut bytes = bytes.clone();
     bytes.try_get_i16().ok()?;
@@ -164,14 +164,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn subscriptions_come_back() {
+    fn subscriptions_round_trip() {
         let owned = vec![TopicPartition::new("a", 0), TopicPartition::new("b", 2)];
         for assignor in [Assignor::Range, Assignor::Sticky, Assignor::CooperativeSticky] {
             let last = LastAssignment { assignor, partitions: owned.clone(), generation: 7 };
             let bytes = subscription(assignor, &["a".into(), "b".into()], &owned, (7, Some(&last)), "");
             let read = read_subscription(assignor, &bytes).unwrap();
             assert_eq!((read.topics.len(), &read.owned, read.generation), (2, &owned, 7), "{assignor:?}");
-            // An eager member has given up everything when it says this; the sticky assignor remembers.
+            // An eager member owns no partitions when it rejoins. Only the sticky assignor remembers them.
             let bytes = subscription(assignor, &["a".into()], &[], (8, Some(&last)), "");
             let remembers = assignor == Assignor::Sticky;
             assert_eq!(read_subscription(assignor, &bytes).unwrap().owned == owned, remembers, "{assignor:?}");
@@ -185,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn the_bytes_are_kafkas() {
+    fn encoding_matches_kafka() {
         // Version 3, one topic "t", no user data, no owned partitions, generation -1, no rack.
         let bytes = subscription(Assignor::Range, &["t".into()], &[], (-1, None), "");
         let expected = b"\0\x03\0\0\0\x01\0\x01t\xff\xff\xff\xff\0\0\0\0\xff\xff\xff\xff\xff\xff";

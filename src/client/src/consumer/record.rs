@@ -1,11 +1,11 @@
-//! What a consumer hands out. Serves the tools; invariant: records of one partition come in the order of their offsets.
+//! The records and events that a consumer returns. Records of one partition are returned in offset order.
 
 use crate::{JavaError, TopicPartition};
 use bytes::Bytes;
 use ottla_records::{Batch, Record, TimestampType};
 use std::collections::BTreeMap;
 
-/// Whose clock a record's time stamp is from (Kafka's `TimestampType`).
+/// The source of a record's timestamp (Kafka's `TimestampType`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RecordTimestampType {
     /// `NoTimestampType`.
@@ -16,7 +16,7 @@ pub enum RecordTimestampType {
     LogAppendTime,
 }
 
-/// A record that was read (Kafka's `ConsumerRecord`).
+/// A consumed record (Kafka's `ConsumerRecord`).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ConsumerRecord {
     /// Its topic.
@@ -27,9 +27,9 @@ pub struct ConsumerRecord {
     pub offset: i64,
     /// The leader epoch of its batch, if the batch has one.
     pub leader_epoch: Option<i32>,
-    /// Milliseconds since 1970.
+    /// The Unix timestamp in milliseconds.
     pub timestamp_ms: i64,
-    /// Whose clock that is.
+    /// The timestamp type.
     pub timestamp_type: RecordTimestampType,
     /// The key.
     pub key: Option<Bytes>,
@@ -37,12 +37,12 @@ pub struct ConsumerRecord {
     pub value: Option<Bytes>,
     /// Headers in order.
     pub headers: Vec<(String, Option<Bytes>)>,
-    /// How often it was handed out, to members of a share group.
+    /// The delivery count, for records consumed through a share group.
     pub delivery_count: Option<i16>,
 }
 
 impl ConsumerRecord {
-    /// A record of a batch.
+    /// Converts a record from a fetched batch.
     pub(crate) fn read(partition: &TopicPartition, batch: &Batch, record: Record) -> ConsumerRecord {
         let headers = record.headers.into_iter();
         ConsumerRecord {
@@ -68,57 +68,57 @@ pub(super) fn epoch_of(batch: &Batch) -> Option<i32> {
     Some(batch.header.partition_leader_epoch).filter(|epoch| *epoch >= 0)
 }
 
-/// A committed position (Kafka's `OffsetAndMetadata`).
+/// A committed offset (Kafka's `OffsetAndMetadata`).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OffsetAndMetadata {
     /// The next offset to read.
     pub offset: i64,
     /// The leader epoch of the last record read, if known.
     pub leader_epoch: Option<i32>,
-    /// Free text.
+    /// Application-defined metadata.
     pub metadata: String,
 }
 
 impl OffsetAndMetadata {
-    /// A position without epoch and text.
+    /// An offset without a leader epoch or metadata.
     pub fn new(offset: i64) -> OffsetAndMetadata {
         OffsetAndMetadata { offset, leader_epoch: None, metadata: String::new() }
     }
 }
 
-/// What happened to a consumer besides records.
+/// An event that a consumer reports to the application.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ConsumerEvent {
-    /// The group gave it these partitions (`onPartitionsAssigned`): the newly added ones.
+    /// The group assigned new partitions (`onPartitionsAssigned`).
     Assigned {
         /// Added partitions, sorted.
         partitions: Vec<TopicPartition>,
     },
-    /// It has to give these back (`onPartitionsRevoked`).
+    /// Partitions were revoked (`onPartitionsRevoked`).
     Revoked {
         /// Revoked partitions, sorted.
         partitions: Vec<TopicPartition>,
     },
-    /// They were given to others while it was away (`onPartitionsLost`).
+    /// Partitions were lost and may already belong to other members (`onPartitionsLost`).
     Lost {
         /// Lost partitions, sorted.
         partitions: Vec<TopicPartition>,
     },
-    /// A commit that was asked for has ended.
+    /// An explicit commit has completed.
     Committed {
-        /// What was committed.
+        /// The offsets in the commit.
         offsets: BTreeMap<TopicPartition, OffsetAndMetadata>,
-        /// Why not, if it failed.
+        /// The error, if the commit failed.
         error: Option<JavaError>,
     },
-    /// The log does not have the offset any more that came next: it goes on where `auto.offset.reset` says.
+    /// The position is out of range and is being reset according to `auto.offset.reset`.
     OutOfRange {
-        /// Of this partition.
+        /// The affected partition.
         partition: TopicPartition,
     },
-    /// `poll` would have thrown this: the tool ends with it.
+    /// An exception that Java's `poll` would throw, which terminates the tool.
     Failed {
-        /// Why.
+        /// The exception.
         error: JavaError,
     },
 }

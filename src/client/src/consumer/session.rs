@@ -1,7 +1,7 @@
-//! A consumer's incremental fetch session with one node (Kafka's `FetchSessionHandler`, KIP-227). Serves fetching.
+//! A consumer's incremental fetch session with one node (Kafka's `FetchSessionHandler`, KIP-227).
 //!
-//! Invariant: what the session holds here is what the broker holds of it, as long as their epochs agree; where they may not,
-//! the next fetch is a full one.
+//! The client and broker cache the same partitions as long as their session epochs match. If they may have diverged, the next
+//! fetch is a full fetch.
 
 use crate::TopicPartition;
 use ottla_wire::{
@@ -12,23 +12,24 @@ use ottla_wire::{
 };
 use std::collections::BTreeMap;
 
-/// Partitions to fetch: the topic's id (nil in versions that go by name) and the row.
+/// The partitions to fetch, each with its topic ID (nil in versions that use names) and request entry.
 pub(super) type Wanted = BTreeMap<TopicPartition, (Uuid, FetchPartition)>;
 
-/// A session, or the wish for one.
+/// The client's state of a fetch session, which may not be established yet.
 #[derive(Clone, Debug, Default)]
 pub(super) struct FetchSession {
-    /// 0 for none.
+    /// The session ID, or 0 if there is no session.
     id: i32,
-    /// Of the next request; 0 for a full one.
+    /// The epoch of the next request. 0 requests a full fetch.
     epoch: i32,
-    /// What the broker knows.
+    /// The partitions that the broker has cached for this session.
     partitions: Wanted,
 }
 
 impl FetchSession {
-    /// Completes a request: all partitions of a full fetch, else those that are new or changed, and those that go.
-    pub(super) fn ask(&mut self, request: FetchRequest, wanted: Wanted) -> FetchRequest {
+    /// Adds the session fields and partitions to a request. An incremental fetch lists only added, changed and removed
+    /// partitions.
+    pub(super) fn build_request(&mut self, request: FetchRequest, wanted: Wanted) -> FetchRequest {
         let by_name = |all: &Wanted| all.values().any(|(id, _)| id.is_nil());
         if by_name(&wanted) != by_name(&self.partitions) {
             self.epoch = 0;
@@ -60,8 +61,8 @@ impl FetchSession {
         self.epoch = 0;
     }
 
-    /// Takes over what an answer says of the session itself.
-    pub(super) fn answered(&mut self, response: &FetchResponse) -> Result<(), ErrorCode> {
+    /// Updates the session ID and epoch from a response.
+    pub(super) fn on_response(&mut self, response: &FetchResponse) -> Result<(), ErrorCode> {
         match ErrorCode::from_code(response.error_code) {
             ErrorCode::None if response.session_id == 0 => (self.id, self.epoch) = (0, 0),
             ErrorCode::None if self.epoch == 0 => (self.id, self.epoch) = (response.session_id, 1),
@@ -78,7 +79,7 @@ impl FetchSession {
     }
 }
 
-/// By topic, as requests have it.
+/// Groups partitions by topic for a Fetch request.
 pub(super) fn topics_of(wanted: Wanted) -> Vec<FetchTopic> {
     let mut topics: BTreeMap<(String, Uuid), Vec<FetchPartition>> = BTreeMap::new();
     for (partition, (id, row)) in wanted {
@@ -107,21 +108,21 @@ mod tests {
         all.iter().map(row).collect()
     }
 
-    /// Topic id and partition of what is asked for, and of what goes.
-    type Said = (Vec<(u128, i32)>, Vec<(u128, i32)>);
+    /// The fetched and the forgotten partitions of a request, as (topic ID, partition).
+    type RequestPartitions = (Vec<(u128, i32)>, Vec<(u128, i32)>);
 
-    fn said(request: &FetchRequest) -> Said {
+    fn request_partitions(request: &FetchRequest) -> RequestPartitions {
         let topics = request.topics.iter();
-        let asked = topics.flat_map(|t| t.partitions.iter().map(|p| (t.topic_id.as_u128(), p.partition)));
+        let requested = topics.flat_map(|t| t.partitions.iter().map(|p| (t.topic_id.as_u128(), p.partition)));
         let topics = request.forgotten_topics_data.iter();
         let gone = topics.flat_map(|t| t.partitions.iter().map(|p| (t.topic_id.as_u128(), *p)));
-        (asked.collect(), gone.collect())
+        (requested.collect(), gone.collect())
     }
 
     #[test]
-    fn only_what_changed_is_said() {
+    fn incremental_fetch_lists_only_changes() {
         type All = &'static [(&'static str, i32, u128, i64)];
-        let steps: [(&str, All, (i32, i32), Said); 6] = [
+        let steps: [(&str, All, (i32, i32), RequestPartitions); 6] = [
             ("all", &[("a", 0, 1, 0), ("a", 1, 1, 0)], (0, 0), (vec![(1, 0), (1, 1)], vec![])),
             ("nothing", &[("a", 0, 1, 0), ("a", 1, 1, 0)], (9, 1), (vec![], vec![])),
             ("one moved", &[("a", 0, 1, 5), ("a", 1, 1, 0)], (9, 2), (vec![(1, 0)], vec![])),
@@ -131,27 +132,27 @@ mod tests {
         ];
         let mut session = FetchSession::default();
         for (what, all, (id, epoch), expected) in steps {
-            let request = session.ask(FetchRequest::default(), wanted(all));
+            let request = session.build_request(FetchRequest::default(), wanted(all));
             assert_eq!((request.session_id, request.session_epoch), (id, epoch), "{what}");
-            assert_eq!(said(&request), expected, "{what}");
-            assert_eq!(session.answered(&FetchResponse::default().with_session_id(9)), Ok(()));
+            assert_eq!(request_partitions(&request), expected, "{what}");
+            assert_eq!(session.on_response(&FetchResponse::default().with_session_id(9)), Ok(()));
         }
     }
 
     #[test]
-    fn what_ends_a_session_begins_another() {
+    fn session_error_starts_a_new_session() {
         let errors = [(ErrorCode::FetchSessionIdNotFound, 0), (ErrorCode::InvalidFetchSessionEpoch, 9)];
         for (error, id) in errors {
             let mut session = FetchSession { id: 9, epoch: 4, partitions: wanted(&[("a", 0, 1, 0)]) };
-            assert_eq!(session.answered(&FetchResponse::default().with_error_code(error.code())), Err(error));
-            let request = session.ask(FetchRequest::default(), wanted(&[("a", 0, 1, 0)]));
-            assert_eq!((request.session_id, request.session_epoch, said(&request).0.len()), (id, 0, 1));
+            assert_eq!(session.on_response(&FetchResponse::default().with_error_code(error.code())), Err(error));
+            let request = session.build_request(FetchRequest::default(), wanted(&[("a", 0, 1, 0)]));
+            assert_eq!((request.session_id, request.session_epoch, request_partitions(&request).0.len()), (id, 0, 1));
         }
-        // Names instead of ids; and a broker without slots.
+        // Switching from IDs to names forces a full fetch. The broker then has no free session slot.
         let mut session = FetchSession { id: 9, epoch: 4, partitions: wanted(&[("a", 0, 1, 0)]) };
-        assert_eq!(session.ask(FetchRequest::default(), wanted(&[("a", 0, 0, 0)])).session_epoch, 0);
-        assert_eq!(session.answered(&FetchResponse::default()), Ok(()));
-        let request = session.ask(FetchRequest::default(), wanted(&[("a", 0, 0, 0)]));
+        assert_eq!(session.build_request(FetchRequest::default(), wanted(&[("a", 0, 0, 0)])).session_epoch, 0);
+        assert_eq!(session.on_response(&FetchResponse::default()), Ok(()));
+        let request = session.build_request(FetchRequest::default(), wanted(&[("a", 0, 0, 0)]));
         assert_eq!((request.session_id, request.session_epoch), (0, 0));
         assert_eq!(request.topics[0].topic, topic_name("a"));
     }

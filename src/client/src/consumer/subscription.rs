@@ -1,5 +1,5 @@
-//! What a consumer reads and how far it is. Serves the whole consumer; invariant: a partition is fetched only from a
-//! position that is known and validated (Kafka's `SubscriptionState`).
+//! A consumer's subscription, assignment and positions (Kafka's `SubscriptionState`). A partition is fetched only when its
+//! position is known and validated.
 
 use super::config::Reset;
 use super::record::OffsetAndMetadata;
@@ -9,7 +9,7 @@ use ottla_world::Time;
 use regex::Regex;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Where the next record is, and by whose word.
+/// The next offset to fetch, with the current leader and its epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Position {
     pub(crate) offset: i64,
@@ -19,16 +19,16 @@ pub(crate) struct Position {
     pub(crate) leader_epoch: Option<i32>,
 }
 
-/// What a partition needs next.
+/// A partition's fetch state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum FetchState {
-    /// A committed offset, or a reset.
+    /// Waiting for the committed offset, or for a reset if there is none.
     Initializing,
-    /// An offset of this kind.
+    /// Waiting for ListOffsets to reset the position with this strategy.
     AwaitReset(Reset),
-    /// The leader's word that the position is on its log (KIP-320).
+    /// Waiting for the leader to confirm that the position was not truncated (KIP-320).
     AwaitValidation,
-    /// Nothing: it is read.
+    /// The position is valid and can be fetched.
     Fetching,
 }
 
@@ -37,13 +37,13 @@ pub(crate) enum FetchState {
 pub(crate) struct PartitionState {
     pub(crate) state: FetchState,
     pub(crate) position: Option<Position>,
-    /// No request for it before.
+    /// The earliest time for the partition's next request.
     pub(crate) retry_at: Time,
     /// A request for its offset or epoch is in flight.
-    pub(crate) asked: bool,
-    /// A follower to read from, until when (KIP-392).
+    pub(crate) requested: bool,
+    /// The preferred read replica and when it expires (KIP-392).
     pub(crate) preferred_replica: Option<(i32, Time)>,
-    /// Where it ends, as it was told last.
+    /// The high watermark from the last fetch response.
     pub(crate) high_watermark: Option<i64>,
 }
 
@@ -53,23 +53,23 @@ impl PartitionState {
             state: FetchState::Initializing,
             position: None,
             retry_at: Time::ZERO,
-            asked: false,
+            requested: false,
             preferred_replica: None,
             high_watermark: None,
         }
     }
 }
 
-/// How the partitions are chosen.
+/// The subscription type.
 #[derive(Clone, Debug)]
 pub(crate) enum Kind {
-    /// Not at all yet.
+    /// No subscription or assignment yet.
     None,
-    /// By topic name, shared in a group.
+    /// Subscribed to topics by name.
     Topics,
-    /// By a pattern, shared in a group.
+    /// Subscribed to topics by pattern.
     Pattern(Regex),
-    /// By the caller.
+    /// Partitions are assigned manually.
     Assigned,
 }
 
@@ -77,10 +77,10 @@ pub(crate) enum Kind {
 #[derive(Clone, Debug)]
 pub(crate) struct SubscriptionState {
     pub(crate) kind: Kind,
-    /// Topics subscribed to; of a pattern, those that match now.
+    /// The subscribed topics, or the topics that currently match the pattern.
     pub(crate) topics: BTreeSet<String>,
     pub(crate) partitions: BTreeMap<TopicPartition, PartitionState>,
-    /// Nothing is read any more: the partitions are about to be given back.
+    /// Whether fetching is suspended because partitions are about to be revoked.
     pub(crate) pending_revocation: bool,
     default_reset: Option<Reset>,
     seen_update: u64,
@@ -98,12 +98,12 @@ impl SubscriptionState {
         }
     }
 
-    /// Whether a group shares the partitions out.
+    /// Whether the group manages the assignment.
     pub(crate) fn is_group_managed(&self) -> bool {
         matches!(self.kind, Kind::Topics | Kind::Pattern(_))
     }
 
-    /// Takes a new set of partitions; those that stay keep their positions.
+    /// Replaces the assignment. Retained partitions keep their positions.
     pub(crate) fn assign(&mut self, partitions: &BTreeSet<TopicPartition>) {
         self.partitions.retain(|partition, _| partitions.contains(partition));
         partitions.iter().for_each(|partition| self.add(partition));
@@ -123,7 +123,7 @@ impl SubscriptionState {
         let Some(state) = self.partitions.get_mut(partition) else { return };
         state.position = Some(Position { offset, offset_epoch: epoch, leader: id, leader_epoch });
         state.state = next_state(epoch, leader_epoch);
-        state.asked = false;
+        state.requested = false;
         state.retry_at = Time::ZERO;
         state.preferred_replica = None;
     }
@@ -133,34 +133,34 @@ impl SubscriptionState {
         let Some(state) = self.partitions.get_mut(partition) else { return };
         state.position = Some(position);
         state.state = FetchState::Fetching;
-        state.asked = false;
+        state.requested = false;
     }
 
-    /// Begins a reset; by the default kind if none is given. False if there is no kind.
+    /// Starts a reset with `reset`, or else with `auto.offset.reset`. Returns false if there is no strategy.
     pub(crate) fn request_reset(&mut self, partition: &TopicPartition, reset: Option<Reset>) -> bool {
         let Some(reset) = reset.or(self.default_reset) else { return false };
         if let Some(state) = self.partitions.get_mut(partition) {
             state.state = FetchState::AwaitReset(reset);
             state.position = None;
-            state.asked = false;
+            state.requested = false;
             state.retry_at = Time::ZERO;
             state.preferred_replica = None;
         }
         true
     }
 
-    /// Whether partitions are reset by themselves.
+    /// Whether `auto.offset.reset` is anything other than `none`.
     pub(crate) fn has_default_reset(&self) -> bool {
         self.default_reset.is_some()
     }
 
-    /// Partitions in this state that may be asked about now.
-    pub(crate) fn to_ask(&self, now: Time, wanted: impl Fn(FetchState) -> bool) -> Vec<TopicPartition> {
-        let due = |state: &PartitionState| wanted(state.state) && !state.asked && state.retry_at <= now;
+    /// The partitions in a matching state that have no request in flight and are not backing off.
+    pub(crate) fn partitions_to_request(&self, now: Time, wanted: impl Fn(FetchState) -> bool) -> Vec<TopicPartition> {
+        let due = |state: &PartitionState| wanted(state.state) && !state.requested && state.retry_at <= now;
         self.partitions.iter().filter(|(_, state)| due(state)).map(|(partition, _)| partition.clone()).collect()
     }
 
-    /// Positions that a commit would hold: of all partitions that have one (`allConsumed`).
+    /// The offsets to commit: the position of every partition that has one (`allConsumed`).
     pub(crate) fn all_consumed(&self) -> BTreeMap<TopicPartition, OffsetAndMetadata> {
         let consumed = |state: &PartitionState| {
             let position = state.position.filter(|_| !matches!(state.state, FetchState::AwaitReset(_)))?;
@@ -170,7 +170,7 @@ impl SubscriptionState {
         self.partitions.iter().filter_map(|(partition, state)| Some((partition.clone(), consumed(state)?))).collect()
     }
 
-    /// New metadata: positions under a new leader are to be validated, a pattern matches anew.
+    /// Applies a metadata update: re-evaluates the pattern and marks positions for validation if their leader changed.
     pub(crate) fn metadata_changed(&mut self, metadata: &Metadata, exclude_internal: bool) {
         if metadata.update_version == self.seen_update {
             return;
@@ -194,19 +194,19 @@ impl SubscriptionState {
             state.preferred_replica = None;
             if matches!(state.state, FetchState::Fetching | FetchState::AwaitValidation) {
                 state.state = next_state(position.offset_epoch, epoch);
-                state.asked = false;
+                state.requested = false;
                 state.retry_at = Time::ZERO;
             }
         }
     }
 
-    /// Of these partitions, those without any position get their reset, or the error of those that must not
-    /// (`resetInitializingPositions`). Others may still have a committed offset that was not asked for yet.
-    pub(crate) fn reset_initializing(&mut self, asked: &[TopicPartition]) -> Result<(), JavaError> {
+    /// Resets the requested partitions that still have no position, or fails if there is no reset strategy
+    /// (`resetInitializingPositions`). Other partitions are skipped, because their committed offsets have not been fetched yet.
+    pub(crate) fn reset_initializing(&mut self, requested: &[TopicPartition]) -> Result<(), JavaError> {
         let waits = |partition: &&TopicPartition| {
             self.partitions.get(*partition).is_some_and(|state| state.state == FetchState::Initializing)
         };
-        let waiting: Vec<TopicPartition> = asked.iter().filter(waits).cloned().collect();
+        let waiting: Vec<TopicPartition> = requested.iter().filter(waits).cloned().collect();
         if waiting.is_empty() || waiting.iter().all(|partition| self.request_reset(partition, None)) {
             return Ok(());
         }
@@ -233,7 +233,7 @@ mod tests {
     fn only_partitions_that_were_asked_for_are_reset() {
         let (early, late) = (TopicPartition::new("orders", 0), TopicPartition::new("orders", 1));
         let mut subscription = SubscriptionState::new(Some(Reset::Earliest));
-        // The second comes while the answer for the first is on its way.
+        // The second partition is assigned while the OffsetFetch for the first is in flight.
         subscription.assign(&[early.clone(), late.clone()].into());
         subscription.reset_initializing(std::slice::from_ref(&early)).unwrap();
         assert_eq!(subscription.partitions[&early].state, FetchState::AwaitReset(Reset::Earliest));

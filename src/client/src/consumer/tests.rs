@@ -1,4 +1,4 @@
-//! The consumer against a scripted broker: what it reads, from where, what it commits and what it logs.
+//! Tests the consumer's fetching, positions, commits and logging against a scripted broker.
 
 use super::*;
 use crate::testing::{Bench, ConsumerTool, Override, ProducerTool, Topics};
@@ -7,12 +7,12 @@ use bytes::Bytes;
 use ottla_wire::{ApiKey, ErrorCode};
 use ottla_world::Pid;
 
-fn bench(say: Vec<Override>) -> Bench {
+fn bench(overrides: Vec<Override>) -> Bench {
     let topics = Topics::from([("t".to_owned(), vec![1, 1]), ("u".to_owned(), vec![1])]);
-    Bench::new(1, &topics, say)
+    Bench::new(1, &topics, overrides)
 }
 
-/// Writes values into partitions of `t` at once.
+/// Produces values to partitions of `t` at `at_ms`.
 fn write(bench: &mut Bench, at_ms: u64, values: &[(i32, &str)]) {
     let record = |(partition, value): &(i32, &str)| ProducerRecord {
         topic: "t".into(),
@@ -66,7 +66,7 @@ fn joins_reads_from_the_beginning_commits_and_leaves() {
 }
 
 #[test]
-fn goes_on_from_the_committed_offset_and_reads_what_comes_later() {
+fn resumes_from_the_committed_offset() {
     let mut bench = bench(Vec::new());
     write(&mut bench, 0, &[(0, "a"), (0, "b")]);
     write(&mut bench, 3000, &[(0, "d"), (1, "e")]);
@@ -87,7 +87,7 @@ fn goes_on_from_the_committed_offset_and_reads_what_comes_later() {
 }
 
 #[test]
-fn latest_skips_what_is_there_and_assign_needs_no_group() {
+fn latest_skips_existing_records_and_assign_needs_no_group() {
     let mut bench = bench(Vec::new());
     write(&mut bench, 0, &[(0, "old"), (1, "old")]);
     write(&mut bench, 2000, &[(0, "new"), (1, "new")]);
@@ -104,7 +104,7 @@ fn latest_skips_what_is_there_and_assign_needs_no_group() {
 }
 
 #[test]
-fn no_fetch_leaves_out_what_is_not_handed_out_yet() {
+fn fetch_waits_until_buffered_records_are_returned() {
     let mut bench = bench(Vec::new());
     write(&mut bench, 0, &[(0, "a"), (0, "b")]);
     write(&mut bench, 500, &[(0, "c")]);
@@ -117,7 +117,7 @@ fn no_fetch_leaves_out_what_is_not_handed_out_yet() {
 }
 
 #[test]
-fn damaged_records_are_an_error_unless_nobody_looks() {
+fn corrupt_records_fail_only_with_check_crcs() {
     let mut bench = bench(vec![Override::Damaged]);
     write(&mut bench, 0, &[(0, "a")]);
     bench.until_ms(100);
@@ -174,7 +174,7 @@ fn a_rebalance_revokes_commits_and_joins_again() {
 }
 
 #[test]
-fn a_missing_topic_warns_and_a_bad_name_ends_it() {
+fn missing_topic_warns_and_invalid_topic_fails() {
     let mut bench = bench(Vec::new());
     let settings = [("group.id", "g"), ("client.id", "console-consumer")];
     let missing = start(&mut bench, &settings, |tool| tool.consumer.subscribe(&["later".to_owned()]).unwrap());
@@ -194,7 +194,7 @@ fn a_missing_topic_warns_and_a_bad_name_ends_it() {
 }
 
 #[test]
-fn a_pattern_follows_the_topics() {
+fn pattern_subscribes_to_matching_topics() {
     let mut bench = bench(Vec::new());
     write(&mut bench, 0, &[(0, "a")]);
     bench.until_ms(100);
@@ -209,9 +209,9 @@ fn a_pattern_follows_the_topics() {
     assert!(bad.is("PatternSyntaxException"));
 }
 
-/// Brokers that are asked to let a member in answer with errors: it joins again, or says why it can't.
+/// After a JoinGroup or SyncGroup error, the member either rejoins or reports an exception.
 #[test]
-fn errors_of_joining_and_what_becomes_of_them() {
+fn join_errors_are_retried_or_reported() {
     use ApiKey::{JoinGroup, SyncGroup};
     let cases: &[(ApiKey, ErrorCode, Option<&str>, &str)] = &[
         (SyncGroup, ErrorCode::RebalanceInProgress, None, ""),
@@ -258,7 +258,7 @@ fn errors_of_joining_and_what_becomes_of_them() {
         ),
     ];
     for (api, error, thrown, logged) in cases {
-        // The first JoinGroup only hands out a member id.
+        // The first JoinGroup only assigns a member ID.
         let nth = u32::from(*api == JoinGroup);
         let mut bench = bench(vec![Override::Error(*api, nth, *error)]);
         let pid = start(&mut bench, &[("group.id", "g")], subscribed);

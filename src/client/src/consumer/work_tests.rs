@@ -1,4 +1,4 @@
-//! Members whose application works between two polls, and takes its time: they stay in their group, whatever waits to be read.
+//! Tests heartbeats and `max.poll.interval.ms` when the application processes records slowly.
 
 use crate::testing::{Bench, ConsumerTool, ProducerTool, Topics};
 use crate::{ConsumerEvent, ProducerRecord};
@@ -6,7 +6,7 @@ use ottla_world::Pid;
 
 const PROTOCOLS: [&str; 2] = ["classic", "consumer"];
 
-/// A member that gets one record a poll, of twelve that are there, and works on each.
+/// Produces twelve records and starts a member that polls one at a time and processes each for `work_ms`.
 fn start(protocol: &str, settings: &[(&str, &str)], work_ms: u64) -> (Bench, Pid) {
     let mut bench = Bench::new(1, &Topics::from([("t".to_owned(), vec![1, 1])]), Vec::new());
     let record = |n: i32| ProducerRecord {
@@ -44,16 +44,19 @@ fn kinds(bench: &Bench, pid: Pid) -> Vec<&'static str> {
 }
 
 #[test]
-fn the_coordinator_hears_of_a_member_however_long_it_works() {
+fn heartbeats_continue_during_slow_processing() {
     for protocol in PROTOCOLS {
         for work_ms in [1000, 7000, 40_000] {
             let (mut bench, pid) = start(protocol, &[], work_ms);
             bench.until_ms(100_000);
-            let heard = &bench.broker(1).heartbeats_ms;
-            let silence = heard.windows(2).map(|pair| pair[1] - pair[0]).max();
-            // Kafka's intervals: the client's own, or the one that the coordinator tells.
+            let heartbeats = &bench.broker(1).heartbeats_ms;
+            let max_gap = heartbeats.windows(2).map(|pair| pair[1] - pair[0]).max();
+            // Kafka's default intervals, set by the client (classic) or by the coordinator (KIP-848).
             let interval_ms = if protocol == "classic" { 3000 } else { 5000 };
-            assert!(silence <= Some(interval_ms + 50) && heard.len() > 18, "{protocol}, {work_ms} ms: {heard:?}");
+            assert!(
+                max_gap <= Some(interval_ms + 50) && heartbeats.len() > 18,
+                "{protocol}, {work_ms} ms: {heartbeats:?}"
+            );
             assert_eq!(kinds(&bench, pid), ["assigned"], "{protocol}, {work_ms} ms");
             let read = bench.tool::<ConsumerTool>(pid).records.len() as u64;
             assert_eq!(read, 12.min(100_000_u64.div_ceil(work_ms)), "{protocol}, {work_ms} ms");
@@ -62,7 +65,7 @@ fn the_coordinator_hears_of_a_member_however_long_it_works() {
 }
 
 #[test]
-fn who_works_for_longer_than_a_poll_may_take_leaves_in_time() {
+fn member_leaves_after_max_poll_interval() {
     for protocol in PROTOCOLS {
         let (mut bench, pid) = start(protocol, &[("max.poll.interval.ms", "10000")], 12_000);
         bench.until_ms(9900);
@@ -75,7 +78,7 @@ fn who_works_for_longer_than_a_poll_may_take_leaves_in_time() {
 }
 
 #[test]
-fn who_waits_for_records_polls() {
+fn waiting_for_records_counts_as_polling() {
     let mut bench = Bench::new(1, &Topics::new(), Vec::new());
     let mut tool = ConsumerTool::new(&[("group.id", "g"), ("max.poll.interval.ms", "1000")]);
     tool.consumer.subscribe_pattern("none.*").unwrap();

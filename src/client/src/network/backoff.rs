@@ -1,9 +1,9 @@
-//! Exponential back-off with jitter. Serves connections, metadata and retries; invariant: integers only, so that a run
-//! replays (Kafka's `ExponentialBackoff` with multiplier 2 and jitter 0.2).
+//! Exponential backoff for reconnects, metadata refreshes and retries (Kafka's `ExponentialBackoff` with multiplier 2 and
+//! jitter 0.2). It uses integer arithmetic so that replays are deterministic.
 
 use ottla_world::Rng;
 
-/// A back-off that doubles from `initial_ms` to `max_ms`, each time 80 to 120 percent of it.
+/// A backoff that doubles from `initial_ms` up to `max_ms`, with 20% jitter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Backoff {
     pub(crate) initial_ms: u64,
@@ -11,8 +11,8 @@ pub(crate) struct Backoff {
 }
 
 impl Backoff {
-    /// What to wait after `attempts` failures before this one.
-    pub(crate) fn draw_ms(&self, rng: &mut Rng, attempts: u32) -> u64 {
+    /// The delay after `attempts` previous failures.
+    pub(crate) fn delay_ms(&self, rng: &mut Rng, attempts: u32) -> u64 {
         let doubled = if attempts >= 32 { self.max_ms } else { self.initial_ms.saturating_mul(1 << attempts) };
         let term = doubled.min(self.max_ms);
         let permille = rng.between(800, 1200);
@@ -30,7 +30,7 @@ mod tests {
         let mut rng = Rng::new(1);
         for (attempts, low, high) in [(0, 40, 60), (1, 80, 120), (3, 320, 480), (5, 800, 1000), (40, 800, 1000)] {
             for _ in 0..50 {
-                assert!((low..=high).contains(&backoff.draw_ms(&mut rng, attempts)), "{attempts}");
+                assert!((low..=high).contains(&backoff.delay_ms(&mut rng, attempts)), "{attempts}");
             }
         }
     }

@@ -1,5 +1,5 @@
-//! `bootstrap.servers`. Serves the clients' constructors; invariant: the checks and texts of Kafka's
-//! `ClientUtils.parseAndValidateAddresses`. Names are resolved by the virtual network's rules.
+//! Parses `bootstrap.servers`, with the validation and error messages of Kafka's `ClientUtils.parseAndValidateAddresses`. Host
+//! names are resolved on the virtual network.
 
 use crate::{JavaError, Level, LogLine, Node};
 use ottla_world::Resolver;
@@ -44,7 +44,7 @@ pub(crate) fn parse(servers: &str, resolver: Resolver<'_>) -> Result<(Vec<Node>,
     Ok((nodes, log))
 }
 
-/// Host and port text of `[protocol://]host:port`; the host may stand in brackets, or be missing: then it is this machine.
+/// Splits `[protocol://]host:port` into host and port. The host may be in brackets, and defaults to `localhost`.
 fn split(url: &str) -> Option<(&str, &str)> {
     let (rest, port) = url.rsplit_once(':')?;
     if port.is_empty() || !port.bytes().all(|b| b.is_ascii_digit()) {
@@ -58,7 +58,7 @@ fn split(url: &str) -> Option<(&str, &str)> {
     is_name(&host.replace(':', "")).then_some((host, port))
 }
 
-/// Whether a name has an address: the virtual network knows it, or it is one itself.
+/// Whether `host` is an IP address or a name on the virtual network.
 pub fn resolves(host: &str) -> bool {
     host == "localhost"
         || host.starts_with("broker-")
@@ -66,7 +66,7 @@ pub fn resolves(host: &str) -> bool {
         || host.parse::<IpAddr>().is_ok()
 }
 
-/// Whether a name has an address for the process of this resolver. Brokers in containers have only their containers' names.
+/// Whether `host` resolves for this process. Brokers in containers are reachable only by their container names.
 fn resolves_with(resolver: Resolver<'_>, host: &str) -> bool {
     let is_replaced = resolver.has_containers() && host.starts_with("broker-");
     resolver.address(host).is_some() || (resolves(host) && !is_replaced)

@@ -1,5 +1,5 @@
-//! One node's connection: its state, its back-off and what is in flight on it. Serves the network client; invariant:
-//! responses come in the order of the requests (Kafka's `ClusterConnectionStates` and `InFlightRequests`).
+//! The connection to one node: its state, reconnect backoff and in-flight requests (Kafka's `ClusterConnectionStates` and
+//! `InFlightRequests`). Responses arrive in request order.
 
 use super::backoff::Backoff;
 use super::metadata::Pending;
@@ -8,14 +8,14 @@ use ottla_wire::ApiKey;
 use ottla_world::{ConnectionId, Rng, Time};
 use std::collections::{BTreeMap, VecDeque};
 
-/// Whose request it is.
+/// The origin of a request, which determines how its response is handled.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Purpose {
-    /// The owner's, who knows it by this number.
+    /// A request from the producer, consumer or admin client, with its tag.
     Owner(u64),
-    /// The handshake.
+    /// The ApiVersions handshake.
     ApiVersions,
-    /// The refresh of the metadata.
+    /// A metadata refresh.
     Metadata(Pending),
 }
 
@@ -30,16 +30,16 @@ pub(crate) struct InFlight {
     pub(crate) deadline: Time,
 }
 
-/// How far a connection is.
+/// The state of a connection.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum State {
-    /// None.
+    /// Not connected.
     Disconnected,
-    /// Asked for; given up at the deadline.
+    /// A connection attempt is in progress and times out at `deadline`.
     Connecting { deadline: Time },
-    /// Open; the versions are being asked for.
+    /// Connected and waiting for the ApiVersions response.
     CheckingVersions,
-    /// Usable.
+    /// Ready for requests.
     Ready,
 }
 
@@ -52,9 +52,9 @@ pub(crate) struct NodeConnection {
     pub(crate) versions: BTreeMap<i16, (i16, i16)>,
     pub(crate) in_flight: VecDeque<InFlight>,
     pub(crate) last_attempt: Option<Time>,
-    /// When something last came or left.
+    /// The time of the last activity, for the idle timeout.
     pub(crate) last_used: Time,
-    /// Until when the node listens to nothing, as it said.
+    /// When the throttle time reported by the broker ends.
     pub(crate) throttled_until: Time,
     failed_attempts: u32,
     failed_setups: u32,
@@ -93,22 +93,22 @@ impl NodeConnection {
         matches!(self.state, State::Connecting { .. } | State::CheckingVersions)
     }
 
-    /// An attempt begins.
+    /// Records the start of a connection attempt.
     pub(crate) fn connecting(&mut self, connection: ConnectionId, now: Time, setup: Backoff, rng: &mut Rng) {
-        let deadline = now.plus_millis(setup.draw_ms(rng, self.failed_setups));
+        let deadline = now.plus_millis(setup.delay_ms(rng, self.failed_setups));
         self.state = State::Connecting { deadline };
         self.connection = Some(connection);
         self.throttled_until = Time::ZERO;
         self.last_attempt = Some(now);
     }
 
-    /// The connection is open.
+    /// Records that the connection is established.
     pub(crate) fn opened(&mut self) {
         self.state = State::CheckingVersions;
         self.failed_setups = 0;
     }
 
-    /// The versions are known.
+    /// Stores the node's API versions and marks the connection ready.
     pub(crate) fn ready(&mut self, versions: BTreeMap<i16, (i16, i16)>) {
         self.state = State::Ready;
         self.versions = versions;
@@ -116,12 +116,12 @@ impl NodeConnection {
         self.backoff_ms = 0;
     }
 
-    /// The connection is gone; what was in flight on it.
+    /// Records a disconnect and returns the requests that were in flight.
     pub(crate) fn disconnected(&mut self, reconnect: Backoff, rng: &mut Rng) -> VecDeque<InFlight> {
         if matches!(self.state, State::Connecting { .. }) {
             self.failed_setups += 1;
         }
-        self.backoff_ms = reconnect.draw_ms(rng, self.failed_attempts);
+        self.backoff_ms = reconnect.delay_ms(rng, self.failed_attempts);
         self.failed_attempts += 1;
         self.state = State::Disconnected;
         self.connection = None;
@@ -129,13 +129,13 @@ impl NodeConnection {
         std::mem::take(&mut self.in_flight)
     }
 
-    /// When it has been of no use for so long that it is closed (`connections.max.idle.ms`).
+    /// When an idle connection is due to be closed (`connections.max.idle.ms`).
     pub(crate) fn idle_at(&self, idle_ms: Option<u64>) -> Option<Time> {
         let is_unused = self.state == State::Ready && self.in_flight.is_empty();
         idle_ms.filter(|_| is_unused).map(|ms| self.last_used.plus_millis(ms))
     }
 
-    /// The moment something on it times out.
+    /// The connection setup deadline, or the earliest request deadline.
     pub(crate) fn deadline(&self) -> Option<Time> {
         match self.state {
             State::Connecting { deadline } => Some(deadline),

@@ -1,5 +1,4 @@
-//! What reaches the connections from the world. Serves the network client; invariant: an input for a connection that is
-//! no longer known changes nothing.
+//! Handles connects, response frames, disconnects and timeouts. Inputs for unknown connections are ignored.
 
 use super::{Completion, Features, InFlight, LOGGER, NetworkClient, NodeConnection, Outcome, Purpose, State};
 use crate::{Node, Sensor};
@@ -13,7 +12,7 @@ use ottla_wire::{
 use ottla_world::{ConnectError, ConnectionId, Context, Input};
 use std::{collections::BTreeMap, net::IpAddr};
 
-/// The newest version of the handshake known here.
+/// The highest ApiVersions version that the client supports.
 const API_VERSIONS_VERSION: i16 = 4;
 
 /// The warning for a failed attempt to connect.
@@ -30,7 +29,7 @@ fn connect_failure(cx: &Context<'_>, state: &NodeConnection, error: ConnectError
 }
 
 impl NetworkClient {
-    /// Takes an input; true if it was for one of its connections.
+    /// Handles an input. Returns true if it belongs to one of this client's connections.
     pub(crate) fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> bool {
         self.sensors.advance(cx.now());
         let (Input::Connected { connection }
@@ -48,9 +47,9 @@ impl NetworkClient {
                 if let Some(state) = self.nodes.get(&node) {
                     self.log.warn(LOGGER, connect_failure(cx, state, *error));
                 }
-                self.lost(cx, node, *connection, false);
+                self.handle_disconnect(cx, node, *connection, false);
             }
-            _ => self.lost(cx, node, *connection, false),
+            _ => self.handle_disconnect(cx, node, *connection, false),
         }
         true
     }
@@ -60,10 +59,10 @@ impl NetworkClient {
             state.opened();
             self.sensors.record(Sensor::ConnectionCreated, 1.0);
         }
-        self.ask_versions(cx, node, API_VERSIONS_VERSION);
+        self.send_api_versions(cx, node, API_VERSIONS_VERSION);
     }
 
-    fn ask_versions(&mut self, cx: &mut Context<'_>, node: i32, version: i16) {
+    fn send_api_versions(&mut self, cx: &mut Context<'_>, node: i32, version: i16) {
         let mut body = ApiVersionsRequest::default();
         if version >= 3 {
             body = body
@@ -73,7 +72,7 @@ impl NetworkClient {
         self.send_internal(cx, node, version, RequestKind::ApiVersions(body), Purpose::ApiVersions);
     }
 
-    /// Sends a request of the client's own; false if it could not be.
+    /// Sends an internal ApiVersions or Metadata request. Returns whether it was sent.
     pub(super) fn send_internal(
         &mut self,
         cx: &mut Context<'_>,
@@ -115,23 +114,25 @@ impl NetworkClient {
                 lift_response(request.version, &mut response);
                 self.sensors.record(Sensor::ThrottleTime, throttle_ms as f64);
                 self.sensors.record_response(node, request.sent, &response);
-                self.completed(cx, node, request, response);
+                self.handle_response(cx, node, request, response);
             }
             _ => {
-                // Bytes that are no answer: the connection can't be used any more.
+                // A malformed response or a wrong correlation ID makes the connection unusable.
                 state.in_flight.push_front(request);
                 self.drop_connection(cx, node, false);
             }
         }
     }
 
-    fn completed(&mut self, cx: &mut Context<'_>, node: i32, request: InFlight, response: ResponseKind) {
+    fn handle_response(&mut self, cx: &mut Context<'_>, node: i32, request: InFlight, response: ResponseKind) {
         match (request.purpose, response) {
             (Purpose::Owner(tag), response) => {
                 let outcome = Outcome::Response(Box::new(response));
                 self.completions.push(Completion { tag, node, correlation_id: request.correlation_id, outcome });
             }
-            (Purpose::ApiVersions, ResponseKind::ApiVersions(response)) => self.versions(cx, node, &response),
+            (Purpose::ApiVersions, ResponseKind::ApiVersions(response)) => {
+                self.handle_api_versions(cx, node, &response)
+            }
             (Purpose::Metadata(pending), ResponseKind::Metadata(response)) => {
                 self.metadata_in_flight = false;
                 self.metadata_wanted_since = None;
@@ -183,17 +184,17 @@ impl NetworkClient {
         );
     }
 
-    fn versions(&mut self, cx: &mut Context<'_>, node: i32, response: &ApiVersionsResponse) {
+    fn handle_api_versions(&mut self, cx: &mut Context<'_>, node: i32, response: &ApiVersionsResponse) {
         let ranges = response.api_keys.iter().map(|api| (api.api_key, (api.min_version, api.max_version))).collect();
         let Some(state) = self.nodes.get_mut(&node) else { return };
         match ErrorCode::from_code(response.error_code) {
             ErrorCode::None => {
                 state.ready(ranges);
-                self.learn_features(response);
+                self.update_features(response);
             }
             ErrorCode::UnsupportedVersion => {
                 let known = ranges.get(&(ApiKey::ApiVersions as i16)).map_or(0, |(_, max)| *max);
-                self.ask_versions(cx, node, known.clamp(0, API_VERSIONS_VERSION - 1));
+                self.send_api_versions(cx, node, known.clamp(0, API_VERSIONS_VERSION - 1));
             }
             error => {
                 let text = format!(
@@ -205,7 +206,7 @@ impl NetworkClient {
         }
     }
 
-    fn learn_features(&mut self, response: &ApiVersionsResponse) {
+    fn update_features(&mut self, response: &ApiVersionsResponse) {
         let epoch = response.finalized_features_epoch;
         if epoch > self.features.epoch {
             let levels = response.finalized_features.iter();
@@ -214,8 +215,8 @@ impl NetworkClient {
         }
     }
 
-    /// The connection is gone by the other side's doing.
-    fn lost(&mut self, cx: &mut Context<'_>, node: i32, connection: ConnectionId, timed_out: bool) {
+    /// Cleans up after a closed connection and fails its in-flight requests.
+    fn handle_disconnect(&mut self, cx: &mut Context<'_>, node: i32, connection: ConnectionId, timed_out: bool) {
         self.by_connection.remove(&connection);
         self.sensors.record(Sensor::ConnectionClosed, 1.0);
         let reconnect = self.config.reconnect;
@@ -224,14 +225,14 @@ impl NetworkClient {
         for request in requests {
             self.cancel(cx, node, request, timed_out);
         }
-        self.after_loss(cx, node);
+        self.refresh_after_disconnect(cx, node);
     }
 
-    /// The connection is given up by this side.
+    /// Closes the connection from the client side.
     pub(super) fn drop_connection(&mut self, cx: &mut Context<'_>, node: i32, timed_out: bool) {
         let Some(connection) = self.nodes.get(&node).and_then(|state| state.connection) else { return };
         cx.close(connection);
-        self.lost(cx, node, connection, timed_out);
+        self.handle_disconnect(cx, node, connection, timed_out);
     }
 
     fn cancel(&mut self, cx: &mut Context<'_>, node: i32, request: InFlight, timed_out: bool) {
@@ -250,7 +251,7 @@ impl NetworkClient {
     }
 
     /// A lost connection may mean stale metadata (`MetadataUpdater.handleServerDisconnect`).
-    fn after_loss(&mut self, cx: &mut Context<'_>, node: i32) {
+    fn refresh_after_disconnect(&mut self, cx: &mut Context<'_>, node: i32) {
         self.lost_node = true;
         if !self.config.refreshes {
             return;
@@ -268,7 +269,7 @@ impl NetworkClient {
         self.metadata.request_update();
     }
 
-    /// Ends what waited too long: attempts to connect and requests.
+    /// Closes connections that are idle, or whose setup or request has timed out.
     pub(super) fn expire(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
         let late = |state: &super::NodeConnection| state.deadline().is_some_and(|at| at <= now);

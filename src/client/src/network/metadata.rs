@@ -1,7 +1,7 @@
-//! The metadata cache. Serves the network client, which refreshes it, and producer and consumer, which look leaders up.
+//! The metadata cache (Kafka's `Metadata`, `ProducerMetadata` and `ConsumerMetadata`). The network client refreshes it, and
+//! producers and consumers use it to find leaders.
 //!
-//! Invariant: a partition's leader never goes back to an older leader epoch, unless its topic was made anew (KIP-320,
-//! KIP-516). Follows Kafka's `Metadata`, `ProducerMetadata` and `ConsumerMetadata`.
+//! A partition's leader epoch never decreases, unless its topic was recreated or dropped from the cache (KIP-320, KIP-516).
 
 use super::backoff::Backoff;
 use crate::{JavaError, Node, TopicPartition, log::Log};
@@ -15,7 +15,7 @@ use ottla_wire::{
 use ottla_world::{Rng, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A partition as the cluster described it.
+/// A partition's cached metadata.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct PartitionInfo {
     pub(crate) leader: Option<i32>,
@@ -23,7 +23,7 @@ pub(crate) struct PartitionInfo {
     pub(crate) replicas: Vec<i32>,
 }
 
-/// A topic as the cluster described it.
+/// A topic's cached metadata.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct TopicInfo {
     pub(crate) id: Uuid,
@@ -31,23 +31,23 @@ pub(crate) struct TopicInfo {
     pub(crate) partitions: BTreeMap<i32, PartitionInfo>,
 }
 
-/// What to ask for in a refresh.
+/// The topics to request in a refresh.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Wanted {
     /// Every topic (subscription by pattern).
     All,
-    /// These, with the moment until which they are wanted (`metadata.max.idle.ms`).
+    /// These topics, each with its expiry time (`metadata.max.idle.ms`).
     Topics(BTreeMap<String, Time>),
 }
 
-/// A request that was made from the cache, to be given back with its response.
+/// The context of an in-flight Metadata request, passed to `update` with the response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Pending {
     version: u64,
     is_partial: bool,
 }
 
-/// The cache and the rules of its refresh.
+/// The cached metadata and its refresh state.
 #[derive(Clone, Debug)]
 pub(crate) struct Metadata {
     backoff: Backoff,
@@ -62,19 +62,19 @@ pub(crate) struct Metadata {
     pub(crate) wanted: Wanted,
     new_topics: BTreeSet<String>,
     epochs: BTreeMap<TopicPartition, i32>,
-    /// A leader was taken whose epoch is older than one seen before: whoever lost sight of a topic, as after a new start from the
-    /// bootstrap servers, takes it for a new one (`Metadata.updateLatestMetadata`).
+    /// Whether the cache ever accepted an older leader epoch. This can happen after a rebootstrap, because a topic that is no
+    /// longer cached is treated as new (`Metadata.updateLatestMetadata`).
     pub(crate) went_back: bool,
-    /// Names the cluster refused, until they are asked for.
+    /// Invalid topic names that have not been reported to the application yet.
     invalid_topics: BTreeSet<String>,
     /// The error of each topic in the last response.
     pub(crate) errors: BTreeMap<String, ErrorCode>,
-    /// What no retry can mend.
+    /// A non-retriable metadata error.
     pub(crate) fatal: Option<JavaError>,
     need_full: bool,
     need_partial: bool,
     request_version: u64,
-    /// Counts updates: whoever waits for one compares.
+    /// Incremented on each update, so that callers can wait for the next one.
     pub(crate) update_version: u64,
     pub(super) last_success: Option<Time>,
     attempts: u32,
@@ -139,7 +139,7 @@ impl Metadata {
         self.request_update()
     }
 
-    /// Wants a topic until `until`; asks for it at once if it is new (`ProducerMetadata.add`).
+    /// Tracks a topic until `until`, and requests an immediate update if it is new (`ProducerMetadata.add`).
     pub(crate) fn add_topic(&mut self, topic: &str, until: Time) {
         let Wanted::Topics(topics) = &mut self.wanted else { return };
         if topics.insert(topic.to_owned(), until).is_none() {
@@ -162,16 +162,16 @@ impl Metadata {
         self.update_version
     }
 
-    /// When the next refresh is due; in the past if it is now.
+    /// When the next refresh is due. The time may be in the past.
     pub(crate) fn next_update_at(&self) -> Time {
         let expires = self.last_success.map_or(Time::ZERO, |at| at.plus_millis(self.max_age_ms));
         let wanted = if self.need_full || self.need_partial { Time::ZERO } else { expires };
-        // An update because of age alone is not held back by answers without news.
+        // The backoff for unchanged responses does not delay a refresh caused only by `metadata.max.age.ms`.
         let equivalent = if wanted == expires && !self.need_full { Time::ZERO } else { self.equivalent_until };
         wanted.max(self.attempts_until).max(equivalent)
     }
 
-    /// The request for the refresh.
+    /// Builds the next Metadata request.
     pub(crate) fn new_request(&mut self, now: Time) -> (MetadataRequest, Pending) {
         let fresh = self.last_success.is_some_and(|at| at.plus_millis(self.max_age_ms) > now);
         let is_partial = !self.need_full && self.need_partial && fresh;
@@ -190,15 +190,15 @@ impl Metadata {
         (request, pending)
     }
 
-    /// The refresh failed: the next one waits longer.
+    /// Records a failed refresh and increases the backoff.
     pub(crate) fn failed(&mut self, now: Time, rng: &mut Rng) {
         self.attempts += 1;
         self.equivalent_responses = 0;
         self.equivalent_until = Time::ZERO;
-        self.attempts_until = now.plus_millis(self.backoff.draw_ms(rng, self.attempts - 1));
+        self.attempts_until = now.plus_millis(self.backoff.delay_ms(rng, self.attempts - 1));
     }
 
-    /// Takes a response (`Metadata.update`).
+    /// Updates the cache from a response (`Metadata.update`).
     pub(crate) fn update(
         &mut self,
         log: &mut Log,
@@ -219,7 +219,7 @@ impl Metadata {
         self.cluster_id = response.cluster_id.as_ref().map(ToString::to_string);
         self.controller = (response.controller_id.0 >= 0).then_some(response.controller_id.0);
         self.nodes = nodes_of(response);
-        self.take_topics(now, pending.is_partial, &response.topics);
+        self.update_topics(now, pending.is_partial, &response.topics);
         if !self.invalid_topics.is_empty() {
             let names: Vec<&str> = self.invalid_topics.iter().map(String::as_str).collect();
             log.error(
@@ -227,14 +227,14 @@ impl Metadata {
                 format!("Metadata response reported invalid topics [{}]", names.join(", ")),
             );
         }
-        self.attempts_until = now.plus_millis(self.backoff.draw_ms(rng, 0));
+        self.attempts_until = now.plus_millis(self.backoff.delay_ms(rng, 0));
         self.equivalent_until = match self.equivalent_responses {
             0 => Time::ZERO,
-            n => now.plus_millis(self.backoff.draw_ms(rng, n - 1)),
+            n => now.plus_millis(self.backoff.delay_ms(rng, n - 1)),
         };
     }
 
-    fn take_topics(&mut self, now: Time, is_partial: bool, topics: &[MetadataResponseTopic]) {
+    fn update_topics(&mut self, now: Time, is_partial: bool, topics: &[MetadataResponseTopic]) {
         let mut seen: BTreeMap<String, TopicInfo> = BTreeMap::new();
         self.errors.clear();
         self.invalid_topics.clear();
@@ -245,7 +245,7 @@ impl Metadata {
             }
             let error = ErrorCode::from_code(topic.error_code);
             if error.is_none() {
-                seen.insert(name.clone(), self.take_topic(&name, topic));
+                seen.insert(name.clone(), self.update_topic(&name, topic));
                 continue;
             }
             self.need_full |= error.is_invalid_metadata();
@@ -270,34 +270,34 @@ impl Metadata {
         self.epochs.retain(|partition, _| topics.contains_key(&partition.topic));
     }
 
-    fn take_topic(&mut self, name: &str, topic: &MetadataResponseTopic) -> TopicInfo {
+    fn update_topic(&mut self, name: &str, topic: &MetadataResponseTopic) -> TopicInfo {
         let old = self.topics.get(name).cloned();
         let is_new_id = old.as_ref().is_none_or(|old| old.id != topic.topic_id) && !topic.topic_id.is_nil();
         let mut info = TopicInfo { id: topic.topic_id, is_internal: topic.is_internal, partitions: BTreeMap::new() };
         for partition in &topic.partitions {
             let old = old.as_ref().and_then(|old| old.partitions.get(&partition.partition_index));
-            let taken = self.take_partition(name, is_new_id, old, partition);
+            let taken = self.update_partition(name, is_new_id, old, partition);
             info.partitions.insert(partition.partition_index, taken);
             self.need_full |= ErrorCode::from_code(partition.error_code).is_invalid_metadata();
         }
         info
     }
 
-    /// The newer of what was known and what is said now, by leader epoch.
-    fn take_partition(
+    /// Returns the received partition metadata, unless the cached metadata has a newer leader epoch.
+    fn update_partition(
         &mut self,
         topic: &str,
         is_new_id: bool,
         old: Option<&PartitionInfo>,
-        said: &MetadataResponsePartition,
+        received: &MetadataResponsePartition,
     ) -> PartitionInfo {
-        let epoch = (said.leader_epoch >= 0).then_some(said.leader_epoch);
+        let epoch = (received.leader_epoch >= 0).then_some(received.leader_epoch);
         let new = PartitionInfo {
-            leader: (said.leader_id.0 >= 0).then_some(said.leader_id.0),
+            leader: (received.leader_id.0 >= 0).then_some(received.leader_id.0),
             leader_epoch: epoch,
-            replicas: said.replica_nodes.iter().map(|id| id.0).collect(),
+            replicas: received.replica_nodes.iter().map(|id| id.0).collect(),
         };
-        let key = TopicPartition::new(topic, said.partition_index);
+        let key = TopicPartition::new(topic, received.partition_index);
         let Some(epoch) = epoch else {
             self.epochs.remove(&key);
             self.equivalent_responses = 0;
@@ -324,15 +324,21 @@ impl Metadata {
         }
     }
 
-    /// Drops topics that nobody used for so long (`metadata.max.idle.ms`).
+    /// Stops tracking topics that have been unused for `metadata.max.idle.ms`.
     pub(crate) fn expire(&mut self, now: Time) {
         if let Wanted::Topics(topics) = &mut self.wanted {
             topics.retain(|_, until| *until > now);
         }
     }
 
-    /// A leader that a broker named beside an error (KIP-951); true if it is news.
-    pub(crate) fn learn_leader(&mut self, partition: &TopicPartition, leader: i32, epoch: i32, nodes: &[Node]) -> bool {
+    /// Applies the leader hint from an error response (KIP-951). Returns true if its epoch is newer than the cached one.
+    pub(crate) fn update_leader(
+        &mut self,
+        partition: &TopicPartition,
+        leader: i32,
+        epoch: i32,
+        nodes: &[Node],
+    ) -> bool {
         let known = self.epochs.get(partition).copied().unwrap_or(-1);
         let info = self.topics.get_mut(&partition.topic).and_then(|t| t.partitions.get_mut(&partition.partition));
         let Some(info) = info.filter(|_| epoch > known && leader >= 0) else { return false };
@@ -345,8 +351,8 @@ impl Metadata {
         true
     }
 
-    /// A record or response carried this leader epoch: if it is newer, the cache is stale.
-    pub(crate) fn saw_epoch(&mut self, partition: &TopicPartition, epoch: i32) {
+    /// Records a leader epoch from a record or response, and requests a refresh if it is newer than the cached one.
+    pub(crate) fn update_last_seen_epoch(&mut self, partition: &TopicPartition, epoch: i32) {
         if self.epochs.get(partition).is_some_and(|known| epoch > *known) {
             self.epochs.insert(partition.clone(), epoch);
             self.need_full = true;
@@ -375,12 +381,12 @@ impl Metadata {
         i32::try_from(count).ok().filter(|count| *count > 0)
     }
 
-    /// The name of a topic's id.
+    /// Looks up a topic name by ID.
     pub(crate) fn topic_of(&self, id: Uuid) -> Option<&str> {
         self.topics.iter().find(|(_, topic)| topic.id == id).map(|(name, _)| name.as_str())
     }
 
-    /// Takes the brokers and the controller of a response the owner asked for itself.
+    /// Replaces the brokers and controller with those from the admin client's Metadata response.
     pub(crate) fn set_cluster(&mut self, response: &MetadataResponse) {
         if !response.brokers.is_empty() {
             self.is_bootstrap = false;
@@ -389,7 +395,7 @@ impl Metadata {
         }
     }
 
-    /// Takes the controllers and the active one, for a client that talks to the quorum itself (KIP-919).
+    /// Sets the controllers and the active controller, for a client that uses `bootstrap.controllers` (KIP-919).
     pub(crate) fn set_controllers(&mut self, nodes: Vec<Node>, active: Option<i32>) {
         if !nodes.is_empty() {
             self.is_bootstrap = false;
@@ -398,12 +404,12 @@ impl Metadata {
         }
     }
 
-    /// Adds the brokers of a response the owner asked for itself.
+    /// Adds the brokers from the admin client's Metadata response.
     pub(crate) fn set_nodes(&mut self, response: &MetadataResponse) {
         self.nodes.extend(nodes_of(response));
     }
 
-    /// The exception of invalid topics, once (`Metadata.maybeThrowExceptionForTopics`).
+    /// Returns and clears the exception for invalid topics (`Metadata.maybeThrowExceptionForTopics`).
     pub(crate) fn take_invalid_topics(&mut self) -> Option<JavaError> {
         let names = std::mem::take(&mut self.invalid_topics);
         if names.is_empty() {
@@ -413,7 +419,7 @@ impl Metadata {
         Some(JavaError::kafka("InvalidTopicException", format!("Invalid topics: [{}]", names.join(", "))))
     }
 
-    /// Whether this topic was refused by name.
+    /// Whether the broker rejected this topic name as invalid.
     pub(crate) fn is_invalid(&self, topic: &str) -> bool {
         self.invalid_topics.contains(topic)
     }
@@ -433,8 +439,8 @@ mod tests {
     use super::*;
     use ottla_wire::messages::{BrokerId, metadata_response::MetadataResponseBroker};
 
-    /// What a broker says of a topic of one partition.
-    fn said(leader: i32, epoch: i32) -> MetadataResponse {
+    /// A Metadata response for a topic with one partition.
+    fn response_with_leader(leader: i32, epoch: i32) -> MetadataResponse {
         let partition = MetadataResponsePartition::default().with_leader_id(BrokerId(leader)).with_leader_epoch(epoch);
         let topic = MetadataResponseTopic::default()
             .with_name(Some(topic_name("t")))
@@ -445,22 +451,22 @@ mod tests {
     }
 
     #[test]
-    fn a_leader_of_old_is_taken_only_by_who_lost_sight_of_the_topic() {
+    fn stale_leader_is_accepted_only_after_rebootstrap() {
         let backoff = Backoff { initial_ms: 100, max_ms: 1000 };
         let (mut metadata, mut rng) = (Metadata::new(Vec::new(), backoff, 300_000, true), Rng::new(1));
         let now = Time::ZERO.plus_millis(1);
         metadata.add_topic("t", now.plus_millis(300_000));
         let partition = TopicPartition::new("t", 0);
-        let mut hears = |metadata: &mut Metadata, response: &MetadataResponse| {
+        let mut apply = |metadata: &mut Metadata, response: &MetadataResponse| {
             let (_, pending) = metadata.new_request(now);
             metadata.update(&mut Log::new(String::new()), now, &mut rng, pending, response);
             metadata.leader(&partition).map(|(node, epoch)| (node.id, epoch))
         };
-        assert_eq!(hears(&mut metadata, &said(2, 1)), Some((2, Some(1))));
-        assert_eq!(hears(&mut metadata, &said(1, 0)), Some((2, Some(1))), "old news");
+        assert_eq!(apply(&mut metadata, &response_with_leader(2, 1)), Some((2, Some(1))));
+        assert_eq!(apply(&mut metadata, &response_with_leader(1, 0)), Some((2, Some(1))), "old news");
         assert!(!metadata.went_back);
         metadata.rebootstrap();
-        assert_eq!(hears(&mut metadata, &said(1, 0)), Some((1, Some(0))), "news of a topic not known");
+        assert_eq!(apply(&mut metadata, &response_with_leader(1, 0)), Some((1, Some(0))), "news of a topic not known");
         assert!(metadata.went_back);
     }
 }

@@ -1,5 +1,5 @@
-//! Connections to the cluster. Serves producer, consumer and admin client; invariant: every request that was sent ends
-//! in exactly one completion: a response, a disconnection or a time-out (Kafka's `NetworkClient`).
+//! The network client used by producers, consumers and admin clients (Kafka's `NetworkClient`). Every request has exactly one
+//! completion, such as a response, a disconnect or a timeout.
 
 pub(crate) mod backoff;
 pub(crate) mod bootstrap;
@@ -20,50 +20,50 @@ use std::collections::BTreeMap;
 
 const LOGGER: &str = "org.apache.kafka.clients.NetworkClient";
 
-/// The settings of the connections, in milliseconds where not said otherwise.
+/// The connection settings.
 #[derive(Clone, Debug)]
 pub(crate) struct NetworkConfig {
     pub(crate) client_id: String,
     pub(crate) request_timeout_ms: u64,
-    /// `connections.max.idle.ms`; nothing for no limit.
+    /// `connections.max.idle.ms`, or `None` for no limit.
     pub(crate) idle_ms: Option<u64>,
     pub(crate) reconnect: Backoff,
     pub(crate) setup: Backoff,
-    /// Requests in flight on one connection.
+    /// The maximum number of in-flight requests per connection.
     pub(crate) max_in_flight: u64,
-    /// Whether the client refreshes the metadata by itself (not the admin client).
+    /// Whether to refresh metadata automatically. The admin client does its own refreshes.
     pub(crate) refreshes: bool,
-    /// `metadata.recovery.strategy=rebootstrap`, and after how long without metadata (`None`: never).
+    /// How long to wait for metadata before rebootstrapping. `None` unless `metadata.recovery.strategy=rebootstrap`.
     pub(crate) rebootstrap_after_ms: Option<u64>,
-    /// Whether the real client would ask for a telemetry subscription (KIP-714), which costs a correlation id.
+    /// Whether the Java client would request a telemetry subscription (KIP-714), which uses up a correlation ID.
     pub(crate) telemetry: bool,
 }
 
-/// The features of the cluster, as the newest answer to ApiVersions told them (KIP-584).
+/// The cluster's finalized features, from the latest ApiVersions response (KIP-584).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Features {
-    /// Grows with each change; -1 before the first answer.
+    /// The finalized features epoch, or -1 before the first response.
     pub(crate) epoch: i64,
     /// The finalized level of each feature, such as `transaction.version`.
     pub(crate) levels: BTreeMap<String, i16>,
 }
 
-/// How a request ended.
+/// The outcome of a request.
 #[derive(Clone, Debug)]
 pub(crate) enum Outcome {
-    /// With a response.
+    /// A response arrived.
     Response(Box<ResponseKind>),
-    /// It left, and no response was wanted (acks=0).
+    /// The request was sent and expects no response (`acks=0`).
     Sent,
     /// The connection was lost.
     Disconnected,
-    /// No response came in time; the connection was given up.
+    /// The request timed out and the connection was closed.
     TimedOut,
-    /// The node does not speak such a version.
+    /// The node supports no usable version of the API.
     Unsupported,
 }
 
-/// The end of a request of the owner.
+/// A completed request.
 #[derive(Clone, Debug)]
 pub(crate) struct Completion {
     pub(crate) tag: u64,
@@ -72,12 +72,12 @@ pub(crate) struct Completion {
     pub(crate) outcome: Outcome,
 }
 
-/// A request of the owner.
+/// A request to send.
 #[derive(Clone, Debug)]
 pub(crate) struct Outgoing {
     pub(crate) body: RequestKind,
     pub(crate) version: i16,
-    /// From [`NetworkClient::next_correlation_id`], if it was taken before.
+    /// An ID reserved earlier with [`NetworkClient::next_correlation_id`], if any.
     pub(crate) correlation_id: Option<i32>,
     pub(crate) timeout_ms: u64,
     pub(crate) expects_response: bool,
@@ -99,10 +99,10 @@ pub(crate) struct NetworkClient {
     next_correlation_id: i32,
     next_tag: u64,
     metadata_in_flight: bool,
-    /// Since when there was no answer to a wish for metadata.
+    /// When the client started waiting for a metadata response.
     metadata_wanted_since: Option<Time>,
     telemetry_due: bool,
-    /// A node the client is connected to was lost (for the admin client's own refresh).
+    /// Set when a connection is lost, so that the admin client refreshes its metadata.
     pub(crate) lost_node: bool,
     wakeup: Option<Time>,
 }
@@ -130,19 +130,19 @@ impl NetworkClient {
         }
     }
 
-    /// A correlation id that no other request has.
+    /// Allocates a correlation ID.
     pub(crate) fn next_correlation_id(&mut self) -> i32 {
         let id = self.next_correlation_id;
         self.next_correlation_id = id.wrapping_add(1);
         id
     }
 
-    /// Whether a request may be sent to this node now; the metadata come first if they are due.
+    /// Whether a request can be sent to this node now. A due metadata refresh takes priority.
     pub(crate) fn is_ready(&self, now: Time, node: i32) -> bool {
         !self.is_update_due(now) && self.can_send(now, node)
     }
 
-    /// The same, and begins to connect where there is no connection.
+    /// Like `is_ready`, but also starts connecting if necessary.
     pub(crate) fn ready(&mut self, cx: &mut Context<'_>, node: &Node) -> bool {
         let now = cx.now();
         if self.is_ready(now, node.id) {
@@ -154,7 +154,7 @@ impl NetworkClient {
         false
     }
 
-    /// Whether the connection is open, has room and is listened to.
+    /// Whether the connection is ready, below the in-flight limit and not throttled.
     pub(crate) fn can_send(&self, now: Time, node: i32) -> bool {
         self.nodes.get(&node).is_some_and(|n| {
             let has_room = (n.in_flight.len() as u64) < self.config.max_in_flight;
@@ -167,7 +167,7 @@ impl NetworkClient {
         self.nodes.get(&node).map_or(Some(Time::ZERO), NodeConnection::can_connect_at)
     }
 
-    /// Whether the node was tried and has no connection now.
+    /// Whether the last connection to the node failed or was closed.
     pub(crate) fn has_failed(&self, node: i32) -> bool {
         self.nodes.get(&node).is_some_and(|n| n.state == State::Disconnected && n.last_attempt.is_some())
     }
@@ -177,20 +177,20 @@ impl NetworkClient {
         self.nodes.get(&node).map_or(0, |n| n.in_flight.len() as u64)
     }
 
-    /// Requests of the owner in flight anywhere.
+    /// The number of in-flight requests across all nodes, excluding internal ones.
     pub(crate) fn owner_in_flight(&self) -> u64 {
         let requests = self.nodes.values().flat_map(|n| &n.in_flight);
         requests.filter(|r| matches!(r.purpose, Purpose::Owner(_))).count() as u64
     }
 
-    /// The highest version of an API that both sides speak, at most `max`; `None` if there is none from `min` on.
+    /// The highest API version in `min..=max` that the node supports, if any.
     pub(crate) fn version(&self, node: i32, api: ApiKey, min: i16, max: i16) -> Option<i16> {
         let (low, high) = *self.nodes.get(&node)?.versions.get(&(api as i16))?;
         let version = high.min(max);
         (version >= low.max(min)).then_some(version)
     }
 
-    /// Sends a request to a node that can take it; its end is a [`Completion`] with the number returned.
+    /// Sends a request to a ready node. Returns the tag of its [`Completion`].
     pub(crate) fn send(&mut self, cx: &mut Context<'_>, node: i32, mut request: Outgoing) -> u64 {
         fit_request(request.version, &mut request.body);
         let tag = self.next_tag;
@@ -221,7 +221,7 @@ impl NetworkClient {
         tag
     }
 
-    /// What ended since the last call.
+    /// The requests that have completed since the last call.
     pub(crate) fn take_completions(&mut self) -> Vec<Completion> {
         std::mem::take(&mut self.completions)
     }
@@ -231,17 +231,17 @@ impl NetworkClient {
         !self.completions.is_empty()
     }
 
-    /// The error of the metadata that no retry can mend, once.
+    /// Returns and clears the fatal metadata error, if any.
     pub(crate) fn take_fatal(&mut self) -> Option<JavaError> {
         self.metadata.fatal.take()
     }
 
-    /// Gives a connection up; what is in flight on it ends as disconnected.
+    /// Closes a connection. Its in-flight requests complete as `Disconnected`.
     pub(crate) fn disconnect(&mut self, cx: &mut Context<'_>, node: i32) {
         self.drop_connection(cx, node, false);
     }
 
-    /// Closes all connections; nothing is completed any more.
+    /// Closes all connections and discards pending requests and completions.
     pub(crate) fn close(&mut self, cx: &mut Context<'_>) {
         for connection in std::mem::take(&mut self.by_connection).into_keys() {
             cx.close(connection);
@@ -280,7 +280,7 @@ impl NetworkClient {
     }
 }
 
-/// The number under which a coordinator is connected, apart from the same broker as a leader.
+/// The node ID used for a coordinator, which gives it a connection separate from the one used for fetches.
 pub(crate) fn coordinator_node_id(id: i32) -> i32 {
     i32::MAX - id
 }

@@ -1,16 +1,16 @@
-//! When and where to ask for metadata. Serves the network client; invariant: one refresh at a time, at the node with the
-//! least to do (`NetworkClient.leastLoadedNode`, `DefaultMetadataUpdater`).
+//! Schedules metadata refreshes, one at a time, and sends them to the least loaded node (Kafka's
+//! `NetworkClient.leastLoadedNode`, `DefaultMetadataUpdater`).
 
 use super::{NetworkClient, Purpose, State};
 use crate::{JavaError, Node};
 use ottla_wire::{ApiKey, RequestKind, messages::MetadataRequest};
 use ottla_world::{Context, Time};
 
-/// The newest version of Metadata used here.
+/// The highest Metadata version that the client uses.
 pub(crate) const METADATA_VERSION: i16 = 13;
 
 impl NetworkClient {
-    /// Does what is due: time-outs, then the metadata.
+    /// Handles timeouts, then refreshes the metadata if necessary.
     pub(crate) fn poll(&mut self, cx: &mut Context<'_>) {
         self.sensors.advance(cx.now());
         self.expire(cx);
@@ -19,7 +19,7 @@ impl NetworkClient {
         if self.config.refreshes {
             self.maybe_refresh(cx);
         }
-        self.maybe_ask_telemetry(now);
+        self.maybe_request_telemetry(now);
         self.wakeup = self.compute_wakeup(now);
     }
 
@@ -65,8 +65,8 @@ impl NetworkClient {
         self.metadata_in_flight = self.send_internal(cx, node.id, version, body, Purpose::Metadata(pending));
     }
 
-    /// The node to ask when any will do: connected with the fewest requests in flight, else connecting, else the one
-    /// that was tried least recently; `None` if all have to wait.
+    /// The least loaded node. Prefers the ready node with the fewest in-flight requests, then a connecting node, then the least
+    /// recently tried one. Returns `None` if no node is available.
     pub(crate) fn least_loaded(&self, cx: &mut Context<'_>) -> Option<Node> {
         let now = cx.now();
         let nodes: Vec<&Node> = self.metadata.nodes.values().collect();
@@ -93,7 +93,7 @@ impl NetworkClient {
         ready.map(|(_, n)| n).or(connecting).or(idle.map(|(_, n)| n)).cloned()
     }
 
-    /// Whether some node of the metadata is connected.
+    /// Whether any node in the metadata has a ready connection.
     pub(crate) fn has_ready_node(&self) -> bool {
         let ready = |id| self.nodes.get(id).is_some_and(|n| n.state == State::Ready);
         self.metadata.nodes.keys().any(ready)
@@ -103,9 +103,9 @@ impl NetworkClient {
         self.nodes.values().any(super::NodeConnection::is_connecting)
     }
 
-    /// The Java client asks once for a telemetry subscription and finds that brokers without a receiver do not know the
-    /// request: nothing is sent, but a correlation id is gone.
-    fn maybe_ask_telemetry(&mut self, now: Time) {
+    /// Skips one correlation ID, as the Java client does when it tries to request a telemetry subscription. Brokers without a
+    /// metrics receiver do not support that API, so no request is sent.
+    fn maybe_request_telemetry(&mut self, now: Time) {
         let asks = self.telemetry_due && !self.is_update_due(now);
         if asks && self.metadata.nodes.keys().any(|id| self.can_send(now, *id)) {
             self.telemetry_due = false;
@@ -122,7 +122,7 @@ impl NetworkClient {
             if due > now {
                 times.push(due);
             } else if !self.is_connecting() {
-                // Due, but every node has to wait for its back-off.
+                // A refresh is due, but every node is in reconnect backoff.
                 let nodes = self.metadata.nodes.keys().filter_map(|id| self.can_connect_at(*id));
                 times.extend(nodes.filter(|at| *at > now).min());
             }
@@ -131,7 +131,7 @@ impl NetworkClient {
     }
 }
 
-/// Leaves out what this version cannot carry.
+/// Resets the fields that `version` does not support.
 pub(crate) fn for_version(request: MetadataRequest, version: i16) -> MetadataRequest {
     if version < 4 { request.with_allow_auto_topic_creation(true) } else { request }
 }

@@ -1,5 +1,5 @@
-//! Requests that wait for their node. Serves consumer and admin client; invariant: a request ends at its time-out at the
-//! latest, and at once if its node cannot be reached (Kafka's `ConsumerNetworkClient`).
+//! Queues consumer requests until their node is ready (Kafka's `ConsumerNetworkClient`). A queued request fails at its timeout,
+//! or immediately if the connection fails.
 
 use super::{Completion, NetworkClient, Outcome, Outgoing};
 use crate::Node;
@@ -14,24 +14,24 @@ struct UnsentRequest {
     node: Node,
     correlation_id: i32,
     body: RequestKind,
-    /// Lowest and highest version it can be written in.
+    /// The lowest and highest API versions that can encode the request.
     versions: (i16, i16),
     created: Time,
     timeout_ms: u64,
 }
 
-/// Requests on their way, each known by the number its sender got.
+/// Queued and in-flight requests, identified by the tags that `send` returns.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct UnsentRequests {
     unsent: Vec<UnsentRequest>,
-    /// The network's number of each request that was sent.
+    /// Maps the network client's tag of each sent request to the caller's tag.
     sent: BTreeMap<u64, u64>,
-    ended: Vec<Completion>,
+    completed: Vec<Completion>,
     next_tag: u64,
 }
 
 impl UnsentRequests {
-    /// Takes a request for a node; it gets its correlation id now, as in Java.
+    /// Queues a request and returns its tag. As in Java, the correlation ID is allocated now.
     pub(crate) fn send(
         &mut self,
         cx: &mut Context<'_>,
@@ -49,74 +49,74 @@ impl UnsentRequests {
         tag
     }
 
-    /// Sends what can be sent and ends what cannot.
+    /// Sends requests whose node is ready, and fails those that timed out or lost their connection.
     pub(crate) fn poll(&mut self, cx: &mut Context<'_>, network: &mut NetworkClient) {
         let now = cx.now();
-        for letter in std::mem::take(&mut self.unsent) {
-            if network.ready(cx, &letter.node) {
-                self.post(cx, network, letter);
-            } else if letter.created.plus_millis(letter.timeout_ms) <= now {
-                self.end(letter, Outcome::TimedOut);
-            } else if network.has_failed(letter.node.id) {
-                self.end(letter, Outcome::Disconnected);
+        for queued in std::mem::take(&mut self.unsent) {
+            if network.ready(cx, &queued.node) {
+                self.transmit(cx, network, queued);
+            } else if queued.created.plus_millis(queued.timeout_ms) <= now {
+                self.complete(queued, Outcome::TimedOut);
+            } else if network.has_failed(queued.node.id) {
+                self.complete(queued, Outcome::Disconnected);
             } else {
-                self.unsent.push(letter);
+                self.unsent.push(queued);
             }
         }
     }
 
-    fn post(&mut self, cx: &mut Context<'_>, network: &mut NetworkClient, letter: UnsentRequest) {
-        let api: Option<ApiKey> = Some(request_api_key(&letter.body));
-        let (min, max) = letter.versions;
-        let version = api.and_then(|api| network.version(letter.node.id, api, min, max));
+    fn transmit(&mut self, cx: &mut Context<'_>, network: &mut NetworkClient, queued: UnsentRequest) {
+        let api: Option<ApiKey> = Some(request_api_key(&queued.body));
+        let (min, max) = queued.versions;
+        let version = api.and_then(|api| network.version(queued.node.id, api, min, max));
         let Some(version) = version else {
-            return self.end(letter, Outcome::Unsupported);
+            return self.complete(queued, Outcome::Unsupported);
         };
         let request = Outgoing {
-            body: letter.body,
+            body: queued.body,
             version,
-            correlation_id: Some(letter.correlation_id),
-            timeout_ms: letter.timeout_ms,
+            correlation_id: Some(queued.correlation_id),
+            timeout_ms: queued.timeout_ms,
             expects_response: true,
         };
-        let network_tag = network.send(cx, letter.node.id, request);
-        self.sent.insert(network_tag, letter.tag);
+        let network_tag = network.send(cx, queued.node.id, request);
+        self.sent.insert(network_tag, queued.tag);
     }
 
-    fn end(&mut self, letter: UnsentRequest, outcome: Outcome) {
-        let UnsentRequest { tag, node, correlation_id, .. } = letter;
-        self.ended.push(Completion { tag, node: node.id, correlation_id, outcome });
+    fn complete(&mut self, queued: UnsentRequest, outcome: Outcome) {
+        let UnsentRequest { tag, node, correlation_id, .. } = queued;
+        self.completed.push(Completion { tag, node: node.id, correlation_id, outcome });
     }
 
-    /// What ended since the last call.
+    /// The requests that have completed since the last call.
     pub(crate) fn take(&mut self, network: &mut NetworkClient) -> Vec<Completion> {
-        let mut ended = std::mem::take(&mut self.ended);
+        let mut completed = std::mem::take(&mut self.completed);
         for completion in network.take_completions() {
             if let Some(tag) = self.sent.remove(&completion.tag) {
-                ended.push(Completion { tag, ..completion });
+                completed.push(Completion { tag, ..completion });
             }
         }
-        ended
+        completed
     }
 
-    /// Whether something ended that was not taken.
-    pub(crate) fn has_ended(&self) -> bool {
-        !self.ended.is_empty()
+    /// Whether any request failed before being sent and has not been collected by `take`.
+    pub(crate) fn has_completed_requests(&self) -> bool {
+        !self.completed.is_empty()
     }
 
-    /// Gives up what is not sent to this node yet.
+    /// Fails the unsent requests for this node.
     pub(crate) fn drop_unsent(&mut self, node: i32) {
-        let (dropped, kept) = std::mem::take(&mut self.unsent).into_iter().partition(|letter| letter.node.id == node);
+        let (dropped, kept) = std::mem::take(&mut self.unsent).into_iter().partition(|queued| queued.node.id == node);
         self.unsent = kept;
         let dropped: Vec<UnsentRequest> = dropped;
-        dropped.into_iter().for_each(|letter| self.end(letter, Outcome::Disconnected));
+        dropped.into_iter().for_each(|queued| self.complete(queued, Outcome::Disconnected));
     }
 
-    /// When something has to be tried again or ends.
+    /// The next reconnect attempt or request timeout.
     pub(crate) fn next_wakeup(&self, network: &NetworkClient, now: Time) -> Option<Time> {
-        let times = self.unsent.iter().flat_map(|letter| {
-            let connect = network.can_connect_at(letter.node.id).filter(|at| *at > now);
-            [connect, Some(letter.created.plus_millis(letter.timeout_ms))]
+        let times = self.unsent.iter().flat_map(|queued| {
+            let connect = network.can_connect_at(queued.node.id).filter(|at| *at > now);
+            [connect, Some(queued.created.plus_millis(queued.timeout_ms))]
         });
         times.flatten().min()
     }

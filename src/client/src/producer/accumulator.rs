@@ -1,7 +1,7 @@
-//! Batches that wait to be sent. Serves `send` and the sender; invariant: at most `buffer.memory` bytes, and each
-//! partition's queue in the order of its records (Kafka's `RecordAccumulator`).
+//! Collects records into batches and queues them per partition, in order (Kafka's `RecordAccumulator`). Memory use is limited
+//! by `buffer.memory`.
 
-use super::batch::{BatchId, PLAIN_PPM, ProducerBatch, SentRecord};
+use super::batch::{BatchId, ProducerBatch, SentRecord, UNCOMPRESSED_PPM};
 use super::config::ProducerConfig;
 use super::idempotence::IdempotenceState;
 use super::partitioner::StickyPartitioner;
@@ -17,7 +17,7 @@ use ottla_world::{Rng, Time};
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-/// A record with its partition, ready for a batch.
+/// A record that is ready to be appended to a batch.
 #[derive(Clone, Debug)]
 pub(crate) struct Appendable {
     pub(crate) sent: SentRecord,
@@ -26,7 +26,7 @@ pub(crate) struct Appendable {
     pub(crate) headers: Vec<RecordHeader>,
 }
 
-/// What could be sent now, and what stands in the way of the rest.
+/// The result of checking which batches are ready to send.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Ready {
     /// Nodes that lead a partition with a batch to send.
@@ -37,40 +37,40 @@ pub(crate) struct Ready {
     pub(crate) next: Option<Time>,
 }
 
-/// What decides whether a batch may leave: the sequences, and the transaction it belongs to.
+/// The idempotence and transaction state that determines whether a batch may be drained.
 #[derive(Debug)]
 pub(crate) struct DrainContext<'a> {
-    pub(crate) identity: Option<&'a mut IdempotenceState>,
+    pub(crate) idempotence: Option<&'a mut IdempotenceState>,
     pub(crate) transaction: Option<&'a Transaction>,
 }
 
-/// The queues.
+/// The per-partition batch queues.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Accumulator {
-    /// All batches that are not done, queued or in flight.
+    /// All incomplete batches, both queued and in flight.
     pub(crate) batches: BTreeMap<BatchId, ProducerBatch>,
     queues: BTreeMap<TopicPartition, VecDeque<BatchId>>,
     pub(crate) sticky: BTreeMap<String, StickyPartitioner>,
     next_batch: u64,
     used_bytes: u64,
-    /// A send waits for memory: everything goes out.
+    /// Whether a send is waiting for memory. Overrides `linger.ms`.
     pub(crate) exhausted: bool,
-    /// Everything goes out: the producer closes.
+    /// Whether the producer is closing. Overrides `linger.ms`.
     pub(crate) closing: bool,
-    /// Everything goes out: the transaction is being committed.
+    /// Whether the transaction is being committed or aborted. Overrides `linger.ms`.
     pub(crate) completing: bool,
-    /// What a flush waits for.
+    /// The batches that a flush is waiting for.
     flushing: BTreeSet<BatchId>,
-    /// Partitions with a batch in flight, where only one may be.
+    /// Partitions with a batch in flight, when `max.in.flight.requests.per.connection` is 1.
     pub(crate) muted: BTreeSet<TopicPartition>,
-    /// By node, the partition whose batch did not fit into the last request: it is the first of the next one.
+    /// For each node, the partition whose batch did not fit in the last request. The next drain starts there.
     resume_at: BTreeMap<i32, TopicPartition>,
-    /// What compression made of each topic's batches lately, in millionths (`CompressionRatioEstimator`).
+    /// Each topic's estimated compression ratio, in parts per million (`CompressionRatioEstimator`).
     ratios_ppm: BTreeMap<String, u64>,
 }
 
 impl Accumulator {
-    /// Appends a record; gives it back with the bytes missing if there is no memory.
+    /// Appends a record and returns the bytes added. If memory is exhausted, returns the record and the bytes it needs.
     pub(crate) fn append(
         &mut self,
         config: &ProducerConfig,
@@ -102,7 +102,7 @@ impl Accumulator {
         Ok(batch.size_bytes() - before)
     }
 
-    /// Whether a record goes into a batch that is begun already.
+    /// Whether the record fits in the partition's open batch.
     pub(crate) fn has_room(&self, partition: &TopicPartition, record: &Appendable) -> bool {
         let tail = self.queues.get(partition).and_then(|queue| self.batches.get(queue.back()?));
         let (key, value) = (record.key.as_deref(), record.value.as_deref());
@@ -121,9 +121,9 @@ impl Accumulator {
         self.next_batch += 1;
         self.used_bytes += memory_bytes;
         let ratio_ppm = match config.compression {
-            Compression::None => PLAIN_PPM,
-            // A little more than expected (`COMPRESSION_RATE_ESTIMATION_FACTOR`).
-            _ => self.ratios_ppm.get(&partition.topic).copied().unwrap_or(PLAIN_PPM) * 105 / 100,
+            Compression::None => UNCOMPRESSED_PPM,
+            // Add a safety margin to the estimate (`COMPRESSION_RATE_ESTIMATION_FACTOR`).
+            _ => self.ratios_ppm.get(&partition.topic).copied().unwrap_or(UNCOMPRESSED_PPM) * 105 / 100,
         };
         let builder = BatchBuilder::new(config.compression, config.compression_level, TimestampType::CreateTime);
         let batch = ProducerBatch {
@@ -152,7 +152,7 @@ impl Accumulator {
         config.buffer_memory.saturating_sub(self.used_bytes)
     }
 
-    /// Whether the partition's last batch is closed or full, so that nothing unfinished waits there.
+    /// Whether the partition has no partially filled batch.
     pub(crate) fn is_tail_full(&self, partition: &TopicPartition) -> bool {
         let tail = self.queues.get(partition).and_then(|queue| queue.back());
         tail.and_then(|id| self.batches.get(id)).is_none_or(ProducerBatch::is_full)
@@ -163,17 +163,17 @@ impl Accumulator {
         self.batches.get_mut(self.queues.get(partition)?.back()?)
     }
 
-    /// Everything that is there now goes out without lingering.
+    /// Makes all current batches ready, regardless of `linger.ms`.
     pub(crate) fn flush(&mut self) {
         self.flushing.extend(self.batches.keys());
     }
 
-    /// Records that are not answered.
+    /// The number of records in incomplete batches.
     pub(crate) fn pending(&self) -> u64 {
         self.batches.values().map(|batch| batch.records.len() as u64).sum()
     }
 
-    /// Which nodes can be sent to, by the metadata (`RecordAccumulator.ready`).
+    /// Finds the leaders that have batches ready to send (`RecordAccumulator.ready`).
     pub(crate) fn ready(&mut self, config: &ProducerConfig, metadata: &Metadata, now: Time) -> Ready {
         let mut ready = Ready::default();
         let all = self.exhausted || self.closing || self.completing || !self.flushing.is_empty();
@@ -209,7 +209,7 @@ impl Accumulator {
             let Some(info) = metadata.topics.get(topic) else { continue };
             let has_queue = |id: &i32| self.queues.contains_key(&TopicPartition::new(topic.as_str(), *id));
             if !info.partitions.keys().all(has_queue) {
-                // Not every partition was written to: there is nothing to compare yet.
+                // Queue lengths are not comparable until every partition has a queue.
                 sticky.set_queues(&[]);
                 continue;
             }
@@ -229,11 +229,11 @@ impl Accumulator {
         &mut self,
         config: &ProducerConfig,
         metadata: &Metadata,
-        account: DrainContext<'_>,
+        drain_context: DrainContext<'_>,
         node: i32,
         now: Time,
     ) -> Vec<BatchId> {
-        let DrainContext { mut identity, transaction } = account;
+        let DrainContext { mut idempotence, transaction } = drain_context;
         let mut drained: Vec<BatchId> = Vec::new();
         let mut size = 0;
         for partition in self.partitions_from(self.resume_at.get(&node).cloned()) {
@@ -254,11 +254,11 @@ impl Accumulator {
                 self.resume_at.insert(node, partition.clone());
                 break;
             }
-            if let Some(identity) = identity.as_deref_mut() {
-                if identity.holds_back(id, batch) {
+            if let Some(idempotence) = idempotence.as_deref_mut() {
+                if idempotence.should_stop_drain(id, batch) {
                     continue;
                 }
-                identity.assign(id, batch);
+                idempotence.assign(id, batch);
             }
             queue.pop_front();
             batch.closed = true;
@@ -269,7 +269,7 @@ impl Accumulator {
         drained
     }
 
-    /// The partitions with something to send, from this one on and then from the beginning: none is always the last.
+    /// The partitions with queued batches, rotated to start at `first` so that none is starved.
     fn partitions_from(&self, first: Option<TopicPartition>) -> Vec<TopicPartition> {
         let filled = self.queues.iter().filter(|(_, queue)| !queue.is_empty()).map(|(partition, _)| partition);
         let mut partitions: Vec<TopicPartition> = filled.cloned().collect();
@@ -279,18 +279,18 @@ impl Accumulator {
         partitions
     }
 
-    /// The queues by partition, for pictures.
+    /// The queues by partition, for the diagram.
     pub(crate) fn queues(&self) -> impl Iterator<Item = (&TopicPartition, &VecDeque<BatchId>)> {
         self.queues.iter()
     }
 
-    /// Learns what compression made of a batch: the next ones take as many records more
-    /// (`CompressionRatioEstimator.updateEstimation`: worse quickly, better slowly).
-    pub(crate) fn learn_ratio(&mut self, topic: &str, plain_bytes: u64, bytes: u64) {
+    /// Updates the topic's compression ratio estimate, which determines how many records fit in later batches. The estimate
+    /// worsens quickly and improves slowly (`CompressionRatioEstimator.updateEstimation`).
+    pub(crate) fn update_compression_ratio(&mut self, topic: &str, plain_bytes: u64, bytes: u64) {
         let header = ottla_records::BATCH_OVERHEAD as u64;
         let plain = plain_bytes.saturating_sub(header).max(1);
-        let seen = bytes.saturating_sub(header) * PLAIN_PPM / plain;
-        let known = self.ratios_ppm.entry(topic.to_owned()).or_insert(PLAIN_PPM);
+        let seen = bytes.saturating_sub(header) * UNCOMPRESSED_PPM / plain;
+        let known = self.ratios_ppm.entry(topic.to_owned()).or_insert(UNCOMPRESSED_PPM);
         *known = match seen.cmp(known) {
             Ordering::Greater => seen.max(*known + 50_000),
             Ordering::Less => seen.max(known.saturating_sub(5000)),
@@ -298,7 +298,7 @@ impl Accumulator {
         };
     }
 
-    /// Puts a batch back to be sent again: in front, behind those with lower sequences.
+    /// Requeues a batch for a retry at the front of its queue, after any batches with lower sequence numbers.
     pub(crate) fn reenqueue(&mut self, id: BatchId, backoff_ms: u64, now: Time) {
         let Some(batch) = self.batches.get_mut(&id) else { return };
         batch.attempts += 1;
@@ -325,7 +325,7 @@ impl Accumulator {
         self.batches.values().map(|batch| batch.created.plus_millis(config.delivery_timeout_ms)).min()
     }
 
-    /// Takes a batch out for good.
+    /// Removes a batch and frees its memory.
     pub(crate) fn remove(&mut self, id: BatchId) -> Option<ProducerBatch> {
         let batch = self.batches.remove(&id)?;
         self.used_bytes -= batch.memory_bytes;
@@ -336,8 +336,8 @@ impl Accumulator {
         Some(batch)
     }
 
-    /// Breaks a batch that the broker found too large into batches of `batch.size`, in its place and its sequence. If it is
-    /// itself such a part, into halves.
+    /// Splits a batch that the broker rejected as too large into batches of `batch.size`, preserving order and sequence
+    /// numbers. A batch that came from an earlier split is halved.
     pub(crate) fn split(&mut self, config: &ProducerConfig, id: BatchId) -> Vec<BatchId> {
         let was_flushing = self.flushing.contains(&id);
         let Some(batch) = self.remove(id) else { return Vec::new() };
@@ -347,8 +347,8 @@ impl Accumulator {
         let half = batch.largest_record_bytes.max(batch.size_bytes() / 2);
         let target_bytes = if batch.is_split { half } else { config.batch_size };
         if config.compression != Compression::None {
-            // Compression did not help as expected: the next batches are smaller.
-            self.ratios_ppm.insert(batch.partition.topic.clone(), PLAIN_PPM);
+            // The compression estimate was too optimistic. Reset it so that later batches are smaller.
+            self.ratios_ppm.insert(batch.partition.topic.clone(), UNCOMPRESSED_PPM);
         }
         let mut parts: Vec<BatchId> = Vec::new();
         for (record, sent) in records.into_iter().zip(batch.records) {
@@ -359,7 +359,7 @@ impl Accumulator {
                 .is_some_and(|part| part.has_room(record.timestamp, key, value, &record.headers));
             if !fits {
                 let bytes = (record_size_upper_bound(key, value, &record.headers) as u64).max(target_bytes);
-                // Java takes the memory of parts from outside `buffer.memory`.
+                // Java allocates split batches outside `buffer.memory`.
                 parts.push(self.open_batch(config, batch.created, batch.partition.clone(), bytes, 0));
             }
             let part = parts.last().and_then(|id| self.batches.get_mut(id));
@@ -383,12 +383,12 @@ impl Accumulator {
         parts
     }
 
-    /// The sticky choice of a topic.
-    pub(crate) fn sticky_of(&mut self, topic: &str) -> &mut StickyPartitioner {
+    /// The topic's sticky partitioner.
+    pub(crate) fn sticky_partitioner(&mut self, topic: &str) -> &mut StickyPartitioner {
         self.sticky.entry(topic.to_owned()).or_default()
     }
 
-    /// Counts bytes of a record without a key and moves on to another partition where that is due.
+    /// Reports appended bytes to the sticky partitioner, which may switch partitions.
     pub(crate) fn count_sticky(
         &mut self,
         config: &ProducerConfig,
@@ -399,6 +399,6 @@ impl Accumulator {
     ) {
         let may_switch = self.is_tail_full(partition);
         let Some(info) = metadata.topics.get(&partition.topic) else { return };
-        self.sticky_of(&partition.topic).produced(bytes, config.batch_size, may_switch, info, rng);
+        self.sticky_partitioner(&partition.topic).produced(bytes, config.batch_size, may_switch, info, rng);
     }
 }

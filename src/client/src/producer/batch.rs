@@ -1,5 +1,4 @@
-//! A batch of records on its way. Serves accumulator and sender; invariant: its records keep their order and each is
-//! answered once (Kafka's `ProducerBatch`).
+//! A batch of records being produced (Kafka's `ProducerBatch`). Records stay in order, and each completes exactly once.
 
 use super::record::SendId;
 use crate::TopicPartition;
@@ -7,11 +6,11 @@ use bytes::Bytes;
 use ottla_records::{BatchBuilder, RecordHeader};
 use ottla_world::Time;
 
-/// Names a batch within its producer.
+/// Identifies a batch within its producer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct BatchId(pub(crate) u64);
 
-/// What is kept of a record for its event.
+/// The details of a record that its completion event needs.
 #[derive(Clone, Debug)]
 pub(crate) struct SentRecord {
     pub(crate) send: SendId,
@@ -20,38 +19,38 @@ pub(crate) struct SentRecord {
     pub(crate) value_bytes: Option<u64>,
 }
 
-/// The records of one partition that travel together.
+/// Records for one partition that are sent together.
 #[derive(Clone, Debug)]
 pub(crate) struct ProducerBatch {
     pub(crate) partition: TopicPartition,
     pub(crate) builder: BatchBuilder,
     pub(crate) records: Vec<SentRecord>,
-    /// Takes records up to this many bytes.
+    /// The size limit in bytes.
     pub(crate) limit_bytes: u64,
     /// Bytes of `buffer.memory` it holds.
     pub(crate) memory_bytes: u64,
     pub(crate) created: Time,
-    /// Takes no more records: it was sent.
+    /// Whether the batch is closed for appends.
     pub(crate) closed: bool,
     pub(crate) attempts: i64,
-    /// Not to be sent again before.
+    /// The earliest time for a retry.
     pub(crate) retry_at: Time,
-    /// The leader epoch it was sent to last: a new leader ends the back-off.
+    /// The leader epoch of the last attempt. A leader change skips the retry backoff.
     pub(crate) leader_epoch: Option<i32>,
-    /// Producer id, epoch and first sequence, once it was sent.
+    /// The producer ID, epoch and base sequence, assigned on the first send.
     pub(crate) producer: Option<(i64, i16, i32)>,
-    /// Its sequence was changed after it had been sent.
+    /// Whether the sequence number was reassigned after the batch was sent.
     pub(crate) reset: bool,
-    /// Part of a batch that was too large for its broker.
+    /// Whether the batch came from splitting an oversized batch.
     pub(crate) is_split: bool,
     /// The size of its largest record before compression, in bytes.
     pub(crate) largest_record_bytes: u64,
-    /// How much of a record's plain size counts towards the limit, in millionths: as much as compression will leave.
+    /// The estimated compression ratio, in parts per million.
     pub(crate) ratio_ppm: u64,
 }
 
-/// One: nothing is gained by compression.
-pub(crate) const PLAIN_PPM: u64 = 1_000_000;
+/// A compression ratio of 1, in parts per million.
+pub(crate) const UNCOMPRESSED_PPM: u64 = 1_000_000;
 
 impl ProducerBatch {
     /// Number of records.
@@ -59,23 +58,23 @@ impl ProducerBatch {
         i32::try_from(self.records.len()).unwrap_or(i32::MAX)
     }
 
-    /// The sequence behind its last record.
+    /// The sequence number after the last record.
     pub(crate) fn next_sequence(&self) -> Option<i32> {
         self.producer.map(|(_, _, base)| ottla_records::increment_sequence(base, self.count()))
     }
 
-    /// The first sequence.
+    /// The sequence number of the first record.
     pub(crate) fn base_sequence(&self) -> Option<i32> {
         self.producer.map(|(_, _, base)| base)
     }
 
-    /// Bytes so far, as compression will probably leave them (`MemoryRecordsBuilder.estimatedBytesWritten`).
+    /// The estimated size after compression (`MemoryRecordsBuilder.estimatedBytesWritten`).
     pub(crate) fn size_bytes(&self) -> u64 {
         let header = ottla_records::BATCH_OVERHEAD as u64;
-        header + (self.builder.estimated_size() as u64 - header) * self.ratio_ppm / PLAIN_PPM
+        header + (self.builder.estimated_size() as u64 - header) * self.ratio_ppm / UNCOMPRESSED_PPM
     }
 
-    /// No room for anything more.
+    /// Whether the batch is closed or has reached its size limit.
     pub(crate) fn is_full(&self) -> bool {
         self.closed || (!self.records.is_empty() && self.size_bytes() >= self.limit_bytes)
     }
@@ -93,7 +92,7 @@ impl ProducerBatch {
                 || self.size_bytes() + self.record_bytes(timestamp_ms, key, value, headers) <= self.limit_bytes)
     }
 
-    /// How much larger a record would make it, without compression.
+    /// The uncompressed bytes that this record would add.
     pub(crate) fn record_bytes(
         &self,
         timestamp_ms: i64,
@@ -119,7 +118,7 @@ impl ProducerBatch {
         self.records.push(sent);
     }
 
-    /// Its bytes for a produce request.
+    /// Closes the batch and encodes it for a Produce request.
     pub(crate) fn build(&mut self, is_transactional: bool) -> Bytes {
         if let Some((id, epoch, sequence)) = self.producer {
             self.builder.set_producer(id, epoch, sequence);

@@ -1,5 +1,4 @@
-//! The producer's settings. Serves the producer; invariant: the checks of Kafka's `ProducerConfig`, in its order and
-//! with its texts.
+//! The producer's configuration. Validation follows Kafka's `ProducerConfig`, in the same order and with the same messages.
 
 use crate::settings::{CommonConfig, Settings};
 use crate::{JavaError, Node, network::backoff::Backoff};
@@ -10,16 +9,16 @@ use std::collections::BTreeMap;
 
 const PACKAGE: &str = "org.apache.kafka.clients.producer";
 
-/// How records without a chosen partition find theirs.
+/// The partitioner for records without an explicit partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum PartitionerKind {
-    /// The built-in one: by key, else sticky.
+    /// The built-in partitioner: hashes the key, and uses a sticky partition for records without one.
     BuiltIn,
-    /// `DefaultPartitioner`, up to Kafka 3.2: by key, else each batch to another partition.
+    /// `DefaultPartitioner` up to Kafka 3.2: hashes the key, or without one switches partition for each new batch.
     ByBatch,
     /// `RoundRobinPartitioner`.
     RoundRobin,
-    /// librdkafka's: the owner chooses each partition. See [`super::Producer::with_librdkafka_rules`].
+    /// librdkafka mode, in which the caller chooses each partition. See [`super::Producer::with_librdkafka_rules`].
     Librdkafka,
 }
 
@@ -27,7 +26,7 @@ pub(crate) enum PartitionerKind {
 #[derive(Clone, Debug)]
 pub(crate) struct ProducerConfig {
     pub(crate) client_id: String,
-    /// -1 is all.
+    /// `acks`, where -1 means `all`.
     pub(crate) acks: i16,
     pub(crate) retries: i64,
     pub(crate) retry: Backoff,
@@ -79,7 +78,7 @@ impl ProducerConfig {
         self.partitioner == PartitionerKind::Librdkafka
     }
 
-    /// Reads and checks the settings, and what they share with other clients.
+    /// Parses and validates the producer settings, the common client settings and the bootstrap servers.
     pub(crate) fn read(
         map: &BTreeMap<String, String>,
         resolver: Resolver<'_>,
@@ -171,7 +170,8 @@ fn partitioner(s: &Settings<'_>) -> Result<PartitionerKind, JavaError> {
     }
 }
 
-/// Whether idempotence stays on: silently off beside settings it cannot work with, an error if it was asked for.
+/// Whether idempotence stays enabled. Conflicting `acks` or `retries` disable it silently, or are an error if it was enabled
+/// explicitly.
 fn idempotence(s: &Settings<'_>, retries: i64, acks: i16, max_in_flight: i32) -> Result<bool, JavaError> {
     let explicit = s.has("enable.idempotence");
     let mut on = true;
@@ -199,7 +199,7 @@ fn idempotence(s: &Settings<'_>, retries: i64, acks: i16, max_in_flight: i32) ->
     Ok(on)
 }
 
-/// The delivery time-out, which cannot be shorter than one attempt.
+/// `delivery.timeout.ms`, which must be at least `linger.ms` + `request.timeout.ms`.
 fn delivery_timeout_ms(s: &Settings<'_>, linger_ms: u64, request_ms: u64, delivery_ms: u64) -> Result<u64, JavaError> {
     let min_ms = linger_ms.saturating_add(request_ms).min(2_147_483_647);
     if delivery_ms >= min_ms {
@@ -224,7 +224,7 @@ mod tests {
     }
 
     #[test]
-    fn bad_values_have_javas_texts() {
+    fn invalid_values_have_java_error_messages() {
         let cases: &[(&[(&str, &str)], &str)] = &[
             (&[("linger.ms", "soon")], "Invalid value soon for configuration linger.ms: Not a number of type LONG"),
             (&[("acks", "")], "Invalid value  for configuration acks: String must be one of: all, -1, 0, 1"),
@@ -266,7 +266,7 @@ mod tests {
     }
 
     #[test]
-    fn idempotence_goes_off_silently() {
+    fn conflicting_settings_disable_idempotence() {
         assert!(read(&[]).unwrap().idempotent);
         assert!(!read(&[("acks", "1")]).unwrap().idempotent);
         assert!(!read(&[("retries", "0")]).unwrap().idempotent);

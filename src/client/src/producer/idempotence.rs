@@ -1,6 +1,5 @@
-//! Producer id, epoch and sequences. Serves the sender of an idempotent or transactional producer; invariant: the
-//! sequences of a partition's batches are without gaps in the order they are sent (Kafka's `TxnPartitionMap`, and the
-//! idempotent half of its `TransactionManager`).
+//! The producer ID, epoch and sequence numbers of an idempotent or transactional producer (Kafka's `TxnPartitionMap` and part
+//! of `TransactionManager`). A partition's batches have consecutive sequence numbers in send order.
 
 use super::batch::{BatchId, ProducerBatch};
 use crate::TopicPartition;
@@ -10,15 +9,15 @@ use std::collections::{BTreeMap, BTreeSet};
 
 type Batches = BTreeMap<BatchId, ProducerBatch>;
 
-/// The sequences of one partition.
+/// The sequence state of one partition.
 #[derive(Clone, Debug)]
 struct Entry {
     producer: (i64, i16),
     next_sequence: i32,
     last_acked: i32,
-    /// The last offset known to be written; -1 if none is.
+    /// The last acknowledged offset, or -1.
     last_acked_offset: i64,
-    /// Batches with a sequence that are not answered, by sequence.
+    /// The incomplete batches that have a sequence number, in sequence order.
     in_flight: Vec<BatchId>,
 }
 
@@ -32,16 +31,16 @@ impl Entry {
     }
 }
 
-/// The identity of an idempotent producer.
+/// The state of an idempotent producer.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct IdempotenceState {
-    /// Id and epoch, once a broker gave them.
+    /// The producer ID and epoch, once assigned.
     pub(crate) producer: Option<(i64, i16)>,
-    /// Only the coordinator raises the epoch of a transactional producer.
+    /// Whether the producer is transactional, in which case only the coordinator bumps its epoch.
     is_transactional: bool,
     partitions: BTreeMap<TopicPartition, Entry>,
     to_rewrite: BTreeSet<TopicPartition>,
-    /// Partitions with a batch of unknown fate, and the sequence behind it.
+    /// Partitions with an expired batch that may or may not have been written, and the sequence number after that batch.
     unresolved: BTreeMap<TopicPartition, i32>,
 }
 
@@ -50,9 +49,9 @@ impl IdempotenceState {
         IdempotenceState { is_transactional, ..IdempotenceState::default() }
     }
 
-    /// Whether the head of a partition's queue has to wait: for an id, for batches of an older epoch, for the fate of an
-    /// expired batch, or for an earlier batch that is to be sent again.
-    pub(crate) fn holds_back(&self, batch_id: BatchId, batch: &ProducerBatch) -> bool {
+    /// Whether the first batch in a queue must wait for a producer ID, for batches of an older epoch, for an unresolved
+    /// sequence, or for the retry of an earlier batch.
+    pub(crate) fn should_stop_drain(&self, batch_id: BatchId, batch: &ProducerBatch) -> bool {
         let Some(producer) = self.producer else { return true };
         let entry = self.partitions.get(&batch.partition);
         let in_flight = entry.filter(|entry| !entry.in_flight.is_empty());
@@ -62,7 +61,7 @@ impl IdempotenceState {
         in_flight.is_some_and(|entry| entry.in_flight.first() != Some(&batch_id))
     }
 
-    /// Gives a batch that is sent for the first time its place in the sequence.
+    /// Assigns a sequence number to a batch on its first send.
     pub(crate) fn assign(&mut self, batch_id: BatchId, batch: &mut ProducerBatch) {
         let Some(producer) = self.producer.filter(|_| batch.producer.is_none()) else { return };
         let entry = self.partitions.entry(batch.partition.clone()).or_insert_with(|| Entry::new(producer));
@@ -74,7 +73,7 @@ impl IdempotenceState {
         entry.in_flight.push(batch_id);
     }
 
-    /// The broker has the batch, from `base_offset` on if that is known (not negative).
+    /// Records an acknowledged batch. `base_offset` is negative if unknown.
     pub(crate) fn completed(&mut self, batch_id: BatchId, batch: &ProducerBatch, base_offset: i64) {
         let Some(entry) = self.partitions.get_mut(&batch.partition) else { return };
         if let (Some((id, epoch, _)), Some(next)) = (batch.producer, batch.next_sequence())
@@ -89,7 +88,7 @@ impl IdempotenceState {
         entry.in_flight.retain(|id| *id != batch_id);
     }
 
-    /// The batch is given up. `adjust`: the broker surely does not have it, so its sequences are free again.
+    /// Records a failed batch. `adjust` means that it was definitely not written, so its sequence numbers can be reused.
     pub(crate) fn failed(&mut self, batch_id: BatchId, batch: &ProducerBatch, adjust: bool, batches: &mut Batches) {
         self.forget(batch_id, batch);
         match self.is_transactional {
@@ -99,7 +98,7 @@ impl IdempotenceState {
         }
     }
 
-    /// Later batches take over the sequences of one that failed (`adjustSequencesDueToFailedBatch`).
+    /// Shifts later batches down to reuse the failed batch's sequence numbers (`adjustSequencesDueToFailedBatch`).
     fn close_gap(&mut self, failed: &ProducerBatch, batches: &mut Batches) {
         let Some(entry) = self.partitions.get_mut(&failed.partition) else { return };
         let base = failed.base_sequence().unwrap_or(0);
@@ -113,7 +112,7 @@ impl IdempotenceState {
         }
     }
 
-    /// The partition's sequences have a gap: they start over in the next epoch
+    /// Requests an epoch bump so that the partition's sequence numbers restart after a gap
     /// (`TransactionManager.requestIdempotentEpochBumpForPartition`).
     pub(crate) fn request_epoch_bump_for(&mut self, partition: TopicPartition) {
         if !self.is_transactional {
@@ -121,13 +120,13 @@ impl IdempotenceState {
         }
     }
 
-    /// All sequences start over: the producer has a new epoch and nothing in flight.
+    /// Resets all sequence numbers after an epoch bump. No batches may be in flight.
     pub(crate) fn forget_sequences(&mut self) {
         self.partitions.clear();
         self.unresolved.clear();
     }
 
-    /// The batch is no longer one: it is split.
+    /// Replaces a split batch with its parts.
     pub(crate) fn split(&mut self, batch_id: BatchId, partition: &TopicPartition, parts: &[BatchId]) {
         let Some(entry) = self.partitions.get_mut(partition) else { return };
         if let Some(index) = entry.in_flight.iter().position(|id| *id == batch_id) {
@@ -135,22 +134,22 @@ impl IdempotenceState {
         }
     }
 
-    /// Takes a batch out of the account of what is in flight.
+    /// Stops tracking an in-flight batch.
     pub(crate) fn forget(&mut self, batch_id: BatchId, batch: &ProducerBatch) {
         if let Some(entry) = self.partitions.get_mut(&batch.partition) {
             entry.in_flight.retain(|id| *id != batch_id);
         }
     }
 
-    /// An expired batch may or may not be in the log: nothing new is sent before that is known.
+    /// Blocks new batches for the partition until it is known whether this expired batch was written.
     pub(crate) fn mark_unresolved(&mut self, batch: &ProducerBatch) {
         if let Some(next) = batch.next_sequence() {
             self.unresolved.insert(batch.partition.clone(), next);
         }
     }
 
-    /// Whether a batch refused with this error may be sent again (`TransactionManager.canRetry`). `log_start_offset` is
-    /// the broker's, -1 if it did not tell.
+    /// Whether a batch that failed with `error` can be retried (`TransactionManager.canRetry`). `log_start_offset` comes from
+    /// the response, and is -1 if unknown.
     pub(crate) fn can_retry(
         &mut self,
         error: ErrorCode,
@@ -167,11 +166,11 @@ impl IdempotenceState {
                 if log_start_offset == -1 || was_reset {
                     return true;
                 }
-                // Retention took the producer's records and the broker's memory of it.
+                // Retention deleted the producer's records, and with them the broker's producer state.
                 let is_forgotten = entry.map_or(-1, |entry| entry.last_acked_offset) < log_start_offset;
                 match (self.is_transactional, self.producer) {
                     (false, _) => self.request_epoch_bump_for(partition),
-                    (true, Some(producer)) if is_forgotten => self.start_over(&partition, producer, batches),
+                    (true, Some(producer)) if is_forgotten => self.restart_sequences(&partition, producer, batches),
                     _ => return false,
                 }
                 true
@@ -191,7 +190,7 @@ impl IdempotenceState {
         }
     }
 
-    /// Settles expired batches with nothing more in flight; the partitions whose sequences have a gap.
+    /// Resolves the partitions that have no more batches in flight. Returns those with a sequence gap.
     fn settle(&mut self) -> Vec<TopicPartition> {
         let partitions = &self.partitions;
         let is_settled = |partition: &TopicPartition| partitions.get(partition).is_some_and(|e| e.in_flight.is_empty());
@@ -202,12 +201,12 @@ impl IdempotenceState {
         settled.into_iter().filter(has_gap).collect()
     }
 
-    /// Whether batches of a transaction expired and never reached their log.
+    /// Whether expired batches have left a sequence gap in the transaction.
     pub(crate) fn has_lost_sequences(&mut self) -> bool {
         !self.settle().is_empty()
     }
 
-    /// Settles what waited: expired batches, then the epoch, which goes up by one where sequences have to start over.
+    /// Resolves expired batches, then bumps the epoch if any partition must restart its sequence numbers.
     pub(crate) fn resolve(&mut self, batches: &mut Batches) {
         let gaps = self.settle();
         self.to_rewrite.extend(gaps);
@@ -215,21 +214,21 @@ impl IdempotenceState {
             self.producer = epoch.checked_add(1).map(|epoch| (id, epoch));
             if let Some(producer) = self.producer {
                 for partition in std::mem::take(&mut self.to_rewrite) {
-                    self.start_over(&partition, producer, batches);
+                    self.restart_sequences(&partition, producer, batches);
                 }
             }
         }
     }
 
-    /// A broker gave an id; sequences of a lost id start over.
+    /// Sets a new producer ID and epoch, and restarts the sequences that were waiting for it.
     pub(crate) fn set_producer(&mut self, producer: (i64, i16), batches: &mut Batches) {
         self.producer = Some(producer);
         for partition in std::mem::take(&mut self.to_rewrite) {
-            self.start_over(&partition, producer, batches);
+            self.restart_sequences(&partition, producer, batches);
         }
     }
 
-    fn start_over(&mut self, partition: &TopicPartition, producer: (i64, i16), batches: &mut Batches) {
+    fn restart_sequences(&mut self, partition: &TopicPartition, producer: (i64, i16), batches: &mut Batches) {
         self.unresolved.remove(partition);
         let Some(entry) = self.partitions.get_mut(partition) else { return };
         let mut sequence = 0;

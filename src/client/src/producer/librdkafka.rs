@@ -1,4 +1,4 @@
-//! What an owner needs to make the producer behave as librdkafka's, which queues and partitions records before it batches them.
+//! Support for emulating librdkafka's producer, which queues and partitions records before batching them.
 
 use super::{Producer, batch::BatchId, config::PartitionerKind};
 use crate::{JavaError, Node, TopicPartition};
@@ -55,9 +55,9 @@ impl Producer {
         let ids: Vec<BatchId> =
             self.accumulator.batches.keys().copied().filter(|id| sent.contains(id) == in_flight).collect();
         for id in ids {
-            match (self.accumulator.batches.get(&id), &mut self.identity) {
-                (Some(batch), Some(identity)) if batch.producer.is_some() => {
-                    identity.mark_unresolved(batch);
+            match (self.accumulator.batches.get(&id), &mut self.idempotence) {
+                (Some(batch), Some(idempotence)) if batch.producer.is_some() => {
+                    idempotence.mark_unresolved(batch);
                     self.fail_batch(id, error, false);
                 }
                 _ => self.abort_batch(id, error),
@@ -71,7 +71,7 @@ impl Producer {
         self.transaction.as_ref()?.last_error()
     }
 
-    /// The brokers that it knows. Bootstrap servers have negative ids.
+    /// The known brokers. Bootstrap servers have negative IDs.
     pub fn brokers(&self) -> Vec<&Node> {
         self.network.metadata.nodes.values().collect()
     }

@@ -1,59 +1,59 @@
-//! What a producer counts. Serves pictures and lessons; invariant: plain totals that only grow and maxima, so that whoever
-//! looks twice can tell the rate between (Kafka's `producer-metrics`, from which the names come).
+//! Producer metrics for the diagram and lessons, named after Kafka's `producer-metrics`. They are cumulative totals and maxima,
+//! so rates can be computed from two samples.
 
 use super::batch::ProducerBatch;
 use crate::{Scope, Sensor, Sensors};
 use ottla_world::Time;
 
-/// Totals since the producer was made. An average of Kafka's is a total here beside the number it is divided by.
+/// Totals since the producer was created. Each of Kafka's averages is stored as a sum and a count.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ProducerMetrics {
     /// `request-total`: requests of all kinds.
     pub requests: u64,
     /// `outgoing-byte-total`.
     pub outgoing_bytes: u64,
-    /// Requests that carried records. `records-per-request-avg` is [`Self::records_sent`] through this.
+    /// The number of Produce requests. `records-per-request-avg` is [`Self::records_sent`] divided by this.
     pub produce_requests: u64,
-    /// Batches that were sent, each as often as it was sent. The averages of batches are divided by this.
+    /// The number of batches sent, including retries. This is the divisor for per-batch averages.
     pub batches: u64,
-    /// Their bytes, compressed: `batch-size-avg`.
+    /// The total compressed size of those batches, for `batch-size-avg`.
     pub batch_bytes: u64,
     /// `batch-size-max`.
     pub largest_batch_bytes: u64,
-    /// Sum of each batch's compressed size in thousandths of the plain one: `compression-rate-avg`.
+    /// The sum of the batches' compression ratios in thousandths, for `compression-rate-avg`.
     pub compression_permille: u64,
-    /// Sum of the times that batches waited before they were sent first, in milliseconds: `record-queue-time-avg`.
+    /// The total time that batches were queued before their first send, for `record-queue-time-avg`.
     pub queue_ms: u64,
     /// `record-queue-time-max`.
     pub longest_queue_ms: u64,
-    /// `record-send-total`: records, each as often as it was sent.
+    /// `record-send-total`, which includes retries.
     pub records_sent: u64,
     /// `record-retry-total`.
     pub records_retried: u64,
-    /// `record-error-total`: records that were given up.
+    /// `record-error-total`: records that failed permanently.
     pub records_failed: u64,
-    /// Records that brokers have confirmed. Kafka has no such number; it is the difference of the others.
+    /// The number of delivered records. Kafka has no such metric, but it can be derived from the others.
     pub records_delivered: u64,
     /// `batch-split-total`.
     pub batches_split: u64,
-    /// Produce requests that were answered. The averages of requests are divided by this.
+    /// The number of Produce responses. This is the divisor for per-request averages.
     pub responses: u64,
-    /// Sum of the times from request to answer, in milliseconds: `request-latency-avg`.
+    /// The total request latency, for `request-latency-avg`.
     pub latency_ms: u64,
     /// `request-latency-max`.
     pub longest_latency_ms: u64,
-    /// Sum of the times that brokers held the producer back, in milliseconds: `produce-throttle-time-avg`.
+    /// The total throttle time, for `produce-throttle-time-avg`.
     pub throttle_ms: u64,
     /// `produce-throttle-time-max`.
     pub longest_throttle_ms: u64,
-    /// `buffer-exhausted-total`: sends that gave up waiting for memory.
+    /// `buffer-exhausted-total`: sends that timed out waiting for memory.
     pub buffer_exhausted: u64,
     /// `bufferpool-wait-time-ns-total`, in milliseconds: how long sends waited for memory.
     pub buffer_wait_ms: u64,
 }
 
 impl ProducerMetrics {
-    /// A batch leaves for the first time or again.
+    /// Records a batch being sent or retried.
     pub(super) fn batch_sent(&mut self, records: u64, bytes: u64, plain_bytes: u64, waited_ms: Option<u64>) {
         self.batches += 1;
         self.records_sent += records;
@@ -66,8 +66,8 @@ impl ProducerMetrics {
         }
     }
 
-    /// A produce request was answered.
-    pub(super) fn answered(&mut self, latency_ms: u64, throttle_ms: u64) {
+    /// Records a Produce response.
+    pub(super) fn on_response(&mut self, latency_ms: u64, throttle_ms: u64) {
         self.responses += 1;
         self.latency_ms += latency_ms;
         self.longest_latency_ms = self.longest_latency_ms.max(latency_ms);

@@ -1,5 +1,5 @@
-//! The producer. Serves the console producer and its kin; invariant: records of one partition are delivered in the order
-//! they were sent (with idempotence, the default).
+//! The producer, used by the console producer and similar tools. With idempotence (the default), each partition's records are
+//! delivered in the order they were sent.
 
 mod accumulator;
 mod batch;
@@ -32,33 +32,33 @@ use ottla_world::{Context, Input, Resolver, Time};
 use sender::{InFlightProduce, InitProducer};
 use sends::WaitingSend;
 use std::collections::{BTreeMap, VecDeque};
-use transaction::{Leaving, PlannedCall, SenderAction, Transaction};
+use transaction::{CloseProgress, PlannedCall, SenderAction, Transaction};
 
 /// A producer inside a process (Kafka's `KafkaProducer` with its `Sender`).
 ///
-/// The owner gives it every [`Input`] (`handle`), then lets it work (`poll`), then takes events and log lines.
-/// Java's `send` blocks while metadata or buffer memory is missing: here [`Producer::is_blocked`] says so, and a tool
-/// that copies the Java tool neither reads on nor prompts before it is false.
+/// The owning process passes every [`Input`] to `handle`, calls `poll`, and then drains the events and log lines. Java's `send`
+/// blocks while it waits for metadata or buffer memory. [`Producer::is_blocked`] reports that state, and a tool that emulates a
+/// Java tool must not read input or prompt until it is false.
 #[derive(Clone, Debug)]
 pub struct Producer {
     config: ProducerConfig,
     network: NetworkClient,
     accumulator: Accumulator,
     /// `None` without idempotence.
-    identity: Option<IdempotenceState>,
+    idempotence: Option<IdempotenceState>,
     /// `None` without a `transactional.id`.
     transaction: Option<Transaction>,
     planned_calls: VecDeque<PlannedCall>,
-    /// Calls of transactions by a producer that has none.
-    refused_calls: Vec<TransactionEvent>,
+    /// Failure events for transactional calls on a non-transactional producer.
+    rejected_calls: Vec<TransactionEvent>,
     init: InitProducer,
     waiting: VecDeque<WaitingSend>,
     in_flight: BTreeMap<u64, InFlightProduce>,
     next_send: u64,
     metrics: ProducerMetrics,
     events: Vec<ProducerEvent>,
-    /// Errors that are logged once the events were told.
-    afterwards: Vec<String>,
+    /// Errors to log after the events have been delivered.
+    deferred_error_logs: Vec<String>,
     log: Vec<LogLine>,
     state: State,
     wakeup: Option<Time>,
@@ -72,7 +72,7 @@ enum State {
 }
 
 impl Producer {
-    /// A producer with these settings (Kafka's names). Nothing happens before the first `poll`.
+    /// Creates a producer from Kafka configuration properties. It does not connect until the first `poll`.
     ///
     /// # Errors
     /// `ConfigException` for a bad value or combination; `KafkaException: Failed to construct kafka producer` with a
@@ -95,10 +95,10 @@ impl Producer {
         let transaction =
             transaction.map(|id| Transaction::new(id, config.transaction_timeout_ms, config.retry.initial_ms));
         Ok(Producer {
-            identity: config.idempotent.then(|| IdempotenceState::new(transaction.is_some())),
+            idempotence: config.idempotent.then(|| IdempotenceState::new(transaction.is_some())),
             transaction,
             planned_calls: VecDeque::new(),
-            refused_calls: Vec::new(),
+            rejected_calls: Vec::new(),
             config,
             network,
             accumulator: Accumulator::default(),
@@ -108,22 +108,21 @@ impl Producer {
             next_send: 0,
             metrics: ProducerMetrics::default(),
             events: Vec::new(),
-            afterwards: Vec::new(),
+            deferred_error_logs: Vec::new(),
             log: common.log,
             state: State::Open,
             wakeup: None,
         })
     }
 
-    /// The same with the older protocol of transactions, as clients do that know nothing of transaction.version 2
-    /// (librdkafka).
+    /// Uses the older transaction protocol, like clients that do not support `transaction.version` 2 (librdkafka).
     #[must_use]
     pub fn with_older_transactions(mut self) -> Producer {
         self.transaction.iter_mut().for_each(Transaction::keep_older_protocol);
         self
     }
 
-    /// The same with the partitioner that was built in up to Kafka 3.2, unless it was given a class.
+    /// Uses the default partitioner of Kafka 3.2 and earlier, unless `partitioner.class` is set.
     #[must_use]
     pub fn with_older_partitioner(mut self) -> Producer {
         if self.config.partitioner == config::PartitionerKind::BuiltIn {
@@ -132,7 +131,7 @@ impl Producer {
         self
     }
 
-    /// Takes a record; it is answered by one [`ProducerEvent`] sooner or later. Sends queue up while blocked.
+    /// Sends a record, which completes with one [`ProducerEvent`]. Sends are queued while the producer is blocked.
     pub fn send(&mut self, cx: &mut Context<'_>, record: ProducerRecord) -> SendId {
         let id = SendId(self.next_send);
         self.next_send += 1;
@@ -147,8 +146,8 @@ impl Producer {
         id
     }
 
-    /// Whether Java's `send` would not have returned yet for the record sent last (no metadata, no memory), or the call
-    /// of a transaction that was made last.
+    /// Whether a Java application would still be blocked, either in `send` (waiting for metadata or memory) or in a
+    /// transactional call.
     pub fn is_blocked(&self) -> bool {
         !self.waiting.is_empty() || !self.planned_calls.is_empty() || self.is_in_call()
     }
@@ -163,13 +162,12 @@ impl Producer {
         self.poll(cx);
     }
 
-    /// How many sends have not been answered by an event.
+    /// The number of sends that have not completed.
     pub fn pending(&self) -> u64 {
         self.waiting.len() as u64 + self.accumulator.pending()
     }
 
-    /// Sends what is there, then closes the connections; finished when [`Producer::is_closed`]. A send that is blocked
-    /// fails.
+    /// Sends the queued batches and then closes the connections. Blocked sends fail. See [`Producer::is_closed`].
     pub fn close(&mut self, cx: &mut Context<'_>) {
         if self.state != State::Open {
             return;
@@ -180,7 +178,7 @@ impl Producer {
         self.poll(cx);
     }
 
-    /// Gives up what is not answered and closes the connections at once.
+    /// Fails all incomplete sends and closes the connections immediately.
     pub fn close_now(&mut self, cx: &mut Context<'_>) {
         self.fail_waiting();
         if let Some(transaction) = &mut self.transaction {
@@ -189,7 +187,7 @@ impl Producer {
         let error = JavaError::new("org.apache.kafka.common.KafkaException", "Producer is closed forcefully.");
         let ids: Vec<batch::BatchId> = self.accumulator.batches.keys().copied().collect();
         ids.into_iter().for_each(|id| self.fail_batch(id, &error, false));
-        self.shut(cx);
+        self.shut_down(cx);
     }
 
     /// Whether a close has finished.
@@ -197,24 +195,24 @@ impl Producer {
         self.state == State::Closed
     }
 
-    /// Takes an input; true if it was for one of its connections. `Wake` may be passed too.
+    /// Handles an input, which may be `Wake`. Returns true if it belongs to one of this client's connections.
     pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> bool {
         self.network.handle(cx, input)
     }
 
-    /// Does what is due; to be called after each input and each call.
+    /// Performs pending work. Call this after each input and each API call.
     pub fn poll(&mut self, cx: &mut Context<'_>) {
         if self.state == State::Closed {
             return;
         }
         loop {
-            self.take_answers(cx);
+            self.handle_completions(cx);
             let block = self.advance_sends(cx);
             let in_call = self.is_in_call();
             self.network.poll(cx);
             let turn = if self.transaction.is_some() {
-                self.transaction_turn(cx)
-            } else if self.ask_producer_id(cx) {
+                self.poll_transaction(cx)
+            } else if self.maybe_request_producer_id(cx) {
                 SenderAction::Wait(Some(self.init.retry_at).filter(|at| *at > cx.now()))
             } else {
                 SenderAction::Records
@@ -226,35 +224,35 @@ impl Producer {
             let connect = self.init_connect_at(cx.now());
             self.network.poll(cx);
             self.wakeup = [block, init, data, connect, self.network.next_wakeup()].into_iter().flatten().min();
-            // A call may have ended without a word to a broker: then what waited behind it goes on.
+            // A transactional call can complete without a request. If so, loop again to run the work queued behind it.
             if !self.network.has_completions() && in_call == self.is_in_call() {
                 break;
             }
         }
         if self.state == State::Closing && self.accumulator.batches.is_empty() && self.network.owner_in_flight() == 0 {
-            match self.leave_transaction() {
-                Leaving::Left => self.shut(cx),
-                Leaving::Began => self.poll(cx),
-                Leaving::Waits => {}
+            match self.abort_on_close() {
+                CloseProgress::Finished => self.shut_down(cx),
+                CloseProgress::AbortStarted => self.poll(cx),
+                CloseProgress::Completing => {}
             }
         }
     }
 
-    /// Whether it ever turned to a leader of an older epoch than it knew, as Kafka's client does if it has lost sight of a topic and
-    /// a broker tells it of a leader that is none any more.
+    /// Whether the producer ever switched to a leader with an older epoch. Kafka's client does this when a topic has dropped
+    /// out of its cache and a broker returns stale metadata.
     pub fn went_back(&self) -> bool {
         self.network.metadata.went_back
     }
 
-    /// When `poll` wants to be called at the latest.
+    /// The latest time at which `poll` must be called again.
     pub fn next_wakeup(&self) -> Option<Time> {
         self.wakeup
     }
 
-    /// The events since the last call. Java logs some errors after the callbacks: the log may have more after this.
+    /// The events since the last call. This may add log lines, because Java logs some errors after the callbacks.
     pub fn take_events(&mut self) -> Vec<ProducerEvent> {
-        let afterwards = std::mem::take(&mut self.afterwards);
-        afterwards.into_iter().for_each(|text| self.network.log.error(responses::SEQUENCES_LOGGER, text));
+        let deferred_error_logs = std::mem::take(&mut self.deferred_error_logs);
+        deferred_error_logs.into_iter().for_each(|text| self.network.log.error(responses::SEQUENCES_LOGGER, text));
         std::mem::take(&mut self.events)
     }
 
@@ -265,21 +263,21 @@ impl Producer {
         lines
     }
 
-    fn take_answers(&mut self, cx: &mut Context<'_>) {
+    fn handle_completions(&mut self, cx: &mut Context<'_>) {
         for completion in self.network.take_completions() {
             if self.init.tag == Some(completion.tag) {
-                self.producer_id_answered(cx, &completion.outcome);
+                self.handle_init_producer_id(cx, &completion.outcome);
             } else if let Some(request) = self.in_flight.remove(&completion.tag) {
-                self.produce_answered(cx, &request, &completion);
+                self.handle_produce_completion(cx, &request, &completion);
             } else {
-                self.transaction_answered(cx, &completion);
+                self.handle_transaction_completion(cx, &completion);
             }
         }
     }
 
-    /// When a node can be tried again by a producer that waits for its id.
+    /// The next reconnect time, if the producer is waiting to request a producer ID.
     fn init_connect_at(&self, now: Time) -> Option<Time> {
-        let has_none = self.identity.as_ref().is_some_and(|i| i.producer.is_none());
+        let has_none = self.idempotence.as_ref().is_some_and(|i| i.producer.is_none());
         let waits = has_none && self.transaction.is_none() && self.init.tag.is_none();
         let nodes = self.network.metadata.nodes.keys();
         nodes.filter_map(|id| self.network.can_connect_at(*id)).filter(|at| waits && *at > now).min()
@@ -293,7 +291,7 @@ impl Producer {
         }
     }
 
-    fn shut(&mut self, cx: &mut Context<'_>) {
+    fn shut_down(&mut self, cx: &mut Context<'_>) {
         self.network.close(cx);
         self.in_flight.clear();
         self.wakeup = None;

@@ -1,5 +1,5 @@
-//! Which partition a record goes to. Serves the accumulator; invariant: records with a key go by murmur2 of the key over
-//! all partitions, the others stick to one partition for `batch.size` bytes (KIP-794, Kafka's `BuiltInPartitioner`).
+//! Chooses a record's partition (Kafka's `BuiltInPartitioner`, KIP-794). Keyed records use the key's murmur2 hash modulo the
+//! partition count. Other records stick to one partition for `batch.size` bytes.
 
 use crate::network::metadata::TopicInfo;
 use ottla_records::{murmur2, to_positive};
@@ -10,14 +10,14 @@ pub(crate) fn partition_for_key(key: &[u8], partitions: i32) -> i32 {
     to_positive(murmur2(key)) % partitions
 }
 
-/// Partitions to draw from, each up to its share of a running sum.
+/// A cumulative frequency table for choosing a partition at random, weighted by load.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Loads {
     partitions: Vec<i32>,
     cumulative: Vec<u64>,
 }
 
-/// The choice for records without a key, of one topic.
+/// Chooses partitions for one topic's records without a key.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct StickyPartitioner {
     current: Option<i32>,
@@ -32,7 +32,7 @@ impl StickyPartitioner {
         match self.current {
             Some(partition) if topic.partitions.contains_key(&partition) => partition,
             _ => {
-                let partition = self.draw(topic, rng);
+                let partition = self.choose_random(topic, rng);
                 self.current = Some(partition);
                 self.produced_bytes = 0;
                 partition
@@ -40,19 +40,19 @@ impl StickyPartitioner {
         }
     }
 
-    /// Bytes went to the current partition; moves on once `batch_size` went there and no unfinished batch waits
-    /// (`may_switch`), at twice that at the latest.
+    /// Counts bytes appended to the current partition. Switches after `batch_size` bytes if no batch is partially filled
+    /// (`may_switch`), and always after twice that many.
     pub(crate) fn produced(&mut self, bytes: u64, batch_size: u64, may_switch: bool, topic: &TopicInfo, rng: &mut Rng) {
         self.produced_bytes += bytes;
         let full = self.produced_bytes >= batch_size && may_switch;
         if full || self.produced_bytes >= batch_size.saturating_mul(2) {
-            self.current = Some(self.draw(topic, rng));
+            self.current = Some(self.choose_random(topic, rng));
             self.produced_bytes = 0;
         }
     }
 
-    /// A batch is to be begun: it goes to another partition, if another has a leader (KIP-480, `StickyPartitionCache`).
-    pub(crate) fn move_on(&mut self, topic: &TopicInfo, rng: &mut Rng) -> i32 {
+    /// Switches to another partition with a leader, if any, when a new batch starts (KIP-480, `StickyPartitionCache`).
+    pub(crate) fn next_partition(&mut self, topic: &TopicInfo, rng: &mut Rng) -> i32 {
         let mut others = available(topic);
         others.retain(|partition| Some(*partition) != self.current);
         if !others.is_empty() {
@@ -61,7 +61,7 @@ impl StickyPartitioner {
         self.current(topic, rng)
     }
 
-    /// Takes the lengths of the queues of partitions with a leader: longer ones are drawn less.
+    /// Updates the weights from the queue lengths of available partitions. Longer queues are chosen less often.
     pub(crate) fn set_queues(&mut self, queues: &[(i32, u64)]) {
         let longest = queues.iter().map(|(_, length)| *length).max().unwrap_or(0);
         let even = queues.iter().all(|(_, length)| *length == longest);
@@ -75,7 +75,7 @@ impl StickyPartitioner {
         });
     }
 
-    /// The next partition in a circle (`RoundRobinPartitioner`).
+    /// The next partition in round-robin order (`RoundRobinPartitioner`).
     pub(crate) fn round_robin(&mut self, topic: &TopicInfo) -> i32 {
         let available = available(topic);
         let all: Vec<i32> = topic.partitions.keys().copied().collect();
@@ -85,7 +85,7 @@ impl StickyPartitioner {
         partition
     }
 
-    fn draw(&self, topic: &TopicInfo, rng: &mut Rng) -> i32 {
+    fn choose_random(&self, topic: &TopicInfo, rng: &mut Rng) -> i32 {
         if let Some(loads) = &self.loads {
             let total = loads.cumulative.last().copied().unwrap_or(1);
             let point = rng.below(total);
@@ -117,8 +117,8 @@ mod tests {
     }
 
     #[test]
-    fn keys_go_where_kafka_sends_them() {
-        // Key, then its partition of 3, 6, 10 and 12.
+    fn key_partitions_match_kafka() {
+        // Each key with its expected partition in topics of 3, 6, 10 and 12 partitions.
         let table: &[(&str, [i32; 4])] = &[
             ("", [0, 3, 1, 9]),
             ("a", [1, 4, 4, 4]),
@@ -156,11 +156,11 @@ mod tests {
     }
 
     #[test]
-    fn long_queues_are_drawn_less() {
+    fn long_queues_are_chosen_less_often() {
         let (topic, mut rng) = (topic(2), Rng::new(3));
         let mut sticky = StickyPartitioner::default();
         sticky.set_queues(&[(0, 9), (1, 0)]);
-        let drawn = (0..1100).filter(|_| sticky.draw(&topic, &mut rng) == 0).count();
+        let drawn = (0..1100).filter(|_| sticky.choose_random(&topic, &mut rng) == 0).count();
         assert!((60..140).contains(&drawn), "{drawn}");
     }
 }

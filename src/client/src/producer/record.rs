@@ -1,5 +1,4 @@
-//! What a producer takes and what it answers. Serves the tools; invariant: each record sent is answered by exactly one
-//! event.
+//! The records that a producer sends and the events that it returns. Each send completes with exactly one event.
 
 use crate::JavaError;
 use bytes::Bytes;
@@ -7,11 +6,11 @@ use bytes::Bytes;
 /// A record to be sent (Kafka's `ProducerRecord`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ProducerRecord {
-    /// Where it goes.
+    /// The destination topic.
     pub topic: String,
     /// The partition, if the caller chooses it.
     pub partition: Option<i32>,
-    /// Milliseconds since 1970; the wall clock if `None`.
+    /// The Unix timestamp in milliseconds, or `None` for the current time.
     pub timestamp_ms: Option<i64>,
     /// The key.
     pub key: Option<Bytes>,
@@ -21,16 +20,16 @@ pub struct ProducerRecord {
     pub headers: Vec<(String, Option<Bytes>)>,
 }
 
-/// Names one call of [`Producer::send`](crate::Producer::send): 0, 1, 2, …
+/// Identifies a call to [`Producer::send`](crate::Producer::send). IDs count up from 0.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct SendId(pub u64);
 
-/// The end of one send.
+/// The result of a send.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ProducerEvent {
-    /// The brokers have it (with acks=0: it left).
+    /// The record was acknowledged or, with `acks=0`, sent.
     Delivered {
-        /// Which send.
+        /// The ID of the send.
         send: SendId,
         /// Its topic.
         topic: String,
@@ -38,26 +37,26 @@ pub enum ProducerEvent {
         partition: i32,
         /// Its offset; -1 with acks=0.
         offset: i64,
-        /// Its time stamp: the one sent, or the broker's with LogAppendTime.
+        /// The record's timestamp, which the broker sets if the topic uses `LogAppendTime`.
         timestamp_ms: i64,
     },
-    /// It is given up.
+    /// The send failed permanently.
     Failed {
-        /// Which send.
+        /// The ID of the send.
         send: SendId,
         /// Its topic.
         topic: String,
-        /// Bytes of the key, if there was one.
+        /// The size of the key, if any.
         key_bytes: Option<u64>,
-        /// Bytes of the value, if there was one.
+        /// The size of the value, if any.
         value_bytes: Option<u64>,
-        /// Why.
+        /// The cause of the failure.
         error: JavaError,
     },
 }
 
 impl ProducerEvent {
-    /// Which send it ends.
+    /// The ID of the completed send.
     pub fn send(&self) -> SendId {
         match self {
             ProducerEvent::Delivered { send, .. } | ProducerEvent::Failed { send, .. } => *send,

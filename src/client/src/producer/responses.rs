@@ -1,5 +1,5 @@
-//! What brokers answer to batches. Serves the sender; invariant: an answer for a batch that is gone (it expired) changes
-//! nothing (Kafka's `Sender.completeBatch`, `failBatch`).
+//! Completes, retries, splits or fails batches according to the Produce response (Kafka's `Sender.completeBatch`, `failBatch`).
+//! Responses for expired batches are ignored.
 
 use super::Producer;
 use super::batch::{BatchId, ProducerBatch};
@@ -16,22 +16,22 @@ use ottla_world::Context;
 pub(super) const LOGGER: &str = "org.apache.kafka.clients.producer.internals.Sender";
 pub(super) const SEQUENCES_LOGGER: &str = "org.apache.kafka.clients.producer.internals.TransactionManager";
 
-/// The answer to one batch.
+/// The part of a Produce response that applies to one batch.
 #[derive(Clone, Debug)]
-pub(super) struct BatchAnswer<'a> {
+pub(super) struct BatchResponse<'a> {
     pub(super) error: ErrorCode,
     pub(super) message: Option<&'a str>,
     pub(super) base_offset: i64,
     pub(super) log_append_time_ms: i64,
-    /// -1 if the broker did not tell.
+    /// The log start offset, or -1 if unknown.
     pub(super) log_start_offset: i64,
-    /// Records that were refused: their place in the batch, and why.
+    /// The batch index and error message of each rejected record.
     pub(super) record_errors: Vec<(i32, Option<String>)>,
 }
 
-impl Default for BatchAnswer<'_> {
+impl Default for BatchResponse<'_> {
     fn default() -> Self {
-        BatchAnswer {
+        BatchResponse {
             error: ErrorCode::None,
             message: None,
             base_offset: -1,
@@ -42,7 +42,7 @@ impl Default for BatchAnswer<'_> {
     }
 }
 
-impl BatchAnswer<'_> {
+impl BatchResponse<'_> {
     fn log_text(&self) -> String {
         match self.message.filter(|m| !m.is_empty()) {
             Some(message) => format!("{}. Error Message: {message}", self.error),
@@ -68,7 +68,7 @@ impl BatchAnswer<'_> {
 }
 
 impl Producer {
-    /// Takes a produce response.
+    /// Handles a Produce response.
     pub(super) fn produce_response(
         &mut self,
         cx: &mut Context<'_>,
@@ -80,7 +80,7 @@ impl Producer {
         for topic in &response.responses {
             let name = if topic.name.is_empty() {
                 let known = self.network.metadata.topic_of(topic.topic_id).map(str::to_owned);
-                // The topic may have been deleted meanwhile; a request mostly holds one topic.
+                // The topic may have been deleted since. Fall back to the request's first topic, which is usually the only one.
                 known.or_else(|| request.batches.keys().next().map(|p| p.topic.clone()))
             } else {
                 Some(topic.name.to_string())
@@ -89,55 +89,55 @@ impl Producer {
             for partition in &topic.partition_responses {
                 let key = TopicPartition::new(name.as_str(), partition.index);
                 if let Some(id) = request.batches.get(&key) {
-                    self.batch_answered(cx, *id, correlation_id, &answer_of(partition));
+                    self.complete_batch(cx, *id, correlation_id, &to_batch_response(partition));
                 }
                 let leader = &partition.current_leader;
-                self.network.metadata.learn_leader(&key, leader.leader_id.0, leader.leader_epoch, &nodes);
+                self.network.metadata.update_leader(&key, leader.leader_id.0, leader.leader_epoch, &nodes);
             }
         }
     }
 
-    /// Takes the answer to one batch.
-    pub(super) fn batch_answered(
+    /// Handles the response for one batch.
+    pub(super) fn complete_batch(
         &mut self,
         cx: &mut Context<'_>,
         id: BatchId,
         correlation_id: i32,
-        answer: &BatchAnswer<'_>,
+        batch_response: &BatchResponse<'_>,
     ) {
         let Some(batch) = self.accumulator.batches.get(&id) else { return };
         let partition = batch.partition.clone();
         let attempts_left = self.config.retries - batch.attempts;
-        let error = answer.error;
+        let error = batch_response.error;
         if error.is_none() || error == ErrorCode::DuplicateSequenceNumber {
-            self.deliver_batch(id, answer);
+            self.deliver_batch(id, batch_response);
         } else if error == ErrorCode::MessageTooLarge && batch.records.len() > 1 && !self.config.is_librdkafka() {
             self.network.log.warn(
                 LOGGER,
                 format!(
                     "Got error produce response in correlation id {correlation_id} on topic-partition {partition}, \
                      splitting and retrying ({attempts_left} attempts left). Error: {}",
-                    answer.log_text()
+                    batch_response.log_text()
                 ),
             );
             self.metrics.batches_split += 1;
             self.network.sensors.record(Sensor::BatchSplit, 1.0);
             let parts = self.accumulator.split(&self.config, id);
-            if let Some(identity) = &mut self.identity {
-                identity.split(id, &partition, &parts);
+            if let Some(idempotence) = &mut self.idempotence {
+                idempotence.split(id, &partition, &parts);
             }
-        } else if self.can_retry(cx, id, answer) {
+        } else if self.can_retry(cx, id, batch_response) {
             self.network.log.warn(
                 LOGGER,
                 format!(
                     "Got error produce response with correlation id {correlation_id} on topic-partition {partition}, \
                      retrying ({} attempts left). Error: {}",
                     attempts_left - 1,
-                    answer.log_text()
+                    batch_response.log_text()
                 ),
             );
             let attempts = self.accumulator.batches.get(&id).map_or(0, |b| b.attempts);
-            let backoff_ms = self.config.retry.draw_ms(cx.rng(), u32::try_from(attempts).unwrap_or(u32::MAX));
+            let backoff_ms = self.config.retry.delay_ms(cx.rng(), u32::try_from(attempts).unwrap_or(u32::MAX));
             let records = self.accumulator.batches.get(&id).map_or(0, |b| b.records.len() as u64);
             self.metrics.records_retried += records;
             self.network.sensors.record_in(
@@ -147,34 +147,37 @@ impl Producer {
             );
             self.accumulator.reenqueue(id, backoff_ms, cx.now());
         } else {
-            self.refuse_batch(id, answer, attempts_left > 0);
+            self.fail_rejected_batch(id, batch_response, attempts_left > 0);
         }
         if error.is_invalid_metadata() {
-            self.stale_metadata(&partition, answer);
+            self.stale_metadata(&partition, batch_response);
         }
     }
 
-    fn can_retry(&mut self, cx: &Context<'_>, id: BatchId, answer: &BatchAnswer<'_>) -> bool {
+    fn can_retry(&mut self, cx: &Context<'_>, id: BatchId, batch_response: &BatchResponse<'_>) -> bool {
         let Some(batch) = self.accumulator.batches.get(&id) else { return false };
         let in_time = batch.created.plus_millis(self.config.delivery_timeout_ms) > cx.now();
         in_time
             && batch.attempts < self.config.retries
-            && match &mut self.identity {
-                Some(identity) => {
-                    identity.can_retry(answer.error, answer.log_start_offset, &id, &mut self.accumulator.batches)
-                }
-                None => answer.error.is_retriable(),
+            && match &mut self.idempotence {
+                Some(idempotence) => idempotence.can_retry(
+                    batch_response.error,
+                    batch_response.log_start_offset,
+                    &id,
+                    &mut self.accumulator.batches,
+                ),
+                None => batch_response.error.is_retriable(),
             }
     }
 
-    fn stale_metadata(&mut self, partition: &TopicPartition, answer: &BatchAnswer<'_>) {
-        let text = if answer.error == ErrorCode::UnknownTopicOrPartition {
+    fn stale_metadata(&mut self, partition: &TopicPartition, batch_response: &BatchResponse<'_>) {
+        let text = if batch_response.error == ErrorCode::UnknownTopicOrPartition {
             format!(
                 "Received unknown topic or partition error in produce request on partition {partition}. The \
                  topic-partition may not exist or the user may not have Describe access to it"
             )
         } else {
-            let error = JavaError::from_error_code(answer.error, answer.message);
+            let error = JavaError::from_error_code(batch_response.error, batch_response.message);
             format!(
                 "Received invalid metadata error in produce request on partition {partition} due to {error} Going to \
                  request metadata update now"
@@ -184,50 +187,50 @@ impl Producer {
         self.network.metadata.request_update();
     }
 
-    fn deliver_batch(&mut self, id: BatchId, answer: &BatchAnswer<'_>) {
+    fn deliver_batch(&mut self, id: BatchId, batch_response: &BatchResponse<'_>) {
         let Some(batch) = self.accumulator.remove(id) else { return };
-        if let Some(identity) = &mut self.identity {
-            identity.completed(id, &batch, answer.base_offset);
+        if let Some(idempotence) = &mut self.idempotence {
+            idempotence.completed(id, &batch, batch_response.base_offset);
         }
         let ProducerBatch { partition, records, .. } = batch;
         self.metrics.records_delivered += records.len() as u64;
-        let mut offset = answer.base_offset;
+        let mut offset = batch_response.base_offset;
         for record in records {
             self.events.push(ProducerEvent::Delivered {
                 send: record.send,
                 topic: partition.topic.clone(),
                 partition: partition.partition,
                 offset,
-                timestamp_ms: if answer.log_append_time_ms < 0 {
+                timestamp_ms: if batch_response.log_append_time_ms < 0 {
                     record.timestamp_ms
                 } else {
-                    answer.log_append_time_ms
+                    batch_response.log_append_time_ms
                 },
             });
             offset = if offset < 0 { offset } else { offset + 1 };
         }
     }
 
-    fn refuse_batch(&mut self, id: BatchId, answer: &BatchAnswer<'_>, adjust: bool) {
+    fn fail_rejected_batch(&mut self, id: BatchId, batch_response: &BatchResponse<'_>, adjust: bool) {
         let batch = self.accumulator.batches.get(&id).map(|batch| (batch.partition.clone(), batch.producer));
-        self.fail_records(id, adjust, |index| answer.error_of(index));
-        // A gap that no later batch can fill: this partition counts anew, in the next epoch
+        self.fail_records(id, adjust, |index| batch_response.error_of(index));
+        // No later batch can fill the gap, so bump the epoch and restart this partition's sequence numbers
         // (`TransactionManager.handleFailedBatch`).
-        if answer.error == ErrorCode::OutOfOrderSequenceNumber
+        if batch_response.error == ErrorCode::OutOfOrderSequenceNumber
             && self.transaction.is_none()
-            && let Some(identity) = &mut self.identity
+            && let Some(idempotence) = &mut self.idempotence
             && let Some((partition, Some((producer_id, epoch, sequence)))) = batch
         {
-            let error = JavaError::from_error_code(answer.error, answer.message);
-            self.afterwards.push(format!(
+            let error = JavaError::from_error_code(batch_response.error, batch_response.message);
+            self.deferred_error_logs.push(format!(
                 "The broker returned {error} for topic-partition {partition} with producerId {producer_id}, epoch {epoch}, \
                  and sequence number {sequence}"
             ));
-            identity.request_epoch_bump_for(partition);
+            idempotence.request_epoch_bump_for(partition);
         }
     }
 
-    /// Gives a batch up.
+    /// Fails a batch permanently.
     pub(super) fn fail_batch(&mut self, id: BatchId, error: &JavaError, adjust: bool) {
         self.fail_records(id, adjust, |_| error.clone());
     }
@@ -237,22 +240,22 @@ impl Producer {
         if let Some(transaction) = &mut self.transaction {
             transaction.record_failed(&error_of(0));
         }
-        if let Some(identity) = &mut self.identity {
-            identity.failed(id, &batch, adjust, &mut self.accumulator.batches);
+        if let Some(idempotence) = &mut self.idempotence {
+            idempotence.failed(id, &batch, adjust, &mut self.accumulator.batches);
         }
-        self.tell_failure(&batch, error_of);
+        self.emit_failures(&batch, error_of);
     }
 
-    /// Gives a batch up because its transaction is over.
+    /// Fails a batch because its transaction was aborted or the queue was purged.
     pub(super) fn abort_batch(&mut self, id: BatchId, error: &JavaError) {
         let Some(batch) = self.accumulator.remove(id) else { return };
-        if let Some(identity) = &mut self.identity {
-            identity.forget(id, &batch);
+        if let Some(idempotence) = &mut self.idempotence {
+            idempotence.forget(id, &batch);
         }
-        self.tell_failure(&batch, |_| error.clone());
+        self.emit_failures(&batch, |_| error.clone());
     }
 
-    fn tell_failure(&mut self, batch: &ProducerBatch, error_of: impl Fn(i32) -> JavaError) {
+    fn emit_failures(&mut self, batch: &ProducerBatch, error_of: impl Fn(i32) -> JavaError) {
         self.metrics.records_failed += batch.records.len() as u64;
         let topic = || Scope::Topic(batch.partition.topic.clone());
         self.network.sensors.record_in(topic, Sensor::RecordErrors, batch.records.len() as f64);
@@ -268,8 +271,8 @@ impl Producer {
     }
 }
 
-fn answer_of(partition: &PartitionProduceResponse) -> BatchAnswer<'_> {
-    BatchAnswer {
+fn to_batch_response(partition: &PartitionProduceResponse) -> BatchResponse<'_> {
+    BatchResponse {
         error: ErrorCode::from_code(partition.error_code),
         message: partition.error_message.as_deref(),
         base_offset: partition.base_offset,

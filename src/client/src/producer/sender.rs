@@ -1,5 +1,5 @@
-//! Sending batches. Serves the producer; invariant: each batch is in flight at most once, and ends as delivered, as
-//! failed or back in its queue (Kafka's `Sender`).
+//! Sends ready batches to their leaders (Kafka's `Sender`). A batch is in at most one request at a time, after which it is
+//! delivered, failed or requeued.
 
 use super::Producer;
 use super::accumulator::DrainContext;
@@ -18,11 +18,11 @@ use ottla_wire::{
 use ottla_world::{Context, Time};
 use std::collections::BTreeMap;
 
-/// The newest version of Produce, by topic id.
+/// The highest Produce version used, which identifies topics by ID.
 const PRODUCE_VERSION: i16 = 13;
-/// The newest version of Produce that goes by topic name.
+/// The highest Produce version that identifies topics by name.
 const PRODUCE_BY_NAME_VERSION: i16 = 12;
-/// The newest version of Produce for transactions whose partitions the producer adds itself.
+/// The highest Produce version for the older transaction protocol, in which the producer sends AddPartitionsToTxn.
 const PRODUCE_VERSION_BEFORE_TRANSACTION_V2: i16 = 11;
 
 /// A produce request in flight.
@@ -33,22 +33,22 @@ pub(super) struct InFlightProduce {
     pub(super) batches: BTreeMap<TopicPartition, BatchId>,
 }
 
-/// The request for a producer id.
+/// The state of the InitProducerId request.
 #[derive(Clone, Debug, Default)]
 pub(super) struct InitProducer {
-    /// Its number while it is in flight.
+    /// The request's tag while it is in flight.
     pub(super) tag: Option<u64>,
     pub(super) attempts: u32,
-    /// Not to be sent again before.
+    /// The earliest time for a retry.
     pub(super) retry_at: Time,
 }
 
 impl Producer {
-    /// Asks for a producer id where one is missing; true while nothing else may be sent.
-    pub(super) fn ask_producer_id(&mut self, cx: &mut Context<'_>) -> bool {
-        let Some(identity) = &mut self.identity else { return false };
-        identity.resolve(&mut self.accumulator.batches);
-        if identity.producer.is_some() {
+    /// Requests a producer ID if one is needed. Returns true while batches must wait for it.
+    pub(super) fn maybe_request_producer_id(&mut self, cx: &mut Context<'_>) -> bool {
+        let Some(idempotence) = &mut self.idempotence else { return false };
+        idempotence.resolve(&mut self.accumulator.batches);
+        if idempotence.producer.is_some() {
             return false;
         }
         let now = cx.now();
@@ -76,26 +76,26 @@ impl Producer {
         true
     }
 
-    /// Takes the end of the request for a producer id.
-    pub(super) fn producer_id_answered(&mut self, cx: &mut Context<'_>, outcome: &Outcome) {
+    /// Handles the outcome of an InitProducerId request.
+    pub(super) fn handle_init_producer_id(&mut self, cx: &mut Context<'_>, outcome: &Outcome) {
         self.init.tag = None;
         if let Outcome::Response(response) = outcome
             && let ResponseKind::InitProducerId(response) = response.as_ref()
             && response.error_code == 0
-            && let Some(identity) = &mut self.identity
+            && let Some(idempotence) = &mut self.idempotence
         {
             let producer = (response.producer_id.0, response.producer_epoch);
-            identity.set_producer(producer, &mut self.accumulator.batches);
+            idempotence.set_producer(producer, &mut self.accumulator.batches);
             self.init.attempts = 0;
             return;
         }
-        let backoff_ms = self.config.retry.draw_ms(cx.rng(), self.init.attempts);
+        let backoff_ms = self.config.retry.delay_ms(cx.rng(), self.init.attempts);
         self.init.attempts += 1;
         self.init.retry_at = cx.now().plus_millis(backoff_ms);
         self.network.metadata.request_update();
     }
 
-    /// Sends what is ready, fails what waited too long (`Sender.sendProducerData`).
+    /// Sends ready batches and fails expired ones (`Sender.sendProducerData`). Returns the next wakeup time.
     pub(super) fn send_producer_data(&mut self, cx: &mut Context<'_>) -> Option<Time> {
         let now = cx.now();
         self.accumulator.completing = self.transaction.as_ref().is_some_and(Transaction::is_completing);
@@ -121,8 +121,9 @@ impl Producer {
     fn send_to(&mut self, cx: &mut Context<'_>, node: i32) {
         let now = cx.now();
         let metadata = &self.network.metadata;
-        let account = DrainContext { identity: self.identity.as_mut(), transaction: self.transaction.as_ref() };
-        let drained = self.accumulator.drain(&self.config, metadata, account, node, now);
+        let drain_context =
+            DrainContext { idempotence: self.idempotence.as_mut(), transaction: self.transaction.as_ref() };
+        let drained = self.accumulator.drain(&self.config, metadata, drain_context, node, now);
         if drained.is_empty() {
             return;
         }
@@ -139,7 +140,7 @@ impl Producer {
             super::metrics::record_batch(&mut self.network.sensors, batch, size, plain, now);
             records += batch.records.len();
             if self.config.compression != Compression::None {
-                self.accumulator.learn_ratio(&partition.topic, plain, size);
+                self.accumulator.update_compression_ratio(&partition.topic, plain, size);
             }
             topics.entry(partition.topic.clone()).or_default().push((partition.partition, bytes));
             if self.config.max_in_flight == 1 {
@@ -202,15 +203,15 @@ impl Producer {
                 now.millis_since(batch.created)
             );
             let was_sent = batch.producer.is_some();
-            if let Some(identity) = self.identity.as_mut().filter(|_| was_sent) {
-                identity.mark_unresolved(batch);
+            if let Some(idempotence) = self.idempotence.as_mut().filter(|_| was_sent) {
+                idempotence.mark_unresolved(batch);
             }
             self.fail_batch(id, &crate::JavaError::timeout(text), false);
         }
     }
 
-    /// Takes the end of a produce request.
-    pub(super) fn produce_answered(
+    /// Handles the outcome of a Produce request.
+    pub(super) fn handle_produce_completion(
         &mut self,
         cx: &mut Context<'_>,
         request: &InFlightProduce,
@@ -218,7 +219,7 @@ impl Producer {
     ) {
         let node = completion.node;
         let correlation_id = completion.correlation_id;
-        // A batch that expired in flight gets no answer of its own, but its partition may send again.
+        // Unmute every partition here, including those whose batch expired in flight.
         for partition in request.batches.keys() {
             self.accumulator.muted.remove(partition);
         }
@@ -226,26 +227,26 @@ impl Producer {
             Outcome::Response(response) => {
                 if let ResponseKind::Produce(response) = response.as_ref() {
                     let throttle_ms = u64::try_from(response.throttle_time_ms).unwrap_or(0);
-                    self.metrics.answered(cx.now().millis_since(request.sent), throttle_ms);
+                    self.metrics.on_response(cx.now().millis_since(request.sent), throttle_ms);
                     self.produce_response(cx, request, correlation_id, response);
                 }
             }
-            Outcome::Sent => self.answer_all(cx, request, correlation_id, ErrorCode::None, None),
+            Outcome::Sent => self.complete_all_batches(cx, request, correlation_id, ErrorCode::None, None),
             Outcome::TimedOut => {
                 let text = format!("Disconnected from node {node} due to timeout");
-                self.answer_all(cx, request, correlation_id, ErrorCode::RequestTimedOut, Some(&text));
+                self.complete_all_batches(cx, request, correlation_id, ErrorCode::RequestTimedOut, Some(&text));
             }
             Outcome::Disconnected => {
                 let text = format!("Disconnected from node {node}");
-                self.answer_all(cx, request, correlation_id, ErrorCode::NetworkException, Some(&text));
+                self.complete_all_batches(cx, request, correlation_id, ErrorCode::NetworkException, Some(&text));
             }
             Outcome::Unsupported => {
-                self.answer_all(cx, request, correlation_id, ErrorCode::UnsupportedVersion, None);
+                self.complete_all_batches(cx, request, correlation_id, ErrorCode::UnsupportedVersion, None);
             }
         }
     }
 
-    fn answer_all(
+    fn complete_all_batches(
         &mut self,
         cx: &mut Context<'_>,
         request: &InFlightProduce,
@@ -254,8 +255,9 @@ impl Producer {
         message: Option<&str>,
     ) {
         for id in request.batches.values() {
-            let answer = super::responses::BatchAnswer { error, message, ..super::responses::BatchAnswer::default() };
-            self.batch_answered(cx, *id, correlation_id, &answer);
+            let batch_response =
+                super::responses::BatchResponse { error, message, ..super::responses::BatchResponse::default() };
+            self.complete_batch(cx, *id, correlation_id, &batch_response);
         }
     }
 }

@@ -1,5 +1,5 @@
-//! Sends on their way into batches. Serves the producer; invariant: they pass in their order, each blocked at most
-//! `max.block.ms` (Kafka's `KafkaProducer.doSend`, `waitOnMetadata`).
+//! Appends records to the accumulator in send order (Kafka's `KafkaProducer.doSend`, `waitOnMetadata`). Each send waits up to
+//! `max.block.ms` for metadata and memory.
 
 use super::Producer;
 use super::accumulator::Appendable;
@@ -12,16 +12,16 @@ use bytes::Bytes;
 use ottla_records::{RecordHeader, record_size_upper_bound};
 use ottla_world::{Context, Time};
 
-/// A send that Java would be blocked in.
+/// A send whose record has not been appended yet. Java's `send` would still be blocking.
 #[derive(Clone, Debug)]
 pub(super) struct WaitingSend {
     pub(super) id: SendId,
     pub(super) record: ProducerRecord,
-    /// Since when it is the first in line.
+    /// When it reached the front of the queue.
     pub(super) since: Option<Time>,
-    /// The metadata update it has seen already.
+    /// The metadata version at which it last requested an update.
     pub(super) seen_update: Option<u64>,
-    /// Since when it waits for memory.
+    /// When it started waiting for memory.
     pub(super) needs_memory_since: Option<Time>,
 }
 
@@ -32,7 +32,7 @@ enum Step {
 }
 
 impl Producer {
-    /// Moves sends into batches as far as metadata and memory allow; when the first of the rest gives up.
+    /// Appends waiting records until one blocks. Returns the deadline of the blocked send or transactional call.
     pub(super) fn advance_sends(&mut self, cx: &mut Context<'_>) -> Option<Time> {
         self.accumulator.exhausted = false;
         let transaction = self.transaction.as_mut();
@@ -132,10 +132,10 @@ impl Producer {
             && !self.accumulator.has_room(&partition, &appendable)
             && let Some(info) = self.network.metadata.topics.get(&record.topic)
         {
-            partition.partition = self.accumulator.sticky_of(&record.topic).move_on(info, cx.rng());
+            partition.partition = self.accumulator.sticky_partitioner(&record.topic).next_partition(info, cx.rng());
         }
-        if let (Some(transaction), Some(identity)) = (&self.transaction, &self.identity)
-            && let Err(error) = transaction.check_send(&partition, identity)
+        if let (Some(transaction), Some(idempotence)) = (&self.transaction, &self.idempotence)
+            && let Err(error) = transaction.check_send(&partition, idempotence)
         {
             return Step::Fail(error);
         }
@@ -178,7 +178,7 @@ impl Producer {
             return partition;
         }
         let Some(info) = self.network.metadata.topics.get(&record.topic) else { return 0 };
-        let sticky = self.accumulator.sticky_of(&record.topic);
+        let sticky = self.accumulator.sticky_partitioner(&record.topic);
         match (&record.key, self.config.partitioner) {
             (_, PartitionerKind::RoundRobin) => sticky.round_robin(info),
             (Some(key), _) if !self.config.ignore_keys => partition_for_key(key, count),
@@ -214,10 +214,10 @@ impl Producer {
         JavaError::new("org.apache.kafka.clients.producer.BufferExhaustedException", text)
     }
 
-    /// Answers a send that never got into a batch.
+    /// Fails a send whose record was never appended to a batch.
     pub(super) fn fail_send(&mut self, send: &WaitingSend, error: JavaError) {
-        // Java's `send` throws what is no `ApiException`, and then the transaction does not take notice.
-        if let Some(transaction) = self.transaction.as_mut().filter(|_| error.is_of_api()) {
+        // Only an `ApiException` affects the transaction. Java's `send` throws other exceptions directly.
+        if let Some(transaction) = self.transaction.as_mut().filter(|_| error.is_api_exception()) {
             transaction.record_failed(&error);
         }
         self.metrics.records_failed += 1;

@@ -1,4 +1,4 @@
-//! The producer against scripted brokers: what arrives, what is answered, what is logged and when.
+//! Tests the producer's requests, events, logging and timing against scripted brokers.
 
 use super::*;
 use crate::testing::{Bench, Override, ProducerTool, Topics};
@@ -24,7 +24,7 @@ fn failures(tool: &ProducerTool) -> Vec<String> {
 }
 
 #[test]
-fn a_line_is_delivered_and_the_requests_are_javas() {
+fn delivers_a_record_with_the_same_requests_as_java() {
     let mut bench = Bench::new(1, &topics(&[1]), Vec::new());
     let pid = bench.start(ProducerTool::new(&[("linger.ms", "0")], vec![(0, line("t", "hello"))]));
     bench.until_ms(100);
@@ -53,7 +53,7 @@ fn lingers_then_sends_one_batch_and_closes() {
 }
 
 #[test]
-fn a_missing_topic_warns_until_it_is_there() {
+fn missing_topic_warns_until_it_exists() {
     let mut bench = Bench::new(1, &topics(&[1]), vec![Override::TopicAfter(2)]);
     let pid = bench.start(ProducerTool::new(&[("client.id", "console-producer")], vec![(0, line("t", "hello"))]));
     bench.until_ms(2000);
@@ -82,7 +82,7 @@ fn an_invalid_topic_fails_at_once() {
 }
 
 #[test]
-fn without_a_broker_it_warns_ever_more_rarely_and_gives_up() {
+fn unreachable_broker_backs_off_and_times_out() {
     let mut bench = Bench::new(0, &topics(&[1]), Vec::new());
     let settings = [("client.id", "p"), ("bootstrap.servers", "localhost:9099"), ("max.block.ms", "4000")];
     let pid = bench.start(ProducerTool::new(&settings, vec![(0, line("t", "hello"))]));
@@ -133,7 +133,7 @@ fn not_enough_replicas_is_retried_with_warnings_and_then_fails() {
 }
 
 #[test]
-fn a_gap_in_the_sequences_is_told_after_the_record() {
+fn sequence_gap_is_logged_after_the_record_fails() {
     let error = |n, error| Override::Error(ApiKey::Produce, n, error);
     let refused = (0..2).map(|n| error(n, ErrorCode::NotEnoughReplicas));
     let out_of_order = (2..4).map(|n| error(n, ErrorCode::OutOfOrderSequenceNumber));
@@ -156,13 +156,13 @@ fn a_gap_in_the_sequences_is_told_after_the_record() {
 }
 
 #[test]
-fn order_holds_when_the_first_of_several_batches_has_to_be_sent_again() {
+fn retrying_the_first_batch_delivers_each_record_once() {
     let mut bench =
         Bench::new(1, &topics(&[1]), vec![Override::Error(ApiKey::Produce, 0, ErrorCode::NotEnoughReplicas)]);
     let script = (0..20).map(|i| (i, line("t", &format!("{i:02}")))).collect();
     bench.start(ProducerTool::new(&[("linger.ms", "0")], script));
     bench.until_ms(2000);
-    // The scripted broker knows no sequences: batches behind the refused one get through, but none passes twice.
+    // The scripted broker ignores sequence numbers, so later batches overtake the rejected one. None may be duplicated.
     let mut values = bench.broker(1).values("t", 0);
     values.sort();
     let all: Vec<String> = (0..20).map(|i| format!("{i:02}")).collect();
@@ -193,7 +193,7 @@ fn a_lost_connection_is_tried_again_and_a_dead_broker_expires_the_record() {
 }
 
 #[test]
-fn keys_spread_over_leaders_and_acks_zero_knows_no_offset() {
+fn keys_spread_over_leaders_and_acks_zero_returns_no_offset() {
     let mut bench = Bench::new(2, &topics(&[1, 2, 1]), Vec::new());
     let keyed = |key: &'static str| ProducerRecord { key: Some(Bytes::from_static(key.as_bytes())), ..line("t", key) };
     let script = vec![(0, keyed("key")), (0, keyed("key1")), (0, keyed("hello"))];
@@ -223,7 +223,7 @@ fn a_large_record_is_refused_with_its_size() {
 }
 
 #[test]
-fn memory_that_is_used_up_holds_sends_back_and_is_counted() {
+fn exhausted_buffer_blocks_sends_and_updates_metrics() {
     let silent = |n| Override::Nothing(ApiKey::Produce, n);
     let mut bench = Bench::new(1, &topics(&[1]), vec![silent(0), silent(1)]);
     let settings = [("buffer.memory", "1000"), ("batch.size", "500"), ("max.block.ms", "3000"), ("linger.ms", "0")];
@@ -272,7 +272,7 @@ fn a_batch_that_is_too_large_is_halved_until_it_fits() {
     let script = (0..16).map(|i| (0, line("t", &format!("{i:02}")))).collect();
     let pid = bench.start(ProducerTool::new(&[("linger.ms", "50")], script));
     bench.until_ms(2000);
-    // The first answer leaves one part of batch.size, which is refused as well; then there are halves.
+    // The first split yields one batch of up to `batch.size`. That is rejected too, and is then halved.
     let all: Vec<String> = (0..16).map(|i| format!("{i:02}")).collect();
     assert_eq!(bench.broker(1).values("t", 0), all);
     assert_eq!(bench.tool::<ProducerTool>(pid).producer.metrics().batches_split, 2);
@@ -281,7 +281,7 @@ fn a_batch_that_is_too_large_is_halved_until_it_fits() {
 }
 
 #[test]
-fn no_partition_is_always_the_last_when_requests_are_full() {
+fn full_requests_do_not_starve_a_partition() {
     let mut bench = Bench::new(1, &topics(&[1, 1, 1]), Vec::new());
     let to = |partition: i32| ProducerRecord { partition: Some(partition), ..line("t", &"x".repeat(900)) };
     let script = (0..60).map(|i| (0, to(i % 3))).collect();

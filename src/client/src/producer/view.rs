@@ -1,5 +1,5 @@
-//! What a producer holds, for pictures. Serves views; invariant: a copy that says where every record is that was sent and
-//! not answered: waiting for memory or metadata, in a batch that fills, in a request.
+//! A read-only snapshot of a producer, for the diagram. It accounts for every incomplete record: blocked on memory or metadata,
+//! queued in a batch, or in flight.
 
 use super::Producer;
 use super::batch::{BatchId, ProducerBatch};
@@ -9,10 +9,10 @@ use crate::{TopicPartition, network::metadata::Wanted};
 use ottla_world::Time;
 use std::collections::BTreeSet;
 
-/// So many batches of a partition are described; the rest is counted.
-const BATCHES: usize = 8;
+/// The maximum number of batches listed per partition. The rest are only counted.
+const MAX_LISTED_BATCHES: usize = 8;
 
-/// A producer at a moment.
+/// A snapshot of a producer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ProducerView {
     /// `acks`: -1 for all.
@@ -21,72 +21,72 @@ pub struct ProducerView {
     pub linger_ms: u64,
     /// `batch.size`, in bytes.
     pub batch_bytes: u64,
-    /// Whether retries are told from new batches.
+    /// Whether idempotence is enabled.
     pub is_idempotent: bool,
     /// Producer id and epoch, once it has them.
     pub producer: Option<(i64, i16)>,
-    /// Its `transactional.id` and where its transaction stands.
+    /// The `transactional.id` and the transaction state.
     pub transaction: Option<(String, TransactionState)>,
     /// `buffer.memory`, in bytes.
     pub buffer_bytes: u64,
-    /// What of it is free, in bytes.
+    /// The unused part of `buffer.memory`, in bytes.
     pub free_bytes: u64,
-    /// Sends that wait for metadata or memory.
+    /// The number of sends waiting for metadata or memory.
     pub blocked: u64,
-    /// Batches that wait, by partition.
+    /// The queued batches, by partition.
     pub queues: Vec<QueueView>,
-    /// Requests with records that are not answered, oldest first.
+    /// The in-flight Produce requests, oldest first.
     pub in_flight: Vec<RequestView>,
-    /// What it has counted.
+    /// The producer's metrics.
     pub metrics: ProducerMetrics,
 }
 
-/// A partition that records were sent to, and its batches that wait to be sent, or sent again.
+/// A partition's queue of batches waiting to be sent or retried.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QueueView {
     /// The partition.
     pub partition: TopicPartition,
-    /// The first of them, in the order in which they will leave.
+    /// The first few batches, in send order.
     pub batches: Vec<BatchView>,
-    /// Records in all of them.
+    /// The number of records in the whole queue.
     pub waiting: u64,
 }
 
 /// A batch.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BatchView {
-    /// How many records.
+    /// The number of records.
     pub records: u64,
-    /// How large it is, in bytes.
+    /// The estimated size in bytes.
     pub bytes: u64,
-    /// At which size it is full, in bytes.
+    /// The size limit in bytes.
     pub limit_bytes: u64,
-    /// When it leaves if it does not fill before: the end of its lingering, or of its back-off.
+    /// When `linger.ms` or the retry backoff ends. A new batch is sent earlier if it fills up.
     pub leaves_at: Time,
-    /// How often it was sent without success.
+    /// The number of failed attempts.
     pub attempts: u64,
 }
 
-/// A request with records on its way.
+/// An in-flight Produce request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RequestView {
     /// The broker.
     pub node: i32,
     /// When it was sent.
     pub sent: Time,
-    /// The partitions it has a batch for, and how many records that has.
+    /// The partition and record count of each batch.
     pub batches: Vec<(TopicPartition, u64)>,
 }
 
 impl Producer {
-    /// What it holds now.
+    /// Returns a snapshot of the producer.
     pub fn view(&self) -> ProducerView {
         ProducerView {
             acks: self.config.acks,
             linger_ms: self.config.linger_ms,
             batch_bytes: self.config.batch_size,
-            is_idempotent: self.identity.is_some(),
-            producer: self.identity.as_ref().and_then(|identity| identity.producer),
+            is_idempotent: self.idempotence.is_some(),
+            producer: self.idempotence.as_ref().and_then(|idempotence| idempotence.producer),
             transaction: self.transaction.as_ref().map(|transaction| (transaction.id.clone(), transaction.state)),
             buffer_bytes: self.config.buffer_memory,
             free_bytes: self.accumulator.free_bytes(&self.config),
@@ -97,7 +97,7 @@ impl Producer {
         }
     }
 
-    /// The topics it has asked the cluster about, to write to them.
+    /// The topics whose metadata the producer tracks.
     pub fn topics(&self) -> BTreeSet<&str> {
         match &self.network.metadata.wanted {
             Wanted::Topics(topics) => topics.keys().map(String::as_str).collect(),
@@ -105,7 +105,7 @@ impl Producer {
         }
     }
 
-    /// What it has counted.
+    /// The producer's metrics.
     pub fn metrics(&self) -> ProducerMetrics {
         let (requests, outgoing_bytes) = self.network.sent;
         ProducerMetrics { requests, outgoing_bytes, ..self.metrics }
@@ -114,7 +114,7 @@ impl Producer {
     fn queue_views(&self) -> Vec<QueueView> {
         let view = |(partition, queue): (&TopicPartition, &std::collections::VecDeque<BatchId>)| QueueView {
             partition: partition.clone(),
-            batches: queue.iter().take(BATCHES).filter_map(|id| self.batch_view(*id)).collect(),
+            batches: queue.iter().take(MAX_LISTED_BATCHES).filter_map(|id| self.batch_view(*id)).collect(),
             waiting: queue.iter().filter_map(|id| self.accumulator.batches.get(id)).map(records_in).sum(),
         };
         self.accumulator.queues().map(view).collect()

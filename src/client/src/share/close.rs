@@ -1,5 +1,5 @@
-//! Closing a share consumer. Serves the tools on their way out; invariant: brokers hear what became of records and that the sessions end, then
-//! the group is left, then the connections close (`ShareConsumerImpl.close`).
+//! Closes a share consumer: sends pending acknowledgements, closes the share sessions, leaves the group and closes the
+//! connections (`ShareConsumerImpl.close`).
 
 use super::{PendingRequest, ShareConsumer};
 use crate::Node;
@@ -7,16 +7,16 @@ use ottla_world::{Context, Time};
 
 const CLOSE_TIMEOUT_MS: u64 = 30_000;
 
-/// How far closing is; each step has the same deadline.
+/// The progress of `close`. All steps share one deadline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Closing {
-    /// Not begun.
+    /// `close` has not been called.
     Open,
-    /// Sessions end.
+    /// Closing the share sessions.
     Ending(Time),
-    /// The coordinator is told.
+    /// Waiting for the response to the leave heartbeat.
     Leaving(Time),
-    /// Done.
+    /// The consumer is closed.
     Closed,
 }
 
@@ -30,12 +30,12 @@ impl Closing {
 }
 
 impl ShareConsumer {
-    /// Tells what became of records, gives the others back, leaves the group; finished when [`ShareConsumer::is_closed`].
+    /// Sends pending acknowledgements, releases the other records and leaves the group. See [`ShareConsumer::is_closed`].
     pub fn close(&mut self, cx: &mut Context<'_>) {
         if self.closing != Closing::Open {
             return;
         }
-        self.take_acknowledgements();
+        self.queue_acknowledgements();
         self.buffered.clear();
         self.wants_more = false;
         self.closing = Closing::Ending(cx.now().plus_millis(CLOSE_TIMEOUT_MS.min(self.config.request_timeout_ms)));
@@ -57,16 +57,16 @@ impl ShareConsumer {
             }
         }
         if let Closing::Leaving(deadline) = self.closing
-            && (!self.asked.values().any(|asked| *asked == PendingRequest::Leave) || deadline <= now)
+            && (!self.requested.values().any(|requested| *requested == PendingRequest::Leave) || deadline <= now)
         {
             self.network.close(cx);
-            self.asked.clear();
+            self.requested.clear();
             self.wakeup = None;
             self.closing = Closing::Closed;
         }
     }
 
-    /// Ends the sessions of brokers that have answered all; those that never began are no more.
+    /// Closes the sessions that have no request in flight, and drops those that are not established.
     fn end_sessions(&mut self, cx: &mut Context<'_>) {
         self.sessions.retain(|_, session| session.is_busy || session.epoch > 0);
         let idle = self.sessions.iter().filter(|(_, session)| !session.is_busy);

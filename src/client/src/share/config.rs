@@ -1,4 +1,4 @@
-//! The share consumer's settings (`ShareConsumerConfig`). Serves the share consumer; invariant: the checks of Kafka's client, with its texts.
+//! The share consumer's configuration, with the validation and error messages of Kafka's `ShareConsumerConfig`.
 
 use crate::settings::{CommonConfig, Settings};
 use crate::{JavaError, Node, network::backoff::Backoff};
@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 const FAILURE: &str = "Failed to construct Kafka share consumer";
 
-/// What share consumers do not have: who may read what is not theirs to choose.
+/// Consumer settings that are not allowed with a share group.
 const UNSUPPORTED: [&str; 8] = [
     "auto.offset.reset",
     "enable.auto.commit",
@@ -26,10 +26,10 @@ pub(super) struct ShareConfig {
     pub(super) client_id: String,
     pub(super) group_id: String,
     pub(super) client_rack: Option<String>,
-    /// The owner says what became of each record (`share.acknowledgement.mode=explicit`).
+    /// Whether the application must acknowledge each record (`share.acknowledgement.mode=explicit`).
     pub(super) explicit: bool,
-    /// No record more than asked for (`share.acquire.mode=record_limit`).
-    pub(super) exact: bool,
+    /// Whether `max.poll.records` is a strict limit on acquired records (`share.acquire.mode=record_limit`).
+    pub(super) is_record_limit: bool,
     pub(super) max_poll_records: usize,
     pub(super) max_poll_interval_ms: u64,
     pub(super) fetch_min_bytes: i32,
@@ -42,7 +42,7 @@ pub(super) struct ShareConfig {
 }
 
 impl ShareConfig {
-    /// Reads and checks the settings, and what they share with other clients.
+    /// Parses and validates the share consumer settings, the common client settings and the bootstrap servers.
     pub(super) fn read(
         map: &BTreeMap<String, String>,
         resolver: Resolver<'_>,
@@ -65,7 +65,7 @@ impl ShareConfig {
             group_id: group_id.to_owned(),
             client_rack: s.text("client.rack").filter(|rack| !rack.is_empty()).map(str::to_owned),
             explicit: mode.eq_ignore_ascii_case("explicit"),
-            exact: acquire.eq_ignore_ascii_case("record_limit"),
+            is_record_limit: acquire.eq_ignore_ascii_case("record_limit"),
             max_poll_records: usize::try_from(s.int("max.poll.records")?).unwrap_or(1),
             max_poll_interval_ms: s.unsigned("max.poll.interval.ms")?,
             fetch_min_bytes: s.int("fetch.min.bytes")?,

@@ -1,5 +1,5 @@
-//! Asking brokers for records and telling them what became of those before (`ShareConsumeRequestManager`). Serves the share consumer;
-//! invariant: a broker has one request of this member at a time.
+//! Sends ShareFetch and ShareAcknowledge requests (Kafka's `ShareConsumeRequestManager`). At most one request per broker is in
+//! flight.
 
 use super::{
     PendingRequest, ShareConsumer, ShareConsumerEvent,
@@ -21,24 +21,24 @@ use std::collections::{BTreeMap, BTreeSet};
 const LOGGER: &str = "org.apache.kafka.clients.consumer.internals.ShareFetchCollector";
 
 impl ShareConsumer {
-    /// Puts what the owner said of records on its way to those who lent them.
-    pub(super) fn take_acknowledgements(&mut self) {
-        for (partition, node, said) in self.in_flight.take() {
+    /// Queues the application's acknowledgements for the brokers that the records were acquired from.
+    pub(super) fn queue_acknowledgements(&mut self) {
+        for (partition, node, acks) in self.in_flight.take() {
             let moved = self.network.metadata.leader(&partition).is_some_and(|(leader, _)| leader.id != node);
             let session = self.sessions.entry(node).or_default();
             if moved || session.epoch == 0 {
                 self.complete_acknowledgements(
                     &partition,
-                    &said,
+                    &acks,
                     Some(JavaError::from_error_code(ErrorCode::NotLeaderOrFollower, None)),
                 );
                 continue;
             }
-            session.words.entry(partition).or_default().extend(said);
+            session.unsent_acks.entry(partition).or_default().extend(acks);
         }
     }
 
-    /// Sends to each broker that has no request what there is to be asked or said.
+    /// Sends a fetch or pending acknowledgements to each broker that has no request in flight.
     pub(super) fn send(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
         let mut wanted: BTreeMap<i32, (Node, BTreeMap<TopicPartition, Uuid>)> = BTreeMap::new();
@@ -54,13 +54,13 @@ impl ShareConsumer {
             if session.is_busy || session.retry_at > now {
                 continue;
             }
-            let others_busy = self.config.exact && self.sessions.values().any(|session| session.is_busy);
+            let others_busy = self.config.is_record_limit && self.sessions.values().any(|session| session.is_busy);
             let node = self.network.metadata.nodes.get(&id).cloned();
             match (wanted.remove(&id), node) {
                 (Some((node, partitions)), _) if self.wants_more && self.buffered.is_empty() && !others_busy => {
                     self.send_fetch(cx, &node, partitions);
                 }
-                (_, Some(node)) if self.sessions.get(&id).is_some_and(|session| !session.words.is_empty()) => {
+                (_, Some(node)) if self.sessions.get(&id).is_some_and(|session| !session.unsent_acks.is_empty()) => {
                     self.send_acknowledge(cx, &node);
                 }
                 _ => {}
@@ -81,7 +81,7 @@ impl ShareConsumer {
             .with_topics(topics)
             .with_forgotten_topics_data(forgotten);
         if renews {
-            // By the time there were records the locks might be over again.
+            // Do not wait for records, because the renewed locks could expire in the meantime.
             IS_RENEW_ACK.set(&mut request.unknown_tagged_fields, 1);
         } else {
             let records = i32::try_from(self.config.max_poll_records).unwrap_or(i32::MAX);
@@ -92,8 +92,8 @@ impl ShareConsumer {
                 .with_max_records(records)
                 .with_batch_size(records);
         }
-        SHARE_ACQUIRE_MODE.set(&mut request.unknown_tagged_fields, i64::from(self.config.exact));
-        self.ask(cx, node, RequestKind::ShareFetch(request), (2, 2), PendingRequest::Fetch(node.id));
+        SHARE_ACQUIRE_MODE.set(&mut request.unknown_tagged_fields, i64::from(self.config.is_record_limit));
+        self.send_request(cx, node, RequestKind::ShareFetch(request), (2, 2), PendingRequest::Fetch(node.id));
     }
 
     fn send_acknowledge(&mut self, cx: &mut Context<'_>, node: &Node) {
@@ -107,10 +107,16 @@ impl ShareConsumer {
             .with_share_session_epoch(session.epoch)
             .with_topics(topics);
         IS_RENEW_ACK.set(&mut request.unknown_tagged_fields, i64::from(renews));
-        self.ask(cx, node, RequestKind::ShareAcknowledge(request), (2, 2), PendingRequest::Acknowledge(node.id));
+        self.send_request(
+            cx,
+            node,
+            RequestKind::ShareAcknowledge(request),
+            (2, 2),
+            PendingRequest::Acknowledge(node.id),
+        );
     }
 
-    /// Ends the session with a broker; what was said and not sent goes along.
+    /// Closes the share session with a broker, sending any pending acknowledgements in the same request.
     pub(super) fn send_end(&mut self, cx: &mut Context<'_>, node: &Node) {
         if let Some(session) = self.sessions.get_mut(&node.id) {
             session.epoch = super::session::FINAL_EPOCH;
@@ -118,8 +124,8 @@ impl ShareConsumer {
         }
     }
 
-    /// Takes the end of a ShareFetch; what it brought waits to be handed out.
-    pub(super) fn fetched(&mut self, cx: &mut Context<'_>, node: i32, outcome: &Outcome) {
+    /// Handles the outcome of a ShareFetch and buffers the acquired records.
+    pub(super) fn handle_fetch_response(&mut self, cx: &mut Context<'_>, node: i32, outcome: &Outcome) {
         let response = match outcome {
             Outcome::Response(response) => match response.as_ref() {
                 ResponseKind::ShareFetch(response) => Some(response),
@@ -128,7 +134,7 @@ impl ShareConsumer {
             _ => None,
         };
         let code = response.map(|response| response.error_code);
-        let Some(mut sent) = self.session_answered(cx, node, code) else { return };
+        let Some(mut sent) = self.complete_session_request(cx, node, code) else { return };
         let Some(response) = response else { return };
         let nodes = response.node_endpoints.iter();
         let nodes = nodes.map(|n| Node::new(n.node_id.0, n.host.to_string(), u16::try_from(n.port).unwrap_or(0)));
@@ -137,29 +143,29 @@ impl ShareConsumer {
             let Some(name) = self.network.metadata.topic_of(topic.topic_id).map(str::to_owned) else { continue };
             for data in &topic.partitions {
                 let partition = TopicPartition::new(name.as_str(), data.partition_index);
-                if let Some(said) = sent.remove(&partition) {
+                if let Some(acks) = sent.remove(&partition) {
                     let message = data.acknowledge_error_message.as_deref();
                     self.complete_acknowledgements(
                         &partition,
-                        &said,
+                        &acks,
                         JavaError::from_code(data.acknowledge_error_code, message),
                     );
                 }
                 let leader = &data.current_leader;
-                self.network.metadata.learn_leader(&partition, leader.leader_id, leader.leader_epoch, &nodes);
+                self.network.metadata.update_leader(&partition, leader.leader_id, leader.leader_epoch, &nodes);
                 match ErrorCode::from_code(data.error_code) {
-                    ErrorCode::None => self.take_records(&partition, node, data),
-                    error => self.fetch_refused(cx, node, &partition, error),
+                    ErrorCode::None => self.buffer_records(&partition, node, data),
+                    error => self.handle_fetch_error(cx, node, &partition, error),
                 }
             }
         }
         let lost = JavaError::from_error_code(ErrorCode::InvalidRecordState, None);
         sent.into_iter()
-            .for_each(|(partition, said)| self.complete_acknowledgements(&partition, &said, Some(lost.clone())));
+            .for_each(|(partition, acks)| self.complete_acknowledgements(&partition, &acks, Some(lost.clone())));
     }
 
-    /// Takes the end of a ShareAcknowledge.
-    pub(super) fn acknowledged(&mut self, cx: &mut Context<'_>, node: i32, outcome: &Outcome) {
+    /// Handles the outcome of a ShareAcknowledge.
+    pub(super) fn handle_acknowledge_response(&mut self, cx: &mut Context<'_>, node: i32, outcome: &Outcome) {
         let response = match outcome {
             Outcome::Response(response) => match response.as_ref() {
                 ResponseKind::ShareAcknowledge(response) => Some(response),
@@ -168,21 +174,22 @@ impl ShareConsumer {
             _ => None,
         };
         let code = response.map(|response| response.error_code);
-        let Some(mut sent) = self.session_answered(cx, node, code) else { return };
+        let Some(mut sent) = self.complete_session_request(cx, node, code) else { return };
         for topic in response.iter().flat_map(|response| &response.responses) {
             let Some(name) = self.network.metadata.topic_of(topic.topic_id).map(str::to_owned) else { continue };
             for data in &topic.partitions {
                 let partition = TopicPartition::new(name.as_str(), data.partition_index);
-                if let Some(said) = sent.remove(&partition) {
+                if let Some(acks) = sent.remove(&partition) {
                     let error = JavaError::from_code(data.error_code, data.error_message.as_deref());
-                    self.complete_acknowledgements(&partition, &said, error);
+                    self.complete_acknowledgements(&partition, &acks, error);
                 }
             }
         }
     }
 
-    /// Notes the end of a request of a session; what was said with it, unless that failed as a whole.
-    fn session_answered(
+    /// Updates the session after a request and returns the acknowledgements that it carried. If the whole request failed, fails
+    /// them and returns `None`.
+    fn complete_session_request(
         &mut self,
         cx: &mut Context<'_>,
         node: i32,
@@ -192,7 +199,7 @@ impl ShareConsumer {
         session.is_busy = false;
         let sent = std::mem::take(&mut session.sent);
         let error = match code {
-            Some(code) => session.answered(code).err(),
+            Some(code) => session.on_response(code).err(),
             None => {
                 session.epoch = 0;
                 Some(ErrorCode::NetworkException)
@@ -205,29 +212,29 @@ impl ShareConsumer {
         }
         let error = JavaError::from_error_code(error, None);
         sent.into_iter()
-            .for_each(|(partition, said)| self.complete_acknowledgements(&partition, &said, Some(error.clone())));
+            .for_each(|(partition, acks)| self.complete_acknowledgements(&partition, &acks, Some(error.clone())));
         None
     }
 
-    /// A broker heard what became of records, or never will.
+    /// Reports the result of acknowledgements, and buffers renewed records to be returned again.
     pub(super) fn complete_acknowledgements(
         &mut self,
         partition: &TopicPartition,
-        said: &Acknowledgements,
+        acks: &Acknowledgements,
         error: Option<JavaError>,
     ) {
-        for record in self.in_flight.heard(partition, said, error.is_none()).into_iter().rev() {
+        for record in self.in_flight.on_acknowledged(partition, acks, error.is_none()).into_iter().rev() {
             self.buffered.push_front(record);
         }
-        let (partition, offsets) = (partition.clone(), said.keys().copied().collect());
+        let (partition, offsets) = (partition.clone(), acks.keys().copied().collect());
         self.events.push(ShareConsumerEvent::Acknowledged { partition, offsets, error });
     }
 
-    fn take_records(&mut self, partition: &TopicPartition, node: i32, data: &PartitionData) {
-        let acquired = data.acquired_records.iter().flat_map(|lent| {
-            // No more than a broker lends at once, whatever it claims.
-            let last = lent.last_offset.min(lent.first_offset.saturating_add(1 << 20));
-            (lent.first_offset..=last).map(|offset| (offset, lent.delivery_count))
+    fn buffer_records(&mut self, partition: &TopicPartition, node: i32, data: &PartitionData) {
+        let acquired = data.acquired_records.iter().flat_map(|range| {
+            // Cap the range, in case the response claims more records than a broker can acquire at once.
+            let last = range.last_offset.min(range.first_offset.saturating_add(1 << 20));
+            (range.first_offset..=last).map(|offset| (offset, range.delivery_count))
         });
         let mut acquired: BTreeMap<i64, i16> = acquired.collect();
         if acquired.is_empty() {
@@ -235,8 +242,8 @@ impl ShareConsumer {
         }
         let mut records = Vec::new();
         for batch in Batches::new(data.records.clone().unwrap_or_default()) {
-            let sound = batch.ok().filter(|batch| !self.config.check_crcs || batch.verify_crc().is_ok());
-            let Some((batch, all)) = sound.and_then(|b| b.records(&Limits::default()).ok().map(|all| (b, all))) else {
+            let valid = batch.ok().filter(|batch| !self.config.check_crcs || batch.verify_crc().is_ok());
+            let Some((batch, all)) = valid.and_then(|b| b.records(&Limits::default()).ok().map(|all| (b, all))) else {
                 let text = format!("Record batch for partition {partition} is invalid, cause: Record is corrupt");
                 self.fail(JavaError::new("org.apache.kafka.common.errors.CorruptRecordException", text));
                 break;
@@ -251,11 +258,11 @@ impl ShareConsumer {
                 }
             }
         }
-        self.in_flight.came(partition, node, acquired.into_keys());
+        self.in_flight.on_fetch(partition, node, acquired.into_keys());
         self.buffered.extend(records);
     }
 
-    fn fetch_refused(&mut self, cx: &mut Context<'_>, node: i32, partition: &TopicPartition, error: ErrorCode) {
+    fn handle_fetch_error(&mut self, cx: &mut Context<'_>, node: i32, partition: &TopicPartition, error: ErrorCode) {
         let text = match error {
             ErrorCode::UnknownTopicOrPartition => "unknown topic or partition error",
             ErrorCode::UnknownTopicId => "unknown topic ID error",

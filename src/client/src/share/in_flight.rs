@@ -1,123 +1,126 @@
-//! Records that are lent to this member, and what it says of them (`ShareInFlightBatch`, `Acknowledgements`). Serves the share consumer;
-//! invariant: what was said of a record leaves for the broker that lent it, in the order of the offsets.
+//! Tracks acquired records and their acknowledgements (Kafka's `ShareInFlightBatch`, `Acknowledgements`). Acknowledgements are
+//! sent in offset order to the broker that delivered the records.
 
 use crate::{ConsumerRecord, TopicPartition};
 use std::collections::BTreeMap;
 
-/// What is to become of a record (Kafka's `AcknowledgeType`).
+/// How a record is acknowledged (Kafka's `AcknowledgeType`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AcknowledgeType {
-    /// It was worked on: nobody gets it again.
+    /// The record was processed and is not delivered again.
     Accept = 1,
-    /// Somebody else shall have it.
+    /// The record is released for another delivery attempt.
     Release = 2,
-    /// It can't be worked on: nobody gets it again.
+    /// The record cannot be processed and is not delivered again.
     Reject = 3,
-    /// It takes longer: this member keeps it for another lock time.
+    /// The record is still being processed, so its acquisition lock is renewed.
     Renew = 4,
 }
 
-/// An offset without a record.
+/// The acknowledgement type for an offset without a record.
 const GAP: i8 = 0;
 
-/// What was said, by offset.
+/// Acknowledgement types by offset.
 pub(super) type Acknowledgements = BTreeMap<i64, i8>;
 
-/// A record that is lent to the owner.
+/// An acquired record that was returned to the application.
 #[derive(Clone, Debug)]
 struct AcquiredRecord {
     record: ConsumerRecord,
-    how: Option<AcknowledgeType>,
+    ack_type: Option<AcknowledgeType>,
 }
 
-/// All that is lent.
+/// The records that this member has acquired.
 #[derive(Clone, Debug, Default)]
 pub(super) struct InFlight {
-    /// Who lent a partition's records last.
-    lenders: BTreeMap<TopicPartition, i32>,
-    lent: BTreeMap<(TopicPartition, i64), AcquiredRecord>,
-    /// Offsets that were lent and have no record.
+    /// The broker that last delivered records for each partition.
+    source_nodes: BTreeMap<TopicPartition, i32>,
+    acquired: BTreeMap<(TopicPartition, i64), AcquiredRecord>,
+    /// Acquired offsets that have no record.
     gaps: BTreeMap<TopicPartition, Acknowledgements>,
-    /// Records whose locks are being renewed: they are lent again.
+    /// Records whose locks are being renewed. They are returned to the application again on success.
     renewing: BTreeMap<(TopicPartition, i64), ConsumerRecord>,
 }
 
 impl InFlight {
-    /// Records of a partition came from this node; some of what was lent has no record.
-    pub(super) fn came(&mut self, partition: &TopicPartition, node: i32, gaps: impl Iterator<Item = i64>) {
-        self.lenders.insert(partition.clone(), node);
+    /// Stores the broker that delivered a partition's records, and the acquired offsets without a record.
+    pub(super) fn on_fetch(&mut self, partition: &TopicPartition, node: i32, gaps: impl Iterator<Item = i64>) {
+        self.source_nodes.insert(partition.clone(), node);
         let gaps: Acknowledgements = gaps.map(|offset| (offset, GAP)).collect();
         if !gaps.is_empty() {
             self.gaps.entry(partition.clone()).or_default().extend(gaps);
         }
     }
 
-    /// The owner has these now.
-    pub(super) fn lend(&mut self, records: &[ConsumerRecord]) {
+    /// Tracks records that were returned to the application.
+    pub(super) fn mark_delivered(&mut self, records: &[ConsumerRecord]) {
         for record in records {
             let key = (TopicPartition::new(record.topic.as_str(), record.partition), record.offset);
-            self.lent.insert(key, AcquiredRecord { record: record.clone(), how: None });
+            self.acquired.insert(key, AcquiredRecord { record: record.clone(), ack_type: None });
         }
     }
 
     pub(super) fn has_unacknowledged(&self) -> bool {
-        self.lent.values().any(|lent| lent.how.is_none())
+        self.acquired.values().any(|acquired| acquired.ack_type.is_none())
     }
 
     pub(super) fn accept_all(&mut self) {
-        self.lent.values_mut().for_each(|lent| lent.how = lent.how.or(Some(AcknowledgeType::Accept)));
+        self.acquired
+            .values_mut()
+            .for_each(|acquired| acquired.ack_type = acquired.ack_type.or(Some(AcknowledgeType::Accept)));
     }
 
-    /// Notes what is to become of a record; false if it is not lent.
-    pub(super) fn acknowledge(&mut self, partition: &TopicPartition, offset: i64, how: AcknowledgeType) -> bool {
-        let lent = self.lent.get_mut(&(partition.clone(), offset));
-        lent.map(|lent| lent.how = Some(how)).is_some()
+    /// Sets a record's acknowledgement type. Returns false if the record is not in flight.
+    pub(super) fn acknowledge(&mut self, partition: &TopicPartition, offset: i64, ack_type: AcknowledgeType) -> bool {
+        let acquired = self.acquired.get_mut(&(partition.clone(), offset));
+        acquired.map(|acquired| acquired.ack_type = Some(ack_type)).is_some()
     }
 
-    /// What was said since the last call, with the node that has to hear it.
+    /// Drains the pending acknowledgements, each with its partition and broker.
     pub(super) fn take(&mut self) -> Vec<(TopicPartition, i32, Acknowledgements)> {
-        let mut said = std::mem::take(&mut self.gaps);
-        let (acknowledged, kept) = std::mem::take(&mut self.lent).into_iter().partition(|(_, lent)| lent.how.is_some());
-        self.lent = kept;
+        let mut acks = std::mem::take(&mut self.gaps);
+        let (acknowledged, kept) =
+            std::mem::take(&mut self.acquired).into_iter().partition(|(_, acquired)| acquired.ack_type.is_some());
+        self.acquired = kept;
         let acknowledged: BTreeMap<(TopicPartition, i64), AcquiredRecord> = acknowledged;
-        for ((partition, offset), AcquiredRecord { record, how }) in acknowledged {
-            let Some(how) = how else { continue };
-            if how == AcknowledgeType::Renew {
+        for ((partition, offset), AcquiredRecord { record, ack_type }) in acknowledged {
+            let Some(ack_type) = ack_type else { continue };
+            if ack_type == AcknowledgeType::Renew {
                 self.renewing.insert((partition.clone(), offset), record);
             }
-            said.entry(partition).or_default().insert(offset, how as i8);
+            acks.entry(partition).or_default().insert(offset, ack_type as i8);
         }
-        let lender = |(partition, said)| self.lenders.get(&partition).map(|node| (partition, *node, said));
-        said.into_iter().filter_map(lender).collect()
+        let with_node = |(partition, acks)| self.source_nodes.get(&partition).map(|node| (partition, *node, acks));
+        acks.into_iter().filter_map(with_node).collect()
     }
 
-    /// The broker heard it: records whose locks were renewed, to be lent again; none if it did not count.
-    pub(super) fn heard(
+    /// Completes acknowledgements. Returns the records whose locks were renewed, or none if the request failed.
+    pub(super) fn on_acknowledged(
         &mut self,
         partition: &TopicPartition,
-        said: &Acknowledgements,
-        counts: bool,
+        acks: &Acknowledgements,
+        succeeded: bool,
     ) -> Vec<ConsumerRecord> {
-        let renewed = said.iter().filter(|(_, how)| **how == AcknowledgeType::Renew as i8);
+        let renewed = acks.iter().filter(|(_, ack_type)| **ack_type == AcknowledgeType::Renew as i8);
         let renewed = renewed.filter_map(|(offset, _)| self.renewing.remove(&(partition.clone(), *offset)));
-        renewed.filter(|_| counts).collect()
+        renewed.filter(|_| succeeded).collect()
     }
 }
 
-/// What was said as requests have it: first and last offset, and one type for all or one for each.
-pub(super) fn batches(said: &Acknowledgements) -> Vec<(i64, i64, Vec<i8>)> {
+/// Groups acknowledgements into batches of (first offset, last offset, types). A uniform batch has a single type.
+pub(super) fn batches(acks: &Acknowledgements) -> Vec<(i64, i64, Vec<i8>)> {
     let mut all: Vec<(i64, i64, Vec<i8>)> = Vec::new();
-    for (offset, how) in said {
+    for (offset, ack_type) in acks {
         match all.last_mut() {
             Some((_, last, types)) if *last + 1 == *offset => {
                 *last = *offset;
-                types.push(*how);
+                types.push(*ack_type);
             }
-            _ => all.push((*offset, *offset, vec![*how])),
+            _ => all.push((*offset, *offset, vec![*ack_type])),
         }
     }
     for (_, _, types) in &mut all {
-        if types.iter().all(|how| *how == types[0]) {
+        if types.iter().all(|ack_type| *ack_type == types[0]) {
             types.truncate(1);
         }
     }

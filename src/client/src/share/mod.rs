@@ -1,5 +1,5 @@
-//! The consumer of share groups (`KafkaShareConsumer`, KIP-932). Serves the console share consumer and its kin; invariant: of each record that
-//! it was lent the broker hears once what became of it, or the record goes back when the session ends.
+//! The share consumer (`KafkaShareConsumer`, KIP-932), used by the console share consumer and similar tools. Each acquired
+//! record is either acknowledged, or released when the share session closes.
 
 mod close;
 mod config;
@@ -25,55 +25,56 @@ use ottla_world::{Context, Input, Resolver, Time};
 use session::NodeSession;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-/// A question that is on its way.
+/// A request that is waiting for its response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum PendingRequest {
     FindCoordinator,
-    /// In this stay in the group.
+    /// ShareGroupHeartbeat, with the member's leave count.
     Heartbeat(u64),
     Leave,
-    /// Of this node.
+    /// ShareFetch to this node.
     Fetch(i32),
-    /// Of this node.
+    /// ShareAcknowledge to this node.
     Acknowledge(i32),
 }
 
-/// What happened to a share consumer besides records.
+/// An event that a share consumer reports to the application.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ShareConsumerEvent {
-    /// The broker heard what became of records (`AcknowledgementCommitCallback`).
+    /// Acknowledgements have completed (`AcknowledgementCommitCallback`).
     Acknowledged {
-        /// Where they stand.
+        /// The records' partition.
         partition: TopicPartition,
         /// Their offsets.
         offsets: Vec<i64>,
-        /// Why it does not count, if so.
+        /// The error, if the acknowledgements failed.
         error: Option<JavaError>,
     },
-    /// `poll` would have thrown this: the tool ends with it.
+    /// An exception that Java's `poll` would throw, which terminates the tool.
     Failed {
-        /// Why.
+        /// The exception.
         error: JavaError,
     },
 }
 
 /// A share consumer inside a process.
 ///
-/// The owner gives it every [`Input`] (`handle`), lets it work (`poll`), takes records ([`ShareConsumer::poll_records`]), says what became
-/// of them ([`ShareConsumer::acknowledge`], unless `share.acknowledgement.mode` is `implicit`), and takes events and log lines.
+/// The owning process passes every [`Input`] to `handle`, calls `poll`, and gets records from [`ShareConsumer::poll_records`].
+/// It acknowledges them with [`ShareConsumer::acknowledge`], unless `share.acknowledgement.mode` is `implicit`, and then drains
+/// the events and log lines.
 #[derive(Clone, Debug)]
 pub struct ShareConsumer {
     config: ShareConfig,
     network: NetworkClient,
-    mailbox: UnsentRequests,
-    asked: BTreeMap<u64, PendingRequest>,
+    request_queue: UnsentRequests,
+    requested: BTreeMap<u64, PendingRequest>,
     topics: BTreeSet<String>,
     membership: Membership,
     sessions: BTreeMap<i32, NodeSession>,
-    /// Records that came and were not handed out.
+    /// Fetched records that have not been returned to the application yet.
     buffered: VecDeque<ConsumerRecord>,
     in_flight: InFlight,
-    /// The owner waits for records: brokers are asked until some come.
+    /// Whether the application is waiting for records, so that fetching continues.
     wants_more: bool,
     closing: Closing,
     events: Vec<ShareConsumerEvent>,
@@ -82,7 +83,7 @@ pub struct ShareConsumer {
 }
 
 impl ShareConsumer {
-    /// A share consumer with these settings (Kafka's names). Nothing happens before it subscribes.
+    /// Creates a share consumer from Kafka configuration properties. It is idle until it subscribes.
     ///
     /// # Errors
     /// `ConfigException` for a bad value; `InvalidGroupIdException` without a group id; `KafkaException: Failed to construct Kafka share
@@ -106,8 +107,8 @@ impl ShareConsumer {
         let prefix = format!("[ShareConsumer clientId={}, groupId={}] ", config.client_id, config.group_id);
         Ok(ShareConsumer {
             network: NetworkClient::new(network, metadata, Log::new(prefix)),
-            mailbox: UnsentRequests::default(),
-            asked: BTreeMap::new(),
+            request_queue: UnsentRequests::default(),
+            requested: BTreeMap::new(),
             topics: BTreeSet::new(),
             membership: Membership::default(),
             sessions: BTreeMap::new(),
@@ -122,13 +123,13 @@ impl ShareConsumer {
         })
     }
 
-    /// Reads these topics as a member of its group.
+    /// Subscribes to these topics.
     pub fn subscribe(&mut self, topics: &[String]) {
         self.topics = topics.iter().cloned().collect();
         topics.iter().for_each(|topic| self.network.metadata.add_topic(topic, Time::MAX));
     }
 
-    /// The topics it reads.
+    /// The subscribed topics.
     pub fn topics(&self) -> BTreeSet<&str> {
         self.topics.iter().map(String::as_str).collect()
     }
@@ -138,7 +139,7 @@ impl ShareConsumer {
         &self.config.group_id
     }
 
-    /// The partitions that it reads now.
+    /// The currently assigned partitions.
     pub fn assignment(&self) -> Vec<TopicPartition> {
         self.assigned_partitions().map(|(partition, _)| partition).collect()
     }
@@ -148,11 +149,10 @@ impl ShareConsumer {
         &self.membership.member_id
     }
 
-    /// Up to about `max.poll.records` records that are lent to this member. With implicit acknowledgement those of the last call are
-    /// accepted by this one.
+    /// Returns up to `max.poll.records` acquired records. In implicit mode, also accepts the records from the previous call.
     ///
     /// # Errors
-    /// `IllegalStateException` if records of the last call are not acknowledged where they have to be.
+    /// `IllegalStateException` in explicit mode if records from the previous call have not been acknowledged.
     pub fn poll_records(&mut self, cx: &mut Context<'_>) -> Result<Vec<ConsumerRecord>, JavaError> {
         if self.closing != Closing::Open {
             return Ok(Vec::new());
@@ -166,29 +166,29 @@ impl ShareConsumer {
             self.in_flight.accept_all();
         }
         self.rejoin_if_stale(cx.now());
-        self.take_acknowledgements();
+        self.queue_acknowledgements();
         let count = self.buffered.len().min(self.config.max_poll_records);
         let records: Vec<ConsumerRecord> = self.buffered.drain(..count).collect();
-        self.in_flight.lend(&records);
+        self.in_flight.mark_delivered(&records);
         self.wants_more = records.is_empty();
-        // Who waits for records polls; who has some works until the next call.
-        let works = !records.is_empty();
-        self.membership.poll_deadline = works.then(|| cx.now().plus_millis(self.config.max_poll_interval_ms));
+        // Waiting for records counts as polling, so the poll timer runs only after records are returned.
+        let is_processing = !records.is_empty();
+        self.membership.poll_deadline = is_processing.then(|| cx.now().plus_millis(self.config.max_poll_interval_ms));
         self.poll(cx);
         Ok(records)
     }
 
-    /// Says what became of a record; the broker hears it with the next poll or commit.
+    /// Acknowledges a record. The acknowledgement is sent with the next poll or commit.
     ///
     /// # Errors
-    /// `IllegalStateException` if the record is not lent to this member, or acknowledgement is implicit.
-    pub fn acknowledge(&mut self, record: &ConsumerRecord, how: AcknowledgeType) -> Result<(), JavaError> {
+    /// `IllegalStateException` if the record is not in flight, or if acknowledgement is implicit.
+    pub fn acknowledge(&mut self, record: &ConsumerRecord, ack_type: AcknowledgeType) -> Result<(), JavaError> {
         if !self.config.explicit {
             let text = "Implicit acknowledgement of delivery is being used.";
             return Err(JavaError::new("java.lang.IllegalStateException", text));
         }
         let partition = TopicPartition::new(record.topic.as_str(), record.partition);
-        match self.in_flight.acknowledge(&partition, record.offset, how) {
+        match self.in_flight.acknowledge(&partition, record.offset, ack_type) {
             true => Ok(()),
             false => {
                 let text = "The record cannot be acknowledged.";
@@ -197,43 +197,42 @@ impl ShareConsumer {
         }
     }
 
-    /// Tells the brokers now what became of records (`commitAsync`); each partition is answered by
-    /// [`ShareConsumerEvent::Acknowledged`].
+    /// Sends pending acknowledgements now (`commitAsync`). Each partition completes with [`ShareConsumerEvent::Acknowledged`].
     pub fn commit(&mut self, cx: &mut Context<'_>) {
         if !self.config.explicit {
             self.in_flight.accept_all();
         }
-        self.take_acknowledgements();
+        self.queue_acknowledgements();
         self.poll(cx);
     }
 
-    /// Takes an input; true if it was for one of its connections. `Wake` may be passed too.
+    /// Handles an input, which may be `Wake`. Returns true if it belongs to one of this client's connections.
     pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> bool {
         self.network.handle(cx, input)
     }
 
-    /// Does what is due; to be called after each input and each call.
+    /// Performs pending work. Call this after each input and each API call.
     pub fn poll(&mut self, cx: &mut Context<'_>) {
         if self.is_closed() {
             return;
         }
         loop {
-            self.take_answers(cx);
+            self.handle_completions(cx);
             let error = self.network.take_fatal().or_else(|| self.network.metadata.take_invalid_topics());
             if let Some(error) = error {
                 self.fail(error);
             }
             match self.closing {
                 Closing::Open => {
-                    self.beat(cx);
+                    self.poll_heartbeat(cx);
                     self.send(cx);
                 }
                 _ => self.advance_close(cx),
             }
-            self.mailbox.poll(cx, &mut self.network);
+            self.request_queue.poll(cx, &mut self.network);
             self.network.poll(cx);
-            self.mailbox.poll(cx, &mut self.network);
-            if !self.mailbox.has_ended() && !self.network.has_completions() {
+            self.request_queue.poll(cx, &mut self.network);
+            if !self.request_queue.has_completed_requests() && !self.network.has_completions() {
                 break;
             }
         }
@@ -243,13 +242,12 @@ impl ShareConsumer {
         }
     }
 
-    /// When the client itself has something to do next: `poll` is to be called then at the latest, whatever the owner does. Records
-    /// that wait to be taken have no part in it.
+    /// The latest time at which `poll` must be called again, even while processing records. Buffered records do not affect it.
     pub fn next_wakeup(&self) -> Option<Time> {
         self.wakeup
     }
 
-    /// When an owner that waits for records is to call `poll` and `poll_records` next: at once if there are some.
+    /// When a waiting application should next call `poll` and `poll_records`: immediately if records are buffered.
     pub fn next_poll(&self) -> Option<Time> {
         let has_records = self.closing == Closing::Open && !self.buffered.is_empty();
         if has_records { Some(Time::ZERO) } else { self.next_wakeup() }
@@ -259,7 +257,10 @@ impl ShareConsumer {
         let sessions = self.sessions.values().map(|session| session.retry_at);
         let own = sessions.chain(self.membership.wakeups()).chain(self.closing.deadline());
         let own = own.filter(|at| *at > now && *at < Time::MAX).min();
-        [own, self.mailbox.next_wakeup(&self.network, now), self.network.next_wakeup()].into_iter().flatten().min()
+        [own, self.request_queue.next_wakeup(&self.network, now), self.network.next_wakeup()]
+            .into_iter()
+            .flatten()
+            .min()
     }
 
     /// The events since the last call.
@@ -278,25 +279,27 @@ impl ShareConsumer {
         self.events.push(ShareConsumerEvent::Failed { error });
     }
 
-    fn ask(
+    fn send_request(
         &mut self,
         cx: &mut Context<'_>,
         node: &Node,
         body: RequestKind,
         versions: (i16, i16),
-        asked: PendingRequest,
+        requested: PendingRequest,
     ) {
-        let tag = self.mailbox.send(cx, &mut self.network, node, body, versions, self.config.request_timeout_ms);
-        self.asked.insert(tag, asked);
+        let tag = self.request_queue.send(cx, &mut self.network, node, body, versions, self.config.request_timeout_ms);
+        self.requested.insert(tag, requested);
     }
 
-    fn take_answers(&mut self, cx: &mut Context<'_>) {
-        for Completion { tag, outcome, .. } in self.mailbox.take(&mut self.network) {
-            match self.asked.remove(&tag) {
-                Some(PendingRequest::FindCoordinator) => self.coordinator_found(cx, &outcome),
-                Some(PendingRequest::Heartbeat(stay)) => self.heartbeat_answered(cx, stay, &outcome),
-                Some(PendingRequest::Fetch(node)) => self.fetched(cx, node, &outcome),
-                Some(PendingRequest::Acknowledge(node)) => self.acknowledged(cx, node, &outcome),
+    fn handle_completions(&mut self, cx: &mut Context<'_>) {
+        for Completion { tag, outcome, .. } in self.request_queue.take(&mut self.network) {
+            match self.requested.remove(&tag) {
+                Some(PendingRequest::FindCoordinator) => self.handle_find_coordinator_response(cx, &outcome),
+                Some(PendingRequest::Heartbeat(leave_count)) => {
+                    self.handle_heartbeat_response(cx, leave_count, &outcome)
+                }
+                Some(PendingRequest::Fetch(node)) => self.handle_fetch_response(cx, node, &outcome),
+                Some(PendingRequest::Acknowledge(node)) => self.handle_acknowledge_response(cx, node, &outcome),
                 Some(PendingRequest::Leave) | None => {}
             }
         }

@@ -1,5 +1,5 @@
-//! The share session with one broker (`ShareSessionHandler`). Serves the share consumer; invariant: what the session holds here is what the
-//! broker holds of it, as long as their epochs agree; where they may not, a new session begins.
+//! The share session with one broker (Kafka's `ShareSessionHandler`). The client and broker cache the same partitions as long
+//! as their session epochs match. If they may have diverged, the client starts a new session.
 
 use super::in_flight::{Acknowledgements, batches};
 use crate::TopicPartition;
@@ -13,23 +13,23 @@ use ottla_wire::{
 use ottla_world::Time;
 use std::collections::BTreeMap;
 
-/// Of the request that ends a session.
+/// The epoch that closes a session.
 pub(super) const FINAL_EPOCH: i32 = -1;
 const RENEW: i8 = 4;
 
-/// What is said of records, by partition.
+/// Acknowledgements by partition.
 pub(super) type PartitionAcknowledgements = BTreeMap<TopicPartition, Acknowledgements>;
 
-/// A session, or the wish for one.
+/// The client's state of a share session, which may not be established yet.
 #[derive(Clone, Debug)]
 pub(super) struct NodeSession {
-    /// Of the next request; 0 begins a session.
+    /// The epoch of the next request. 0 opens a session.
     pub(super) epoch: i32,
-    /// What the broker knows, with the topics' ids.
+    /// The partitions in the session, with their topic IDs.
     pub(super) partitions: BTreeMap<TopicPartition, Uuid>,
-    /// To be said with the next request.
-    pub(super) words: PartitionAcknowledgements,
-    /// On the way.
+    /// The acknowledgements to send with the next request.
+    pub(super) unsent_acks: PartitionAcknowledgements,
+    /// The acknowledgements in flight.
     pub(super) sent: PartitionAcknowledgements,
     pub(super) is_busy: bool,
     pub(super) retry_at: Time,
@@ -40,7 +40,7 @@ impl Default for NodeSession {
         NodeSession {
             epoch: 0,
             partitions: BTreeMap::new(),
-            words: PartitionAcknowledgements::new(),
+            unsent_acks: PartitionAcknowledgements::new(),
             sent: PartitionAcknowledgements::new(),
             is_busy: false,
             retry_at: Time::ZERO,
@@ -48,11 +48,11 @@ impl Default for NodeSession {
     }
 }
 
-/// Topics and partitions of a ShareFetch: new ones and those of which something is said; and those that go.
+/// The partitions of a ShareFetch: those that are new or have acknowledgements, and those to forget.
 pub(super) type Changes = (Vec<FetchTopic>, Vec<ForgottenTopic>);
 
 impl NodeSession {
-    /// Takes up what the next ShareFetch is to read, and what is to be said along with it.
+    /// Updates the session's partitions and builds the next ShareFetch's topics, including pending acknowledgements.
     pub(super) fn fetch(&mut self, wanted: BTreeMap<TopicPartition, Uuid>) -> Changes {
         if self.epoch == 0 {
             self.partitions.clear();
@@ -60,14 +60,14 @@ impl NodeSession {
         let is_new = |(partition, id): &(&TopicPartition, &Uuid)| self.partitions.get(*partition) != Some(*id);
         let mut rows: BTreeMap<(Uuid, i32), Vec<AcknowledgementBatch>> =
             wanted.iter().filter(is_new).map(|(partition, id)| ((*id, partition.partition), Vec::new())).collect();
-        self.sent = std::mem::take(&mut self.words);
-        for (partition, said) in &self.sent {
+        self.sent = std::mem::take(&mut self.unsent_acks);
+        for (partition, acks) in &self.sent {
             let Some(id) = wanted.get(partition).or_else(|| self.partitions.get(partition)) else { continue };
             let batch = |(first, last, types)| {
                 let batch = AcknowledgementBatch::default().with_first_offset(first).with_last_offset(last);
                 batch.with_acknowledge_types(types)
             };
-            rows.insert((*id, partition.partition), batches(said).into_iter().map(batch).collect());
+            rows.insert((*id, partition.partition), batches(acks).into_iter().map(batch).collect());
         }
         let mut forgotten: BTreeMap<Uuid, Vec<i32>> = BTreeMap::new();
         for (partition, id) in self.partitions.iter().filter(|(partition, id)| wanted.get(*partition) != Some(*id)) {
@@ -84,17 +84,17 @@ impl NodeSession {
         (topics.collect(), forgotten.into_iter().map(forget).collect())
     }
 
-    /// What a ShareAcknowledge says.
+    /// Builds the topics of a ShareAcknowledge request from the pending acknowledgements.
     pub(super) fn acknowledge(&mut self) -> Vec<AcknowledgeTopic> {
-        self.sent = std::mem::take(&mut self.words);
+        self.sent = std::mem::take(&mut self.unsent_acks);
         let mut topics: BTreeMap<Uuid, Vec<AcknowledgePartition>> = BTreeMap::new();
-        for (partition, said) in &self.sent {
+        for (partition, acks) in &self.sent {
             let Some(id) = self.partitions.get(partition) else { continue };
             let batch = |(first, last, types)| {
                 let batch = AcknowledgeBatch::default().with_first_offset(first).with_last_offset(last);
                 batch.with_acknowledge_types(types)
             };
-            let batches = batches(said).into_iter().map(batch).collect();
+            let batches = batches(acks).into_iter().map(batch).collect();
             let row = AcknowledgePartition::default().with_partition_index(partition.partition);
             topics.entry(*id).or_default().push(row.with_acknowledgement_batches(batches));
         }
@@ -102,13 +102,13 @@ impl NodeSession {
         topics.into_iter().map(topic).collect()
     }
 
-    /// Whether locks are renewed by what is to be said.
+    /// Whether any pending acknowledgement renews a lock.
     pub(super) fn renews(&self) -> bool {
-        self.words.values().any(|said| said.values().any(|how| *how == RENEW))
+        self.unsent_acks.values().any(|acks| acks.values().any(|ack_type| *ack_type == RENEW))
     }
 
-    /// Takes over what an answer says of the session itself.
-    pub(super) fn answered(&mut self, code: i16) -> Result<(), ErrorCode> {
+    /// Updates the session epoch from a response's error code.
+    pub(super) fn on_response(&mut self, code: i16) -> Result<(), ErrorCode> {
         use ErrorCode::{InvalidShareSessionEpoch, ShareSessionLimitReached, ShareSessionNotFound};
         let error = ErrorCode::from_code(code);
         if matches!(error, InvalidShareSessionEpoch | ShareSessionLimitReached | ShareSessionNotFound) {

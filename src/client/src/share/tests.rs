@@ -1,4 +1,4 @@
-//! What a share consumer says to a broker, without one.
+//! Unit tests for acknowledgement batching and share sessions.
 
 use super::{in_flight::batches, session::NodeSession, *};
 use ottla_wire::Uuid;
@@ -19,11 +19,11 @@ fn record(offset: i64) -> ConsumerRecord {
 }
 
 #[test]
-fn what_was_said_is_put_together() {
+fn acknowledgements_are_batched() {
     let jobs = TopicPartition::new("jobs", 0);
     let mut in_flight = InFlight::default();
-    in_flight.came(&jobs, 1, [4].into_iter());
-    in_flight.lend(&(0..=7).filter(|offset| *offset != 4).map(record).collect::<Vec<_>>());
+    in_flight.on_fetch(&jobs, 1, [4].into_iter());
+    in_flight.mark_delivered(&(0..=7).filter(|offset| *offset != 4).map(record).collect::<Vec<_>>());
     assert!(!in_flight.acknowledge(&jobs, 4, AcknowledgeType::Accept), "there is no such record");
     for offset in [0, 1, 2, 5] {
         assert!(in_flight.acknowledge(&jobs, offset, AcknowledgeType::Accept));
@@ -33,29 +33,33 @@ fn what_was_said_is_put_together() {
     assert_eq!((events.len(), &events[0].0, events[0].1), (1, &jobs, 1));
     assert_eq!(batches(&events[0].2), [(0, 2, vec![1]), (4, 6, vec![0, 1, 4])]);
     assert!(in_flight.has_unacknowledged(), "3 and 7");
-    let renewed = in_flight.heard(&jobs, &events[0].2, true);
+    let renewed = in_flight.on_acknowledged(&jobs, &events[0].2, true);
     assert_eq!(renewed, [record(6)], "a renewed record is lent again");
     in_flight.accept_all();
     assert_eq!(batches(&in_flight.take()[0].2), [(3, 3, vec![1]), (7, 7, vec![1])]);
 }
 
 #[test]
-fn a_session_says_what_changed() {
+fn session_sends_only_changes() {
     let wanted = |all: &[(i32, u128)]| -> BTreeMap<TopicPartition, Uuid> {
         all.iter().map(|(index, id)| (TopicPartition::new("jobs", *index), Uuid::from_u128(*id))).collect()
     };
     let mut session = NodeSession::default();
-    let ask = |session: &mut NodeSession, all: &[(i32, u128)]| {
+    let send_request = |session: &mut NodeSession, all: &[(i32, u128)]| {
         let (topics, forgotten) = session.fetch(wanted(all));
-        let asked = topics.iter().flat_map(|t| t.partitions.iter().map(|p| p.partition_index));
-        (asked.collect::<Vec<_>>(), forgotten.iter().flat_map(|t| t.partitions.clone()).collect::<Vec<_>>())
+        let requested = topics.iter().flat_map(|t| t.partitions.iter().map(|p| p.partition_index));
+        (requested.collect::<Vec<_>>(), forgotten.iter().flat_map(|t| t.partitions.clone()).collect::<Vec<_>>())
     };
-    assert_eq!(ask(&mut session, &[(0, 7), (1, 7)]), (vec![0, 1], vec![]));
-    assert_eq!(session.answered(0), Ok(()));
-    assert_eq!((session.epoch, ask(&mut session, &[(0, 7), (1, 7)])), (1, (vec![], vec![])));
-    session.words.insert(TopicPartition::new("jobs", 1), [(5, 1)].into());
-    assert_eq!(ask(&mut session, &[(0, 7)]), (vec![1], vec![1]), "what is said of a partition that goes goes along");
-    assert_eq!(ask(&mut session, &[(0, 8)]), (vec![0], vec![0]), "the topic is another");
-    assert!(session.answered(ottla_wire::ErrorCode::ShareSessionNotFound.code()).is_err());
-    assert_eq!((session.epoch, ask(&mut session, &[(0, 8)])), (0, (vec![0], vec![])));
+    assert_eq!(send_request(&mut session, &[(0, 7), (1, 7)]), (vec![0, 1], vec![]));
+    assert_eq!(session.on_response(0), Ok(()));
+    assert_eq!((session.epoch, send_request(&mut session, &[(0, 7), (1, 7)])), (1, (vec![], vec![])));
+    session.unsent_acks.insert(TopicPartition::new("jobs", 1), [(5, 1)].into());
+    assert_eq!(
+        send_request(&mut session, &[(0, 7)]),
+        (vec![1], vec![1]),
+        "what is said of a partition that goes goes along"
+    );
+    assert_eq!(send_request(&mut session, &[(0, 8)]), (vec![0], vec![0]), "the topic is another");
+    assert!(session.on_response(ottla_wire::ErrorCode::ShareSessionNotFound.code()).is_err());
+    assert_eq!((session.epoch, send_request(&mut session, &[(0, 8)])), (0, (vec![0], vec![])));
 }

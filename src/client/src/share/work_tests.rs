@@ -1,4 +1,4 @@
-//! Members of share groups whose owner works on what it is lent, and takes its time.
+//! Tests share group members whose application processes records slowly.
 
 use super::ShareConsumer;
 use crate::testing::{Bench, ProducerTool, Topics, settings};
@@ -6,15 +6,15 @@ use crate::{ConsumerRecord, ProducerRecord};
 use ottla_world::{Context, Input, Pid, Process, Time};
 use std::any::Any;
 
-/// Works on each record that it gets.
+/// An application that spends `work_ms` on each record.
 #[derive(Clone, Debug)]
 struct Worker {
     consumer: ShareConsumer,
     work_ms: u64,
     busy_until: Option<Time>,
     records: Vec<ConsumerRecord>,
-    /// What a poll was refused with.
-    refused: Option<String>,
+    /// The error from the last poll, if any.
+    poll_error: Option<String>,
 }
 
 impl Process for Worker {
@@ -26,9 +26,9 @@ impl Process for Worker {
         self.consumer.poll(cx);
         if self.busy_until.is_none_or(|until| until <= cx.now()) {
             let records = self.consumer.poll_records(cx);
-            self.refused = records.as_ref().err().map(ToString::to_string);
+            self.poll_error = records.as_ref().err().map(ToString::to_string);
             let records = records.unwrap_or_default();
-            let is_busy = !records.is_empty() || self.refused.is_some();
+            let is_busy = !records.is_empty() || self.poll_error.is_some();
             self.busy_until = is_busy.then(|| cx.now().plus_millis(self.work_ms));
             self.records.extend(records);
         }
@@ -46,7 +46,7 @@ impl Process for Worker {
     }
 }
 
-/// A member that gets one record a poll, of twelve that are there.
+/// Produces twelve records and starts a member that polls one at a time.
 fn start(more: &[(&str, &str)], work_ms: u64) -> (Bench, Pid) {
     let mut bench = Bench::new(1, &Topics::from([("t".to_owned(), vec![1])]), Vec::new());
     let record = |n: i32| ProducerRecord { topic: "t".into(), value: Some(n.to_string().into()), ..Default::default() };
@@ -55,25 +55,25 @@ fn start(more: &[(&str, &str)], work_ms: u64) -> (Bench, Pid) {
     let own = [("group.id", "g"), ("max.poll.records", "1")];
     let mut consumer = ShareConsumer::new(&settings(&[&own[..], more].concat())).unwrap();
     consumer.subscribe(&["t".to_owned()]);
-    let pid = bench.start(Worker { consumer, work_ms, busy_until: None, records: Vec::new(), refused: None });
+    let pid = bench.start(Worker { consumer, work_ms, busy_until: None, records: Vec::new(), poll_error: None });
     (bench, pid)
 }
 
 #[test]
-fn the_coordinator_hears_of_a_member_however_long_it_works() {
+fn heartbeats_continue_during_slow_processing() {
     for work_ms in [7000, 40_000] {
         let (mut bench, pid) = start(&[], work_ms);
         bench.until_ms(60_000);
         let epochs = &bench.broker(1).share_group.epochs;
-        let silence = epochs.windows(2).map(|pair| pair[1].0 - pair[0].0).max();
-        assert!(silence <= Some(5050) && epochs.len() > 11, "{work_ms} ms: {epochs:?}");
+        let max_gap = epochs.windows(2).map(|pair| pair[1].0 - pair[0].0).max();
+        assert!(max_gap <= Some(5050) && epochs.len() > 11, "{work_ms} ms: {epochs:?}");
         assert!(epochs[1..].iter().all(|(_, epoch)| *epoch == 1), "{work_ms} ms: {epochs:?}");
         assert_eq!(bench.tool::<Worker>(pid).records.len() as u64, 60_000_u64.div_ceil(work_ms));
     }
 }
 
 #[test]
-fn who_works_for_longer_than_a_poll_may_take_leaves_and_comes_back() {
+fn member_leaves_after_max_poll_interval_and_rejoins() {
     let (mut bench, pid) = start(&[("max.poll.interval.ms", "10000")], 12_000);
     bench.until_ms(13_000);
     let epochs: Vec<(u64, i32)> = bench.broker(1).share_group.epochs.clone();
@@ -84,11 +84,11 @@ fn who_works_for_longer_than_a_poll_may_take_leaves_and_comes_back() {
 }
 
 #[test]
-fn who_has_to_say_what_became_of_records_gets_no_others_before() {
+fn explicit_mode_requires_acknowledgement_before_the_next_poll() {
     for (mode, count) in [("implicit", 12), ("explicit", 1)] {
         let (mut bench, pid) = start(&[("share.acknowledgement.mode", mode)], 1000);
         bench.until_ms(20_000);
         let worker = bench.tool::<Worker>(pid);
-        assert_eq!((worker.records.len(), worker.refused.is_some()), (count, count == 1), "{:?}", worker.refused);
+        assert_eq!((worker.records.len(), worker.poll_error.is_some()), (count, count == 1), "{:?}", worker.poll_error);
     }
 }

@@ -1,5 +1,4 @@
-//! A broker that answers from a table. Serves the tests; invariant: what the script does not name is answered as a
-//! healthy broker would, from its own small logs.
+//! A scripted broker for tests. It responds like a healthy broker, from in-memory logs, unless an override applies.
 
 use super::group::FakeGroup;
 use super::share::FakeShareGroup;
@@ -23,22 +22,22 @@ use std::{any::Any, collections::BTreeMap};
 /// Topics: the leader of each partition.
 pub(crate) type Topics = BTreeMap<String, Vec<i32>>;
 
-/// What to do with the n-th request (from 0) of an API instead of answering it.
+/// A change to the broker's behavior. Variants with an API key apply to that API's nth request, counting from 0.
 #[derive(Clone, Debug)]
 pub(crate) enum Override {
-    /// Answer with this error in the place of the partition's, topic's or the response's.
+    /// Respond with this error at the partition, topic or top level.
     Error(ApiKey, u32, ErrorCode),
     /// Close the connection.
     Close(ApiKey, u32),
-    /// The topic is not known before so many metadata requests.
+    /// Report topics as unknown for this many Metadata requests.
     TopicAfter(u32),
-    /// No answer at all.
+    /// Send no response.
     Nothing(ApiKey, u32),
     /// The level of the feature `transaction.version`.
     TransactionVersion(i16),
-    /// It is a controller.
+    /// Advertise a controller's APIs.
     Controller,
-    /// A bit of each last record is another one when it is read.
+    /// Flip one bit in the last record of each fetched partition.
     Damaged,
 }
 
@@ -47,20 +46,20 @@ pub(crate) struct FakeBroker {
     id: i32,
     brokers: i32,
     topics: Topics,
-    say: Vec<Override>,
+    overrides: Vec<Override>,
     counts: BTreeMap<i16, u32>,
-    /// Batches by topic and partition, stamped.
+    /// The batches of each partition, with offsets assigned.
     pub(crate) logs: BTreeMap<(String, i32), Vec<Bytes>>,
     pub(crate) log_starts: BTreeMap<(String, i32), i64>,
     /// Names and versions of the requests, in order.
     pub(crate) seen: Vec<String>,
-    /// When members were heard of, in milliseconds.
+    /// The arrival times of heartbeats.
     pub(crate) heartbeats_ms: Vec<u64>,
     pub(crate) group: FakeGroup,
     pub(crate) share_group: FakeShareGroup,
     pub(crate) transactions: FakeTransactions,
     held_fetches: Vec<(Time, ConnectionId, Request)>,
-    /// Requests behind held fetches of their connections: answers keep the order.
+    /// Requests queued behind a delayed fetch on the same connection, to keep responses in order.
     queued: Vec<(ConnectionId, Request)>,
 }
 
@@ -69,12 +68,12 @@ pub(crate) fn topic_id(name: &str) -> Uuid {
 }
 
 impl FakeBroker {
-    pub(crate) fn new(id: i32, brokers: i32, topics: Topics, say: Vec<Override>) -> FakeBroker {
+    pub(crate) fn new(id: i32, brokers: i32, topics: Topics, overrides: Vec<Override>) -> FakeBroker {
         FakeBroker {
             id,
             brokers,
             topics,
-            say,
+            overrides,
             counts: BTreeMap::new(),
             logs: BTreeMap::new(),
             log_starts: BTreeMap::new(),
@@ -105,7 +104,7 @@ impl FakeBroker {
         self.topics.keys().find(|t| topic_id(t) == id).map_or(name.to_owned(), Clone::clone)
     }
 
-    fn answer(&mut self, cx: &mut Context<'_>, connection: ConnectionId, request: Request) {
+    fn handle_request(&mut self, cx: &mut Context<'_>, connection: ConnectionId, request: Request) {
         if self.held_fetches.iter().any(|(_, held, _)| *held == connection) {
             return self.queued.push((connection, request));
         }
@@ -118,8 +117,8 @@ impl FakeBroker {
             self.heartbeats_ms.push(cx.now().as_millis());
         }
         let mut error = ErrorCode::None;
-        for say in self.say.clone() {
-            match say {
+        for rule in self.overrides.clone() {
+            match rule {
                 Override::Nothing(api, at) if api == key && at == n => return,
                 Override::Close(api, at) if api == key && at == n => return cx.close(connection),
                 Override::Error(api, at, code) if api == key && at == n => error = code,
@@ -131,9 +130,9 @@ impl FakeBroker {
             return;
         }
         let response = self.respond(&request, error, n).or_else(|| {
-            let lent = self.logs.get(&("t".to_owned(), 0)).into_iter().flatten().flatten().copied().collect();
+            let log_bytes = self.logs.get(&("t".to_owned(), 0)).into_iter().flatten().flatten().copied().collect();
             let end = self.end("t", 0);
-            self.share_group.respond(cx.now().as_millis(), &request.body, lent, end)
+            self.share_group.respond(cx.now().as_millis(), &request.body, log_bytes, end)
         });
         if let Some(response) = response {
             let frame = encode_response(request.version, request.correlation_id, &response).unwrap();
@@ -169,13 +168,13 @@ impl FakeBroker {
     }
 
     fn api_versions(&self) -> ApiVersionsResponse {
-        let is_controller = self.say.iter().any(|say| matches!(say, Override::Controller));
+        let is_controller = self.overrides.iter().any(|rule| matches!(rule, Override::Controller));
         let role = if is_controller { api::Role::Controller } else { api::Role::Broker };
         let keys = api::advertised(role)
             .map(|(key, min, max)| ApiVersion::default().with_api_key(key).with_min_version(min).with_max_version(max));
         let coordinator = [(24, 5), (25, 4), (26, 5), (28, 5)]
             .map(|(key, max)| ApiVersion::default().with_api_key(key).with_max_version(max));
-        let levels = self.say.iter().filter_map(|say| match say {
+        let levels = self.overrides.iter().filter_map(|rule| match rule {
             Override::TransactionVersion(level) => Some(*level),
             _ => None,
         });
@@ -190,7 +189,7 @@ impl FakeBroker {
     }
 
     fn metadata(&self, body: &MetadataRequest, error: ErrorCode, n: u32) -> MetadataResponse {
-        let hidden = self.say.iter().any(|s| matches!(s, Override::TopicAfter(after) if n < *after));
+        let hidden = self.overrides.iter().any(|s| matches!(s, Override::TopicAfter(after) if n < *after));
         let all = || self.topics.keys().cloned().collect::<Vec<_>>();
         let names = body
             .topics
@@ -270,7 +269,7 @@ impl FakeBroker {
     }
 
     fn fetch(&mut self, body: &FetchRequest, error: ErrorCode) -> FetchResponse {
-        let is_damaged = self.say.iter().any(|say| matches!(say, Override::Damaged));
+        let is_damaged = self.overrides.iter().any(|rule| matches!(rule, Override::Damaged));
         let topics = body.topics.iter().map(|topic| {
             let name = self.name_of(topic.topic_id, topic.topic.as_str());
             let partitions = topic.partitions.iter().map(|p| {
@@ -280,7 +279,7 @@ impl FakeBroker {
                 let batches = self.logs.get(&key).cloned().unwrap_or_default();
                 let wanted = batches.iter().filter(|b| BatchHeader::parse(b).unwrap().last_offset() >= p.fetch_offset);
                 let mut records: Vec<u8> = wanted.flat_map(|b| b.to_vec()).collect();
-                // Behind the value stands the number of headers.
+                // The last byte is the header count, so the byte before it belongs to the value.
                 if let (Some(at), true) = (records.len().checked_sub(2), is_damaged) {
                     records[at] ^= 1;
                 }
@@ -347,7 +346,7 @@ impl FakeBroker {
             }
         }
         for (connection, request) in std::mem::take(&mut self.queued) {
-            self.answer(cx, connection, request);
+            self.handle_request(cx, connection, request);
         }
     }
 }
@@ -361,7 +360,7 @@ impl Process for FakeBroker {
             Input::Start => cx.listen(9091 + u16::try_from(self.id).unwrap()),
             Input::Frame { connection, frame } => {
                 let request = decode_request(&frame).unwrap();
-                self.answer(cx, connection, request);
+                self.handle_request(cx, connection, request);
                 self.release_fetches(cx);
             }
             _ => self.release_fetches(cx),

@@ -1,4 +1,4 @@
-//! Answers about the cluster. Serves the scripted broker; invariant: they are made from its table of topics.
+//! The scripted broker's responses to admin requests.
 
 use super::broker::{Topics, topic_id};
 use ottla_wire::{
@@ -25,7 +25,7 @@ pub(super) fn create(body: &CreateTopicsRequest, error: ErrorCode) -> CreateTopi
     CreateTopicsResponse::default().with_topics(topics.collect())
 }
 
-/// One topic a page.
+/// Describes one topic per page.
 pub(super) fn describe(topics: &Topics, body: &DescribeTopicPartitionsRequest) -> DescribeTopicPartitionsResponse {
     let Some(first) = body.topics.first() else { return DescribeTopicPartitionsResponse::default() };
     let name = first.name.as_str();
@@ -61,7 +61,7 @@ pub(super) fn cluster(brokers: i32) -> DescribeClusterResponse {
         .with_brokers(brokers.collect())
 }
 
-/// One setting, which says who answered.
+/// Returns a single setting whose value is the responding broker's ID.
 pub(super) fn configs(id: i32, body: &DescribeConfigsRequest) -> DescribeConfigsResponse {
     let results = body.resources.iter().map(|resource| {
         let value = Some(str_bytes(&id.to_string()));

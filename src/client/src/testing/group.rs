@@ -1,5 +1,4 @@
-//! A group coordinator for one member. Serves the scripted broker; invariant: joins end at once, with the member as
-//! leader.
+//! The scripted broker's group coordinator. It supports one member, which joins immediately and becomes the leader.
 
 use super::broker::topic_id;
 use bytes::Bytes;
@@ -26,7 +25,7 @@ pub(crate) struct FakeGroup {
     pub(crate) generation: i32,
     pub(crate) committed: BTreeMap<(String, i32), i64>,
     pub(crate) left: u32,
-    /// The heartbeats of the consumer protocol.
+    /// The ConsumerGroupHeartbeat requests received.
     pub(crate) beats: Vec<ConsumerGroupHeartbeatRequest>,
     assignment: Bytes,
 }
@@ -99,7 +98,7 @@ impl FakeGroup {
         })
     }
 
-    /// Who joins gets both partitions of `t`.
+    /// Assigns both partitions of `t` to a joining member.
     fn beat(&mut self, body: &ConsumerGroupHeartbeatRequest, code: i16) -> ConsumerGroupHeartbeatResponse {
         self.beats.push(body.clone());
         if code != 0 {

@@ -1,5 +1,4 @@
-//! A world with scripted brokers and one client, for the tests of this crate; invariant: the client is driven exactly as
-//! a tool drives it.
+//! A test harness with scripted brokers. It drives clients the same way the tools do.
 
 mod broker;
 mod cluster;
@@ -21,7 +20,7 @@ pub(crate) struct Bench {
     pub(crate) laptop: HostId,
 }
 
-/// A process for a host, without streams.
+/// The spawn spec for a process on `host`, with null standard streams.
 pub(crate) fn spec(process: impl Process + 'static, host: HostId) -> SpawnSpec {
     SpawnSpec {
         process: Box::new(process),
@@ -41,16 +40,16 @@ pub(crate) fn settings(pairs: &[(&str, &str)]) -> BTreeMap<String, String> {
 }
 
 impl Bench {
-    /// Brokers that know these topics; `say` is the script of broker 1.
-    pub(crate) fn new(brokers: i32, topics: &Topics, say: Vec<Override>) -> Bench {
+    /// Starts brokers that host these topics. `overrides` applies to broker 1.
+    pub(crate) fn new(brokers: i32, topics: &Topics, overrides: Vec<Override>) -> Bench {
         let mut world = World::new(WorldConfig::default());
         let mut pids = Vec::new();
         for id in 1..=brokers {
             let host = world.add_host(&format!("broker-{id}"));
             let port = 9091 + u16::try_from(id).unwrap();
             world.assign_port(port, host);
-            let say = if id == 1 { say.clone() } else { Vec::new() };
-            pids.push(world.spawn(spec(FakeBroker::new(id, brokers, topics.clone(), say), host)));
+            let overrides = if id == 1 { overrides.clone() } else { Vec::new() };
+            pids.push(world.spawn(spec(FakeBroker::new(id, brokers, topics.clone(), overrides), host)));
         }
         let laptop = world.add_host("laptop");
         Bench { world, brokers: pids, laptop }

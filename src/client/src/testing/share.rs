@@ -1,5 +1,5 @@
-//! The coordinator of a share group with one member, and a leader that lends it all of `t-0` at once. Serves the scripted broker;
-//! invariant: nothing is lent twice.
+//! The scripted broker's share group support. The single member acquires all of `t-0` in its first fetch, and records are never
+//! redelivered.
 
 use super::broker::topic_id;
 use bytes::Bytes;
@@ -14,11 +14,11 @@ use ottla_wire::{
 pub(crate) struct FakeShareGroup {
     /// The member epochs of the heartbeats, with the time in milliseconds.
     pub(crate) epochs: Vec<(u64, i32)>,
-    has_lent: bool,
+    has_delivered: bool,
 }
 
 impl FakeShareGroup {
-    /// Answers with these records, which end before `end`.
+    /// Handles a share group request. `records` is the partition's log, and `end` is its end offset.
     pub(crate) fn respond(
         &mut self,
         now_ms: u64,
@@ -39,7 +39,7 @@ impl FakeShareGroup {
             }
             RequestKind::ShareFetch(_) => {
                 let mut data = PartitionData::default().with_records(Some(Bytes::new()));
-                if !std::mem::replace(&mut self.has_lent, true) {
+                if !std::mem::replace(&mut self.has_delivered, true) {
                     let all = AcquiredRecords::default().with_last_offset(end - 1).with_delivery_count(1);
                     data = data.with_records(Some(records.into())).with_acquired_records(vec![all]);
                 }

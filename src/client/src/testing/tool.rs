@@ -1,4 +1,4 @@
-//! Tools around the clients. Serves the tests; invariant: each keeps what its client said, with the time.
+//! Test processes that drive a client and record its events and log lines with timestamps.
 
 use crate::{
     Admin, AdminEvent, AdminRequest, AdminResponse, Consumer, ConsumerEvent, ConsumerRecord, JavaError, LogLine,
@@ -7,7 +7,7 @@ use crate::{
 use ottla_world::{Context, Input, Process, Time};
 use std::any::Any;
 
-/// Sends records at given moments.
+/// Sends records at scheduled times.
 #[derive(Clone, Debug)]
 pub(crate) struct ProducerTool {
     pub(crate) producer: Producer,
@@ -60,12 +60,12 @@ impl Process for ProducerTool {
     }
 }
 
-/// Reads all it can, and may work on what each poll gave it.
+/// Consumes all available records, and spends `work_ms` processing the result of each poll.
 #[derive(Clone, Debug)]
 pub(crate) struct ConsumerTool {
     pub(crate) consumer: Consumer,
     pub(crate) work_ms: u64,
-    /// It works until then.
+    /// When the current processing ends.
     busy_until: Option<Time>,
     pub(crate) close_at_ms: Option<u64>,
     pub(crate) records: Vec<(u64, ConsumerRecord)>,
@@ -133,7 +133,7 @@ impl Process for ConsumerTool {
     }
 }
 
-/// Asks questions at the start.
+/// Sends its admin requests at startup.
 #[derive(Clone, Debug)]
 pub(crate) struct AdminTool {
     pub(crate) admin: Admin,
@@ -148,7 +148,7 @@ impl AdminTool {
         AdminTool { admin, requests, events: Vec::new(), log: Vec::new() }
     }
 
-    /// The answer to the n-th question.
+    /// The result of the nth call.
     pub(crate) fn answer(&self, n: u64) -> &Result<AdminResponse, JavaError> {
         &self.events.iter().find(|(_, event)| event.call.0 == n).unwrap().1.result
     }

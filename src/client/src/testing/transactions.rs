@@ -1,5 +1,5 @@
-//! A transaction coordinator for one producer. Serves the scripted broker; invariant: every transaction of the newer
-//! protocol ends with the next epoch, as KIP-890 wants it.
+//! The scripted broker's transaction coordinator, for one producer. Under the KIP-890 protocol, each transaction ends with an
+//! epoch bump.
 
 use ottla_wire::{
     ErrorCode, ProducerId, RequestKind, ResponseKind,
@@ -14,7 +14,7 @@ const PRODUCER_ID: ProducerId = ProducerId(4000);
 #[derive(Clone, Debug, Default)]
 pub(crate) struct FakeTransactions {
     epoch: i16,
-    /// What happened: `commit epoch 1`, `offsets 5 epoch 1`, …
+    /// A log of operations, such as `commit epoch 1` and `offset 5 epoch 1`.
     pub(crate) events: Vec<String>,
 }
 

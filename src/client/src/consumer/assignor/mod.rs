@@ -1,5 +1,5 @@
-//! Who reads what: the assignors that the leader of a classic group runs. Serves the coordinator client; invariant: the
-//! same members and partitions give the same assignment as Kafka's own assignors.
+//! The partition assignors that the leader of a classic group runs. Given the same members and partitions, they produce the
+//! same assignment as Kafka's.
 
 mod range;
 mod round_robin;
@@ -13,14 +13,14 @@ use std::collections::BTreeMap;
 /// Partitions of each member.
 pub(crate) type Assignment = BTreeMap<String, Vec<TopicPartition>>;
 
-/// What a member said when it joined.
+/// The subscription that a member sent in JoinGroup.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct MemberSubscription {
     pub(crate) instance_id: Option<String>,
     pub(crate) topics: Vec<String>,
-    /// What it had before.
+    /// The partitions that the member owned before the rebalance.
     pub(crate) owned: Vec<TopicPartition>,
-    /// In which generation it had that; -1 if unknown.
+    /// The generation in which it owned them, or -1 if unknown.
     pub(crate) generation: i32,
 }
 
@@ -41,14 +41,14 @@ impl Assignor {
         (Assignor::CooperativeSticky, "cooperative-sticky", "CooperativeStickyAssignor"),
     ];
 
-    /// The assignor of a class name.
-    pub(crate) fn of_class(class: &str) -> Option<Assignor> {
+    /// Looks up an assignor by its Java class name.
+    pub(crate) fn from_class_name(class: &str) -> Option<Assignor> {
         let name = class.strip_prefix("org.apache.kafka.clients.consumer.")?;
         Assignor::ALL.into_iter().find(|(_, _, class)| *class == name).map(|(assignor, _, _)| assignor)
     }
 
-    /// The assignor of a protocol name.
-    pub(crate) fn of_name(name: &str) -> Option<Assignor> {
+    /// Looks up an assignor by its protocol name.
+    pub(crate) fn from_protocol_name(name: &str) -> Option<Assignor> {
         Assignor::ALL.into_iter().find(|(_, n, _)| *n == name).map(|(assignor, _, _)| assignor)
     }
 
@@ -57,12 +57,12 @@ impl Assignor {
         Assignor::ALL.into_iter().find(|(a, _, _)| *a == self).map_or("", |(_, name, _)| name)
     }
 
-    /// Whether members keep reading what they keep (KIP-429).
+    /// Whether the assignor supports cooperative rebalancing (KIP-429).
     pub(crate) fn is_cooperative(self) -> bool {
         self == Assignor::CooperativeSticky
     }
 
-    /// The partitions of each member. `partitions` counts those of each topic; topics without are left out.
+    /// Assigns partitions to members. `partitions` has each topic's partition count; topics missing from it are skipped.
     pub(crate) fn assign(
         self,
         partitions: &BTreeMap<String, i32>,
@@ -89,7 +89,7 @@ fn sorted_members(members: &BTreeMap<String, MemberSubscription>) -> Vec<&String
     ids
 }
 
-/// Takes away what somebody else still owns: it is handed over in the next rebalance
+/// Removes partitions that another member still owns. They move in the next rebalance
 /// (`CooperativeStickyAssignor.adjustAssignment`).
 fn withhold(mut assignment: Assignment, owned: &Assignment) -> Assignment {
     let owners: BTreeMap<&TopicPartition, &String> =

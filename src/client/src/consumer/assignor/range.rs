@@ -1,5 +1,5 @@
-//! The range assignor: each topic for itself, contiguous ranges. Serves the leader of a group; invariant: the first n mod m
-//! of the sorted members get one partition more (`RangeAssignor`, without racks).
+//! Kafka's `RangeAssignor`, without rack awareness. Splits each topic into contiguous ranges. With n partitions and m
+//! subscribers, the first n mod m subscribers get one extra partition.
 
 use super::{Assignment, MemberSubscription, sorted_members};
 use crate::TopicPartition;

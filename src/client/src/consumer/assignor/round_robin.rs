@@ -1,5 +1,4 @@
-//! The round-robin assignor: all partitions dealt out in a circle. Serves the leader of a group; invariant: members that do
-//! not subscribe a topic are skipped for it (`RoundRobinAssignor`).
+//! Kafka's `RoundRobinAssignor`. Assigns partitions to members in turn, skipping members that are not subscribed to the topic.
 
 use super::{Assignment, MemberSubscription, sorted_members};
 use crate::TopicPartition;

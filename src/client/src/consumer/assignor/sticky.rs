@@ -1,5 +1,5 @@
-//! The sticky assignor: even shares with as few moves as possible. Serves the leader of a group; invariant: with equal
-//! subscriptions no two members differ by more than one partition (`AbstractStickyAssignor`, without racks).
+//! Kafka's `AbstractStickyAssignor`, without rack awareness. Balances the assignment while moving as few partitions as
+//! possible. With equal subscriptions, members' partition counts differ by at most one.
 
 use super::{Assignment, MemberSubscription};
 use crate::TopicPartition;
@@ -27,8 +27,8 @@ fn all_partitions(partitions: &Counts, topics: &BTreeSet<String>) -> Vec<TopicPa
     known.flat_map(|(topic, count)| (0..*count).map(|p| TopicPartition::new(topic.as_str(), p))).collect()
 }
 
-/// What each member owned and still can have: of those who claim a partition the one with the newest generation; nobody if there are two
-/// (`allSubscriptionsEqual`).
+/// The owned partitions that each member may keep. If several members claim a partition, the highest generation wins; on a tie,
+/// none keeps it (`allSubscriptionsEqual`).
 pub(super) fn valid_owned(partitions: &Counts, members: &Members) -> Assignment {
     let mut claims: BTreeMap<&TopicPartition, (i32, u32)> = BTreeMap::new();
     for member in members.values() {
@@ -52,7 +52,7 @@ pub(super) fn valid_owned(partitions: &Counts, members: &Members) -> Assignment 
     members.iter().map(|(id, m)| (id.clone(), owned(m))).collect()
 }
 
-/// All members want the same topics (`ConstrainedAssignmentBuilder`).
+/// Assigns partitions when all members have the same subscription (`ConstrainedAssignmentBuilder`).
 fn constrained(all: &[TopicPartition], owned: Assignment) -> Assignment {
     let members = owned.len().max(1);
     let (min_quota, extra) = (all.len() / members, all.len() % members);
@@ -83,12 +83,12 @@ fn constrained(all: &[TopicPartition], owned: Assignment) -> Assignment {
     exactly.sort();
     let taken: BTreeSet<TopicPartition> = assignment.values().flatten().cloned().collect();
     let free = all.iter().filter(|p| !taken.contains(p)).cloned();
-    deal(free, &mut assignment, under, exactly.into(), min_quota);
+    assign_round_robin(free, &mut assignment, under, exactly.into(), min_quota);
     assignment
 }
 
-/// Deals partitions in a circle over those below the minimum, then one each to those exactly at it.
-fn deal(
+/// Assigns partitions round-robin to members below the minimum quota, then one each to members exactly at it.
+fn assign_round_robin(
     free: impl Iterator<Item = TopicPartition>,
     assignment: &mut Assignment,
     mut under: Vec<String>,
@@ -113,29 +113,34 @@ fn deal(
     }
 }
 
-/// Members want different topics (`GeneralAssignmentBuilder`).
+/// Assigns partitions when subscriptions differ (`GeneralAssignmentBuilder`).
 fn general(partitions: &Counts, members: &Members, owned: Assignment) -> Assignment {
-    let wants = |id: &String, p: &TopicPartition| members[id].topics.contains(&p.topic);
-    let subscribers = |p: &TopicPartition| members.keys().filter(|id| wants(id, p)).count();
+    let is_subscribed = |id: &String, p: &TopicPartition| members[id].topics.contains(&p.topic);
+    let subscribers = |p: &TopicPartition| members.keys().filter(|id| is_subscribed(id, p)).count();
     let topics: BTreeSet<String> = members.values().flat_map(|m| m.topics.iter().cloned()).collect();
     let mut sorted = all_partitions(partitions, &topics);
     sorted.sort_by_key(|p| (subscribers(p), p.clone()));
     let mut assignment = owned;
     let taken: BTreeSet<TopicPartition> = assignment.values().flatten().cloned().collect();
     for partition in sorted.iter().filter(|p| !taken.contains(p)) {
-        let min = members.keys().filter(|id| wants(id, partition)).min_by_key(|id| (assignment[*id].len(), *id));
+        let min =
+            members.keys().filter(|id| is_subscribed(id, partition)).min_by_key(|id| (assignment[*id].len(), *id));
         if let Some(own) = min.cloned().and_then(|id| assignment.get_mut(&id)) {
             own.push(partition.clone());
         }
     }
     let before = assignment.clone();
-    balance(&mut assignment, &sorted, wants);
+    balance(&mut assignment, &sorted, is_subscribed);
     let had_owners = members.values().any(|m| !m.owned.is_empty());
-    if had_owners && spread(&assignment) >= spread(&before) { before } else { assignment }
+    if had_owners && balance_score(&assignment) >= balance_score(&before) { before } else { assignment }
 }
 
-/// Moves partitions to members that have at least two fewer, until there is nothing to gain.
-fn balance(assignment: &mut Assignment, sorted: &[TopicPartition], wants: impl Fn(&String, &TopicPartition) -> bool) {
+/// Repeatedly moves a partition to a member that has at least two fewer than its owner.
+fn balance(
+    assignment: &mut Assignment,
+    sorted: &[TopicPartition],
+    is_subscribed: impl Fn(&String, &TopicPartition) -> bool,
+) {
     let mut moved = true;
     while moved {
         moved = false;
@@ -144,7 +149,7 @@ fn balance(assignment: &mut Assignment, sorted: &[TopicPartition], wants: impl F
             else {
                 continue;
             };
-            let eligible = assignment.iter().filter(|(id, _)| wants(id, partition));
+            let eligible = assignment.iter().filter(|(id, _)| is_subscribed(id, partition));
             let Some((min, size)) =
                 eligible.map(|(id, own)| (id.clone(), own.len())).min_by_key(|(id, n)| (*n, id.clone()))
             else {
@@ -163,7 +168,7 @@ fn balance(assignment: &mut Assignment, sorted: &[TopicPartition], wants: impl F
 }
 
 /// The sum of the pairwise differences of sizes: smaller is more even.
-fn spread(assignment: &Assignment) -> u64 {
+fn balance_score(assignment: &Assignment) -> u64 {
     let sizes: Vec<u64> = assignment.values().map(|own| own.len() as u64).collect();
     let pairs = sizes.iter().enumerate().flat_map(|(i, a)| sizes[i + 1..].iter().map(move |b| a.abs_diff(*b)));
     pairs.sum()

@@ -1,4 +1,4 @@
-//! Vectors of Kafka's own unit tests; a, b and c stand for topic1, topic2 and topic3.
+//! Test cases from Kafka's assignor unit tests. a, b and c abbreviate topic1, topic2 and topic3.
 
 use super::*;
 
@@ -24,7 +24,7 @@ fn partition(text: &str) -> TopicPartition {
     TopicPartition::new(&text[..1], text[1..].parse().unwrap())
 }
 
-fn shown(assignment: &Assignment) -> String {
+fn format_assignment(assignment: &Assignment) -> String {
     let member = |(id, own): (&String, &Vec<TopicPartition>)| {
         let own: Vec<String> = own.iter().map(|p| format!("{}{}", p.topic, p.partition)).collect();
         format!("{id} {}", own.join(" "))
@@ -33,7 +33,7 @@ fn shown(assignment: &Assignment) -> String {
 }
 
 #[test]
-fn assignments_are_kafkas() {
+fn assignments_match_kafka() {
     use Assignor::{CooperativeSticky, Range, RoundRobin, Sticky};
     let table: &[(Assignor, &str, &str, &str)] = &[
         (Range, "a3 b3", "c1{ab} c2{ab}", "c1 a0 a1 b0 b1 · c2 a2 b2"),
@@ -56,14 +56,14 @@ fn assignments_are_kafkas() {
             "c1 a0 b1 · c2 b0 a1 · c3 a2 b3 · c4 b2",
         ),
         (Sticky, "a3 b4", "c3{ab}=a2,b3@2 c4{ab}=b2@2", "c3 a2 b3 a0 b1 · c4 b2 a1 b0"),
-        // The newer generation has it; what an older one has alone it keeps.
+        // The newer generation wins a contested partition. The older member keeps its uncontested ones.
         (Sticky, "a4", "c1{a}=a0,a1@2 c2{a}=a1,a2@1", "c1 a0 a1 · c2 a2 a3"),
         (CooperativeSticky, "a3", "c1{a}=a0,a1,a2@1 c2{a}", "c1 a0 a1 · c2 "),
         (CooperativeSticky, "a3", "c1{a}=a0,a1@1 c2{a}=a0,a2@1 c3{a}", "c1 a1 · c2 a2 · c3 a0"),
     ];
     for (assignor, topics, who, expected) in table {
         let partitions = topics.split(' ').map(|t| (t[..1].to_owned(), t[1..].parse().unwrap())).collect();
-        let actual = shown(&assignor.assign(&partitions, &members(who)));
+        let actual = format_assignment(&assignor.assign(&partitions, &members(who)));
         assert_eq!(actual, *expected, "{assignor:?} {topics}; {who}");
     }
 }

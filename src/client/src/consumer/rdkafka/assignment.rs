@@ -35,7 +35,7 @@ pub(super) struct Assigned {
     pub(super) reported_end: Option<i64>,
 }
 
-/// What is remembered of a partition beyond its assignment.
+/// Partition state that outlives the assignment.
 #[derive(Clone, Debug, Default)]
 pub(super) struct KnownPartition {
     pub(super) committed: Option<PartitionOffset>,
@@ -245,7 +245,7 @@ impl RdConsumer {
             if self.assigned.get(partition).is_some_and(|assigned| assigned.progress == Progress::AwaitsOffset(tag)) {
                 self.known.entry(partition.clone()).or_default().committed = Some(offset.clone());
                 if let Some(epoch) = offset.leader_epoch {
-                    self.core.network.metadata.saw_epoch(partition, epoch);
+                    self.core.network.metadata.update_last_seen_epoch(partition, epoch);
                 }
                 self.start_at(offset);
             }

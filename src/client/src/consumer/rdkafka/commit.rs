@@ -11,7 +11,7 @@ use std::collections::VecDeque;
 /// How often librdkafka retries a commit that the coordinator rejected with a retriable error.
 const MAX_RETRIES: u8 = 2;
 
-/// Who started a commit.
+/// How a commit was started.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Origin {
     Automatic,
@@ -191,15 +191,15 @@ impl RdConsumer {
     pub(super) fn handle_commit(&mut self, cx: &mut Context<'_>, mut commit: PendingCommit, outcome: &Outcome) {
         commit.not_before = cx.now().plus_millis(self.core.config.retry.initial_ms);
         let error = if let Some(ResponseKind::OffsetCommit(response)) = response_of(outcome) {
-            self.core.coordinator_answered();
+            self.core.reset_coordinator_backoff();
             record_errors(&mut commit.offsets, response)
         } else {
-            self.core.coordinator_lost(cx, true);
+            self.core.mark_coordinator_unknown(cx, true);
             ErrorCode::CoordinatorNotAvailable
         };
         let is_retried = match error {
             error if Consumer::is_lost_coordinator(error) => {
-                self.core.coordinator_lost(cx, false);
+                self.core.mark_coordinator_unknown(cx, false);
                 commit.deadline > cx.now()
             }
             ErrorCode::StaleMemberEpoch => commit.origin == Origin::Automatic && commit.deadline > cx.now(),

@@ -181,9 +181,9 @@ impl RdConsumer {
 
     fn advance_classic_protocol(&mut self, cx: &mut Context<'_>, may_rebalance: bool) {
         self.core.coordinator.poll_deadline = Time::MAX;
-        self.core.beat(cx);
+        self.core.poll_heartbeat(cx);
         if self.core.coordinator.join_in_flight {
-            return self.core.advance_leading(cx);
+            return self.core.maybe_perform_assignment(cx);
         }
         if !may_rebalance || !self.core.rejoin_needed() {
             return;
@@ -255,7 +255,9 @@ impl RdConsumer {
             (Some(ResponseKind::JoinGroup(response)), _) => response.error_code,
             (Some(ResponseKind::SyncGroup(response)), _) => response.error_code,
             (Some(ResponseKind::Heartbeat(response)), _) => response.error_code,
-            (Some(ResponseKind::ConsumerGroupHeartbeat(response)), PendingRequest::Beat(_)) => response.error_code,
+            (Some(ResponseKind::ConsumerGroupHeartbeat(response)), PendingRequest::ConsumerHeartbeat(_)) => {
+                response.error_code
+            }
             _ => return self.core.handle_response(cx, request, outcome),
         };
         let error = ErrorCode::from_code(code);
@@ -294,9 +296,9 @@ impl RdConsumer {
 
     /// Ignores the responses to a join that is under way.
     pub(super) fn abandon_join(&mut self) {
-        self.core.asked.retain(|_, request| !matches!(request, PendingRequest::Join | PendingRequest::Sync(_)));
+        self.core.requested.retain(|_, request| !matches!(request, PendingRequest::Join | PendingRequest::Sync(_)));
         self.core.coordinator.join_in_flight = false;
-        self.core.coordinator.leading = None;
+        self.core.coordinator.pending_assignment = None;
     }
 
     /// The first check of `max.poll.interval.ms` that fails unless the application polls before.
@@ -338,6 +340,6 @@ impl RdConsumer {
         self.warnings.push(RdWarning::SessionTimedOut { after_ms, coordinator });
         self.core.coordinator.reset("session timed out", true);
         // The heartbeats stop here, so they cannot replace a connection that has gone silent.
-        self.core.coordinator_lost(cx, false);
+        self.core.mark_coordinator_unknown(cx, false);
     }
 }

@@ -205,16 +205,16 @@ impl RdConsumer {
             self.core.reconnects.clear();
             if !self.is_closing() {
                 self.request_start_offsets(cx);
-                self.core.ask_offsets(cx);
+                self.core.reset_and_validate_positions(cx);
             }
             if !self.is_closing() && self.group.callbacks.is_empty() {
                 self.core.send_fetches(cx, &self.paused);
             }
-            let Consumer { mailbox, network, .. } = &mut self.core;
-            mailbox.poll(cx, network);
+            let Consumer { request_queue, network, .. } = &mut self.core;
+            request_queue.poll(cx, network);
             network.poll(cx);
-            mailbox.poll(cx, network);
-            if !mailbox.has_ended() && !network.has_completions() {
+            request_queue.poll(cx, network);
+            if !request_queue.has_completed_requests() && !network.has_completions() {
                 network.poll(cx);
                 return self.schedule_wakeup(cx.now());
             }
@@ -237,8 +237,8 @@ impl RdConsumer {
         versions: (i16, i16),
         request: Request,
     ) -> u64 {
-        let Consumer { mailbox, network, config, .. } = &mut self.core;
-        let tag = mailbox.send(cx, network, node, body, versions, config.request_timeout_ms);
+        let Consumer { request_queue, network, config, .. } = &mut self.core;
+        let tag = request_queue.send(cx, network, node, body, versions, config.request_timeout_ms);
         self.requests.insert(tag, request);
         tag
     }
@@ -253,12 +253,12 @@ impl RdConsumer {
     }
 
     fn handle_responses(&mut self, cx: &mut Context<'_>) {
-        for Completion { tag, outcome, .. } in self.core.mailbox.take(&mut self.core.network) {
+        for Completion { tag, outcome, .. } in self.core.request_queue.take(&mut self.core.network) {
             match self.requests.remove(&tag) {
                 Some(Request::Commit(commit)) => self.handle_commit(cx, commit, &outcome),
                 Some(Request::StartOffsets) => self.handle_start_offsets(cx, tag, &outcome),
                 Some(Request::Query) => self.handle_query(cx, tag, &outcome),
-                None => match self.core.asked.remove(&tag) {
+                None => match self.core.requested.remove(&tag) {
                     Some(PendingRequest::Fetch(broker, from)) => self.handle_fetch(cx, broker, &from, &outcome),
                     Some(request) => self.handle_group_response(cx, request, &outcome),
                     None => {}

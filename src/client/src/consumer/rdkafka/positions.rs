@@ -1,4 +1,4 @@
-//! What an owner needs to follow kafka-python, which commits positions instead of stored offsets and needs no group.
+//! Support for emulating kafka-python, which commits positions instead of stored offsets and does not require a group.
 
 use super::{CommitResult, PartitionOffset, RdConsumer};
 use crate::TopicPartition;

@@ -25,7 +25,7 @@ pub(super) struct Query {
 
 #[derive(Clone, Debug)]
 struct Row {
-    /// The question, and then the answer.
+    /// The requested partition and timestamp, replaced by the result when it arrives.
     value: PartitionOffset,
     /// The tag of its request in flight.
     tag: Option<u64>,
@@ -137,13 +137,13 @@ impl RdConsumer {
         outcome: &Outcome,
     ) -> Result<Vec<PartitionOffset>, RdError> {
         let Some(ResponseKind::OffsetFetch(response)) = response_of(outcome) else {
-            self.core.coordinator_lost(cx, true);
+            self.core.mark_coordinator_unknown(cx, true);
             return Ok(Vec::new());
         };
-        self.core.coordinator_answered();
+        self.core.reset_coordinator_backoff();
         let Some(group) = response.groups.first() else { return Ok(Vec::new()) };
         match ErrorCode::from_code(group.error_code) {
-            error if Consumer::is_lost_coordinator(error) => self.core.coordinator_lost(cx, false),
+            error if Consumer::is_lost_coordinator(error) => self.core.mark_coordinator_unknown(cx, false),
             ErrorCode::None | ErrorCode::CoordinatorLoadInProgress | ErrorCode::StaleMemberEpoch => {}
             error => return Err(RdError::Broker(error)),
         }

@@ -59,7 +59,7 @@ impl RdConsumer {
                 continue;
             }
             let (mut records, from) = (Vec::new(), fetched.offset);
-            let has_more = self.core.hand_out(cx, &mut fetched, (wanted - count) as u64, &mut records);
+            let has_more = self.core.drain_records(cx, &mut fetched, (wanted - count) as u64, &mut records);
             let after_records = records.last().map_or(from, |record| record.offset + 1);
             count += records.len();
             self.queue.extend(records.into_iter().map(|record| Queued::Message(RdMessage::Record(record))));
@@ -146,7 +146,7 @@ impl RdConsumer {
 
     /// Buffers a fetch response, and handles its errors without waiting for a poll.
     pub(super) fn handle_fetch(&mut self, cx: &mut Context<'_>, broker: i32, from: &[FetchFrom], outcome: &Outcome) {
-        self.core.fetched(cx, broker, from, outcome);
+        self.core.handle_fetch_response(cx, broker, from, outcome);
         if let Some(ResponseKind::Fetch(response)) = response_of(outcome) {
             self.note_log_ends(broker, from, response);
         }

@@ -1,6 +1,5 @@
-//! The application's side of transactions. Serves whoever embeds a producer; invariant: calls and sends take effect in
-//! the order they were made, and each call is answered by exactly one event, `max.block.ms` after its beginning at the
-//! latest (`KafkaProducer.initTransactions` and its kin).
+//! The producer's transactional API (`KafkaProducer.initTransactions` and related methods). Calls and sends take effect in
+//! order. Each call completes with exactly one event, within `max.block.ms` of starting.
 
 use super::request::{Offsets, RequestType};
 use super::{Transaction, TransactionState};
@@ -10,7 +9,7 @@ use crate::producer::{Producer, SendId, State};
 use crate::{ConsumerGroupMetadata, JavaError};
 use ottla_world::{Context, Time};
 
-/// A method of transactions.
+/// A transactional method of the producer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TransactionCall {
     /// [`Producer::begin_transaction`].
@@ -37,7 +36,7 @@ impl TransactionCall {
         }
     }
 
-    /// What Java says when it took longer than `max.block.ms`.
+    /// Java's error message when the call exceeds `max.block.ms`.
     const fn timeout_text(self) -> &'static str {
         match self {
             TransactionCall::Begin => "",
@@ -61,16 +60,16 @@ impl TransactionCall {
     }
 }
 
-/// The end of such a call.
+/// The result of a transactional call.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TransactionEvent {
-    /// Which call.
+    /// The method that was called.
     pub call: TransactionCall,
-    /// What it returned, or the exception it threw. After a time-out the same call has to be made again.
+    /// The result or exception. After a timeout, the same call must be retried.
     pub result: Result<(), JavaError>,
 }
 
-/// A call that changes the state; after a time-out it stays, and no other one may be made before it is repeated.
+/// A state-changing call in progress. If it times out, it must be retried before any other call is allowed.
 #[derive(Clone, Debug)]
 pub(super) struct Pending {
     pub(super) number: u64,
@@ -79,7 +78,7 @@ pub(super) struct Pending {
     result: Option<Result<(), JavaError>>,
 }
 
-/// The call that the application waits in.
+/// The call that the application is blocked in.
 #[derive(Clone, Debug)]
 pub(super) struct Awaited {
     number: u64,
@@ -88,10 +87,10 @@ pub(super) struct Awaited {
     since: Time,
 }
 
-/// A call that waits until the sends before it are in their batches and the call before it has ended.
+/// A call that is queued until earlier sends have been appended and the previous call has completed.
 #[derive(Clone, Debug)]
 pub(in crate::producer) struct PlannedCall {
-    /// The first send behind it.
+    /// The ID of the first send after this call.
     pub(in crate::producer) next_send: u64,
     planned: Planned,
 }
@@ -117,15 +116,14 @@ impl Planned {
     }
 }
 
-/// A call that began: its number, and what Java's time-out says it waited for. `None`: it has ended already.
-type Begun = Result<Option<(u64, &'static str)>, JavaError>;
+/// A started call's number and the operation name for its timeout message, or `None` if it completed immediately.
+type StartResult = Result<Option<(u64, &'static str)>, JavaError>;
 
-/// The calls of a transactional producer. Each is answered by one [`TransactionEvent`], in their order. They may be made
-/// one after the other without waiting, as a blocking program would read: `begin_transaction`, `send`, `send`,
-/// `commit_transaction`.
+/// The transactional methods. Each completes with one [`TransactionEvent`], in call order. Calls are queued, so they can be
+/// made back to back as in a blocking program: `begin_transaction`, `send`, `send`, `commit_transaction`.
 impl Producer {
-    /// Gets the producer id of this `transactional.id`: an older producer with the same id is fenced, and what it left
-    /// open is aborted. To be called once, before the first transaction.
+    /// Obtains the producer ID for this `transactional.id`, fencing any earlier producer and aborting its open transaction.
+    /// Call this once, before the first transaction.
     pub fn init_transactions(&mut self, cx: &mut Context<'_>) {
         self.plan(cx, Planned::Init);
     }
@@ -145,26 +143,26 @@ impl Producer {
         self.plan(cx, Planned::SendOffsets(offsets, group.clone()));
     }
 
-    /// Sends what is left and commits. All records of the transaction have their events before the commit has its own.
+    /// Flushes the remaining records and commits. All record events precede the commit's event.
     pub fn commit_transaction(&mut self, cx: &mut Context<'_>) {
         self.plan(cx, Planned::Commit);
     }
 
-    /// Gives up what was not sent and aborts.
+    /// Fails the unsent records and aborts the transaction.
     pub fn abort_transaction(&mut self, cx: &mut Context<'_>) {
         self.plan(cx, Planned::Abort);
     }
 
-    /// The ends of calls since the last time.
+    /// Drains the results of completed transactional calls.
     pub fn take_transaction_events(&mut self) -> Vec<TransactionEvent> {
-        let mut events = std::mem::take(&mut self.refused_calls);
+        let mut events = std::mem::take(&mut self.rejected_calls);
         if let Some(transaction) = &mut self.transaction {
             events.append(&mut transaction.events);
         }
         events
     }
 
-    /// Where the transaction stands; `None` without a `transactional.id`.
+    /// The transaction state, or `None` without a `transactional.id`.
     pub fn transaction_state(&self) -> Option<TransactionState> {
         self.transaction.as_ref().map(|transaction| transaction.state)
     }
@@ -181,7 +179,7 @@ impl Producer {
             || self.planned_calls.front().is_some_and(|call| call.next_send <= send.0)
     }
 
-    /// Begins the calls whose turn has come.
+    /// Starts the queued calls that are no longer blocked.
     pub(in crate::producer) fn begin_calls(&mut self, now: Time) {
         while !self.transaction.as_ref().is_some_and(Transaction::is_awaited) {
             let first_send = self.waiting.front().map_or(u64::MAX, |send| send.id.0);
@@ -198,13 +196,13 @@ impl Producer {
                 (begun, Some(transaction)) => {
                     transaction.events.push(TransactionEvent { call, result: begun.map(|_| ()) });
                 }
-                (begun, None) => self.refused_calls.push(TransactionEvent { call, result: begun.map(|_| ()) }),
+                (begun, None) => self.rejected_calls.push(TransactionEvent { call, result: begun.map(|_| ()) }),
             }
         }
     }
 
-    fn begin_call(&mut self, planned: Planned) -> Begun {
-        let (identity, transaction) = match (&self.identity, &mut self.transaction) {
+    fn begin_call(&mut self, planned: Planned) -> StartResult {
+        let (idempotence, transaction) = match (&self.idempotence, &mut self.transaction) {
             (None, _) => {
                 return Err(JavaError::illegal_state(
                     "Cannot use transactional methods without enabling transactions by setting the transactional.id \
@@ -218,14 +216,14 @@ impl Producer {
                 let text = "Transactional method invoked on a non-transactional producer.";
                 return Err(JavaError::illegal_state(text));
             }
-            (Some(identity), Some(transaction)) => (identity, transaction),
+            (Some(idempotence), Some(transaction)) => (idempotence, transaction),
         };
         match planned {
-            Planned::Init => transaction.begin_init(identity),
-            Planned::Begin => transaction.begin(identity).map(|()| None),
-            Planned::SendOffsets(offsets, group) => transaction.begin_offsets(identity, offsets, group),
-            Planned::Commit => transaction.begin_commit(identity, &self.network.features),
-            Planned::Abort => transaction.begin_abort(identity, &self.network.features),
+            Planned::Init => transaction.begin_init(idempotence),
+            Planned::Begin => transaction.begin(idempotence).map(|()| None),
+            Planned::SendOffsets(offsets, group) => transaction.begin_offsets(idempotence, offsets, group),
+            Planned::Commit => transaction.begin_commit(idempotence, &self.network.features),
+            Planned::Abort => transaction.begin_abort(idempotence, &self.network.features),
         }
     }
 }
@@ -236,27 +234,32 @@ impl Transaction {
         self.next_call
     }
 
-    fn begin(&mut self, identity: &IdempotenceState) -> Result<(), JavaError> {
+    fn begin(&mut self, idempotence: &IdempotenceState) -> Result<(), JavaError> {
         self.check_pending("beginTransaction")?;
-        self.fail_with_error(identity)?;
+        self.fail_with_error(idempotence)?;
         self.transition(TransactionState::InTransaction)
     }
 
-    fn begin_init(&mut self, identity: &IdempotenceState) -> Begun {
-        self.fail_with_error(identity)?;
+    fn begin_init(&mut self, idempotence: &IdempotenceState) -> StartResult {
+        self.fail_with_error(idempotence)?;
         self.cached(TransactionCall::Init, |transaction| {
             transaction.transition(TransactionState::Initializing)?;
-            Ok(transaction.ask_for_call(RequestType::InitProducerId { bumps: false }))
+            Ok(transaction.enqueue_for_call(RequestType::InitProducerId { bumps: false }))
         })
     }
 
-    fn begin_offsets(&mut self, identity: &IdempotenceState, offsets: Offsets, group: ConsumerGroupMetadata) -> Begun {
+    fn begin_offsets(
+        &mut self,
+        idempotence: &IdempotenceState,
+        offsets: Offsets,
+        group: ConsumerGroupMetadata,
+    ) -> StartResult {
         if group.generation_id > 0 && group.member_id.is_empty() {
             let text = format!("Passed in group metadata {group} has generationId > 0 but the member.id is unknown");
             return Err(JavaError::new("java.lang.IllegalArgumentException", text));
         }
         self.check_pending("sendOffsetsToTransaction")?;
-        self.fail_with_error(identity)?;
+        self.fail_with_error(idempotence)?;
         if self.state != TransactionState::InTransaction {
             let state = self.state.name();
             let text = format!("Cannot send offsets if a transaction is not in progress (currentState= {state})");
@@ -268,24 +271,28 @@ impl Transaction {
         if self.is_v2 {
             self.pending_offsets.extend(offsets);
             self.is_started = true;
-            return Ok(self.ask_for_call(RequestType::CommitOffsets { group }));
+            return Ok(self.enqueue_for_call(RequestType::CommitOffsets { group }));
         }
-        Ok(self.ask_for_call(RequestType::AddOffsets { group, offsets }))
+        Ok(self.enqueue_for_call(RequestType::AddOffsets { group, offsets }))
     }
 
-    fn begin_commit(&mut self, identity: &IdempotenceState, features: &Features) -> Begun {
+    fn begin_commit(&mut self, idempotence: &IdempotenceState, features: &Features) -> StartResult {
         self.cached(TransactionCall::Commit, |transaction| {
-            transaction.fail_with_error(identity)?;
+            transaction.fail_with_error(idempotence)?;
             transaction.transition(TransactionState::CommittingTransaction)?;
             Ok(transaction.begin_end(features, true))
         })
     }
 
-    /// Begins an abort, as the application or the closing of the producer wants it.
-    pub(in crate::producer) fn begin_abort(&mut self, identity: &IdempotenceState, features: &Features) -> Begun {
+    /// Starts an abort, either for the application or because the producer is closing.
+    pub(in crate::producer) fn begin_abort(
+        &mut self,
+        idempotence: &IdempotenceState,
+        features: &Features,
+    ) -> StartResult {
         self.cached(TransactionCall::Abort, |transaction| {
             if transaction.state != TransactionState::AbortableError {
-                transaction.fail_with_error(identity)?;
+                transaction.fail_with_error(idempotence)?;
             }
             transaction.transition(TransactionState::AbortingTransaction)?;
             transaction.new_partitions.clear();
@@ -295,27 +302,27 @@ impl Transaction {
 
     fn begin_end(&mut self, features: &Features, commits: bool) -> Option<(u64, &'static str)> {
         let is_v2 = self.is_v2;
-        self.learn_protocol(features, false);
+        self.update_transaction_version(features, false);
         let end = RequestType::EndTransaction { commits, is_v2 };
         if self.needs_bump {
             self.enqueue(end, None);
-            return self.ask_for_call(RequestType::InitProducerId { bumps: true });
+            return self.enqueue_for_call(RequestType::InitProducerId { bumps: true });
         }
-        self.ask_for_call(end)
+        self.enqueue_for_call(end)
     }
 
-    fn ask_for_call(&mut self, ask: RequestType) -> Option<(u64, &'static str)> {
+    fn enqueue_for_call(&mut self, request_type: RequestType) -> Option<(u64, &'static str)> {
         let number = self.number();
-        let operation = ask.operation();
-        self.enqueue(ask, Some(number));
+        let operation = request_type.operation();
+        self.enqueue(request_type, Some(number));
         Some((number, operation))
     }
 
-    /// Begins a call, or finds the one that timed out (`handleCachedTransactionRequestResult`).
-    fn cached(&mut self, call: TransactionCall, begin: impl FnOnce(&mut Transaction) -> Begun) -> Begun {
+    /// Starts a call, or resumes the one that timed out (`handleCachedTransactionRequestResult`).
+    fn cached(&mut self, call: TransactionCall, begin: impl FnOnce(&mut Transaction) -> StartResult) -> StartResult {
         if let Some(pending) = &self.pending {
             if pending.call != call {
-                return Err(pending.refuse(call.name()));
+                return Err(pending.must_retry_error(call.name()));
             }
             return Ok(Some((pending.number, pending.operation)));
         }
@@ -324,12 +331,12 @@ impl Transaction {
         Ok(begun)
     }
 
-    /// Refuses an operation while a call that timed out has not been repeated (`throwIfPendingState`).
+    /// Rejects an operation until a timed-out call has been retried (`throwIfPendingState`).
     pub(super) fn check_pending(&self, operation: &str) -> Result<(), JavaError> {
-        self.pending.as_ref().map_or(Ok(()), |pending| Err(pending.refuse(operation)))
+        self.pending.as_ref().map_or(Ok(()), |pending| Err(pending.must_retry_error(operation)))
     }
 
-    /// The application waits for this call.
+    /// Blocks the application on this call, or completes it if its result is already cached.
     fn wait_for(&mut self, awaited: Awaited) {
         let number = awaited.number;
         self.awaited = Some(awaited);
@@ -344,7 +351,7 @@ impl Transaction {
         self.awaited.is_some()
     }
 
-    /// A call came to its end; the first end counts.
+    /// Completes a call. Only the first result is used.
     pub(super) fn complete(&mut self, number: Option<u64>, result: Result<(), JavaError>) {
         let Some(number) = number else { return };
         if let Some(awaited) = self.awaited.take_if(|awaited| awaited.number == number) {
@@ -355,7 +362,7 @@ impl Transaction {
         }
     }
 
-    /// Ends the wait for a call after `max.block.ms`; when that will be, if it is not yet.
+    /// Times out the awaited call after `max.block.ms`. Returns its deadline if it has not expired yet.
     pub(in crate::producer) fn expire_call(&mut self, now: Time, max_block_ms: u64) -> Option<Time> {
         let until = self.awaited.as_ref()?.since.plus_millis(max_block_ms);
         if until > now {
@@ -370,7 +377,7 @@ impl Transaction {
 }
 
 impl Pending {
-    fn refuse(&self, operation: &str) -> JavaError {
+    fn must_retry_error(&self, operation: &str) -> JavaError {
         JavaError::illegal_state(format!(
             "Cannot attempt operation `{operation}` because the previous call to `{}` timed out and must be retried",
             self.call.name()

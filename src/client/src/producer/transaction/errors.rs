@@ -1,5 +1,5 @@
-//! Errors of transactions. Serves the transaction; invariant: an abortable error lets the application abort and go on, a
-//! fatal one leaves nothing but closing the producer.
+//! Transaction error handling. After an abortable error, the application can abort and continue. After a fatal error, it can
+//! only close the producer.
 
 use super::{Transaction, TransactionState};
 use crate::JavaError;
@@ -9,15 +9,15 @@ use ottla_wire::ErrorCode;
 const KAFKA_EXCEPTION: &str = "org.apache.kafka.common.KafkaException";
 
 impl Transaction {
-    /// The last error, unless it was overcome.
+    /// The last error, until a state transition clears it.
     pub(in crate::producer) fn last_error(&self) -> Option<&JavaError> {
         self.last_error.as_ref()
     }
 
-    /// What every call throws after an error (`maybeFailWithError`).
-    pub(super) fn fail_with_error(&self, identity: &IdempotenceState) -> Result<(), JavaError> {
+    /// Fails if the transaction is in an error state (`maybeFailWithError`).
+    pub(super) fn fail_with_error(&self, idempotence: &IdempotenceState) -> Result<(), JavaError> {
         let Some(last) = self.last_error.as_ref().filter(|_| self.has_error()) else { return Ok(()) };
-        let (producer_id, epoch) = identity.producer.unwrap_or((-1, -1));
+        let (producer_id, epoch) = idempotence.producer.unwrap_or((-1, -1));
         let who = format!("Producer with transactionalId '{}' and (producerId={producer_id}, epoch={epoch})", self.id);
         Err(match last.simple_name() {
             "ProducerFencedException" => {
@@ -38,17 +38,17 @@ impl Transaction {
         })
     }
 
-    /// Enters a state because of what a broker said. A transition that is not allowed is a fatal error.
+    /// Changes state after a broker response. An invalid transition is a fatal error.
     pub(super) fn enter(&mut self, target: TransactionState) {
         match self.transition(target) {
             Ok(()) => {}
-            Err(error) => self.fail_for_good(error),
+            Err(error) => self.transition_to_fatal_error(error),
         }
     }
 
-    /// Enters a state because of a call; an error if it is not allowed, and then nothing changes.
+    /// Changes state for an application call. An invalid transition returns an error and has no effect.
     pub(super) fn transition(&mut self, target: TransactionState) -> Result<(), JavaError> {
-        if !self.state.may_become(target) {
+        if !self.state.can_transition_to(target) {
             let (id, from, to) = (&self.id, self.state.name(), target.name());
             let text = format!("TransactionalId {id}: Invalid transition attempted from state {from} to state {to}");
             return Err(JavaError::illegal_state(text));
@@ -58,8 +58,8 @@ impl Transaction {
         Ok(())
     }
 
-    /// Nothing but closing helps (`transitionToFatalError`).
-    pub(super) fn fail_for_good(&mut self, error: JavaError) {
+    /// Enters the fatal error state (`transitionToFatalError`).
+    pub(super) fn transition_to_fatal_error(&mut self, error: JavaError) {
         self.state = TransactionState::FatalError;
         self.last_error = Some(error.clone());
         if let Some(number) = self.pending.as_ref().map(|pending| pending.number) {
@@ -67,8 +67,8 @@ impl Transaction {
         }
     }
 
-    /// The transaction has to be aborted (`transitionToAbortableError`).
-    pub(super) fn fail_until_abort(&mut self, error: JavaError) {
+    /// Enters the abortable error state, if there is a transaction to abort (`transitionToAbortableError`).
+    pub(super) fn transition_to_abortable_error(&mut self, error: JavaError) {
         let has_nothing_to_abort = matches!(
             self.state,
             TransactionState::AbortingTransaction | TransactionState::Ready | TransactionState::Uninitialized
@@ -82,30 +82,33 @@ impl Transaction {
         }
     }
 
-    /// The epoch has to be raised by asking, since the protocol does not raise it with every transaction.
+    /// Whether the client must request epoch bumps, because the protocol does not bump the epoch after each transaction.
     pub(super) fn wants_client_bump(&self) -> bool {
         self.coordinator_bumps && !self.is_v2
     }
 
-    /// After an abort, the epoch makes sure that nothing of the aborted transaction comes late.
+    /// Whether an abort can bump the epoch, which fences late writes from the aborted transaction.
     pub(super) fn can_abort_safely(&self) -> bool {
         self.coordinator_bumps || self.is_v2
     }
 
-    /// The fate of records that were sent is not known and never will be.
+    /// Fails the transaction because some sent records were never acknowledged and can no longer be retried.
     pub(in crate::producer) fn lost_sequences(&mut self) {
         let text = "The client hasn't received acknowledgment for some previously sent messages and can no longer retry \
                     them. ";
         if self.can_abort_safely() {
             self.needs_bump |= self.wants_client_bump();
             let text = format!("{text}It is safe to abort the transaction and continue.");
-            self.fail_until_abort(JavaError::new(KAFKA_EXCEPTION, text));
+            self.transition_to_abortable_error(JavaError::new(KAFKA_EXCEPTION, text));
         } else {
-            self.fail_for_good(JavaError::new(KAFKA_EXCEPTION, format!("{text}It isn't safe to continue.")));
+            self.transition_to_fatal_error(JavaError::new(
+                KAFKA_EXCEPTION,
+                format!("{text}It isn't safe to continue."),
+            ));
         }
     }
 
-    /// A record or a batch was given up (`maybeTransitionToErrorState`).
+    /// Handles a failed record or batch (`maybeTransitionToErrorState`).
     pub(in crate::producer) fn record_failed(&mut self, error: &JavaError) {
         let is_fatal = matches!(
             error.simple_name(),
@@ -116,7 +119,7 @@ impl Transaction {
                 | "InvalidPidMappingException"
         );
         if is_fatal {
-            return self.fail_for_good(error.clone());
+            return self.transition_to_fatal_error(error.clone());
         }
         let is_abortable = error.is_retriable() || error.is("InvalidTxnStateException");
         let error = if is_abortable {
@@ -126,6 +129,6 @@ impl Transaction {
             error.clone()
         };
         self.needs_bump |= self.wants_client_bump() && !self.is_completing();
-        self.fail_until_abort(error);
+        self.transition_to_abortable_error(error);
     }
 }

@@ -1,5 +1,5 @@
-//! Transactions. Serves a producer with a `transactional.id`; invariant: no record leaves outside a transaction, and
-//! after an error nothing is sent before the application has aborted (Kafka's `TransactionManager`, KIP-98, KIP-890).
+//! Transaction state for a producer with a `transactional.id` (Kafka's `TransactionManager`, KIP-98, KIP-890). Records can be
+//! sent only inside a transaction. After an error, new sends fail until the application aborts.
 
 mod calls;
 mod errors;
@@ -12,7 +12,7 @@ mod tests;
 
 pub(super) use calls::PlannedCall;
 pub use calls::{TransactionCall, TransactionEvent};
-pub(super) use poll::{Leaving, SenderAction};
+pub(super) use poll::{CloseProgress, SenderAction};
 pub use state::TransactionState;
 
 use super::idempotence::IdempotenceState;
@@ -23,7 +23,7 @@ use ottla_world::Time;
 use request::{Coordinator, Offsets, RequestType, TransactionRequest};
 use std::collections::BTreeSet;
 
-/// The transactional half of a producer.
+/// A producer's transaction manager.
 #[derive(Clone, Debug)]
 pub(crate) struct Transaction {
     pub(super) id: String,
@@ -32,22 +32,24 @@ pub(crate) struct Transaction {
     pub(super) state: TransactionState,
     last_error: Option<JavaError>,
     queue: Vec<TransactionRequest>,
-    /// The request in flight and the network's number of it; there is one at most.
+    /// The single in-flight request and its tag.
     in_flight: Option<(u64, TransactionRequest)>,
     coordinator: Option<Node>,
     group_coordinator: Option<Node>,
-    /// The coordinator can raise the epoch when asked (InitProducerId v3, KIP-360).
+    /// Whether the coordinator supports epoch bumps on request (InitProducerId v3, KIP-360).
     coordinator_bumps: bool,
-    /// transaction.version is 2 or more: brokers add partitions by themselves, and every transaction has an epoch.
+    /// Whether `transaction.version` is at least 2, so that brokers add partitions implicitly and each transaction bumps the
+    /// epoch.
     pub(super) is_v2: bool,
     features_epoch: i64,
-    /// The next epoch has to be asked for after this transaction.
+    /// Whether to request an epoch bump after this transaction.
     needs_bump: bool,
-    /// Partitions to add, being added and added (only with the older protocol are the first two used).
+    /// Partitions move from `new_partitions` to `pending_partitions` to `partitions`. Only the older protocol uses the first
+    /// two.
     new_partitions: BTreeSet<TopicPartition>,
     pending_partitions: BTreeSet<TopicPartition>,
     partitions: BTreeSet<TopicPartition>,
-    /// The coordinator knows of the transaction.
+    /// Whether the transaction may have started on the coordinator.
     is_started: bool,
     pending_offsets: Offsets,
     pending: Option<Pending>,
@@ -84,12 +86,12 @@ impl Transaction {
         }
     }
 
-    /// The end was asked for and is not there yet.
+    /// Whether a commit or abort is in progress.
     pub(super) fn is_completing(&self) -> bool {
         matches!(self.state, TransactionState::CommittingTransaction | TransactionState::AbortingTransaction)
     }
 
-    /// Begun, and neither ended nor lost.
+    /// Whether a transaction has begun and has neither completed nor failed fatally.
     pub(super) fn is_ongoing(&self) -> bool {
         matches!(self.state, TransactionState::InTransaction | TransactionState::AbortableError) || self.is_completing()
     }
@@ -98,16 +100,20 @@ impl Transaction {
         matches!(self.state, TransactionState::AbortableError | TransactionState::FatalError)
     }
 
-    /// Whether batches of this partition may leave.
+    /// Whether batches for this partition may be sent.
     pub(super) fn allows(&self, partition: &TopicPartition) -> bool {
         self.state != TransactionState::FatalError && self.partitions.contains(partition)
     }
 
     /// Whether a record may be appended for this partition (the checks of `maybeAddPartition`).
-    pub(super) fn check_send(&self, partition: &TopicPartition, identity: &IdempotenceState) -> Result<(), JavaError> {
-        self.fail_with_error(identity)?;
+    pub(super) fn check_send(
+        &self,
+        partition: &TopicPartition,
+        idempotence: &IdempotenceState,
+    ) -> Result<(), JavaError> {
+        self.fail_with_error(idempotence)?;
         self.check_pending("send")?;
-        let text = if identity.producer.is_none() {
+        let text = if idempotence.producer.is_none() {
             format!("Cannot add partition {partition} to transaction before completing a call to initTransactions")
         } else if self.state != TransactionState::InTransaction {
             format!("Cannot add partition {partition} to transaction while in state  {}", self.state.name())
@@ -117,13 +123,13 @@ impl Transaction {
         Err(JavaError::illegal_state(text))
     }
 
-    /// A record was appended for this partition: it belongs to the transaction.
+    /// Adds a partition to the transaction after a record was appended for it.
     pub(super) fn add_partition(&mut self, partition: &TopicPartition) {
         if self.partitions.contains(partition) {
             return;
         }
         if self.is_v2 {
-            // The partition's leader tells the coordinator when the first batch comes (KIP-890).
+            // The leader adds the partition at the coordinator when it receives the first batch (KIP-890).
             self.partitions.insert(partition.clone());
             self.is_started = true;
         } else if !self.pending_partitions.contains(partition) {
@@ -131,13 +137,13 @@ impl Transaction {
         }
     }
 
-    /// Never takes the cluster's newer protocol.
+    /// Keeps the older protocol regardless of the cluster's `transaction.version`.
     pub(super) fn keep_older_protocol(&mut self) {
         self.features_epoch = i64::MAX;
     }
 
-    /// Takes the transaction protocol of the cluster, if it changed (`maybeUpdateTransactionV2Enabled`).
-    pub(super) fn learn_protocol(&mut self, features: &Features, is_first: bool) {
+    /// Adopts the cluster's `transaction.version` if it has changed (`maybeUpdateTransactionV2Enabled`).
+    pub(super) fn update_transaction_version(&mut self, features: &Features, is_first: bool) {
         if self.features_epoch >= features.epoch {
             return;
         }
@@ -149,8 +155,8 @@ impl Transaction {
         }
     }
 
-    fn enqueue(&mut self, ask: RequestType, call: Option<u64>) {
-        self.queue.push(TransactionRequest { ask, call, not_before: Time::ZERO });
+    fn enqueue(&mut self, request_type: RequestType, call: Option<u64>) {
+        self.queue.push(TransactionRequest { request_type, call, not_before: Time::ZERO });
     }
 
     fn look_up(&mut self, which: Coordinator, key: String) {
@@ -161,22 +167,24 @@ impl Transaction {
         self.enqueue(RequestType::FindCoordinator { which, key }, None);
     }
 
-    /// Asks for the coordinator of this request anew.
-    fn look_up_for(&mut self, ask: &RequestType) {
-        match ask {
+    /// Starts a new lookup of the coordinator for this request.
+    fn look_up_for(&mut self, request_type: &RequestType) {
+        match request_type {
             RequestType::CommitOffsets { group } => self.look_up(Coordinator::Group, group.group_id.clone()),
-            ask if ask.coordinator().is_some() => self.look_up(Coordinator::Transaction, self.id.clone()),
+            request_type if request_type.coordinator().is_some() => {
+                self.look_up(Coordinator::Transaction, self.id.clone())
+            }
             _ => {}
         }
     }
 
-    /// Puts a request back for another attempt after the back-off.
+    /// Requeues a request to be retried after the backoff.
     fn retry(&mut self, mut request: TransactionRequest, now: Time, backoff_ms: u64) {
         request.not_before = now.plus_millis(backoff_ms);
         self.queue.push(request);
     }
 
-    /// The transaction is over (`resetTransactionState`).
+    /// Resets the state after a transaction completes (`resetTransactionState`).
     fn reset(&mut self) {
         self.enter(if self.needs_bump { TransactionState::Initializing } else { TransactionState::Ready });
         self.needs_bump = false;

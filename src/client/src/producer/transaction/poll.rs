@@ -1,5 +1,5 @@
-//! The transaction's turn in the sender's loop. Serves the producer; invariant: one request to a coordinator at a time,
-//! and no records leave while it is on its way (`Sender.maybeSendAndPollTransactionalRequest`).
+//! Sends transactional requests from the sender loop (`Sender.maybeSendAndPollTransactionalRequest`). At most one is in flight,
+//! and no records are sent until it completes.
 
 use super::request::{Coordinator, RequestType, TransactionRequest};
 use super::{Transaction, TransactionCall, TransactionState};
@@ -11,30 +11,30 @@ use crate::producer::responses::LOGGER;
 use ottla_wire::{ApiKey, ErrorCode, request_api_key};
 use ottla_world::{Context, Time};
 
-/// What the sender may do after the transaction had its turn.
+/// The sender's next step after polling the transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::producer) enum SenderAction {
     /// Send records.
     Records,
-    /// Wait for an answer, or until then.
+    /// Wait for a response, or until the given time.
     Wait(Option<Time>),
 }
 
-/// What became of a request that was due.
+/// The result of trying to send a transactional request.
 enum SendOutcome {
     Sent,
     Later(Option<Time>),
-    /// Another one comes first.
+    /// The request was not sent. Check the queue again.
     Again,
 }
 
 impl Producer {
-    /// Does what the transaction needs before records may be sent.
-    pub(in crate::producer) fn transaction_turn(&mut self, cx: &mut Context<'_>) -> SenderAction {
-        let (Some(transaction), Some(identity)) = (&mut self.transaction, &mut self.identity) else {
+    /// Sends the next transactional request, which takes priority over records.
+    pub(in crate::producer) fn poll_transaction(&mut self, cx: &mut Context<'_>) -> SenderAction {
+        let (Some(transaction), Some(idempotence)) = (&mut self.transaction, &mut self.idempotence) else {
             return SenderAction::Records;
         };
-        if identity.has_lost_sequences() {
+        if idempotence.has_lost_sequences() {
             transaction.lost_sequences();
         }
         loop {
@@ -45,7 +45,7 @@ impl Producer {
             }
             let has_batches = !self.accumulator.batches.is_empty();
             let Some(request) = transaction.next_request(has_batches) else { return SenderAction::Records };
-            match self.post(cx, request) {
+            match self.try_send_transactional(cx, request) {
                 SendOutcome::Sent => return SenderAction::Wait(None),
                 SendOutcome::Later(at) => return SenderAction::Wait(at),
                 SendOutcome::Again => {}
@@ -53,7 +53,7 @@ impl Producer {
         }
     }
 
-    /// Gives up what an error or an abort has made useless: all batches after a fatal error, else those that never left.
+    /// Fails all batches after a fatal error, or only the unsent ones after an abortable error or an abort.
     fn abort_batches(&mut self) {
         let Some(transaction) = &self.transaction else { return };
         let is_fatal = transaction.state == TransactionState::FatalError;
@@ -72,8 +72,8 @@ impl Producer {
         ids.into_iter().for_each(|id| self.abort_batch(id, &error));
     }
 
-    fn post(&mut self, cx: &mut Context<'_>, request: TransactionRequest) -> SendOutcome {
-        let (Some(transaction), Some(identity)) = (&mut self.transaction, &self.identity) else {
+    fn try_send_transactional(&mut self, cx: &mut Context<'_>, request: TransactionRequest) -> SendOutcome {
+        let (Some(transaction), Some(idempotence)) = (&mut self.transaction, &self.idempotence) else {
             return SendOutcome::Again;
         };
         let now = cx.now();
@@ -83,38 +83,42 @@ impl Producer {
             transaction.queue.push(request);
             return SendOutcome::Later(Some(at));
         }
-        let node = match request.ask.coordinator() {
+        let node = match request.request_type.coordinator() {
             Some(Coordinator::Transaction) => transaction.coordinator.clone(),
             Some(Coordinator::Group) => transaction.group_coordinator.clone(),
             None => self.network.least_loaded(cx),
         };
         let Some(node) = node else {
-            let knows_whom = request.ask.coordinator().is_none();
-            transaction.look_up_for(&request.ask);
-            transaction.retry(request, now, if knows_whom { pause_ms } else { 0 });
-            return if knows_whom { SendOutcome::Later(Some(now.plus_millis(pause_ms))) } else { SendOutcome::Again };
+            let uses_any_broker = request.request_type.coordinator().is_none();
+            transaction.look_up_for(&request.request_type);
+            transaction.retry(request, now, if uses_any_broker { pause_ms } else { 0 });
+            return if uses_any_broker {
+                SendOutcome::Later(Some(now.plus_millis(pause_ms)))
+            } else {
+                SendOutcome::Again
+            };
         };
         if !self.network.ready(cx, &node) {
             if !self.network.has_failed(node.id) {
                 transaction.queue.push(request);
                 return SendOutcome::Later(None);
             }
-            // Java asks for the coordinator again and again until the node is back; here the back-off comes first.
-            transaction.look_up_for(&request.ask);
+            // Java repeats the coordinator lookup until the node is back. This client backs off between attempts.
+            transaction.look_up_for(&request.request_type);
             self.network.metadata.request_update();
             transaction.retry(request, now, pause_ms);
             return SendOutcome::Again;
         }
-        if request.ask.coordinator() == Some(Coordinator::Transaction) {
+        if request.request_type.coordinator() == Some(Coordinator::Transaction) {
             let version = self.network.version(node.id, ApiKey::InitProducerId, 3, i16::MAX);
             transaction.coordinator_bumps = version.is_some();
         }
-        let (body, (min, max)) = transaction.body(&request.ask, identity.producer.unwrap_or((-1, -1)));
+        let (body, (min, max)) = transaction.body(&request.request_type, idempotence.producer.unwrap_or((-1, -1)));
         let Some(version) = self.network.version(node.id, request_api_key(&body), min, max) else {
             let text = format!("The node does not support {:?}", request_api_key(&body));
             let error = JavaError::from_error_code(ErrorCode::UnsupportedVersion, Some(&text));
             transaction.complete(request.call, Err(error.clone()));
-            transaction.fail_for_good(error);
+            transaction.transition_to_fatal_error(error);
             return SendOutcome::Again;
         };
         let timeout_ms = self.config.request_timeout_ms;
@@ -124,76 +128,78 @@ impl Producer {
         SendOutcome::Sent
     }
 
-    /// Takes the end of a request of the transaction.
-    pub(in crate::producer) fn transaction_answered(&mut self, cx: &Context<'_>, completion: &Completion) {
-        let (Some(transaction), Some(identity)) = (&mut self.transaction, &mut self.identity) else { return };
+    /// Handles the outcome of a transactional request.
+    pub(in crate::producer) fn handle_transaction_completion(&mut self, cx: &Context<'_>, completion: &Completion) {
+        let (Some(transaction), Some(idempotence)) = (&mut self.transaction, &mut self.idempotence) else { return };
         let Some((_, request)) = transaction.in_flight.take_if(|(tag, _)| *tag == completion.tag) else { return };
         match &completion.outcome {
-            Outcome::Response(response) => transaction.answered(request, response, identity, cx.now()),
+            Outcome::Response(response) => transaction.on_response(request, response, idempotence, cx.now()),
             _ => {
-                transaction.look_up_for(&request.ask);
+                transaction.look_up_for(&request.request_type);
                 transaction.retry(request, cx.now(), transaction.retry_backoff_ms);
             }
         }
         let is_initialized =
             |event: &super::TransactionEvent| event.call == TransactionCall::Init && event.result.is_ok();
         if transaction.events.iter().any(is_initialized) {
-            transaction.learn_protocol(&self.network.features, true);
+            transaction.update_transaction_version(&self.network.features, true);
         }
     }
 }
 
-/// How far the closing of a producer is with its transaction.
+/// The state of the transaction while the producer is closing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::producer) enum Leaving {
-    /// Nothing is open.
-    Left,
-    /// An abort began just now.
-    Began,
-    /// It is being ended.
-    Waits,
+pub(in crate::producer) enum CloseProgress {
+    /// No transaction is open.
+    Finished,
+    /// An abort has just started.
+    AbortStarted,
+    /// A commit or abort is already in progress.
+    Completing,
 }
 
 impl Producer {
-    /// Aborts what is open when the producer closes.
-    pub(in crate::producer) fn leave_transaction(&mut self) -> Leaving {
-        let (Some(transaction), Some(identity)) = (&mut self.transaction, &self.identity) else { return Leaving::Left };
+    /// Aborts any open transaction when the producer closes.
+    pub(in crate::producer) fn abort_on_close(&mut self) -> CloseProgress {
+        let (Some(transaction), Some(idempotence)) = (&mut self.transaction, &self.idempotence) else {
+            return CloseProgress::Finished;
+        };
         if !transaction.is_ongoing() {
-            return Leaving::Left;
+            return CloseProgress::Finished;
         }
         if transaction.is_completing() {
-            return Leaving::Waits;
+            return CloseProgress::Completing;
         }
-        match transaction.begin_abort(identity, &self.network.features) {
-            Ok(_) => Leaving::Began,
+        match transaction.begin_abort(idempotence, &self.network.features) {
+            Ok(_) => CloseProgress::AbortStarted,
             Err(_) => {
                 transaction.close_now();
-                Leaving::Left
+                CloseProgress::Finished
             }
         }
     }
 }
 
 impl Transaction {
-    /// The request whose turn it is. The end of a transaction waits until all its batches have been answered.
+    /// Dequeues the highest-priority request. EndTxn waits until all batches have completed.
     fn next_request(&mut self, has_batches: bool) -> Option<TransactionRequest> {
         if !self.new_partitions.is_empty() {
             self.pending_partitions.append(&mut self.new_partitions);
             self.enqueue(RequestType::AddPartitions, None);
         }
         loop {
-            let order = |(at, request): &(usize, &TransactionRequest)| (request.ask.priority(), *at);
+            let order = |(at, request): &(usize, &TransactionRequest)| (request.request_type.priority(), *at);
             let (at, request) = self.queue.iter().enumerate().min_by_key(order)?;
-            let ends = matches!(request.ask, RequestType::EndTransaction { .. });
+            let ends = matches!(request.request_type, RequestType::EndTransaction { .. });
             if ends && has_batches {
                 return None;
             }
             let request = self.queue.remove(at);
-            let may_still_look = matches!(request.ask, RequestType::FindCoordinator { .. });
-            if let Some(error) = self.last_error.clone().filter(|_| self.has_error() && !may_still_look) {
+            let is_lookup = matches!(request.request_type, RequestType::FindCoordinator { .. });
+            if let Some(error) = self.last_error.clone().filter(|_| self.has_error() && !is_lookup) {
                 self.complete(request.call, Err(error));
             } else if ends && !self.is_started {
-                // Nothing was sent: there is nothing to end at the coordinator.
+                // The transaction never started on the coordinator, so EndTxn is unnecessary.
                 self.reset();
                 self.complete(request.call, Ok(()));
             } else {
@@ -202,7 +208,7 @@ impl Transaction {
         }
     }
 
-    /// When the producer is closed by force.
+    /// Fails all pending requests when the producer is closed forcibly.
     pub(in crate::producer) fn close_now(&mut self) {
         let error = JavaError::new("org.apache.kafka.common.KafkaException", "The producer closed forcefully");
         for request in std::mem::take(&mut self.queue) {
@@ -211,6 +217,6 @@ impl Transaction {
         if let Some((_, request)) = self.in_flight.take() {
             self.complete(request.call, Err(error.clone()));
         }
-        self.fail_for_good(error);
+        self.transition_to_fatal_error(error);
     }
 }

@@ -1,5 +1,5 @@
-//! What a transactional producer asks of the coordinators. Serves the transaction; invariant: each request is written in
-//! a version that means the transaction protocol in force (KIP-890: the newest versions are for transaction.version 2).
+//! Builds a transactional producer's requests to its coordinators. The API version selects the transaction protocol: the newest
+//! versions imply `transaction.version` 2 (KIP-890).
 
 use super::Transaction;
 use crate::consumer::OffsetAndMetadata;
@@ -20,7 +20,7 @@ use std::collections::BTreeMap;
 /// Offsets to commit, by partition.
 pub(crate) type Offsets = BTreeMap<TopicPartition, OffsetAndMetadata>;
 
-/// Which coordinator; the number is the one of the protocol.
+/// The coordinator type. The discriminant is FindCoordinator's key type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Coordinator {
     Group = 0,
@@ -36,14 +36,14 @@ impl Coordinator {
     }
 }
 
-/// What is asked.
+/// The type and arguments of a transactional request.
 #[derive(Clone, Debug)]
 pub(super) enum RequestType {
     FindCoordinator {
         which: Coordinator,
         key: String,
     },
-    /// A producer id; with `bumps`, the next epoch of the one it has.
+    /// Requests a producer ID or, with `bumps`, an epoch bump for the current one.
     InitProducerId {
         bumps: bool,
     },
@@ -73,7 +73,7 @@ impl RequestType {
         }
     }
 
-    /// Who has to answer; `None`: any broker.
+    /// The coordinator that handles this request, or `None` for any broker.
     pub(super) const fn coordinator(&self) -> Option<Coordinator> {
         match self {
             RequestType::FindCoordinator { .. } => None,
@@ -82,7 +82,7 @@ impl RequestType {
         }
     }
 
-    /// What Java's time-out says it waited for.
+    /// The operation name in Java's timeout message.
     pub(super) const fn operation(&self) -> &'static str {
         match self {
             RequestType::FindCoordinator { .. } => "FindCoordinator",
@@ -96,22 +96,22 @@ impl RequestType {
     }
 }
 
-/// A request that waits for its turn or for its answer.
+/// A queued or in-flight request.
 #[derive(Clone, Debug)]
 pub(super) struct TransactionRequest {
-    pub(super) ask: RequestType,
-    /// The call of the application that ends with it.
+    pub(super) request_type: RequestType,
+    /// The application call that this request completes.
     pub(super) call: Option<u64>,
-    /// Not to be sent before.
+    /// The earliest time to send it.
     pub(super) not_before: Time,
 }
 
 impl Transaction {
-    /// The request's bytes-to-be, and the lowest and highest version it can be written in.
-    pub(super) fn body(&self, ask: &RequestType, producer: (i64, i16)) -> (RequestKind, (i16, i16)) {
+    /// Builds the request, with the lowest and highest API versions that can encode it.
+    pub(super) fn body(&self, request_type: &RequestType, producer: (i64, i16)) -> (RequestKind, (i16, i16)) {
         let id = transactional_id(&self.id);
         let (producer_id, epoch) = (ProducerId(producer.0), producer.1);
-        match ask {
+        match request_type {
             RequestType::FindCoordinator { which, key } => {
                 let body = FindCoordinatorRequest::default()
                     .with_key_type(*which as i8)

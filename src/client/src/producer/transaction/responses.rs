@@ -1,5 +1,5 @@
-//! What the coordinators answer. Serves the transaction; invariant: each answer ends its request, repeats it or ends the
-//! transaction (the `handleResponse` of Kafka's `TxnRequestHandler`s).
+//! Handles coordinator responses (`handleResponse` in Kafka's `TxnRequestHandler` subclasses). Each response completes its
+//! request, retries it or fails the transaction.
 
 use super::request::{Coordinator, RequestType, TransactionRequest};
 use super::{Transaction, TransactionState};
@@ -11,22 +11,22 @@ use ottla_wire::{
 };
 use ottla_world::Time;
 
-/// The first partition of a transaction is tried again sooner: the transaction before is just being completed.
+/// A shorter backoff for adding the first partition, while the previous transaction is still completing.
 const FIRST_PARTITION_BACKOFF_MS: u64 = 20;
 
-/// What follows from an answer.
+/// The action to take after a response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Verdict {
-    /// The request is done, and with it the call it belongs to.
+    /// Complete the request and its call.
     Done,
-    /// The request is done; another one ends the call.
+    /// The request succeeded, and a follow-up request completes the call.
     Continued,
-    /// Again, after so many milliseconds (`None`: `retry.backoff.ms`).
+    /// Retry after this many milliseconds, or after `retry.backoff.ms` if `None`.
     Retry(Option<u64>),
-    /// Again, at the coordinator that is to be found first.
+    /// Look up the coordinator again, then retry.
     FindAndRetry,
     Abortable(JavaError),
-    /// Abortable where the epoch can be raised, else fatal.
+    /// Abortable if the epoch can be bumped, otherwise fatal.
     UnknownProducer(JavaError),
     Fatal(JavaError),
 }
@@ -35,13 +35,13 @@ fn kafka_exception(text: String) -> JavaError {
     JavaError::new("org.apache.kafka.common.KafkaException", text)
 }
 
-/// What an error means in all answers of the transaction coordinator; `None` if it is not one of theirs.
+/// Classifies the errors common to all transaction coordinator responses. Returns `None` for other errors.
 fn known_verdict(error: ErrorCode) -> Option<Verdict> {
     Some(match error {
         ErrorCode::None => Verdict::Done,
         ErrorCode::CoordinatorNotAvailable | ErrorCode::NotCoordinator => Verdict::FindAndRetry,
         error if error.is_retriable() => Verdict::Retry(None),
-        // Old coordinators say INVALID_PRODUCER_EPOCH where newer ones say PRODUCER_FENCED.
+        // Older coordinators return INVALID_PRODUCER_EPOCH instead of PRODUCER_FENCED.
         ErrorCode::InvalidProducerEpoch | ErrorCode::ProducerFenced => {
             Verdict::Fatal(JavaError::from_error_code(ErrorCode::ProducerFenced, None))
         }
@@ -54,7 +54,7 @@ fn known_verdict(error: ErrorCode) -> Option<Verdict> {
     })
 }
 
-/// The same; any other error is fatal with a text that begins with `unexpected`.
+/// Like `known_verdict`, but any other error is fatal, with `unexpected` as the message prefix.
 fn verdict(error: ErrorCode, unexpected: &str) -> Verdict {
     known_verdict(error).unwrap_or_else(|| unexpected_error(error, unexpected))
 }
@@ -69,30 +69,32 @@ fn group_authorization(group: &str) -> Verdict {
 }
 
 impl Transaction {
-    /// Takes the answer to a request.
-    pub(super) fn answered(
+    /// Handles the response to a transactional request.
+    pub(super) fn on_response(
         &mut self,
         request: TransactionRequest,
         response: &ResponseKind,
-        identity: &mut IdempotenceState,
+        idempotence: &mut IdempotenceState,
         now: Time,
     ) {
-        let verdict = match (&request.ask, response) {
+        let verdict = match (&request.request_type, response) {
             (RequestType::FindCoordinator { which, key }, ResponseKind::FindCoordinator(response)) => {
-                self.coordinator_found(*which, key, response)
+                self.handle_find_coordinator(*which, key, response)
             }
             (RequestType::InitProducerId { bumps }, ResponseKind::InitProducerId(response)) => {
                 let error = ErrorCode::from_code(response.error_code);
                 if error.is_none() {
-                    identity.producer = Some((response.producer_id.0, response.producer_epoch));
+                    idempotence.producer = Some((response.producer_id.0, response.producer_epoch));
                     if *bumps {
-                        identity.forget_sequences();
+                        idempotence.forget_sequences();
                     }
                     self.enter(TransactionState::Ready);
                 }
                 init_verdict(error)
             }
-            (RequestType::AddPartitions, ResponseKind::AddPartitionsToTxn(response)) => self.partitions_added(response),
+            (RequestType::AddPartitions, ResponseKind::AddPartitionsToTxn(response)) => {
+                self.handle_add_partitions(response)
+            }
             (RequestType::AddOffsets { group, offsets }, ResponseKind::AddOffsetsToTxn(response)) => {
                 match ErrorCode::from_code(response.error_code) {
                     ErrorCode::None => {
@@ -106,44 +108,49 @@ impl Transaction {
                 }
             }
             (RequestType::CommitOffsets { group }, ResponseKind::TxnOffsetCommit(response)) => {
-                self.offsets_committed(&group.group_id, response)
+                self.handle_txn_offset_commit(&group.group_id, response)
             }
             (RequestType::EndTransaction { commits, .. }, ResponseKind::EndTxn(response)) => {
-                self.ended(*commits, response, identity)
+                self.handle_end_txn(*commits, response, idempotence)
             }
             _ => Verdict::Fatal(kafka_exception("Could not execute transactional request for unknown reasons".into())),
         };
-        self.follow(verdict, request, now);
+        self.apply_verdict(verdict, request, now);
     }
 
-    fn follow(&mut self, verdict: Verdict, request: TransactionRequest, now: Time) {
+    fn apply_verdict(&mut self, verdict: Verdict, request: TransactionRequest, now: Time) {
         match verdict {
             Verdict::Done => self.complete(request.call, Ok(())),
             Verdict::Continued => {}
             Verdict::Retry(backoff_ms) => self.retry(request, now, backoff_ms.unwrap_or(self.retry_backoff_ms)),
             Verdict::FindAndRetry => {
-                self.look_up_for(&request.ask);
+                self.look_up_for(&request.request_type);
                 self.retry(request, now, self.retry_backoff_ms);
             }
             Verdict::UnknownProducer(error) if !self.can_abort_safely() => {
-                self.follow(Verdict::Fatal(error), request, now);
+                self.apply_verdict(Verdict::Fatal(error), request, now);
             }
             Verdict::UnknownProducer(error) => {
                 self.needs_bump |= self.wants_client_bump();
-                self.follow(Verdict::Abortable(error), request, now);
+                self.apply_verdict(Verdict::Abortable(error), request, now);
             }
             Verdict::Abortable(error) => {
                 self.complete(request.call, Err(error.clone()));
-                self.fail_until_abort(error);
+                self.transition_to_abortable_error(error);
             }
             Verdict::Fatal(error) => {
                 self.complete(request.call, Err(error.clone()));
-                self.fail_for_good(error);
+                self.transition_to_fatal_error(error);
             }
         }
     }
 
-    fn coordinator_found(&mut self, which: Coordinator, key: &str, response: &FindCoordinatorResponse) -> Verdict {
+    fn handle_find_coordinator(
+        &mut self,
+        which: Coordinator,
+        key: &str,
+        response: &FindCoordinatorResponse,
+    ) -> Verdict {
         let [found] = response.coordinators.as_slice() else {
             let text = "Group coordinator lookup failed: Invalid response containing more than a single coordinator";
             return Verdict::Fatal(JavaError::illegal_state(text));
@@ -171,7 +178,7 @@ impl Transaction {
         }
     }
 
-    fn partitions_added(&mut self, response: &AddPartitionsToTxnResponse) -> Verdict {
+    fn handle_add_partitions(&mut self, response: &AddPartitionsToTxnResponse) -> Verdict {
         let results = response.results_by_topic_v3_and_below.iter().flat_map(|topic| {
             let partition = |index| TopicPartition::new(topic.name.as_str(), index);
             let results = topic.results_by_partition.iter();
@@ -203,8 +210,8 @@ impl Transaction {
         Verdict::Done
     }
 
-    fn offsets_committed(&mut self, group: &str, response: &TxnOffsetCommitResponse) -> Verdict {
-        let mut finds = false;
+    fn handle_txn_offset_commit(&mut self, group: &str, response: &TxnOffsetCommitResponse) -> Verdict {
+        let mut needs_lookup = false;
         for topic in &response.topics {
             for partition in &topic.partitions {
                 match ErrorCode::from_code(partition.error_code) {
@@ -213,7 +220,7 @@ impl Transaction {
                         self.pending_offsets.remove(&key);
                     }
                     ErrorCode::CoordinatorNotAvailable | ErrorCode::NotCoordinator | ErrorCode::RequestTimedOut => {
-                        finds = true;
+                        needs_lookup = true;
                     }
                     error if error.is_retriable() => {}
                     error => {
@@ -223,19 +230,24 @@ impl Transaction {
                 }
             }
         }
-        match (finds, self.pending_offsets.is_empty()) {
+        match (needs_lookup, self.pending_offsets.is_empty()) {
             (_, true) => Verdict::Done,
             (true, false) => Verdict::FindAndRetry,
             (false, false) => Verdict::Retry(None),
         }
     }
 
-    fn ended(&mut self, commits: bool, response: &EndTxnResponse, identity: &mut IdempotenceState) -> Verdict {
+    fn handle_end_txn(
+        &mut self,
+        commits: bool,
+        response: &EndTxnResponse,
+        idempotence: &mut IdempotenceState,
+    ) -> Verdict {
         match ErrorCode::from_code(response.error_code) {
             ErrorCode::None => {
                 if response.producer_id.0 != -1 {
-                    identity.producer = Some((response.producer_id.0, response.producer_epoch));
-                    identity.forget_sequences();
+                    idempotence.producer = Some((response.producer_id.0, response.producer_epoch));
+                    idempotence.forget_sequences();
                 }
                 self.reset();
                 Verdict::Done

@@ -1,20 +1,19 @@
-//! The states of a transactional producer. Serves the transaction; invariant: only the transitions of Kafka's
-//! `TransactionManager.State` happen.
+//! The states and valid transitions of a transactional producer (Kafka's `TransactionManager.State`).
 
-/// Where a transactional producer stands; the names are Kafka's.
+/// The state of a transactional producer, named as in Kafka.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TransactionState {
     /// `init_transactions` was not called.
     Uninitialized,
-    /// It waits for its producer id.
+    /// Waiting for a producer ID.
     Initializing,
     /// A transaction can begin.
     Ready,
     /// Records can be sent.
     InTransaction,
-    /// The coordinator was asked to commit, or will be once all records are there.
+    /// A commit is in progress. EndTxn is sent once all batches have completed.
     CommittingTransaction,
-    /// The same to abort.
+    /// An abort is in progress.
     AbortingTransaction,
     /// The transaction can only be aborted.
     AbortableError,
@@ -39,8 +38,8 @@ impl TransactionState {
         }
     }
 
-    /// Whether `target` may follow.
-    pub(super) fn may_become(self, target: TransactionState) -> bool {
+    /// Whether the transition to `target` is valid.
+    pub(super) fn can_transition_to(self, target: TransactionState) -> bool {
         match target {
             Uninitialized => matches!(self, Ready | AbortableError),
             Initializing => matches!(self, Uninitialized | CommittingTransaction | AbortingTransaction),

@@ -1,4 +1,4 @@
-//! Transactions against a scripted coordinator: what is asked, in which order, and what the application is told.
+//! Tests the order of transactional requests, and the results that the application sees, against a scripted coordinator.
 
 use super::TransactionEvent;
 use super::TransactionState::{self, *};
@@ -11,7 +11,7 @@ use ottla_world::{Context, Input, Process, Time};
 use std::any::Any;
 use std::collections::BTreeMap;
 
-/// What the application does.
+/// A step in the application's script.
 #[derive(Clone, Copy, Debug)]
 enum Do {
     Init,
@@ -23,7 +23,7 @@ enum Do {
     Close,
 }
 
-/// An application that does things at given moments.
+/// An application that runs each step at its scheduled time.
 #[derive(Clone, Debug)]
 struct App {
     producer: Producer,
@@ -98,13 +98,14 @@ impl Process for App {
 
 const V2: Override = Override::TransactionVersion(2);
 
-/// Runs the script for ten seconds: what the application was told, what the coordinator was, and what was asked.
+/// Runs the script for ten seconds. Returns the application's events, the coordinator's events, the requests and the
+/// application.
 fn run(
-    say: Vec<Override>,
+    overrides: Vec<Override>,
     pairs: &[(&str, &str)],
     script: &[(u64, Do)],
 ) -> (Vec<String>, Vec<String>, Vec<String>, App) {
-    let mut bench = Bench::new(1, &Topics::from([("t".to_owned(), vec![1])]), say);
+    let mut bench = Bench::new(1, &Topics::from([("t".to_owned(), vec![1])]), overrides);
     let pid = bench.start(App::new(pairs, script));
     bench.until_ms(10_000);
     let app: App = bench.tool::<App>(pid).clone();
@@ -134,13 +135,13 @@ fn a_transaction_of_version_2_adds_no_partitions_and_ends_with_a_new_epoch() {
 }
 
 #[test]
-fn an_abort_gives_up_what_never_left() {
+fn abort_fails_unsent_batches() {
     let script = [(0, Do::Init), (0, Do::Begin), (0, Do::Send("a")), (100, Do::Abort)];
     let (events, coordinator, ..) = run(vec![V2], &[("linger.ms", "1000")], &script);
     let failed = "failed org.apache.kafka.common.errors.TransactionAbortedException: Failing batch since transaction was \
                   aborted";
     assert_eq!(events, ["Init", "Begin", failed, "Abort"]);
-    // A partition was named, so the coordinator may know of the transaction.
+    // A partition was added, so the transaction may have started on the coordinator.
     assert_eq!(coordinator, ["init after epoch -1", "abort epoch 1"]);
 }
 
@@ -158,8 +159,8 @@ fn the_older_protocol_adds_partitions_and_groups_first() {
 }
 
 #[test]
-fn busy_coordinators_are_asked_again() {
-    let say = vec![
+fn retriable_coordinator_errors_are_retried() {
+    let overrides = vec![
         V2,
         Override::Error(ApiKey::FindCoordinator, 0, ErrorCode::CoordinatorNotAvailable),
         Override::Error(ApiKey::InitProducerId, 0, ErrorCode::ConcurrentTransactions),
@@ -167,7 +168,7 @@ fn busy_coordinators_are_asked_again() {
         Override::Close(ApiKey::EndTxn, 0),
         Override::Error(ApiKey::EndTxn, 1, ErrorCode::CoordinatorLoadInProgress),
     ];
-    let (events, coordinator, seen, _) = run(say, &[], ONE_COMMIT);
+    let (events, coordinator, seen, _) = run(overrides, &[], ONE_COMMIT);
     assert_eq!(events.last().unwrap(), "Commit");
     assert_eq!(coordinator.last().unwrap(), "commit epoch 1");
     assert_eq!(seen.iter().filter(|request| request.starts_with("EndTxn")).count(), 3);
@@ -175,9 +176,9 @@ fn busy_coordinators_are_asked_again() {
 
 #[test]
 fn a_fenced_producer_can_only_be_closed() {
-    let say = vec![V2, Override::Error(ApiKey::EndTxn, 0, ErrorCode::ProducerFenced)];
+    let overrides = vec![V2, Override::Error(ApiKey::EndTxn, 0, ErrorCode::ProducerFenced)];
     let script = [ONE_COMMIT, &[(500, Do::Abort), (500, Do::Begin), (600, Do::Close)]].concat();
-    let (events, _, _, app) = run(say, &[], &script);
+    let (events, _, _, app) = run(overrides, &[], &script);
     let fenced = "org.apache.kafka.common.errors.ProducerFencedException: ";
     let commit = "Commit: ".to_owned() + fenced;
     let last: Vec<&String> = events.iter().rev().take(3).collect();
@@ -190,10 +191,10 @@ fn a_fenced_producer_can_only_be_closed() {
 }
 
 #[test]
-fn a_refused_record_makes_the_commit_fail_and_an_abort_mends_it() {
-    let say = vec![V2, Override::Error(ApiKey::Produce, 0, ErrorCode::InvalidProducerEpoch)];
+fn rejected_record_fails_the_commit_and_abort_recovers() {
+    let overrides = vec![V2, Override::Error(ApiKey::Produce, 0, ErrorCode::InvalidProducerEpoch)];
     let script = [ONE_COMMIT, &[(500, Do::Abort), (600, Do::Begin), (600, Do::Send("c")), (600, Do::Commit)]].concat();
-    let (events, coordinator, _, _) = run(say, &[], &script);
+    let (events, coordinator, _, _) = run(overrides, &[], &script);
     let commit = events.iter().find(|text| text.starts_with("Commit: ")).unwrap();
     assert!(commit.contains("InvalidProducerEpochException"), "{events:?}");
     assert_eq!(events[events.len() - 4..], ["Abort", "Begin", "delivered 0", "Commit"]);
@@ -201,10 +202,11 @@ fn a_refused_record_makes_the_commit_fail_and_an_abort_mends_it() {
 }
 
 #[test]
-fn without_epochs_for_each_transaction_an_abort_asks_for_the_next_one() {
-    let say = vec![Override::TransactionVersion(0), Override::Error(ApiKey::Produce, 0, ErrorCode::RecordListTooLarge)];
+fn older_protocol_requests_an_epoch_bump_after_abort() {
+    let overrides =
+        vec![Override::TransactionVersion(0), Override::Error(ApiKey::Produce, 0, ErrorCode::RecordListTooLarge)];
     let script = [&ONE_COMMIT[..3], &[(300, Do::Abort), (600, Do::Begin), (600, Do::Send("c")), (600, Do::Commit)]];
-    let (events, coordinator, _, _) = run(say, &[], &script.concat());
+    let (events, coordinator, _, _) = run(overrides, &[], &script.concat());
     assert_eq!(events[events.len() - 4..], ["Abort", "Begin", "delivered 0", "Commit"]);
     assert_eq!(
         coordinator,
@@ -219,23 +221,24 @@ fn without_epochs_for_each_transaction_an_abort_asks_for_the_next_one() {
     );
 }
 
-/// Kafka's producer raises `epochBumpRequired` when the abort has been asked for already, and then nobody asks for the epoch (`maybeResolveSequences`).
+/// Kafka's producer sets `epochBumpRequired` after the abort has started, so it never requests the bump
+/// (`maybeResolveSequences`).
 #[test]
-fn a_record_given_up_during_an_abort_leaves_the_producer_between_two_epochs() {
-    let say = vec![
+fn expiry_during_abort_leaves_the_producer_initializing() {
+    let overrides = vec![
         Override::TransactionVersion(0),
         Override::Nothing(ApiKey::Produce, 0),
         Override::Nothing(ApiKey::Produce, 1),
     ];
     let pairs = [("request.timeout.ms", "1000"), ("delivery.timeout.ms", "1500")];
-    let (events, ..) = run(say, &pairs, &[&ONE_COMMIT[..3], &[(300, Do::Abort), (6000, Do::Begin)]].concat());
+    let (events, ..) = run(overrides, &pairs, &[&ONE_COMMIT[..3], &[(300, Do::Abort), (6000, Do::Begin)]].concat());
     let begin = "Begin: java.lang.IllegalStateException: TransactionalId app: Invalid transition attempted from state \
                  INITIALIZING to state IN_TRANSACTION";
     assert_eq!(events[events.len() - 2..], ["Abort", begin], "{events:?}");
 }
 
 #[test]
-fn calls_out_of_order_have_javas_texts() {
+fn out_of_order_calls_have_java_error_messages() {
     let state = "Begin: java.lang.IllegalStateException: TransactionalId app: Invalid transition attempted from state";
     let (events, ..) =
         run(vec![V2], &[], &[(0, Do::Begin), (0, Do::Init), (0, Do::Send("a")), (9, Do::Begin), (9, Do::Begin)]);
@@ -255,11 +258,11 @@ fn calls_out_of_order_have_javas_texts() {
 }
 
 #[test]
-fn a_call_that_took_too_long_has_to_be_repeated() {
-    let say = vec![V2, Override::Nothing(ApiKey::EndTxn, 0)];
+fn timed_out_call_must_be_retried() {
+    let overrides = vec![V2, Override::Nothing(ApiKey::EndTxn, 0)];
     let script = [ONE_COMMIT, &[(3000, Do::Abort), (3000, Do::Commit)]].concat();
     let pairs = [("max.block.ms", "2000"), ("request.timeout.ms", "4000")];
-    let (events, ..) = run(say, &pairs, &script);
+    let (events, ..) = run(overrides, &pairs, &script);
     assert_eq!(
         events[events.len() - 3..],
         [
@@ -274,7 +277,7 @@ fn a_call_that_took_too_long_has_to_be_repeated() {
 }
 
 #[test]
-fn closing_aborts_what_is_open() {
+fn close_aborts_the_open_transaction() {
     let script = [(0, Do::Init), (0, Do::Begin), (0, Do::Send("a")), (500, Do::Close)];
     let (events, coordinator, _, app) = run(vec![V2], &[], &script);
     assert_eq!(events, ["Init", "Begin", "delivered 0"]);
@@ -284,7 +287,7 @@ fn closing_aborts_what_is_open() {
 
 #[test]
 fn only_kafkas_transitions_are_allowed() {
-    // Rows are states, columns the states they may become, in the order of the declaration.
+    // Rows are source states and columns are target states, in declaration order.
     let table: [(TransactionState, &str); 8] = [
         (Uninitialized, ".I.....F"),
         (Initializing, "..R...EF"),
@@ -297,7 +300,8 @@ fn only_kafkas_transitions_are_allowed() {
     ];
     let all = table.map(|(state, _)| state);
     for (from, row) in table {
-        let allowed = all.iter().zip("UIRTCAEF".chars()).map(|(to, c)| if from.may_become(*to) { c } else { '.' });
+        let allowed =
+            all.iter().zip("UIRTCAEF".chars()).map(|(to, c)| if from.can_transition_to(*to) { c } else { '.' });
         assert_eq!(allowed.collect::<String>(), row, "{from:?}");
     }
 }
