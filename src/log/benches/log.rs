@@ -1,5 +1,5 @@
-//! What a log costs: appending, reading, cleaning, loading and cloning, beside what the disk alone costs. Serves those who change
-//! the log; invariant: nothing is asserted about wall time, figures and ratios are printed.
+//! Benchmarks for appending to, reading, cleaning, loading and cloning a log, with the bare disk as a baseline for appends.
+//! Prints timings and ratios, and asserts nothing about wall time.
 #![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "a bench measures itself")]
 #![allow(clippy::unwrap_used, reason = "a bench may stop")]
 

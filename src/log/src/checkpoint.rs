@@ -1,7 +1,7 @@
-//! Kafka's checkpoint files (`CheckpointFile`): a version, a count, and one entry a line.
+//! Kafka's checkpoint files (`CheckpointFile`): a version, a count, and one entry per line.
 //!
-//! Serves the leader epochs of a log and the offsets that a broker keeps for all its partitions in the log directory.
-//! Invariant: a file is replaced as a whole, so that a power cut leaves the old or the new one.
+//! They store a log's leader epochs and the per-partition offsets of a log directory. A file is replaced atomically, so a power
+//! cut leaves either the old or the new version.
 
 use crate::LogError;
 use ottla_world::Disk;
@@ -20,11 +20,11 @@ pub struct HighWatermarks;
 #[derive(Debug)]
 pub struct LogStartOffsets;
 
-/// Up to where the logs of a directory are flushed: `recovery-point-offset-checkpoint` (`LogManager`).
+/// The offsets up to which the logs are flushed: `recovery-point-offset-checkpoint` (`LogManager`).
 #[derive(Debug)]
 pub struct RecoveryPoints;
 
-/// Up to where the logs of a directory are cleaned: `cleaner-offset-checkpoint` (`LogCleanerManager`).
+/// The offsets up to which the logs are compacted: `cleaner-offset-checkpoint` (`LogCleanerManager`).
 #[derive(Debug)]
 pub struct CleanerOffsets;
 
@@ -34,7 +34,7 @@ macro_rules! offset_checkpoint {
             /// Name of the file in the log directory.
             pub const FILE: &'static str = $file;
 
-            /// Reads the file of `log_dir` (such as `node-1`); nothing if there is none.
+            /// Reads the file in `log_dir` (such as `node-1`). Returns an empty map if the file is missing.
             ///
             /// # Errors
             /// [`LogError::MalformedFile`].
@@ -45,7 +45,7 @@ macro_rules! offset_checkpoint {
             /// Replaces the file of `log_dir`, durably.
             ///
             /// # Errors
-            /// [`LogError::Disk`]; then the old content stays.
+            /// [`LogError::Disk`]. The file is left unchanged.
             pub fn store(disk: &mut Disk, log_dir: &str, offsets: &PartitionOffsets) -> Result<(), LogError> {
                 store_offsets(disk, &format!("{log_dir}/{}", Self::FILE), offsets)
             }
@@ -79,7 +79,7 @@ pub(crate) fn malformed_line(path: &str, line: &str) -> LogError {
     LogError::MalformedFile { path: path.to_owned(), reason: format!("malformed line '{line}'") }
 }
 
-/// The entries of a checkpoint file; none if there is no file.
+/// Reads the entries of a checkpoint file. A missing file has no entries.
 pub(crate) fn read_lines(disk: &Disk, path: &str) -> Result<Vec<String>, LogError> {
     let malformed = |reason: &str| LogError::MalformedFile { path: path.to_owned(), reason: reason.to_owned() };
     let Some(bytes) = disk.read_all(path) else { return Ok(Vec::new()) };

@@ -1,44 +1,44 @@
 //! The configs of one log (`LogConfig`), read from a topic's configs by name.
 //!
-//! Serves the log and the broker. Invariants: defaults are Kafka 4.3's; no floats; names and ranges were validated
-//! where the configs came in, so here only what cannot be read is refused.
+//! The defaults are those of Kafka 4.3, and no floats are used. Callers have already validated names and ranges, so this module
+//! rejects only values that it cannot parse.
 
 use crate::LogError;
 use ottla_records::{Compression, TimestampType};
 use std::collections::BTreeMap;
 
-/// What removes old data (`cleanup.policy`). Both may be off since 4.2.
+/// How old data is removed (`cleanup.policy`). Since Kafka 4.2, both policies may be off.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct CleanupPolicy {
-    /// Whole segments go by age, size or log start offset.
+    /// Delete whole segments by age, size or log start offset.
     pub delete: bool,
-    /// Only the last record of each key stays.
+    /// Retain only the latest record for each key.
     pub compact: bool,
 }
 
-/// What the broker compresses batches with (`compression.type`).
+/// The codec for stored batches (`compression.type`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum CompressionSetting {
-    /// As the producer sent them.
+    /// Keep the producer's codec.
     Producer,
-    /// Always this way (`uncompressed` is none).
+    /// Always use this codec. `uncompressed` maps to `Compression::None`.
     Fixed(Compression),
 }
 
-/// Configs of one log. Sizes in bytes, durations in milliseconds, -1 for no limit where Kafka has it so.
+/// The configuration of one log. Sizes are in bytes and durations in milliseconds. Where Kafka allows it, -1 means no limit.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LogConfig {
-    /// `segment.bytes`: greatest size of a segment.
+    /// `segment.bytes`: the maximum segment size.
     pub segment_bytes: u64,
-    /// `segment.ms`: greatest age of a segment's first batch, by the records' timestamps.
+    /// `segment.ms`: the maximum age of a segment's first batch, measured by record timestamps.
     pub segment_ms: i64,
-    /// `segment.jitter.ms`: by how much, at most, `segment.ms` is shortened so that not all segments roll at once.
+    /// `segment.jitter.ms`: the maximum jitter subtracted from `segment.ms`, so that segments do not all roll at once.
     pub segment_jitter_ms: i64,
-    /// `segment.index.bytes`: greatest size of an index.
+    /// `segment.index.bytes`: the maximum index size.
     pub segment_index_bytes: u64,
     /// `index.interval.bytes`: bytes of batches between two index entries.
     pub index_interval_bytes: u64,
-    /// `max.message.bytes`: greatest size of a batch.
+    /// `max.message.bytes`: the maximum batch size.
     pub max_message_bytes: u64,
     /// `retention.bytes`, -1 for no limit.
     pub retention_bytes: i64,
@@ -46,11 +46,11 @@ pub struct LogConfig {
     pub retention_ms: i64,
     /// `file.delete.delay.ms`: how long deleted segments stay on disk.
     pub file_delete_delay_ms: i64,
-    /// `flush.messages`: after how many records the broker itself flushes; by default it leaves that to the system.
+    /// `flush.messages`: the number of records between forced flushes. By default, flushing is left to the OS.
     pub flush_messages: i64,
     /// `cleanup.policy`.
     pub cleanup_policy: CleanupPolicy,
-    /// `delete.retention.ms`: how long tombstones stay.
+    /// `delete.retention.ms`: how long tombstones are retained.
     pub delete_retention_ms: i64,
     /// `min.cleanable.dirty.ratio` in millionths.
     pub min_cleanable_dirty_ratio_millionths: u32,
@@ -60,7 +60,7 @@ pub struct LogConfig {
     pub max_compaction_lag_ms: i64,
     /// `message.timestamp.type`.
     pub message_timestamp_type: TimestampType,
-    /// `message.timestamp.before.max.ms`: how far in the past a record's own timestamp may lie.
+    /// `message.timestamp.before.max.ms`: how far in the past a record's timestamp may be.
     pub message_timestamp_before_max_ms: i64,
     /// `message.timestamp.after.max.ms`: how far in the future.
     pub message_timestamp_after_max_ms: i64,
@@ -104,7 +104,7 @@ impl Default for LogConfig {
 }
 
 impl LogConfig {
-    /// The defaults with these topic configs over them; names that do not concern the log are passed over.
+    /// Applies topic configs on top of the defaults. Configs that do not affect the log are ignored.
     ///
     /// # Errors
     /// [`LogError::InvalidConfig`] for a value that cannot be read.
@@ -117,7 +117,7 @@ impl LogConfig {
         if let Some(bytes) = configs.get("internal.segment.bytes").and_then(|value| value.trim().parse().ok()) {
             config.segment_bytes = bytes;
         }
-        // Before Kafka 4 one setting was for both ways.
+        // Before Kafka 4, one setting limited both past and future timestamps.
         if let Some(ms) = configs.get("message.timestamp.difference.max.ms").and_then(|value| value.trim().parse().ok())
         {
             let both = [&mut config.message_timestamp_before_max_ms, &mut config.message_timestamp_after_max_ms];
@@ -126,7 +126,7 @@ impl LogConfig {
         Ok(config)
     }
 
-    /// Sets one config; nothing for a value that cannot be read.
+    /// Sets one config. Returns `None` if the value cannot be parsed.
     fn set(&mut self, name: &str, value: &str) -> Option<()> {
         match name {
             "segment.bytes" => self.segment_bytes = value.parse().ok()?,
@@ -156,7 +156,7 @@ impl LogConfig {
         Some(())
     }
 
-    /// Greatest age of a segment: compacted logs roll early enough for `max.compaction.lag.ms` (`LogConfig.maxSegmentMs`).
+    /// The maximum segment age. Compacted logs roll early enough to meet `max.compaction.lag.ms` (`LogConfig.maxSegmentMs`).
     pub(crate) fn max_segment_ms(&self) -> i64 {
         if self.cleanup_policy.compact && self.max_compaction_lag_ms > 0 {
             self.segment_ms.min(self.max_compaction_lag_ms)
@@ -165,8 +165,8 @@ impl LogConfig {
         }
     }
 
-    /// By how much the segment at an offset rolls earlier (`LogConfig.randomSegmentJitter`): spread over the segments, the
-    /// same whenever the log is loaded.
+    /// The roll jitter of a segment (`LogConfig.randomSegmentJitter`). It is derived from the base offset, so it varies between
+    /// segments but is stable across restarts.
     pub(crate) fn segment_jitter(&self, base_offset: i64) -> i64 {
         match self.segment_jitter_ms.min(self.segment_ms) {
             0 => 0,
@@ -174,12 +174,12 @@ impl LogConfig {
         }
     }
 
-    /// Level for a codec: only gzip has levels here.
+    /// The compression level for a codec. Only gzip levels are supported.
     pub(crate) fn compression_level(&self, compression: Compression) -> Option<i32> {
         (compression == Compression::Gzip).then_some(self.compression_gzip_level)
     }
 
-    /// What a batch that came with `source` is stored with (`BrokerCompressionType.targetCompression`).
+    /// The codec for storing a batch that was produced with `source` (`BrokerCompressionType.targetCompression`).
     pub(crate) fn target_compression(&self, source: Compression) -> Compression {
         match self.compression_type {
             CompressionSetting::Producer => source,

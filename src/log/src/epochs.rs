@@ -1,7 +1,7 @@
-//! Which leader wrote what: the leader epochs of a log and their start offsets (`LeaderEpochFileCache`, KIP-101).
+//! The leader epochs of a log and their start offsets (`LeaderEpochFileCache`, KIP-101).
 //!
-//! Serves truncation after a change of leader. Invariant: epochs and start offsets both increase strictly, and the file
-//! `leader-epoch-checkpoint` says the same.
+//! Replicas use them to find the truncation point after a leader change. Epochs and start offsets are strictly increasing, and
+//! are persisted in `leader-epoch-checkpoint`.
 
 use crate::checkpoint::{malformed_line, read_lines, write_lines};
 use crate::{LogError, names::LEADER_EPOCH_FILE};
@@ -22,20 +22,20 @@ pub struct EpochEntry {
     pub start_offset: i64,
 }
 
-/// Where an epoch ends in this log; -1 and -1 if that is not known.
+/// The end offset of a leader epoch. Both fields are -1 if the epoch is unknown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct EpochEnd {
-    /// The epoch asked for, or the greatest one below it that this log has.
+    /// The requested epoch, or the largest earlier epoch in this log.
     pub epoch: i32,
-    /// The offset behind its last batch.
+    /// The offset after the epoch's last batch.
     pub end_offset: i64,
 }
 
 impl EpochEnd {
-    /// The answer where nothing is known.
+    /// The result for an unknown epoch.
     pub const UNDEFINED: EpochEnd = EpochEnd { epoch: UNDEFINED_EPOCH, end_offset: UNDEFINED_EPOCH_OFFSET };
 
-    /// Whether nothing is known.
+    /// Whether the end offset is unknown.
     #[must_use]
     pub fn is_undefined(&self) -> bool {
         self.end_offset == UNDEFINED_EPOCH_OFFSET
@@ -104,7 +104,7 @@ impl LeaderEpochs {
         EpochEnd { epoch: floor.map_or(epoch, |entry| entry.epoch), end_offset: next.start_offset }
     }
 
-    /// Notes that `epoch` starts at `start_offset`; conflicting later entries go. Whether anything changed.
+    /// Records that `epoch` starts at `start_offset` and removes conflicting entries. Returns whether the cache changed.
     pub(crate) fn assign(&mut self, epoch: i32, start_offset: i64) -> bool {
         if epoch < 0 || start_offset < 0 {
             return false;
@@ -120,7 +120,7 @@ impl LeaderEpochs {
         true
     }
 
-    /// Forgets the epochs that start at `end_offset` or later. Whether anything changed.
+    /// Removes the epochs that start at or after `end_offset`. Returns whether the cache changed.
     pub(crate) fn truncate_from_end(&mut self, end_offset: i64) -> bool {
         let kept = self.entries.partition_point(|entry| entry.start_offset < end_offset);
         let changed = kept < self.entries.len();
@@ -130,7 +130,8 @@ impl LeaderEpochs {
         changed
     }
 
-    /// Forgets the epochs that ended before `start_offset`; the one it lies in starts there now. Whether anything changed.
+    /// Removes the epochs that end before `start_offset`, and moves the start of the epoch that contains it to that offset.
+    /// Returns whether the cache changed.
     pub(crate) fn truncate_from_start(&mut self, start_offset: i64) -> bool {
         let below = self.entries.partition_point(|entry| entry.start_offset <= start_offset);
         let Some(last_below) = below.checked_sub(1) else { return false };
@@ -143,7 +144,7 @@ impl LeaderEpochs {
         true
     }
 
-    /// Forgets everything. Whether anything changed.
+    /// Removes all entries. Returns whether the cache changed.
     pub(crate) fn clear(&mut self) -> bool {
         let changed = !self.entries.is_empty();
         *self = Self::default();
@@ -190,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn conflicting_entries_go() {
+    fn conflicting_entries_are_removed() {
         for (assigned, expected) in [
             ((5, 30), vec![(2, 10), (4, 20), (5, 30)]),
             ((4, 20), vec![(2, 10), (4, 20)]),
@@ -227,14 +228,14 @@ mod tests {
     }
 
     #[test]
-    fn offsets_lie_in_epochs() {
+    fn finds_the_epoch_of_an_offset() {
         let epochs = epochs(&[(2, 10), (4, 20)]);
         let found: Vec<_> = [9, 10, 19, 20, 99].map(|offset| epochs.epoch_for_offset(offset)).into();
         assert_eq!(found, [None, Some(2), Some(2), Some(4), Some(4)]);
     }
 
     #[test]
-    fn the_file_is_kafkas() {
+    fn file_has_kafka_format() {
         let mut disk = Disk::default();
         let epochs = epochs(&[(0, 0), (3, 17)]);
         epochs.store(&mut disk, "n/t-0").unwrap();

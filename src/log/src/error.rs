@@ -1,13 +1,13 @@
-//! Why a log refuses, with Kafka's messages and error codes.
+//! Log errors, with the messages and error codes that Kafka uses in responses.
 //!
-//! Serves the broker's answers. Invariant: a refused call changed nothing, unless its error is [`LogError::Disk`].
+//! A failed call leaves the log unchanged, unless the error is [`LogError::Disk`].
 
 use ottla_records::RecordError;
 use ottla_wire::ErrorCode;
 use ottla_world::DiskError;
 use std::fmt::Write;
 
-/// One record that a broker refuses, and why (`ProduceResponse.RecordError`).
+/// A rejected record and the reason (`ProduceResponse.RecordError`).
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RecordRejection {
     /// Index of the record in its batch.
@@ -16,21 +16,21 @@ pub struct RecordRejection {
     pub message: String,
 }
 
-/// Why a log refused.
+/// An error from a log operation.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum LogError {
-    /// The disk refused; Kafka takes the log directory offline.
+    /// A disk operation failed. Kafka takes the log directory offline.
     #[error(transparent)]
     Disk(#[from] DiskError),
     /// A read, truncation or deletion outside of the log (`OffsetOutOfRangeException`).
     #[error("{0}")]
     OffsetOutOfRange(String),
-    /// A batch that is damaged or none at all (`CorruptRecordException`, `InvalidRecordException`).
+    /// A corrupt or malformed batch (`CorruptRecordException`, `InvalidRecordException`).
     #[error("{source} in topic partition {partition}.")]
     BadBatch {
         /// Topic and partition, as in `orders-0`.
         partition: String,
-        /// What is wrong with it.
+        /// The underlying error.
         source: RecordError,
     },
     /// A batch that clients may not send (`InvalidRecordException` of `LogValidator`).
@@ -39,9 +39,9 @@ pub enum LogError {
     /// Records that break the topic's rules (`RecordValidationException`).
     #[error("{}", rejection_message(*.invalid_timestamp, .errors))]
     RecordsRejected {
-        /// Whether a timestamp is among the reasons: the code is INVALID_TIMESTAMP then.
+        /// Whether any record has an invalid timestamp, which makes the error code INVALID_TIMESTAMP.
         invalid_timestamp: bool,
-        /// All of them.
+        /// The rejected records.
         errors: Vec<RecordRejection>,
     },
     /// A batch larger than `max.message.bytes` (`RecordTooLargeException`).
@@ -57,7 +57,7 @@ pub enum LogError {
         /// The topic's `max.message.bytes`.
         max_message_bytes: u64,
     },
-    /// More bytes at once than a segment may have (`RecordBatchTooLargeException`).
+    /// An append larger than `segment.bytes` (`RecordBatchTooLargeException`).
     #[error(
         "Message batch size is {size_bytes} bytes in append to partition {partition}, which exceeds the maximum \
          configured segment size of {segment_bytes}."
@@ -70,19 +70,19 @@ pub enum LogError {
         /// The topic's `segment.bytes`.
         segment_bytes: u64,
     },
-    /// An idempotent producer's batch is missing before this one (`OutOfOrderSequenceException`).
+    /// An idempotent producer's batch has an unexpected sequence number (`OutOfOrderSequenceException`).
     #[error("{0}")]
     OutOfOrderSequence(String),
-    /// A newer producer with the same id wrote already (`InvalidProducerEpochException`).
+    /// The producer was fenced by a newer epoch of the same producer ID (`InvalidProducerEpochException`).
     #[error("{0}")]
     InvalidProducerEpoch(String),
-    /// A plain write within the producer's transaction (`InvalidTxnStateException`).
+    /// A non-transactional write during a transaction, or an unverified transactional write (`InvalidTxnStateException`).
     #[error("{0}")]
     InvalidTxnState(String),
     /// A marker of an older transaction coordinator (`TransactionCoordinatorFencedException`).
     #[error("{0}")]
     TransactionCoordinatorFenced(String),
-    /// Fetched batches that do not continue the log (`UnexpectedAppendOffsetException`, `OffsetsOutOfOrderException`).
+    /// Fetched batches that start below the log end offset (`UnexpectedAppendOffsetException`, `OffsetsOutOfOrderException`).
     #[error(
         "Unexpected offset in append to {partition}. First offset {first_offset} is less than the next offset \
          {log_end_offset}."
@@ -90,12 +90,12 @@ pub enum LogError {
     UnexpectedOffset {
         /// Topic and partition.
         partition: String,
-        /// First offset of the batch that does not fit.
+        /// First offset of the rejected batch.
         first_offset: i64,
-        /// Where the log ends, counting the batches before it.
+        /// The log end offset, including earlier batches of the same append.
         log_end_offset: i64,
     },
-    /// A topic config that cannot be.
+    /// An invalid topic config value.
     #[error("Invalid value {value} for configuration {name}")]
     InvalidConfig {
         /// Config name.
@@ -103,18 +103,18 @@ pub enum LogError {
         /// Its value.
         value: String,
     },
-    /// A checkpoint or metadata file that is not in its format (`CheckpointFile.malformedLineException`).
+    /// A malformed checkpoint or metadata file (`CheckpointFile.malformedLineException`).
     #[error("Malformed file {path}: {reason}")]
     MalformedFile {
         /// The file.
         path: String,
-        /// What is wrong with it.
+        /// Why parsing failed.
         reason: String,
     },
 }
 
 impl LogError {
-    /// The code that the broker answers with.
+    /// The error code for the broker's response.
     #[must_use]
     pub fn error_code(&self) -> ErrorCode {
         match self {
@@ -135,7 +135,7 @@ impl LogError {
         }
     }
 
-    /// The single records that were refused, for Produce responses (KIP-467).
+    /// The per-record errors for a Produce response (KIP-467).
     #[must_use]
     pub fn record_errors(&self) -> &[RecordRejection] {
         match self {
@@ -145,7 +145,7 @@ impl LogError {
     }
 }
 
-/// A batch of another magic is whole, but not welcome (`ProduceRequest.validateRecords`).
+/// A batch with an unsupported magic byte is invalid rather than corrupt (`ProduceRequest.validateRecords`).
 fn is_corrupt(error: &RecordError) -> bool {
     error.is_corrupt() && !matches!(error, RecordError::UnsupportedMagic(_))
 }
@@ -191,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn damage_and_rule_breaking_have_codes_of_their_own() {
+    fn corrupt_and_invalid_batches_have_different_codes() {
         let bad = |source| LogError::BadBatch { partition: "t-0".to_owned(), source }.error_code();
         assert_eq!(bad(RecordError::CrcMismatch { stored: 1, computed: 2 }), ErrorCode::CorruptMessage);
         assert_eq!(bad(RecordError::UnsupportedMagic(1)), ErrorCode::InvalidRecord);

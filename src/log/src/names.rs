@@ -1,34 +1,34 @@
-//! Names of the files of a log (`LogFileUtils`, `UnifiedLog`), for everyone who makes or looks for one.
+//! File and directory names of a log (`LogFileUtils`, `UnifiedLog`).
 //!
-//! Invariant: a segment's files have the segment's base offset as their name, in 20 digits, so that names sort by offset.
+//! Segment files are named after their base offset, padded to 20 digits, so that names sort by offset.
 
-/// Marks a log directory (`node-1/.kafka_cleanshutdown`) whose broker stopped in order (`CleanShutdownFileHandler`).
+/// The marker file for a clean shutdown, such as `node-1/.kafka_cleanshutdown` (`CleanShutdownFileHandler`).
 pub const CLEAN_SHUTDOWN_FILE: &str = ".kafka_cleanshutdown";
-/// End of the name of a deleted partition's directory (`LogFileUtils.DELETE_DIR_SUFFIX`).
+/// Suffix of a deleted partition's directory (`LogFileUtils.DELETE_DIR_SUFFIX`).
 pub const DELETE_DIR_SUFFIX: &str = "-delete";
-/// End of the name of a directory that has no place on its broker any more (`LogFileUtils.STRAY_DIR_SUFFIX`).
+/// Suffix of the directory of a replica that is no longer assigned to this broker (`LogFileUtils.STRAY_DIR_SUFFIX`).
 pub const STRAY_DIR_SUFFIX: &str = "-stray";
 /// The leader epochs of a partition (`LeaderEpochCheckpointFile`).
 pub(crate) const LEADER_EPOCH_FILE: &str = "leader-epoch-checkpoint";
 /// Topic id of a partition (`PartitionMetadataFile`).
 pub(crate) const PARTITION_METADATA_FILE: &str = "partition.metadata";
-/// Suffix of a segment's batches.
+/// Suffix of a segment's data file.
 pub(crate) const LOG_SUFFIX: &str = "log";
 /// Suffix of a segment's offset index.
 pub(crate) const INDEX_SUFFIX: &str = "index";
 /// Suffix of a segment's time index.
 pub(crate) const TIME_INDEX_SUFFIX: &str = "timeindex";
 
-/// Suffix of a segment's aborted transactions.
+/// Suffix of a segment's aborted transaction index.
 pub(crate) const TXN_INDEX_SUFFIX: &str = "txnindex";
-/// Suffix of the producers of a log at an offset.
+/// Suffix of a producer state snapshot.
 pub(crate) const SNAPSHOT_SUFFIX: &str = "snapshot";
-/// Suffix that is put behind the name of a file that goes soon (`LogFileUtils.DELETED_FILE_SUFFIX`).
+/// Suffix of a file that is scheduled for deletion (`LogFileUtils.DELETED_FILE_SUFFIX`).
 pub(crate) const DELETED_SUFFIX: &str = ".deleted";
 
-/// Suffix of what a cleaning is writing (`LogFileUtils.CLEANED_FILE_SUFFIX`).
+/// Suffix of a file that the cleaner is writing (`LogFileUtils.CLEANED_FILE_SUFFIX`).
 pub(crate) const CLEANED_SUFFIX: &str = ".cleaned";
-/// Suffix of what a cleaning has written and is putting in place (`LogFileUtils.SWAP_FILE_SUFFIX`).
+/// Suffix of a cleaned file that is being swapped in (`LogFileUtils.SWAP_FILE_SUFFIX`).
 pub(crate) const SWAP_SUFFIX: &str = ".swap";
 
 /// Digits of the offset in a file's name.
@@ -38,7 +38,7 @@ const OFFSET_DIGITS: usize = 20;
 /// `node-1/orders-0/00000000000000000042.log`.
 #[must_use]
 pub fn segment_file(dir: &str, base_offset: i64, suffix: &str) -> String {
-    // Every read and append asks for one: by hand it takes a tenth of what `format!` does.
+    // This runs on every read and append, and manual formatting is ten times faster than `format!`.
     let (mut digits, mut rest) = ([b'0'; OFFSET_DIGITS], base_offset.unsigned_abs());
     for digit in digits.iter_mut().rev() {
         *digit += (rest % 10) as u8;
@@ -53,12 +53,12 @@ pub fn segment_file(dir: &str, base_offset: i64, suffix: &str) -> String {
     path
 }
 
-/// Base offset in the path of a segment's `.log` file, if it is one.
+/// Parses the base offset from the path of a `.log` file.
 pub(crate) fn parse_segment_file(path: &str) -> Option<i64> {
     parse_offset_file(path, LOG_SUFFIX)
 }
 
-/// Offset in the path of a file with this suffix, if it is one.
+/// Parses the offset from the path of a file with the given suffix.
 pub(crate) fn parse_offset_file(path: &str, suffix: &str) -> Option<i64> {
     let name = path.rsplit('/').next()?;
     let digits = name.strip_suffix(suffix)?.strip_suffix('.')?;
@@ -75,7 +75,7 @@ pub fn parse_log_dir_name(dir: &str) -> Option<(&str, i32)> {
     if topic.is_empty() || !plain { None } else { Some((topic, partition.parse().ok()?)) }
 }
 
-/// The last name of a path: how messages call the partition.
+/// The last component of a path. For a log directory, this is the partition name used in messages.
 pub(crate) fn partition_name(dir: &str) -> &str {
     dir.rsplit('/').next().unwrap_or(dir)
 }
@@ -85,7 +85,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_are_parsed_as_they_are_made() {
+    fn segment_file_names_round_trip() {
         let path = segment_file("node-1/orders-0", 42, LOG_SUFFIX);
         assert_eq!(path, "node-1/orders-0/00000000000000000042.log");
         assert_eq!(parse_segment_file(&path), Some(42));

@@ -1,12 +1,12 @@
 //! `partition.metadata`: the topic id of a partition's directory (`PartitionMetadataFile`, KIP-516).
 //!
-//! Serves brokers, which must not take the data of a deleted topic for that of a new one of the same name.
+//! Brokers use it to distinguish a deleted topic's data from a new topic with the same name.
 
 use crate::LogError;
 use crate::names::PARTITION_METADATA_FILE;
 use ottla_world::Disk;
 
-/// What the file says.
+/// The contents of `partition.metadata`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PartitionMetadata {
     /// Topic id in Kafka's base64 text form.
@@ -54,7 +54,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_file_is_kafkas() {
+    fn file_has_kafka_format() {
         let mut disk = Disk::default();
         assert_eq!(PartitionMetadata::load(&disk, "node-1/orders-0"), Ok(None));
         let metadata = PartitionMetadata { topic_id: "Hkmhm2w8RmqTcGHxKiVXHA".to_owned() };

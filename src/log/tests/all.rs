@@ -1,4 +1,4 @@
-//! All suites of this folder as one program, which is linked once; each runs alone by its own name: `--test append_and_read`.
+//! Combines all test suites into one binary, to link only once. To run one suite, use its name: `--test append_and_read`.
 
 #![allow(clippy::duplicate_mod, reason = "each suite brings what it shares with others")]
 

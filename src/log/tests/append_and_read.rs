@@ -1,4 +1,4 @@
-//! Appending, rolling, reading, looking up: what a leader and its followers see of a log.
+//! Tests for appends, segment rolling, reads and offset lookups on leaders and followers.
 
 mod common;
 
@@ -45,7 +45,7 @@ fn segments_roll_by_size_and_are_read_across() {
 }
 
 #[test]
-fn segments_may_be_smaller_than_topics_can_ask_for() {
+fn internal_segment_bytes_overrides_segment_bytes() {
     let configs = [("segment.bytes", "1048576"), ("internal.segment.bytes", "200")];
     let configs = configs.map(|(name, value)| (name.to_owned(), value.to_owned())).into();
     let mut disk = Disk::default();
@@ -65,7 +65,7 @@ fn segments_roll_by_the_records_time() {
         let info = log.append_as_leader(&mut disk, batch_at(NOW + age, &["v"]), 0, NOW).unwrap();
         assert_eq!(info.rolled_segment, expected, "after {age} ms");
     }
-    // Records without timestamps: the clock counts.
+    // Records without timestamps roll by the wall clock.
     let mut disk = Disk::default();
     let mut log = open(&mut disk, &config);
     for (wall, expected) in [(0, None), (1000, None), (1001, Some(2))] {
@@ -128,7 +128,7 @@ fn offsets_are_found_by_time() {
     let mut log = open(&mut disk, &small_segments());
     assert_eq!(log.offset_for_timestamp(&disk, Lookup::At(0)), Ok(None));
     assert_eq!(log.offset_for_timestamp(&disk, Lookup::MaxTimestamp), Ok(None));
-    // Timestamps go up by 10, but for one batch that is late.
+    // Timestamps increase by 10, except for one late batch.
     for number in 0..60 {
         let timestamp = if number == 31 { NOW } else { NOW + 10 * number };
         log.append_as_leader(&mut disk, batch_at(timestamp, &["v"]), 7, NOW).unwrap();
@@ -197,7 +197,7 @@ fn an_append_larger_than_a_segment_is_refused() {
 }
 
 #[test]
-fn compacted_topics_want_keys() {
+fn compacted_topics_require_keys() {
     let mut disk = Disk::default();
     let mut config = LogConfig::default();
     config.cleanup_policy.compact = true;
@@ -211,7 +211,7 @@ fn compacted_topics_want_keys() {
 }
 
 #[test]
-fn the_broker_sets_timestamps_and_compression_where_the_topic_says_so() {
+fn topic_config_overrides_timestamps_and_compression() {
     let value = "a value that is worth compressing ".repeat(20);
     let config = LogConfig {
         message_timestamp_type: TimestampType::LogAppendTime,
@@ -229,7 +229,7 @@ fn the_broker_sets_timestamps_and_compression_where_the_topic_says_so() {
 }
 
 #[test]
-fn a_header_that_lies_about_the_greatest_timestamp_is_put_right() {
+fn wrong_max_timestamp_is_corrected() {
     let honest = Batch::parse(batch_at(NOW, &["v"])).unwrap();
     let mut lying = honest.bytes.to_vec();
     lying[35..43].copy_from_slice(&(NOW + 99).to_be_bytes());
@@ -243,7 +243,7 @@ fn a_header_that_lies_about_the_greatest_timestamp_is_put_right() {
 }
 
 #[test]
-fn followers_append_what_continues_their_log() {
+fn follower_appends_require_increasing_offsets() {
     let mut disk = Disk::default();
     let mut log = open(&mut disk, &LogConfig::default());
     let stamped = |offset, epoch| ottla_records::stamp(batch(&["a", "b"]), offset, epoch);
@@ -281,7 +281,7 @@ fn the_high_watermark_stays_within_the_log() {
 }
 
 #[test]
-fn a_disk_that_refuses_leaves_the_log_as_it_was() {
+fn disk_error_leaves_the_log_unchanged() {
     let mut disk = Disk::default();
     let mut log = open(&mut disk, &LogConfig::default());
     log.append_as_leader(&mut disk, batch(&["a"]), 0, NOW).unwrap();
@@ -295,7 +295,7 @@ fn a_disk_that_refuses_leaves_the_log_as_it_was() {
 }
 
 #[test]
-fn a_damaged_index_costs_time_only() {
+fn reads_succeed_with_a_corrupt_index() {
     let mut disk = Disk::default();
     let mut log = open(&mut disk, &LogConfig { index_interval_bytes: 100, ..LogConfig::default() });
     for number in 0..40 {
@@ -312,7 +312,7 @@ fn a_damaged_index_costs_time_only() {
 }
 
 #[test]
-fn deleting_a_log_leaves_its_neighbours() {
+fn deleting_a_log_does_not_affect_other_logs() {
     let mut disk = Disk::default();
     let log = open(&mut disk, &LogConfig::default());
     disk.replace("node-1/orders-01/x", b"").unwrap();

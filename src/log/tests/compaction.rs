@@ -1,4 +1,4 @@
-//! What compaction keeps, when it is due, and that a crash in its middle leaves a sound log.
+//! Tests for log compaction: retained records, scheduling and crash recovery.
 
 mod common;
 
@@ -38,7 +38,7 @@ fn put(log: &mut PartitionLog, disk: &mut Disk, records: &[(&str, Option<&str>)]
     log.set_high_watermark(i64::MAX);
 }
 
-/// Begins a new segment: what was written may be cleaned now.
+/// Rolls a new segment so that earlier records become cleanable.
 fn roll(log: &mut PartitionLog, disk: &mut Disk) {
     let config = log.config().clone();
     log.update_config(LogConfig { segment_bytes: 1, ..config.clone() });
@@ -55,7 +55,7 @@ fn clean(log: &mut PartitionLog, disk: &mut Disk, wall_ms: i64) -> Option<ottla_
     Some(log.clean(disk, &cleanable, wall_ms, MAX_KEYS).unwrap())
 }
 
-/// Offset, key and value of every record but those that only make segments roll.
+/// The offset, key and value of every record, except markers and the filler records from `roll`.
 fn records(log: &PartitionLog, disk: &Disk) -> Vec<(i64, String, Option<String>)> {
     let (mut offset, mut found) = (log.log_start_offset(), Vec::new());
     while offset < log.log_end_offset() {
@@ -93,13 +93,13 @@ fn the_last_value_of_each_key_stays_with_its_offset() {
     assert_eq!(records(&log, &disk), [row(1, "lucy", Some("1")), row(2, "mark", Some("2")), row(3, "bob", Some("1"))]);
     assert_eq!((done.keys, done.records_before - done.records_after), (4, 1));
     assert_eq!((log.log_start_offset(), log.cleaned_to()), (0, Some(done.end_offset)));
-    // What came later decides over what was cleaned before.
+    // A newer record replaces one in the clean part of the log.
     put(&mut log, &mut disk, &[some("lucy", "2")]);
     roll(&mut log, &mut disk);
     clean(&mut log, &mut disk, NOW).unwrap();
     let left = records(&log, &disk);
     assert_eq!(left.iter().map(|(_, key, _)| key.as_str()).collect::<Vec<_>>(), ["mark", "bob", "lucy"]);
-    // The same again after a crash.
+    // The result survives a restart.
     for after in [Shutdown::Clean, Shutdown::Unclean] {
         let (again, recovery) = open_after(&mut disk, &compacted(), after);
         assert_eq!((records(&again, &disk), recovery.damage), (left.clone(), None));
@@ -124,7 +124,7 @@ fn a_tombstone_stays_until_its_horizon() {
 }
 
 #[test]
-fn it_is_due_when_enough_is_dirty_or_something_waited_too_long() {
+fn dirty_ratio_or_max_lag_triggers_compaction() {
     let dirty = |millionths, min_lag, max_lag| LogConfig {
         min_cleanable_dirty_ratio_millionths: millionths,
         min_compaction_lag_ms: min_lag,
@@ -159,7 +159,7 @@ fn it_is_due_when_enough_is_dirty_or_something_waited_too_long() {
 }
 
 #[test]
-fn a_producers_last_batch_stays_and_so_does_its_sequence() {
+fn last_batch_and_sequence_of_a_producer_are_retained() {
     let mut disk = Disk::default();
     let mut log = open(&mut disk, &compacted());
     let produced = |sequence, key: &str| {
@@ -182,7 +182,7 @@ fn a_producers_last_batch_stays_and_so_does_its_sequence() {
 }
 
 #[test]
-fn markers_outlive_what_they_end() {
+fn markers_are_removed_after_their_records() {
     let mut disk = Disk::default();
     let mut log = open(&mut disk, &compacted());
     let written = |id, sequence, key: &str| {
@@ -202,7 +202,7 @@ fn markers_outlive_what_they_end() {
     end(&mut log, &mut disk, 2, true);
     put(&mut log, &mut disk, &[("b", Some("w"))]);
     assert_eq!(log.aborted_transactions(0, 9).len(), 1);
-    // Batches of living producers would stay, and the markers with them.
+    // Expire the producers. Otherwise their last batches and markers would be retained.
     assert_eq!(log.remove_expired_producers(NOW, 0), 2);
     let markers = |log: &PartitionLog, disk: &Disk| {
         let headers = (0..4).filter_map(|at| {
@@ -212,7 +212,7 @@ fn markers_outlive_what_they_end() {
         let kept = headers.filter(|header| header.is_control() && header.records_count > 0);
         kept.map(|header| header.base_offset).collect::<std::collections::BTreeSet<i64>>().len()
     };
-    // First the records go, and the markers get their horizon; then they wait for it; then they go.
+    // The records are removed first. The markers then get a delete horizon, and are removed after it passes.
     for (wall_ms, left) in [(NOW, 2), (NOW + 500, 2), (NOW + 1000, 2), (NOW + 1500, 0)] {
         roll(&mut log, &mut disk);
         clean(&mut log, &mut disk, wall_ms).unwrap();
@@ -223,7 +223,7 @@ fn markers_outlive_what_they_end() {
 }
 
 #[test]
-fn a_crash_while_segments_are_swapped_leaves_one_sound_log() {
+fn recovers_from_a_crash_during_segment_swap() {
     let mut disk = Disk::default();
     let config = LogConfig { segment_bytes: 300, ..compacted() };
     let mut log = open(&mut disk, &config);
@@ -234,7 +234,7 @@ fn a_crash_while_segments_are_swapped_leaves_one_sound_log() {
     clean(&mut log, &mut disk, NOW).unwrap();
     let (wanted, end) = (records(&log, &disk), log.log_end_offset());
     let last: BTreeMap<String, i64> = records(&log, &disk).into_iter().map(|(at, key, _)| (key, at)).collect();
-    // Every file of the cleaned segment, in each of the states it goes through.
+    // Simulate a crash at each stage of the swap.
     let cleaned = format!("{DIR}/{:020}", 0);
     for (suffix, old_gone) in [(".cleaned", false), (".swap", false), (".swap", true)] {
         let mut crashed = before.clone();
@@ -257,7 +257,7 @@ fn a_crash_while_segments_are_swapped_leaves_one_sound_log() {
 }
 
 #[test]
-fn a_map_that_is_too_small_cleans_a_part() {
+fn small_offset_map_needs_several_rounds() {
     let mut disk = Disk::default();
     let mut log = open(&mut disk, &LogConfig { min_cleanable_dirty_ratio_millionths: 0, ..compacted() });
     for round in 0..3 {
@@ -279,7 +279,7 @@ fn a_map_that_is_too_small_cleans_a_part() {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 100, failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// Whatever is cleaned when: who reads the log from its start ends with the same table.
+    /// Replaying the log gives the same key-value table, no matter when compaction runs.
     #[test]
     fn the_table_stays_the_same(
         writes in prop::collection::vec((0..6u8, prop::option::weighted(0.8, 0..9u8), 0..12u8), 1..120),

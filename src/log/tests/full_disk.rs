@@ -1,4 +1,4 @@
-//! A disk that becomes full at any moment: the log says so, panics never, and loses nothing that it took.
+//! When the disk fills up, the log returns an error, never panics, and loses no appended record.
 
 mod common;
 
@@ -11,7 +11,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 150, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn what_was_taken_is_there_after_a_restart(capacity in 0..6000u64, failing_from in prop::option::of(0..60usize)) {
+    fn appended_records_survive_a_restart(capacity in 0..6000u64, failing_from in prop::option::of(0..60usize)) {
         let mut disk = Disk::default();
         let config = LogConfig {
             cleanup_policy: CleanupPolicy { delete: true, compact: true },
@@ -37,7 +37,7 @@ proptest! {
                 }
             }
         }
-        // The broker halts; when there is room again it starts anew.
+        // The broker halts, and restarts once there is free space.
         disk.set_capacity(None);
         disk.set_failing(false);
         let (log, recovery) = open_after(&mut disk, &config, Shutdown::UncleanAfter(log.recovery_point()));

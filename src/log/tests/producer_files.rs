@@ -1,4 +1,4 @@
-//! Snapshots of producers and indexes of aborted transactions: what comes back from them is what walking the log gives.
+//! Tests that producer snapshots and transaction indexes restore the same state as a full log scan.
 
 mod common;
 
@@ -16,9 +16,9 @@ fn end(log: &mut PartitionLog, disk: &mut Disk, producer_id: i64, committed: boo
 }
 
 /// Producer, epoch, last sequence, open transaction.
-type Known = (i64, i16, i32, Option<i64>);
+type ProducerSummary = (i64, i16, i32, Option<i64>);
 
-fn known(log: &PartitionLog) -> (Vec<Known>, Vec<AbortedTransaction>, Option<i64>) {
+fn producer_state(log: &PartitionLog) -> (Vec<ProducerSummary>, Vec<AbortedTransaction>, Option<i64>) {
     let states = log.producers().producers();
     let states = states.map(|p| (p.producer_id, p.producer_epoch, p.last_sequence(), p.current_txn_first_offset));
     (states.collect(), log.aborted_transactions(0, i64::MAX), log.producers().first_unstable_offset())
@@ -44,20 +44,20 @@ fn files_have_kafkas_names_and_contents() {
     let entries = read_producer_snapshot(&snapshot).unwrap();
     assert_eq!(entries.len(), 1);
     assert_eq!((entries[0].producer_id, entries[0].last_sequence, entries[0].last_offset), (5, 1, 1));
-    // A clean stop leaves one at the end.
+    // A clean shutdown writes a snapshot at the log end offset.
     log.close(&mut disk).unwrap();
     assert!(disk.exists(&ottla_log::segment_file(DIR, log.log_end_offset(), "snapshot")));
 }
 
 #[test]
-fn a_damaged_snapshot_only_costs_time() {
+fn corrupt_snapshot_falls_back_to_a_scan() {
     let mut disk = Disk::default();
     let config = LogConfig { segment_bytes: 400, ..LogConfig::default() };
     let mut log = open(&mut disk, &config);
     for sequence in 0..20 {
         log.append_as_leader(&mut disk, idempotent(7, 0, sequence, 1), 0, NOW).unwrap();
     }
-    let wanted = known(&log);
+    let wanted = producer_state(&log);
     let snapshots: Vec<String> = disk.list("").filter(|p| p.ends_with(".snapshot")).map(str::to_owned).collect();
     assert!(snapshots.len() > 2);
     for path in snapshots {
@@ -65,7 +65,7 @@ fn a_damaged_snapshot_only_costs_time() {
     }
     let point = log.recovery_point();
     for after in [Shutdown::Clean, Shutdown::Unclean, Shutdown::UncleanAfter(point)] {
-        assert_eq!(known(&open_after(&mut disk.clone(), &config, after).0), wanted);
+        assert_eq!(producer_state(&open_after(&mut disk.clone(), &config, after).0), wanted);
     }
 }
 
@@ -94,7 +94,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 60, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn snapshots_say_what_the_batches_say(steps in prop::collection::vec(step(), 1..80)) {
+    fn snapshots_match_a_full_scan(steps in prop::collection::vec(step(), 1..80)) {
         let mut disk = Disk::default();
         let config = LogConfig { segment_bytes: 500, ..LogConfig::default() };
         let mut log = open(&mut disk, &config);
@@ -124,7 +124,7 @@ proptest! {
                 }
             }
             log.set_high_watermark(i64::MAX);
-            // The same log without any file but the batches.
+            // Rebuild the state from the `.log` files alone.
             let mut bare = disk.clone();
             let files: Vec<String> = bare.list("").filter(|path| !path.ends_with(".log")).map(str::to_owned).collect();
             for path in files {
@@ -132,7 +132,7 @@ proptest! {
             }
             let mut walked = open_after(&mut bare, &config, Shutdown::Unclean).0;
             walked.set_high_watermark(i64::MAX);
-            prop_assert_eq!(known(&log), known(&walked));
+            prop_assert_eq!(producer_state(&log), producer_state(&walked));
             let indexed = disk.list("").filter(|path| path.ends_with(".txnindex"));
             let indexed: Vec<_> = indexed.flat_map(|p| read_transaction_index(&disk.read_all(p).unwrap()).unwrap()).collect();
             prop_assert_eq!(indexed, log.aborted_transactions(0, i64::MAX));

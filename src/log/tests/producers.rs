@@ -25,7 +25,7 @@ fn sequences_are_checked_as_kafka_checks_them() {
     let out_of_order = Err(ErrorCode::OutOfOrderSequenceNumber);
     let fenced = Err(ErrorCode::InvalidProducerEpoch);
     let tables: [&[Step]; 6] = [
-        // In order, again, with a gap, backwards.
+        // Sequences that are in order, duplicated, skipped and decreasing.
         &[
             ((1, 0, 0, 2), Ok((0, 1))),
             ((1, 0, 2, 1), Ok((2, 2))),
@@ -35,7 +35,7 @@ fn sequences_are_checked_as_kafka_checks_them() {
             ((1, 0, 1, 1), out_of_order),
             ((1, 0, 3, 1), Ok((3, 3))),
         ],
-        // Five batches are known, a sixth is not.
+        // Duplicates are detected only among the last five batches.
         &[
             ((1, 0, 0, 1), Ok((0, 0))),
             ((1, 0, 1, 1), Ok((1, 1))),
@@ -46,7 +46,7 @@ fn sequences_are_checked_as_kafka_checks_them() {
             ((1, 0, 5, 1), Ok((5, 5))),
             ((1, 0, 0, 1), out_of_order),
         ],
-        // An unknown producer may begin anywhere.
+        // An unknown producer may start at any sequence number.
         &[((7, 3, 40, 1), Ok((0, 0))), ((7, 3, 41, 1), Ok((1, 1)))],
         // A new epoch begins at 0 and fences the old one.
         &[
@@ -58,7 +58,7 @@ fn sequences_are_checked_as_kafka_checks_them() {
         ],
         // Sequences wrap.
         &[((1, 0, i32::MAX - 1, 2), Ok((0, 1))), ((1, 0, 0, 1), Ok((2, 2))), ((1, 0, i32::MAX - 1, 2), Ok((0, 1)))],
-        // Producers do not know of each other.
+        // Each producer has its own sequence.
         &[((1, 0, 0, 1), Ok((0, 0))), ((2, 0, 0, 1), Ok((1, 1))), ((1, 0, 1, 1), Ok((2, 2)))],
     ];
     for steps in tables {
@@ -69,18 +69,18 @@ fn sequences_are_checked_as_kafka_checks_them() {
 }
 
 #[test]
-fn refusals_say_what_kafka_says() {
+fn error_messages_match_kafka() {
     let mut disk = Disk::default();
     let mut log = open(&mut disk, &LogConfig::default());
     run(&mut log, &mut disk, &[((9, 1, 0, 2), Ok((0, 1)))]);
-    let mut refusal = |bytes| log.append_as_leader(&mut disk, bytes, 0, NOW).unwrap_err().to_string();
+    let mut error_message = |bytes| log.append_as_leader(&mut disk, bytes, 0, NOW).unwrap_err().to_string();
     assert_eq!(
-        refusal(idempotent(9, 1, 5, 1)),
+        error_message(idempotent(9, 1, 5, 1)),
         "Out of order sequence number for producer 9 at offset 2 in partition orders-0: 5 (incoming seq. number), 1 \
          (current end sequence number)"
     );
     assert_eq!(
-        refusal(idempotent(9, 0, 2, 1)),
+        error_message(idempotent(9, 0, 2, 1)),
         "Epoch of producer 9 at offset 2 in orders-0 is 0, which is < the last seen epoch 1 (TV-1)"
     );
 }
@@ -97,7 +97,7 @@ fn a_duplicate_answers_with_the_old_offsets_and_appends_nothing() {
 }
 
 #[test]
-fn state_comes_back_from_the_log() {
+fn state_is_rebuilt_from_the_log() {
     for after in [Shutdown::Clean, Shutdown::Unclean] {
         let mut disk = Disk::default();
         let mut log = open(&mut disk, &small_segments());
@@ -114,7 +114,7 @@ fn state_comes_back_from_the_log() {
 }
 
 #[test]
-fn idle_producers_are_forgotten() {
+fn idle_producers_expire() {
     let mut disk = Disk::default();
     let mut log = open(&mut disk, &LogConfig::default());
     run(&mut log, &mut disk, &[((1, 0, 0, 1), Ok((0, 0)))]);
@@ -172,7 +172,7 @@ fn plain_writes_within_a_transaction_and_old_coordinators_are_refused() {
 }
 
 #[test]
-fn a_transaction_begins_only_with_a_proof_of_the_coordinator() {
+fn first_transactional_append_requires_verification() {
     let mut disk = Disk::default();
     let mut log = open(&mut disk, &LogConfig::default());
     let first =
@@ -186,17 +186,17 @@ fn a_transaction_begins_only_with_a_proof_of_the_coordinator() {
     let guard = log.begin_verification(first(0, 0), NOW).unwrap();
     assert!(guard.is_some());
     assert_eq!(append(&mut log, &mut disk, transactional(1, 0, 0, 1), guard), Ok(0));
-    // The transaction is open: nobody has to be asked.
+    // The transaction is open, so no verification is needed.
     assert_eq!(log.begin_verification(first(0, 1), NOW).unwrap(), None);
     assert_eq!(append(&mut log, &mut disk, transactional(1, 0, 1, 1), None), Ok(1));
-    // A proof that a marker overtook proves nothing of the next transaction.
+    // A marker invalidates any guard that was issued before it.
     let stale = log.begin_verification(first(1, 0), NOW).unwrap();
     let marker = EndTransactionMarker { committed: true, coordinator_epoch: 5 }.batch(1, 1, NOW);
     log.append_as_leader_from(&mut disk, marker, 0, NOW, AppendOrigin::Coordinator).unwrap();
     assert_eq!(append(&mut log, &mut disk, transactional(1, 1, 0, 1), stale), refused);
     let guard = log.begin_verification(first(1, 0), NOW).unwrap();
     assert_ne!(guard, stale);
-    // A batch that does not begin at 0 has lost those before it.
+    // The first batch of a new epoch must have sequence 0.
     assert_eq!(append(&mut log, &mut disk, transactional(1, 1, 3, 1), guard), Err(ErrorCode::OutOfOrderSequenceNumber));
     assert_eq!(append(&mut log, &mut disk, transactional(1, 1, 0, 1), guard), Ok(3));
     assert_eq!(log.begin_verification(first(0, 0), NOW).unwrap_err().error_code(), ErrorCode::InvalidProducerEpoch);
@@ -213,7 +213,7 @@ fn a_late_marker_does_not_end_the_next_transaction() {
         done.map(|info| info.last_offset).map_err(|error| error.error_code())
     };
     assert_eq!(end(&mut log, &mut disk), Ok(1));
-    // Asked for once more, as nobody knows whether it is there.
+    // The coordinator may retry a marker if it does not know whether the write succeeded.
     assert_eq!(end(&mut log, &mut disk), Ok(2));
     log.append_as_leader(&mut disk, transactional(1, 1, 0, 1), 0, NOW).unwrap();
     assert_eq!(end(&mut log, &mut disk), Err(ErrorCode::InvalidProducerEpoch));

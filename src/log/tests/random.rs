@@ -1,4 +1,4 @@
-//! Random histories of appends, flushes, truncations, kills and power cuts against a list in memory.
+//! Checks random sequences of appends, flushes, truncations, kills and power cuts against an in-memory model.
 
 mod common;
 
@@ -33,13 +33,13 @@ fn step() -> impl Strategy<Value = Step> {
     ]
 }
 
-/// A log beside what it should say: value and epoch of each offset.
+/// A log and its model: the expected value and epoch at each offset.
 struct Pair {
     disk: Disk,
     log: PartitionLog,
     config: LogConfig,
     model: Vec<(String, i32)>,
-    /// Batches must be left whole: where each ends.
+    /// The end offset of each batch, to check that batches are never split.
     ends: Vec<i64>,
     flushed: i64,
     start: i64,
@@ -156,7 +156,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 200, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn a_log_says_what_was_written(steps in prop::collection::vec(step(), 1..60)) {
+    fn log_matches_the_model(steps in prop::collection::vec(step(), 1..60)) {
         let mut pair = Pair::new();
         for step in &steps {
             pair.run(step);

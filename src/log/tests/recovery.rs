@@ -1,4 +1,4 @@
-//! Loading after a clean stop, a kill, a power cut, and damage done from outside.
+//! Tests for loading a log after a clean shutdown, a kill, a power cut and file corruption.
 
 mod common;
 
@@ -24,7 +24,7 @@ fn filled(config: &LogConfig, count: i64) -> Disk {
 }
 
 #[test]
-fn what_was_flushed_survives_a_power_cut_in_order() {
+fn flushed_records_survive_a_power_cut_in_order() {
     for config in [LogConfig::default(), small_segments()] {
         for seed in 0..100 {
             let mut disk = filled(&config, 41);
@@ -97,16 +97,16 @@ fn damaged_indexes_are_rebuilt() {
             for damage in ["removed", "cut", "garbage"] {
                 let mut disk = filled(&config, 41);
                 let path = format!("{FIRST}.{suffix}");
-                let sound = disk.read_all(&path).unwrap();
-                assert!(!sound.is_empty());
+                let original = disk.read_all(&path).unwrap();
+                assert!(!original.is_empty());
                 match damage {
                     "removed" => assert!(disk.remove(&path)),
                     "cut" => disk.append(&path, b"xyz").unwrap(),
-                    _ => disk.replace(&path, &vec![0xee; sound.len()]).unwrap(),
+                    _ => disk.replace(&path, &vec![0xee; original.len()]).unwrap(),
                 }
                 let (log, recovery) = open_after(&mut disk, &config, after);
                 assert_eq!(recovery.rebuilt_indexes, 1, "{suffix} {damage}");
-                assert_eq!(disk.read_all(&path).unwrap(), sound, "{suffix} {damage}");
+                assert_eq!(disk.read_all(&path).unwrap(), original, "{suffix} {damage}");
                 assert_eq!(read_all(&log, &disk, 3).len(), 38);
             }
         }
@@ -114,7 +114,7 @@ fn damaged_indexes_are_rebuilt() {
 }
 
 #[test]
-fn damage_in_the_middle_ends_the_log_there() {
+fn log_is_truncated_at_the_first_corrupt_batch() {
     let config = small_segments();
     let mut disk = filled(&config, 41);
     let second = {
@@ -147,7 +147,7 @@ fn segments_that_overlap_end_the_log() {
 }
 
 #[test]
-fn garbage_is_no_log_and_no_panic() {
+fn random_corruption_does_not_panic() {
     for seed in 0..200 {
         let mut rng = Rng::new(seed);
         let mut disk = filled(&small_segments(), 20);
@@ -178,14 +178,14 @@ fn garbage_is_no_log_and_no_panic() {
 }
 
 #[test]
-fn what_lies_below_the_recovery_point_is_not_looked_through() {
+fn segments_below_the_recovery_point_are_not_verified() {
     let config = small_segments();
     let mut disk = filled(&config, 41);
     let log = open(&mut disk, &config);
     let views: Vec<_> = log.segments().collect();
     let point = log.recovery_point();
     assert_eq!(point, views.last().unwrap().base_offset);
-    // One damaged value in each segment but the first: a checksum tells, a look at the headers does not.
+    // Corrupt one record in every segment except the first. Only a checksum check detects this.
     for view in &views[1..] {
         let path = format!("node-1/orders-0/{:020}.log", view.base_offset);
         let mut bytes = disk.read_all(&path).unwrap().to_vec();
@@ -207,10 +207,10 @@ fn what_lies_below_the_recovery_point_is_not_looked_through() {
             (0..).map(|epoch| (epoch, i64::from(epoch) * 10)).take_while(|(_, at)| *at < end).collect();
         assert_eq!(epochs(&log), expected);
     }
-    // An index that is missing is made again all the same.
+    // A missing index is rebuilt even below the recovery point.
     disk.remove(&format!("{FIRST}.index"));
     let (log, recovery) = open_after(&mut disk, &config, Shutdown::UncleanAfter(views[1].base_offset));
-    // And that of the segment that is cut.
+    // The truncated segment's index is also rebuilt.
     assert_eq!((recovery.rebuilt_indexes, read_all(&log, &disk, 0).len() as i64), (2, views[1].base_offset));
 }
 

@@ -1,4 +1,4 @@
-//! What retention lets go, and when.
+//! Tests for retention by time, size and log start offset.
 
 mod common;
 
@@ -17,49 +17,49 @@ fn filled(disk: &mut Disk, config: &LogConfig, count: i64) -> PartitionLog {
     log
 }
 
-fn two_a_segment() -> LogConfig {
+fn two_per_segment() -> LogConfig {
     let size = batch(&["v0"]).len() as u64;
     LogConfig { segment_bytes: 2 * size, retention_ms: -1, ..LogConfig::default() }
 }
 
-fn gone(log: &mut PartitionLog, disk: &mut Disk, wall_ms: i64) -> Vec<(i64, DeletionReason)> {
+fn run_retention(log: &mut PartitionLog, disk: &mut Disk, wall_ms: i64) -> Vec<(i64, DeletionReason)> {
     log.delete_old_segments(disk, wall_ms).unwrap().segments
 }
 
 #[test]
-fn age_is_that_of_the_youngest_record_of_a_segment() {
-    let config = LogConfig { retention_ms: 100_000, ..two_a_segment() };
+fn segment_age_uses_the_newest_record() {
+    let config = LogConfig { retention_ms: 100_000, ..two_per_segment() };
     let mut disk = Disk::default();
     let mut log = filled(&mut disk, &config, 5);
-    // The first segment's youngest record is a minute after the start.
-    assert_eq!(gone(&mut log, &mut disk, NOW + 160_000), []);
-    assert_eq!(gone(&mut log, &mut disk, NOW + 160_001), [(0, DeletionReason::RetentionTime)]);
+    // The first segment's newest record is one minute after the start.
+    assert_eq!(run_retention(&mut log, &mut disk, NOW + 160_000), []);
+    assert_eq!(run_retention(&mut log, &mut disk, NOW + 160_001), [(0, DeletionReason::RetentionTime)]);
     assert_eq!((log.log_start_offset(), segments(&log)), (2, vec![(2, 4), (4, 5)]));
     assert_eq!(read_all(&log, &disk, 2).len(), 3);
     assert!(log.read(&disk, 1, 100, 5, true).is_err());
 }
 
 #[test]
-fn the_active_segment_goes_too_and_offsets_go_on() {
-    let config = LogConfig { retention_ms: 100_000, ..two_a_segment() };
+fn deleting_the_active_segment_preserves_the_end_offset() {
+    let config = LogConfig { retention_ms: 100_000, ..two_per_segment() };
     let mut disk = Disk::default();
     let mut log = filled(&mut disk, &config, 3);
     let deleted = log.delete_old_segments(&mut disk, NOW + 1_000_000).unwrap();
     assert!(deleted.rolled);
     assert_eq!((segments(&log), log.log_start_offset(), log.log_end_offset()), (vec![(3, 3)], 3, 3));
     // An empty log stays as it is.
-    assert_eq!(gone(&mut log, &mut disk, NOW + 9_000_000), []);
+    assert_eq!(run_retention(&mut log, &mut disk, NOW + 9_000_000), []);
     log.append_as_leader(&mut disk, batch(&["next"]), 0, NOW).unwrap();
     assert_eq!(read_all(&log, &disk, 3), [(3, "next".to_owned())]);
 }
 
 #[test]
-fn nothing_above_the_high_watermark_goes() {
-    let config = LogConfig { retention_ms: 0, ..two_a_segment() };
+fn nothing_above_the_high_watermark_is_deleted() {
+    let config = LogConfig { retention_ms: 0, ..two_per_segment() };
     let mut disk = Disk::default();
     let mut log = filled(&mut disk, &config, 5);
     log.set_high_watermark(3);
-    assert_eq!(gone(&mut log, &mut disk, i64::MAX), [(0, DeletionReason::RetentionTime)]);
+    assert_eq!(run_retention(&mut log, &mut disk, i64::MAX), [(0, DeletionReason::RetentionTime)]);
     assert_eq!((log.log_start_offset(), log.high_watermark()), (2, 3));
 }
 
@@ -67,13 +67,13 @@ fn nothing_above_the_high_watermark_goes() {
 fn size_counts_whole_segments() {
     let size = 2 * i64::try_from(batch(&["v0"]).len()).unwrap();
     for (bytes, left) in [(-1, 3), (3 * size, 3), (2 * size + 1, 3), (2 * size, 2), (size, 1), (1, 1), (0, 1)] {
-        let config = LogConfig { retention_bytes: bytes, ..two_a_segment() };
+        let config = LogConfig { retention_bytes: bytes, ..two_per_segment() };
         let mut disk = Disk::default();
         let mut log = filled(&mut disk, &config, 6);
-        gone(&mut log, &mut disk, NOW);
+        run_retention(&mut log, &mut disk, NOW);
         assert_eq!(segments(&log).len(), left, "retention.bytes={bytes}");
     }
-    let config = LogConfig { retention_bytes: 0, ..two_a_segment() };
+    let config = LogConfig { retention_bytes: 0, ..two_per_segment() };
     let mut disk = Disk::default();
     let mut log = filled(&mut disk, &config, 6);
     assert!(log.delete_old_segments(&mut disk, NOW).unwrap().rolled);
@@ -81,38 +81,41 @@ fn size_counts_whole_segments() {
 }
 
 #[test]
-fn segments_before_the_log_start_go_whatever_the_policy() {
+fn segments_below_the_log_start_are_always_deleted() {
     for compact in [false, true] {
         let cleanup_policy = CleanupPolicy { delete: !compact, compact };
-        let config = LogConfig { cleanup_policy, retention_bytes: 1 << 20, ..two_a_segment() };
+        let config = LogConfig { cleanup_policy, retention_bytes: 1 << 20, ..two_per_segment() };
         let mut disk = Disk::default();
         let mut log = filled(&mut disk, &config, 6);
         log.advance_log_start(&mut disk, 3).unwrap();
-        assert_eq!(gone(&mut log, &mut disk, NOW), [(0, DeletionReason::LogStartOffset)]);
+        assert_eq!(run_retention(&mut log, &mut disk, NOW), [(0, DeletionReason::LogStartOffset)]);
         assert_eq!((log.log_start_offset(), segments(&log)), (3, vec![(2, 4), (4, 6)]));
     }
-    // A compacted log keeps what is old.
+    // Time and size limits do not apply to a compact-only log.
     let cleanup_policy = CleanupPolicy { delete: false, compact: true };
     let mut disk = Disk::default();
-    let config = LogConfig { cleanup_policy, retention_ms: 0, retention_bytes: 0, ..two_a_segment() };
+    let config = LogConfig { cleanup_policy, retention_ms: 0, retention_bytes: 0, ..two_per_segment() };
     let mut log = filled(&mut disk, &config, 6);
-    assert_eq!(gone(&mut log, &mut disk, i64::MAX), []);
+    assert_eq!(run_retention(&mut log, &mut disk, i64::MAX), []);
 }
 
 #[test]
-fn files_are_renamed_first_and_a_crash_loses_track_of_none() {
-    let config = LogConfig { retention_ms: 100_000, ..two_a_segment() };
+fn renamed_files_are_deleted_after_a_crash() {
+    let config = LogConfig { retention_ms: 100_000, ..two_per_segment() };
     let mut disk = Disk::default();
     let mut log = filled(&mut disk, &config, 5);
-    gone(&mut log, &mut disk, NOW + 200_000);
-    let doomed = log.take_files_to_delete();
+    run_retention(&mut log, &mut disk, NOW + 200_000);
+    let to_delete = log.take_files_to_delete();
     let zeros = "node-1/orders-0/00000000000000000000";
-    assert!(doomed.contains(&format!("{zeros}.log.deleted")) && doomed.contains(&format!("{zeros}.timeindex.deleted")));
-    assert!(doomed.iter().all(|path| disk.exists(path)) && !disk.exists(&format!("{zeros}.log")));
+    assert!(
+        to_delete.contains(&format!("{zeros}.log.deleted"))
+            && to_delete.contains(&format!("{zeros}.timeindex.deleted"))
+    );
+    assert!(to_delete.iter().all(|path| disk.exists(path)) && !disk.exists(&format!("{zeros}.log")));
     assert!(!log.has_files_to_delete());
     let (again, _) = open_after(&mut disk, &config, Shutdown::Unclean);
     assert_eq!((again.log_start_offset(), again.log_end_offset()), (2, 5));
-    assert!(doomed.iter().all(|path| !disk.exists(path)));
+    assert!(to_delete.iter().all(|path| !disk.exists(path)));
 }
 
 #[test]
@@ -123,7 +126,7 @@ fn segments_roll_by_the_age_of_their_first_batch() {
         let info = log.append_as_leader(&mut disk, batch_at(NOW + at, &["v"]), 0, NOW + at).unwrap();
         assert_eq!(info.rolled_segment, rolled, "at {at}");
     }
-    // Jitter only makes them roll earlier, by less than it says.
+    // Jitter only makes segments roll earlier, by less than `segment.jitter.ms`.
     let mut log =
         open(&mut Disk::default(), &LogConfig { segment_ms: 1000, segment_jitter_ms: 400, ..LogConfig::default() });
     let mut disk = Disk::default();

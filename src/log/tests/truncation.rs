@@ -1,4 +1,4 @@
-//! Truncation: what is left agrees in segments, indexes, epochs, producers and watermarks.
+//! Tests that truncation keeps segments, indexes, epochs, producer state and watermarks consistent.
 
 mod common;
 
@@ -17,7 +17,7 @@ fn sixty(disk: &mut Disk) -> PartitionLog {
     log
 }
 
-/// What a log that never had more says.
+/// A reference log with `count` records that was never truncated.
 fn fresh(count: i64) -> (Disk, PartitionLog) {
     let mut disk = Disk::default();
     let mut log = open(&mut disk, &small_segments());
@@ -29,7 +29,7 @@ fn fresh(count: i64) -> (Disk, PartitionLog) {
 }
 
 #[test]
-fn a_truncated_log_is_as_one_that_never_had_more() {
+fn truncated_log_matches_a_fresh_log() {
     for offset in 0..=60 {
         let mut disk = Disk::default();
         let mut log = sixty(&mut disk);
@@ -39,7 +39,7 @@ fn a_truncated_log_is_as_one_that_never_had_more() {
         assert_eq!(log.high_watermark(), offset);
         assert_eq!(epochs(&log), epochs(&fresh), "offset {offset}");
         assert_eq!(read_all(&log, &disk, 0), read_all(&fresh, &fresh_disk, 0));
-        // A segment begins when the next append needs it: cutting at its base leaves an empty one.
+        // Segments roll lazily, so only the log truncated to a base offset has an empty segment. Ignore it.
         let filled =
             |log: &PartitionLog| segments(log).into_iter().filter(|(base, next)| base < next).collect::<Vec<_>>();
         assert_eq!(filled(&log), filled(&fresh), "offset {offset}");
@@ -59,7 +59,7 @@ fn a_truncated_log_is_as_one_that_never_had_more() {
 }
 
 #[test]
-fn what_was_cut_off_does_not_come_back_with_a_power_cut() {
+fn truncation_survives_a_power_cut() {
     for seed in 0..20 {
         let mut disk = Disk::default();
         let mut log = sixty(&mut disk);
@@ -77,7 +77,7 @@ fn what_was_cut_off_does_not_come_back_with_a_power_cut() {
 }
 
 #[test]
-fn a_batch_goes_as_a_whole() {
+fn truncation_removes_whole_batches() {
     let mut disk = Disk::default();
     let mut log = open(&mut disk, &LogConfig::default());
     log.append_as_leader(&mut disk, batch(&["a", "b"]), 0, NOW).unwrap();
@@ -90,7 +90,7 @@ fn a_batch_goes_as_a_whole() {
 }
 
 #[test]
-fn a_log_can_start_anew_at_any_offset() {
+fn full_truncation_restarts_at_any_offset() {
     for offset in [0, 30, 500] {
         let mut disk = Disk::default();
         let mut log = sixty(&mut disk);
@@ -106,7 +106,7 @@ fn a_log_can_start_anew_at_any_offset() {
 }
 
 #[test]
-fn truncation_below_the_first_segment_starts_anew() {
+fn truncation_below_the_first_segment_resets_the_log() {
     let mut disk = Disk::default();
     let mut log = sixty(&mut disk);
     log.truncate_fully_and_start_at(&mut disk, 100).unwrap();

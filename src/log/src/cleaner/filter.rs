@@ -1,7 +1,7 @@
-//! Which batches and records stay (`Cleaner.cleanInto`, `MemoryRecords.filterTo`).
+//! Decides which batches and records compaction retains (`Cleaner.cleanInto`, `MemoryRecords.filterTo`).
 //!
-//! Serves the copying. Invariant: a producer's last batch and the last batch of the round stay, possibly without records,
-//! so that sequences and offsets remain known.
+//! A producer's last batch and the last batch of the cleaning round are retained even if they become empty, to preserve
+//! sequence numbers and offsets.
 
 use super::map::OffsetMap;
 use super::transactions::{CleanedTransactions, Verdict};
@@ -9,26 +9,26 @@ use crate::{LogConfig, ProducerStateManager};
 use bytes::Bytes;
 use ottla_records::{Batch, Limits, Record, RecordError, retain_records};
 
-/// What decides, for one round.
+/// The record filter for one cleaning round.
 pub(super) struct Filter<'a> {
     pub(super) map: &'a OffsetMap,
     pub(super) wall_ms: i64,
     /// `delete.retention.ms`.
     pub(super) delete_retention_ms: i64,
-    /// Where the round ends.
+    /// The exclusive end offset of the round.
     pub(super) upper_bound: i64,
 }
 
-/// What is left of a batch.
+/// The result of filtering a batch.
 pub(super) struct Retained {
-    /// Its bytes; none if it goes as a whole.
+    /// The filtered batch, or `None` if the whole batch is discarded.
     pub(super) bytes: Option<Bytes>,
     pub(super) records_before: u64,
     pub(super) records_after: u64,
 }
 
 impl Filter<'_> {
-    /// The next batch in the order of the log.
+    /// Filters a batch. Batches must be passed in offset order.
     pub(super) fn apply(
         &self,
         batch: &Batch,
@@ -37,14 +37,15 @@ impl Filter<'_> {
         config: &LogConfig,
     ) -> Result<Retained, RecordError> {
         let header = &batch.header;
-        let discardable = transactions.see(batch) == Verdict::Discardable;
+        let discardable = transactions.on_batch(batch) == Verdict::Discardable;
         let horizon_passed = header.delete_horizon_ms().is_some_and(|horizon_ms| horizon_ms <= self.wall_ms);
         let discard = discardable && (!header.is_control() || horizon_passed);
         let keep_empty = is_last_of_producer(batch, producers) || header.next_offset() == self.upper_bound;
         let records = batch.records(&Limits::default())?;
         let records_before = records.len() as u64;
-        let stays = |record: &Record| !discard && (header.is_control() || self.keeps(batch, record));
-        let retained: Vec<Record> = records.into_iter().filter(stays).collect();
+        let should_retain =
+            |record: &Record| !discard && (header.is_control() || self.should_retain_record(batch, record));
+        let retained: Vec<Record> = records.into_iter().filter(should_retain).collect();
         let records_after = retained.len() as u64;
         let tombstones = retained.iter().any(|record| record.value.is_none());
         let wants_horizon = (tombstones || (discardable && header.is_control())) && !header.has_delete_horizon();
@@ -61,18 +62,19 @@ impl Filter<'_> {
     }
 
     /// `Cleaner.shouldRetainRecord`.
-    fn keeps(&self, batch: &Batch, record: &Record) -> bool {
+    fn should_retain_record(&self, batch: &Batch, record: &Record) -> bool {
         if record.offset > self.map.latest_offset() {
             return true;
         }
         let Some(key) = &record.key else { return false };
         let is_latest = self.map.get(key).is_none_or(|latest| record.offset >= latest);
-        let in_force = || batch.header.delete_horizon_ms().is_none_or(|horizon_ms| self.wall_ms < horizon_ms);
-        is_latest && (record.value.is_some() || in_force())
+        let before_horizon = || batch.header.delete_horizon_ms().is_none_or(|horizon_ms| self.wall_ms < horizon_ms);
+        is_latest && (record.value.is_some() || before_horizon())
     }
 }
 
-/// Whether the batch holds a producer's last sequence, or, where only a marker is left, its epoch.
+/// Whether the batch has the producer's last sequence number or, if the producer has no data batches, is a marker with its
+/// current epoch.
 fn is_last_of_producer(batch: &Batch, producers: &ProducerStateManager) -> bool {
     let header = &batch.header;
     let Some(state) = producers.get(header.producer_id).filter(|_| header.has_producer_id()) else { return false };

@@ -1,6 +1,6 @@
 //! The last offset of each key in the dirty part (`SkimpyOffsetMap`, `Cleaner.buildOffsetMap`).
 //!
-//! Serves the copying. Invariants: records of aborted transactions count for nothing; the map says up to where it knows.
+//! Records of aborted transactions are ignored. The map tracks the last offset it covers, because it may fill up early.
 
 use super::transactions::{CleanedTransactions, Verdict};
 use crate::PartitionLog;
@@ -19,8 +19,8 @@ pub(super) struct OffsetMap {
 }
 
 impl OffsetMap {
-    /// Reads the segments from the one that holds `start` up to `end`, a segment's base offset. It stops before a batch
-    /// that could bring more than `max_keys` keys.
+    /// Builds the map from offset `start` up to `end`, which is a segment's base offset. Stops before a batch that could grow a
+    /// non-empty map beyond `max_keys` keys.
     pub(super) fn build(
         log: &PartitionLog,
         disk: &Disk,
@@ -42,14 +42,14 @@ impl OffsetMap {
                 let (position, header) = found?;
                 let is_marker = header.is_control();
                 if header.last_offset() >= start && !is_marker {
-                    let coming = u64::from(header.records_count.unsigned_abs());
-                    if map.len() > 0 && map.len() + coming > max_keys {
+                    let batch_records = u64::from(header.records_count.unsigned_abs());
+                    if map.len() > 0 && map.len() + batch_records > max_keys {
                         return Ok(map);
                     }
                 }
                 let batch = headers.batch(position, &header)?;
-                if transactions.see(&batch) == Verdict::Needed && !is_marker {
-                    map.note(batch.records(&Limits::default())?, start);
+                if transactions.on_batch(&batch) == Verdict::Needed && !is_marker {
+                    map.put_records(batch.records(&Limits::default())?, start);
                 }
                 if header.last_offset() >= start {
                     map.latest_offset = map.latest_offset.max(header.last_offset());
@@ -60,7 +60,7 @@ impl OffsetMap {
         Ok(map)
     }
 
-    fn note(&mut self, records: Vec<ottla_records::Record>, start: i64) {
+    fn put_records(&mut self, records: Vec<ottla_records::Record>, start: i64) {
         for record in records.into_iter().filter(|record| record.offset >= start) {
             if let Some(key) = record.key {
                 self.offsets.insert(key, record.offset);
@@ -68,7 +68,7 @@ impl OffsetMap {
         }
     }
 
-    /// The last offset it knows of.
+    /// The last offset that the map covers.
     pub(super) fn latest_offset(&self) -> i64 {
         self.latest_offset
     }

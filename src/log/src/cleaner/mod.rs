@@ -1,7 +1,7 @@
-//! Compaction of a log (`Cleaner`): of each key only the last record stays, with its offset.
+//! Log compaction (`Cleaner`), which retains only the latest record for each key. The broker's cleaner task runs it.
 //!
-//! Serves the broker's cleaner task. Invariants: offsets never change, so gaps appear; nothing at or behind the first
-//! uncleanable offset is touched; the log holds the old segments or the cleaned ones, never a part of both.
+//! Offsets never change, so compaction leaves gaps. Records at or after the first uncleanable offset are not touched. Each
+//! group of segments is replaced atomically.
 
 mod filter;
 mod map;
@@ -18,20 +18,20 @@ use ottla_world::Disk;
 use std::ops::Range;
 use transactions::CleanedTransactions;
 
-/// What a cleaning did (`CleanerStats`).
+/// Statistics of one cleaning round (`CleanerStats`).
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Cleaned {
-    /// Where the next cleaning begins: the first dirty offset now.
+    /// The new first dirty offset, where the next round starts.
     pub end_offset: i64,
     /// Keys in the dirty part.
     pub keys: u64,
     /// Records read while copying.
     pub records_before: u64,
-    /// Records that stayed.
+    /// Records retained.
     pub records_after: u64,
     /// Bytes of the segments that were cleaned.
     pub bytes_before: u64,
-    /// Bytes of what replaced them.
+    /// Bytes of the replacement segments.
     pub bytes_after: u64,
     /// Segments that were cleaned.
     pub segments_before: u64,
@@ -40,11 +40,12 @@ pub struct Cleaned {
 }
 
 impl PartitionLog {
-    /// Cleans what [`Self::cleanable`] found. `max_keys` is how many keys fit the map at once
-    /// (`log.cleaner.dedupe.buffer.size`): with more of them a part of the log is cleaned. `wall_ms` is the wall clock.
+    /// Compacts the range returned by [`Self::cleanable`]. `max_keys` is the capacity of the offset map
+    /// (`log.cleaner.dedupe.buffer.size`); if there are more keys, only part of the range is cleaned. `wall_ms` is the wall
+    /// clock.
     ///
     /// # Errors
-    /// [`LogError::Disk`], and `BadBatch` where the log is damaged; the log is as it was, or a part of it is cleaned.
+    /// [`LogError::Disk`], or `BadBatch` if the log is corrupt. The log is then unchanged or partly cleaned.
     pub fn clean(
         &mut self,
         disk: &mut Disk,
@@ -58,7 +59,8 @@ impl PartitionLog {
         let mut cleaned = Cleaned { end_offset, keys: map.len(), ..Cleaned::default() };
         let mut transactions = CleanedTransactions::default();
         let count = self.closed.partition_point(|segment| segment.base_offset < end_offset);
-        // Transactions are followed from the start on: groups are put in place in order, and those behind move up.
+        // Groups are cleaned in order, because transactions are tracked from the start of the log. Replacing a group shifts the
+        // indexes of later groups.
         let mut replaced = 0;
         for group in groups(&self.closed[..count], self) {
             let group = group.start - replaced..group.end - replaced;
@@ -75,19 +77,19 @@ impl PartitionLog {
         Ok(cleaned)
     }
 
-    /// Where the part begins that was never cleaned, if the log was cleaned before (`cleaner-offset-checkpoint`).
+    /// The first dirty offset, or `None` if the log was never cleaned (`cleaner-offset-checkpoint`).
     #[must_use]
     pub fn cleaned_to(&self) -> Option<i64> {
         self.cleaned_to
     }
 
-    /// Takes over what the checkpoint says when the log is opened.
+    /// Restores the first dirty offset from the checkpoint. An offset beyond the log end is ignored.
     pub fn restore_cleaned_to(&mut self, offset: Option<i64>) {
         self.cleaned_to = offset.filter(|offset| *offset <= self.log_end_offset);
     }
 }
 
-/// Neighbours that become one segment, because together they are not larger than one may be (`groupSegmentsBySize`).
+/// Groups adjacent segments that together fit in one segment (`groupSegmentsBySize`).
 fn groups(segments: &[Segment], log: &PartitionLog) -> Vec<Range<usize>> {
     let config = log.config();
     let mut groups: Vec<Range<usize>> = Vec::new();
@@ -112,7 +114,7 @@ fn groups(segments: &[Segment], log: &PartitionLog) -> Vec<Range<usize>> {
     groups
 }
 
-/// Whether the offsets of a segment fit behind an earlier base offset.
+/// Whether the segment's offsets fit in 32 bits relative to `base_offset`.
 fn in_range(base_offset: i64, segment: &Segment) -> bool {
     segment.size_bytes == 0 || crate::index::relative_offset(base_offset, segment.next_offset).is_some()
 }

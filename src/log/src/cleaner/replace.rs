@@ -1,8 +1,7 @@
-//! Writing a cleaned segment and putting it in the place of those it was made from (`Cleaner.cleanSegments`,
-//! `LocalLog.replaceSegments`).
+//! Writes a cleaned segment and swaps it in for the old segments (`Cleaner.cleanSegments`, `LocalLog.replaceSegments`).
 //!
-//! Invariant: first `.cleaned`, whole and flushed; then `.swap`; then the old files go; then the swapped ones get their
-//! names. Whatever stands on the disk after a crash in between, loading makes one sound log of it.
+//! The new files are written and flushed as `.cleaned`, then renamed to `.swap`. Next the old files are marked as deleted, and
+//! finally the `.swap` suffix is removed. Loading recovers a valid log after a crash at any step.
 
 use super::Cleaned;
 use super::filter::Filter;
@@ -20,7 +19,7 @@ use ottla_world::Disk;
 use std::ops::Range;
 use std::sync::Arc;
 
-/// Bytes read and written at once.
+/// The size of each read and write.
 const CHUNK_BYTES: usize = 1 << 16;
 
 impl PartitionLog {
@@ -53,7 +52,7 @@ impl PartitionLog {
         Ok(())
     }
 
-    /// Writes what stays of some segments to `.cleaned` files.
+    /// Copies the retained records of the `old` segments to `.cleaned` files.
     fn copy(
         &self,
         disk: &mut Disk,
@@ -81,7 +80,7 @@ impl PartitionLog {
                     stats.records_after += left.records_after;
                     let Some(bytes) = left.bytes else { continue };
                     let header = BatchHeader::parse(&bytes).map_err(|error| self.bad_batch(error))?;
-                    new.note(&header, &self.config, &mut entries);
+                    new.track_batch(&header, &self.config, &mut entries);
                     chunk.extend_from_slice(&bytes);
                 }
                 if chunk.len() >= CHUNK_BYTES {
@@ -106,9 +105,9 @@ impl PartitionLog {
             disk.rename(&format!("{path}{CLEANED_SUFFIX}"), &format!("{path}{SWAP_SUFFIX}"))?;
         }
         for segment in old {
-            // The new segment begins where the first old one did, and so does the snapshot of the producers there.
+            // The new segment has the first old segment's base offset, so that producer snapshot is still valid.
             let keep: &[&str] = if segment.base_offset == new.base_offset { &[SNAPSHOT_SUFFIX] } else { &[] };
-            self.doom_segment(disk, segment.base_offset, keep)?;
+            self.mark_segment_deleted(disk, segment.base_offset, keep)?;
         }
         for path in &written {
             disk.rename(&format!("{path}{SWAP_SUFFIX}"), path)?;
@@ -117,7 +116,7 @@ impl PartitionLog {
     }
 }
 
-/// Batches from a position on, at least one whole one.
+/// Reads a chunk at `position` that contains at least one complete batch.
 fn read_some(disk: &Disk, path: &str, position: u64) -> Result<Bytes, RecordError> {
     let bytes = disk.read(path, position, CHUNK_BYTES as u64).unwrap_or_default();
     match BatchHeader::parse(&bytes)?.size_in_bytes() {

@@ -1,15 +1,15 @@
 //! Whether a log needs cleaning, and which part of it (`LogCleanerManager.cleanableOffsets`, `LogToClean`).
 //!
-//! Serves the cleaner task, which takes the filthiest log first. Invariant: asking costs no reading of batches.
+//! The cleaner task uses this to pick the log with the highest dirty ratio. The check reads no batches.
 
 use crate::PartitionLog;
 use crate::segment::Segment;
 use std::cmp::Ordering;
 
-/// A log that is filthy enough to be cleaned.
+/// The offset range and sizes of a log that is due for compaction.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Cleanable {
-    /// Where the part begins that was never cleaned.
+    /// The first offset that has not been cleaned.
     pub first_dirty_offset: i64,
     /// Base offset of the first segment that must not be cleaned yet.
     pub first_uncleanable_offset: i64,
@@ -20,7 +20,7 @@ pub struct Cleanable {
 }
 
 impl Cleanable {
-    /// Which of two logs is filthier: the one with the greater share of dirty bytes (`LogToClean.compareTo`).
+    /// Compares two logs by dirty ratio (`LogToClean.compareTo`).
     #[must_use]
     pub fn compare(&self, other: &Cleanable) -> Ordering {
         let cross = |one: &Cleanable, two: &Cleanable| u128::from(one.cleanable_bytes) * u128::from(two.total_bytes());
@@ -31,15 +31,16 @@ impl Cleanable {
         self.clean_bytes + self.cleanable_bytes
     }
 
-    /// Whether more of the log is dirty than `min.cleanable.dirty.ratio` (in millionths).
+    /// Whether the dirty ratio exceeds `min.cleanable.dirty.ratio`, given in millionths.
     fn exceeds(&self, millionths: u32) -> bool {
         u128::from(self.cleanable_bytes) * 1_000_000 > u128::from(millionths) * u128::from(self.total_bytes())
     }
 }
 
 impl PartitionLog {
-    /// What is to be cleaned now: if `cleanup.policy` has `compact`, and more is dirty than `min.cleanable.dirty.ratio`
-    /// or something has waited for longer than `max.compaction.lag.ms`. `wall_ms` is the wall clock in milliseconds.
+    /// Returns the range to compact if `cleanup.policy` includes `compact`, and either the dirty ratio exceeds
+    /// `min.cleanable.dirty.ratio` or a dirty segment is older than `max.compaction.lag.ms`. `wall_ms` is the wall clock in
+    /// milliseconds.
     #[must_use]
     pub fn cleanable(&self, wall_ms: i64) -> Option<Cleanable> {
         if !self.config.cleanup_policy.compact || self.closed.is_empty() {
@@ -50,7 +51,7 @@ impl PartitionLog {
             _ => self.log_start_offset,
         };
         let uncleanable = self.first_uncleanable(first_dirty_offset, wall_ms).max(first_dirty_offset);
-        // Whole segments only: the part ends where a segment begins.
+        // Only whole segments are cleaned, so round down to a segment boundary.
         let end = self.floor(uncleanable);
         let first_uncleanable_offset = self.closed.get(end).unwrap_or(&self.active).base_offset;
         let clean = self.closed.partition_point(|segment| segment.base_offset < first_dirty_offset);
@@ -62,11 +63,12 @@ impl PartitionLog {
             clean_bytes: bytes(&self.closed[..clean]),
             cleanable_bytes: bytes(&self.closed[dirty..end]),
         };
-        let overdue = || found.cleanable_bytes > 0 && self.waited_too_long(first_dirty_offset, wall_ms);
+        let overdue = || found.cleanable_bytes > 0 && self.exceeds_max_lag(first_dirty_offset, wall_ms);
         (found.exceeds(self.config.min_cleanable_dirty_ratio_millionths) || overdue()).then_some(found)
     }
 
-    /// What bounds the cleaning: the active segment, the last stable offset, records younger than `min.compaction.lag.ms`.
+    /// The first uncleanable offset. Cleaning stops at the active segment, the last stable offset, or the first segment with
+    /// records newer than `min.compaction.lag.ms`.
     fn first_uncleanable(&self, first_dirty_offset: i64, wall_ms: i64) -> i64 {
         let bound = self.last_stable_offset().min(self.active.base_offset);
         let lag_ms = self.config.min_compaction_lag_ms.max(0);
@@ -78,16 +80,16 @@ impl PartitionLog {
         self.closed[from..].iter().find(young).map_or(bound, |segment| bound.min(segment.base_offset))
     }
 
-    /// Whether something dirty is older than `max.compaction.lag.ms` (`maxCompactionDelay`, KIP-354).
-    fn waited_too_long(&self, first_dirty_offset: i64, wall_ms: i64) -> bool {
+    /// Whether a dirty segment's first batch is older than `max.compaction.lag.ms` (`maxCompactionDelay`, KIP-354).
+    fn exceeds_max_lag(&self, first_dirty_offset: i64, wall_ms: i64) -> bool {
         let until = wall_ms.saturating_sub(self.config.max_compaction_lag_ms.max(0));
         let dirty = &self.closed[self.floor(first_dirty_offset)..];
         dirty.iter().filter_map(Segment::first_timestamp).filter(|at| *at > 0).any(|at| at < until)
     }
 
-    /// Index of the closed segment that holds an offset, or the number of them.
+    /// The index of the closed segment that contains `offset`, or `closed.len()` for the active segment.
     fn floor(&self, offset: i64) -> usize {
-        let behind = self.closed.partition_point(|segment| segment.base_offset <= offset);
-        if offset >= self.active.base_offset { behind } else { behind.saturating_sub(1) }
+        let next_index = self.closed.partition_point(|segment| segment.base_offset <= offset);
+        if offset >= self.active.base_offset { next_index } else { next_index.saturating_sub(1) }
     }
 }

@@ -1,53 +1,54 @@
-//! Which batches a transaction's end makes superfluous (`CleanedTransactionMetadata`).
+//! Tracks transactions during compaction to decide which batches can be discarded (`CleanedTransactionMetadata`).
 //!
-//! Serves both passes of a cleaning. Invariant: a marker goes only when no batch of its transaction is left.
+//! Used both when building the offset map and when copying segments. A marker is discarded only after all batches of its
+//! transaction have been removed.
 
 use crate::AbortedTransaction;
 use crate::segment::end_transaction_marker;
 use ottla_records::Batch;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-/// Whether a batch's records have to be looked at.
+/// Whether transaction state allows a batch to be discarded.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Verdict {
-    /// It counts.
+    /// The batch is subject to normal compaction.
     Needed,
-    /// It belongs to an aborted transaction, or is the marker of a transaction of which nothing is left.
+    /// The batch belongs to an aborted transaction, or is the marker of a transaction with no remaining batches.
     Discardable,
 }
 
-/// The transactions met so far, from the start of the log on.
+/// The state of the transactions seen so far in a pass over the log.
 #[derive(Debug, Default)]
 pub(super) struct CleanedTransactions {
-    /// Aborted ones still to come, by first offset.
-    to_come: VecDeque<AbortedTransaction>,
-    /// Aborted ones whose marker is still to come, by producer; and whether a batch of it was seen.
+    /// Aborted transactions that the pass has not reached, sorted by first offset.
+    pending_aborted: VecDeque<AbortedTransaction>,
+    /// Ongoing aborted transactions by producer ID, each with a flag for whether one of its batches was seen.
     aborted: BTreeMap<i64, (AbortedTransaction, bool)>,
-    /// Producers of others of which a batch was seen.
+    /// The IDs of producers with a batch in an ongoing transaction that was not aborted.
     committed: BTreeSet<i64>,
-    /// Aborted ones of which a batch is left: readers have to know them.
+    /// Aborted transactions that still had a batch. They stay in the transaction index for consumers.
     retained: Vec<AbortedTransaction>,
 }
 
 impl CleanedTransactions {
-    /// Aborted transactions of the part that comes next.
+    /// Adds the aborted transactions of the next range to be read.
     pub(super) fn expect(&mut self, transactions: impl Iterator<Item = AbortedTransaction>) {
-        let known: BTreeSet<i64> = self.to_come.iter().map(|txn| txn.first_offset).collect();
-        self.to_come.extend(transactions.filter(|txn| !known.contains(&txn.first_offset)));
-        self.to_come.make_contiguous().sort_by_key(|txn| txn.first_offset);
+        let known: BTreeSet<i64> = self.pending_aborted.iter().map(|txn| txn.first_offset).collect();
+        self.pending_aborted.extend(transactions.filter(|txn| !known.contains(&txn.first_offset)));
+        self.pending_aborted.make_contiguous().sort_by_key(|txn| txn.first_offset);
     }
 
-    /// The next batch in the order of the log.
-    pub(super) fn see(&mut self, batch: &Batch) -> Verdict {
+    /// Classifies a batch. Batches must be passed in offset order.
+    pub(super) fn on_batch(&mut self, batch: &Batch) -> Verdict {
         let header = &batch.header;
-        while let Some(next) = self.to_come.front().filter(|txn| txn.first_offset <= header.last_offset()) {
+        while let Some(next) = self.pending_aborted.front().filter(|txn| txn.first_offset <= header.last_offset()) {
             self.aborted.entry(next.producer_id).or_insert((*next, false));
-            self.to_come.pop_front();
+            self.pending_aborted.pop_front();
         }
-        if header.is_control() { self.see_marker(batch) } else { self.see_data(batch) }
+        if header.is_control() { self.on_control_batch(batch) } else { self.on_data_batch(batch) }
     }
 
-    fn see_data(&mut self, batch: &Batch) -> Verdict {
+    fn on_data_batch(&mut self, batch: &Batch) -> Verdict {
         if !batch.header.is_transactional() {
             return Verdict::Needed;
         }
@@ -59,9 +60,9 @@ impl CleanedTransactions {
         Verdict::Needed
     }
 
-    fn see_marker(&mut self, batch: &Batch) -> Verdict {
+    fn on_control_batch(&mut self, batch: &Batch) -> Verdict {
         if batch.header.records_count == 0 {
-            // It was cleaned already.
+            // An earlier round already removed the marker record.
             return Verdict::Discardable;
         }
         let id = batch.header.producer_id;
@@ -84,7 +85,7 @@ impl CleanedTransactions {
         }
     }
 
-    /// The aborted transactions that ended since the last call and of which something is left.
+    /// Takes the aborted transactions that ended since the last call and must stay in the transaction index.
     pub(super) fn take_retained(&mut self) -> Vec<AbortedTransaction> {
         std::mem::take(&mut self.retained)
     }

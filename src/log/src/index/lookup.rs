@@ -1,6 +1,6 @@
-//! Finding an entry in an index, and telling a sound index from a damaged one (`AbstractIndex`).
+//! Index lookups and sanity checks (`AbstractIndex`).
 //!
-//! Invariant: an entry that cannot be read counts as absent, so that the search falls back to an earlier place.
+//! An unreadable entry is treated as missing, so the search falls back to an earlier position.
 
 use super::{OFFSET_ENTRY_BYTES, SegmentIndexes, TIME_ENTRY_BYTES, TimeEntry};
 use crate::names::{INDEX_SUFFIX, TIME_INDEX_SUFFIX, segment_file};
@@ -37,7 +37,7 @@ impl SegmentIndexes {
     }
 }
 
-/// How many of `0..count` fulfil a condition that holds for the first ones only.
+/// Binary search for the first index in `0..count` for which the predicate is false, like `slice::partition_point`.
 fn partition_point(count: u64, holds: impl Fn(u64) -> bool) -> u64 {
     let (mut low, mut high) = (0, count);
     while low < high {
@@ -61,7 +61,7 @@ fn read_time_entry(disk: &Disk, path: &str, index: u64) -> Option<(i64, i32)> {
     (bytes.len() as u64 == TIME_ENTRY_BYTES).then(|| (bytes.get_i64(), bytes.get_i32()))
 }
 
-/// Whether these bytes can be the offset index of a segment of `log_bytes` bytes (`OffsetIndex.sanityCheck`, and order).
+/// Whether `bytes` is a valid, sorted offset index for a segment of `log_bytes` bytes (`OffsetIndex.sanityCheck`).
 pub(crate) fn is_valid_offset_index(bytes: &[u8], log_bytes: u64) -> bool {
     let (entries, rest) = bytes.as_chunks::<{ OFFSET_ENTRY_BYTES as usize }>();
     let mut last = (-1, -1);
@@ -69,13 +69,13 @@ pub(crate) fn is_valid_offset_index(bytes: &[u8], log_bytes: u64) -> bool {
         && entries.iter().all(|entry| {
             let mut entry = &entry[..];
             let (offset, position) = (entry.get_i32(), entry.get_i32());
-            let sound = offset > last.0 && position > last.1 && u64::try_from(position).is_ok_and(|at| at < log_bytes);
+            let valid = offset > last.0 && position > last.1 && u64::try_from(position).is_ok_and(|at| at < log_bytes);
             last = (offset, position);
-            sound
+            valid
         })
 }
 
-/// Whether these bytes can be a time index (`TimeIndex.sanityCheck`, and order).
+/// Whether `bytes` is a valid, sorted time index (`TimeIndex.sanityCheck`).
 pub(crate) fn is_valid_time_index(bytes: &[u8]) -> bool {
     let (entries, rest) = bytes.as_chunks::<{ TIME_ENTRY_BYTES as usize }>();
     let mut last = (i64::MIN, -1);
@@ -83,9 +83,9 @@ pub(crate) fn is_valid_time_index(bytes: &[u8]) -> bool {
         && entries.iter().all(|entry| {
             let mut entry = &entry[..];
             let (timestamp, offset) = (entry.get_i64(), entry.get_i32());
-            let sound = timestamp > last.0 && offset >= last.1 && offset >= 0;
+            let valid = timestamp > last.0 && offset >= last.1 && offset >= 0;
             last = (timestamp, offset);
-            sound
+            valid
         })
 }
 
@@ -114,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn damaged_indexes_are_told() {
+    fn corrupt_indexes_are_detected() {
         assert!(is_valid_offset_index(&[], 0));
         assert!(is_valid_offset_index(&offset_index(&[(0, 0), (5, 50)]), 51));
         for bad in [offset_index(&[(5, 50), (5, 60)]), offset_index(&[(5, 51)]), offset_index(&[(-1, 0)]), vec![0; 7]] {

@@ -1,9 +1,8 @@
-//! The two sparse indexes of a segment (`OffsetIndex`, `TimeIndex`): how readers come near an offset or a timestamp
-//! without walking the whole segment.
+//! The two sparse indexes of a segment (`OffsetIndex`, `TimeIndex`). They let a read start near an offset or timestamp without
+//! scanning the whole segment.
 //!
-//! Serves segments. Invariants: the entries live on the disk only; what is kept in memory is how many there are and the
-//! last of each; offsets and timestamps increase from entry to entry; what a damaged file says never leads outside of
-//! the segment.
+//! Entries are stored on disk, in increasing order of offset and timestamp. Only the entry counts and the last time entry are
+//! held in memory. A corrupt index never causes a read outside the segment.
 
 mod lookup;
 mod writer;
@@ -16,14 +15,14 @@ pub(crate) const OFFSET_ENTRY_BYTES: u64 = 8;
 /// Bytes of an entry of the time index: timestamp i64, relative offset i32.
 pub(crate) const TIME_ENTRY_BYTES: u64 = 12;
 
-/// A timestamp (milliseconds) and an offset up to which no timestamp is greater.
+/// A time index entry: the largest timestamp, in milliseconds, up to an offset.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct TimeEntry {
     pub(crate) timestamp: i64,
     pub(crate) offset: i64,
 }
 
-/// `offset` as the 32 bits that an index has for it, if they suffice.
+/// Converts `offset` to an index's 32-bit relative offset. Returns `None` if it is out of range.
 pub(crate) fn relative_offset(base_offset: i64, offset: i64) -> Option<i32> {
     offset.checked_sub(base_offset).and_then(|delta| i32::try_from(delta).ok()).filter(|delta| *delta >= 0)
 }

@@ -1,12 +1,12 @@
-//! When a segment gets index entries, and which (`LogSegment.append`, `TimeIndex.maybeAppend`).
+//! Generates a segment's index entries (`LogSegment.append`, `TimeIndex.maybeAppend`).
 //!
-//! Serves appending and recovery alike, so that a rebuilt index is the one that was written.
+//! Appends and recovery share this code, so a rebuilt index matches the original.
 
 use super::{OFFSET_ENTRY_BYTES, TIME_ENTRY_BYTES, TimeEntry, relative_offset};
 use crate::LogConfig;
 use ottla_records::{BatchHeader, NO_TIMESTAMP};
 
-/// What is known in memory of the indexes of one segment.
+/// The in-memory state of a segment's indexes.
 #[derive(Debug, Clone)]
 pub(crate) struct SegmentIndexes {
     base_offset: i64,
@@ -29,7 +29,7 @@ pub(crate) struct NewEntries {
 }
 
 impl SegmentIndexes {
-    /// Those of an empty segment.
+    /// Creates the index state of an empty segment.
     pub(crate) fn new(base_offset: i64) -> Self {
         let none = TimeEntry { timestamp: NO_TIMESTAMP, offset: base_offset };
         Self { base_offset, offset_entries: 0, time_entries: 0, last_time: none, max_time: none, bytes_since_entry: 0 }
@@ -39,15 +39,21 @@ impl SegmentIndexes {
         self.base_offset
     }
 
-    /// Whether there is no room for another entry (`segment.index.bytes`); the time index keeps one place for the end.
+    /// Whether either index has reached `segment.index.bytes`. The time index reserves one slot for its final entry.
     pub(crate) fn is_full(&self, config: &LogConfig) -> bool {
         let max_offset_entries = config.segment_index_bytes / OFFSET_ENTRY_BYTES;
         let max_time_entries = config.segment_index_bytes / TIME_ENTRY_BYTES;
         self.offset_entries >= max_offset_entries || self.time_entries >= max_time_entries.saturating_sub(1)
     }
 
-    /// Takes notice of a batch that stands at `position` of the segment; adds the entries that are due to `new`.
-    pub(crate) fn note(&mut self, header: &BatchHeader, position: u64, config: &LogConfig, new: &mut NewEntries) {
+    /// Updates the state for the batch at `position`, and adds any resulting index entries to `new`.
+    pub(crate) fn track_batch(
+        &mut self,
+        header: &BatchHeader,
+        position: u64,
+        config: &LogConfig,
+        new: &mut NewEntries,
+    ) {
         if header.max_timestamp > self.max_time.timestamp {
             self.max_time = TimeEntry { timestamp: header.max_timestamp, offset: header.last_offset() };
         }
@@ -59,8 +65,8 @@ impl SegmentIndexes {
         self.bytes_since_entry += header.size_in_bytes();
     }
 
-    /// Takes notice of a batch whose entries are on the disk already.
-    pub(crate) fn pass(&mut self, header: &BatchHeader) {
+    /// Counts the bytes of a batch that is already indexed on disk.
+    pub(crate) fn skip_batch(&mut self, header: &BatchHeader) {
         self.bytes_since_entry += header.size_in_bytes();
     }
 
@@ -73,7 +79,7 @@ impl SegmentIndexes {
         self.offset_entries += 1;
     }
 
-    /// Enters the greatest timestamp so far, if the time index does not have it: also when a segment is closed.
+    /// Adds the largest timestamp so far to the time index, unless it is already there. Also called when a segment is closed.
     pub(crate) fn push_time(&mut self, new: &mut NewEntries) {
         if self.max_time.timestamp <= self.last_time.timestamp {
             return;

@@ -1,6 +1,6 @@
 //! Appending to a log, as leader or as follower (`UnifiedLog.append`).
 //!
-//! Invariant: a refused append changes nothing; batches and what is known of them change together.
+//! A rejected append changes nothing. The batches and the in-memory state are updated together.
 
 use super::PartitionLog;
 use crate::producers::{Check, Prepared, PreparedAppend, VerificationCheck};
@@ -12,23 +12,23 @@ use ottla_records::{Batch, BatchHeader, NO_TIMESTAMP, TimestampType};
 use ottla_world::Disk;
 use std::sync::Arc;
 
-/// Who appends (`AppendOrigin`), hence what is checked.
+/// The source of an append, which determines how it is validated (`AppendOrigin`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum AppendOrigin {
     /// A producer: everything is checked.
     Client,
     /// A group or transaction coordinator in the same broker, which may write control batches.
     Coordinator,
-    /// The transaction coordinator, for a transaction whose end gave its producer a newer epoch (`transaction.version` 2): its marker
-    /// has that epoch, and so does not end what the producer began in it (KIP-1228).
+    /// A transaction marker that bumps the producer epoch (`transaction.version` 2). It carries the new epoch, so it must not
+    /// end a transaction that the producer started in that epoch (KIP-1228).
     EpochMarker,
     /// The metadata log's leader, which may write control batches.
     RaftLeader,
-    /// Another replica: what the leader accepted is taken as it is.
+    /// A follower's fetch. Batches that the leader accepted are appended unchanged.
     Replication,
 }
 
-/// What became of an append (`LogAppendInfo`).
+/// The result of an append (`LogAppendInfo`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct AppendInfo {
     /// Offset of the first record, -1 if nothing was appended.
@@ -37,8 +37,8 @@ pub struct AppendInfo {
     pub last_offset: i64,
     /// Greatest timestamp in milliseconds, -1 for none.
     pub max_timestamp: i64,
-    /// Append time in milliseconds where the topic has log append time, else -1. For a duplicate the timestamp of the
-    /// batch that is in the log already.
+    /// The append time in milliseconds if the topic uses `LogAppendTime`, otherwise -1. For a duplicate, the original batch's
+    /// timestamp.
     pub log_append_time_ms: i64,
     /// Log start offset after the append.
     pub log_start_offset: i64,
@@ -50,12 +50,12 @@ pub struct AppendInfo {
     pub size_bytes: u64,
     /// Whether the batch was in the log already, so that nothing was appended (KIP-98).
     pub is_duplicate: bool,
-    /// Base offset of the segment that was begun for this append, if one was.
+    /// Base offset of the new segment, if the append rolled the log.
     pub rolled_segment: Option<i64>,
 }
 
 impl AppendInfo {
-    fn nothing(log_start_offset: i64) -> Self {
+    fn empty(log_start_offset: i64) -> Self {
         Self {
             first_offset: -1,
             last_offset: -1,
@@ -76,7 +76,7 @@ impl PartitionLog {
     /// `wall_ms` is the wall clock in milliseconds.
     ///
     /// # Errors
-    /// Any [`LogError`] but `OffsetOutOfRange`; only `Disk` may have changed something.
+    /// Any [`LogError`] except `OffsetOutOfRange`. Only a `Disk` error can leave the log modified.
     pub fn append_as_leader(
         &mut self,
         disk: &mut Disk,
@@ -87,8 +87,7 @@ impl PartitionLog {
         self.append_as_leader_from(disk, batches, leader_epoch, wall_ms, AppendOrigin::Client)
     }
 
-    /// Appends batches of a coordinator or of the metadata log's leader: offsets and epoch are assigned all the same,
-    /// control batches are allowed.
+    /// Like [`Self::append_as_leader`], with an explicit origin. Coordinators and the Raft leader may append control batches.
     ///
     /// # Errors
     /// As [`Self::append_as_leader`].
@@ -103,11 +102,11 @@ impl PartitionLog {
         self.append_verified(disk, batches, (leader_epoch, wall_ms), origin, Verification::Off)
     }
 
-    /// Appends as [`Self::append_as_leader_from`], transactional batches only where they belong to a transaction that the
-    /// coordinator knows of. `at` is leader epoch and wall clock in milliseconds.
+    /// Like [`Self::append_as_leader_from`], but can require that transactional batches were verified with the transaction
+    /// coordinator. `wall_ms` is the wall clock in milliseconds.
     ///
     /// # Errors
-    /// As [`Self::append_as_leader`]; `InvalidTxnState` without such a transaction.
+    /// Same as [`Self::append_as_leader`], with `InvalidTxnState` if verification fails.
     pub fn append_verified(
         &mut self,
         disk: &mut Disk,
@@ -150,12 +149,12 @@ impl PartitionLog {
             }
             log_end_offset = batch.header.next_offset();
         }
-        // A follower's segments age by the records' timestamps alone.
+        // A follower measures segment age only by record timestamps.
         let wall_ms = batches.iter().map(|batch| batch.header.max_timestamp).fold(NO_TIMESTAMP, i64::max);
         self.append(disk, &batches, (origin, Verification::Off), wall_ms)
     }
 
-    /// Appends batches that have their offsets.
+    /// Appends batches whose offsets are already assigned.
     fn append(
         &mut self,
         disk: &mut Disk,
@@ -164,7 +163,7 @@ impl PartitionLog {
         wall_ms: i64,
     ) -> Result<AppendInfo, LogError> {
         let (Some(first), Some(last)) = (batches.first(), batches.last()) else {
-            return Ok(AppendInfo::nothing(self.log_start_offset));
+            return Ok(AppendInfo::empty(self.log_start_offset));
         };
         let size_bytes = batches.iter().map(|batch| batch.header.size_in_bytes()).sum();
         if size_bytes > self.config.segment_bytes {
@@ -172,11 +171,11 @@ impl PartitionLog {
             return Err(LogError::LargerThanSegment { partition, size_bytes, segment_bytes });
         }
         let with_markers = batches.iter().map(|batch| (&batch.header, end_transaction_marker(batch)));
-        let proof = match verification {
+        let verifier = match verification {
             Verification::Off => None,
             Verification::Needed(guard) => Some(VerificationCheck { verifications: &self.verifications, guard }),
         };
-        let check = Check { origin, partition: self.name(), proof };
+        let check = Check { origin, partition: self.name(), verifier };
         let prepared = match self.producers.prepare(with_markers, check)? {
             PreparedAppend::Append(prepared) => prepared,
             PreparedAppend::Duplicate(known) => {
@@ -185,7 +184,7 @@ impl PartitionLog {
                     last_offset: known.last_offset,
                     log_append_time_ms: known.timestamp,
                     is_duplicate: true,
-                    ..AppendInfo::nothing(self.log_start_offset)
+                    ..AppendInfo::empty(self.log_start_offset)
                 });
             }
         };
@@ -231,7 +230,7 @@ impl PartitionLog {
         Ok(())
     }
 
-    /// Begins a new segment if the active one must not take this append (`maybeRoll`). Its base offset, if so.
+    /// Rolls a new segment if this append requires it, and returns its base offset (`maybeRoll`).
     fn maybe_roll(&mut self, disk: &mut Disk, append: &RollParams, first_offset: i64) -> Result<Option<i64>, LogError> {
         let base_offset = first_offset.max(self.log_end_offset);
         if base_offset == self.active.base_offset || !self.active.should_roll(append, &self.config) {
@@ -241,7 +240,7 @@ impl PartitionLog {
         Ok(Some(base_offset))
     }
 
-    /// Closes the active segment, which is flushed, and begins one at `base_offset` (`LocalLog.roll`).
+    /// Flushes and closes the active segment, and starts a new one at `base_offset` (`LocalLog.roll`).
     pub(super) fn roll(&mut self, disk: &mut Disk, base_offset: i64, wall_ms: i64) -> Result<(), LogError> {
         let next = Segment::create(disk, &self.dir, base_offset, wall_ms)?;
         self.active.complete_time_index(disk, &self.dir);

@@ -5,7 +5,7 @@ use crate::LogError;
 use ottla_records::{BatchHeader, NO_TIMESTAMP};
 use ottla_world::Disk;
 
-/// What is looked for (`ListOffsetsRequest`).
+/// The target of an offset lookup (`ListOffsetsRequest`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Lookup {
     /// The log start offset (-2); also the earliest local one (-4), since nothing is tiered.
@@ -18,22 +18,22 @@ pub enum Lookup {
     At(i64),
 }
 
-/// What was found.
+/// The result of an offset lookup.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct TimestampOffset {
     /// Timestamp of the record in milliseconds; -1 for the earliest and latest offsets.
     pub timestamp: i64,
     /// Its offset.
     pub offset: i64,
-    /// Epoch in which it was written, where that is known.
+    /// The leader epoch of the offset, if known.
     pub leader_epoch: Option<i32>,
 }
 
 impl PartitionLog {
-    /// Looks up an offset; `None` if no record is that young.
+    /// Looks up an offset. Returns `None` if no record matches.
     ///
     /// # Errors
-    /// `BadBatch` where the file is damaged.
+    /// `BadBatch` if the segment is corrupt.
     pub fn offset_for_timestamp(&self, disk: &Disk, lookup: Lookup) -> Result<Option<TimestampOffset>, LogError> {
         match lookup {
             Lookup::Earliest => {
@@ -48,9 +48,9 @@ impl PartitionLog {
 
     fn find_max_timestamp(&self, disk: &Disk) -> Result<Option<TimestampOffset>, LogError> {
         let filled = self.all_segments().filter(|segment| segment.size_bytes > 0);
-        // Of several with the same timestamp the first one counts.
-        let youngest = filled.rev().max_by_key(|segment| segment.max_time().timestamp);
-        let Some(segment) = youngest else { return Ok(None) };
+        // If several segments have the maximum timestamp, use the first.
+        let newest = filled.rev().max_by_key(|segment| segment.max_time().timestamp);
+        let Some(segment) = newest else { return Ok(None) };
         let found = segment.find_max_timestamp(disk, &self.dir).map_err(|error| self.bad_batch(error))?;
         Ok(found.map(record))
     }

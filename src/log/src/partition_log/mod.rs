@@ -1,8 +1,9 @@
-//! The log of one partition (`UnifiedLog`): segments end to end, with leader epochs and producer state over them.
+//! The log of one partition (`UnifiedLog`): a sequence of segments, plus leader epochs and producer state. Controllers also use
+//! it for the metadata log.
 //!
-//! Serves partitions of brokers and the controllers' metadata log. Invariants: `log_start_offset <= high_watermark <=
-//! log_end_offset`; all segments but the last are closed and were flushed when they were; everything held can be
-//! rebuilt from the files, but for the high watermark and the log start offset, which have checkpoints of their own.
+//! `log_start_offset <= high_watermark <= log_end_offset` always holds. Every segment except the last is closed and flushed.
+//! All state can be rebuilt from the log's files, except the high watermark and log start offset, which have their own
+//! checkpoints.
 
 mod append;
 mod lookup;
@@ -30,7 +31,7 @@ use ottla_world::{
 };
 use std::sync::Arc;
 
-/// A partition's log. It holds no reference to the disk: each call gets it. Clones share what is large.
+/// A partition's log. The disk is passed to each call. Clones are cheap because large fields are shared.
 #[derive(Debug, Clone)]
 pub struct PartitionLog {
     pub(crate) dir: Arc<str>,
@@ -42,13 +43,13 @@ pub struct PartitionLog {
     pub(crate) high_watermark: i64,
     pub(crate) epochs: LeaderEpochs,
     pub(crate) producers: ProducerStateManager,
-    /// Transactions that the coordinator is being asked about.
+    /// Pending transaction verifications.
     pub(crate) verifications: Verifications,
-    /// Files renamed to `.deleted` that nobody has taken charge of yet.
-    pub(crate) doomed: Vec<String>,
-    /// Up to where the log was cleaned, if it was.
+    /// Files renamed to `.deleted` whose deletion the caller has not scheduled yet.
+    pub(crate) files_to_delete: Vec<String>,
+    /// The first dirty offset, or `None` if the log was never cleaned.
     pub(crate) cleaned_to: Option<i64>,
-    /// Up to where everything was flushed.
+    /// The offset up to which the log is flushed.
     pub(crate) recovery_point: i64,
     /// Offset of the last snapshot of the producers, or the log start offset.
     pub(crate) snapshot_at: i64,
@@ -67,13 +68,13 @@ impl PartitionLog {
         partition_name(&self.dir)
     }
 
-    /// The configs in force.
+    /// The current configuration.
     #[must_use]
     pub fn config(&self) -> &LogConfig {
         &self.config
     }
 
-    /// Puts other configs in force, from the next append on.
+    /// Replaces the configuration. It applies from the next append.
     pub fn update_config(&mut self, config: LogConfig) {
         self.config = Arc::new(config);
     }
@@ -106,7 +107,7 @@ impl PartitionLog {
         unstable.map_or(self.high_watermark, |offset| offset.min(self.high_watermark))
     }
 
-    /// Moves the high watermark, within the log; it may go back (`updateHighWatermark`). What it is now.
+    /// Sets the high watermark, clamped to the log's range, and returns the new value (`updateHighWatermark`). It may decrease.
     pub fn set_high_watermark(&mut self, high_watermark: i64) -> i64 {
         self.high_watermark = high_watermark.clamp(self.log_start_offset, self.log_end_offset);
         self.producers.on_high_watermark(self.high_watermark);
@@ -131,7 +132,7 @@ impl PartitionLog {
         self.epochs.end_offset_for(epoch, self.log_end_offset)
     }
 
-    /// Notes that a leader epoch starts at an offset (`maybeAssignEpochStartOffset`); new leaders do so at the log end.
+    /// Records the start offset of a leader epoch (`maybeAssignEpochStartOffset`). A new leader passes its log end offset.
     ///
     /// # Errors
     /// [`LogError::Disk`].
@@ -150,17 +151,17 @@ impl PartitionLog {
         &self.producers
     }
 
-    /// Forgets idle producers (`producer.id.expiration.ms`). How many went.
+    /// Removes idle producers (`producer.id.expiration.ms`) and returns how many were removed.
     pub fn remove_expired_producers(&mut self, wall_ms: i64, expiration_ms: i64) -> u64 {
         self.verifications.remove_expired(wall_ms, expiration_ms);
         self.producers.remove_expired(wall_ms, expiration_ms)
     }
 
-    /// Before the first append of a transaction: the guard under which the coordinator is to be asked; `None` where the
-    /// transaction is open here already (`maybeStartTransactionVerification`, KIP-890).
+    /// Starts verification before a transaction's first append, and returns the guard to pass to that append. Returns `None` if
+    /// the transaction is already open on this partition (`maybeStartTransactionVerification`, KIP-890).
     ///
     /// # Errors
-    /// `InvalidProducerEpoch` if a newer producer wrote already.
+    /// `InvalidProducerEpoch` if the log has seen a newer epoch of this producer.
     pub fn begin_verification(
         &mut self,
         batch: FirstBatch,
@@ -177,7 +178,7 @@ impl PartitionLog {
         Ok((!is_open).then(|| self.verifications.begin(batch, wall_ms)))
     }
 
-    /// The aborted transactions that a `read_committed` fetch of `offset..upper_bound` has to name.
+    /// The aborted transactions to return with a `read_committed` fetch of `offset..upper_bound`.
     #[must_use]
     pub fn aborted_transactions(&self, offset: i64, upper_bound: i64) -> Vec<AbortedTransaction> {
         if mutation::is(Mutation::AbortedNotListed) {
@@ -198,8 +199,8 @@ impl PartitionLog {
         self.all_segments().map(|segment| segment.size_bytes).sum()
     }
 
-    /// Files that may have bytes which are not flushed: those of the active segment. What must be durable before a
-    /// message leaves names them to `Context::flush`.
+    /// The active segment's files, which may have unflushed data. Pass them to `Context::flush` when an append must be durable
+    /// before a message is sent.
     #[must_use]
     pub fn unflushed_paths(&self) -> Vec<String> {
         let mut paths = Vec::from(self.active.paths(&self.dir));
@@ -209,14 +210,14 @@ impl PartitionLog {
         paths
     }
 
-    /// The offset up to which the log was flushed by the broker itself: after a crash only what lies behind is looked
-    /// through (`recovery-point-offset-checkpoint`).
+    /// The offset up to which the broker has flushed the log. Crash recovery checks only later data
+    /// (`recovery-point-offset-checkpoint`).
     #[must_use]
     pub fn recovery_point(&self) -> i64 {
         self.recovery_point
     }
 
-    /// Brings everything to the flushed part of the disk (`UnifiedLog.flush`).
+    /// Flushes the log to disk and advances the recovery point (`UnifiedLog.flush`).
     ///
     /// # Errors
     /// [`LogError::Disk`].
@@ -226,7 +227,7 @@ impl PartitionLog {
         Ok(())
     }
 
-    /// Brings the log in order for a clean stop (`UnifiedLog.close`).
+    /// Closes the log for a clean shutdown (`UnifiedLog.close`).
     ///
     /// # Errors
     /// [`LogError::Disk`].
@@ -236,8 +237,8 @@ impl PartitionLog {
         self.flush(disk)
     }
 
-    /// Renames the log's directory so that the partition's name is free at once (`UnifiedLog.renameDir`,
-    /// `LogManager.asyncDelete`); `unique` makes the new name. The files to remove after a while.
+    /// Renames the log's directory so that the partition name can be reused immediately (`UnifiedLog.renameDir`,
+    /// `LogManager.asyncDelete`). `unique` becomes part of the new name. Returns the files to delete later.
     ///
     /// # Errors
     /// [`LogError::Disk`].
@@ -264,7 +265,7 @@ impl PartitionLog {
     }
 }
 
-/// Renames a log's directory (`UnifiedLog.renameDir`); its files under their new names.
+/// Renames a log's directory (`UnifiedLog.renameDir`) and returns the new file paths.
 ///
 /// # Errors
 /// [`LogError::Disk`].

@@ -1,6 +1,7 @@
-//! Loading a log from its directory (`LogLoader`): recovery after a crash, leftovers, epochs and producer state.
+//! Loads a log from its directory (`LogLoader`): recovers from a crash, removes temporary files, and restores leader epochs and
+//! producer state.
 //!
-//! Invariant: what is left is a prefix of what was written, whole and sound; everything behind the first damage goes.
+//! The recovered log is a valid prefix of the original. It is truncated at the first corrupt batch.
 
 use super::PartitionLog;
 use crate::names::{
@@ -14,55 +15,55 @@ use ottla_records::RecordError;
 use ottla_world::Disk;
 use std::sync::Arc;
 
-/// How the broker stopped the last time: whether the log directory has its `.kafka_cleanshutdown`.
+/// How the broker last shut down, as indicated by the `.kafka_cleanshutdown` file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Shutdown {
-    /// In order: batches and indexes are trusted.
+    /// A clean shutdown: batches and indexes are trusted.
     Clean,
     /// Killed, or power was cut: every batch is checked.
     Unclean,
-    /// The same, but the segments below this recovery point were flushed and are trusted.
+    /// An unclean shutdown, but the segments below this recovery point were flushed and are trusted.
     UncleanAfter(i64),
 }
 
-/// What loading found and did.
+/// A summary of the repairs made while loading.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Recovery {
-    /// Bytes that were cut off behind the last sound batch.
+    /// Bytes truncated after the last valid batch.
     pub truncated_bytes: u64,
     /// Segments that were dropped because one before them was damaged.
     pub dropped_segments: u64,
     /// Segments whose indexes were missing or damaged.
     pub rebuilt_indexes: u64,
-    /// Why batches were cut off, if they were.
+    /// The corruption that caused the truncation, if any.
     pub damage: Option<RecordError>,
 }
 
-/// What is gathered from segment to segment.
+/// State accumulated while loading segments.
 #[derive(Default)]
-struct Loading {
+struct LogLoader {
     segments: Vec<Segment>,
     epochs: LeaderEpochs,
     recovery: Recovery,
 }
 
-/// How a segment is read.
+/// Parameters for loading one segment.
 struct LoadParams<'a> {
     base_offset: i64,
     /// Base offset of the next segment.
     next: Option<i64>,
-    /// Whether its files are taken for what they say.
+    /// Whether the segment can be loaded without verifying its batches.
     trusted: bool,
     config: &'a LogConfig,
     wall_ms: i64,
 }
 
 impl PartitionLog {
-    /// Opens the log in `dir` (such as `node-1/orders-0`), which is made if missing. The high watermark begins at the
-    /// log start offset: the caller sets it from its checkpoint.
+    /// Opens the log in `dir` (such as `node-1/orders-0`), creating it if necessary. The high watermark starts at the log start
+    /// offset, and the caller restores it from the checkpoint.
     ///
     /// # Errors
-    /// [`LogError::Disk`]. Damage is no error: it is cut off.
+    /// [`LogError::Disk`]. Corrupt data is truncated and is not an error.
     pub fn open(
         disk: &mut Disk,
         dir: &str,
@@ -71,7 +72,7 @@ impl PartitionLog {
         wall_ms: i64,
     ) -> Result<(PartitionLog, Recovery), LogError> {
         match Self::open_once(disk, dir, &config, after, wall_ms) {
-            // What was trusted turns out to be damaged.
+            // A trusted segment is corrupt, so retry with full recovery.
             Err(LogError::BadBatch { .. }) if after != Shutdown::Unclean => {
                 Self::open_once(disk, dir, &config, Shutdown::Unclean, wall_ms)
             }
@@ -86,7 +87,7 @@ impl PartitionLog {
         after: Shutdown,
         wall_ms: i64,
     ) -> Result<(PartitionLog, Recovery), LogError> {
-        let Loading { mut segments, epochs, recovery } = Loading::all(disk, dir, config, after, wall_ms)?;
+        let LogLoader { mut segments, epochs, recovery } = LogLoader::all(disk, dir, config, after, wall_ms)?;
         let active = match segments.pop() {
             Some(segment) => segment,
             None => Segment::create(disk, dir, 0, wall_ms)?,
@@ -104,20 +105,21 @@ impl PartitionLog {
             epochs,
             producers: ProducerStateManager::default(),
             verifications: Verifications::default(),
-            doomed: Vec::new(),
+            files_to_delete: Vec::new(),
             cleaned_to: None,
             recovery_point,
             snapshot_at: log_start_offset,
         };
-        log.settle_epochs(disk)?;
+        log.reconcile_epochs(disk)?;
         log.remove_stray_snapshots(disk);
         log.rebuild_producers(disk)?;
         log.take_snapshot(disk, log.log_end_offset)?;
         Ok((log, recovery))
     }
 
-    /// Makes the file say what was found: it may know of appends or truncations which the power cut undid.
-    fn settle_epochs(&mut self, disk: &mut Disk) -> Result<(), LogError> {
+    /// Updates the leader epoch checkpoint to match the recovered log. It may reflect appends or truncations that were lost in
+    /// a power cut.
+    fn reconcile_epochs(&mut self, disk: &mut Disk) -> Result<(), LogError> {
         let stored = LeaderEpochs::load(disk, &self.dir).ok();
         self.epochs.truncate_from_end(self.log_end_offset);
         self.epochs.truncate_from_start(self.log_start_offset);
@@ -127,8 +129,8 @@ impl PartitionLog {
         Ok(())
     }
 
-    /// Takes over the log start offset of the checkpoint (`log-start-offset-checkpoint`): where records were deleted
-    /// within a segment (KIP-107). A log that ends before it starts there anew.
+    /// Restores the log start offset from `log-start-offset-checkpoint`. DeleteRecords can move it into the middle of a segment
+    /// (KIP-107). If the log ends before `offset`, it is fully truncated and restarts there.
     ///
     /// # Errors
     /// [`LogError::Disk`].
@@ -140,10 +142,10 @@ impl PartitionLog {
     }
 }
 
-impl Loading {
-    /// Reads all segments, those that are trusted without walking them.
+impl LogLoader {
+    /// Loads all segments. Trusted segments are not scanned.
     fn all(disk: &mut Disk, dir: &str, config: &LogConfig, after: Shutdown, wall_ms: i64) -> Result<Self, LogError> {
-        let bases = tidy(disk, dir);
+        let bases = remove_temp_files(disk, dir);
         let stored = LeaderEpochs::load(disk, dir).ok().filter(|epochs| !epochs.entries().is_empty());
         let trusts = |index: usize| match (after, bases.get(index + 1)) {
             _ if stored.is_none() => false,
@@ -151,22 +153,22 @@ impl Loading {
             (Shutdown::UncleanAfter(recovery_point), Some(next)) => *next <= recovery_point,
             _ => false,
         };
-        let mut loading = Self::default();
+        let mut loader = Self::default();
         let first_scanned = (0..bases.len()).find(|index| !trusts(*index));
         if let (Some(stored), false) = (&stored, first_scanned == Some(0)) {
-            // The epochs of what is not scanned; the rest is told by the batches.
-            loading.epochs = stored.clone();
-            loading.epochs.truncate_from_end(first_scanned.map_or(i64::MAX, |index| bases[index]));
+            // Use the checkpointed epochs for trusted segments, and rebuild the rest from the batches.
+            loader.epochs = stored.clone();
+            loader.epochs.truncate_from_end(first_scanned.map_or(i64::MAX, |index| bases[index]));
         }
         for (index, base_offset) in bases.iter().copied().enumerate() {
             let (next, trusted) = (bases.get(index + 1).copied(), trusts(index));
-            loading.add(disk, dir, &LoadParams { base_offset, next, trusted, config, wall_ms })?;
+            loader.add(disk, dir, &LoadParams { base_offset, next, trusted, config, wall_ms })?;
         }
-        Ok(loading)
+        Ok(loader)
     }
 
-    fn add(&mut self, disk: &mut Disk, dir: &str, reading: &LoadParams<'_>) -> Result<(), LogError> {
-        let LoadParams { base_offset, next, trusted, config, wall_ms } = *reading;
+    fn add(&mut self, disk: &mut Disk, dir: &str, params: &LoadParams<'_>) -> Result<(), LogError> {
+        let LoadParams { base_offset, next, trusted, config, wall_ms } = *params;
         let end = self.segments.last().map_or(0, |segment| segment.next_offset);
         if self.recovery.damage.is_some() || base_offset < end {
             let overlap = RecordError::InvalidField { field: "baseOffset", value: base_offset };
@@ -195,9 +197,8 @@ impl Loading {
     }
 }
 
-/// Removes what a crash may leave behind (files on their way out, indexes without batches); the base offsets of the
-/// segments in order.
-fn tidy(disk: &mut Disk, dir: &str) -> Vec<i64> {
+/// Removes temporary files and orphaned indexes left by a crash. Returns the segments' base offsets in order.
+fn remove_temp_files(disk: &mut Disk, dir: &str) -> Vec<i64> {
     let prefix = format!("{dir}/");
     finish_swap(disk, &prefix);
     let paths: Vec<String> = disk.list(&prefix).map(str::to_owned).collect();
@@ -216,8 +217,8 @@ fn tidy(disk: &mut Disk, dir: &str) -> Vec<i64> {
     bases
 }
 
-/// Brings a cleaning to its end that had written its segments (`LogLoader.removeTempFilesAndCollectSwapFiles`): the
-/// segments they replace go, and they get their names.
+/// Completes an interrupted segment swap (`LogLoader.removeTempFilesAndCollectSwapFiles`): deletes the replaced segments and
+/// removes the `.swap` suffix.
 fn finish_swap(disk: &mut Disk, prefix: &str) {
     let paths: Vec<String> = disk.list(prefix).map(str::to_owned).collect();
     let swapped: Vec<&str> = paths.iter().filter_map(|path| path.strip_suffix(SWAP_SUFFIX)).collect();
@@ -235,7 +236,7 @@ fn finish_swap(disk: &mut Disk, prefix: &str) {
         }
     }
     for name in swapped {
-        // A file that was just listed is there.
+        // The file exists, because it was just listed.
         drop(disk.rename(&format!("{name}{SWAP_SUFFIX}"), name));
     }
 }

@@ -1,7 +1,8 @@
-//! Producer state on the disk: snapshots where segments begin, and each segment's aborted transactions
+//! Producer state on disk: snapshots at segment boundaries, and each segment's transaction index
 //! (`UnifiedLog.rebuildProducerState`, `LogSegment.updateTxnIndex`).
 //!
-//! Invariant: the state in memory is that of the batches, or that of the latest snapshot and the batches behind it.
+//! The in-memory state is rebuilt from the latest snapshot and the batches after it, or from all batches if there is no
+//! snapshot.
 
 use super::PartitionLog;
 use crate::names::{LOG_SUFFIX, SNAPSHOT_SUFFIX, TXN_INDEX_SUFFIX, parse_offset_file, segment_file};
@@ -11,7 +12,7 @@ use crate::{AbortedTransaction, LogError, ProducerStateManager};
 use ottla_world::Disk;
 
 impl PartitionLog {
-    /// Writes the producers of the log as it is now, which ends at `offset`, unless that was done (`takeSnapshot`).
+    /// Writes a producer state snapshot at `offset`, the end of the log, unless one already exists (`takeSnapshot`).
     pub(super) fn take_snapshot(&mut self, disk: &mut Disk, offset: i64) -> Result<(), LogError> {
         if offset > self.snapshot_at {
             let path = segment_file(&self.dir, offset, SNAPSHOT_SUFFIX);
@@ -41,15 +42,16 @@ impl PartitionLog {
         disk.remove(&segment_file(&self.dir, offset, SNAPSHOT_SUFFIX));
     }
 
-    /// Removes all snapshots: the log starts anew.
-    pub(super) fn forget_snapshots(&mut self, disk: &mut Disk) {
+    /// Deletes all snapshots after a full truncation.
+    pub(super) fn delete_all_snapshots(&mut self, disk: &mut Disk) {
         for offset in self.snapshots(disk) {
             self.remove_snapshot(disk, offset);
         }
         self.snapshot_at = self.log_start_offset;
     }
 
-    /// Removes snapshots that belong to no segment, but for one behind them all (`removeStraySnapshots`).
+    /// Deletes snapshots that match no segment's base offset, except the latest if it is past all of them
+    /// (`removeStraySnapshots`).
     pub(super) fn remove_stray_snapshots(&self, disk: &mut Disk) {
         let offsets = self.snapshots(disk);
         let latest = offsets.last().copied();
@@ -62,8 +64,8 @@ impl PartitionLog {
         }
     }
 
-    /// Producer state of the log as it is now: from the latest snapshot in it and the batches behind that; snapshots
-    /// outside of it go (`truncateAndReload`).
+    /// Rebuilds producer state from the latest valid snapshot and the batches after it. Deletes snapshots outside the log's
+    /// range (`truncateAndReload`).
     pub(super) fn rebuild_producers(&mut self, disk: &mut Disk) -> Result<(), LogError> {
         let mut usable = Vec::new();
         for offset in self.snapshots(disk) {
@@ -112,7 +114,7 @@ impl PartitionLog {
         Ok(())
     }
 
-    /// All aborted transactions as the files have them; nothing if one is damaged.
+    /// Reads the transaction indexes of all segments. Returns `None` if one is corrupt.
     fn read_transaction_indexes(&self, disk: &Disk) -> Option<Vec<AbortedTransaction>> {
         let mut found = Vec::new();
         for segment in self.all_segments() {
@@ -123,7 +125,7 @@ impl PartitionLog {
         Some(found)
     }
 
-    /// Makes the files of the segments that reach behind `from` say what the state says.
+    /// Rewrites the transaction indexes of segments that end after `from` to match the in-memory state.
     fn write_transaction_indexes(&self, disk: &mut Disk, from: i64) -> Result<(), LogError> {
         let mut segments = self.all_segments().peekable();
         while let Some(segment) = segments.next() {

@@ -7,13 +7,14 @@ use bytes::Bytes;
 use ottla_world::Disk;
 
 impl PartitionLog {
-    /// Whole batches from the one that holds `offset` on, of one segment: at most `max_bytes` of them, all below
-    /// `upper_bound` (the log end, the high watermark or the last stable offset). With `min_one` the first batch comes
-    /// even if it is larger than `max_bytes` (KIP-74). Nothing at or behind the bound. The first batch may begin before
-    /// `offset`: consumers pass over what they did not ask for.
+    /// Reads up to `max_bytes` of complete batches from one segment, starting with the batch that contains `offset`. All
+    /// batches are below `upper_bound` (the log end offset, high watermark or last stable offset).
+    ///
+    /// With `min_one`, the first batch is returned even if it exceeds `max_bytes` (KIP-74). The first batch may start before
+    /// `offset`; consumers skip the earlier records.
     ///
     /// # Errors
-    /// `OffsetOutOfRange` outside of the log start and log end offsets; `BadBatch` where the file is damaged.
+    /// `OffsetOutOfRange` if `offset` is outside the log, or `BadBatch` if the segment is corrupt.
     pub fn read(
         &self,
         disk: &Disk,

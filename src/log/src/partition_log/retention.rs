@@ -1,7 +1,7 @@
-//! Letting whole segments go: by the log's start, by size, by age (`UnifiedLog.deleteOldSegments`).
+//! Retention: deletes whole segments by log start offset, size or age (`UnifiedLog.deleteOldSegments`).
 //!
-//! Serves the broker's retention task. Invariants: oldest segments go first, none that reaches above the high watermark;
-//! a log keeps at least one segment; files are renamed at once and go later, so that readers could finish with them.
+//! Segments are deleted oldest first, and only if they are entirely below the high watermark. A log always has at least one
+//! segment. Files are renamed immediately and deleted later, so that reads in progress can finish.
 
 use super::PartitionLog;
 use crate::names::{CLEANED_SUFFIX, DELETED_SUFFIX, SWAP_SUFFIX};
@@ -10,19 +10,19 @@ use crate::{LogConfig, LogError};
 use ottla_world::Disk;
 use std::sync::Arc;
 
-/// What retention did to one log.
+/// The result of applying retention to a log.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Deleted {
-    /// Base offsets of the segments that went, with the reason for each.
+    /// Base offsets of the deleted segments, with the reason for each.
     pub segments: Vec<(i64, DeletionReason)>,
-    /// Whether the active segment went too, so that a new one was begun.
+    /// Whether a new segment was rolled because the active segment was deleted.
     pub rolled: bool,
 }
 
-/// Why a segment went (`SegmentDeletionReason`).
+/// Why a segment was deleted (`SegmentDeletionReason`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DeletionReason {
-    /// It lies before the log start offset.
+    /// The segment is below the log start offset.
     LogStartOffset,
     /// The log was larger than `retention.bytes`.
     RetentionSize,
@@ -31,8 +31,8 @@ pub enum DeletionReason {
 }
 
 impl PartitionLog {
-    /// Removes the oldest segments that the log's configs no longer keep. `wall_ms` is the wall clock in milliseconds.
-    /// The files to remove after `file.delete.delay.ms` are in [`Self::take_files_to_delete`] then.
+    /// Deletes the oldest segments that exceed the retention limits. `wall_ms` is the wall clock in milliseconds.
+    /// [`Self::take_files_to_delete`] then returns the files to remove after `file.delete.delay.ms`.
     ///
     /// # Errors
     /// [`LogError::Disk`].
@@ -63,15 +63,15 @@ impl PartitionLog {
             self.roll(disk, self.log_end_offset, wall_ms)?;
             deleted.rolled = true;
         }
-        let gone: Vec<Segment> = Arc::make_mut(&mut self.closed).drain(..count as usize).collect();
-        for segment in &gone {
-            self.doom_segment(disk, segment.base_offset, &[])?;
+        let removed: Vec<Segment> = Arc::make_mut(&mut self.closed).drain(..count as usize).collect();
+        for segment in &removed {
+            self.mark_segment_deleted(disk, segment.base_offset, &[])?;
             deleted.segments.push((segment.base_offset, reason));
         }
         self.move_log_start(disk, self.first_segment_base_offset())
     }
 
-    /// How many of the oldest segments go for this reason (`deletableSegments`).
+    /// Counts the oldest segments that can be deleted for this reason (`deletableSegments`).
     fn deletable(&self, wall_ms: i64, reason: DeletionReason) -> u64 {
         let config = &*self.config;
         let mut excess = match reason {
@@ -91,12 +91,12 @@ impl PartitionLog {
             if next.is_none() && segment.size_bytes == 0 {
                 break;
             }
-            let goes = match reason {
+            let should_delete = match reason {
                 DeletionReason::LogStartOffset => next.is_some_and(|next| next <= self.log_start_offset),
                 DeletionReason::RetentionSize => excess >= segment.size_bytes && excess > 0,
                 DeletionReason::RetentionTime => is_expired(segment, config, wall_ms),
             };
-            if !goes || self.high_watermark < next.unwrap_or(self.log_end_offset) {
+            if !should_delete || self.high_watermark < next.unwrap_or(self.log_end_offset) {
                 break;
             }
             excess = excess.saturating_sub(segment.size_bytes);
@@ -105,16 +105,21 @@ impl PartitionLog {
         count
     }
 
-    /// Renames the files of a segment that is no longer part of the log (`LocalLog.removeAndDeleteSegments`), but for
-    /// those with the suffixes to keep.
-    pub(crate) fn doom_segment(&mut self, disk: &mut Disk, base_offset: i64, keep: &[&str]) -> Result<(), LogError> {
+    /// Renames a removed segment's files to `.deleted`, except those with a suffix in `keep`
+    /// (`LocalLog.removeAndDeleteSegments`).
+    pub(crate) fn mark_segment_deleted(
+        &mut self,
+        disk: &mut Disk,
+        base_offset: i64,
+        keep: &[&str],
+    ) -> Result<(), LogError> {
         let prefix = format!("{}/{base_offset:020}.", self.dir);
         let paths: Vec<String> = disk.list(&prefix).map(str::to_owned).collect();
         for path in paths.into_iter().filter(|path| is_live(path) && !keep.iter().any(|suffix| path.ends_with(suffix)))
         {
-            let doomed = format!("{path}{DELETED_SUFFIX}");
-            disk.rename(&path, &doomed)?;
-            self.doomed.push(doomed);
+            let renamed = format!("{path}{DELETED_SUFFIX}");
+            disk.rename(&path, &renamed)?;
+            self.files_to_delete.push(renamed);
         }
         Ok(())
     }
@@ -122,22 +127,22 @@ impl PartitionLog {
     /// Takes the files that were renamed to `.deleted` since the last call. The caller deletes them after
     /// `file.delete.delay.ms`. After a crash, loading the log deletes them.
     pub fn take_files_to_delete(&mut self) -> Vec<String> {
-        std::mem::take(&mut self.doomed)
+        std::mem::take(&mut self.files_to_delete)
     }
 
     /// Whether [`Self::take_files_to_delete`] would return any file.
     #[must_use]
     pub fn has_files_to_delete(&self) -> bool {
-        !self.doomed.is_empty()
+        !self.files_to_delete.is_empty()
     }
 }
 
-/// Files of the log itself: not those on their way out or in.
+/// Whether the file is part of the log, rather than deleted or temporary.
 fn is_live(path: &str) -> bool {
     ![DELETED_SUFFIX, CLEANED_SUFFIX, SWAP_SUFFIX].iter().any(|suffix| path.ends_with(suffix))
 }
 
-/// Whether the youngest record is older than `retention.ms`.
+/// Whether the segment's newest record is older than `retention.ms`.
 fn is_expired(segment: &Segment, config: &LogConfig, wall_ms: i64) -> bool {
     wall_ms.saturating_sub(segment.newest_ms()) > config.retention_ms
 }

@@ -1,7 +1,7 @@
-//! Shortening a log: at its end when another leader's log diverges (KIP-101), at its start when records are deleted.
+//! Log truncation: at the end when the log diverges from the leader's (KIP-101), and at the start when records are deleted.
 //!
-//! Invariant: segments, indexes, epochs, producer state, high watermark and log start offset agree afterwards. What is
-//! cut off stays cut off after a power cut, so that it does not come back behind what is appended next.
+//! Segments, indexes, epochs, producer state, the high watermark and the log start offset stay consistent. Truncation is
+//! flushed, so a power cut cannot bring truncated data back after later appends.
 
 use super::PartitionLog;
 use crate::names::LOG_SUFFIX;
@@ -11,7 +11,7 @@ use ottla_world::Disk;
 use std::sync::Arc;
 
 impl PartitionLog {
-    /// Drops everything from `offset` on (`truncateTo`). A batch that holds `offset` goes as a whole.
+    /// Removes all records at or after `offset` (`truncateTo`). The batch that contains `offset` is removed entirely.
     ///
     /// # Errors
     /// [`LogError::Disk`].
@@ -23,20 +23,20 @@ impl PartitionLog {
             return self.truncate_fully_and_start_at(disk, offset);
         }
         self.drop_segments_from(disk, offset);
-        let end = self.cut_active(disk, offset)?;
+        let end = self.truncate_active(disk, offset)?;
         self.log_end_offset = end;
         self.cleaned_to = self.cleaned_to.map(|offset| offset.min(end));
         self.recovery_point = self.recovery_point.min(end);
         self.log_start_offset = self.log_start_offset.min(end);
         self.truncate_epochs_from_end(disk, end)?;
-        if self.snapshot_at > end || !self.producers.lies_below(end) {
+        if self.snapshot_at > end || !self.producers.ends_before(end) {
             self.rebuild_producers(disk)?;
         }
         self.set_high_watermark(self.high_watermark);
         Ok(())
     }
 
-    /// Drops everything; the log goes on at `offset` (`truncateFullyAndStartAt`).
+    /// Removes all records and restarts the log at `offset` (`truncateFullyAndStartAt`).
     ///
     /// # Errors
     /// [`LogError::Disk`].
@@ -52,15 +52,15 @@ impl PartitionLog {
         self.producers = ProducerStateManager::default();
         (self.log_start_offset, self.log_end_offset, self.high_watermark) = (offset, offset, offset);
         self.recovery_point = offset;
-        self.forget_snapshots(disk);
+        self.delete_all_snapshots(disk);
         if self.epochs.clear() {
             self.epochs.store(disk, &self.dir)?;
         }
         Ok(())
     }
 
-    /// Raises the log start offset: what lies before can no longer be read (DeleteRecords, KIP-107). Files stay until
-    /// retention runs. An offset below the present one changes nothing.
+    /// Raises the log start offset, making earlier records unreadable (DeleteRecords, KIP-107). Files remain until retention
+    /// runs. An offset below the current one is ignored.
     ///
     /// # Errors
     /// `OffsetOutOfRange` beyond the high watermark; `Disk`.
@@ -91,7 +91,7 @@ impl PartitionLog {
         Ok(())
     }
 
-    /// Removes the segments that lie at or behind `offset`, but for the first segment; the last one left is active.
+    /// Removes the segments that start after `offset`, except the first segment. The last remaining segment becomes active.
     fn drop_segments_from(&mut self, disk: &mut Disk, offset: i64) {
         while self.active.base_offset > offset {
             let Some(previous) = Arc::make_mut(&mut self.closed).pop() else { break };
@@ -100,8 +100,8 @@ impl PartitionLog {
         }
     }
 
-    /// Cuts the active segment before the batch that holds `offset`; where the log ends then.
-    fn cut_active(&mut self, disk: &mut Disk, offset: i64) -> Result<i64, LogError> {
+    /// Truncates the active segment before the batch that contains `offset`. Returns the new log end offset.
+    fn truncate_active(&mut self, disk: &mut Disk, offset: i64) -> Result<i64, LogError> {
         let path = self.active.file(&self.dir, LOG_SUFFIX);
         let located = self.active.locate(disk, &self.dir, &path, offset).map_err(|error| self.bad_batch(error))?;
         let Some((position, header)) = located else { return Ok(offset) };

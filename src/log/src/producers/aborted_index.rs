@@ -1,6 +1,6 @@
-//! The file of a segment's aborted transactions (`TransactionIndex`, `AbortedTxn`): 34 bytes each.
+//! A segment's aborted transaction index (`TransactionIndex`, `AbortedTxn`), with 34 bytes per entry.
 //!
-//! Serves loading of segments that are not walked. Invariant: a transaction stands with the segment of its marker.
+//! It allows a segment to be loaded without a scan. A transaction is indexed in the segment that contains its abort marker.
 
 use super::AbortedTransaction;
 use bytes::{Buf, BufMut};
@@ -8,7 +8,7 @@ use bytes::{Buf, BufMut};
 const VERSION: i16 = 0;
 const ENTRY_BYTES: usize = 34;
 
-/// The entries' bytes.
+/// Encodes transactions as index entries.
 pub(crate) fn encode<'a>(transactions: impl Iterator<Item = &'a AbortedTransaction>) -> Vec<u8> {
     let mut bytes = Vec::new();
     for txn in transactions {
@@ -21,7 +21,7 @@ pub(crate) fn encode<'a>(transactions: impl Iterator<Item = &'a AbortedTransacti
     bytes
 }
 
-/// The transactions of a `.txnindex` file; nothing if it is damaged.
+/// Parses a `.txnindex` file. Returns `None` if it is corrupt.
 #[must_use]
 pub fn read_transaction_index(bytes: &[u8]) -> Option<Vec<AbortedTransaction>> {
     let (entries, rest) = bytes.as_chunks::<ENTRY_BYTES>();
@@ -30,8 +30,8 @@ pub fn read_transaction_index(bytes: &[u8]) -> Option<Vec<AbortedTransaction>> {
         let version = input.get_i16();
         let (producer_id, first_offset) = (input.get_i64(), input.get_i64());
         let (last_offset, last_stable_offset) = (input.get_i64(), input.get_i64());
-        let sound = version >= VERSION && (0..=last_offset).contains(&first_offset);
-        sound.then_some(AbortedTransaction { producer_id, first_offset, last_offset, last_stable_offset })
+        let valid = version >= VERSION && (0..=last_offset).contains(&first_offset);
+        valid.then_some(AbortedTransaction { producer_id, first_offset, last_offset, last_stable_offset })
     };
     if rest.is_empty() { entries.iter().map(read).collect() } else { None }
 }
@@ -41,7 +41,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_written_is_read_and_damage_is_told() {
+    fn round_trips_and_detects_corruption() {
         let one = AbortedTransaction { producer_id: 7, first_offset: 3, last_offset: 9, last_stable_offset: 10 };
         let two = AbortedTransaction { producer_id: 8, first_offset: 5, ..one };
         let bytes = encode([one, two].iter());

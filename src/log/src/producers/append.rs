@@ -1,6 +1,6 @@
-//! Which batches of idempotent producers a partition takes (`ProducerAppendInfo`), and what they change.
+//! Validates batches from idempotent producers and updates producer state (`ProducerAppendInfo`).
 //!
-//! Invariant: checking changes nothing; what was checked is applied after the batches are on the disk.
+//! Validation has no side effects. The updates are applied after the batches are written to disk.
 
 use super::{
     AbortedTransaction, BatchMetadata, CompletedTransaction, ProducerState, ProducerStateManager, VerificationCheck,
@@ -11,7 +11,7 @@ use ottla_world::mutation::{self, Mutation};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// What batches change once they are appended.
+/// Producer state updates to apply after an append.
 #[derive(Debug, Default)]
 pub(crate) struct Prepared {
     updated: BTreeMap<i64, ProducerState>,
@@ -20,26 +20,26 @@ pub(crate) struct Prepared {
     completed: Vec<CompletedTransaction>,
 }
 
-/// Whether to append.
+/// The result of validating an append.
 #[derive(Debug)]
 pub(crate) enum PreparedAppend {
     /// Append, then [`ProducerStateManager::apply`].
     Append(Prepared),
-    /// The batch is in the log already: answer with its offsets.
+    /// The batch is a duplicate. The broker responds with the original offsets.
     Duplicate(BatchMetadata),
 }
 
-/// Whose batches, and where to.
+/// The context for validating an append.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Check<'a> {
     pub(crate) origin: AppendOrigin,
     pub(crate) partition: &'a str,
-    /// What a transactional batch has to prove, if it has to.
-    pub(crate) proof: Option<VerificationCheck<'a>>,
+    /// The check for transactional batches, if verification is required.
+    pub(crate) verifier: Option<VerificationCheck<'a>>,
 }
 
 impl ProducerStateManager {
-    /// Checks batches that have their offsets (`analyzeAndValidateProducerState`).
+    /// Validates batches whose offsets are already assigned (`analyzeAndValidateProducerState`).
     pub(crate) fn prepare<'b>(
         &self,
         batches: impl Iterator<Item = (&'b BatchHeader, Option<EndTransactionMarker>)>,
@@ -56,8 +56,8 @@ impl ProducerStateManager {
             {
                 return Ok(PreparedAppend::Duplicate(duplicate));
             }
-            if let Some(proof) = check.proof {
-                proof.check(self, header)?;
+            if let Some(verifier) = check.verifier {
+                verifier.check(self, header)?;
             }
             self.prepare_batch(&mut prepared, header, marker, check)?;
         }
@@ -88,8 +88,8 @@ impl ProducerStateManager {
             return Ok(());
         }
         if check.origin == AppendOrigin::Client {
-            if let Some(proof) = check.proof {
-                proof.check_sequence(self.get(id), header, check.partition)?;
+            if let Some(verifier) = check.verifier {
+                verifier.check_sequence(self.get(id), header, check.partition)?;
             }
             check.sequence(state, header)?;
         }
@@ -110,7 +110,7 @@ impl ProducerStateManager {
         prepared.updated.keys().copied()
     }
 
-    /// Applies what was prepared, now that the batches are in the log.
+    /// Applies the prepared updates after the batches are appended.
     pub(crate) fn apply(&mut self, prepared: Prepared) {
         if !prepared.updated.is_empty() {
             Arc::make_mut(&mut self.producers).extend(prepared.updated);
@@ -135,13 +135,14 @@ impl ProducerStateManager {
         Arc::make_mut(&mut self.unreplicated).insert(completed.first_offset, completed.last_offset);
     }
 
-    /// Takes notice of a batch that is in the log already: loading and truncation.
+    /// Replays a batch from the log to rebuild state after loading or truncation.
     pub(crate) fn replay(&mut self, header: &BatchHeader, marker: Option<EndTransactionMarker>) {
         let prepared = self.prepare(
             std::iter::once((header, marker)),
-            Check { origin: AppendOrigin::Replication, partition: "", proof: None },
+            Check { origin: AppendOrigin::Replication, partition: "", verifier: None },
         );
-        // What a leader accepted is not refused; a damaged claim of a transaction's state is passed over.
+        // The leader already accepted this batch, so replay never fails. A batch with an inconsistent transaction state is
+        // skipped.
         if let Ok(PreparedAppend::Append(prepared)) = prepared {
             self.apply(prepared);
         }

@@ -1,7 +1,7 @@
-//! What a partition knows of idempotent and transactional producers (`ProducerStateManager`, KIP-98).
+//! A partition's state for idempotent and transactional producers (`ProducerStateManager`, KIP-98).
 //!
-//! Serves appends (duplicates, gaps, fenced producers) and reads (last stable offset, aborted transactions).
-//! Invariant: the state is a function of the batches in the log; it is rebuilt from them on loading and truncation.
+//! Appends use it to detect duplicates, sequence gaps and fenced producers. Reads use it for the last stable offset and aborted
+//! transactions. The state is derived from the log's batches, and is rebuilt after loading and truncation.
 
 pub(crate) mod aborted_index;
 mod append;
@@ -19,10 +19,10 @@ pub(crate) use verification::{VerificationCheck, Verifications};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// A transaction that was aborted, as `read_committed` consumers need it (`AbortedTxn`).
+/// An aborted transaction, whose records `read_committed` consumers skip (`AbortedTxn`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct AbortedTransaction {
-    /// Who wrote it.
+    /// The producer ID.
     pub producer_id: i64,
     /// Offset of its first record.
     pub first_offset: i64,
@@ -32,7 +32,7 @@ pub struct AbortedTransaction {
     pub last_stable_offset: i64,
 }
 
-/// A transaction with its marker (`CompletedTxn`).
+/// A transaction whose marker has been written (`CompletedTxn`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct CompletedTransaction {
     pub(crate) producer_id: i64,
@@ -78,10 +78,10 @@ impl ProducerStateManager {
         oldest.into_iter().flatten().map(|(first_offset, _)| *first_offset).min()
     }
 
-    /// The aborted transactions that a read of `offset..upper_bound` meets (`TransactionIndex.collectAbortedTxns`).
+    /// The aborted transactions that overlap `offset..upper_bound` (`TransactionIndex.collectAbortedTxns`).
     pub fn aborted_transactions(&self, offset: i64, upper_bound: i64) -> impl Iterator<Item = AbortedTransaction> {
-        let meets = move |txn: &&AbortedTransaction| txn.last_offset >= offset && txn.first_offset < upper_bound;
-        self.aborted.iter().filter(meets).copied()
+        let overlaps = move |txn: &&AbortedTransaction| txn.last_offset >= offset && txn.first_offset < upper_bound;
+        self.aborted.iter().filter(overlaps).copied()
     }
 
     /// Transactions that ended below the high watermark are stable now (`onHighWatermarkUpdated`).
@@ -91,7 +91,7 @@ impl ProducerStateManager {
         }
     }
 
-    /// Forgets transactions that ended before the log starts.
+    /// Removes transactions that ended before the log start offset.
     pub(crate) fn on_log_start(&mut self, log_start_offset: i64) {
         self.on_high_watermark(log_start_offset);
         if self.aborted.iter().any(|txn| txn.last_offset < log_start_offset) {
@@ -99,8 +99,8 @@ impl ProducerStateManager {
         }
     }
 
-    /// Forgets producers without an open transaction that wrote nothing for `expiration_ms` (`removeExpiredProducers`,
-    /// `producer.id.expiration.ms`). How many went.
+    /// Removes producers that have no open transaction and have been idle for `expiration_ms` (`removeExpiredProducers`,
+    /// `producer.id.expiration.ms`). Returns how many were removed.
     pub fn remove_expired(&mut self, wall_ms: i64, expiration_ms: i64) -> u64 {
         let expired = |state: &ProducerState| {
             state.current_txn_first_offset.is_none() && wall_ms.saturating_sub(state.last_timestamp) >= expiration_ms
@@ -112,8 +112,8 @@ impl ProducerStateManager {
         count
     }
 
-    /// After a part of the log was cleaned: of the aborted transactions that ended in it only these are left
-    /// (`TransactionIndex` of a cleaned segment).
+    /// Removes the aborted transactions that ended in the compacted range `part`, except those in `kept` (the cleaned segment's
+    /// `TransactionIndex`).
     pub(crate) fn keep_aborted(&mut self, part: std::ops::Range<i64>, kept: &[AbortedTransaction]) {
         let gone = |txn: &AbortedTransaction| part.contains(&txn.last_offset) && !kept.contains(txn);
         if self.aborted.iter().any(gone) {
@@ -126,12 +126,12 @@ impl ProducerStateManager {
         &self.aborted
     }
 
-    /// Bytes of a snapshot of the producers.
+    /// Encodes a producer state snapshot.
     pub(crate) fn snapshot(&self) -> Vec<u8> {
         snapshot::encode(self.producers.values())
     }
 
-    /// The state that a snapshot at `offset` has, with the transactions that were aborted before.
+    /// Restores the state from a snapshot at `offset` and the transactions aborted before it.
     pub(crate) fn from_snapshot(entries: &[SnapshotEntry], offset: i64, aborted: Vec<AbortedTransaction>) -> Self {
         let states = entries.iter().map(|entry| (entry.producer_id, ProducerState::from_snapshot(entry, offset)));
         let open = entries.iter().filter(|entry| entry.current_txn_first_offset >= 0);
@@ -144,7 +144,7 @@ impl ProducerStateManager {
     }
 
     /// Whether truncating the log to `offset` leaves the state as it is.
-    pub(crate) fn lies_below(&self, offset: i64) -> bool {
+    pub(crate) fn ends_before(&self, offset: i64) -> bool {
         let below = |last_offset: i64| last_offset < offset;
         let producers = self.producers.values().all(|state| below(state.last_touched_offset()));
         producers && self.aborted.iter().all(|txn| below(txn.last_offset))

@@ -1,19 +1,19 @@
-//! The file of a log's producers at an offset (`ProducerStateManager.writeSnapshot`, `ProducerSnapshot.json`): version
-//! i16, CRC-32C of what follows u32, entries.
+//! Producer state snapshots (`ProducerStateManager.writeSnapshot`, `ProducerSnapshot.json`). A file has an i16 version, a u32
+//! CRC-32C of the remaining bytes, and the entries.
 //!
-//! Serves loading and truncation, which otherwise had to walk the whole log. Invariant: a file that does not bear its
-//! checksum counts as absent. As in Kafka a snapshot knows only the last batch of each producer.
+//! Snapshots avoid a scan of the whole log after loading or truncation. A file with a bad checksum is treated as missing. As in
+//! Kafka, a snapshot stores only each producer's last batch.
 
 use super::ProducerState;
 use bytes::{Buf, BufMut};
 use ottla_records::crc32c;
 
 const VERSION: i16 = 1;
-/// Where the bytes begin that the checksum covers.
+/// The position of the first byte that the checksum covers.
 const ENTRIES_AT: usize = 6;
 const ENTRY_BYTES: usize = 46;
 
-/// One producer as a snapshot has it.
+/// One producer's entry in a snapshot.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct SnapshotEntry {
     /// The producer.
@@ -24,7 +24,7 @@ pub struct SnapshotEntry {
     pub last_sequence: i32,
     /// Offset of its last record, -1 for none.
     pub last_offset: i64,
-    /// Records of its last batch minus one.
+    /// The number of records in its last batch, minus one.
     pub offset_delta: i32,
     /// Timestamp of its last batch in milliseconds.
     pub timestamp: i64,
@@ -74,7 +74,7 @@ impl SnapshotEntry {
     }
 }
 
-/// The file's bytes.
+/// Encodes a snapshot file.
 pub(super) fn encode<'a>(producers: impl ExactSizeIterator<Item = &'a ProducerState>) -> Vec<u8> {
     let mut bytes = vec![0; ENTRIES_AT];
     bytes.put_i32(i32::try_from(producers.len()).unwrap_or(i32::MAX));
@@ -85,7 +85,7 @@ pub(super) fn encode<'a>(producers: impl ExactSizeIterator<Item = &'a ProducerSt
     bytes
 }
 
-/// The entries of a `.snapshot` file (`ProducerStateManager.readSnapshot`); nothing if it is damaged.
+/// Parses a `.snapshot` file (`ProducerStateManager.readSnapshot`). Returns `None` if it is corrupt.
 #[must_use]
 pub fn read_producer_snapshot(mut bytes: &[u8]) -> Option<Vec<SnapshotEntry>> {
     if bytes.len() < ENTRIES_AT + 4 || bytes.get_i16() != VERSION || bytes.get_u32() != crc32c(bytes) {
@@ -102,7 +102,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_written_is_read_and_damage_is_told() {
+    fn round_trips_and_detects_corruption() {
         let mut state = ProducerState::new(7);
         (state.producer_epoch, state.coordinator_epoch, state.current_txn_first_offset) = (2, 5, Some(40));
         let bytes = encode([&state, &ProducerState::new(9)].into_iter());

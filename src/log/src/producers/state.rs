@@ -1,6 +1,6 @@
-//! One producer as a partition sees it (`ProducerStateEntry`): its epoch and its last five batches.
+//! The state of one producer on a partition (`ProducerStateEntry`): its epoch and its last five batches.
 //!
-//! Invariant: all batches kept are of the current epoch.
+//! All retained batches belong to the current epoch.
 
 use super::SnapshotEntry;
 use ottla_records::{BatchHeader, NO_PRODUCER_EPOCH, NO_SEQUENCE, NO_TIMESTAMP, decrement_sequence};
@@ -8,14 +8,14 @@ use ottla_records::{BatchHeader, NO_PRODUCER_EPOCH, NO_SEQUENCE, NO_TIMESTAMP, d
 /// Batches kept per producer: as many as a producer may have in flight (`NUM_BATCHES_TO_RETAIN`).
 const BATCHES_TO_RETAIN: usize = 5;
 
-/// A batch that was appended, for recognising it when it comes again (`BatchMetadata`).
+/// Metadata of an appended batch, used to detect duplicates (`BatchMetadata`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct BatchMetadata {
     /// Sequence of its last record.
     pub last_sequence: i32,
     /// Offset of its last record.
     pub last_offset: i64,
-    /// Records minus one.
+    /// The number of records minus one.
     pub offset_delta: i32,
     /// Its greatest timestamp in milliseconds.
     pub timestamp: i64,
@@ -35,7 +35,7 @@ impl BatchMetadata {
     }
 }
 
-/// What a partition knows of one producer.
+/// The state of one producer on a partition.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ProducerState {
     /// The producer.
@@ -46,7 +46,7 @@ pub struct ProducerState {
     pub coordinator_epoch: i32,
     /// Timestamp of its last batch in milliseconds, -1 for none.
     pub last_timestamp: i64,
-    /// Where its open transaction begins.
+    /// First offset of its open transaction.
     pub current_txn_first_offset: Option<i64>,
     /// Offset of its last batch or marker.
     last_touched_offset: i64,
@@ -66,7 +66,7 @@ impl ProducerState {
         }
     }
 
-    /// The producer as a snapshot at `offset` has it (`ProducerStateManager.readSnapshot`).
+    /// Restores the state from a snapshot taken at `offset` (`ProducerStateManager.readSnapshot`).
     pub(crate) fn from_snapshot(entry: &SnapshotEntry, offset: i64) -> Self {
         let batch = BatchMetadata {
             last_sequence: entry.last_sequence,
@@ -80,7 +80,7 @@ impl ProducerState {
             coordinator_epoch: entry.coordinator_epoch,
             last_timestamp: entry.timestamp,
             current_txn_first_offset: Some(entry.current_txn_first_offset).filter(|offset| *offset >= 0),
-            // It may have touched anything before.
+            // Snapshots do not store this offset, so assume the latest possible one.
             last_touched_offset: offset - 1,
             batches: if entry.last_offset >= 0 { vec![batch] } else { Vec::new() },
         }
@@ -92,13 +92,13 @@ impl ProducerState {
         &self.batches
     }
 
-    /// Sequence of the last record, -1 without one in this epoch.
+    /// Sequence of the last record, or -1 if there is none in this epoch.
     #[must_use]
     pub fn last_sequence(&self) -> i32 {
         self.batches.last().map_or(NO_SEQUENCE, |batch| batch.last_sequence)
     }
 
-    /// The batch that `header` repeats, if it does (`findDuplicateBatch`).
+    /// Finds the retained batch that `header` duplicates (`findDuplicateBatch`).
     #[must_use]
     pub fn find_duplicate(&self, header: &BatchHeader) -> Option<BatchMetadata> {
         let (first, last) = (header.base_sequence, header.last_sequence());
@@ -126,7 +126,7 @@ impl ProducerState {
         self.last_touched_offset = header.last_offset();
     }
 
-    /// Takes notice of the marker that ends the producer's transaction.
+    /// Records the marker that ends the producer's transaction.
     pub(crate) fn add_marker(&mut self, header: &BatchHeader, coordinator_epoch: i32) {
         self.update_epoch(header.producer_epoch);
         self.coordinator_epoch = coordinator_epoch;
@@ -135,7 +135,7 @@ impl ProducerState {
         self.last_touched_offset = header.last_offset();
     }
 
-    /// Batches of another epoch are no longer duplicates of anything.
+    /// Sets the epoch. A change clears the retained batches, because duplicates are only detected within an epoch.
     fn update_epoch(&mut self, producer_epoch: i16) {
         if self.producer_epoch != producer_epoch {
             self.batches.clear();

@@ -1,39 +1,39 @@
-//! Proofs that the transaction coordinator knows of a partition (`VerificationGuard`, `VerificationStateEntry`, KIP-890).
+//! Verification that a partition was added to a transaction (`VerificationGuard`, `VerificationStateEntry`, KIP-890).
 //!
-//! Serves leaders before the first append of a transaction. Invariant: a proof counts for one transaction: whatever is appended for
-//! the producer, records or a marker, uses it up.
+//! The leader checks with the transaction coordinator before a transaction's first append. A guard is valid for one
+//! transaction: any append for the producer, whether records or a marker, invalidates it.
 
 use super::{ProducerState, ProducerStateManager};
 use crate::LogError;
 use ottla_records::BatchHeader;
 use std::collections::BTreeMap;
 
-/// Names one question to the coordinator.
+/// Identifies one verification with the transaction coordinator.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct VerificationGuard(u64);
 
-/// Whether transactional batches have to be of a transaction that the coordinator knows to be open here.
+/// Whether transactional batches must be verified with the transaction coordinator.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Verification {
-    /// They have not (`transaction.partition.verification.enable` off; tests; other replicas' batches).
+    /// No verification: `transaction.partition.verification.enable` is off, or the batches come from replication or tests.
     Off,
-    /// They have; the coordinator was asked under this guard, or not at all.
+    /// Verification is required. Holds the guard, or `None` if no verification was started.
     Needed(Option<VerificationGuard>),
 }
 
-/// A producer whose transaction the coordinator is asked about.
+/// The pending verification of one producer.
 #[derive(Debug, Clone, Copy)]
 struct Entry {
     guard: VerificationGuard,
-    /// The first sequence that was seen since the question.
+    /// The lowest sequence number seen since verification started.
     lowest_sequence: i32,
     producer_epoch: i16,
-    /// Whether its epoch grows with each transaction (`transaction.version` 2).
+    /// Whether the epoch is bumped after each transaction (`transaction.version` 2).
     bumps_epoch: bool,
     started_ms: i64,
 }
 
-/// Which producers are asked about.
+/// Pending verifications by producer ID.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Verifications {
     entries: BTreeMap<i64, Entry>,
@@ -49,12 +49,12 @@ pub struct FirstBatch {
     pub producer_epoch: i16,
     /// The sequence of the first record.
     pub base_sequence: i32,
-    /// Whether the producer's epoch grows with each transaction (`transaction.version` 2).
+    /// Whether the epoch is bumped after each transaction (`transaction.version` 2).
     pub bumps_epoch: bool,
 }
 
 impl Verifications {
-    /// Begins to ask, or goes on asking (`maybeCreateVerificationStateEntry`).
+    /// Starts a verification or updates the pending one (`maybeCreateVerificationStateEntry`).
     pub(crate) fn begin(&mut self, batch: FirstBatch, wall_ms: i64) -> VerificationGuard {
         let FirstBatch { producer_id, producer_epoch, base_sequence, bumps_epoch } = batch;
         let next = &mut self.next;
@@ -71,7 +71,7 @@ impl Verifications {
         entry.guard
     }
 
-    /// Something was appended for this producer.
+    /// Clears the producer's verification after an append.
     pub(crate) fn used(&mut self, producer_id: i64) {
         self.entries.remove(&producer_id);
     }
@@ -81,7 +81,7 @@ impl Verifications {
     }
 }
 
-/// What an append has to prove.
+/// An append's guard and the pending verifications to check it against.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct VerificationCheck<'a> {
     pub(crate) verifications: &'a Verifications,
@@ -89,20 +89,20 @@ pub(crate) struct VerificationCheck<'a> {
 }
 
 impl VerificationCheck<'_> {
-    /// Whether a transactional batch belongs to a transaction that the coordinator knows of.
+    /// Checks that a transactional batch has a valid guard or belongs to an ongoing transaction.
     pub(crate) fn check(&self, producers: &ProducerStateManager, header: &BatchHeader) -> Result<(), LogError> {
         if !header.is_transactional() || header.is_control() {
             return Ok(());
         }
         let known = self.verifications.entries.get(&header.producer_id);
-        let proved = self.guard.is_some() && known.map(|entry| entry.guard) == self.guard;
-        if proved || producers.is_in_transaction(header.producer_id, header.producer_epoch) {
+        let verified = self.guard.is_some() && known.map(|entry| entry.guard) == self.guard;
+        if verified || producers.is_in_transaction(header.producer_id, header.producer_epoch) {
             return Ok(());
         }
         Err(LogError::InvalidTxnState("Record was not part of an ongoing transaction".to_owned()))
     }
 
-    /// A batch that comes before the first one asked about is missing (`ProducerAppendInfo.checkSequence`).
+    /// Rejects a batch if an earlier batch of the transaction has not been appended yet (`ProducerAppendInfo.checkSequence`).
     pub(crate) fn check_sequence(
         &self,
         known: Option<&ProducerState>,

@@ -1,7 +1,6 @@
-//! Taking a segment over as its files say, without walking it (`LogSegment.open`): after a clean stop, or below the
-//! recovery point.
+//! Opens a segment without scanning it (`LogSegment.open`), after a clean shutdown or below the recovery point.
 //!
-//! Invariant: files that do not fit each other are not taken over; then the segment is walked.
+//! If the segment's files are inconsistent, the caller falls back to a scan.
 
 use super::{Headers, Segment};
 use crate::index::{OFFSET_ENTRY_BYTES, is_valid_offset_index, is_valid_time_index};
@@ -9,7 +8,8 @@ use crate::names::{INDEX_SUFFIX, LOG_SUFFIX, TIME_INDEX_SUFFIX, segment_file};
 use ottla_world::Disk;
 
 impl Segment {
-    /// The segment, if its files fit. `next_base_offset` is where the next segment begins, nothing for the last one.
+    /// Loads the segment, or returns `None` if its files are missing or inconsistent. `next_base_offset` is `None` for the last
+    /// segment.
     pub(crate) fn load(
         disk: &Disk,
         dir: &str,
@@ -25,7 +25,7 @@ impl Segment {
         if !is_valid_offset_index(&offsets, segment.size_bytes) || !is_valid_time_index(&times) {
             return None;
         }
-        segment.adopt(&offsets, &times);
+        segment.load_index_state(&offsets, &times);
         segment.indexes.max_time = segment.indexes.last_time;
         if segment.size_bytes == 0 {
             segment.next_offset = next_base_offset.unwrap_or(base_offset);
@@ -43,7 +43,7 @@ impl Segment {
         Some(segment)
     }
 
-    /// Where the last segment ends: a walk from its last index entry on.
+    /// Finds the last segment's end offset by scanning from its last index entry.
     fn walk_tail(&mut self, disk: &Disk, path: &str, offsets: &[u8]) -> Option<i64> {
         let last_entry = offsets.last_chunk::<{ OFFSET_ENTRY_BYTES as usize }>();
         let position =
@@ -51,7 +51,7 @@ impl Segment {
         let mut next_offset = None;
         for found in Headers::new(disk, path, position, self.size_bytes) {
             let (_, header) = found.ok()?;
-            self.indexes.pass(&header);
+            self.indexes.skip_batch(&header);
             next_offset = Some(header.next_offset());
         }
         next_offset

@@ -1,7 +1,7 @@
 //! One segment of a log (`LogSegment`): a file of batches with its two indexes.
 //!
-//! Serves the partition log. Invariants: offsets increase; all lie within 32 bits of the base offset; the fields say
-//! what stands on the disk, so that a failed write leaves the segment as it was.
+//! Offsets increase and fit in 32 bits relative to the base offset. The in-memory fields mirror the disk, so a failed write
+//! leaves the segment unchanged.
 
 mod load;
 mod read;
@@ -16,12 +16,12 @@ use crate::names::{INDEX_SUFFIX, LOG_SUFFIX, TIME_INDEX_SUFFIX, segment_file};
 use ottla_records::BatchHeader;
 use ottla_world::{Disk, DiskError};
 
-/// What can be seen of a segment from outside.
+/// A read-only summary of a segment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct SegmentView {
     /// Offset in the names of its files.
     pub base_offset: i64,
-    /// The offset behind its last batch.
+    /// The offset after its last batch.
     pub next_offset: i64,
     /// Bytes of its batches.
     pub size_bytes: u64,
@@ -31,7 +31,7 @@ pub struct SegmentView {
     pub time_index_entries: u64,
     /// Greatest timestamp in milliseconds, -1 for none.
     pub max_timestamp: i64,
-    /// Whether it is the one that is appended to.
+    /// Whether this is the active segment.
     pub is_active: bool,
 }
 
@@ -41,11 +41,11 @@ pub(crate) struct Segment {
     pub(crate) base_offset: i64,
     pub(crate) next_offset: i64,
     pub(crate) size_bytes: u64,
-    /// Greatest timestamp of the first append: rolling by time counts from it.
+    /// The first batch's maximum timestamp, used for time-based rolling.
     first_timestamp: Option<i64>,
     /// Wall clock at creation, for records without timestamps.
     created_ms: i64,
-    /// Where the last batch lies, if it was counted: what followers and consumers at the end of the log ask for.
+    /// The location of the last batch, if known. It saves an index lookup for followers and consumers at the end of the log.
     last_batch: Option<LastBatch>,
     pub(crate) indexes: SegmentIndexes,
 }
@@ -53,12 +53,12 @@ pub(crate) struct Segment {
 /// The last batch of a segment.
 #[derive(Debug, Clone, Copy)]
 struct LastBatch {
-    /// The offset behind the batch before it: every offset from here on is looked for in this batch.
+    /// The end offset of the previous batch. Lookups at or after this offset start at `position`.
     from_offset: i64,
     position: u64,
 }
 
-/// What is about to be appended, as far as rolling asks (`RollParams`).
+/// The properties of an append that decide whether to roll (`RollParams`).
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct RollParams {
     pub(crate) size_bytes: u64,
@@ -68,7 +68,7 @@ pub(crate) struct RollParams {
 }
 
 impl Segment {
-    /// Makes the files of an empty segment, whose names are durable at once.
+    /// Durably creates the files of an empty segment.
     pub(crate) fn create(disk: &mut Disk, dir: &str, base_offset: i64, wall_ms: i64) -> Result<Self, DiskError> {
         for suffix in [LOG_SUFFIX, INDEX_SUFFIX, TIME_INDEX_SUFFIX] {
             disk.replace(&segment_file(dir, base_offset, suffix), &[])?;
@@ -76,7 +76,7 @@ impl Segment {
         Ok(Self::empty(base_offset, wall_ms))
     }
 
-    /// One that has nothing yet, on the disk or in the making.
+    /// Creates the in-memory state of an empty segment.
     pub(crate) fn empty(base_offset: i64, created_ms: i64) -> Self {
         Self {
             base_offset,
@@ -89,7 +89,7 @@ impl Segment {
         }
     }
 
-    /// Whether a new segment must be made before this is appended (`LogSegment.shouldRoll`).
+    /// Whether a new segment must be rolled before this append (`LogSegment.shouldRoll`).
     pub(crate) fn should_roll(&self, append: &RollParams, config: &LogConfig) -> bool {
         let too_large = self.size_bytes.saturating_add(append.size_bytes) > config.segment_bytes;
         let too_old = self.size_bytes > 0
@@ -98,7 +98,7 @@ impl Segment {
         too_large || too_old || self.indexes.is_full(config) || out_of_range
     }
 
-    /// Age of the segment by the records' own time, or by the clock where they have none (`timeWaitedForRoll`).
+    /// The segment's age by record timestamps, or by the wall clock if there are none (`timeWaitedForRoll`).
     fn waited_ms(&self, append: &RollParams) -> i64 {
         match self.first_timestamp {
             Some(first) if first >= 0 => append.max_timestamp.saturating_sub(first),
@@ -108,7 +108,7 @@ impl Segment {
 
     /// Appends batches (`bytes`, with their headers in order) and the index entries that are due.
     ///
-    /// Index entries that the disk refuses are left out: an index may be sparser than it should.
+    /// Index entries that fail to write are skipped, which only makes the index sparser.
     pub(crate) fn append(
         &mut self,
         disk: &mut Disk,
@@ -121,16 +121,16 @@ impl Segment {
         let mut indexes = self.indexes.clone();
         let mut new = NewEntries::default();
         for header in headers {
-            indexes.note(header, self.size_bytes, config, &mut new);
+            indexes.track_batch(header, self.size_bytes, config, &mut new);
             self.count(header);
         }
         self.write_entries(disk, dir, indexes, &new);
         Ok(())
     }
 
-    /// Takes notice of the next batch, and adds the index entries that are due to `entries`.
-    pub(crate) fn note(&mut self, header: &BatchHeader, config: &LogConfig, entries: &mut NewEntries) {
-        self.indexes.note(header, self.size_bytes, config, entries);
+    /// Updates the state for the next batch, and adds any resulting index entries to `entries`.
+    pub(crate) fn track_batch(&mut self, header: &BatchHeader, config: &LogConfig, entries: &mut NewEntries) {
+        self.indexes.track_batch(header, self.size_bytes, config, entries);
         self.count(header);
     }
 
@@ -141,7 +141,7 @@ impl Segment {
         self.next_offset = header.next_offset();
     }
 
-    /// The last entry of a segment that will not be appended to (`onBecomeInactiveSegment`, `close`).
+    /// Writes the final time index entry (`onBecomeInactiveSegment`, `close`).
     pub(crate) fn complete_time_index(&mut self, disk: &mut Disk, dir: &str) {
         let mut indexes = self.indexes.clone();
         let mut new = NewEntries::default();
@@ -174,7 +174,7 @@ impl Segment {
         segment_file(dir, self.base_offset, suffix)
     }
 
-    /// Wall clock in milliseconds when the segment was made or loaded.
+    /// The wall clock time, in milliseconds, when the segment was created or loaded.
     pub(crate) fn created_ms(&self) -> i64 {
         self.created_ms
     }
@@ -184,7 +184,7 @@ impl Segment {
         self.first_timestamp
     }
 
-    /// Timestamp of the youngest record in milliseconds; without timestamps the segment's own age (`largestTimestamp`).
+    /// The largest record timestamp in milliseconds, or the segment's creation time if there is none (`largestTimestamp`).
     pub(crate) fn newest_ms(&self) -> i64 {
         match self.max_time().timestamp {
             ottla_records::NO_TIMESTAMP => self.created_ms,

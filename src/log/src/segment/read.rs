@@ -1,6 +1,6 @@
 //! Reading a segment: from an offset, or by timestamp (`LogSegment.read`, `findOffsetByTimestamp`).
 //!
-//! Invariant: whole batches are handed out, as slices of the disk's extents where they lie within one.
+//! Reads return only complete batches. Data within a single disk extent is not copied.
 
 use super::{Headers, Segment};
 use crate::names::LOG_SUFFIX;
@@ -8,18 +8,19 @@ use bytes::Bytes;
 use ottla_records::{Batch, BatchHeader, Limits, RecordError};
 use ottla_world::Disk;
 
-/// What a read asks for: `LogSegment.read` with the bound as an offset.
+/// The parameters of `LogSegment.read`, with the upper bound given as an offset.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct ReadRange {
     pub(crate) offset: i64,
     pub(crate) max_bytes: u64,
-    /// Batches must lie below this offset as a whole.
+    /// Only batches entirely below this offset are returned.
     pub(crate) upper_bound: i64,
     pub(crate) min_one: bool,
 }
 
 impl Segment {
-    /// Whole batches from the one that holds `offset` on; `None` if this segment has none at or behind it.
+    /// Reads complete batches, starting with the one that contains `offset`. Returns `None` if the segment has no batch at or
+    /// after it.
     pub(crate) fn read(&self, disk: &Disk, dir: &str, range: &ReadRange) -> Result<Option<Bytes>, RecordError> {
         let path = self.file(dir, LOG_SUFFIX);
         let Some((position, first)) = self.locate(disk, dir, &path, range.offset)? else { return Ok(None) };
@@ -33,7 +34,7 @@ impl Segment {
         Ok(Some(bytes.slice(..kept)))
     }
 
-    /// The first batch whose last offset is at or behind `offset`, and its position (`translateOffset`).
+    /// Finds the first batch whose last offset is at least `offset`, and its position (`translateOffset`).
     pub(crate) fn locate(
         &self,
         disk: &Disk,
@@ -46,7 +47,7 @@ impl Segment {
             _ => self.indexes.position_for(disk, dir, offset),
         };
         let found = self.locate_from(disk, path, offset, start);
-        // An index that was damaged meanwhile points at anything: then walk from the start.
+        // A corrupt index can point anywhere, so fall back to scanning from the start.
         if start > 0 && !found.as_ref().is_ok_and(Option::is_some) {
             return self.locate_from(disk, path, offset, 0);
         }
@@ -69,7 +70,8 @@ impl Segment {
         Ok(None)
     }
 
-    /// The first record with at least this timestamp at or behind `start_offset`: its batch, timestamp and offset.
+    /// Finds the first record at or after `start_offset` with at least this timestamp. Returns its batch header, timestamp and
+    /// offset.
     pub(crate) fn find_timestamp(
         &self,
         disk: &Disk,
@@ -110,13 +112,13 @@ impl Segment {
     }
 }
 
-/// Timestamp and offset of the first record of a batch for which they are wanted.
+/// The timestamp and offset of the batch's first record that matches the predicate.
 fn first_record(batch: &Batch, wanted: impl Fn(i64, i64) -> bool) -> Result<Option<(i64, i64)>, RecordError> {
     let records = batch.records(&Limits::default())?;
     Ok(records.iter().map(|record| (record.timestamp, record.offset)).find(|(at, offset)| wanted(*at, *offset)))
 }
 
-/// Bytes of the whole batches at the start of `bytes` that lie below an offset.
+/// The total size of the complete batches at the start of `bytes` that are below `upper_bound`.
 fn whole_batches_below(bytes: &Bytes, upper_bound: i64) -> usize {
     let mut kept = 0;
     while let Ok(header) = BatchHeader::parse(&bytes[kept..]) {

@@ -1,7 +1,6 @@
-//! Walking a segment from its first byte: loading, recovery after a crash, truncation (`LogSegment.recover`).
+//! Scans a segment from the start, for loading, crash recovery and truncation (`LogSegment.recover`).
 //!
-//! Invariants: what is kept is a prefix of whole, sound batches with increasing offsets; indexes that do not fit are
-//! written anew.
+//! A scan keeps the longest prefix of complete, valid batches with increasing offsets, and rebuilds indexes that do not match.
 
 use super::Segment;
 use crate::index::{NewEntries, TimeEntry, is_valid_offset_index, is_valid_time_index};
@@ -12,27 +11,27 @@ use ottla_records::{BATCH_OVERHEAD, Batch, BatchHeader, EndTransactionMarker, Li
 use ottla_world::Disk;
 use ottla_world::mutation::{self, Mutation};
 
-/// Bytes read at once when headers are looked for: about what lies between two index entries.
+/// The read size when scanning headers, which is about one index interval.
 const WINDOW_BYTES: u64 = 4096;
 
-/// The headers of a file of batches, with their positions. After an error nothing more comes.
+/// An iterator over a file's batch headers and their positions. It ends after the first error.
 pub(crate) struct Headers<'a> {
     disk: &'a Disk,
     path: &'a str,
     position: u64,
     end: u64,
-    /// What was read at once, and where it begins.
+    /// The read buffer, which starts at file position `window_at`.
     window: Bytes,
     window_at: u64,
 }
 
 impl<'a> Headers<'a> {
-    /// Those between two positions of a file; the first must be where a batch begins.
+    /// Iterates from `position`, which must be the start of a batch, to `end`.
     pub(crate) fn new(disk: &'a Disk, path: &'a str, position: u64, end: u64) -> Self {
         Self { disk, path, position, end, window: Bytes::new(), window_at: position }
     }
 
-    /// Bytes at a position, of the window if they are in it.
+    /// Returns the bytes at `position`, refilling the buffer if necessary.
     fn peek(&mut self, position: u64, len: u64) -> Bytes {
         if position < self.window_at || position + len > self.window_at + self.window.len() as u64 {
             let window = (self.end - position).min(WINDOW_BYTES);
@@ -68,7 +67,7 @@ impl Iterator for Headers<'_> {
     }
 }
 
-/// How a transaction ended, if that is what this batch says.
+/// Parses the batch's commit or abort marker, if it has one.
 pub(crate) fn end_transaction_marker(batch: &Batch) -> Option<EndTransactionMarker> {
     if !batch.header.is_control() {
         return None;
@@ -77,31 +76,31 @@ pub(crate) fn end_transaction_marker(batch: &Batch) -> Option<EndTransactionMark
     records.first().and_then(|record| EndTransactionMarker::parse(record).ok())
 }
 
-/// How much a walk trusts what it finds.
+/// How thoroughly a scan checks a segment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ScanMode {
-    /// After a clean stop: headers only; indexes stay unless damaged.
+    /// After a clean shutdown: reads only headers, and keeps the indexes unless they are corrupt.
     Trust,
-    /// After a crash: checksums too; indexes are those of the batches.
+    /// After a crash: also verifies checksums, and rebuilds the indexes.
     Verify,
-    /// After truncation: headers only; indexes are those of the batches.
+    /// After truncation: reads only headers, and rebuilds the indexes.
     Reindex,
 }
 
-/// What became of a segment.
+/// The result of recovering a segment.
 #[derive(Debug)]
 pub(crate) struct Recovered {
     pub(crate) segment: Segment,
-    /// Why the rest of the file was cut off, if it was.
+    /// The corruption that caused the truncation, if any.
     pub(crate) damage: Option<RecordError>,
-    /// Bytes that were cut off.
+    /// The number of bytes truncated.
     pub(crate) truncated_bytes: u64,
-    /// Whether an index was missing or said something else than the batches do.
+    /// Whether an index was missing or did not match the batches.
     pub(crate) index_rebuilt: bool,
 }
 
 impl Segment {
-    /// Reads the segment from its files; cuts off what is not sound and writes indexes that do not fit anew.
+    /// Scans the segment, truncates it at the first invalid batch, and rebuilds its indexes if necessary.
     pub(crate) fn recover(
         disk: &mut Disk,
         dir: &str,
@@ -120,7 +119,7 @@ impl Segment {
             disk.truncate(&path, segment.size_bytes)?;
             disk.flush(&path)?;
         }
-        let index_rebuilt = segment.settle_indexes(disk, dir, entries, mode)?;
+        let index_rebuilt = segment.repair_indexes(disk, dir, entries, mode)?;
         Ok(Recovered { segment, damage, truncated_bytes, index_rebuilt })
     }
 
@@ -143,7 +142,7 @@ impl Segment {
                     batch.verify_crc()?;
                 }
             }
-            self.note(&header, config, entries);
+            self.track_batch(&header, config, entries);
             visit(&header);
         }
         Ok(())
@@ -158,8 +157,8 @@ impl Segment {
         }
     }
 
-    /// Leaves sound indexes on the disk and counts their entries. Whether one was missing or wrong.
-    fn settle_indexes(
+    /// Rewrites the indexes if necessary and counts their entries. Returns whether one was missing or corrupt.
+    fn repair_indexes(
         &mut self,
         disk: &mut Disk,
         dir: &str,
@@ -172,7 +171,7 @@ impl Segment {
             && offset.as_ref().is_some_and(|bytes| is_valid_offset_index(bytes, self.size_bytes))
             && time.as_ref().is_some_and(|bytes| is_valid_time_index(bytes));
         if let (true, Some(offset), Some(time)) = (trusted, &offset, &time) {
-            self.adopt(offset, time);
+            self.load_index_state(offset, time);
             return Ok(false);
         }
         if mode != ScanMode::Reindex {
@@ -183,14 +182,14 @@ impl Segment {
             if found.as_deref() != Some(wanted) {
                 disk.replace(&path, wanted)?;
             }
-            // Entries that were not flushed, or that only the end of a segment adds, are no damage.
+            // Missing trailing entries are not corruption: they were unflushed, or are only added when a segment closes.
             wrong |= !found.is_some_and(|found| wanted.starts_with(&found));
         }
         Ok(wrong)
     }
 
-    /// Counts the entries of indexes that stay as they are.
-    pub(super) fn adopt(&mut self, offset: &[u8], time: &[u8]) {
+    /// Initialises the in-memory index state from existing index files.
+    pub(super) fn load_index_state(&mut self, offset: &[u8], time: &[u8]) {
         let indexes = &mut self.indexes;
         indexes.offset_entries = offset.len() as u64 / crate::index::OFFSET_ENTRY_BYTES;
         indexes.time_entries = time.len() as u64 / crate::index::TIME_ENTRY_BYTES;

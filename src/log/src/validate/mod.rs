@@ -1,8 +1,8 @@
-//! What a leader takes from a producer, and what it makes of it (`UnifiedLog.analyzeAndValidateRecords`,
-//! `LogValidator`): checks, offsets, leader epoch, timestamps, compression.
+//! Validates produced batches and sets their offsets, leader epoch, timestamps and compression
+//! (`UnifiedLog.analyzeAndValidateRecords`, `LogValidator`).
 //!
-//! Serves the partition log. Invariant: a batch is stored as its bytes came, with offset and epoch stamped, unless the
-//! topic's compression or a claim in its header that is not true demands that it is built anew.
+//! Normally only the batch header is updated. A batch is rebuilt if the topic requires another codec or the header does not
+//! match the records.
 
 mod record;
 
@@ -14,7 +14,7 @@ use ottla_records::{
     set_log_append_time, stamp,
 };
 
-/// What validation needs to know of the append.
+/// The context for validating an append.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Validator<'a> {
     pub(crate) partition: &'a str,
@@ -57,7 +57,7 @@ impl Validator<'_> {
         Err(LogError::MessageTooLarge { partition: self.partition.to_owned(), size_bytes, max_message_bytes })
     }
 
-    /// Gives the batches offsets from `next_offset` on (`validateMessagesAndAssignOffsets`).
+    /// Assigns offsets starting at `next_offset` (`validateMessagesAndAssignOffsets`).
     pub(crate) fn assign(&self, batches: Vec<Batch>, mut next_offset: i64) -> Result<Vec<Batch>, LogError> {
         let mut assigned = Vec::with_capacity(batches.len());
         for batch in batches {
@@ -78,7 +78,7 @@ impl Validator<'_> {
         if self.origin == AppendOrigin::Client || recompress {
             let records = batch.records(&Limits::default()).map_err(|error| self.bad_batch(error))?;
             self.check_records(&batch, &records)?;
-            if recompress || !header_is_true(&batch, &records) {
+            if recompress || !header_matches_records(&batch, &records) {
                 bytes = self.rebuild(&batch, &records);
             }
         }
@@ -101,7 +101,7 @@ impl Validator<'_> {
         let (header, partition) = (&batch.header, self.partition);
         let count_from_offsets = i64::from(header.last_offset_delta) + 1;
         let count = header.records_count;
-        let refusal = if count <= 0 {
+        let reason = if count <= 0 {
             format!("Invalid reported count for record batch: {count} in topic partition {partition}")
         } else if count_from_offsets != i64::from(count) {
             format!(
@@ -119,10 +119,10 @@ impl Validator<'_> {
         } else {
             return Ok(());
         };
-        Err(LogError::InvalidRecord(refusal))
+        Err(LogError::InvalidRecord(reason))
     }
 
-    /// `LogValidator.validateRecord` for each record; all refusals together.
+    /// Validates each record and collects all errors (`LogValidator.validateRecord`).
     fn check_records(&self, batch: &Batch, records: &[Record]) -> Result<(), LogError> {
         let mut invalid_timestamp = false;
         let mut errors = Vec::new();
@@ -134,7 +134,7 @@ impl Validator<'_> {
         if errors.is_empty() { Ok(()) } else { Err(LogError::RecordsRejected { invalid_timestamp, errors }) }
     }
 
-    /// The same records in the topic's compression, with offsets that follow each other.
+    /// Rebuilds the batch with the topic's codec and consecutive offsets.
     fn rebuild(&self, batch: &Batch, records: &[Record]) -> Bytes {
         let target = self.config.target_compression(batch.header.compression());
         let level = self.config.compression_level(target);
@@ -147,8 +147,8 @@ impl Validator<'_> {
     }
 }
 
-/// Whether offsets and greatest timestamp of the records are what the header makes of them.
-fn header_is_true(batch: &Batch, records: &[Record]) -> bool {
+/// Whether the records' offsets and maximum timestamp match the header.
+fn header_matches_records(batch: &Batch, records: &[Record]) -> bool {
     let header = &batch.header;
     let max_timestamp = records.iter().map(|record| record.timestamp).fold(NO_TIMESTAMP, i64::max);
     let offsets_follow = (header.base_offset..).zip(records).all(|(expected, record)| record.offset == expected);

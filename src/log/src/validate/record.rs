@@ -1,9 +1,9 @@
-//! The rules for single records: keys on compacted topics, bounds of timestamps (`LogValidator.validateRecord`).
+//! Per-record validation: keys on compacted topics, and timestamp bounds (`LogValidator.validateRecord`).
 
 use super::Validator;
 use ottla_records::{Batch, NO_TIMESTAMP, Record, TimestampType};
 
-/// Why a record is refused.
+/// The reason a record is rejected.
 pub(super) struct Rejection {
     pub(super) is_timestamp: bool,
     pub(super) message: String,

@@ -1,4 +1,4 @@
-//! What the tests of the log share: batches to append, and a view of what a log says.
+//! Shared test helpers for building batches and inspecting a log.
 #![allow(dead_code, reason = "each test file uses its own part")]
 
 use bytes::{Bytes, BytesMut};
@@ -68,7 +68,7 @@ pub fn read_all(log: &PartitionLog, disk: &Disk, mut offset: i64) -> Vec<(i64, S
     found
 }
 
-/// Appends what stands in the batches to `found`; the offset behind them.
+/// Appends the batches' records to `found` and returns the next offset.
 pub fn records_of(bytes: Bytes, found: &mut Vec<(i64, String)>) -> Option<i64> {
     let mut next = None;
     for batch in Batches::strict(bytes) {
@@ -92,7 +92,7 @@ pub fn epochs(log: &PartitionLog) -> Vec<(i32, i64)> {
     log.epochs().entries().iter().map(|entry| (entry.epoch, entry.start_offset)).collect()
 }
 
-/// A small-segmented log config: some 10 batches of one short record a segment, an index entry every other batch.
+/// A config with about 10 short batches per segment and an index entry for every other batch.
 pub fn small_segments() -> LogConfig {
     LogConfig { segment_bytes: 800, index_interval_bytes: 100, ..LogConfig::default() }
 }
