@@ -1,5 +1,5 @@
-//! What a client may do, as answers tell it: a bit for each operation that access rules know (`AclOperation`). Serves brokers and controllers;
-//! without an authorizer everybody may do everything that there is to do.
+//! The authorized operations bit field in responses, with one bit per `AclOperation`. There is no authorizer, so every
+//! operation is allowed.
 
 const CREATE: i32 = 1 << 5;
 const DELETE: i32 = 1 << 6;
@@ -12,7 +12,7 @@ const DESCRIBE_CONFIGS: i32 = 1 << 10;
 const ALTER_CONFIGS: i32 = 1 << 11;
 const IDEMPOTENT_WRITE: i32 = 1 << 12;
 
-/// Nobody asked.
+/// The value used when the client did not request authorized operations.
 pub const NOT_ASKED_FOR: i32 = i32::MIN;
 /// All operations on a cluster.
 pub const ON_CLUSTER: i32 =
@@ -22,7 +22,7 @@ pub const ON_TOPIC: i32 = READ | WRITE | CREATE | DELETE | ALTER | DESCRIBE | DE
 /// All operations on a group.
 pub const ON_GROUP: i32 = READ | DELETE | DESCRIBE | DESCRIBE_CONFIGS | ALTER_CONFIGS;
 
-/// What to say to those who ask, and to others.
+/// Returns `operations` if the client requested them, and [`NOT_ASKED_FOR`] otherwise.
 pub fn if_asked(asked: bool, operations: i32) -> i32 {
     if asked { operations } else { NOT_ASKED_FOR }
 }

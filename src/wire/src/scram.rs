@@ -1,15 +1,15 @@
-//! Passwords as SCRAM has them (RFC 5802; Kafka: `ScramMechanism`, `ScramFormatter`). Serves the tools that set them and the
-//! controller that keeps their keys.
+//! SCRAM password hashing (RFC 5802; Kafka: `ScramMechanism`, `ScramFormatter`).
 //!
-//! Invariant: a password leaves the tool salted and hashed, and the cluster keeps keys from which neither can be had back.
+//! Tools salt and hash a password before sending it. The controller stores only derived keys, from which neither the password
+//! nor the salted password can be recovered.
 
 use hmac::{Hmac, Mac};
 use pbkdf2::pbkdf2_hmac;
 use sha2::{Digest, Sha256, Sha512};
 
-/// The fewest iterations that are taken, and as many as there are if nobody says.
+/// The minimum and default iteration count.
 pub const MIN_ITERATIONS: i32 = 4096;
-/// The most (`ScramControlManager.MAX_ITERATIONS`).
+/// The maximum iteration count (`ScramControlManager.MAX_ITERATIONS`).
 pub const MAX_ITERATIONS: i32 = 16_384;
 
 /// How passwords are hashed.
@@ -21,20 +21,20 @@ pub enum ScramMechanism {
     Sha512,
 }
 
-/// What is kept of a password.
+/// The keys that a server stores for a password.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScramKeys {
-    /// `StoredKey`: a client proves that it knows what this was made of.
+    /// `StoredKey`, used to verify the client's proof.
     pub stored: Vec<u8>,
-    /// `ServerKey`: the server proves that it knows this.
+    /// `ServerKey`, used to authenticate the server to the client.
     pub server: Vec<u8>,
 }
 
 impl ScramMechanism {
-    /// Both, by their types.
+    /// All mechanisms, in order of type code.
     pub const ALL: [ScramMechanism; 2] = [ScramMechanism::Sha256, ScramMechanism::Sha512];
 
-    /// Such as `SCRAM-SHA-256`.
+    /// The mechanism's name, such as `SCRAM-SHA-256`.
     pub const fn name(self) -> &'static str {
         match self {
             ScramMechanism::Sha256 => "SCRAM-SHA-256",
@@ -42,12 +42,12 @@ impl ScramMechanism {
         }
     }
 
-    /// The one of this name.
+    /// Looks up a mechanism by name.
     pub fn from_name(name: &str) -> Option<ScramMechanism> {
         Self::ALL.into_iter().find(|mechanism| mechanism.name() == name)
     }
 
-    /// Its number in messages and records.
+    /// The type code used in messages and records.
     pub const fn code(self) -> i8 {
         match self {
             ScramMechanism::Sha256 => 1,
@@ -55,12 +55,12 @@ impl ScramMechanism {
         }
     }
 
-    /// The one of this number.
+    /// Looks up a mechanism by type code.
     pub fn from_code(code: i8) -> Option<ScramMechanism> {
         Self::ALL.into_iter().find(|mechanism| mechanism.code() == code)
     }
 
-    /// `SaltedPassword`. Takes as long as `iterations` hashes do: bound them.
+    /// Computes `SaltedPassword`. The cost is proportional to `iterations`, so callers must bound it.
     pub fn salted_password(self, password: &[u8], salt: &[u8], iterations: u32) -> Vec<u8> {
         match self {
             ScramMechanism::Sha256 => {
@@ -76,7 +76,7 @@ impl ScramMechanism {
         }
     }
 
-    /// What a server keeps of a salted password.
+    /// Derives the stored key and server key from a salted password.
     pub fn keys(self, salted_password: &[u8]) -> ScramKeys {
         let (client, server) = (self.mac(salted_password, b"Client Key"), self.mac(salted_password, b"Server Key"));
         let stored = match self {
@@ -103,9 +103,9 @@ impl ScramMechanism {
 mod tests {
     use super::*;
 
-    /// Keys that `kafka-storage format --add-scram` of Kafka 4.3 made.
+    /// The expected keys come from Kafka 4.3's `kafka-storage format --add-scram`.
     #[test]
-    fn keys_are_those_of_kafka() {
+    fn keys_match_kafka() {
         let salted = ScramMechanism::Sha256.salted_password(b"secret", b"16s7zsqj3j8dq0qiri18qcmzqp", 4096);
         let keys = ScramMechanism::Sha256.keys(&salted);
         assert_eq!(keys.stored[..8], [206, 186, 40, 214, 89, 215, 115, 210]);

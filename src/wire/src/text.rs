@@ -1,6 +1,6 @@
-//! Text of the protocol: from `&str` to the string types of the messages.
+//! Conversions from `&str` to the protocol's string types.
 //!
-//! Serves everyone who builds a message. Each call copies its text once.
+//! Each call copies the string once.
 
 use kafka_protocol::messages::{GroupId, TopicName, TransactionalId};
 use kafka_protocol::protocol::StrBytes;

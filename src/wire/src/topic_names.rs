@@ -1,9 +1,9 @@
-//! Names of topics (`Topic.validate`). Serves the controller and the tools that look at a name first; invariant: Kafka's own words for what is wrong.
+//! Topic name validation with Kafka's error messages (`Topic.validate`), shared by the controller and the tools.
 
 /// Longest name (`Topic.MAX_NAME_LENGTH`).
 const MAX_NAME_LENGTH: usize = 249;
 
-/// What is wrong with a topic's name, if anything.
+/// Returns an error message if the topic name is invalid.
 pub fn topic_name_fault(name: &str) -> Option<String> {
     let allowed = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-');
     let fault = if name.is_empty() {
@@ -20,7 +20,7 @@ pub fn topic_name_fault(name: &str) -> Option<String> {
     Some(format!("Topic name is invalid: {fault}"))
 }
 
-/// Whether two names are one in the names of metrics, where `.` becomes `_`.
+/// Whether two different topic names collide in metric names, where `.` becomes `_`.
 pub fn topic_names_collide(a: &str, b: &str) -> bool {
     a != b && a.replace('.', "_") == b.replace('.', "_")
 }
@@ -30,7 +30,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn faults_in_kafkas_words() {
+    fn error_messages_match_kafka() {
         let long = "a".repeat(250);
         let cases = [
             ("orders-1.eu_x", None),

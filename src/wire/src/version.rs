@@ -1,10 +1,10 @@
-//! Which Kafka a cluster is. Serves whoever has to know what a version speaks, offers or calls something; invariant: what differs between
-//! versions stands in tables by version, never in the version's name.
+//! The Kafka version of a cluster. Differences between versions belong in per-version tables, and are never derived from the
+//! version string.
 
 use crate::catalog::msg;
 use std::{fmt, str::FromStr};
 
-/// A version of Apache Kafka, by the number that people say.
+/// An Apache Kafka release, by major and minor version.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum KafkaVersion {
     /// 2.8, with ZooKeeper.
@@ -16,7 +16,7 @@ pub enum KafkaVersion {
     V4_3,
 }
 
-/// A version that is not here.
+/// The error for an unsupported Kafka version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", msg!(unsupported_version))]
 pub struct UnknownVersion;
@@ -25,7 +25,7 @@ impl KafkaVersion {
     /// All versions, oldest first.
     pub const ALL: [KafkaVersion; 3] = [KafkaVersion::V2_8, KafkaVersion::V3_9, KafkaVersion::V4_3];
 
-    /// Such as `2.8`.
+    /// The version string, such as `2.8`.
     pub const fn as_str(self) -> &'static str {
         match self {
             KafkaVersion::V2_8 => "2.8",
@@ -34,7 +34,7 @@ impl KafkaVersion {
         }
     }
 
-    /// Whether its brokers keep their metadata in ZooKeeper; the others have a quorum of controllers.
+    /// Whether the cluster stores its metadata in ZooKeeper rather than in a KRaft quorum.
     pub const fn has_zookeeper(self) -> bool {
         !matches!(self, KafkaVersion::V4_3)
     }
@@ -59,7 +59,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_lead_back() {
+    fn version_strings_round_trip() {
         for version in KafkaVersion::ALL {
             assert_eq!(version.to_string().parse(), Ok(version));
         }

@@ -1,9 +1,8 @@
-//! Frames from outside make the decoder reserve no more memory than a frame of their size could need.
+//! Tests that the decoder's allocations for an untrusted frame are bounded by the frame's size.
 //!
-//! An allocator that notes the largest single request stands under the decoder; this file holds one test only, so
-//! that nothing else allocates meanwhile.
+//! A global allocator records the largest allocation. This file has only one test, so that nothing else allocates concurrently.
 
-#![allow(unsafe_code)] // an allocator cannot be written without
+#![allow(unsafe_code)] // required to implement GlobalAlloc
 
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -11,11 +10,11 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use bytes::Bytes;
 use ottla_wire::{ApiKey, api, decode_request, decode_response};
 
-struct Watching;
+struct TrackingAllocator;
 
 static LARGEST_BYTES: AtomicUsize = AtomicUsize::new(0);
 
-unsafe impl GlobalAlloc for Watching {
+unsafe impl GlobalAlloc for TrackingAllocator {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         LARGEST_BYTES.fetch_max(layout.size(), Ordering::Relaxed);
         unsafe { System.alloc(layout) }
@@ -27,14 +26,14 @@ unsafe impl GlobalAlloc for Watching {
 }
 
 #[global_allocator]
-static ALLOCATOR: Watching = Watching;
+static ALLOCATOR: TrackingAllocator = TrackingAllocator;
 
-/// No element of an array of the protocol is larger in memory, in bytes.
+/// An upper bound on the in-memory size of a protocol array element.
 const LARGEST_ELEMENT_BYTES: usize = 512;
 
 #[test]
-fn lengths_that_lie_reserve_little() {
-    // Each body repeats one pattern at eight phases: somewhere it is read as a length.
+fn invalid_lengths_cause_no_large_allocations() {
+    // Each body repeats a pattern at one of eight alignments, so that the pattern is read as a length at some point.
     let patterns: [&[u8]; 8] = [
         &[0x7f, 0xff, 0xff, 0xff],
         &[0x00, 0x7f, 0xff, 0xff],

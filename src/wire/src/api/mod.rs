@@ -1,8 +1,7 @@
-//! Which APIs, in which versions, the processes of a 4.3 cluster speak, and what the APIs are called.
+//! API names, and the API versions that Kafka 4.3 brokers and controllers support.
 //!
-//! Serves servers (what to advertise in ApiVersions, what to refuse) and clients (which version to choose).
-//! Invariant: no row goes beyond what the codec can read and write. A server advertises what it answers: whoever
-//! implements an API adds its row here.
+//! Servers use these tables for ApiVersions responses and to reject unsupported requests. Clients use them to choose a version.
+//! Every range must be within what the codec supports. Add a row when you implement an API.
 
 mod zookeeper;
 
@@ -12,16 +11,16 @@ use crate::frame::STREAMS_APIS;
 pub use crate::frame::codec_versions;
 pub use zookeeper::{advertised_beside_zookeeper, is_served_beside_zookeeper};
 
-/// Who answers on a listener.
+/// The type of server behind a listener.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Role {
-    /// A broker, on the listener of the clients.
+    /// A broker's client listener.
     Broker,
     /// A KRaft controller.
     Controller,
 }
 
-/// One API with its first and its last version.
+/// An API with its minimum and maximum version.
 pub type Row = (ApiKey, i16, i16);
 
 const BROKER: &[Row] = &[
@@ -152,18 +151,18 @@ pub fn table(role: Role) -> &'static [Row] {
     }
 }
 
-/// The first and the last version of an API that a role answers; None if it does not answer it at all.
+/// The version range that a role supports for an API, or `None` if it does not support the API.
 pub fn supported(role: Role, api_key: ApiKey) -> Option<(i16, i16)> {
     table(role).iter().find(|row| row.0 == api_key).map(|row| (row.1, row.2))
 }
 
-/// Whether a role answers this API in this version.
+/// Whether a role supports this API version.
 pub fn is_supported(role: Role, api_key: ApiKey, version: i16) -> bool {
     supported(role, api_key).is_some_and(|(min, max)| (min..=max).contains(&version))
 }
 
-/// What a role says in its ApiVersions response: API key, first and last version, by API key. As Kafka 4, it claims
-/// Produce from version 0 on, without which old librdkafka clients do not compress (KAFKA-18659).
+/// The entries of a role's ApiVersions response (API key, minimum version, maximum version), sorted by key. Like Kafka 4, it
+/// advertises Produce from version 0, because old librdkafka clients otherwise disable compression (KAFKA-18659).
 pub fn advertised(role: Role) -> impl Iterator<Item = (i16, i16, i16)> {
     let row = |&(api_key, min, max): &Row| match api_key {
         ApiKey::Produce => (api_key as i16, 0, max),
@@ -175,7 +174,8 @@ pub fn advertised(role: Role) -> impl Iterator<Item = (i16, i16, i16)> {
     all.into_iter()
 }
 
-/// Whether a client may call itself, or its version, so (`ApiVersionsRequest.isValid`): letters and digits, and dots and dashes between.
+/// Whether this is a valid client software name or version (`ApiVersionsRequest.isValid`): letters and digits, with dots and
+/// dashes allowed except at either end.
 pub fn is_software_name(name: &str) -> bool {
     let bytes = name.as_bytes();
     let is_end = |byte: Option<&u8>| byte.is_some_and(u8::is_ascii_alphanumeric);
@@ -184,7 +184,7 @@ pub fn is_software_name(name: &str) -> bool {
         && bytes.iter().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'.'))
 }
 
-/// The highest version that both sides speak, if there is one.
+/// The highest version that both sides support, if any.
 pub fn highest_common(ours: (i16, i16), theirs: (i16, i16)) -> Option<i16> {
     let min = ours.0.max(theirs.0);
     let max = ours.1.min(theirs.1);
@@ -223,7 +223,7 @@ mod tests {
     }
 
     #[test]
-    fn names_and_choices() {
+    fn api_names_and_version_negotiation() {
         assert_eq!(api_name(2), "ListOffsets");
         assert_eq!(api_name(75), "DescribeTopicPartitions");
         assert_eq!(api_name(4), "LeaderAndIsr");

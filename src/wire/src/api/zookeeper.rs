@@ -1,12 +1,12 @@
-//! Which APIs the brokers of clusters with ZooKeeper speak. Serves such brokers; invariant: a row is what real brokers of that version say.
+//! The API versions of ZooKeeper-mode brokers, as advertised by real Kafka 2.8 and 3.9 brokers.
 
 use super::codec_versions;
 use crate::{KafkaVersion, frame::is_early, zk};
 use kafka_protocol::messages::ApiKey;
 
-/// Each API with its last version in 2.8 and in 3.9, -1 for one that is not there. All begin with version 0.
+/// Each API key with its maximum version in 2.8 and 3.9, or -1 if it is unsupported. The minimum version is always 0.
 #[rustfmt::skip]
-const LAST: &[(i16, i16, i16)] = &[
+const MAX_VERSIONS: &[(i16, i16, i16)] = &[
     (0, 9, 11), // Produce
     (1, 12, 17), // Fetch
     (2, 6, 9), // ListOffsets
@@ -71,26 +71,27 @@ const LAST: &[(i16, i16, i16)] = &[
     (69, -1, 0), // ConsumerGroupDescribe
 ];
 
-/// What such a broker says in its ApiVersions response: API key, first and last version, by API key; nothing for a version without ZooKeeper.
+/// The entries of a ZooKeeper-mode broker's ApiVersions response (API key, minimum version, maximum version), sorted by key.
+/// Empty for a Kafka version without ZooKeeper.
 pub fn advertised_beside_zookeeper(version: KafkaVersion) -> impl Iterator<Item = (i16, i16, i16)> {
     let last = move |&(api_key, in_2_8, in_3_9): &(i16, i16, i16)| match version {
         KafkaVersion::V2_8 => (api_key, 0, in_2_8),
         KafkaVersion::V3_9 => (api_key, 0, in_3_9),
         KafkaVersion::V4_3 => (api_key, 0, -1),
     };
-    LAST.iter().map(last).filter(|(_, _, last)| *last >= 0)
+    MAX_VERSIONS.iter().map(last).filter(|(_, _, last)| *last >= 0)
 }
 
-/// Whether such a broker answers this API in this version: one that it speaks, and that can be read here. AlterPartition can't in versions 0 and 1,
-/// which only brokers of other versions send to each other.
+/// Whether a ZooKeeper-mode broker handles this API version: it must be both advertised and decodable. AlterPartition v1 cannot
+/// be decoded, but only brokers of other Kafka versions send it.
 pub fn is_served_beside_zookeeper(version: KafkaVersion, api_key: i16, api_version: i16) -> bool {
-    let speaks = |(key, first, last)| key == api_key && (first..=last).contains(&api_version);
-    let reads = ApiKey::try_from(api_key).is_ok_and(|key| {
+    let is_advertised = |(key, first, last)| key == api_key && (first..=last).contains(&api_version);
+    let is_decodable = ApiKey::try_from(api_key).is_ok_and(|key| {
         let (first, last) = codec_versions(key);
         (first..=last).contains(&api_version)
     });
-    advertised_beside_zookeeper(version).any(speaks)
-        && (reads || is_early(api_key, api_version) || zk::can_read(api_key, api_version))
+    advertised_beside_zookeeper(version).any(is_advertised)
+        && (is_decodable || is_early(api_key, api_version) || zk::can_read(api_key, api_version))
 }
 
 #[cfg(test)]
@@ -98,7 +99,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_version_has_its_own() {
+    fn api_ranges_depend_on_the_kafka_version() {
         let all = |version| advertised_beside_zookeeper(version).collect::<Vec<_>>();
         assert!(all(KafkaVersion::V2_8).is_sorted() && all(KafkaVersion::V3_9).is_sorted());
         assert_eq!(all(KafkaVersion::V2_8).len(), 56);

@@ -1,12 +1,12 @@
-//! The settings of Kafka 2.8 and 3.9: today's, but for what is said here. Serves brokers and tools of those versions; invariant: for
-//! the newest version each function gives what the registry gives.
+//! The configs of Kafka 2.8 and 3.9, defined as differences from 4.3. For 4.3, lookups return the registry's definitions
+//! unchanged.
 
 use super::{ConfigKey, ConfigKind, DESCRIBE_ORDER, Validator, config_keys, removed};
 use crate::{KafkaVersion, java::string_hash};
 use ConfigKind::{Admin, Broker, Consumer, Producer, Topic};
 use std::sync::OnceLock;
 
-/// What 3.9 has not: whole names, or beginnings that end with a dot.
+/// Configs added after 3.9, as full names or prefixes that end with a dot.
 const SINCE_4_3: &str = "add.partitions. config.providers controller.performance. controller.quorum.auto.join.enable \
     controller.quorum.fetch.max.bytes controller.quorum.fetch.snapshot.max.bytes cordoned.log.dirs \
     follower.fetch.last.tiered.offset.enable group.consumer.assignment.interval.ms group.consumer.max.assignment.interval.ms \
@@ -20,7 +20,7 @@ const SINCE_4_3: &str = "add.partitions. config.providers controller.performance
     sasl.oauthbearer.assertion. sasl.oauthbearer.client. sasl.oauthbearer.jwt. sasl.oauthbearer.scope share. \
     transaction.two.phase.commit.enable";
 
-/// What 2.8 has not, either.
+/// Configs that exist in 3.9 but not in 2.8.
 const SINCE_3_9: &str = "bootstrap.controllers compression.gzip.level compression.lz4.level compression.zstd.level \
     controller.quorum.bootstrap.servers early.start.listeners enable.metrics.push group.consumer. group.coordinator. \
     group.protocol group.remote.assignor group.share. local.retention. log.dir.failure.timeout.ms log.initial.task.delay.ms \
@@ -32,17 +32,18 @@ const SINCE_3_9: &str = "bootstrap.controllers compression.gzip.level compressio
     server.max.startup.time.ms socket.listen.backlog.size ssl.allow. telemetry.max.bytes \
     transaction.partition.verification.enable unclean.leader.election.interval.ms unstable.";
 
-/// What was there and not shown yet: in 2.8 all of KRaft.
+/// Configs that existed but were still internal. In 2.8, these are the KRaft configs.
 const HIDDEN_2_8: &str = "broker.heartbeat.interval.ms broker.session.timeout.ms controller.listener.names controller.quorum. \
     initial.broker.registration.timeout.ms metadata.log.dir node.id process.roles sasl.mechanism.controller.protocol";
 const HIDDEN_3_9: &str = "group.consumer.migration.policy";
 
 const LARGEST: &str = "9223372036854775807";
 
-/// Whose setting it is, its name, its default: empty for none.
+/// A config's kind, name and default value. An empty string means no default.
 type Default = (ConfigKind, &'static str, &'static str);
 
-/// Other defaults than today's. Where a version has no such setting, it is the value by which today's code does what that version did.
+/// Defaults that differ from 4.3 in both older versions. If a version lacks the config, the value is the one that reproduces
+/// that version's behaviour.
 const DEFAULTS: &[Default] = &[
     (Admin, "metadata.recovery.strategy", "none"),
     (Admin, "metric.reporters", ""),
@@ -95,11 +96,11 @@ const DEFAULTS_3_9: &[Default] = &[
     (Topic, "message.format.version", "3.0-IV1"),
 ];
 
-/// A segment could be as small as the header of one message.
+/// Segment size configs. Before Kafka 4, their minimum was the size of one message header.
 const SEGMENT_SIZES: [&str; 2] = ["log.segment.bytes", "segment.bytes"];
 const MIN_SEGMENT_BYTES: i64 = 14;
 
-/// The defaults of a version that are not today's, by name.
+/// The names and values of a version's defaults that differ from 4.3.
 pub fn defaults_in(version: KafkaVersion, kind: ConfigKind) -> impl Iterator<Item = (&'static str, &'static str)> {
     let tables: &[&[Default]] = match version {
         KafkaVersion::V2_8 => &[DEFAULTS, DEFAULTS_2_8],
@@ -109,8 +110,8 @@ pub fn defaults_in(version: KafkaVersion, kind: ConfigKind) -> impl Iterator<Ite
     tables.iter().copied().flatten().filter(move |(of, ..)| *of == kind).map(|(_, name, value)| (*name, *value))
 }
 
-/// The settings of a version that Kafka 4 has no more.
-fn gone(version: KafkaVersion, kind: ConfigKind) -> &'static [&'static [ConfigKey]] {
+/// A version's configs that were removed by Kafka 4.
+fn removed_configs(version: KafkaVersion, kind: ConfigKind) -> &'static [&'static [ConfigKey]] {
     match (kind, version) {
         (Topic, _) => &[removed::TOPIC],
         (Broker, KafkaVersion::V2_8) => &[removed::BROKER, removed::BROKER_2_8],
@@ -120,20 +121,22 @@ fn gone(version: KafkaVersion, kind: ConfigKind) -> &'static [&'static [ConfigKe
     }
 }
 
-fn is_among(names: &str, name: &str) -> bool {
+fn matches_any(names: &str, name: &str) -> bool {
     names.split(' ').any(|one| name == one || (one.ends_with('.') && name.starts_with(one)))
 }
 
 fn table(version: KafkaVersion, kind: ConfigKind) -> Vec<ConfigKey> {
     let (later, hidden) = if version == KafkaVersion::V2_8 { (SINCE_3_9, HIDDEN_2_8) } else { ("", HIDDEN_3_9) };
-    let kept =
-        config_keys(kind).iter().copied().filter(|key| !is_among(SINCE_4_3, key.name) && !is_among(later, key.name));
+    let kept = config_keys(kind)
+        .iter()
+        .copied()
+        .filter(|key| !matches_any(SINCE_4_3, key.name) && !matches_any(later, key.name));
     let mut keys: Vec<ConfigKey> = Vec::new();
-    for mut key in kept.chain(gone(version, kind).iter().copied().flatten()).copied() {
+    for mut key in kept.chain(removed_configs(version, kind).iter().copied().flatten()).copied() {
         if let Some((_, default)) = defaults_in(version, kind).find(|(name, _)| *name == key.name) {
             key.default = Some(default).filter(|default| !default.is_empty());
         }
-        key.is_internal |= is_among(hidden, key.name);
+        key.is_internal |= matches_any(hidden, key.name);
         if SEGMENT_SIZES.contains(&key.name) {
             key.validator = Validator::AtLeast(MIN_SEGMENT_BYTES);
         }
@@ -142,17 +145,17 @@ fn table(version: KafkaVersion, kind: ConfigKind) -> Vec<ConfigKey> {
     keys
 }
 
-/// All settings of a kind that a version has, by name.
+/// All configs of a kind in a Kafka version, sorted by name.
 pub fn config_keys_in(version: KafkaVersion, kind: ConfigKind) -> impl Iterator<Item = &'static ConfigKey> {
     static TABLES: [[OnceLock<Vec<ConfigKey>>; 5]; 2] = [const { [const { OnceLock::new() }; 5] }; 2];
-    let (today, older): (&[&ConfigKey], &[ConfigKey]) = match TABLES.get(version as usize) {
+    let (current, older): (&[&ConfigKey], &[ConfigKey]) = match TABLES.get(version as usize) {
         Some(tables) => (&[], tables[kind as usize].get_or_init(|| table(version, kind))),
         None => (config_keys(kind), &[]),
     };
-    today.iter().copied().chain(older)
+    current.iter().copied().chain(older)
 }
 
-/// The setting of this name, if this kind has it in a version.
+/// Looks up a config by name in a Kafka version.
 pub fn config_key_in(version: KafkaVersion, kind: ConfigKind, name: &str) -> Option<&'static ConfigKey> {
     match version {
         KafkaVersion::V4_3 => super::config_key(kind, name),
@@ -160,7 +163,7 @@ pub fn config_key_in(version: KafkaVersion, kind: ConfigKind, name: &str) -> Opt
     }
 }
 
-/// Settings of topics that share a place in Java's hash table, in the order in which older tools list them.
+/// Tie-breakers for topic configs that share a `HashMap` bucket, in the order that older tools list them.
 const LISTED_FIRST: [&str; 7] = [
     "segment.bytes",
     "flush.messages",
@@ -171,13 +174,13 @@ const LISTED_FIRST: [&str; 7] = [
     "message.timestamp.after.max.ms",
 ];
 
-/// Where tools of a version list a setting of a topic among the others.
+/// The sort key for a topic config in the output of a version's tools.
 pub fn described_place(version: KafkaVersion, name: &str) -> (u32, usize) {
     let among = |names: &[&str]| names.iter().position(|other| *other == name).unwrap_or(usize::MAX);
     if version == KafkaVersion::V4_3 {
         return (0, among(DESCRIBE_ORDER));
     }
-    // Their tables have 64 places.
+    // The older tools use a `HashMap` with 64 buckets.
     let hash = string_hash(name).cast_unsigned();
     ((hash ^ (hash >> 16)) % 64, among(&LISTED_FIRST))
 }

@@ -1,6 +1,6 @@
-//! The settings of subscriptions to clients' metrics (Kafka: `ClientMetricsConfigs`, KIP-714).
+//! Configs of client metrics subscriptions (Kafka: `ClientMetricsConfigs`, KIP-714).
 //!
-//! Serves whoever changes or describes subscriptions. Invariant: what passes here, Kafka's brokers understand.
+//! Used to alter and describe subscriptions. Values that pass validation here are also valid on a real broker.
 
 use super::{ConfigError, ConfigKey, ConfigType, Validator, parse_valid};
 use regex::Regex;
@@ -18,7 +18,7 @@ const KEYS: &[ConfigKey] = &[
     ),
 ];
 
-/// What clients can be told apart by.
+/// The client attributes that a `match` pattern can select on.
 const SELECTORS: [&str; 6] = [
     "client_id",
     "client_instance_id",
@@ -28,7 +28,7 @@ const SELECTORS: [&str; 6] = [
     "client_source_port",
 ];
 
-/// The least and the longest interval, in milliseconds.
+/// The valid range of `interval.ms`.
 const INTERVAL_MS: std::ops::RangeInclusive<i64> = 100..=3_600_000;
 
 /// The settings of a subscription.
@@ -56,7 +56,7 @@ impl From<ConfigError> for ClientMetricsError {
 /// Checks a setting.
 ///
 /// # Errors
-/// [`ClientMetricsError`], worded as Kafka words it.
+/// [`ClientMetricsError`], with Kafka's message.
 pub fn validate_client_metrics(name: &str, value: &str) -> Result<(), ClientMetricsError> {
     let Some(key) = KEYS.iter().find(|key| key.name == name) else {
         return Err(ClientMetricsError::Request(format!("Unknown client metrics configuration: {name}")));
@@ -67,14 +67,14 @@ pub fn validate_client_metrics(name: &str, value: &str) -> Result<(), ClientMetr
         return Err(ClientMetricsError::Request(text));
     }
     let patterns = if name == "match" { value.list().unwrap_or_default() } else { &[] };
-    match patterns.iter().find(|pattern| !selects(pattern)) {
+    match patterns.iter().find(|pattern| !is_valid_pattern(pattern)) {
         Some(pattern) => Err(ClientMetricsError::Config(format!("Illegal client matching pattern: {pattern}"))),
         None => Ok(()),
     }
 }
 
-/// Whether this is the name of a selector and an expression.
-fn selects(pattern: &str) -> bool {
+/// Whether `pattern` is a valid `selector=regex` pair.
+fn is_valid_pattern(pattern: &str) -> bool {
     match pattern.split_once('=') {
         Some((name, value)) => {
             SELECTORS.contains(&name.trim())
@@ -91,7 +91,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_refused_and_how() {
+    fn validation_errors() {
         let cases = [
             ("interval.ms", "30000", ""),
             (

@@ -1,19 +1,19 @@
-//! The settings of groups (Kafka: `GroupConfig`), each with the broker's setting that is its default.
+//! Group configs (Kafka: `GroupConfig`), used to alter and describe groups.
 //!
-//! Serves whoever changes or describes groups. Invariant: bounds are other settings of the broker, named with the setting.
+//! A definition also names the broker configs that provide its default, minimum and maximum, if any.
 
 use super::{ConfigKey, ConfigType, Validator};
 use ConfigType::{Boolean, Int, String as Text};
 use Validator::{Any, AtLeast, OneOf, ShareReset};
 
-/// A setting of groups.
+/// The definition of a group config.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct GroupConfigKey {
     /// The setting.
     pub key: ConfigKey,
-    /// The broker's setting that is the default.
+    /// The broker config that provides the default.
     pub broker: Option<&'static str>,
-    /// The broker's settings that are the bounds.
+    /// The broker configs that provide the minimum and maximum.
     pub bounds: (Option<&'static str>, Option<&'static str>),
 }
 
@@ -89,12 +89,12 @@ const GROUP_CONFIGS: &[GroupConfigKey] = &[
         .from("group.streams.min.session.timeout.ms").to("group.streams.max.session.timeout.ms"),
 ];
 
-/// The settings of groups, by name.
+/// All group configs, sorted by name.
 pub fn group_configs() -> &'static [GroupConfigKey] {
     GROUP_CONFIGS
 }
 
-/// The setting of this name.
+/// Looks up a group config by name.
 pub fn group_config(name: &str) -> Option<&'static GroupConfigKey> {
     GROUP_CONFIGS.iter().find(|config| config.key.name == name)
 }

@@ -1,7 +1,7 @@
 //! Definitions of configuration keys and their validation, with the messages of Kafka's `ConfigDef`.
 //!
-//! Serves brokers, controllers and tools that take `key=value`: the same key gives the same complaint everywhere.
-//! Invariant: a definition's default passes its own validation.
+//! Brokers, controllers and tools share these definitions, so they report the same errors. Every default passes its own
+//! validator.
 
 mod broker;
 mod by_version;
@@ -44,11 +44,11 @@ pub enum ConfigType {
     Long,
     /// A floating-point number.
     Double,
-    /// Texts between commas.
+    /// A comma-separated list.
     List,
     /// The name of a class.
     Class,
-    /// Text that is not shown.
+    /// A string that is hidden in output.
     Password,
 }
 
@@ -69,12 +69,12 @@ impl ConfigType {
     }
 }
 
-/// How much a setting matters to most people (Kafka: `ConfigDef.Importance`).
+/// The importance level of a config (Kafka: `ConfigDef.Importance`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Importance {
-    /// Everybody should know it.
+    /// Relevant to most users.
     High,
-    /// Worth a look.
+    /// Sometimes needs tuning.
     Medium,
     /// For special cases.
     Low,
@@ -85,9 +85,9 @@ pub enum Importance {
 pub enum UpdateMode {
     /// Only with a restart.
     ReadOnly,
-    /// While the broker runs, for each broker by itself.
+    /// Dynamically, for one broker at a time.
     PerBroker,
-    /// While the brokers run, for all of them or for one.
+    /// Dynamically, for the whole cluster or for one broker.
     ClusterWide,
 }
 
@@ -100,19 +100,19 @@ pub struct ConfigKey {
     pub ty: ConfigType,
     /// Its default as text; None if it has none.
     pub default: Option<&'static str>,
-    /// What its value has to satisfy beyond the type.
+    /// Additional constraints on the value.
     pub validator: Validator,
-    /// Broker settings that give a topic setting its default, strongest first. Empty for all other keys.
+    /// The broker configs that provide a topic config's default, in order of precedence. Empty for other keys.
     pub synonyms: &'static [Synonym],
-    /// What it does, in a sentence.
+    /// A one-sentence description.
     pub doc: &'static str,
-    /// How much it matters.
+    /// The importance level.
     pub importance: Importance,
-    /// How it can be changed; of meaning for brokers only.
+    /// The dynamic update mode. Applies only to broker configs.
     pub update: UpdateMode,
-    /// Whether it has to be given.
+    /// Whether a value is required.
     pub is_required: bool,
-    /// Whether it is for tests and experts, and not shown.
+    /// Whether this is an internal config, which is hidden from listings.
     pub is_internal: bool,
 }
 
@@ -150,7 +150,7 @@ impl ConfigKey {
         ConfigKey { validator: Validator::Any, ..self }
     }
 
-    /// The strongest broker-level synonym, such as `message.max.bytes` of `max.message.bytes`.
+    /// The broker synonym with the highest precedence, such as `message.max.bytes` for `max.message.bytes`.
     pub fn synonym(&self) -> Option<&'static str> {
         self.synonyms.first().map(|synonym| synonym.name)
     }
@@ -166,7 +166,7 @@ pub enum ConfigError {
         name: String,
         /// The value as Java prints it.
         value: String,
-        /// What is wrong with it.
+        /// Why the value is invalid.
         reason: String,
     },
     /// A list that is empty, or holds an empty or repeated item.
@@ -177,21 +177,21 @@ pub enum ConfigError {
         /// What is wrong with the list.
         reason: String,
     },
-    /// A key that topics do not have.
+    /// An unknown topic config name.
     #[error("Unknown topic config name: {name}")]
     UnknownTopicConfig {
         /// The key.
         name: String,
     },
-    /// Two values that contradict each other.
+    /// Conflicting values, or a value that requires an unsupported feature.
     #[error("{message}")]
     Conflict {
-        /// Kafka's words.
+        /// The error message.
         message: String,
     },
 }
 
-/// Reads a value by its definition, without its validator.
+/// Parses a value as the key's type, without running the validator.
 ///
 /// # Errors
 /// [`ConfigError::InvalidValue`] if the text is not of the key's type.
@@ -202,14 +202,14 @@ pub fn parse(key: &ConfigKey, value: &str) -> Result<ConfigValue, ConfigError> {
 /// Reads a value and checks it against the key's validator.
 ///
 /// # Errors
-/// [`ConfigError::InvalidValue`] or [`ConfigError::InvalidList`], worded as Kafka words it.
+/// [`ConfigError::InvalidValue`] or [`ConfigError::InvalidList`], with Kafka's message.
 pub fn parse_valid(key: &ConfigKey, value: &str) -> Result<ConfigValue, ConfigError> {
     let value = parse(key, value)?;
     key.validator.check(key.name, &value)?;
     Ok(value)
 }
 
-/// Whether a value is right for a key.
+/// Checks that a value is valid for a key.
 ///
 /// # Errors
 /// As [`parse_valid`].

@@ -1,10 +1,9 @@
-//! Finding a setting by its name. Serves all who read, check or describe settings; invariant: the keys of a kind are in the order of
-//! their names, each once.
+//! Config lookup by name. The keys of each kind are unique and sorted by name.
 
 use super::{ConfigKey, broker, client, topic};
 use std::{collections::BTreeMap, sync::LazyLock};
 
-/// Whose settings.
+/// The component that a config belongs to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ConfigKind {
     /// Brokers and controllers.
@@ -33,7 +32,7 @@ fn sorted(tables: &'static [&'static [ConfigKey]]) -> Vec<&'static ConfigKey> {
     keys
 }
 
-/// All settings of a kind, by name.
+/// All configs of a kind, sorted by name.
 pub fn config_keys(kind: ConfigKind) -> &'static [&'static ConfigKey] {
     match kind {
         ConfigKind::Broker => &BROKER,
@@ -44,19 +43,19 @@ pub fn config_keys(kind: ConfigKind) -> &'static [&'static ConfigKey] {
     }
 }
 
-/// The setting of this name, if this kind has it.
+/// Looks up a config by name.
 pub fn config_key(kind: ConfigKind, name: &str) -> Option<&'static ConfigKey> {
     let keys = config_keys(kind);
     let at = keys.binary_search_by_key(&name, |key| key.name).ok()?;
     keys.get(at).copied()
 }
 
-/// What a setting is: as given, else its default.
+/// The config's value in `given`, or its default.
 pub fn value_of<'a>(kind: ConfigKind, given: &'a BTreeMap<String, String>, name: &str) -> Option<&'a str> {
     given.get(name).map(|value| value.trim()).or_else(|| config_key(kind, name)?.default)
 }
 
-/// A whole number: as given, else its default; also where what is given is no number. 0 if it has none.
+/// The config's integer value in `given`. If it is missing or invalid, returns the default, or 0 if there is none.
 pub fn number_of(kind: ConfigKind, given: &BTreeMap<String, String>, name: &str) -> i64 {
     let own = given.get(name).and_then(|value| value.trim().parse().ok());
     own.or_else(|| config_key(kind, name)?.default?.parse().ok()).unwrap_or(0)

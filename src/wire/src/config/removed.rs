@@ -1,4 +1,4 @@
-//! Settings that Kafka 4 has no more. Serves the tables by version; invariant: none of these names is one of today's.
+//! Configs of older versions that no longer exist in Kafka 4. The `by_version` module adds them to the 2.8 and 3.9 tables.
 
 use super::{ConfigKey, ConfigType, Synonym, UpdateMode, Validator};
 use ConfigType::{Boolean, Int, List, Long, Password, Short, String as Text};
@@ -10,7 +10,7 @@ const fn key(name: &'static str, ty: ConfigType, default: Option<&'static str>, 
     ConfigKey::new(name, ty, default, Any, doc)
 }
 
-const fn of_logs(key: ConfigKey) -> ConfigKey {
+const fn cluster_wide(key: ConfigKey) -> ConfigKey {
     ConfigKey { update: UpdateMode::ClusterWide, ..key }
 }
 
@@ -44,9 +44,9 @@ pub(super) const BROKER: &[ConfigKey] = &[
     key("inter.broker.protocol.version", Text, None, "The version that brokers speak to each other."),
     key("leader.imbalance.per.broker.percentage", Int, Some("10"),
         "Which share of a broker's partitions others may lead before it gets them back."),
-    of_logs(key("log.message.downconversion.enable", Boolean, Some("true"), DOWN)),
+    cluster_wide(key("log.message.downconversion.enable", Boolean, Some("true"), DOWN)),
     key("log.message.format.version", Text, None, FORMAT),
-    of_logs(ConfigKey { name: "log.message.timestamp.difference.max.ms", ..DIFFERENCE }),
+    cluster_wide(ConfigKey { name: "log.message.timestamp.difference.max.ms", ..DIFFERENCE }),
     key("offsets.commit.required.acks", Short, Some("-1"), "How many replicas must have a commit before it counts."),
     key("password.encoder.cipher.algorithm", Text, Some("AES/CBC/PKCS5Padding"), ENCODER),
     key("password.encoder.iterations", Int, Some("4096"), ENCODER),
@@ -87,7 +87,7 @@ pub(super) const BROKER_2_8: &[ConfigKey] = &[
     key("zookeeper.sync.time.ms", Int, Some("2000"), "How far a ZooKeeper server may be behind its leader."),
 ];
 
-/// Of brokers and clients alike.
+/// Shared by brokers and clients.
 pub(super) const JMX_3_9: &[ConfigKey] =
     &[key("auto.include.jmx.reporter", Boolean, Some("true"), "Whether metrics are offered by JMX in any case.")];
 

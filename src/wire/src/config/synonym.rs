@@ -1,6 +1,6 @@
 //! Broker settings that give topic settings their defaults (Kafka: `ServerTopicConfigSynonyms`).
 
-/// The unit in which a broker setting counts, as seen from its topic setting.
+/// The unit of a broker config, relative to the corresponding topic config.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SynonymUnit {
     /// The same as the topic setting's.
@@ -11,7 +11,7 @@ pub enum SynonymUnit {
     Hours,
 }
 
-/// One broker setting behind a topic setting.
+/// A broker config that provides a topic config's default.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Synonym {
     /// The name of the broker setting.
@@ -33,8 +33,8 @@ impl Synonym {
         Synonym { name, unit: SynonymUnit::Hours }
     }
 
-    /// The topic setting's value that this broker setting's value means: minutes and hours become milliseconds.
-    /// A text that is no number, or too large, stays as it is.
+    /// Converts the broker config's value to the topic config's unit: minutes and hours become milliseconds. A value that is
+    /// not a number, or would overflow, is returned unchanged.
     pub fn convert(&self, value: &str) -> String {
         let factor_ms: i64 = match self.unit {
             SynonymUnit::Same => return value.to_owned(),

@@ -1,16 +1,16 @@
-//! Definitions and complaints, against what Kafka prints.
+//! Tests that config definitions and error messages match Kafka's.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::*;
 
-fn complaint(name: &str, value: &str) -> String {
+fn error_message(name: &str, value: &str) -> String {
     let key = topic_config(name).expect("a setting of topics");
     validate(key, value).expect_err("a wrong value").to_string()
 }
 
 #[test]
-fn table_is_sorted_and_holds_what_describe_lists() {
+fn table_is_sorted_and_matches_describe_order() {
     let names: Vec<&str> = topic_configs().iter().map(|key| key.name).collect();
     assert!(names.is_sorted());
     let listed: BTreeSet<&str> = DESCRIBE_ORDER.iter().copied().collect();
@@ -53,7 +53,7 @@ fn registry_is_sorted_and_its_defaults_are_right() {
 }
 
 #[test]
-fn complaints_to_the_letter() {
+fn error_messages_match_kafka() {
     let rows = [
         ("retention.ms", "soon", "Invalid value soon for configuration retention.ms: Not a number of type LONG"),
         ("retention.ms", " soon ", "Invalid value  soon  for configuration retention.ms: Not a number of type LONG"),
@@ -107,12 +107,12 @@ fn complaints_to_the_letter() {
         ),
     ];
     for (name, value, expected) in rows {
-        assert_eq!(complaint(name, value), expected);
+        assert_eq!(error_message(name, value), expected);
     }
 }
 
 #[test]
-fn values_that_are_right() {
+fn valid_values_are_accepted() {
     let rows = [
         ("retention.ms", " +60000 "),
         ("preallocate", "TRUE"),
@@ -168,7 +168,7 @@ fn doubles_as_java_shows_them() {
 
 proptest::proptest! {
     #[test]
-    fn any_value_is_answered(value: String, index in 0..topic_configs().len()) {
+    fn arbitrary_values_never_panic(value: String, index in 0..topic_configs().len()) {
         let _ = validate(&topic_configs()[index], &value);
     }
 }

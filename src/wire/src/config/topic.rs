@@ -1,6 +1,6 @@
 //! The settings of topics: the complete table of Kafka 4.3 (Kafka: `LogConfig`, `TopicConfig`).
 //!
-//! Serves whoever creates, alters or describes topics, and the log, which lives by these values.
+//! Used to create, alter and describe topics, and to configure their logs.
 
 use std::collections::BTreeMap;
 
@@ -145,26 +145,26 @@ pub(super) const TOPIC_CONFIGS: &[ConfigKey] = &[
         "Whether a replica that is not in sync may lead when no other can, at the price of lost records."),
 ];
 
-/// The settings of topics, by name.
+/// All topic configs, sorted by name.
 pub fn topic_configs() -> &'static [ConfigKey] {
     TOPIC_CONFIGS
 }
 
-/// The definition of one setting of topics.
+/// Looks up a topic config by name.
 pub fn topic_config(name: &str) -> Option<&'static ConfigKey> {
     let index = TOPIC_CONFIGS.binary_search_by(|key| key.name.cmp(name)).ok()?;
     TOPIC_CONFIGS.get(index)
 }
 
-/// Checks all settings given for a topic: names first, then values, then whether they agree (`LogConfig.validate`).
+/// Validates a topic's configs: first the names, then the values, then conflicts between them (`LogConfig.validate`).
 ///
 /// # Errors
-/// The first complaint, in the order of the names.
+/// The first error, in order of config name.
 pub fn validate_topic_configs(configs: &BTreeMap<String, String>) -> Result<(), ConfigError> {
     validate_topic_configs_in(KafkaVersion::V4_3, configs)
 }
 
-/// The same by the settings of a version; what asks for something that is not here is refused too.
+/// Like [`validate_topic_configs`], for a given Kafka version. Also rejects configs that require an unsupported feature.
 ///
 /// # Errors
 /// As [`validate_topic_configs`].

@@ -1,14 +1,14 @@
-//! Settings that ask for something this cluster does not have, and what is said of them. Serves every door through which settings come
-//! anew: command lines, servers' files, changes while brokers run, clients.
+//! Configs that require features Ottla does not support, and their error messages. The checks apply to command lines, server
+//! properties files, dynamic updates and clients.
 //!
-//! Invariants: what is refused here would otherwise be accepted and do nothing, which is worse; a default is never refused. What is kept
-//! from earlier is opened all the same, with the sentence as a notice.
+//! These configs are rejected because silently ignoring them would be worse. A default value is never rejected. Previously
+//! saved state still loads, and the message is shown as a notice.
 
 use super::{ConfigKey, ConfigKind, config_key, config_key_in, group_config, parse};
 use crate::{KafkaVersion, catalog::msg};
 use std::collections::BTreeMap;
 
-/// A reason, with the settings it is for: whole names, or beginnings that end with a dot.
+/// A message and the configs it applies to, as full names or prefixes that end with a dot.
 type Reason = (&'static str, &'static [&'static str]);
 
 const BROKER: &[Reason] = &[
@@ -77,8 +77,8 @@ const CLIENT: &[Reason] = &[
     (msg!(unsupported_client_setting), &["partitioner.availability.timeout.ms", "transaction.two.phase.commit.enable"]),
 ];
 
-/// Of brokers and topics beside ZooKeeper.
-const FORMER: &[Reason] = &[
+/// Unsupported broker and topic configs in ZooKeeper mode.
+const ZOOKEEPER_MODE: &[Reason] = &[
     (msg!(unsupported_zookeeper_security), &["zookeeper.clientCnxnSocket", "zookeeper.set.acl", "zookeeper.ssl."]),
     (msg!(unsupported_migration), &["zookeeper.metadata.migration.enable"]),
     (msg!(unsupported_protocol_version), &["inter.broker.protocol.version"]),
@@ -100,7 +100,7 @@ const FORMATS: &[&str] = &["log.message.format.version", "message.format.version
 
 const GROUP: &[Reason] = &[(msg!(unsupported_streams_groups), &["streams."])];
 
-fn sentence(reasons: &[Reason], key: &ConfigKey, value: &str) -> Option<String> {
+fn rejection_message(reasons: &[Reason], key: &ConfigKey, value: &str) -> Option<String> {
     let covers = |name: &&str| key.name == *name || (name.ends_with('.') && key.name.starts_with(name));
     let (why, _) = reasons.iter().find(|(_, names)| names.iter().any(&covers))?;
     let is_default = match key.default {
@@ -110,15 +110,15 @@ fn sentence(reasons: &[Reason], key: &ConfigKey, value: &str) -> Option<String> 
     (!is_default).then(|| format!("[ottla] {}: {why}", key.name))
 }
 
-/// What is said of a setting that asks for something that is not here; `None` if it can be taken over.
+/// Returns an error message if the config requires an unsupported feature.
 pub fn absence(kind: ConfigKind, name: &str, value: &str) -> Option<String> {
     absence_in(KafkaVersion::V4_3, kind, name, value)
 }
 
-/// The same in a cluster of a version.
+/// Like [`absence`], for a given Kafka version.
 pub fn absence_in(version: KafkaVersion, kind: ConfigKind, name: &str, value: &str) -> Option<String> {
-    // Values that mean the default in other words: all formats since 0.11 are one.
-    let is_any_of = |beginnings: &[&str]| beginnings.iter().any(|beginning| value.trim().starts_with(beginning));
+    // Accept values that are equivalent to the default. The message format has not changed since 0.11.
+    let is_any_of = |prefixes: &[&str]| prefixes.iter().any(|prefix| value.trim().starts_with(prefix));
     if (FORMATS.contains(&name) && is_any_of(&["0.11", "1.", "2.", "3."]))
         || (name == "inter.broker.protocol.version" && is_any_of(&[version.as_str()]))
     {
@@ -126,37 +126,37 @@ pub fn absence_in(version: KafkaVersion, kind: ConfigKind, name: &str, value: &s
     }
     let reasons = match kind {
         ConfigKind::Broker => BROKER,
-        // Topics are told by the controller, in Kafka's words.
+        // The controller rejects these topic configs with Kafka's own messages.
         ConfigKind::Topic => &[],
         ConfigKind::Producer | ConfigKind::Consumer | ConfigKind::Admin => CLIENT,
     };
-    // A listener's own settings have its name before theirs.
+    // Strip the `listener.name.<listener>.` prefix of a per-listener config.
     let general = name.strip_prefix("listener.name.").and_then(|rest| rest.split_once('.')).map(|(_, rest)| rest);
     let general = general.filter(|_| kind == ConfigKind::Broker);
     let name = general.unwrap_or(name);
-    let (then, today) = (config_key_in(version, kind, name), config_key(kind, name));
-    let of = |key| sentence(reasons, key, value).or_else(|| sentence(FORMER, key, value));
-    // Neither default is refused.
-    of(then.or(today)?).and(of(today.or(then)?))
+    let (then, current) = (config_key_in(version, kind, name), config_key(kind, name));
+    let of = |key| rejection_message(reasons, key, value).or_else(|| rejection_message(ZOOKEEPER_MODE, key, value));
+    // Accept the default of both this version and 4.3.
+    of(then.or(current)?).and(of(current.or(then)?))
 }
 
-/// The same for a setting of a group.
+/// Like [`absence`], for a group config.
 pub fn group_absence(name: &str, value: &str) -> Option<String> {
-    sentence(GROUP, &group_config(name)?.key, value)
+    rejection_message(GROUP, &group_config(name)?.key, value)
 }
 
-/// What is said of all that a server is given, in the order of the names.
+/// The error messages for a server's unsupported configs, in order of name, followed by any listener error.
 pub fn server_absences(given: &BTreeMap<String, String>) -> impl Iterator<Item = String> {
     server_absences_in(KafkaVersion::V4_3, given)
 }
 
-/// The same for a server of a version.
+/// Like [`server_absences`], for a given Kafka version.
 pub fn server_absences_in(version: KafkaVersion, given: &BTreeMap<String, String>) -> impl Iterator<Item = String> {
     let settings = given.iter().filter_map(move |(name, value)| absence_in(version, ConfigKind::Broker, name, value));
     settings.chain(secured_listener(given))
 }
 
-/// A listener that is to speak something else than plain Kafka: by its name in `listener.security.protocol.map`, or by its own.
+/// Returns an error message if a listener uses TLS or SASL, according to `listener.security.protocol.map` or its own name.
 fn secured_listener(given: &BTreeMap<String, String>) -> Option<String> {
     let map = given.get("listener.security.protocol.map").map_or("", String::as_str);
     let protocol_of = |name: &str| {
@@ -179,7 +179,7 @@ mod tests {
     use crate::config::{config_keys, group_configs};
 
     #[test]
-    fn defaults_are_taken_and_every_name_is_one() {
+    fn defaults_are_accepted_and_listed_names_exist() {
         use ConfigKind::{Admin, Broker, Consumer, Producer};
         for kind in [Broker, Producer, Consumer, Admin] {
             for key in config_keys(kind) {
@@ -199,7 +199,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_said() {
+    fn error_messages() {
         let message_of = |name: &str, value: &str| absence(ConfigKind::Broker, name, value).unwrap_or_default();
         let authorizer = message_of("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
         assert_eq!(

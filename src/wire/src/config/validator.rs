@@ -1,4 +1,4 @@
-//! What a value has to satisfy beyond its type, and the complaint if it does not.
+//! Validators for config values, with Kafka's error messages.
 //!
 //! Each variant is one of the validators of Kafka's `ConfigDef`, or of a class that defines its own.
 
@@ -8,34 +8,35 @@ use crate::java::parse_duration_ms;
 /// A condition on a value.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Validator {
-    /// Everything is right.
+    /// Accepts any value.
     Any,
-    /// A number not below this one (`Range.atLeast`).
+    /// A number with an inclusive minimum (`Range.atLeast`).
     AtLeast(i64),
-    /// A number within these, both included (`Range.between`).
+    /// A number in an inclusive range (`Range.between`).
     Between(i64, i64),
-    /// A double within these hundredths, both included (`Range.between`).
+    /// A double in an inclusive range, with the bounds given in hundredths (`Range.between`).
     BetweenHundredths(i64, i64),
-    /// One of these texts (`ValidString`).
+    /// One of these strings (`ValidString`).
     OneOf(&'static [&'static str]),
-    /// One of these texts in capitals or not (`CaseInsensitiveValidString`).
+    /// One of these strings, ignoring case (`CaseInsensitiveValidString`).
     OneOfIgnoringCase(&'static [&'static str]),
-    /// A list of these texts, each at most once, possibly none (`ValidList.in`).
+    /// A possibly empty list of these strings, without duplicates (`ValidList.in`). An empty slice allows any items.
     ListOf(&'static [&'static str]),
-    /// A list with at least one item, each at most once (`ValidList.anyNonDuplicateValues`).
+    /// A non-empty list without duplicates (`ValidList.anyNonDuplicateValues`).
     NonEmptyList,
-    /// A text with at least one character (`NonEmptyString`).
+    /// A non-empty string (`NonEmptyString`).
     NonEmpty,
-    /// A level of gzip: 1 to 9, or -1 for its default.
+    /// A gzip level: 1 to 9, or -1 for the default.
     GzipLevel,
-    /// Where a share group begins: `earliest`, `latest` or some time ago (`ShareGroupAutoOffsetResetStrategy.Validator`).
+    /// A share group's offset reset strategy: `earliest`, `latest` or `by_duration:…`
+    /// (`ShareGroupAutoOffsetResetStrategy.Validator`).
     ShareReset,
     /// `*`, or pairs of partition and broker (`ThrottledReplicaListValidator`).
     ThrottledReplicas,
 }
 
 impl Validator {
-    /// Checks a value; `name` is the key to name in a complaint.
+    /// Validates a value. `name` is the config name for error messages.
     ///
     /// # Errors
     /// [`ConfigError::InvalidValue`] or [`ConfigError::InvalidList`].

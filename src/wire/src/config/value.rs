@@ -1,6 +1,6 @@
-//! Values of configurations: read as Java reads them, shown as Java shows them.
+//! Config values, parsed and formatted as in Java.
 //!
-//! Java trims blanks and control characters only (up to U+0020) and complains with the text before trimming.
+//! Java trims only spaces and control characters (up to U+0020), and its error messages show the untrimmed text.
 
 use super::{ConfigError, ConfigType};
 
@@ -22,7 +22,7 @@ pub enum ConfigValue {
 }
 
 impl ConfigValue {
-    /// Reads a text as a value of a type; `name` is the key to name in a complaint.
+    /// Parses `text` as type `ty`. `name` is the config name for error messages.
     ///
     /// # Errors
     /// [`ConfigError::InvalidValue`] if the text is not of this type.
@@ -67,8 +67,7 @@ impl ConfigValue {
         }
     }
 
-    /// The value as it stands in a configuration: as Java shows it, but a list without brackets and blanks
-    /// (Kafka: `ConfigDef.convertToString`).
+    /// Formats the value as in a properties file. Lists have no brackets or spaces (Kafka: `ConfigDef.convertToString`).
     pub fn to_config_text(&self) -> String {
         match self {
             ConfigValue::List(values) => values.join(","),
@@ -77,12 +76,12 @@ impl ConfigValue {
         }
     }
 
-    /// The number of an INT, SHORT or LONG.
+    /// The value of an INT, SHORT or LONG.
     pub fn number(&self) -> Option<i64> {
         if let ConfigValue::Number(value) = self { Some(*value) } else { None }
     }
 
-    /// The truth of a BOOLEAN.
+    /// The value of a BOOLEAN.
     pub fn boolean(&self) -> Option<bool> {
         if let ConfigValue::Boolean(value) = self { Some(*value) } else { None }
     }
@@ -93,14 +92,14 @@ impl ConfigValue {
     }
 }
 
-/// Splits at commas with the white space around them; what stands between two commas may be empty.
+/// Splits at commas and trims each item. Items may be empty.
 fn split_list(text: &str) -> Vec<String> {
     let is_space = |character: char| matches!(character, ' ' | '\t' | '\n' | '\x0b' | '\x0c' | '\r');
     text.split(',').map(|item| item.trim_matches(is_space).to_owned()).collect()
 }
 
-/// `Double.parseDouble` for decimal texts: as Rust's, with an optional `f` or `d` at the end, and `NaN` and `Infinity`
-/// in this very spelling only.
+/// `Double.parseDouble` for decimal input. Unlike Rust, it accepts an `f` or `d` suffix and requires the exact spellings `NaN`
+/// and `Infinity`.
 fn java_double(text: &str) -> Option<f64> {
     let unsigned = text.strip_prefix(['+', '-']).unwrap_or(text);
     match unsigned {

@@ -1,13 +1,13 @@
-//! Kafka's error codes: number, name, exception, message and whether a client tries again.
+//! Kafka's error codes, with each one's name, exception, message and whether it is retriable.
 //!
-//! Serves brokers and controllers (which answer with codes) and the tools (which print names, exceptions and messages
-//! to the letter). Invariant: every code of Kafka 4.3 has exactly one row in the table.
+//! Servers put the codes in responses, and tools print the names, exceptions and messages verbatim. Every Kafka 4.3 code has
+//! exactly one row in the table.
 
 mod table;
 
 pub use table::ErrorCode;
 
-/// How a client takes an error: by the base class of its exception.
+/// How a client handles an error, determined by the base class of its exception.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Kind {
     /// No retry.
@@ -83,7 +83,7 @@ impl ErrorCode {
         }
     }
 
-    /// The default message, as the client library words it; the name for NONE.
+    /// The Java client's default message. For NONE, this is the name.
     pub fn message(self) -> &'static str {
         self.row().3
     }

@@ -1,6 +1,6 @@
-//! All errors of Kafka 4.3, by number: one row an error.
+//! The table of all Kafka 4.3 errors, sorted by code.
 //!
-//! Source of the facts: Kafka's `Errors` and the classes of its exceptions. The row order is the order of the codes.
+//! The data comes from Kafka's `Errors` enum and its exception classes.
 
 use super::{Kind, define_error_codes};
 

@@ -1,9 +1,9 @@
-//! The table of error codes: complete, in order, and right where the names are irregular.
+//! Tests that the error table is complete and sorted, and has the correct irregular exception names.
 
 use super::ErrorCode;
 
 #[test]
-fn every_number_has_its_row_and_every_row_its_number() {
+fn codes_are_contiguous_and_round_trip() {
     let numbers: Vec<i16> = ErrorCode::ALL.iter().map(|error| error.code()).collect();
     assert_eq!(numbers, (-1..=133).collect::<Vec<i16>>());
     for &error in ErrorCode::ALL {
@@ -14,7 +14,7 @@ fn every_number_has_its_row_and_every_row_its_number() {
 }
 
 #[test]
-fn exceptions_that_do_not_follow_from_the_name() {
+fn irregular_exception_names() {
     let rows = [
         (ErrorCode::NotLeaderOrFollower, "NotLeaderOrFollowerException"),
         (ErrorCode::CorruptMessage, "CorruptRecordException"),

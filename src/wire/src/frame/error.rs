@@ -1,6 +1,6 @@
-//! What can be wrong with a frame.
+//! Errors from encoding and decoding frames.
 //!
-//! Serves whoever decodes: the variants keep what a server needs to answer or to say why it closes the connection.
+//! Each variant has the details that a server needs to respond, or to report why it closed the connection.
 
 use thiserror::Error;
 
@@ -21,55 +21,55 @@ pub enum WireError {
         /// The size of the frame.
         size_bytes: u64,
     },
-    /// An API key that no version of the protocol known here has.
+    /// An unknown API key.
     #[error("unknown API key {api_key} (version {version})")]
     UnknownApi {
-        /// The number of the API.
+        /// The API key.
         api_key: i16,
-        /// The version asked for.
+        /// The requested version.
         version: i16,
         /// The correlation id of the request.
         correlation_id: i32,
     },
-    /// A known API in a version that cannot be read here. For ApiVersions, Kafka answers in version 0 with
-    /// UNSUPPORTED_VERSION (KIP-511); for all others it closes the connection.
+    /// An unsupported version of a known API. For ApiVersions, Kafka sends a version 0 response with UNSUPPORTED_VERSION
+    /// (KIP-511). For other APIs, it closes the connection.
     #[error("unsupported version {version} of API key {api_key}")]
     UnsupportedVersion {
-        /// The number of the API.
+        /// The API key.
         api_key: i16,
-        /// The version asked for.
+        /// The requested version.
         version: i16,
         /// The correlation id of the request.
         correlation_id: i32,
     },
-    /// Bytes that are no message of this API and version.
+    /// The bytes are not a valid message for this API and version.
     #[error("malformed message of API key {api_key}, version {version}: {reason}")]
     Malformed {
-        /// The number of the API.
+        /// The API key.
         api_key: i16,
         /// The version of the message.
         version: i16,
-        /// What the decoder said.
+        /// The decoder's error message.
         reason: String,
     },
     /// The message ended before the frame did.
     #[error("{left_bytes} bytes left after the message of API key {api_key}, version {version}")]
     TrailingBytes {
-        /// The number of the API.
+        /// The API key.
         api_key: i16,
         /// The version of the message.
         version: i16,
         /// How many bytes follow the message.
         left_bytes: u64,
     },
-    /// A message that this version of its API cannot carry: a field set that the version lacks, a text too long.
+    /// The message cannot be encoded in this version, for example because a newer field is set or a string is too long.
     #[error("cannot write API key {api_key} in version {version}: {reason}")]
     Encode {
-        /// The number of the API.
+        /// The API key.
         api_key: i16,
         /// The version of the message.
         version: i16,
-        /// What the encoder said.
+        /// The encoder's error message.
         reason: String,
     },
 }

@@ -1,7 +1,7 @@
-//! Answers to old requests: what only newer versions can say is left out.
+//! Adapts responses to older API versions by clearing newer fields.
 //!
-//! Serves brokers, whose handlers answer in the newest words. Only fields go that Kafka's own schemas call ignorable, or that
-//! its brokers set for newer versions only; all else that a version can't say stays an error of encoding.
+//! Broker handlers always build responses for the newest version. Only fields that Kafka's schemas mark as ignorable, or that
+//! Kafka sets only for newer versions, are cleared. Any other unsupported field is still an encoding error.
 
 use crate::{StrBytes, Uuid};
 use kafka_protocol::messages::{
@@ -9,20 +9,20 @@ use kafka_protocol::messages::{
     fetch_response::{EpochEndOffset, LeaderIdAndEpoch},
 };
 
-/// The first versions of ListOffsets, Produce and Fetch whose answers have these fields.
+/// The first ListOffsets, Produce and Fetch versions whose responses have these fields.
 const OFFSET_EPOCH: i16 = 4;
 const RECORD_ERRORS: i16 = 8;
 const PRODUCE_LEADER: i16 = 10;
 const FETCH_DIVERGENCE: i16 = 12;
-/// The first version in which brokers say who leads (KIP-951), though version 12 has room for it.
+/// The first Fetch version in which brokers return the current leader (KIP-951), although the field exists since version 12.
 const FETCH_LEADER: i16 = 16;
-/// The first version of JoinGroup whose answer may name no protocol.
+/// The first JoinGroup version whose response allows a null protocol name.
 const PROTOCOL_IS_NULL: i16 = 7;
-/// The first versions of DescribeQuorum whose answers have these fields.
+/// The first DescribeQuorum versions whose responses have these fields.
 const QUORUM_TIMES: i16 = 1;
 const QUORUM_NODES: i16 = 2;
 
-/// Takes out of an answer what its version can't say and what its reader can do without.
+/// Clears the ignorable response fields that `version` does not support.
 pub fn fit_response(version: i16, body: &mut ResponseKind) {
     match body {
         ResponseKind::ListOffsets(body) if version < OFFSET_EPOCH => {
@@ -46,7 +46,7 @@ pub fn fit_response(version: i16, body: &mut ResponseKind) {
                 }
             }
         }
-        // Who is refused has no protocol; older versions can't say null.
+        // An error response has no protocol name. Older versions use an empty string instead of null.
         ResponseKind::JoinGroup(body) if body.error_code != 0 => {
             body.protocol_name = (version < PROTOCOL_IS_NULL).then(StrBytes::default);
         }

@@ -1,16 +1,16 @@
-//! A buffer that keeps the decoder from reserving memory for array elements that cannot be there.
+//! A buffer that prevents large allocations caused by invalid array lengths.
 //!
-//! The decoder below trusts an array's length and reserves room for it before it reads an element. Two rules
-//! make that safe, and rest on one fact: each element takes at least one byte.
+//! The `kafka_protocol` decoder trusts an array's length and allocates before it reads any element. Every element takes at
+//! least one byte, so two rules make this safe:
 //!
-//! * A length as *varint* (flexible versions) above the bytes left, plus a little slack, is refused at once: no
-//!   other varint of the protocol is larger, save tag numbers, which the slack covers.
-//! * A length as *INT32* looks like any other INT32. So a first pass reads with every INT32 above the bytes left cut
-//!   down to one more than can be there. If one of those was a length, the pass runs out of bytes and the frame is
-//!   refused. If it succeeds, none was, and a second pass reads the true values.
+//! - A *varint* length (flexible versions) that exceeds the remaining bytes plus some slack is rejected immediately. The only
+//!   other varints that can be larger are tag numbers, which the slack covers.
+//! - An *INT32* length looks like any other INT32. The first pass therefore clamps every INT32 to one more than the maximum
+//!   element count. If a clamped value was a length, that pass runs out of bytes and the frame is rejected. Otherwise a second
+//!   pass reads the real values.
 //!
-//! So the memory reserved is at most (bytes of the frame + slack) elements an open array, and arrays nest four deep at
-//! most. A host that takes frames from strangers keeps this small by its frame limit.
+//! Each open array therefore reserves at most (frame size + slack) elements, and arrays nest at most four deep. A host that
+//! accepts untrusted frames bounds this with its frame size limit.
 
 use std::ops::Range;
 
@@ -21,19 +21,19 @@ use kafka_protocol::protocol::buf::ByteBuf;
 /// most frames need a single pass.
 const SLACK: u64 = 1024;
 
-/// What reading returns: a value or what the decoder said.
+/// A decoded value, or the decoder's error message.
 pub(super) type Decoded<T> = Result<T, String>;
 
 /// The message's bytes, read with the two rules above.
 pub(super) struct Guard {
     bytes: Bytes,
-    cutting: bool,
-    has_cut: bool,
+    clamping: bool,
+    has_clamped: bool,
 }
 
 impl Guard {
-    fn new(bytes: Bytes, cutting: bool) -> Guard {
-        Guard { bytes, cutting, has_cut: false }
+    fn new(bytes: Bytes, clamping: bool) -> Guard {
+        Guard { bytes, clamping, has_clamped: false }
     }
 
     fn max_elements(&self, bytes_ahead: usize) -> u64 {
@@ -54,14 +54,14 @@ impl Guard {
     }
 }
 
-/// Decodes with `read`, in one pass or two. Returns the message and the bytes that it left.
+/// Decodes with `read`, in one or two passes. Returns the message and the number of unread bytes.
 ///
 /// # Errors
-/// What `read` reports, as text.
+/// The error message from `read`.
 pub(super) fn decode_bounded<T>(bytes: &Bytes, read: impl Fn(&mut Guard) -> Decoded<T>) -> Decoded<(T, u64)> {
     let mut first = Guard::new(bytes.clone(), true);
     let message = read(&mut first)?;
-    if !first.has_cut {
+    if !first.has_clamped {
         return Ok((message, first.bytes.len() as u64));
     }
     drop(message);
@@ -96,8 +96,8 @@ impl Buf for Guard {
     fn try_get_i32(&mut self) -> Result<i32, TryGetError> {
         let value = self.bytes.try_get_i32()?;
         let max = self.max_elements(0);
-        if self.cutting && i64::from(value) > max as i64 {
-            self.has_cut = true;
+        if self.clamping && i64::from(value) > max as i64 {
+            self.has_clamped = true;
             return Ok((max + 1) as i32);
         }
         Ok(value)

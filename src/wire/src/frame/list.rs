@@ -1,8 +1,8 @@
-//! The one list of every API that the codec knows: the place from which the dispatch over API keys is made.
+//! The list of all APIs that the codec supports. Macros use it to dispatch on the API key.
 //!
 //! Each row reads `ApiKey variant, request type, response type`. The order is that of the API keys.
 
-/// Calls the macro `$callback` with all rows, one `Variant Request Response;` an API.
+/// Invokes the macro `$callback` with one `Variant Request Response;` row per API.
 macro_rules! with_every_api {
     ($callback:ident) => {
         $callback! {

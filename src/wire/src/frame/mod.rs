@@ -1,8 +1,8 @@
-//! Frames: a request or a response as the bytes that travel, and back.
+//! Encodes requests and responses as frames, and decodes them.
 //!
-//! Inside the virtual network a frame is a `Bytes` *without* Kafka's four-byte length prefix; the TCP host adds and
-//! removes it ([`length_prefixed`], [`FrameSplitter`]). Decoding never panics and never reserves more array elements
-//! than the frame has bytes for (see `guard.rs`): what it cannot read is a [`WireError`].
+//! On the virtual network, a frame is a `Bytes` *without* Kafka's four-byte length prefix. The TCP host adds and removes the
+//! prefix ([`length_prefixed`], [`FrameSplitter`]). Decoding never panics, and its allocations are bounded by the frame size
+//! (see `guard.rs`). Invalid input returns a [`WireError`].
 
 mod error;
 mod fit;

@@ -1,7 +1,7 @@
-//! Requests to brokers of older versions, and their answers: clients ask and read in the newest words.
+//! Adapts requests and responses for older brokers, so that client code only handles the newest message format.
 //!
-//! Serves clients. Invariant: what one version says in another way than the next is put that way here and nowhere else; what a version can't say
-//! at all stays an error of encoding.
+//! All client-side conversions between versions are in this module. A field that the older version cannot represent is still an
+//! encoding error.
 
 use kafka_protocol::messages::{
     RequestKind, ResponseKind,
@@ -10,13 +10,13 @@ use kafka_protocol::messages::{
     offset_fetch_response::{OffsetFetchResponseGroup, OffsetFetchResponsePartitions, OffsetFetchResponseTopics},
 };
 
-/// The first version of FindCoordinator that asks for several keys (KIP-699).
+/// The first FindCoordinator version that supports multiple keys (KIP-699).
 const SEVERAL_KEYS: i16 = 4;
-/// The first versions of OffsetFetch that can ask for stable offsets, and for several groups (KIP-709).
+/// The first OffsetFetch versions that support `require_stable` and multiple groups (KIP-709).
 const STABLE: i16 = 7;
 const SEVERAL_GROUPS: i16 = 8;
 
-/// Puts a request in the words of its version. Of several keys or groups an older one asks for the first.
+/// Converts a request to the format of `version`. Versions without batching use only the first key or group.
 pub fn fit_request(version: i16, body: &mut RequestKind) {
     match body {
         RequestKind::FindCoordinator(body) if version < SEVERAL_KEYS => {
@@ -28,8 +28,8 @@ pub fn fit_request(version: i16, body: &mut RequestKind) {
             body.group_id = group.group_id;
             body.topics = group.topics.map(|topics| {
                 let topic = |topic: kafka_protocol::messages::offset_fetch_request::OffsetFetchRequestTopics| {
-                    let asked = OffsetFetchRequestTopic::default().with_name(topic.name);
-                    asked.with_partition_indexes(topic.partition_indexes)
+                    let request = OffsetFetchRequestTopic::default().with_name(topic.name);
+                    request.with_partition_indexes(topic.partition_indexes)
                 };
                 topics.into_iter().map(topic).collect()
             });
@@ -38,7 +38,8 @@ pub fn fit_request(version: i16, body: &mut RequestKind) {
     }
 }
 
-/// Puts the answer of an older version in the words of the newest. The key or the group that was asked for is not named there.
+/// Converts an older response to the newest format. The key or group ID is left empty, because older responses do not include
+/// it.
 pub fn lift_response(version: i16, body: &mut ResponseKind) {
     match body {
         ResponseKind::FindCoordinator(body) if version < SEVERAL_KEYS => {
@@ -81,7 +82,7 @@ mod tests {
     };
 
     #[test]
-    fn the_newest_words_reach_brokers_of_2_8() {
+    fn requests_are_converted_for_2_8_brokers() {
         let mut body = RequestKind::FindCoordinator(
             FindCoordinatorRequest::default().with_coordinator_keys(vec![str_bytes("shoppers")]),
         );
@@ -96,9 +97,9 @@ mod tests {
         let topic = OffsetFetchRequestTopics::default().with_name(topic_name("orders")).with_partition_indexes(vec![1]);
         let group =
             OffsetFetchRequestGroup::default().with_group_id(group_id("shoppers")).with_topics(Some(vec![topic]));
-        let asked = OffsetFetchRequest::default().with_groups(vec![group]).with_require_stable(true);
+        let request = OffsetFetchRequest::default().with_groups(vec![group]).with_require_stable(true);
         for version in [5, 7] {
-            let mut body = RequestKind::OffsetFetch(asked.clone());
+            let mut body = RequestKind::OffsetFetch(request.clone());
             fit_request(version, &mut body);
             let frame = encode_request(version, 1, None, &body).unwrap();
             let RequestKind::OffsetFetch(read) = decode_request(&frame).unwrap().body else {
@@ -109,9 +110,9 @@ mod tests {
     }
 
     #[test]
-    fn their_answers_are_read_in_the_newest_words() {
-        let answer = FindCoordinatorResponse::default().with_node_id(BrokerId(2)).with_host(str_bytes("localhost"));
-        let frame = encode_response(3, 1, &answer.into()).unwrap();
+    fn old_responses_are_converted_to_the_newest_format() {
+        let response = FindCoordinatorResponse::default().with_node_id(BrokerId(2)).with_host(str_bytes("localhost"));
+        let frame = encode_response(3, 1, &response.into()).unwrap();
         let (_, mut body) = decode_response(ApiKey::FindCoordinator, 3, &frame).unwrap();
         lift_response(3, &mut body);
         let ResponseKind::FindCoordinator(read) = body else { panic!("another answer") };

@@ -1,6 +1,6 @@
-//! Requests: header and body to a frame, and a frame to header and body.
+//! Request encoding for clients and decoding for servers.
 //!
-//! Serves clients (encode) and servers (decode). The header's version follows from the API and its version (KIP-482).
+//! The header version is determined by the API key and version (KIP-482).
 
 use bytes::{Bytes, BytesMut};
 use kafka_protocol::messages::*;
@@ -12,24 +12,24 @@ use super::list::with_every_api;
 use super::{WireError, legacy};
 use crate::text::str_bytes;
 
-/// A request as a server reads it.
+/// A decoded request.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Request {
-    /// Which API.
+    /// The API key.
     pub api_key: ApiKey,
-    /// In which version.
+    /// The API version.
     pub version: i16,
-    /// The id that the response has to carry.
+    /// The correlation ID, which the response echoes.
     pub correlation_id: i32,
     /// The `client.id`, if the client has one.
     pub client_id: Option<String>,
-    /// The request itself.
+    /// The request body.
     pub body: RequestKind,
     /// The size of the frame in bytes, without the length prefix.
     pub size_bytes: u64,
 }
 
-/// Writes a request of one type.
+/// Encodes a request of type `R`.
 ///
 /// # Errors
 /// [`WireError::Encode`] if the version lacks a field that is set, or does not exist.
@@ -63,11 +63,10 @@ pub fn peek_api(frame: &Bytes) -> Option<(i16, i16, i32)> {
     Some((api_key, version, correlation_id))
 }
 
-/// Reads a request. Bytes after the message are passed over, as Kafka's brokers do: librdkafka leaves some behind a Metadata
-/// request for all topics.
+/// Decodes a request. Like Kafka, it ignores trailing bytes, which librdkafka sends after a Metadata request for all topics.
 ///
 /// # Errors
-/// Every [`WireError`] but those of sizes, of encoding and of bytes left.
+/// Any [`WireError`] except `InvalidFrameSize`, `Encode` and `TrailingBytes`.
 pub fn decode_request(frame: &Bytes) -> Result<Request, WireError> {
     let size_bytes = frame.len() as u64;
     let (key, version, correlation_id) = peek_api(frame).ok_or(WireError::TruncatedHeader { size_bytes })?;
@@ -126,7 +125,7 @@ macro_rules! define_dispatch {
             }
         }
 
-        /// The versions of an API, first and last, that can be read and written here, request and response.
+        /// The minimum and maximum version of an API for which both requests and responses can be encoded and decoded.
         pub fn codec_versions(api_key: ApiKey) -> (i16, i16) {
             let (request, response) = match api_key {
                 $(ApiKey::$variant => (<$request as Message>::VERSIONS, <$response as Message>::VERSIONS),)*

@@ -1,7 +1,7 @@
-//! Responses: header and body to a frame, and a frame to correlation id and body.
+//! Response encoding for servers and decoding for clients.
 //!
-//! Serves servers (encode) and clients (decode). A response does not say what it answers: the reader has to know the
-//! API and version of its request. ApiVersions responses always have header version 0 (KIP-511).
+//! A response does not include its API key or version, so the caller must supply those of the request. ApiVersions responses
+//! always use header version 0 (KIP-511).
 
 use bytes::{Bytes, BytesMut};
 use kafka_protocol::messages::*;
@@ -39,7 +39,7 @@ pub fn encode_response_message<R: ProtocolRequest>(
     later::to_wire(Side::Response, R::KEY, version, bytes.freeze())
 }
 
-/// The error code behind the correlation id of such an answer, as bytes.
+/// The encoded UNSUPPORTED_VERSION error code, which follows the correlation ID in an ApiVersions response.
 const UNSUPPORTED_VERSION: [u8; 2] = (ErrorCode::UnsupportedVersion as i16).to_be_bytes();
 
 /// The correlation id of a response, unless the frame is too short to have one.
@@ -49,23 +49,23 @@ pub fn peek_correlation_id(frame: &Bytes) -> Option<i32> {
 
 /// Reads the response to a request of this API and version: its correlation id and body.
 ///
-/// A server that does not know the version of an ApiVersions request answers in version 0 (KIP-511): an answer with
-/// UNSUPPORTED_VERSION that cannot be read in the version asked for is read in version 0.
+/// A server responds to an unsupported ApiVersions version with version 0 (KIP-511). If an UNSUPPORTED_VERSION response cannot
+/// be decoded in the requested version, it is decoded as version 0.
 ///
 /// # Errors
-/// Every [`WireError`] but those of sizes and of encoding. Bytes after the message are an error.
+/// A [`WireError`] if the version is unsupported, or the frame is malformed or has trailing bytes.
 pub fn decode_response(api_key: ApiKey, version: i16, frame: &Bytes) -> Result<(i32, ResponseKind), WireError> {
-    match decode_as_asked(api_key, version, frame) {
+    match decode_in_version(api_key, version, frame) {
         Err(WireError::Malformed { .. } | WireError::TrailingBytes { .. })
             if api_key == ApiKey::ApiVersions && frame.get(4..6) == Some(&UNSUPPORTED_VERSION) =>
         {
-            decode_as_asked(api_key, 0, frame)
+            decode_in_version(api_key, 0, frame)
         }
-        answer => answer,
+        result => result,
     }
 }
 
-fn decode_as_asked(api_key: ApiKey, version: i16, frame: &Bytes) -> Result<(i32, ResponseKind), WireError> {
+fn decode_in_version(api_key: ApiKey, version: i16, frame: &Bytes) -> Result<(i32, ResponseKind), WireError> {
     let key = api_key as i16;
     let size_bytes = frame.len() as u64;
     let correlation_id = peek_correlation_id(frame).ok_or(WireError::TruncatedHeader { size_bytes })?;

@@ -1,16 +1,16 @@
-//! Frames on a byte stream: the four-byte length prefix, written and read.
+//! Reads and writes the four-byte length prefix that delimits frames on a byte stream.
 //!
-//! Serves the TCP host only. A splitter never holds more than one frame's limit beyond what was pushed, and an
-//! announced size is checked before any of its bytes are awaited.
+//! Only the TCP host uses this. The splitter buffers only the bytes pushed to it, and checks a frame's size against the limit
+//! before waiting for its body.
 
 use bytes::{Buf, BufMut, Bytes, BytesMut};
 
 use super::WireError;
 
-/// The largest frame taken, in bytes: Kafka's default of `socket.request.max.bytes`.
+/// The maximum frame size in bytes, which is Kafka's default for `socket.request.max.bytes`.
 pub const MAX_FRAME_BYTES: i32 = 104_857_600;
 
-/// The frame with its length before it, as it stands on a TCP connection.
+/// Prepends the length prefix used on TCP connections.
 pub fn length_prefixed(frame: &Bytes) -> Bytes {
     let mut bytes = BytesMut::with_capacity(4 + frame.len());
     assert!(frame.len() as u64 <= i32::MAX as u64, "a frame of our own is far below 2 GiB");
@@ -19,7 +19,7 @@ pub fn length_prefixed(frame: &Bytes) -> Bytes {
     bytes.freeze()
 }
 
-/// Cuts a stream of bytes into frames.
+/// Splits a byte stream into frames.
 #[derive(Debug, Clone)]
 pub struct FrameSplitter {
     buffer: BytesMut,
@@ -43,13 +43,13 @@ impl FrameSplitter {
         FrameSplitter { buffer: BytesMut::new(), limit_bytes }
     }
 
-    /// Takes bytes as they came from the connection.
+    /// Buffers bytes received from the connection.
     pub fn push(&mut self, bytes: &[u8]) {
         self.buffer.extend_from_slice(bytes);
     }
 
-    /// Four small letters that stand where a frame's size is expected: ZooKeeper's servers take such a word in plain text. As a size they are
-    /// far above every limit.
+    /// Takes a ZooKeeper four-letter command, if one was sent in place of a length prefix. Four lowercase letters cannot be a
+    /// valid size, because they far exceed the limit.
     pub fn take_word(&mut self) -> Option<Bytes> {
         let is_word = self.buffer.first_chunk::<4>().is_some_and(|word| word.iter().all(u8::is_ascii_lowercase));
         is_word.then(|| self.buffer.split_to(4).freeze())
@@ -59,7 +59,7 @@ impl FrameSplitter {
     ///
     /// # Errors
     /// [`WireError::InvalidFrameSize`]: the stream cannot be read any further.
-    #[allow(clippy::should_implement_trait)] // None means "not yet", which an iterator may not mean
+    #[allow(clippy::should_implement_trait)] // None means "not yet", unlike in an iterator
     pub fn next(&mut self) -> Result<Option<Bytes>, WireError> {
         let Some(prefix) = self.buffer.first_chunk::<4>() else { return Ok(None) };
         let size_bytes = i32::from_be_bytes(*prefix);

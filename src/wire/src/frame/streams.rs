@@ -1,6 +1,6 @@
-//! Requests about streams groups (KIP-1071), which the codec does not have, and refusals of them.
+//! Error responses for the streams group APIs (KIP-1071), which the codec lacks.
 //!
-//! Serves brokers, where such groups can't be. Invariant: an answer has the form that Kafka's clients read, whatever the request asks for.
+//! The brokers do not support streams groups, but must still send responses that Kafka clients can decode.
 
 use super::{WireError, request::peek_api};
 use crate::{
@@ -12,14 +12,14 @@ use bytes::{BufMut, Bytes, BytesMut};
 const HEARTBEAT: i16 = 88;
 const DESCRIBE: i16 = 89;
 
-/// The two APIs by number, with the versions that are answered.
+/// The two API keys, with their minimum and maximum versions.
 pub const STREAMS_APIS: [(i16, i16, i16); 2] = [(HEARTBEAT, 0, 0), (DESCRIBE, 0, 0)];
 
-/// Groups that are asked for in one request, at most.
+/// The maximum number of groups in one request.
 const MAX_GROUPS: u32 = 10_000;
 
-/// The answer to a request about streams groups: members are told that there is no such protocol, and of groups that are to be
-/// described `missing` says why they are not there.
+/// Builds the error response to a streams group request. A heartbeat gets UNSUPPORTED_VERSION. For a describe request,
+/// `missing` supplies each group's error code and message.
 ///
 /// # Errors
 /// [`WireError::UnknownApi`], [`WireError::UnsupportedVersion`] or [`WireError::Malformed`].
@@ -42,7 +42,7 @@ pub fn refuse_streams(
         DESCRIBE => {
             let malformed = |error: SchemaError| WireError::Malformed { api_key, version, reason: error.to_string() };
             let mut groups = described_groups(frame).map_err(malformed)?;
-            // Those without a name come first.
+            // Empty group IDs come first.
             groups.sort_by_key(|group| !group.is_empty());
             put_length(&mut out, groups.len());
             for group in groups {
@@ -54,7 +54,7 @@ pub fn refuse_streams(
                 }
                 put_text(&mut out, group);
                 put_text(&mut out, "");
-                // Both epochs; no topology (null is -1), no members, no word of what is allowed.
+                // Group and assignment epochs, null topology (-1), no members, authorized operations omitted.
                 out.put_i64(0);
                 out.put_slice(&[0xff, 1]);
                 out.put_i32(i32::MIN);
@@ -70,15 +70,15 @@ pub fn refuse_streams(
 fn heartbeat(out: &mut BytesMut, error: ErrorCode) {
     out.put_i16(error.code());
     put_text(out, error.message());
-    // No member; epoch, interval, lag and interval of offsets; no status, no tasks.
+    // Empty member ID; member epoch, heartbeat interval, recovery lag and task offset interval; no status or tasks.
     put_text(out, "");
     out.put_slice(&[0; 16]);
     out.put_slice(&[1, 0, 0, 0]);
-    // The epoch of the end points, none of them, no tagged fields.
+    // Endpoint information epoch, no endpoints, no tagged fields.
     out.put_slice(&[0; 6]);
 }
 
-/// The groups that a request wants described.
+/// Parses the group IDs of a StreamsGroupDescribe request.
 fn described_groups(frame: &Bytes) -> Result<Vec<&str>, SchemaError> {
     let mut cursor = Cursor { rest: frame };
     cursor.take(8)?;
@@ -127,14 +127,14 @@ mod tests {
     }
 
     #[test]
-    fn refusals() {
-        let answer = refuse_streams(&request(89, &[2, 2, b'g', 0, 0]), missing).unwrap();
+    fn error_responses() {
+        let response = refuse_streams(&request(89, &[2, 2, b'g', 0, 0]), missing).unwrap();
         let start = [0, 0, 0, 7, 0, 0, 0, 0, 0, 2, 0, 69, 5];
-        assert_eq!(answer[..13], start);
-        assert_eq!(answer[13..], *b"no g\x02g\x01\0\0\0\0\0\0\0\0\xff\x01\x80\0\0\0\0\0");
-        let answer = refuse_streams(&request(88, &[2, b'g']), missing).unwrap();
-        assert_eq!(answer[..11], [0, 0, 0, 7, 0, 0, 0, 0, 0, 0, 35]);
-        assert_eq!(answer.len(), 11 + 1 + ErrorCode::UnsupportedVersion.message().len() + 1 + 16 + 4 + 6);
+        assert_eq!(response[..13], start);
+        assert_eq!(response[13..], *b"no g\x02g\x01\0\0\0\0\0\0\0\0\xff\x01\x80\0\0\0\0\0");
+        let response = refuse_streams(&request(88, &[2, b'g']), missing).unwrap();
+        assert_eq!(response[..11], [0, 0, 0, 7, 0, 0, 0, 0, 0, 0, 35]);
+        assert_eq!(response.len(), 11 + 1 + ErrorCode::UnsupportedVersion.message().len() + 1 + 16 + 4 + 6);
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! Frames there and back in all versions, and frames that nobody should send.
+//! Tests for frame round trips in all versions, and for malformed frames.
 
 use bytes::Bytes;
 use kafka_protocol::messages::*;
@@ -41,7 +41,7 @@ fn frames() -> (Vec<Bytes>, Vec<(ApiKey, i16, Bytes)>) {
 }
 
 #[test]
-fn empty_messages_of_every_api_and_version_come_back() {
+fn default_messages_round_trip_in_every_version() {
     for (api_key, request, response) in every_api() {
         let (first, last) = codec_versions(api_key);
         assert!(first <= last, "{api_key:?}");
@@ -63,7 +63,7 @@ fn empty_messages_of_every_api_and_version_come_back() {
 }
 
 #[test]
-fn samples_come_back_equal() {
+fn samples_round_trip() {
     for (body, first, last) in samples::requests() {
         for version in first..=last {
             let frame = encode_request(version, 1, Some("console-producer"), &body).unwrap();
@@ -88,7 +88,7 @@ fn known_bytes() {
     assert_eq!(&frame[..], [0, 18, 0, 0, 0, 0, 0, 3, 0, 2, b'a', b'b']);
     let frame = encode_request(3, 3, None, &request).unwrap();
     assert_eq!(&frame[..], [0, 18, 0, 3, 0, 0, 0, 3, 255, 255, 0, 1, 1, 0]);
-    // The header of an ApiVersions response never has tagged fields, that of other flexible responses has.
+    // Unlike other flexible responses, ApiVersions has no tagged fields in its header.
     let response = ResponseKind::ApiVersions(ApiVersionsResponse::default());
     assert_eq!(&encode_response(3, 3, &response).unwrap()[..6], [0, 0, 0, 3, 0, 0]);
     let response = ResponseKind::Heartbeat(HeartbeatResponse::default());
@@ -96,19 +96,19 @@ fn known_bytes() {
 }
 
 #[test]
-fn unsupported_versions_are_told_apart() {
+fn header_errors_are_distinguished() {
     let frame = Bytes::from_static(&[0, 18, 0, 99, 0, 0, 0, 3, 1, 2, 3]);
     let error = WireError::UnsupportedVersion { api_key: 18, version: 99, correlation_id: 3 };
     assert_eq!(decode_request(&frame), Err(error));
     let frame = Bytes::from_static(&[3, 231, 0, 0, 0, 0, 0, 3]);
     assert_eq!(decode_request(&frame), Err(WireError::UnknownApi { api_key: 999, version: 0, correlation_id: 3 }));
     assert_eq!(decode_request(&Bytes::from_static(&[0; 7])), Err(WireError::TruncatedHeader { size_bytes: 7 }));
-    let lacks = RequestKind::Fetch(FetchRequest::default());
-    assert!(matches!(encode_request(99, 0, None, &lacks), Err(WireError::Encode { version: 99, .. })));
+    let fetch = RequestKind::Fetch(FetchRequest::default());
+    assert!(matches!(encode_request(99, 0, None, &fetch), Err(WireError::Encode { version: 99, .. })));
 }
 
 #[test]
-fn the_answer_to_an_unknown_version_of_api_versions_is_read() {
+fn api_versions_response_falls_back_to_v0() {
     let known = api_versions_response::ApiVersion::default().with_api_key(18).with_max_version(4);
     let answer = ApiVersionsResponse::default().with_error_code(35).with_api_keys(vec![known]);
     let frame = encode_response(0, 1, &answer.clone().into()).unwrap();
@@ -116,7 +116,7 @@ fn the_answer_to_an_unknown_version_of_api_versions_is_read() {
 }
 
 #[test]
-fn every_truncation_is_refused_and_bytes_behind_a_request_are_passed_over() {
+fn truncated_frames_fail_and_trailing_request_bytes_are_ignored() {
     let (requests, responses) = frames();
     for frame in requests {
         for size in 0..frame.len() {
@@ -134,7 +134,7 @@ fn every_truncation_is_refused_and_bytes_behind_a_request_are_passed_over() {
 
 #[test]
 fn array_lengths_beyond_the_frame_are_refused() {
-    // Metadata v1 and v9: nothing but the length of the topics' array, as INT32 and as varint.
+    // Metadata v1 and v9 requests that contain only the topic array's length, as INT32 and as varint.
     for length in [i32::MAX, 1 << 20, 2000, 1] {
         let header = [0, 3, 0, 1, 0, 0, 0, 3, 255, 255];
         let frame = Bytes::from([&header[..], &length.to_be_bytes()].concat());
@@ -148,7 +148,7 @@ fn array_lengths_beyond_the_frame_are_refused() {
 }
 
 #[test]
-fn splitter_cuts_where_frames_end() {
+fn splitter_finds_frame_boundaries() {
     let mut stream = Vec::new();
     for frame in ["one", "", "three"] {
         stream.extend_from_slice(&length_prefixed(&Bytes::from_static(frame.as_bytes())));

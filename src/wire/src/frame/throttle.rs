@@ -1,12 +1,12 @@
-//! How long an answer says that its client is held back (KIP-219). Serves servers, which write it, and clients, which obey.
+//! Access to a response's throttle time (KIP-219). Servers set it, and clients wait for that long.
 //!
-//! Invariant: a version without room for it leaves it out; no answer can't be written because of it.
+//! Versions without the field omit it, so setting it never causes an encoding error.
 
 use kafka_protocol::messages::ResponseKind;
 
 macro_rules! define_throttle {
     ($($variant:ident)*) => {
-        /// The time in milliseconds in an answer; none where no version of it has one.
+        /// The response's `throttle_time_ms` field, or `None` if the API is not throttled.
         pub fn throttle_time_ms(response: &mut ResponseKind) -> Option<&mut i32> {
             match response {
                 $(ResponseKind::$variant(body) => Some(&mut body.throttle_time_ms),)*
@@ -48,7 +48,7 @@ mod tests {
     with_every_api!(define_default);
 
     #[test]
-    fn every_version_takes_it_or_leaves_it_out() {
+    fn throttle_time_is_encoded_or_omitted_in_every_version() {
         for &(api_key, min, max) in table(Role::Broker) {
             let mut seen = Vec::new();
             for version in min..=max {

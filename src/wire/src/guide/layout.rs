@@ -1,16 +1,16 @@
-//! How messages are laid out, read from `layouts.txt`. Serves the explaining of frames; invariant: the table names the fields in the
-//! order in which they travel.
+//! Parses the message layouts in `layouts.txt`, which lists fields in wire order.
 //!
-//! A message begins with `request NAME FLEXIBLE` or `response NAME FLEXIBLE`: the first version with compact lengths and tagged
-//! fields, or `-`. Then a line a field, indented as deep as it is nested: `NAME TYPE[?[SINCE]] [VERSIONS] [#TAG] [=DEFAULT]`. `?` says
-//! that it may be null (from a version on); `[]` is a list of structures, `{}` a structure, `[]int32` a list of numbers. What clients send
-//! where nobody says anything stands behind `=`, unless it is nothing.
+//! A message starts with `request NAME FLEXIBLE` or `response NAME FLEXIBLE`, where `FLEXIBLE` is the first flexible version or
+//! `-`. Each field follows on its own line, indented by nesting depth: `NAME TYPE[?[SINCE]] [VERSIONS] [#TAG] [=DEFAULT]`.
+//!
+//! `?` marks a nullable field, optionally from a given version. `[]` is an array of structs, `{}` a struct, and `[]int32` an
+//! array of integers. `=DEFAULT` gives the default value, and is omitted if that is zero or empty.
 
 use kafka_protocol::messages::ApiKey;
 
 const LAYOUTS: &str = include_str!("layouts.txt");
 
-/// Whose message it is.
+/// Whether a message is a request or a response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Side {
     Request,
@@ -33,7 +33,7 @@ pub(super) struct Field {
 }
 
 impl Field {
-    /// A field of every version.
+    /// Creates a field that is present in all versions.
     pub(super) fn plain(name: &'static str, ty: &'static str) -> Field {
         let (ty, null) = ty.split_once('?').map_or((ty, None), |(ty, since)| (ty, Some(since)));
         let (ty, is_list) = ty.strip_prefix("[]").map_or((ty, false), |item| (item, true));
@@ -57,7 +57,7 @@ impl Field {
         field
     }
 
-    /// Whether a version has it.
+    /// Whether the field is present in `version`.
     pub(super) fn is_in(&self, version: i16) -> bool {
         (self.since..=self.until).contains(&version)
     }
@@ -74,7 +74,7 @@ pub(super) fn find(side: Side, api_key: i16) -> Option<(i16, Vec<Field>)> {
     Some((flexible.parse().unwrap_or(i16::MAX), nested(&mut lines.as_slice(), 1)))
 }
 
-/// The fields that are indented so deep, with what they hold.
+/// Parses the fields at this indentation depth, including their nested fields.
 fn nested(lines: &mut &[&'static str], depth: usize) -> Vec<Field> {
     let mut fields: Vec<Field> = Vec::new();
     while let Some(line) = lines.first() {

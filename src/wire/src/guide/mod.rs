@@ -1,7 +1,7 @@
-//! Frames explained field by field, as Kafka's protocol guide lays them out: name, value, and which bytes say so.
+//! Breaks a frame down into the fields of Kafka's protocol guide, each with its name, value and byte range.
 //!
-//! Serves people who look at a frame; no server or client reads by it. Invariant: no bytes make it panic, what it gives is bounded,
-//! and what could be read before an error is given as well.
+//! This is for display only; servers and clients do not use it. It never panics, and its output is bounded. After an error, it
+//! still returns the fields decoded so far.
 
 mod layout;
 mod read;
@@ -18,24 +18,24 @@ use read::Reader;
 /// A field of a frame, or an item of a list.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Part {
-    /// Its name in the protocol guide; an item's number.
+    /// The field's name in the protocol guide, or the item's index.
     pub name: String,
-    /// What it says; empty if `parts` say it.
+    /// The formatted value. Empty if the content is in `parts`.
     pub value: String,
     /// Its first byte in the frame.
     pub start: u32,
-    /// The byte behind its last.
+    /// The exclusive end position in the frame.
     pub end: u32,
-    /// What it consists of.
+    /// The nested fields or items.
     pub parts: Vec<Part>,
 }
 
-/// A frame, explained.
+/// The field-by-field breakdown of a frame.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Explained {
     /// Header and body.
     pub parts: Vec<Part>,
-    /// Why there is not more, if the frame could not be read to its end.
+    /// The reason decoding stopped, if it did not reach the end of the frame.
     pub problem: Option<String>,
 }
 
@@ -58,7 +58,7 @@ pub fn explain_request(frame: &Bytes) -> Explained {
 pub fn explain_response(api_key: i16, version: i16, frame: &Bytes) -> Explained {
     let Some((flexible, fields)) = layout::find(Side::Response, api_key) else { return unknown(api_key) };
     let is_versions = api_key == ApiKey::ApiVersions as i16;
-    // A server that does not know the version asked for answers in version 0 (KIP-511).
+    // A server that does not support the requested version responds with version 0 (KIP-511).
     let unsupported = (ErrorCode::UnsupportedVersion as i16).to_be_bytes();
     let version = if is_versions && frame.get(4..6) == Some(&unsupported) { 0 } else { version };
     let mut header = vec![Field::plain("CorrelationId", "int32")];

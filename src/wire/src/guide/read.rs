@@ -1,19 +1,18 @@
-//! Walks through a frame by its layout. Serves the explaining of frames; invariant: every length is held against the bytes that are
-//! left before anything is made of it.
+//! Decodes a frame for display, following its layout. Every length is checked against the remaining bytes before it is used.
 
 use super::{Explained, Part, layout::Field, records};
 use crate::{ErrorCode, catalog::msg, java::uuid_text, schema::quoted};
 use bytes::Bytes;
 use uuid::Uuid;
 
-/// Fields that are explained, at most: what follows is said to be there.
+/// The maximum number of fields to decode. Beyond that, the output is reported as truncated.
 const MAX_PARTS: usize = 4_000;
-/// Letters of a text, bytes of a value and numbers of a list that are shown, at most.
+/// The maximum number of characters or array items shown for one value.
 const MAX_SHOWN: usize = 400;
 
 pub(super) type Read<T> = Result<T, String>;
 
-/// Where in a frame the reading is.
+/// A cursor over a frame.
 pub(super) struct Reader<'f> {
     frame: &'f Bytes,
     at: usize,
@@ -48,7 +47,7 @@ impl<'f> Reader<'f> {
         Ok(bytes)
     }
 
-    /// A signed number of so many bytes.
+    /// Reads a signed integer of `size` bytes.
     fn number(&mut self, size: usize) -> Read<i64> {
         let bytes = self.take(size)?;
         let start = if bytes.first().is_some_and(|byte| *byte >= 0x80) { -1 } else { 0 };
@@ -63,18 +62,18 @@ impl<'f> Reader<'f> {
         Ok(value)
     }
 
-    /// A length, `None` for null: a varint in flexible versions, otherwise a number of so many bytes.
+    /// Reads a length, or `None` for null. It is a varint in flexible versions, and otherwise an integer of `size` bytes.
     fn length(&mut self, size: usize, flexible: bool) -> Read<Option<usize>> {
         let length = if flexible { i64::from(self.varint()?) - 1 } else { self.number(size)? };
         match usize::try_from(length) {
-            // Whatever is counted has a byte at least.
+            // Each element takes at least one byte.
             Ok(length) if length <= self.frame.len() - self.at => Ok(Some(length)),
             Err(_) if length == -1 => Ok(None),
             _ => Err(msg!(xray_bad_length, length)),
         }
     }
 
-    /// A structure's fields, and behind them those with tags.
+    /// Reads a struct's regular fields, then its tagged fields.
     fn structure(&mut self, fields: &[Field], into: &mut Vec<Part>) -> Read<()> {
         self.fields(fields, into)?;
         if self.flexible { self.tagged(fields, into) } else { Ok(()) }
@@ -95,7 +94,7 @@ impl<'f> Reader<'f> {
                 Some(field) => self.field(field, into)?,
                 None => {
                     let start = self.at;
-                    let value = shown_bytes(self.take(size)?);
+                    let value = format_bytes(self.take(size)?);
                     self.push(Part { name: format!("tag {tag}"), value, ..Part::default() }, start, into)?;
                 }
             }
@@ -106,7 +105,7 @@ impl<'f> Reader<'f> {
         Ok(())
     }
 
-    /// Reads a field; what there was of it before an error stays.
+    /// Reads a field. On error, the partly decoded field is kept.
     fn field(&mut self, field: &Field, into: &mut Vec<Part>) -> Read<()> {
         let start = self.at;
         let mut part = Part { name: field.name.to_owned(), ..Part::default() };
@@ -184,11 +183,11 @@ impl<'f> Reader<'f> {
             "string" | "classic" => {
                 let flexible = self.flexible && field.ty == "string";
                 let length = self.length(2, flexible)?;
-                length.map_or(Ok("null".to_owned()), |length| self.take(length).map(shown_text))?
+                length.map_or(Ok("null".to_owned()), |length| self.take(length).map(format_text))?
             }
             "bytes" => {
                 let length = self.length(4, self.flexible)?;
-                length.map_or(Ok("null".to_owned()), |length| self.take(length).map(shown_bytes))?
+                length.map_or(Ok("null".to_owned()), |length| self.take(length).map(format_bytes))?
             }
             "records" => match self.length(4, self.flexible)? {
                 None => "null".to_owned(),
@@ -206,8 +205,8 @@ impl<'f> Reader<'f> {
     }
 }
 
-/// Text between quotation marks, cut if it is long.
-pub(super) fn shown_text(bytes: &[u8]) -> String {
+/// Formats a quoted string, truncated if it is long.
+pub(super) fn format_text(bytes: &[u8]) -> String {
     let text = String::from_utf8_lossy(bytes);
     match text.char_indices().nth(MAX_SHOWN) {
         Some((end, _)) => msg!(xray_long_text, text = quoted(&text[..end]), count = bytes.len()),
@@ -215,10 +214,10 @@ pub(super) fn shown_text(bytes: &[u8]) -> String {
     }
 }
 
-/// Bytes: as text if they are, otherwise how many.
-pub(super) fn shown_bytes(bytes: &[u8]) -> String {
+/// Formats bytes as text if they are printable, and otherwise as a byte count.
+pub(super) fn format_bytes(bytes: &[u8]) -> String {
     match std::str::from_utf8(bytes) {
-        Ok(text) if !text.chars().any(|letter| letter.is_control() && !letter.is_whitespace()) => shown_text(bytes),
+        Ok(text) if !text.chars().any(|letter| letter.is_control() && !letter.is_whitespace()) => format_text(bytes),
         _ => msg!(xray_bytes, count = bytes.len()),
     }
 }

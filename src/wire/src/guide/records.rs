@@ -1,9 +1,9 @@
-//! Record batches field by field. Serves the explaining of Produce and Fetch; invariant: records that are compressed point at the
-//! bytes they were compressed into.
+//! Breaks down the record batches in Produce and Fetch frames. The byte range of a compressed record is its batch's whole
+//! compressed payload.
 
 use super::{
     Part,
-    read::{shown_bytes, shown_text},
+    read::{format_bytes, format_text},
 };
 use crate::catalog::msg;
 use bytes::Bytes;
@@ -26,7 +26,7 @@ const HEADER: &[(&str, usize)] = &[
     ("recordsCount", 4),
 ];
 
-/// The batches, which begin at a byte of the frame; so many fields at most.
+/// Decodes the batches at frame position `start`, stopping after about `max` fields.
 pub(super) fn explain(bytes: Bytes, start: usize, max: usize) -> Vec<Part> {
     let (mut parts, mut at, mut left) = (Vec::new(), start, max);
     for (index, batch) in Batches::new(bytes.clone()).map_while(Result::ok).enumerate() {
@@ -42,7 +42,7 @@ pub(super) fn explain(bytes: Bytes, start: usize, max: usize) -> Vec<Part> {
     }
     let end = start + bytes.len();
     if at < end {
-        // A fetch may end within a batch.
+        // A Fetch response may end with a partial batch.
         let value = msg!(xray_more_bytes, count = end - at);
         parts.push(Part { name: "rest".to_owned(), value, start: at as u32, end: end as u32, parts: Vec::new() });
     }
@@ -68,10 +68,10 @@ fn fields(batch: &Batch, start: usize, max: usize) -> Vec<Part> {
     }
     let body = &batch.bytes[BATCH_OVERHEAD..];
     let records = batch.records(&Limits::default()).unwrap_or_default();
-    let mut places =
-        if batch.header.compression() == Compression::None { places(body) } else { Vec::new() }.into_iter();
+    let mut record_ranges =
+        if batch.header.compression() == Compression::None { record_ranges(body) } else { Vec::new() }.into_iter();
     for record in records.iter().take(max.saturating_sub(parts.len()) / 4) {
-        let (from, to) = places.next().unwrap_or((0, body.len()));
+        let (from, to) = record_ranges.next().unwrap_or((0, body.len()));
         parts.push(explain_record(record, (at + from) as u32, (at + to) as u32));
     }
     if parts.len() < HEADER.len() + records.len() {
@@ -82,7 +82,7 @@ fn fields(batch: &Batch, start: usize, max: usize) -> Vec<Part> {
     parts
 }
 
-/// Compression and the bits that are set, in words.
+/// Formats the batch's codec, timestamp type and flags.
 fn attributes(batch: &Batch) -> String {
     let header = &batch.header;
     let mut words = vec![format!("compression {}", header.compression().name())];
@@ -92,22 +92,22 @@ fn attributes(batch: &Batch) -> String {
     words.join(", ")
 }
 
-/// From where to where each record goes: it begins with its length.
-fn places(body: &[u8]) -> Vec<(usize, usize)> {
-    let (mut rest, mut places) = (body, Vec::new());
+/// The byte range of each record, including its length prefix.
+fn record_ranges(body: &[u8]) -> Vec<(usize, usize)> {
+    let (mut rest, mut record_ranges) = (body, Vec::new());
     while !rest.is_empty() {
         let start = body.len() - rest.len();
         let Ok(length) = varint::get_varint(&mut rest) else { break };
         let Some(after) = usize::try_from(length).ok().and_then(|length| rest.get(length..)) else { break };
         rest = after;
-        places.push((start, body.len() - rest.len()));
+        record_ranges.push((start, body.len() - rest.len()));
     }
-    places
+    record_ranges
 }
 
 fn explain_record(record: &Record, start: u32, end: u32) -> Part {
     let part = |name: &str, value: String| Part { name: name.to_owned(), value, start, end, parts: Vec::new() };
-    let text = |bytes: &Option<Bytes>| bytes.as_ref().map_or("null".to_owned(), |bytes| shown_bytes(bytes));
+    let text = |bytes: &Option<Bytes>| bytes.as_ref().map_or("null".to_owned(), |bytes| format_bytes(bytes));
     let mut parts = vec![
         part("timestamp", record.timestamp.to_string()),
         part("key", text(&record.key)),
@@ -117,7 +117,7 @@ fn explain_record(record: &Record, start: u32, end: u32) -> Part {
         record
             .headers
             .iter()
-            .map(|header| part(&msg!(xray_header, key = shown_text(&header.key)), text(&header.value))),
+            .map(|header| part(&msg!(xray_header, key = format_text(&header.key)), text(&header.value))),
     );
     Part { parts, ..part(&msg!(xray_record, offset = record.offset), String::new()) }
 }

@@ -1,4 +1,4 @@
-//! Each message that the table lays out is read to its last byte, in all versions.
+//! Tests that every message in the layout table is decoded completely, in all versions.
 
 use super::*;
 use crate::frame::{codec_versions, encode_request, encode_response, response_api_key, samples, with_every_api};
@@ -22,7 +22,7 @@ macro_rules! define_defaults {
 
 with_every_api!(define_defaults);
 
-/// As lines: name, value and bytes, indented.
+/// Formats each part as an indented line with its name, value and byte range.
 fn lines(parts: &[Part], depth: usize) -> Vec<String> {
     let line = |part: &Part| {
         let line = format!("{}{} {} {}..{}", " ".repeat(depth), part.name, part.value, part.start, part.end);
@@ -31,8 +31,8 @@ fn lines(parts: &[Part], depth: usize) -> Vec<String> {
     parts.iter().flat_map(line).collect()
 }
 
-/// Bytes that are left over would be a problem, too.
-fn is_whole(explained: &Explained, what: &str) {
+/// Asserts that decoding had no errors and left no trailing bytes.
+fn assert_complete(explained: &Explained, what: &str) {
     assert_eq!(explained.problem, None, "{what}: {:#?}", lines(&explained.parts, 0));
 }
 
@@ -61,20 +61,20 @@ fn messages_with_content_are_read_to_their_end() {
     for (body, first, last) in samples::requests() {
         for version in first..=last {
             let frame = encode_request(version, 7, Some("tests"), &body).unwrap();
-            is_whole(&explain_request(&frame), &format!("{body:?} {version}"));
+            assert_complete(&explain_request(&frame), &format!("{body:?} {version}"));
         }
     }
     for (body, first, last) in samples::responses() {
         for version in first..=last {
             let frame = encode_response(version, 7, &body).unwrap();
             let explained = explain_response(response_api_key(&body) as i16, version, &frame);
-            is_whole(&explained, &format!("{body:?} {version}"));
+            assert_complete(&explained, &format!("{body:?} {version}"));
         }
     }
 }
 
 #[test]
-fn errors_are_words_and_each_field_has_its_bytes() {
+fn shows_error_names_and_byte_ranges() {
     let topic = CreatableTopicResult::default()
         .with_name(topic_name("orders"))
         .with_error_code(ErrorCode::TopicAlreadyExists as i16)
@@ -117,7 +117,7 @@ fn records_are_shown() {
 }
 
 #[test]
-fn broken_frames_give_what_could_be_read() {
+fn malformed_frames_return_partial_results() {
     let frame = produce(Compression::None);
     for end in 0..frame.len() {
         let explained = explain_request(&frame.slice(..end));
@@ -133,7 +133,7 @@ fn broken_frames_give_what_could_be_read() {
 }
 
 #[test]
-fn a_list_that_is_long_is_cut() {
+fn long_lists_are_truncated() {
     let result = UpdatableFeatureResult::default().with_feature(str_bytes("f"));
     let body = ResponseKind::UpdateFeatures(UpdateFeaturesResponse::default().with_results(vec![result; 9_000]));
     let frame = encode_response(1, 3, &body).unwrap();

@@ -1,7 +1,7 @@
-//! ISO 8601 durations. Serves the `by_duration:…` of consumers and share groups; invariant: what `java.time.Duration.parse` takes, down
-//! to milliseconds.
+//! Parses ISO 8601 durations like `java.time.Duration.parse`, with millisecond precision. Used for the `by_duration:…` offset
+//! reset strategy of consumers and share groups.
 
-/// The milliseconds of `PnDTnHnMn.nS`; `None` for anything else.
+/// Parses `PnDTnHnMn.nS` into milliseconds. Returns `None` for invalid input.
 pub fn parse_duration_ms(text: &str) -> Option<i64> {
     let (negative, text) = match text.strip_prefix('-') {
         Some(rest) => (true, rest),
@@ -21,7 +21,7 @@ pub fn parse_duration_ms(text: &str) -> Option<i64> {
     Some(if negative { -total } else { total })
 }
 
-/// The sum of numbers with these units, which must stand in this order.
+/// Sums the components of `text`, which must appear in the order of `units`.
 fn units(mut text: &str, units: &[(char, i64)]) -> Option<i64> {
     let mut total: i64 = 0;
     for (unit, factor_ms) in units {

@@ -1,6 +1,6 @@
-//! `String.hashCode`, and the order in which a `HashMap` of strings is walked.
+//! Java's `String.hashCode` and `HashMap` iteration order.
 //!
-//! Invariant: the same result as Java for every text, also beyond the Basic Multilingual Plane.
+//! The results match Java for all strings, including characters outside the Basic Multilingual Plane.
 
 /// Java's `String.hashCode`: over UTF-16 units, wrapping.
 pub fn string_hash(text: &str) -> i32 {
@@ -24,24 +24,25 @@ pub fn topic_partition_hash(topic: &str, partition: i32) -> i32 {
     partition.wrapping_add(31).wrapping_mul(31).wrapping_add(string_hash(topic))
 }
 
-/// The order in which a `HashMap` built from these keys, in this order, is walked.
+/// The iteration order of a `HashMap` with these keys, inserted in this order.
 ///
-/// The table is the smallest power of two that holds the keys at a load of 0.75 (observed of `kafka-topics.sh
-/// --describe`); a key's bucket mixes the upper half of its hash into the lower; equal buckets keep their order.
+/// The capacity is the smallest power of two that holds the keys at a load factor of 0.75, as observed with `kafka-topics.sh
+/// --describe`. The bucket index mixes the upper half of the hash into the lower. Keys in the same bucket keep their insertion
+/// order.
 pub fn hash_map_order<'a>(keys: impl IntoIterator<Item = &'a str>) -> Vec<&'a str> {
     let mut keys: Vec<&str> = keys.into_iter().collect();
     order_by_hash(&mut keys, |key| string_hash(key), 1);
     keys
 }
 
-/// The order in which a `HashMap` is walked that was made without a size and got these keys: its table has 16 places at least.
+/// The iteration order of a `HashMap` created with the default initial capacity of 16.
 pub fn unsized_hash_map_order<'a>(keys: impl IntoIterator<Item = &'a str>) -> Vec<&'a str> {
     let mut keys: Vec<&str> = keys.into_iter().collect();
     order_by_hash(&mut keys, |key| string_hash(key), 16);
     keys
 }
 
-/// Puts keys of any kind in the order of a `HashMap` whose table has `min` places or, if these are too few, more.
+/// Sorts keys into the iteration order of a `HashMap` with at least `min` buckets.
 pub fn order_by_hash<T>(keys: &mut [T], hash: impl Fn(&T) -> i32, min: u64) {
     let count = keys.len() as u64;
     let capacity = count.next_power_of_two().max(min);
@@ -52,8 +53,8 @@ pub fn order_by_hash<T>(keys: &mut [T], hash: impl Fn(&T) -> i32, min: u64) {
     });
 }
 
-/// Puts keys in the order of one of Kafka's own hash tables (`TimelineHashMap`): places go by the upper bits of a multiplied hash, and of two
-/// in one place the later comes first.
+/// Sorts keys into the iteration order of Kafka's `TimelineHashMap`. The upper bits of a multiplicative hash select the slot.
+/// Within a slot, later keys come first.
 pub fn order_as_timeline<T>(keys: &mut [T], hash: impl Fn(&T) -> i32) {
     const MULTIPLIER: i64 = -7_046_029_254_386_353_131;
     let mut bits = 1;
@@ -78,7 +79,7 @@ mod tests {
     }
 
     #[test]
-    fn members_and_groups_as_coordinators_told_them() {
+    fn timeline_order_matches_recorded_responses() {
         for (mut keys, order) in [(vec!["m-a", "m-b"], ["m-b", "m-a"]), (vec!["h", "k"], ["k", "h"])] {
             order_as_timeline(&mut keys, |key| string_hash(key));
             assert_eq!(keys, order);

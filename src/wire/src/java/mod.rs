@@ -1,6 +1,6 @@
-//! Habits of Java's library that reach what Kafka's tools print or where Kafka puts things.
+//! Java library behaviour that affects Kafka's output or data placement.
 //!
-//! Serves the tools (order of topics, UUID text) and the coordinators (partition of a group). Pure functions.
+//! Tools use these pure functions for topic order and UUID formatting. Coordinators use them to map a group to its partition.
 
 mod double;
 mod duration;

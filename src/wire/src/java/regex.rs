@@ -1,8 +1,8 @@
-//! What RE2/J says of an expression that it does not understand. Serves brokers, which read subscriptions by its rules, and the tool that
-//! checks them beforehand; invariant: both say the same.
+//! RE2/J's error messages for invalid regular expressions. Brokers and the tool that validates subscription patterns share
+//! them, so both report the same error.
 
-/// What is found in our library's message, and RE2/J's words for it.
-const WORDS: &[(&str, &str)] = &[
+/// Pairs of a substring of the `regex` crate's error and the equivalent RE2/J message.
+const MESSAGES: &[(&str, &str)] = &[
     ("unclosed character class", "missing closing ]"),
     ("unclosed group", "missing closing )"),
     ("unopened group", "unexpected )"),
@@ -19,8 +19,8 @@ const WORDS: &[(&str, &str)] = &[
     ("escape", "invalid escape sequence"),
 ];
 
-/// RE2/J's words for a message of the `regex` library, which shows the expression first: what is wrong stands last.
+/// Translates a `regex` crate error to RE2/J's message. Only the last line is matched, because earlier lines quote the pattern.
 pub fn regex_complaint(message: &str) -> &'static str {
     let text = message.lines().last().unwrap_or_default();
-    WORDS.iter().find(|(ours, _)| text.contains(ours)).map_or("internal error", |(_, words)| words)
+    MESSAGES.iter().find(|(ours, _)| text.contains(ours)).map_or("internal error", |(_, words)| words)
 }

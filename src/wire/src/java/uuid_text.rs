@@ -13,7 +13,7 @@ use uuid::Uuid;
 /// Like Java's decoder, this ignores the unused bits of the last character.
 const BASE64: GeneralPurpose = GeneralPurpose::new(&URL_SAFE, NO_PAD.with_decode_allow_trailing_bits(true));
 
-/// A random UUID as Kafka draws it: one whose text could be taken for an option is drawn anew (`Uuid.randomUuid`).
+/// Generates a random UUID, retrying if its text starts with `-` and could be mistaken for an option (`Uuid.randomUuid`).
 pub fn random_uuid(mut draw: impl FnMut() -> [u8; 16]) -> Uuid {
     loop {
         let uuid = Uuid::from_bytes(draw());
@@ -23,7 +23,7 @@ pub fn random_uuid(mut draw: impl FnMut() -> [u8; 16]) -> Uuid {
     }
 }
 
-/// A text that is no UUID, in Kafka's words (the message of its IllegalArgumentException).
+/// An invalid UUID string. The messages match Kafka's `IllegalArgumentException`.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 pub enum UuidTextError {
     /// More than 24 characters.
@@ -32,7 +32,7 @@ pub enum UuidTextError {
         /// The first 24 characters.
         prefix: String,
     },
-    /// Base64, but not of sixteen bytes.
+    /// Valid base64 that does not decode to 16 bytes.
     #[error(
         "Input string `{input}` decoded as {size_bytes} bytes, which is not equal to the expected 16 bytes of a \
          base64-encoded UUID"
@@ -40,19 +40,19 @@ pub enum UuidTextError {
     WrongSize {
         /// The text.
         input: String,
-        /// The size of what it encodes.
+        /// The decoded size.
         size_bytes: u64,
     },
     /// A character outside the alphabet (Java: `Base64.Decoder`).
     #[error("Illegal base64 character {code:x}")]
     IllegalCharacter {
-        /// The character's number.
+        /// The character's code point.
         code: u32,
     },
-    /// The text ends after the first character of a group of four, or in padding that does not fit.
+    /// The last base64 group has only one character, or the padding is invalid.
     #[error("{reason}")]
     WrongEnding {
-        /// The words of Java's decoder.
+        /// The error message of Java's decoder.
         reason: &'static str,
     },
 }
@@ -62,10 +62,10 @@ pub fn uuid_text(uuid: Uuid) -> String {
     BASE64.encode(uuid.as_bytes())
 }
 
-/// The UUID that the text stands for. One or two `=` of padding are accepted, as Java's decoder does.
+/// Parses a UUID. Like Java's decoder, it accepts `=` padding.
 ///
 /// # Errors
-/// [`UuidTextError`], worded as Kafka words it.
+/// [`UuidTextError`], with Kafka's message.
 pub fn uuid_from_text(text: &str) -> Result<Uuid, UuidTextError> {
     if text.encode_utf16().count() > 24 {
         let prefix = text.chars().take(24).collect();
@@ -104,7 +104,7 @@ mod tests {
     }
 
     #[test]
-    fn errors_in_kafkas_words() {
+    fn error_messages_match_kafka() {
         let rows = [
             (
                 "nonsense",
@@ -132,7 +132,7 @@ mod tests {
         }
 
         #[test]
-        fn any_text_is_answered(text: String) {
+        fn arbitrary_text_never_panics(text: String) {
             let _ = uuid_from_text(&text);
         }
     }

@@ -1,4 +1,4 @@
-//! The records of consumer groups (KIP-848) in `__consumer_offsets`. Serves whoever prints them; invariant: a key's type tells the value's
+//! Schemas for printing consumer group records (KIP-848) in `__consumer_offsets`. The key's record type determines the value's
 //! schema.
 
 use super::{Field, Schema, Type, field};
@@ -56,8 +56,8 @@ const CURRENT: Schema = value(&[
 
 const PATTERN: Schema = value(&[field("topics", List(&Text)), field("version", Int64), field("timestamp", Int64)]);
 
-/// The schemas of key and value for a type of key; `None` if it is no consumer group's.
-pub(super) fn of_group(key_type: i16) -> Option<(&'static Schema, &'static Schema)> {
+/// The key and value schemas for a record type, or `None` if it is not a consumer group record.
+pub(super) fn group_record_schemas(key_type: i16) -> Option<(&'static Schema, &'static Schema)> {
     Some(match key_type {
         3 => (&GROUP_KEY, &GROUP),
         5 => (&MEMBER_KEY, &MEMBER),

@@ -1,5 +1,8 @@
-//! The records of `__consumer_offsets`, `__transaction_state` and `__share_group_state` (Kafka: `CoordinatorRecordSerde` and its schemas). Serves
-//! `kafka-dump-log --offsets-decoder` and the console consumer's formatters; invariant: what has no schema here is named by its number.
+//! Decodes the records of `__consumer_offsets`, `__transaction_state` and `__share_group_state` (Kafka:
+//! `CoordinatorRecordSerde` and its schemas).
+//!
+//! Used by `kafka-dump-log --offsets-decoder` and the console consumer's formatters. Unknown record types are reported by
+//! number.
 
 use super::{Cursor, Field, Schema, SchemaError, Type, consumers, field, shares, to_json};
 use Type::{Bytes, Embedded, Int8, Int16, Int32, Int64, List, String as Text, Struct, Uuid};
@@ -7,9 +10,9 @@ use Type::{Bytes, Embedded, Int8, Int16, Int32, Int64, List, String as Text, Str
 /// Which coordinator wrote a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CoordinatorLog {
-    /// `__consumer_offsets`; what members of consumers' groups want and have is read too.
+    /// `__consumer_offsets`, with members' subscriptions and assignments decoded.
     Groups,
-    /// The same with the members' bytes as they are.
+    /// `__consumer_offsets`, with subscriptions and assignments left as bytes.
     OpaqueGroups,
     /// `__transaction_state`.
     Transactions,
@@ -40,7 +43,7 @@ const OFFSET_COMMIT_VALUE: Schema = Schema {
 
 const GROUP_METADATA_KEY: Schema = Schema { newest: 2, flexible: NEVER, fields: &[field("group", Text)] };
 
-/// What a member says it wants (`ConsumerProtocolSubscription`).
+/// A member's subscription (`ConsumerProtocolSubscription`).
 const SUBSCRIPTION: Schema = Schema {
     newest: 3,
     flexible: NEVER,
@@ -53,7 +56,7 @@ const SUBSCRIPTION: Schema = Schema {
     ],
 };
 
-/// What the leader gave a member (`ConsumerProtocolAssignment`).
+/// A member's assignment from the group leader (`ConsumerProtocolAssignment`).
 const ASSIGNMENT: Schema = Schema {
     newest: 3,
     flexible: NEVER,
@@ -64,7 +67,7 @@ const TOPIC_PARTITIONS: &[Field] = &[field("topic", Text), field("partitions", L
 
 const GROUP_METADATA_VALUE: Schema =
     group_metadata(&group_fields(List(&Struct(&member(Embedded(&SUBSCRIPTION), Embedded(&ASSIGNMENT))))));
-/// Of groups that do not speak the consumers' protocol: the opaque bytes stay opaque.
+/// Metadata of groups that do not use the consumer protocol. Subscriptions and assignments are left as bytes.
 const OTHER_METADATA_VALUE: Schema = group_metadata(&group_fields(List(&Struct(&member(Bytes, Bytes)))));
 
 const fn group_metadata(fields: &'static [Field]) -> Schema {
@@ -116,55 +119,57 @@ const TRANSACTION_VALUE: Schema = Schema {
     ],
 };
 
-/// The type of a key and its JSON; `None` for a type that has no schema here.
+/// Decodes a key into its record type and JSON. The JSON is `None` for an unknown type.
 ///
 /// # Errors
-/// Whatever [`SchemaError`] names.
+/// [`SchemaError`] if the key is malformed.
 pub fn coordinator_key(log: CoordinatorLog, bytes: &[u8]) -> Result<(i16, Option<String>), SchemaError> {
     let mut cursor = Cursor { rest: bytes };
     let version = cursor.int16()?;
     let schema = match (log, version) {
         (CoordinatorLog::Groups | CoordinatorLog::OpaqueGroups, 0 | 1) => Some(&OFFSET_COMMIT_KEY),
         (CoordinatorLog::Groups | CoordinatorLog::OpaqueGroups, 2) => Some(&GROUP_METADATA_KEY),
-        (CoordinatorLog::Groups | CoordinatorLog::OpaqueGroups, _) => of_group(version).map(|(key, _)| key),
+        (CoordinatorLog::Groups | CoordinatorLog::OpaqueGroups, _) => group_record_schemas(version).map(|(key, _)| key),
         (CoordinatorLog::Transactions, 0) => Some(&TRANSACTION_KEY),
         (CoordinatorLog::Transactions, _) => None,
-        (CoordinatorLog::Shares, _) => shares::of_state(version).map(|(key, _)| key),
+        (CoordinatorLog::Shares, _) => shares::state_record_schemas(version).map(|(key, _)| key),
     };
     let Some(schema) = schema else { return Ok((version, None)) };
-    // What a key begins with is its type: the keys of later groups have one version each.
+    // A key starts with its record type. The newer record types have only one key version each.
     let key_version = if version <= schema.newest { version } else { schema.newest };
     to_json(schema, key_version, &mut cursor).map(|json| (version, Some(json)))
 }
 
-/// The version of a value and its JSON, for a key of this type.
+/// Decodes a value of record type `key_type` into its version and JSON.
 ///
 /// # Errors
-/// Whatever [`SchemaError`] names.
+/// [`SchemaError`] if the value is malformed, or its type or version is unknown.
 pub fn coordinator_value(log: CoordinatorLog, key_type: i16, bytes: &[u8]) -> Result<(i16, String), SchemaError> {
     let mut cursor = Cursor { rest: bytes };
     let version = cursor.int16()?;
     let schema = match (log, key_type) {
         (CoordinatorLog::Groups | CoordinatorLog::OpaqueGroups, 0 | 1) => &OFFSET_COMMIT_VALUE,
-        (CoordinatorLog::Groups | CoordinatorLog::OpaqueGroups, _) => match of_group(key_type) {
+        (CoordinatorLog::Groups | CoordinatorLog::OpaqueGroups, _) => match group_record_schemas(key_type) {
             Some((_, value)) => value,
             None if log == CoordinatorLog::OpaqueGroups => &OTHER_METADATA_VALUE,
             None => group_schema(version, cursor),
         },
         (CoordinatorLog::Transactions, _) => &TRANSACTION_VALUE,
         (CoordinatorLog::Shares, _) => {
-            shares::of_state(key_type).ok_or(SchemaError::UnknownType(u32::from(key_type.unsigned_abs())))?.1
+            shares::state_record_schemas(key_type)
+                .ok_or(SchemaError::UnknownType(u32::from(key_type.unsigned_abs())))?
+                .1
         }
     };
     to_json(schema, version, &mut cursor).map(|json| (version, json))
 }
 
-/// Key and value of a record of a group whose coordinator assigns.
-fn of_group(key_type: i16) -> Option<(&'static Schema, &'static Schema)> {
-    shares::of_group(key_type).or_else(|| consumers::of_group(key_type))
+/// The key and value schemas of a share group or KIP-848 consumer group record.
+fn group_record_schemas(key_type: i16) -> Option<(&'static Schema, &'static Schema)> {
+    shares::group_record_schemas(key_type).or_else(|| consumers::group_record_schemas(key_type))
 }
 
-/// The members' bytes are readable only in groups of the protocol type `consumer`.
+/// Selects the group metadata schema. Subscriptions and assignments can be decoded only for protocol type `consumer`.
 fn group_schema(version: i16, mut cursor: Cursor<'_>) -> &'static Schema {
     let first = match version >= GROUP_METADATA_VALUE.flexible {
         true => cursor.varint().and_then(|length| cursor.take(length.saturating_sub(1) as usize)),

@@ -1,7 +1,7 @@
-//! JSON as Jackson writes it: compact, with its way to escape and to show numbers. Serves schemas and tools.
+//! JSON formatting of strings and bytes that matches Jackson's output.
 
 use base64::{Engine, engine::general_purpose::STANDARD};
-/// A text between quotation marks.
+/// Formats text as a quoted, escaped JSON string.
 pub fn quoted(text: &str) -> String {
     let mut out = String::with_capacity(text.len() + 2);
     out.push('"');
@@ -22,7 +22,7 @@ pub fn quoted(text: &str) -> String {
     out
 }
 
-/// Bytes in base64 with padding, between quotation marks.
+/// Formats bytes as a quoted base64 string with padding.
 pub(super) fn base64(bytes: &[u8]) -> String {
     format!("\"{}\"", STANDARD.encode(bytes))
 }

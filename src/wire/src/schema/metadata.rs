@@ -1,5 +1,5 @@
-//! The records of `__cluster_metadata` (Kafka: `metadata/.../common/metadata/*.json`) and of snapshots' ends. Serves
-//! `kafka-dump-log --cluster-metadata-decoder`; invariant: a record is written out in the version it was stored in.
+//! Schemas of `__cluster_metadata` records (Kafka: `metadata/.../common/metadata/*.json`) and snapshot headers and footers.
+//! `kafka-dump-log --cluster-metadata-decoder` uses them to print each record in its stored version.
 
 use super::{Cursor, Field, Schema, SchemaError, Type, field, json::quoted, to_json};
 use Type::{Bool, Bytes, Float64, Int8, Int16, Int32, Int64, List, String as Text, Struct, Uint16, Uuid};
@@ -153,7 +153,7 @@ pub const LEADER_CHANGE: Schema = Schema {
 /// A metadata record as the JSON object `{"type":…,"version":…,"data":…}`.
 ///
 /// # Errors
-/// Whatever [`SchemaError`] names.
+/// [`SchemaError`] if the record is malformed, or its type or version is unknown.
 pub fn metadata_record(bytes: &[u8]) -> Result<String, SchemaError> {
     let mut cursor = Cursor { rest: bytes };
     let frame = cursor.varint()?;

@@ -1,7 +1,7 @@
-//! Schemas of stored records as data, and their bytes as the JSON that Kafka's converters write.
+//! Schemas of internal topic records, and a decoder that produces the same JSON as Kafka's converters.
 //!
-//! Serves tools that print `__cluster_metadata`, `__consumer_offsets` and its kin; no server reads by it. Invariant: no
-//! bytes make it panic, and nothing is allocated for a length that the bytes do not hold.
+//! Tools use the schemas to print `__cluster_metadata`, `__consumer_offsets` and other internal topics; servers do not.
+//! Decoding never panics, and lengths are checked against the input before allocating.
 
 mod consumers;
 mod coordinator;
@@ -20,7 +20,7 @@ use thiserror::Error;
 /// The type of a field (Kafka: `FieldType`).
 #[derive(Clone, Copy, Debug)]
 pub enum Type {
-    /// One byte, 0 or not.
+    /// One byte. Any non-zero value is true.
     Bool,
     /// A signed byte.
     Int8,
@@ -40,18 +40,18 @@ pub enum Type {
     String,
     /// Bytes, shown as base64.
     Bytes,
-    /// Bytes that hold a version and a message of this schema (the opaque parts of consumers' groups).
+    /// Bytes that contain a version and a message of this schema, such as a consumer's subscription or assignment.
     Embedded(&'static Schema),
-    /// Fields.
+    /// A struct with these fields.
     Struct(&'static [Field]),
-    /// Many of one type.
+    /// An array of this type.
     List(&'static Type),
 }
 
 /// A field of a schema.
 #[derive(Clone, Copy, Debug)]
 pub struct Field {
-    /// Its name, in JSON's spelling.
+    /// The field's name in JSON.
     pub name: &'static str,
     /// Its type.
     pub ty: Type,
@@ -61,7 +61,7 @@ pub struct Field {
     pub until: i16,
     /// Whether it may be null.
     pub nullable: bool,
-    /// Its tag, if it is a tagged field; left out of the JSON where the bytes leave it out.
+    /// The tag, if this is a tagged field. Absent tagged fields are omitted from the JSON.
     pub tag: Option<u32>,
 }
 
@@ -76,16 +76,16 @@ pub struct Schema {
     pub fields: &'static [Field],
 }
 
-/// Why bytes are not what a schema says.
+/// An error from decoding bytes with a schema.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum SchemaError {
     /// Fewer bytes than declared.
     #[error("the bytes end too early")]
     Truncated,
-    /// A length that can't be.
+    /// An invalid length.
     #[error("a length is out of range")]
     BadLength,
-    /// Null where the schema has none.
+    /// Null in a non-nullable field.
     #[error("non-nullable field {0} was serialized as null")]
     Null(&'static str),
     /// Text that is not UTF-8.
@@ -97,7 +97,7 @@ pub enum SchemaError {
     /// A version that has no schema here.
     #[error("Can't read version {0}")]
     UnknownVersion(i16),
-    /// Bytes behind the last field.
+    /// Trailing bytes after the last field.
     #[error("Found {0} byte(s) of garbage after the message.")]
     Garbage(u64),
 }

@@ -1,5 +1,5 @@
-//! Bytes of a message, by its schema, as JSON. Serves the decoders of dump tools; invariant: reads what Kafka's generated classes
-//! read, and leaves out what their JSON converters leave out.
+//! Decodes a message to JSON for the dump tools. It accepts the same input as Kafka's generated classes, and omits the same
+//! fields as their JSON converters.
 
 use super::{Field, Schema, SchemaError, Type, json};
 use crate::{config::ConfigValue, java::uuid_text};
@@ -7,13 +7,13 @@ use uuid::Uuid;
 
 type Read<T> = Result<T, SchemaError>;
 
-/// Types within types, at most: no schema here is deeper.
+/// The maximum struct nesting depth. No schema exceeds it.
 const MAX_DEPTH: u8 = 8;
 
-/// What is left to read.
+/// A read cursor over a byte slice.
 #[derive(Clone, Copy, Debug)]
 pub struct Cursor<'a> {
-    /// The bytes.
+    /// The unread bytes.
     pub rest: &'a [u8],
 }
 
@@ -58,7 +58,7 @@ impl<'a> Cursor<'a> {
         Err(SchemaError::BadLength)
     }
 
-    /// A length: `None` stands for null. Classic texts count in 16 bits, all else in 32.
+    /// Reads a length, or `None` for null. In non-flexible versions, string lengths are 16 bits and all others are 32.
     pub(crate) fn length(&mut self, flexible: bool, short: bool) -> Read<Option<usize>> {
         let length = match (flexible, short) {
             (true, _) => i64::from(self.varint()?) - 1,
@@ -73,10 +73,10 @@ impl<'a> Cursor<'a> {
     }
 }
 
-/// The JSON of a message; what stands behind it stays in the cursor.
+/// Decodes one message to JSON. Trailing bytes remain in the cursor.
 ///
 /// # Errors
-/// Whatever [`SchemaError`] names.
+/// [`SchemaError`] if the message is malformed or the version is unknown.
 pub fn to_json(schema: &Schema, version: i16, cursor: &mut Cursor<'_>) -> Read<String> {
     if !(0..=schema.newest).contains(&version) {
         return Err(SchemaError::UnknownVersion(version));
@@ -93,15 +93,17 @@ struct Reader {
 
 impl Reader {
     fn fields(self, fields: &[Field], cursor: &mut Cursor<'_>, depth: u8) -> Read<String> {
-        let here = |field: &&Field| (field.since..=field.until).contains(&self.version);
+        let in_version = |field: &&Field| (field.since..=field.until).contains(&self.version);
         let mut values: Vec<Option<String>> = vec![None; fields.len()];
-        for (value, field) in values.iter_mut().zip(fields).filter(|(_, field)| here(field) && field.tag.is_none()) {
+        for (value, field) in
+            values.iter_mut().zip(fields).filter(|(_, field)| in_version(field) && field.tag.is_none())
+        {
             *value = Some(self.value(field, field.ty, cursor, depth)?);
         }
         for _ in 0..if self.flexible { cursor.varint()? } else { 0 } {
             let (tag, length) = (cursor.varint()?, cursor.varint()?);
             let mut bytes = Cursor { rest: cursor.take(length as usize)? };
-            if let Some(at) = fields.iter().position(|field| field.tag == Some(tag) && here(&field)) {
+            if let Some(at) = fields.iter().position(|field| field.tag == Some(tag) && in_version(&field)) {
                 values[at] = Some(self.value(&fields[at], fields[at].ty, &mut bytes, depth)?);
             }
         }
@@ -141,14 +143,14 @@ impl Reader {
                 embedded(schema, bytes).unwrap_or_else(|_| json::base64(bytes))
             }
             Type::Struct(_) if depth >= MAX_DEPTH => return Err(SchemaError::BadLength),
-            // A field that is itself a structure says first whether it is there; items of a list are.
+            // A nullable struct field starts with a presence marker. Array items have none.
             Type::Struct(_) if field.nullable && matches!(field.ty, Type::Struct(_)) && cursor.varint()? == 0 => {
                 return null();
             }
             Type::Struct(fields) => self.fields(fields, cursor, depth + 1)?,
             Type::List(item) => {
                 let Some(length) = length(cursor, false)? else { return null() };
-                // Every item has a byte at least.
+                // Each item takes at least one byte.
                 if length > cursor.rest.len() {
                     return Err(SchemaError::Truncated);
                 }

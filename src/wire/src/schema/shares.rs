@@ -1,5 +1,5 @@
-//! The records of share groups: those of the groups in `__consumer_offsets`, and those of share partitions in `__share_group_state`
-//! (`ShareGroup…`, `ShareSnapshot…`, `ShareUpdate…`). Serves the schemas of coordinators' logs.
+//! Schemas of share group records in `__consumer_offsets` and share partition records in `__share_group_state` (`ShareGroup…`,
+//! `ShareSnapshot…`, `ShareUpdate…`).
 
 use super::{Field, Schema, Type, field};
 use Type::{Int8, Int16, Int32, Int64, List, String as Text, Struct, Uuid};
@@ -39,8 +39,8 @@ const STATES: Schema = value(&[
     field("deletingTopics", List(&Struct(&[field("topicId", Uuid), field("topicName", Text)]))),
 ]);
 
-/// Key and value of a share group's records, by the type of the key.
-pub(super) fn of_group(key_type: i16) -> Option<(&'static Schema, &'static Schema)> {
+/// The key and value schemas for a share group record type.
+pub(super) fn group_record_schemas(key_type: i16) -> Option<(&'static Schema, &'static Schema)> {
     Some(match key_type {
         10 => (&MEMBER_KEY, &MEMBER),
         11 => (&GROUP_KEY, &GROUP),
@@ -83,8 +83,8 @@ const UPDATE: Schema = value(&[
     field("stateBatches", STATE_BATCHES),
 ]);
 
-/// Key and value of a share partition's records, by the type of the key.
-pub(super) fn of_state(key_type: i16) -> Option<(&'static Schema, &'static Schema)> {
+/// The key and value schemas for a share partition record type.
+pub(super) fn state_record_schemas(key_type: i16) -> Option<(&'static Schema, &'static Schema)> {
     match key_type {
         0 => Some((&PARTITION_KEY, &SNAPSHOT)),
         1 => Some((&PARTITION_KEY, &UPDATE)),

@@ -1,4 +1,4 @@
-//! Stored records as JSON, against what Kafka's tools print of the same bytes.
+//! Tests that stored records decode to the same JSON that Kafka's tools print.
 
 use super::*;
 
@@ -83,7 +83,7 @@ fn records_of_share_groups() {
 
 proptest::proptest! {
     #[test]
-    fn any_bytes_are_answered(bytes: Vec<u8>, key_type in 0i16..17) {
+    fn arbitrary_bytes_never_panic(bytes: Vec<u8>, key_type in 0i16..17) {
         let _ = metadata_record(&bytes);
         let _ = coordinator_key(CoordinatorLog::Groups, &bytes);
         let _ = coordinator_value(CoordinatorLog::Groups, key_type, &bytes);

@@ -1,4 +1,4 @@
-//! A broker's settings of groups, transactions and share groups. Serves the registry.
+//! Broker configs for the group, transaction and share coordinators.
 
 use super::key;
 use crate::config::{ConfigKey, ConfigType, Importance, UpdateMode, Validator};

@@ -1,4 +1,4 @@
-//! A broker's settings of its logs, most of them defaults of topics. Serves the registry.
+//! Broker configs for logs. Most are the defaults for topic configs.
 
 use super::key;
 use crate::config::{ConfigKey, ConfigType, Importance, UpdateMode, Validator};

@@ -1,7 +1,6 @@
 //! The settings of brokers and controllers: the complete table of Kafka 4.3 (Kafka: `AbstractKafkaConfig`, `DynamicBrokerConfig`).
 //!
-//! Serves brokers, which live by these values and describe them, and whoever changes them while brokers run. Invariant: a name
-//! stands in one of the tables only.
+//! Used to read, describe and dynamically update broker configs. Each name appears in exactly one table.
 
 mod coordinator;
 mod log;
@@ -35,8 +34,8 @@ const fn key(
     ConfigKey { importance, update, ..ConfigKey::new(name, ty, default, validator, doc) }
 }
 
-/// A setting that clients have too.
-const fn as_client(name: &'static str, importance: Importance, update: UpdateMode) -> ConfigKey {
+/// Reuses the definition of a client security config.
+const fn from_client(name: &'static str, importance: Importance, update: UpdateMode) -> ConfigKey {
     let mut at = 0;
     while at < SECURITY.len() {
         if is_same(SECURITY[at].name, name) {
@@ -56,7 +55,7 @@ const fn is_same(left: &str, right: &str) -> bool {
     at == left.len() && at == right.len()
 }
 
-/// The names under which a setting may have been given, strongest first (Kafka: `DynamicBrokerConfig.brokerConfigSynonyms`).
+/// The synonyms of a broker config, in order of precedence (Kafka: `DynamicBrokerConfig.brokerConfigSynonyms`).
 pub fn broker_synonyms(name: &str) -> &[&'static str] {
     match name {
         "log.roll.ms" | "log.roll.hours" => &["log.roll.ms", "log.roll.hours"],

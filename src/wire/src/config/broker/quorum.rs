@@ -1,4 +1,4 @@
-//! Settings of nodes, of the metadata log and of its quorum. Serves the registry.
+//! Configs for node identity, the metadata log and the KRaft quorum.
 
 use super::key;
 use crate::config::{ConfigKey, ConfigType, Importance, UpdateMode, Validator};

@@ -1,4 +1,4 @@
-//! A broker's settings of remote storage. Serves the registry; the lab has none, so they have no effect.
+//! Broker configs for tiered storage. The lab does not implement tiered storage, so they have no effect.
 
 use super::key;
 use crate::config::{ConfigKey, ConfigType, Importance, UpdateMode, Validator};

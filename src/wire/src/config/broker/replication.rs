@@ -1,4 +1,4 @@
-//! A broker's settings of replication. Serves the registry.
+//! Broker configs for replication.
 
 use super::key;
 use crate::config::{ConfigKey, ConfigType, Importance, UpdateMode, Validator};

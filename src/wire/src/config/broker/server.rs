@@ -1,4 +1,4 @@
-//! A broker's settings of its network, requests, quotas and metrics. Serves the registry.
+//! Broker configs for networking, request handling, quotas and metrics.
 
 use super::key;
 use crate::config::{ConfigKey, ConfigType, Importance, UpdateMode, Validator};

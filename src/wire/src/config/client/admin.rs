@@ -1,4 +1,4 @@
-//! The admin client's own settings (Kafka: `AdminClientConfig`). Serves the registry.
+//! Configs specific to the admin client (Kafka: `AdminClientConfig`).
 
 use super::key;
 use crate::config::{ConfigKey, ConfigType, Importance, Validator};

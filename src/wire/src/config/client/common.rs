@@ -1,4 +1,4 @@
-//! The settings that producer, consumer and admin client share. Serves the registry.
+//! Configs shared by the producer, consumer and admin client.
 
 use super::key;
 use crate::config::{ConfigKey, ConfigType, Importance, Validator};

@@ -1,4 +1,4 @@
-//! The consumer's own settings (Kafka: `ConsumerConfig`). Serves the registry.
+//! Configs specific to the consumer (Kafka: `ConsumerConfig`).
 
 use super::key;
 use crate::config::{ConfigKey, ConfigType, Importance, Validator};

@@ -1,6 +1,7 @@
 //! The settings of clients: the complete tables of Kafka 4.3 (Kafka: `ProducerConfig`, `ConsumerConfig`, `AdminClientConfig`).
 //!
-//! Serves the clients, which check what they are given. Invariant: what all three have in the same form stands in the common tables.
+//! Clients validate their configuration against these tables. Configs that are identical for all three clients are in the
+//! shared tables.
 
 mod admin;
 mod common;

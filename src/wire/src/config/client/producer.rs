@@ -1,4 +1,4 @@
-//! The producer's own settings (Kafka: `ProducerConfig`). Serves the registry.
+//! Configs specific to the producer (Kafka: `ProducerConfig`).
 
 use super::key;
 use crate::config::{ConfigKey, ConfigType, Importance, Validator};

@@ -1,4 +1,4 @@
-//! The clients' settings of TLS and SASL. Serves the registry; the lab's listeners are plain, so only their values are checked.
+//! Client configs for TLS and SASL. The lab's listeners are plaintext, so the values are validated but not used.
 
 use super::key;
 use crate::config::{ConfigKey, ConfigType, Importance, Validator};

@@ -1,5 +1,4 @@
-//! Fields that the codec's structs do not have. Serves whoever reads or sets one of them; invariant: a field that is not there
-//! has its default.
+//! Accessors for fields that the codec's structs lack. An absent field has its default value.
 
 use bytes::Bytes;
 use std::collections::BTreeMap;
@@ -8,16 +7,17 @@ use uuid::Uuid;
 /// The tagged fields of a struct of the codec (`unknown_tagged_fields`).
 pub type TaggedFields = BTreeMap<i32, Bytes>;
 
-/// A field of a newer version: a whole number of one, four or eight bytes, or an id of sixteen.
+/// A field added in a newer version: an integer of 1, 4 or 8 bytes, or a UUID.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Added {
-    /// Its place among the tagged fields, in memory alone. Below what the guard of the decoder takes for an array's length.
+    /// The tag that stores the field in memory. It must be small enough that the decoder's guard does not reject it as an array
+    /// length.
     pub(super) tag: u32,
-    /// What it is where nobody set it, as bytes.
+    /// The encoded default value.
     pub(super) default: &'static [u8],
 }
 
-/// `ShareFetchRequest.ShareAcquireMode`: 0 for whole batches, 1 for no record more than asked for (KIP-1206).
+/// `ShareFetchRequest.ShareAcquireMode`: 0 acquires whole batches, and 1 enforces the record limit (KIP-1206).
 pub const SHARE_ACQUIRE_MODE: Added = Added { tag: 900, default: &[0] };
 /// `IsRenewAck` of ShareFetch and ShareAcknowledge requests (KIP-1222).
 pub const IS_RENEW_ACK: Added = Added { tag: 901, default: &[0] };
@@ -29,7 +29,7 @@ pub const DELIVERY_COMPLETE_COUNT: Added = Added { tag: 903, default: &[0xff; 4]
 pub const LAG: Added = Added { tag: 904, default: &[0xff; 8] };
 /// `WritableTxnMarker.TransactionVersion` (KIP-1228).
 pub const TRANSACTION_VERSION: Added = Added { tag: 905, default: &[0] };
-/// The topic's id in OffsetCommit and OffsetFetch requests, in the place of its name (KIP-848).
+/// The topic ID that replaces the topic name in OffsetCommit and OffsetFetch requests (KIP-848).
 pub const TOPIC_ID: Added = Added { tag: 906, default: &[0; 16] };
 /// `DescribeLogDirsResult.IsCordoned` (KIP-1066).
 pub const IS_CORDONED: Added = Added { tag: 907, default: &[0] };
@@ -37,17 +37,17 @@ pub const IS_CORDONED: Added = Added { tag: 907, default: &[0] };
 pub const ACK_WHEN_COMMITTED: Added = Added { tag: 908, default: &[1] };
 
 impl Added {
-    /// An id in a struct.
+    /// Reads the field as a UUID.
     pub fn uuid(&self, fields: &TaggedFields) -> Uuid {
         fields.get(&(self.tag as i32)).and_then(|bytes| Uuid::from_slice(bytes).ok()).unwrap_or_default()
     }
 
-    /// Sets an id in a struct.
+    /// Sets the field to a UUID.
     pub fn set_uuid(&self, fields: &mut TaggedFields, id: Uuid) {
         fields.insert(self.tag as i32, Bytes::copy_from_slice(id.as_bytes()));
     }
 
-    /// Its value in a struct.
+    /// Reads the field as an integer.
     pub fn get(&self, fields: &TaggedFields) -> i64 {
         let bytes = fields.get(&(self.tag as i32)).map_or(self.default, |bytes| bytes);
         let bytes = if bytes.len() == self.default.len() { bytes } else { self.default };
@@ -55,7 +55,7 @@ impl Added {
         bytes.iter().fold(start, |number, byte| (number << 8) | i64::from(*byte))
     }
 
-    /// Sets it in a struct; what does not fit its size is cut off as in Java.
+    /// Sets the field to an integer, truncated to the field's size like a Java cast.
     pub fn set(&self, fields: &mut TaggedFields, value: i64) {
         let all = value.to_be_bytes();
         let bytes = &all[all.len() - self.default.len()..];

@@ -1,5 +1,5 @@
-//! Which APIs have newer versions, and how their messages are laid out. Serves the rewriting; invariant: every field stands
-//! here in the order of Kafka's own message definitions.
+//! The layouts of API versions that are newer than the codec supports. Fields are listed in the order of Kafka's message
+//! definitions.
 
 use super::{
     ACK_WHEN_COMMITTED, ACQUISITION_LOCK_TIMEOUT_MS, DELIVERY_COMPLETE_COUNT, IS_CORDONED, IS_RENEW_ACK, LAG, Layout,
@@ -10,7 +10,7 @@ use Part::{Added, Fixed, InsteadOfText, Items, Structs, Structure, Text};
 use kafka_protocol::messages::ApiKey;
 
 pub(super) const LATER: &[NewerVersions] = &[
-    // It can ask for the earliest offset that waits to be tiered.
+    // Version 11 adds a lookup for the earliest offset that is pending upload to tiered storage.
     NewerVersions { api_key: ApiKey::ListOffsets, codec: 10, newest: 11, request: Same, response: Same },
     NewerVersions { api_key: ApiKey::OffsetCommit, codec: 9, newest: 10, request: Of(OFFSET_COMMIT), response: Known },
     NewerVersions { api_key: ApiKey::OffsetFetch, codec: 9, newest: 10, request: Of(OFFSET_FETCH), response: Known },
@@ -48,7 +48,7 @@ pub(super) const LATER: &[NewerVersions] = &[
     },
 ];
 
-/// Group, generation, member, instance; topics with partition, offset and epoch, and what was noted.
+/// Group, generation, member, instance; topics with partition, offset, leader epoch and metadata.
 const OFFSET_COMMIT: &[Part] =
     &[Text, Fixed(4), Text, Text, Structs(&[InsteadOfText(&TOPIC_ID), Structs(&[Fixed(16), Text])])];
 
@@ -71,7 +71,7 @@ const ADD_VOTER: &[Part] = &[Text, Fixed(24), Structs(&[Text, Text, Fixed(2)]), 
 const ACKNOWLEDGED_PARTITIONS: Part = Structs(&[Fixed(4), Structs(&[Fixed(16), Items(1)])]);
 const ACKNOWLEDGED_TOPICS: Part = Structs(&[Fixed(16), ACKNOWLEDGED_PARTITIONS]);
 
-/// Group, member, then epoch, wait, least and most bytes, records and batch size.
+/// Group, member, then session epoch, max wait, min bytes, max bytes, max records and batch size.
 const SHARE_FETCH: &[Part] = &[
     Text,
     Text,
@@ -85,7 +85,7 @@ const SHARE_FETCH: &[Part] = &[
 /// Group, member, epoch.
 const SHARE_ACKNOWLEDGE: &[Part] = &[Text, Text, Fixed(4), Added(&IS_RENEW_ACK), ACKNOWLEDGED_TOPICS];
 
-/// Throttle time and error, its message; then topics, and where their leaders are.
+/// Throttle time, error code, error message; then topics and leader endpoints.
 const SHARE_ACKNOWLEDGED: &[Part] = &[
     Fixed(6),
     Text,
@@ -97,7 +97,7 @@ const SHARE_ACKNOWLEDGED: &[Part] = &[
 const WRITE_STATE: &[Part] =
     &[Text, Structs(&[Fixed(16), Structs(&[Fixed(20), Added(&DELIVERY_COMPLETE_COUNT), Structs(&[Fixed(19)])])])];
 
-/// Partition and error, its message; both epochs and the start offset.
+/// Partition, error code, error message; state epoch, leader epoch and start offset.
 const STATE_SUMMARY: &[Part] =
     &[Structs(&[Fixed(16), Structs(&[Fixed(6), Text, Fixed(16), Added(&DELIVERY_COMPLETE_COUNT)])])];
 

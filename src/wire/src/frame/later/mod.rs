@@ -1,9 +1,10 @@
-//! Versions of messages that are newer than the codec below.
+//! Support for message versions that are newer than the `kafka_protocol` codec.
 //!
-//! A newer version differs from the codec's last one by a few fields. Here stands which, and the bytes are rewritten: what is
-//! new travels at its place in the message, and lives in memory among the tagged fields of its struct, under a tag that no
-//! version of Kafka uses. Serves encoding and decoding; invariant: what leaves is byte for byte what Kafka writes, and no
-//! bytes from outside make the rewriting panic or take more memory than a little beyond their own size.
+//! Each newer version differs from the codec's latest by a few fields, so this module rewrites the bytes. On the wire, a new
+//! field is at its normal position. In memory, it is stored as a tagged field, under a tag that Kafka does not use.
+//!
+//! Encoded frames match Kafka's byte for byte. Untrusted input cannot cause a panic or an allocation much larger than the
+//! frame.
 
 mod fields;
 mod layouts;
@@ -23,7 +24,7 @@ use rewrite::{Direction, Part, rewrite};
 #[derive(Debug)]
 pub(super) struct NewerVersions {
     api_key: ApiKey,
-    /// The codec's last version, which the newer ones are made from.
+    /// The codec's latest version, on which the newer versions are based.
     codec: i16,
     /// The newest version.
     newest: i16,
@@ -36,9 +37,9 @@ pub(super) struct NewerVersions {
 enum Layout {
     /// As in the codec's last version.
     Same,
-    /// The codec has this version of the message itself.
+    /// The codec already supports this version of the message.
     Known,
-    /// These fields, old and new.
+    /// An explicit list of all fields, including the new ones.
     Of(&'static [Part]),
 }
 
@@ -69,11 +70,11 @@ impl NewerVersions {
         }
     }
 
-    fn translated(&self, side: Side, version: i16, frame: Bytes, way: Direction) -> Result<Bytes, WireError> {
+    fn translated(&self, side: Side, version: i16, frame: Bytes, direction: Direction) -> Result<Bytes, WireError> {
         let header = if side == Side::Request { REQUEST_HEADER } else { RESPONSE_HEADER };
         match self.layout(side) {
             Layout::Same | Layout::Known => Ok(frame),
-            Layout::Of(body) => rewrite(&[header, body], frame, way).ok_or_else(|| {
+            Layout::Of(body) => rewrite(&[header, body], frame, direction).ok_or_else(|| {
                 let reason = "the fields are not those of this version".to_owned();
                 WireError::Malformed { api_key: self.api_key as i16, version, reason }
             }),
@@ -81,19 +82,19 @@ impl NewerVersions {
     }
 }
 
-/// Whose frame it is.
+/// Whether a frame is a request or a response.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Side {
     Request,
     Response,
 }
 
-/// The header of a request, of flexible versions.
+/// The request header in flexible versions.
 const REQUEST_HEADER: &[Part] = &[Part::Fixed(8), Part::ShortText];
-/// The header of a response, of flexible versions.
+/// The response header in flexible versions.
 const RESPONSE_HEADER: &[Part] = &[Part::Fixed(4)];
 
-/// A frame of the codec as one of this version.
+/// Converts a frame that the codec encoded to the wire format of `version`.
 pub(super) fn to_wire(side: Side, api_key: i16, version: i16, frame: Bytes) -> Result<Bytes, WireError> {
     let is_last = |later: &&NewerVersions| later.api_key as i16 == api_key && later.codec == version;
     match layouts::LATER.iter().find(is_last) {
@@ -102,15 +103,15 @@ pub(super) fn to_wire(side: Side, api_key: i16, version: i16, frame: Bytes) -> R
     }
 }
 
-/// A frame of this version as one of the codec's last version.
+/// Converts a frame in the wire format of `version` to one that the codec can decode.
 pub(super) fn from_wire(side: Side, api_key: i16, version: i16, frame: Bytes) -> Result<Bytes, WireError> {
     translated(side, api_key, version, frame, Direction::FromWire)
 }
 
-fn translated(side: Side, api_key: i16, version: i16, frame: Bytes, way: Direction) -> Result<Bytes, WireError> {
+fn translated(side: Side, api_key: i16, version: i16, frame: Bytes, direction: Direction) -> Result<Bytes, WireError> {
     let later = ApiKey::try_from(api_key).ok().and_then(|api_key| find(api_key, version));
     match later {
-        Some(later) => later.translated(side, version, frame, way),
+        Some(later) => later.translated(side, version, frame, direction),
         None => Ok(frame),
     }
 }

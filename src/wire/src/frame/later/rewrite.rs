@@ -1,71 +1,70 @@
-//! Moves fields of a message between their place on the wire and the tagged fields of their struct. Serves the newer versions;
-//! invariant: every other byte stays as it is.
+//! Moves newer fields between their wire position and their struct's tagged fields. All other bytes are copied unchanged.
 
 use super::Added;
 use bytes::{Buf, BufMut, Bytes, BytesMut};
 
-/// A field, as far as its bytes matter. All structs are of flexible versions: they end with tagged fields.
+/// The wire layout of a field. All structs use flexible versions, so they end with tagged fields.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum Part {
-    /// Fields of so many bytes together.
+    /// Fixed-size fields with this total size in bytes.
     Fixed(usize),
-    /// A compact text, or compact bytes; may be null.
+    /// A nullable compact string or compact bytes.
     Text,
-    /// A text of the request's header, which is never compact.
+    /// A string in the request header, which is never compact.
     ShortText,
     /// A struct.
     Structure(&'static [Part]),
     /// A compact array of structs; may be null.
     Structs(&'static [Part]),
-    /// A compact array of items of so many bytes; may be null.
+    /// A nullable compact array of items with this size in bytes.
     Items(usize),
     /// A field that only the newer version has.
     Added(&'static Added),
-    /// A field that the newer version has in the place of a text.
+    /// A field that replaces a string in the newer version.
     InsteadOfText(&'static Added),
 }
 
-/// A compact text without characters.
+/// The length prefix of an empty compact string.
 const EMPTY_TEXT: u32 = 1;
 
-/// Which way.
+/// The direction of a rewrite.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Direction {
     ToWire,
     FromWire,
-    /// To the codec's own last version, which has no place for added fields: they stay here.
+    /// To the wire in the codec's latest version. Added fields are dropped.
     Older,
 }
 
-/// The structs of a frame one after the other, rewritten; bytes behind them stay. `None` if they end too early.
-pub(super) fn rewrite(structs: &[&[Part]], frame: Bytes, way: Direction) -> Option<Bytes> {
-    let mut rewriting = Rewriting { out: BytesMut::with_capacity(frame.len() + 16), from: frame, way };
-    structs.iter().try_for_each(|parts| rewriting.structure(parts))?;
-    let rest = std::mem::take(&mut rewriting.from);
-    rewriting.out.put(rest);
-    Some(rewriting.out.freeze())
+/// Rewrites a frame's structs in order and copies any trailing bytes. Returns `None` if the frame is truncated.
+pub(super) fn rewrite(structs: &[&[Part]], frame: Bytes, direction: Direction) -> Option<Bytes> {
+    let mut rewriter = Rewriter { out: BytesMut::with_capacity(frame.len() + 16), from: frame, direction };
+    structs.iter().try_for_each(|parts| rewriter.structure(parts))?;
+    let rest = std::mem::take(&mut rewriter.from);
+    rewriter.out.put(rest);
+    Some(rewriter.out.freeze())
 }
 
-struct Rewriting {
+struct Rewriter {
     from: Bytes,
     out: BytesMut,
-    way: Direction,
+    direction: Direction,
 }
 
-impl Rewriting {
+impl Rewriter {
     fn structure(&mut self, parts: &[Part]) -> Option<()> {
-        // Where an added field stands in what is written, or what it was.
-        let mut places: Vec<(&Added, usize)> = Vec::new();
+        // The output positions of added fields when encoding, and their values when decoding.
+        let mut positions: Vec<(&Added, usize)> = Vec::new();
         let mut values: Vec<(&Added, Bytes)> = Vec::new();
         for part in parts {
             match *part {
-                Part::Added(added) if self.way == Direction::Older => places.push((added, 0)),
-                Part::InsteadOfText(added) if self.way == Direction::Older => {
-                    self.counted(1)?;
-                    places.push((added, 0));
+                Part::Added(added) if self.direction == Direction::Older => positions.push((added, 0)),
+                Part::InsteadOfText(added) if self.direction == Direction::Older => {
+                    self.copy_array(1)?;
+                    positions.push((added, 0));
                 }
                 Part::Fixed(size) => self.copy(size)?,
-                Part::Text => self.counted(1)?,
+                Part::Text => self.copy_array(1)?,
                 Part::ShortText => {
                     let size = i16::from_be_bytes(*self.from.first_chunk()?);
                     self.copy(2 + usize::try_from(size).unwrap_or(0))?;
@@ -76,13 +75,13 @@ impl Rewriting {
                         self.structure(parts)?;
                     }
                 }
-                Part::Items(size) => self.counted(size)?,
-                Part::Added(added) | Part::InsteadOfText(added) if self.way == Direction::ToWire => {
+                Part::Items(size) => self.copy_array(size)?,
+                Part::Added(added) | Part::InsteadOfText(added) if self.direction == Direction::ToWire => {
                     if matches!(part, Part::InsteadOfText(_)) {
                         let length = read_varint(&mut self.from)?.saturating_sub(1);
                         self.take(length as usize)?;
                     }
-                    places.push((added, self.out.len()));
+                    positions.push((added, self.out.len()));
                     self.out.put_slice(added.default);
                 }
                 Part::Added(added) | Part::InsteadOfText(added) => {
@@ -96,17 +95,18 @@ impl Rewriting {
                 }
             }
         }
-        self.tagged(&places, &values)
+        self.tagged(&positions, &values)
     }
 
-    /// The tagged fields at a struct's end: those that belong elsewhere go there, those that have no place else come here.
-    fn tagged(&mut self, places: &[(&Added, usize)], values: &[(&Added, Bytes)]) -> Option<()> {
+    /// Rewrites a struct's tagged fields. Encoding moves added fields to their wire positions, and decoding appends them as
+    /// tagged fields.
+    fn tagged(&mut self, positions: &[(&Added, usize)], values: &[(&Added, Bytes)]) -> Option<()> {
         let mut kept: Vec<(u32, Bytes)> = Vec::new();
         for _ in 0..read_varint(&mut self.from)? {
             let (tag, size) = (read_varint(&mut self.from)?, read_varint(&mut self.from)?);
             let value = self.take(size as usize)?;
-            match places.iter().find(|(added, _)| added.tag == tag && added.default.len() == value.len()) {
-                Some(_) if self.way == Direction::Older => {}
+            match positions.iter().find(|(added, _)| added.tag == tag && added.default.len() == value.len()) {
+                Some(_) if self.direction == Direction::Older => {}
                 Some((_, at)) => self.out[*at..*at + value.len()].copy_from_slice(&value),
                 None => kept.push((tag, value)),
             }
@@ -131,15 +131,15 @@ impl Rewriting {
         Some(())
     }
 
-    /// A number, copied: a length plus one, or 0 for null.
+    /// Copies and returns a compact length: the length plus one, or 0 for null.
     fn varint(&mut self) -> Option<u32> {
         let value = read_varint(&mut self.from)?;
         put_varint(&mut self.out, value);
         Some(value)
     }
 
-    /// So many items of a size.
-    fn counted(&mut self, size: usize) -> Option<()> {
+    /// Copies a compact array whose items have `size` bytes each.
+    fn copy_array(&mut self, size: usize) -> Option<()> {
         let count = self.varint()?.saturating_sub(1) as usize;
         self.copy(count.checked_mul(size)?)
     }

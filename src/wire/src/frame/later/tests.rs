@@ -1,4 +1,4 @@
-//! Newer versions there and back, and their bytes.
+//! Round-trip and wire format tests for the newer API versions.
 
 use super::*;
 use crate::frame::{decode_request, decode_response, encode_request, encode_response};
@@ -28,7 +28,7 @@ fn fetch() -> ShareFetchRequest {
 }
 
 #[test]
-fn a_new_field_stands_at_its_place() {
+fn new_field_is_encoded_at_its_wire_position() {
     let mut request = ShareAcknowledgeRequest::default();
     IS_RENEW_ACK.set(&mut request.unknown_tagged_fields, 1);
     let frame = encode_request(2, 7, None, &RequestKind::ShareAcknowledge(request)).unwrap();
@@ -38,7 +38,7 @@ fn a_new_field_stands_at_its_place() {
 }
 
 #[test]
-fn older_versions_leave_without_new_fields() {
+fn older_versions_omit_new_fields() {
     let mut request = ShareAcknowledgeRequest::default();
     IS_RENEW_ACK.set(&mut request.unknown_tagged_fields, 1);
     let frame = |request| encode_request(1, 7, None, &RequestKind::ShareAcknowledge(request)).unwrap();
@@ -46,7 +46,7 @@ fn older_versions_leave_without_new_fields() {
 }
 
 #[test]
-fn messages_come_back_with_their_new_fields() {
+fn new_fields_round_trip() {
     let mut request = fetch();
     SHARE_ACQUIRE_MODE.set(&mut request.unknown_tagged_fields, 1);
     let body = RequestKind::ShareFetch(request);
@@ -74,7 +74,7 @@ fn messages_come_back_with_their_new_fields() {
 }
 
 #[test]
-fn an_id_stands_in_the_place_of_a_name() {
+fn topic_id_replaces_topic_name() {
     let id = Uuid::from_u128(7);
     let partition = OffsetCommitRequestPartition::default().with_committed_offset(5);
     let mut topic = OffsetCommitRequestTopic::default().with_partitions(vec![partition]);
@@ -84,7 +84,7 @@ fn an_id_stands_in_the_place_of_a_name() {
     assert!(frame.windows(16).any(|bytes| bytes == id.as_bytes()));
     assert_eq!(decode_request(&frame).unwrap().body, body);
 
-    // The codec has this version of the answer itself.
+    // The codec already supports this version of the response.
     let topic = OffsetCommitResponseTopic::default().with_topic_id(id);
     let body = ResponseKind::OffsetCommit(OffsetCommitResponse::default().with_topics(vec![topic]));
     let frame = encode_response(10, 3, &body).unwrap();
@@ -117,7 +117,7 @@ fn broken_frames_are_errors() {
     for end in 8..frame.len() {
         assert!(decode_request(&frame.slice(..end)).is_err(), "{end} bytes");
     }
-    // What stands behind a request is passed over, in these versions as well.
+    // Trailing bytes after a request are ignored in these versions too.
     let longer = [&frame[..], &[0]].concat();
     assert_eq!(decode_request(&longer.into()).unwrap().body, decode_request(&frame).unwrap().body);
 }

@@ -1,7 +1,7 @@
-//! The first versions of APIs, which the codec has no more.
+//! Support for legacy API versions that the codec has dropped.
 //!
-//! Serves the brokers of clusters with ZooKeeper, whose clients may be as old. Invariants: a request is read as one of the codec's first version,
-//! with what that has beyond it left open; an answer has the fields of its own version and no others.
+//! ZooKeeper-mode brokers need them for old clients. A request is converted to the codec's oldest version, with defaults for
+//! the missing fields. A response is converted back, and has only the fields of the requested version.
 
 mod layouts;
 mod rewrite;
@@ -12,12 +12,12 @@ use bytes::Bytes;
 use kafka_protocol::messages::ApiKey;
 use rewrite::{Direction, Part, rewrite};
 
-/// Versions of an API up to a last one, and how they differ from the codec's first.
+/// An API's legacy versions up to `last`, and how they differ from the codec's oldest version.
 #[derive(Debug)]
 struct LegacyVersions {
     api_key: ApiKey,
     last: i16,
-    /// The codec's first version.
+    /// The codec's oldest version.
     codec: i16,
     request: &'static [Part],
     response: &'static [Part],
@@ -34,20 +34,20 @@ impl LegacyVersions {
     }
 }
 
-/// The codec's version as which such a message is read and written; none for one that the codec has itself.
+/// The codec version used for a legacy message, or `None` if this is not a legacy version.
 pub(super) fn codec_version(api_key: i16, version: i16) -> Option<i16> {
     find(api_key, version).map(|early| early.codec)
 }
 
-/// Whether a request of this API and version is read here although the codec has it no more.
+/// Whether this is a supported legacy API version.
 pub fn is_early(api_key: i16, version: i16) -> bool {
     find(api_key, version).is_some()
 }
 
-/// The same request in the codec's first version.
+/// Converts a legacy request to the codec's oldest version.
 ///
 /// # Errors
-/// It ends too early.
+/// The frame is truncated or has an invalid length.
 pub(super) fn lift_request(frame: &Bytes) -> Result<Bytes, SchemaError> {
     let (api_key, version, _) = peek_api(frame).ok_or(SchemaError::Truncated)?;
     let client_id = frame.get(8..).and_then(<[u8]>::first_chunk).ok_or(SchemaError::Truncated)?;
@@ -58,10 +58,10 @@ pub(super) fn lift_request(frame: &Bytes) -> Result<Bytes, SchemaError> {
     }
 }
 
-/// An answer that the codec has written in its first version, in this one.
+/// Converts a response from the codec's oldest version to the legacy `version`.
 ///
 /// # Errors
-/// It is no such answer.
+/// The frame does not match the expected layout.
 pub(super) fn lower_response(api_key: i16, version: i16, frame: Bytes) -> Result<Bytes, SchemaError> {
     match find(api_key, version) {
         Some(early) => rewrite(4, early.response, &frame, Direction::Down { flexible: early.is_flexible() }),
@@ -92,7 +92,7 @@ mod tests {
 
     #[test]
     fn old_requests_are_read() {
-        // Acknowledgements, patience, and a message set of three bytes.
+        // Acks, timeout, and a three-byte message set.
         let frame = request(0, 1, &[b"\0\x01\0\0\x03\xe8", ONE_TOPIC, b"\0\0\0\x03abc"]);
         let read = decode_request(&frame).unwrap();
         assert_eq!((read.version, read.correlation_id, read.client_id.as_deref()), (1, 7, Some("me")));
@@ -100,16 +100,16 @@ mod tests {
         let row = &body.topic_data[0].partition_data[0];
         assert_eq!((body.acks, row.index, row.records.as_deref()), (1, 5, Some(&b"abc"[..])));
 
-        let (who, offset, max) = ([255; 4], [0, 0, 0, 0, 0, 0, 0, 9], [0, 0, 1, 0]);
+        let (replica_id, offset, max) = ([255; 4], [0, 0, 0, 0, 0, 0, 0, 9], [0, 0, 1, 0]);
         for (version, max_bytes) in [(0, i32::MAX), (3, 256)] {
-            let of_all = if version == 3 { &max[..] } else { &[] };
-            let frame = request(1, version, &[&who, &[0; 8], of_all, ONE_TOPIC, &offset, &max]);
+            let total_max = if version == 3 { &max[..] } else { &[] };
+            let frame = request(1, version, &[&replica_id, &[0; 8], total_max, ONE_TOPIC, &offset, &max]);
             let RequestKind::Fetch(body) = decode_request(&frame).unwrap().body else { panic!("another request") };
             let row = &body.topics[0].partitions[0];
             assert_eq!((body.max_bytes, row.fetch_offset, row.partition_max_bytes), (max_bytes, 9, 256));
         }
 
-        let frame = request(2, 0, &[&who, ONE_TOPIC, &[255; 8], &[0, 0, 0, 1]]);
+        let frame = request(2, 0, &[&replica_id, ONE_TOPIC, &[255; 8], &[0, 0, 0, 1]]);
         let RequestKind::ListOffsets(body) = decode_request(&frame).unwrap().body else { panic!("another request") };
         assert_eq!(body.topics[0].partitions[0].timestamp, -1);
         for end in 8..frame.len() {
@@ -118,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn answers_have_the_fields_of_their_version() {
+    fn responses_omit_newer_fields() {
         let row = PartitionProduceResponse::default().with_index(5).with_base_offset(2).with_log_append_time_ms(-1);
         let topic = TopicProduceResponse::default().with_name(topic_name("t")).with_partition_responses(vec![row]);
         let body = ProduceResponse::default().with_responses(vec![topic]).with_throttle_time_ms(3).into();

@@ -1,77 +1,79 @@
-//! Brings a request of a first version into the codec's, and an answer of the codec's back. Serves the first versions; invariant: bytes behind the
-//! fields that are told stay as they are, and no count from outside is trusted.
+//! Converts legacy requests to the codec's oldest version, and converts responses back. Bytes after the listed fields are
+//! copied unchanged. Lengths in the input are not trusted.
 
 use crate::schema::{Cursor, SchemaError};
 use bytes::{BufMut, Bytes, BytesMut};
 
-/// A field, as far as its bytes matter.
+/// The wire layout of a field.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Part {
-    /// Fields of so many bytes together.
+    /// Fixed-size fields with this total size in bytes.
     Fixed(usize),
-    /// A text; may be null.
+    /// A nullable string.
     Text,
-    /// Items of so many bytes; may be null.
+    /// A nullable array of items with this size in bytes.
     Items(usize),
-    /// Structs; may be null.
+    /// A nullable array of structs.
     Structs(&'static [Part]),
-    /// Only the codec has it: a request gets these bytes, an answer loses as many.
+    /// A field that the legacy version lacks. These bytes are inserted in a request, and the same number is removed from a
+    /// response.
     Later(&'static [u8]),
-    /// A text that only the codec's answer has.
+    /// A string that the legacy response lacks.
     LaterText,
-    /// Items of so many bytes that only the codec's answer has.
+    /// An array that the legacy response lacks, with its item size in bytes.
     LaterItems(usize),
-    /// The synonyms of a setting, which only the codec's answer has: two texts and a byte each.
+    /// Config synonyms, which the legacy response lacks. Each has two strings and a byte.
     LaterTexts,
-    /// Only the first version's request has it.
+    /// A field of this size that only the legacy request has.
     Early(usize),
-    /// A time and an offset in the codec's answer; a list of offsets in the first version's.
+    /// A timestamp and offset, which become an array of offsets in the legacy response.
     OldOffset,
-    /// Where a setting is from, in the codec's answer; in the first version's whether it is a default, which no broker says.
+    /// The config source, which becomes `is_default` in the legacy response. Brokers always send false.
     IsDefault,
 }
 
 type Read<T> = Result<T, SchemaError>;
 
-/// Which way, and whether the codec's version is a flexible one: the first ones never are.
+/// The direction of a rewrite, and whether the codec's version is flexible. Legacy versions never are.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Direction {
-    /// A request to the codec's version.
+    /// Converts a request to the codec's version.
     Up { flexible: bool },
-    /// An answer from the codec's version.
+    /// Converts a response from the codec's version.
     Down { flexible: bool },
 }
 
-/// The frame, rewritten behind its header of so many bytes.
+/// Rewrites a frame, copying the first `header` bytes unchanged.
 ///
 /// # Errors
-/// It ends too early.
-pub(super) fn rewrite(header: usize, parts: &[Part], frame: &[u8], way: Direction) -> Read<Bytes> {
-    let mut rewriting = Rewriting { from: Cursor { rest: frame }, out: BytesMut::with_capacity(frame.len() + 16), way };
-    rewriting.copy(header)?;
-    rewriting.tags()?;
+/// The frame is truncated or has an invalid length.
+pub(super) fn rewrite(header: usize, parts: &[Part], frame: &[u8], direction: Direction) -> Read<Bytes> {
+    let mut rewriter =
+        Rewriter { from: Cursor { rest: frame }, out: BytesMut::with_capacity(frame.len() + 16), direction };
+    rewriter.copy(header)?;
+    rewriter.tags()?;
     if !parts.is_empty() {
-        rewriting.structure(parts)?;
+        rewriter.structure(parts)?;
     }
-    rewriting.out.put_slice(rewriting.from.rest);
-    Ok(rewriting.out.freeze())
+    rewriter.out.put_slice(rewriter.from.rest);
+    Ok(rewriter.out.freeze())
 }
 
-struct Rewriting<'a> {
+struct Rewriter<'a> {
     from: Cursor<'a>,
     out: BytesMut,
-    way: Direction,
+    direction: Direction,
 }
 
-impl Rewriting<'_> {
+impl Rewriter<'_> {
     fn structure(&mut self, parts: &[Part]) -> Read<()> {
         parts.iter().try_for_each(|part| self.part(*part))?;
         self.tags()
     }
 
-    /// The tagged fields at the end of a flexible header or struct: there are none.
+    /// Adds or removes the empty tagged field section at the end of a flexible header or struct.
     fn tags(&mut self) -> Read<()> {
-        match self.way {
+        match self.direction {
             Direction::Up { flexible: true } => self.out.put_u8(0),
             Direction::Down { flexible: true } => drop(self.from.take(1)?),
             _ => {}
@@ -94,21 +96,21 @@ impl Rewriting<'_> {
                 let count = self.length(false)?;
                 (0..count).try_for_each(|_| self.structure(parts))
             }
-            Part::Later(bytes) => match self.way {
+            Part::Later(bytes) => match self.direction {
                 Direction::Up { .. } => {
                     self.out.put_slice(bytes);
                     Ok(())
                 }
                 Direction::Down { .. } => self.from.take(bytes.len()).map(drop),
             },
-            Part::LaterText => self.pass_text(),
+            Part::LaterText => self.skip_string(),
             Part::LaterItems(size) => {
                 let count = self.from.length(false, false)?.unwrap_or(0);
                 self.from.take(count.checked_mul(size).ok_or(SchemaError::BadLength)?).map(drop)
             }
             Part::LaterTexts => (0..self.from.length(false, false)?.unwrap_or(0)).try_for_each(|_| {
-                self.pass_text()?;
-                self.pass_text()?;
+                self.skip_string()?;
+                self.skip_string()?;
                 self.from.take(1).map(drop)
             }),
             Part::Early(size) => self.from.take(size).map(drop),
@@ -133,9 +135,9 @@ impl Rewriting<'_> {
         Ok(())
     }
 
-    /// A length, copied; 0 for null. Answers of the first versions know no null lists.
+    /// Converts a length prefix and returns the length, or 0 for null. Null arrays become empty in legacy responses.
     fn length(&mut self, is_text: bool) -> Read<usize> {
-        let (reads_flexible, writes_flexible, keeps_null) = match self.way {
+        let (reads_flexible, writes_flexible, keeps_null) = match self.direction {
             Direction::Up { flexible } => (false, flexible, true),
             Direction::Down { flexible } => (flexible, false, is_text),
         };
@@ -151,7 +153,7 @@ impl Rewriting<'_> {
         Ok(length.unwrap_or(0))
     }
 
-    fn pass_text(&mut self) -> Read<()> {
+    fn skip_string(&mut self) -> Read<()> {
         let length = self.from.length(false, true)?;
         self.from.take(length.unwrap_or(0)).map(drop)
     }

@@ -1,4 +1,5 @@
-//! Fields of the messages here, there and back. Serves the messages; invariant: no bytes make reading panic, or reserve more than they hold.
+//! Field encoding and decoding for ZooKeeper-mode messages. Decoding never panics, and allocations are bounded by the input
+//! size.
 
 use crate::schema::{Cursor, SchemaError};
 use bytes::{BufMut, BytesMut};
@@ -6,7 +7,8 @@ use uuid::Uuid;
 
 pub(super) type Read<T> = Result<T, SchemaError>;
 
-/// Something that stands in a message. All versions here are flexible: lengths are compact, structs end with tagged fields.
+/// A type that can be encoded in a message. All supported versions are flexible: lengths are compact, and structs end with
+/// tagged fields.
 pub(super) trait Wire: Sized {
     /// Reads it from a message of this version.
     fn read(from: &mut Cursor<'_>, version: i16) -> Read<Self>;
@@ -82,7 +84,7 @@ impl Wire for String {
 impl<T: Wire> Wire for Vec<T> {
     fn read(from: &mut Cursor<'_>, version: i16) -> Read<Self> {
         let length = from.varint()?.checked_sub(1).ok_or(SchemaError::Null("list"))?;
-        // Each item takes a byte at least.
+        // Each item takes at least one byte.
         if length as usize > from.rest.len() {
             return Err(SchemaError::Truncated);
         }
@@ -95,7 +97,7 @@ impl<T: Wire> Wire for Vec<T> {
     }
 }
 
-/// Passes over the tagged fields at a struct's end.
+/// Skips the tagged fields at the end of a struct.
 pub(super) fn skip_tagged(from: &mut Cursor<'_>) -> Read<()> {
     for _ in 0..from.varint()? {
         from.varint()?;

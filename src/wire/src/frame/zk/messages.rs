@@ -1,11 +1,11 @@
-//! The messages themselves, field by field, in the order of Kafka's own definitions. Serves controllers and brokers beside ZooKeeper.
+//! Messages between the controller and brokers in ZooKeeper mode. Fields are in the order of Kafka's message definitions.
 
 use super::fields::{Read, Wire, skip_tagged};
 use crate::schema::Cursor;
 use bytes::{BufMut, BytesMut};
 use uuid::Uuid;
 
-/// Structs with what they are on the wire; `= N` behind a field is the message's first version that has it.
+/// Defines message structs and their encoding. `= N` after a field is the first version that has it.
 macro_rules! define_messages {
     ($($(#[$about:meta])* $name:ident { $($(#[$what:meta])* $field:ident: $ty:ty $(= $since:literal)?,)* })*) => {$(
         $(#[$about])*
@@ -32,21 +32,21 @@ macro_rules! define_messages {
 }
 
 define_messages! {
-    /// The controller tells a broker what its replicas do.
+    /// Sent by the controller to make a broker the leader or a follower of partitions.
     LeaderAndIsrRequest {
         /// The controller's broker id.
         controller_id: i32,
-        /// Never here.
+        /// Always false in Ottla.
         is_kraft_controller: bool = 7,
-        /// How often a controller was elected.
+        /// The controller epoch.
         controller_epoch: i32,
-        /// Of the broker that is told.
+        /// The epoch of the receiving broker.
         broker_epoch: i64,
-        /// 0.
+        /// The request type, always 0.
         kind: i8,
         /// The partitions, by topic.
         topics: Vec<LeaderAndIsrTopic>,
-        /// Where their leaders are.
+        /// The endpoints of the partition leaders.
         live_leaders: Vec<LiveLeader>,
     }
 
@@ -62,13 +62,13 @@ define_messages! {
 
     /// A partition of a [`LeaderAndIsrRequest`].
     LeaderAndIsrPartition {
-        /// Number within the topic.
+        /// The partition index.
         index: i32,
-        /// Epoch of the controller that decided.
+        /// The epoch of the controller that last changed this state.
         controller_epoch: i32,
         /// Leader, -1 for none.
         leader: i32,
-        /// Rises with every election.
+        /// The leader epoch.
         leader_epoch: i32,
         /// In-sync replicas.
         isr: Vec<i32>,
@@ -78,15 +78,15 @@ define_messages! {
         replicas: Vec<i32>,
         /// Replicas that a reassignment adds.
         adding: Vec<i32>,
-        /// Replicas that a reassignment takes away.
+        /// Replicas that a reassignment removes.
         removing: Vec<i32>,
-        /// Whether the replica is made with this request.
+        /// Whether this request creates the replica.
         is_new: bool,
         /// 1 after an unclean election.
         leader_recovery_state: i8 = 6,
     }
 
-    /// Where a leader listens.
+    /// The endpoint of a partition leader.
     LiveLeader {
         /// Its broker id.
         broker_id: i32,
@@ -96,11 +96,11 @@ define_messages! {
         port: i32,
     }
 
-    /// The answer to a [`LeaderAndIsrRequest`].
+    /// The response to a [`LeaderAndIsrRequest`].
     LeaderAndIsrResponse {
-        /// Of the whole request.
+        /// The top-level error code.
         error_code: i16,
-        /// By topic.
+        /// The results for each topic.
         topics: Vec<LeaderAndIsrTopicError>,
     }
 
@@ -112,25 +112,25 @@ define_messages! {
         partitions: Vec<IndexError>,
     }
 
-    /// A partition's error beside its number.
+    /// A partition index and its error code.
     IndexError {
-        /// Number within the topic.
+        /// The partition index.
         index: i32,
-        /// 0 for none.
+        /// The error code, or 0 on success.
         error_code: i16,
     }
 
-    /// The controller tells a broker to give replicas up.
+    /// Sent by the controller to stop, and optionally delete, a broker's replicas.
     StopReplicaRequest {
         /// The controller's broker id.
         controller_id: i32,
-        /// Never here.
+        /// Always false in Ottla.
         is_kraft_controller: bool = 4,
-        /// How often a controller was elected.
+        /// The controller epoch.
         controller_epoch: i32,
-        /// Of the broker that is told.
+        /// The epoch of the receiving broker.
         broker_epoch: i64,
-        /// By topic.
+        /// The replicas to stop, by topic.
         topics: Vec<StopReplicaTopic>,
     }
 
@@ -144,19 +144,19 @@ define_messages! {
 
     /// A partition of a [`StopReplicaRequest`].
     StopReplicaPartition {
-        /// Number within the topic.
+        /// The partition index.
         index: i32,
-        /// As the controller knows it; -2 while the topic is deleted.
+        /// The leader epoch, or -2 if the topic is being deleted.
         leader_epoch: i32,
-        /// Whether its log goes, too.
+        /// Whether to delete the log.
         delete: bool,
     }
 
-    /// The answer to a [`StopReplicaRequest`].
+    /// The response to a [`StopReplicaRequest`].
     StopReplicaResponse {
-        /// Of the whole request.
+        /// The top-level error code.
         error_code: i16,
-        /// By partition.
+        /// The result for each partition.
         partitions: Vec<StopReplicaError>,
     }
 
@@ -164,25 +164,25 @@ define_messages! {
     StopReplicaError {
         /// The topic's name.
         topic: String,
-        /// Number within the topic.
+        /// The partition index.
         index: i32,
-        /// 0 for none.
+        /// The error code, or 0 on success.
         error_code: i16,
     }
 
-    /// The controller tells a broker what clients may ask it for: who lives, and where partitions are.
+    /// Sent by the controller to update a broker's metadata cache with the live brokers and partition states.
     UpdateMetadataRequest {
         /// The controller's broker id.
         controller_id: i32,
-        /// Never here.
+        /// Always false in Ottla.
         is_kraft_controller: bool = 8,
-        /// How often a controller was elected.
+        /// The controller epoch.
         controller_epoch: i32,
-        /// Of the broker that is told.
+        /// The epoch of the receiving broker.
         broker_epoch: i64,
         /// The partitions that changed, by topic.
         topics: Vec<UpdateMetadataTopic>,
-        /// All brokers that live.
+        /// All live brokers.
         live_brokers: Vec<UpdateMetadataBroker>,
     }
 
@@ -198,13 +198,13 @@ define_messages! {
 
     /// A partition of an [`UpdateMetadataRequest`].
     UpdateMetadataPartition {
-        /// Number within the topic.
+        /// The partition index.
         index: i32,
-        /// Epoch of the controller that decided.
+        /// The epoch of the controller that last changed this state.
         controller_epoch: i32,
-        /// Leader, -1 for none, -2 while the topic is deleted.
+        /// The leader's ID, -1 if there is none, or -2 if the topic is being deleted.
         leader: i32,
-        /// Rises with every election.
+        /// The leader epoch.
         leader_epoch: i32,
         /// In-sync replicas.
         isr: Vec<i32>,
@@ -212,7 +212,7 @@ define_messages! {
         partition_epoch: i32,
         /// Replicas, preferred leader first.
         replicas: Vec<i32>,
-        /// Replicas whose brokers are gone.
+        /// Replicas on offline brokers.
         offline: Vec<i32>,
     }
 
@@ -220,13 +220,13 @@ define_messages! {
     UpdateMetadataBroker {
         /// Its id.
         id: i32,
-        /// Where it listens.
+        /// The broker's endpoints.
         endpoints: Vec<UpdateMetadataEndpoint>,
         /// Its rack.
         rack: Option<String>,
     }
 
-    /// Where a broker listens.
+    /// A broker's listener endpoint.
     UpdateMetadataEndpoint {
         /// Its port.
         port: i32,
@@ -238,13 +238,13 @@ define_messages! {
         security_protocol: i16,
     }
 
-    /// The answer to an [`UpdateMetadataRequest`].
+    /// The response to an [`UpdateMetadataRequest`].
     UpdateMetadataResponse {
-        /// 0 for none.
+        /// The error code, or 0 on success.
         error_code: i16,
     }
 
-    /// A broker that is about to stop asks the controller to move its leaderships.
+    /// Sent by a broker before shutdown, so that the controller moves partition leadership away from it.
     ControlledShutdownRequest {
         /// Its id.
         broker_id: i32,
@@ -252,29 +252,29 @@ define_messages! {
         broker_epoch: i64,
     }
 
-    /// The answer to a [`ControlledShutdownRequest`].
+    /// The response to a [`ControlledShutdownRequest`].
     ControlledShutdownResponse {
-        /// 0 for none.
+        /// The error code, or 0 on success.
         error_code: i16,
-        /// What it still leads.
+        /// The partitions for which the broker is still the leader.
         remaining: Vec<RemainingPartition>,
     }
 
-    /// A partition that nobody else can lead.
+    /// A partition whose leadership could not be moved.
     RemainingPartition {
         /// The topic's name.
         topic: String,
-        /// Number within the topic.
+        /// The partition index.
         index: i32,
     }
 
-    /// A leader asks the controller for other in-sync replicas (`AlterIsr`, which is AlterPartition since 3.2).
+    /// Sent by a leader to the controller to change the ISR (`AlterIsr`, renamed to AlterPartition in 3.2).
     AlterIsrRequest {
         /// The leader.
         broker_id: i32,
         /// Its epoch.
         broker_epoch: i64,
-        /// By topic.
+        /// The ISR changes, by topic.
         topics: Vec<AlterIsrTopic>,
     }
 
@@ -288,23 +288,23 @@ define_messages! {
 
     /// A partition of an [`AlterIsrRequest`].
     AlterIsrPartition {
-        /// Number within the topic.
+        /// The partition index.
         index: i32,
         /// The leader's epoch.
         leader_epoch: i32,
-        /// What is wanted.
+        /// The proposed ISR.
         isr: Vec<i32>,
-        /// The state's version in ZooKeeper that it builds on.
+        /// The expected version of the partition's state in ZooKeeper.
         partition_epoch: i32,
     }
 
-    /// The answer to an [`AlterIsrRequest`].
+    /// The response to an [`AlterIsrRequest`].
     AlterIsrResponse {
-        /// How long the broker is held back.
+        /// The throttle time in milliseconds.
         throttle_time_ms: i32,
-        /// Of the whole request.
+        /// The top-level error code.
         error_code: i16,
-        /// By topic.
+        /// The results for each topic.
         topics: Vec<AlteredIsrTopic>,
     }
 
@@ -318,15 +318,15 @@ define_messages! {
 
     /// A partition of an [`AlterIsrResponse`].
     AlteredIsrPartition {
-        /// Number within the topic.
+        /// The partition index.
         index: i32,
-        /// 0 for none.
+        /// The error code, or 0 on success.
         error_code: i16,
-        /// Who leads.
+        /// The leader's broker ID.
         leader: i32,
-        /// Since which epoch.
+        /// The leader epoch.
         leader_epoch: i32,
-        /// Who is in sync.
+        /// In-sync replicas.
         isr: Vec<i32>,
         /// The state's version in ZooKeeper.
         partition_epoch: i32,

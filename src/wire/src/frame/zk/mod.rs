@@ -1,7 +1,6 @@
-//! Messages between the brokers of a cluster with ZooKeeper and their controller, which the codec does not have.
+//! The controller APIs of ZooKeeper mode, which the codec lacks.
 //!
-//! Serves brokers of versions 2.8 and 3.9. Invariants: bytes are those of real brokers; each message is here in the versions that these
-//! brokers speak to each other, and in no other.
+//! The encoding matches real brokers byte for byte. Only the API versions that 2.8 and 3.9 use between brokers are supported.
 
 mod fields;
 mod messages;
@@ -36,7 +35,7 @@ macro_rules! define_apis {
         }
 
         impl Request {
-            /// The number of its API.
+            /// The request's API key.
             pub const fn api_key(&self) -> i16 {
                 match self {
                     $(Request::$api(_) => $key,)*
@@ -72,7 +71,7 @@ macro_rules! define_apis {
             }
         }
 
-        /// The APIs with the versions of them that 2.8 and 3.9 speak, -1 where they speak another message.
+        /// Each API key with the versions that 2.8 and 3.9 use, or -1 if that release uses a different message.
         const APIS: &[(i16, i16, i16)] = &[$(($key, $v2_8, $v3_9),)*];
     };
 }
@@ -85,12 +84,12 @@ define_apis! {
     AlterIsr AlterIsrRequest AlterIsrResponse = 56 in 0 -1,
 }
 
-/// Whether there is such a message here, in such a version.
+/// Whether this module supports the API version.
 pub fn can_read(api_key: i16, version: i16) -> bool {
     version >= 0 && APIS.iter().any(|row| row.0 == api_key && (row.1 == version || row.2 == version))
 }
 
-/// In which version the brokers of a Kafka version speak an API to each other.
+/// The API version that a Kafka version uses between brokers.
 pub fn spoken(kafka: KafkaVersion, api_key: i16) -> Option<i16> {
     let row = APIS.iter().find(|row| row.0 == api_key)?;
     let version = if kafka == KafkaVersion::V2_8 { row.1 } else { row.2 };
@@ -110,10 +109,10 @@ pub fn encode_request(version: i16, correlation_id: i32, client_id: &str, reques
     out.freeze()
 }
 
-/// Reads a request: its version, its correlation id and itself.
+/// Decodes a request into its version, correlation ID and body.
 ///
 /// # Errors
-/// [`WireError::TruncatedHeader`], [`WireError::UnsupportedVersion`] for what is not here, [`WireError::Malformed`].
+/// [`WireError::TruncatedHeader`], [`WireError::UnsupportedVersion`] or [`WireError::Malformed`].
 pub fn decode_request(frame: &Bytes) -> Result<(i16, i32, Request), WireError> {
     let size_bytes = frame.len() as u64;
     let (api_key, version, correlation_id) = peek_api(frame).ok_or(WireError::TruncatedHeader { size_bytes })?;
@@ -140,7 +139,7 @@ pub fn encode_response(version: i16, correlation_id: i32, response: &Response) -
     out.freeze()
 }
 
-/// Reads the response to a request of this API and version: its correlation id and itself.
+/// Decodes a response of this API and version into its correlation ID and body.
 ///
 /// # Errors
 /// [`WireError::Malformed`].

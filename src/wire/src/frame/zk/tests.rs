@@ -1,9 +1,9 @@
-//! The messages against what real brokers of 2.8.2 and 3.9.1 sent to each other.
+//! Tests against frames captured from real 2.8.2 and 3.9.1 brokers.
 
 use super::*;
 use crate::api::is_served_beside_zookeeper;
 
-/// Requests, as they stood on the wire.
+/// Captured request frames, in hex.
 #[rustfmt::skip]
 const REQUESTS: &[&str] = &[
     "0004000500000002000131000000000100000001000000000000003d0002076f726465727300ad79c0056b4a2f9aa3c0e8aab8df81040000\
@@ -49,7 +49,7 @@ fn bytes(hex: &str) -> Bytes {
 }
 
 #[test]
-fn real_requests_come_back_byte_for_byte() {
+fn captured_requests_round_trip() {
     for hex in REQUESTS {
         let frame = bytes(hex);
         let (version, correlation_id, request) = decode_request(&frame).unwrap();
@@ -62,7 +62,7 @@ fn real_requests_come_back_byte_for_byte() {
 }
 
 #[test]
-fn real_responses_come_back_byte_for_byte() {
+fn captured_responses_round_trip() {
     for (api_key, version, hex) in RESPONSES {
         let frame = bytes(hex);
         let (correlation_id, response) = decode_response(*api_key, *version, &frame).unwrap();
@@ -74,7 +74,7 @@ fn real_responses_come_back_byte_for_byte() {
 }
 
 #[test]
-fn fields_are_where_they_belong() {
+fn fields_decode_to_expected_values() {
     let read = |at: usize| decode_request(&bytes(REQUESTS[at])).unwrap().2;
     let Request::LeaderAndIsr(request) = read(0) else { panic!("another request") };
     assert_eq!((request.controller_id, request.controller_epoch, request.kind), (1, 1, 0));
@@ -98,7 +98,7 @@ fn a_length_beyond_the_frame_is_refused() {
 }
 
 #[test]
-fn brokers_speak_what_they_advertise() {
+fn inter_broker_versions_are_advertised() {
     for kafka in [KafkaVersion::V2_8, KafkaVersion::V3_9] {
         for api_key in [4, 5, 6, 7] {
             let version = spoken(kafka, api_key).unwrap();
