@@ -1,6 +1,6 @@
-//! One whole batch as its bytes, with its header read: what the log stores, the broker checks and the consumer unpacks.
+//! A record batch as raw bytes with a parsed header. The log stores it, the broker validates it and the consumer decodes it.
 //!
-//! Invariant: `bytes` is exactly the batch that `header` describes.
+//! `bytes` always holds exactly the batch that `header` describes.
 
 use bytes::Bytes;
 
@@ -18,10 +18,10 @@ pub struct Batch {
 }
 
 impl Batch {
-    /// Takes `bytes` as one batch.
+    /// Parses `bytes` as exactly one batch.
     ///
     /// # Errors
-    /// A header that cannot be, too few bytes, or bytes behind the batch.
+    /// The header is invalid, the batch is truncated, or there are trailing bytes.
     pub fn parse(bytes: Bytes) -> Result<Self, RecordError> {
         let header = BatchHeader::parse(&bytes)?;
         let (size, available) = (header.size_in_bytes(), bytes.len() as u64);
@@ -43,11 +43,11 @@ impl Batch {
         if stored == computed { Ok(()) } else { Err(RecordError::CrcMismatch { stored, computed }) }
     }
 
-    /// The batch's records, decompressed. With log append time all have the batch's maximum timestamp.
-    /// The checksum is not verified here.
+    /// Decompresses and decodes the records, without verifying the checksum. With `LogAppendTime`, every record gets the
+    /// batch's maximum timestamp.
     ///
     /// # Errors
-    /// A body that its codec refuses, records that are not what their format says, or more of either than `limits`.
+    /// Decompression fails, a record is malformed, or `limits` is exceeded.
     pub fn records(&self, limits: &Limits) -> Result<Vec<Record>, RecordError> {
         let count = self.header.records_count as u32;
         if count == 0 {
@@ -78,7 +78,7 @@ impl Batch {
     fn body(&self, limits: &Limits) -> Result<Bytes, RecordError> {
         let body = self.bytes.slice(BATCH_OVERHEAD..);
         match self.header.compression() {
-            // What is there already costs nothing more.
+            // An uncompressed body needs no allocation, so the size limit does not apply.
             Compression::None => Ok(body),
             compression => compression.codec().decompress(&body, limits.max_decompressed_bytes).map(Bytes::from),
         }

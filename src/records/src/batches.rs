@@ -1,14 +1,13 @@
-//! Walks the batches in a run of bytes, as Produce and Fetch carry them and segments store them.
+//! Iterates over the batches in a buffer, such as a Produce request, a Fetch response or a log segment.
 //!
-//! Invariant: each batch handed out is a slice of the run, in order, without gaps; after an error or a partial batch
-//! nothing more comes.
+//! Batches are consecutive slices of the buffer. Iteration ends after an error or a partial batch.
 
 use bytes::{Buf, Bytes};
 
 use crate::header::LOG_OVERHEAD;
 use crate::{Batch, RecordError};
 
-/// Iterator over the batches of a run of bytes.
+/// An iterator over the batches in a buffer.
 #[derive(Debug, Clone)]
 pub struct Batches {
     rest: Bytes,
@@ -18,26 +17,26 @@ pub struct Batches {
 }
 
 impl Batches {
-    /// A partial batch at the end, as Fetch may return it, ends the walk quietly (`ByteBufferLogInputStream`).
+    /// Creates an iterator that ignores a trailing partial batch, which Fetch may return (`ByteBufferLogInputStream`).
     #[must_use]
     pub fn new(bytes: Bytes) -> Self {
         Self { rest: bytes, position: 0, strict: false, failed: false }
     }
 
-    /// A partial batch at the end is an error.
+    /// Creates an iterator that reports a trailing partial batch as an error.
     #[must_use]
     pub fn strict(bytes: Bytes) -> Self {
         Self { strict: true, ..Self::new(bytes) }
     }
 
-    /// Bytes of the batches handed out so far: where the next one starts, and where a torn tail begins.
+    /// The number of bytes consumed, which is the position of the next batch or of a torn tail.
     #[must_use]
     pub fn position(&self) -> u64 {
         self.position
     }
 
-    /// Whether a batch stands here whole, in part or not at all; its size if whole.
-    fn whole_batch(&self) -> Result<usize, RecordError> {
+    /// The size of the next batch. Fails if the batch is truncated or its length is invalid.
+    fn next_batch_size(&self) -> Result<usize, RecordError> {
         let available = self.rest.len() as u64;
         let Some(mut length) = self.rest.get(8..LOG_OVERHEAD) else {
             return Err(RecordError::Truncated { needed: LOG_OVERHEAD as u64, available });
@@ -58,12 +57,12 @@ impl Iterator for Batches {
         if self.failed || self.rest.is_empty() {
             return None;
         }
-        let size = match self.whole_batch() {
+        let size = match self.next_batch_size() {
             Ok(size) => size,
             Err(error) => {
                 self.failed = true;
-                let quiet = !self.strict && matches!(error, RecordError::Truncated { .. });
-                return (!quiet).then_some(Err(error));
+                let ignore = !self.strict && matches!(error, RecordError::Truncated { .. });
+                return (!ignore).then_some(Err(error));
             }
         };
         let batch = Batch::parse(self.rest.slice(..size));

@@ -1,6 +1,6 @@
 //! Collects records into a batch (`MemoryRecordsBuilder`), for producers, coordinators and the controller.
 //!
-//! Invariant: the bytes of a built batch depend only on what was set and appended, and parse back to it.
+//! The output is deterministic, and parses back to the same fields and records.
 
 use bytes::{Bytes, BytesMut};
 
@@ -11,7 +11,7 @@ use crate::header::{
 use crate::record::{RecordParts, as_length};
 use crate::{Compression, Record, RecordHeader, TimestampType, crc32c};
 
-/// A batch in the making. Cloning is cheap enough for checkpoints: it copies the open batch only.
+/// Builds a record batch. Cloning copies only the open batch, so it is cheap enough for checkpoints.
 #[derive(Debug, Clone)]
 pub struct BatchBuilder {
     compression: Compression,
@@ -29,7 +29,7 @@ pub struct BatchBuilder {
 }
 
 impl BatchBuilder {
-    /// An empty batch. `level` counts for gzip (1 to 9, or -1); the other codecs have one level here.
+    /// Creates an empty builder. `level` applies only to gzip (1 to 9, or -1).
     #[must_use]
     pub fn new(compression: Compression, level: Option<i32>, timestamp_type: TimestampType) -> Self {
         Self {
@@ -48,7 +48,7 @@ impl BatchBuilder {
         }
     }
 
-    /// An empty batch with the codec, timestamp type, producer and flags of another one (its delete horizon excepted).
+    /// Creates an empty builder with the codec, timestamp type, producer state and flags of `header`, but no delete horizon.
     #[must_use]
     pub fn like(header: &BatchHeader, level: Option<i32>) -> Self {
         let mut builder = Self::new(header.compression(), level, header.timestamp_type());
@@ -58,7 +58,7 @@ impl BatchBuilder {
         builder
     }
 
-    /// Names the idempotent producer and the sequence of the first record (KIP-98).
+    /// Sets the producer ID, producer epoch and base sequence (KIP-98).
     pub fn set_producer(&mut self, producer_id: i64, producer_epoch: i16, base_sequence: i32) {
         self.producer_id = producer_id;
         self.producer_epoch = producer_epoch;
@@ -75,7 +75,7 @@ impl BatchBuilder {
         self.set_flag(CONTROL, control);
     }
 
-    /// Puts the delete horizon in place of the base timestamp (KIP-534); only before the first record.
+    /// Stores the delete horizon as the base timestamp (KIP-534). Panics if a record has already been appended.
     pub fn set_delete_horizon_ms(&mut self, delete_horizon_ms: i64) {
         assert!(self.is_empty(), "the delete horizon is the base of the records' timestamps");
         self.set_flag(DELETE_HORIZON, true);
@@ -88,12 +88,12 @@ impl BatchBuilder {
         self.level = level;
     }
 
-    /// Appends a record behind the last one. `timestamp` in milliseconds, or -1.
+    /// Appends a record at the next offset. `timestamp` is in milliseconds, or -1.
     pub fn append(&mut self, timestamp: i64, key: Option<&[u8]>, value: Option<&[u8]>, headers: &[RecordHeader]) {
         self.append_at(self.last_offset_delta + 1, timestamp, key, value, headers);
     }
 
-    /// Appends a record at `offset_delta` behind the base offset, which must be greater than the last one's.
+    /// Appends a record at `offset_delta` from the base offset. The delta must be greater than the previous record's.
     pub fn append_at(
         &mut self,
         offset_delta: i32,
@@ -110,7 +110,7 @@ impl BatchBuilder {
         self.count += 1;
     }
 
-    /// Bytes of the batch so far before compression, header included.
+    /// The batch's current uncompressed size in bytes, including the header.
     #[must_use]
     pub fn estimated_size(&self) -> usize {
         BATCH_OVERHEAD + self.body.len()
@@ -153,8 +153,8 @@ impl BatchBuilder {
         self.build_until(base_offset, self.last_offset_delta.max(0), leader_epoch)
     }
 
-    /// The batch of `records`, which may have gaps in their offsets, from `base_offset` to `last_offset`: what
-    /// compaction leaves of a batch (`MemoryRecords.filterTo`). Only on an empty builder.
+    /// Builds a compacted batch that spans `base_offset` to `last_offset` (`MemoryRecords.filterTo`). The offsets of `records`
+    /// may have gaps. The builder must be empty.
     #[must_use]
     pub fn build_with_offsets(
         &self,
@@ -227,18 +227,18 @@ fn offset_delta(base_offset: i64, offset: i64) -> i32 {
     delta.unwrap_or(0)
 }
 
-/// Header and body as one batch, with its length and checksum set.
+/// Joins a header and body into a batch, and sets its length and checksum.
 pub(crate) fn assemble(header: BatchHeader, body: &[u8]) -> Bytes {
     let batch_length = as_length(BATCH_OVERHEAD - LOG_OVERHEAD + body.len());
     let mut bytes = BytesMut::with_capacity(BATCH_OVERHEAD + body.len());
     bytes.extend_from_slice(&BatchHeader { batch_length, ..header }.encode());
     bytes.extend_from_slice(body);
-    seal(&mut bytes);
+    write_crc(&mut bytes);
     bytes.freeze()
 }
 
-/// Writes the checksum of a whole batch into it.
-pub(crate) fn seal(batch: &mut [u8]) {
+/// Recomputes a batch's checksum in place.
+pub(crate) fn write_crc(batch: &mut [u8]) {
     let crc = crc32c(&batch[ATTRIBUTES_AT..]);
     batch[CRC_AT..ATTRIBUTES_AT].copy_from_slice(&crc.to_be_bytes());
 }

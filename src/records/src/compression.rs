@@ -1,7 +1,6 @@
-//! The two small enumerations in a batch's attributes: codec and kind of timestamp.
+//! The compression type and timestamp type in a batch's attributes.
 //!
-//! Serves headers, builders, configs (`compression.type`, `message.timestamp.type`) and the tools that print them.
-//! Invariant: ids and names are Kafka's.
+//! The IDs and names match Kafka's, including the values of `compression.type` and `message.timestamp.type`.
 
 use crate::RecordError;
 use crate::codec::{self, Codec};
@@ -9,7 +8,7 @@ use crate::codec::{self, Codec};
 /// How the records of a batch are compressed (`CompressionType`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub enum Compression {
-    /// Not at all.
+    /// No compression.
     #[default]
     None,
     /// gzip; levels 1 to 9, or -1.
@@ -26,13 +25,13 @@ impl Compression {
     /// All codecs, by id.
     pub const ALL: [Self; 5] = [Self::None, Self::Gzip, Self::Snappy, Self::Lz4, Self::Zstd];
 
-    /// Number in bits 0 to 2 of the batch attributes.
+    /// The codec ID, stored in bits 0 to 2 of the batch attributes.
     #[must_use]
     pub fn id(self) -> i16 {
         self as i16
     }
 
-    /// The codec with this number.
+    /// Looks up a codec by ID.
     ///
     /// # Errors
     /// [`RecordError::UnknownCompression`] outside 0..=4.
@@ -52,26 +51,26 @@ impl Compression {
         }
     }
 
-    /// The codec of this name (lower case, as Kafka's configs demand).
+    /// Looks up a codec by name, which must be lowercase as in Kafka's configs.
     #[must_use]
     pub fn from_name(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|codec| codec.name() == name)
     }
 
-    /// The implementation.
+    /// The codec's implementation.
     #[must_use]
     pub fn codec(self) -> &'static dyn Codec {
         codec::for_compression(self)
     }
 }
 
-/// Whose clock the timestamps of a batch come from (`TimestampType`, KIP-32).
+/// The source of a batch's timestamps (`TimestampType`, KIP-32).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub enum TimestampType {
-    /// The producer's.
+    /// The producer sets each record's timestamp.
     #[default]
     CreateTime,
-    /// The leader's, at append; one timestamp for the whole batch.
+    /// The leader sets one timestamp for the whole batch when it appends it.
     LogAppendTime,
 }
 
@@ -85,7 +84,7 @@ impl TimestampType {
         }
     }
 
-    /// The type of this name.
+    /// Looks up a timestamp type by name.
     #[must_use]
     pub fn from_name(name: &str) -> Option<Self> {
         [Self::CreateTime, Self::LogAppendTime].into_iter().find(|kind| kind.name() == name)

@@ -1,7 +1,7 @@
-//! Control records: what the log itself says to its readers, above all how transactions ended.
+//! Control records: transaction markers and KRaft's internal records.
 //!
-//! Serves the transaction coordinator (writes markers), consumers (skip aborted data) and the tools that dump logs.
-//! Invariant: newer versions of keys and values are read as the version known here (`ControlRecordType`).
+//! The transaction coordinator writes markers, consumers use them to skip aborted records, and the dump tools print them. Keys
+//! and values with a newer version are parsed as version 0 (`ControlRecordType`).
 
 use bytes::{Buf, BufMut, Bytes, BytesMut};
 
@@ -12,29 +12,29 @@ const KEY_BYTES: u64 = 4;
 const MARKER_VERSION: i16 = 0;
 const MARKER_BYTES: u64 = 6;
 
-/// Kind of a control record; its key holds a version and this (`ControlRecordType`).
+/// The type of a control record, stored in its key after the version (`ControlRecordType`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ControlType {
     /// A transaction was aborted.
     Abort,
     /// A transaction was committed.
     Commit,
-    /// A Raft leader announces itself (KIP-595).
+    /// The start of a new Raft leader's epoch (KIP-595).
     LeaderChange,
     /// First record of a snapshot (KIP-630).
     SnapshotHeader,
     /// Last record of a snapshot (KIP-630).
     SnapshotFooter,
-    /// Version of the quorum's own records (KIP-853).
+    /// The `kraft.version` level (KIP-853).
     KRaftVersion,
-    /// The voters (KIP-853).
+    /// The voter set (KIP-853).
     KRaftVoters,
-    /// A type unknown here, which readers ignore.
+    /// An unknown type, which is ignored.
     Unknown(i16),
 }
 
 impl ControlType {
-    /// Number in the key.
+    /// The type ID stored in the key.
     #[must_use]
     pub fn id(self) -> i16 {
         match self {
@@ -49,7 +49,7 @@ impl ControlType {
         }
     }
 
-    /// The type with this number.
+    /// Looks up a type by ID.
     #[must_use]
     pub fn from_id(id: i16) -> Self {
         match id {
@@ -78,7 +78,7 @@ impl ControlType {
     /// # Errors
     /// No key, too few bytes, or a negative version.
     pub fn parse_key(key: Option<&[u8]>) -> Result<Self, RecordError> {
-        let mut input = versioned(key, KEY_BYTES)?;
+        let mut input = strip_version(key, KEY_BYTES)?;
         Ok(Self::from_id(input.get_i16()))
     }
 }
@@ -86,7 +86,7 @@ impl ControlType {
 /// The record that ends a transaction in a partition (`EndTransactionMarker`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct EndTransactionMarker {
-    /// Committed, or else aborted.
+    /// True for a commit, false for an abort.
     pub committed: bool,
     /// Epoch of the transaction coordinator that wrote the marker; older ones are fenced.
     pub coordinator_epoch: i32,
@@ -124,12 +124,12 @@ impl EndTransactionMarker {
             ControlType::Abort => false,
             _ => return Err(RecordError::InvalidRecord("not an end transaction marker")),
         };
-        let mut input = versioned(record.value.as_deref(), MARKER_BYTES)?;
+        let mut input = strip_version(record.value.as_deref(), MARKER_BYTES)?;
         Ok(Self { committed, coordinator_epoch: input.get_i32() })
     }
 
-    /// The control batch with this marker alone (`MemoryRecords.withEndTransactionMarker`); 78 bytes.
-    /// `timestamp` in milliseconds.
+    /// Builds a 78-byte control batch with only this marker (`MemoryRecords.withEndTransactionMarker`). `timestamp` is in
+    /// milliseconds.
     #[must_use]
     pub fn batch(&self, producer_id: i64, producer_epoch: i16, timestamp: i64) -> Bytes {
         let mut builder = BatchBuilder::new(Compression::None, None, TimestampType::CreateTime);
@@ -141,8 +141,8 @@ impl EndTransactionMarker {
     }
 }
 
-/// What follows the version at the start of `bytes`.
-fn versioned(bytes: Option<&[u8]>, needed: u64) -> Result<&[u8], RecordError> {
+/// Checks the length and version prefix, and returns the bytes after the version.
+fn strip_version(bytes: Option<&[u8]>, needed: u64) -> Result<&[u8], RecordError> {
     let mut input = bytes.unwrap_or_default();
     if (input.len() as u64) < needed {
         return Err(RecordError::Truncated { needed, available: input.len() as u64 });

@@ -1,30 +1,30 @@
-//! What can be wrong with a batch, for whoever reads bytes from outside.
+//! Errors from parsing and decoding record batches.
 //!
-//! Invariant: every refusal of this crate is one of these; brokers map them to error codes by [`RecordError::is_corrupt`].
+//! Brokers use [`RecordError::is_corrupt`] to choose the error code.
 
-/// Why bytes are not a record batch, or a batch not readable.
+/// An error parsing or decoding a record batch.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum RecordError {
     /// Fewer bytes than the structure needs.
     #[error("truncated: {needed} bytes needed, {available} available")]
     Truncated {
-        /// Bytes that the structure declares.
+        /// The number of bytes required.
         needed: u64,
-        /// Bytes that are there.
+        /// The number of bytes available.
         available: u64,
     },
-    /// The batch declares itself smaller than its own header (`DefaultRecordBatch.ensureValid`).
+    /// The declared batch size is smaller than the header (`DefaultRecordBatch.ensureValid`).
     #[error("Record batch is corrupt (the size {0} is smaller than the minimum allowed overhead 61)")]
     TooSmall(i64),
     /// Only the record batch format v2 is read; Kafka 4 dropped magic 0 and 1 for writes (KIP-724).
     #[error("unsupported record batch magic {0}")]
     UnsupportedMagic(i8),
-    /// A header field has a value no writer may give it.
+    /// A header field has an invalid value.
     #[error("invalid batch header field {field}: {value}")]
     InvalidField {
-        /// Kafka's name of the field.
+        /// The field's name in Kafka.
         field: &'static str,
-        /// What was found.
+        /// The invalid value.
         value: i64,
     },
     /// The checksum does not match (`DefaultRecordBatch.ensureValid`).
@@ -38,18 +38,18 @@ pub enum RecordError {
     /// Codec id outside 0..=4.
     #[error("Unknown compression type id: {0}")]
     UnknownCompression(i16),
-    /// The compressed bytes are not what their codec wrote.
+    /// The compressed data is corrupt.
     #[error("cannot decompress {codec}: {reason}")]
     Decompression {
         /// Name of the codec.
         codec: &'static str,
-        /// What the decoder said.
+        /// The decoder's error message.
         reason: String,
     },
     /// A varint longer than its type allows (`ByteUtils.readVarint`).
     #[error("varint is too long")]
     VarintTooLong,
-    /// A record that is not structured as the format says (`DefaultRecord.readFrom`).
+    /// A malformed record (`DefaultRecord.readFrom`).
     #[error("invalid record: {0}")]
     InvalidRecord(&'static str),
     /// A header key that is not UTF-8.
@@ -58,9 +58,9 @@ pub enum RecordError {
     /// A bound of [`crate::Limits`] would be exceeded.
     #[error("{what} exceed the limit of {limit}")]
     LimitExceeded {
-        /// What there is too much of.
+        /// The quantity that exceeded its limit.
         what: &'static str,
-        /// The bound.
+        /// The limit.
         limit: u64,
     },
 }

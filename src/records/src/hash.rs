@@ -1,6 +1,6 @@
-//! The hashes that place keys, groups and transactional ids: murmur2 and Java's `String.hashCode`.
+//! The hashes that map record keys, group IDs and transactional IDs to partitions: murmur2 and Java's `String.hashCode`.
 //!
-//! Serves partitioners and coordinators. Invariant: bit for bit what Kafka's Java code computes.
+//! The results are identical to those of Kafka's Java code.
 
 /// Kafka's 32-bit murmur2 (`Utils.murmur2`, seed 0x9747b28c), which the default partitioner applies to keys.
 #[must_use]

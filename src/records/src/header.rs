@@ -1,17 +1,17 @@
-//! The 61 bytes at the head of a record batch v2 (`DefaultRecordBatch`), for all who look at a batch without its records.
+//! The 61-byte header of a v2 record batch (`DefaultRecordBatch`), which can be read without decoding the records.
 //!
-//! Invariant: a parsed header has possible sizes, signs and offsets, so that no method of it can overflow.
+//! Parsing validates sizes and offsets, so the methods of a parsed header cannot overflow.
 
 use bytes::{Buf, BufMut};
 
 use crate::sequence::increment_sequence;
 use crate::{Compression, RecordError, TimestampType};
 
-/// Bytes of the header of a batch.
+/// The size of a batch header in bytes.
 pub const BATCH_OVERHEAD: usize = 61;
-/// Bytes before what `batch_length` counts: base offset and the length itself.
+/// The size of the base offset and length fields, which `batch_length` excludes.
 pub const LOG_OVERHEAD: usize = 12;
-/// The one format version that is read and written.
+/// The magic byte of the only supported batch format.
 pub const MAGIC: i8 = 2;
 /// Producer id of a batch whose producer is not idempotent.
 pub const NO_PRODUCER_ID: i64 = -1;
@@ -21,7 +21,7 @@ pub const NO_PRODUCER_EPOCH: i16 = -1;
 pub const NO_SEQUENCE: i32 = -1;
 /// Timestamp of a record that has none.
 pub const NO_TIMESTAMP: i64 = -1;
-/// Leader epoch of a batch no leader has stamped.
+/// The leader epoch of a batch that no leader has appended yet.
 pub const NO_PARTITION_LEADER_EPOCH: i32 = -1;
 
 pub(crate) const CRC_AT: usize = 17;
@@ -40,9 +40,9 @@ pub(crate) const DELETE_HORIZON: i16 = 1 << 6;
 pub struct BatchHeader {
     /// Offset of the first record the batch was built with; compaction keeps it.
     pub base_offset: i64,
-    /// Bytes behind this field; the whole batch has 12 more.
+    /// The number of bytes after this field. The full batch is 12 bytes longer.
     pub batch_length: i32,
-    /// Epoch of the leader that appended the batch, -1 before. Outside the checksum.
+    /// The epoch of the leader that appended the batch, or -1 until then. Not covered by the checksum.
     pub partition_leader_epoch: i32,
     /// CRC-32C of everything from the attributes on.
     pub crc: u32,
@@ -50,7 +50,7 @@ pub struct BatchHeader {
     pub attributes: i16,
     /// Offset of the last record minus base offset; compaction keeps it.
     pub last_offset_delta: i32,
-    /// What the records' timestamp deltas count from; the delete horizon where that flag is set (KIP-534).
+    /// The base of the records' timestamp deltas. It is also the delete horizon if that flag is set (KIP-534).
     pub base_timestamp: i64,
     /// Greatest timestamp, or the append time of the whole batch.
     pub max_timestamp: i64,
@@ -65,10 +65,10 @@ pub struct BatchHeader {
 }
 
 impl BatchHeader {
-    /// Reads the header at the start of `bytes`; what stands behind it is not looked at.
+    /// Parses the header at the start of `bytes` and ignores the rest.
     ///
     /// # Errors
-    /// Too few bytes, another magic, an unknown codec, or a size, count or offset that cannot be.
+    /// The input is too short, or the magic, codec, size, record count or an offset is invalid.
     pub fn parse(bytes: &[u8]) -> Result<Self, RecordError> {
         if bytes.len() < BATCH_OVERHEAD {
             return Err(RecordError::Truncated { needed: BATCH_OVERHEAD as u64, available: bytes.len() as u64 });
@@ -119,7 +119,7 @@ impl BatchHeader {
         Ok(())
     }
 
-    /// The header's 61 bytes as they are written.
+    /// Encodes the header.
     pub(crate) fn encode(&self) -> [u8; BATCH_OVERHEAD] {
         let mut bytes = [0; BATCH_OVERHEAD];
         let mut out = &mut bytes[..];
@@ -142,11 +142,11 @@ impl BatchHeader {
     /// How the records are compressed.
     #[must_use]
     pub fn compression(&self) -> Compression {
-        // Parsing refused every other id; a header made by hand with a wrong one counts as uncompressed.
+        // `parse` rejects unknown IDs. A directly constructed header with one is treated as uncompressed.
         Compression::from_id(self.attributes & COMPRESSION_MASK).unwrap_or_default()
     }
 
-    /// Whose clock the timestamps come from.
+    /// Whether the batch uses `CreateTime` or `LogAppendTime`.
     #[must_use]
     pub fn timestamp_type(&self) -> TimestampType {
         if self.has(LOG_APPEND_TIME) { TimestampType::LogAppendTime } else { TimestampType::CreateTime }
@@ -203,7 +203,7 @@ impl BatchHeader {
         increment_sequence(self.base_sequence, self.last_offset_delta)
     }
 
-    /// Bytes of the whole batch, header included.
+    /// The batch's size in bytes, including the header.
     #[must_use]
     pub fn size_in_bytes(&self) -> u64 {
         (i64::from(self.batch_length) + LOG_OVERHEAD as i64) as u64

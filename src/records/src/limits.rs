@@ -1,16 +1,16 @@
-//! How much a batch from outside may make its reader allocate.
+//! Memory limits for decoding untrusted batches.
 //!
-//! Invariant: every decoder of this crate takes these bounds and checks them before it allocates.
+//! The decoders enforce these limits to bound their allocations.
 
-/// Upper bounds for decoding one batch. The defaults are far above what Kafka's own defaults let a producer send
-/// (`max.message.bytes` is 1 MiB) and far below what hurts a browser tab.
+/// Limits for decoding one batch. The defaults are far above Kafka's default `max.message.bytes` (1 MiB), but safe for a
+/// browser tab.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Limits {
-    /// Bytes of all records of a batch after decompression.
+    /// The maximum decompressed size of a batch's records.
     pub max_decompressed_bytes: u64,
-    /// Records of one batch.
+    /// The maximum number of records in a batch.
     pub max_records: u32,
-    /// Headers of all records of one batch together.
+    /// The maximum total number of record headers in a batch.
     pub max_headers: u32,
 }
 

@@ -1,7 +1,8 @@
-//! Messages of the formats before record batches (magic 0 and 1), for clients that are as old: what they send becomes a batch, and what they
-//! read is made of batches.
+//! The legacy message formats (magic 0 and 1) of old clients. Produced message sets are up-converted to batches, and fetched
+//! batches are down-converted.
 //!
-//! Invariant: keys, values, offsets and timestamps stay; what the older formats have no place for (headers, control records) is left out.
+//! Down-conversion preserves keys, values, offsets and, for magic 1, timestamps. It drops headers and control records, which
+//! the legacy formats cannot represent.
 
 use crate::crc32;
 use bytes::{Buf, BufMut, Bytes, BytesMut};
@@ -13,21 +14,21 @@ use crate::{BatchBuilder, Batches, Compression, Limits, Record, RecordError, Tim
 /// The format of a message (`message.format.version`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum MessageFormat {
-    /// Without timestamps, until 0.9.
+    /// No timestamps. Used up to Kafka 0.9.
     V0,
-    /// With timestamps, of 0.10 (KIP-32).
+    /// Adds timestamps. Introduced in Kafka 0.10 (KIP-32).
     V1,
 }
 
-/// Offset and size.
+/// The size of the offset and length fields before each message.
 const OVERHEAD: usize = 12;
-/// Where the bytes begin that the checksum is of, from the end of the size on.
-const CHECKED_FROM: usize = 4;
-/// In the attributes: the codec, and whether the broker's clock told the time.
+/// The size of the CRC field, which covers the rest of the message.
+const CRC_BYTES: usize = 4;
+/// Attribute masks for the codec and the timestamp type.
 const CODEC: u8 = 7;
 const LOG_APPEND_TIME: u8 = 8;
 
-/// A message without what wraps it.
+/// A decoded legacy message.
 struct Message {
     compression: Compression,
     timestamp: i64,
@@ -35,25 +36,25 @@ struct Message {
     value: Option<Bytes>,
 }
 
-/// The messages that a producer sent, as one batch from offset 0 on.
+/// Up-converts a produced message set to one batch with base offset 0.
 ///
 /// # Errors
-/// Bytes that are no messages, [`RecordError::UnsupportedMagic`] for a newer format, or more than `limits`.
+/// A message is malformed, has a newer format ([`RecordError::UnsupportedMagic`]), or exceeds `limits`.
 pub fn batch_of_messages(set: &Bytes, limits: &Limits) -> Result<Bytes, RecordError> {
     let mut builder = BatchBuilder::new(Compression::None, None, TimestampType::CreateTime);
     let mut rest = set.clone();
     while !rest.is_empty() {
-        let message = take(&mut rest)?;
+        let message = read_message(&mut rest)?;
         if message.compression == Compression::None {
             append(&mut builder, &message, limits)?;
             continue;
         }
-        // A set within a message; the batch is compressed as that was.
+        // A compressed wrapper message contains an inner message set. The batch uses the same codec.
         builder.set_compression(message.compression, None);
         let wrapped = message.value.unwrap_or_default();
         let mut inner = Bytes::from(message.compression.codec().decompress(&wrapped, limits.max_decompressed_bytes)?);
         while !inner.is_empty() {
-            let message = take(&mut inner)?;
+            let message = read_message(&mut inner)?;
             if message.compression != Compression::None {
                 return Err(RecordError::InvalidRecord("a set within a set within a set"));
             }
@@ -71,7 +72,7 @@ fn append(builder: &mut BatchBuilder, message: &Message, limits: &Limits) -> Res
     Ok(())
 }
 
-fn take(set: &mut Bytes) -> Result<Message, RecordError> {
+fn read_message(set: &mut Bytes) -> Result<Message, RecordError> {
     let short =
         |needed: usize, set: &Bytes| RecordError::Truncated { needed: needed as u64, available: set.len() as u64 };
     let mut head = set.get(8..OVERHEAD).ok_or_else(|| short(OVERHEAD, set))?;
@@ -105,10 +106,10 @@ fn take(set: &mut Bytes) -> Result<Message, RecordError> {
     Ok(Message { compression, timestamp, key, value })
 }
 
-/// Batches as messages for a reader of this format. A partial batch at the end is left out.
+/// Down-converts batches to a message set in `format`. Ignores a trailing partial batch.
 ///
 /// # Errors
-/// What is wrong with the batches.
+/// A batch is malformed or exceeds `limits`.
 pub fn messages_of_batches(batches: Bytes, format: MessageFormat, limits: &Limits) -> Result<Bytes, RecordError> {
     let mut out = BytesMut::with_capacity(batches.len());
     for batch in Batches::new(batches) {
@@ -116,18 +117,18 @@ pub fn messages_of_batches(batches: Bytes, format: MessageFormat, limits: &Limit
         if batch.header.is_control() {
             continue;
         }
-        let by_broker = batch.header.timestamp_type() == TimestampType::LogAppendTime;
-        batch.records(limits)?.iter().for_each(|record| put(&mut out, record, format, by_broker));
+        let log_append_time = batch.header.timestamp_type() == TimestampType::LogAppendTime;
+        batch.records(limits)?.iter().for_each(|record| write_message(&mut out, record, format, log_append_time));
     }
     Ok(out.freeze())
 }
 
-fn put(out: &mut BytesMut, record: &Record, format: MessageFormat, by_broker: bool) {
+fn write_message(out: &mut BytesMut, record: &Record, format: MessageFormat, log_append_time: bool) {
     let mut message = BytesMut::new();
     match format {
         MessageFormat::V0 => message.put_slice(&[0, 0]),
         MessageFormat::V1 => {
-            message.put_slice(&[1, if by_broker { LOG_APPEND_TIME } else { 0 }]);
+            message.put_slice(&[1, if log_append_time { LOG_APPEND_TIME } else { 0 }]);
             message.put_i64(record.timestamp);
         }
     }
@@ -136,7 +137,7 @@ fn put(out: &mut BytesMut, record: &Record, format: MessageFormat, by_broker: bo
         message.put_slice(field.as_deref().unwrap_or_default());
     }
     out.put_i64(record.offset);
-    out.put_i32(as_length(CHECKED_FROM + message.len()));
+    out.put_i32(as_length(CRC_BYTES + message.len()));
     out.put_u32(crc32(&message));
     out.put_slice(&message);
 }
@@ -145,7 +146,7 @@ fn put(out: &mut BytesMut, record: &Record, format: MessageFormat, by_broker: bo
 mod tests {
     use super::*;
 
-    /// `kafka-python` 3.0.13 wrote it (`LegacyRecordBatchBuilder`): key `k`, value `v`, without and with a timestamp of 5.
+    /// Written by `kafka-python` 3.0.13 (`LegacyRecordBatchBuilder`) with key `k` and value `v`. `V1` has timestamp 5.
     const V0: &[u8] = b"\0\0\0\0\0\0\0\0\0\0\0\x10\x1f\xec\xd7\x0a\0\0\0\0\0\x01k\0\0\0\x01v";
     const V1: &[u8] = b"\0\0\0\0\0\0\0\0\0\0\0\x18\x7f\xdc\x1d\xec\x01\0\0\0\0\0\0\0\0\x05\0\0\0\x01k\0\0\0\x01v";
 
@@ -154,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn old_messages_become_a_batch_and_come_back() {
+    fn legacy_messages_round_trip() {
         for (set, format, timestamp) in [(V0, MessageFormat::V0, -1), (V1, MessageFormat::V1, 5)] {
             let batch = batch_of_messages(&Bytes::from_static(set), &Limits::default()).unwrap();
             let found = records(batch.clone());
@@ -188,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn strange_bytes_are_refused() {
+    fn corrupt_messages_are_rejected() {
         for end in 1..V1.len() {
             assert!(batch_of_messages(&Bytes::from_static(&V1[..end]), &Limits::default()).is_err(), "{end}");
         }

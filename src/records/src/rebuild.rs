@@ -1,6 +1,6 @@
-//! What compaction leaves of a batch, for the log cleaner (`MemoryRecords.filterTo`).
+//! Rebuilds a batch from the records that the log cleaner retains (`MemoryRecords.filterTo`).
 //!
-//! Invariant: base offset, last offset, producer state and flags of the batch stay, whatever records go.
+//! The base offset, last offset, producer state, and transactional and control flags are always preserved.
 
 use bytes::Bytes;
 
@@ -8,9 +8,10 @@ use crate::builder::assemble;
 use crate::header::{COMPRESSION_MASK, DELETE_HORIZON};
 use crate::{BatchBuilder, BatchHeader, NO_TIMESTAMP, Record};
 
-/// The batch of `header` with only `retained` left of its records, compressed as before (gzip with `level`).
-/// `delete_horizon_ms` is set where given, else an earlier one is kept (KIP-534). Without records an empty batch
-/// remains, which keeps the producer's last sequence known.
+/// Rebuilds a batch with only the `retained` records and the same codec. `level` applies to gzip.
+///
+/// Sets the delete horizon to `delete_horizon_ms` if given, and otherwise keeps the existing one (KIP-534). With no records,
+/// returns an empty batch that preserves the producer's last sequence.
 #[must_use]
 pub fn retain_records(
     header: &BatchHeader,

@@ -1,6 +1,6 @@
 //! One record and its encoding inside a batch (`DefaultRecord`), for builders and readers of batches.
 //!
-//! Invariant: decoding slices the batch's bytes (no copies) and consumes exactly the length a record declares.
+//! Decoding is zero-copy, and consumes exactly the length that a record declares.
 
 use bytes::{BufMut, Bytes};
 
@@ -9,19 +9,19 @@ use crate::{Limits, RecordError};
 
 /// Bytes of the smallest record: seven one-byte fields.
 pub(crate) const MIN_RECORD_BYTES: usize = 7;
-/// Greatest overhead of a record: five varints, a varlong and its attributes (`DefaultRecord.MAX_RECORD_OVERHEAD`).
+/// The maximum size of a record's length, attributes, timestamp delta and offset delta (`DefaultRecord.MAX_RECORD_OVERHEAD`).
 const MAX_RECORD_OVERHEAD: usize = 21;
 
-/// A named value beside a record's key and value (KIP-82). Keys may repeat; order is kept.
+/// A record header (KIP-82). Headers are ordered, and keys may repeat.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RecordHeader {
-    /// Name; UTF-8 when it was decoded.
+    /// The header key. Decoding checks that it is UTF-8.
     pub key: Bytes,
     /// Value, which may be absent.
     pub value: Option<Bytes>,
 }
 
-/// One record, free of its batch.
+/// A decoded record, with an absolute offset and timestamp.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Record {
     /// Absolute offset in the partition.
@@ -30,9 +30,9 @@ pub struct Record {
     pub timestamp: i64,
     /// Key, which may be absent.
     pub key: Option<Bytes>,
-    /// Value; absent makes the record a tombstone in compacted topics.
+    /// The value. `None` is a tombstone in a compacted topic.
     pub value: Option<Bytes>,
-    /// Headers in their order.
+    /// The headers, in order.
     pub headers: Vec<RecordHeader>,
 }
 
@@ -57,14 +57,13 @@ impl Record {
     }
 }
 
-/// Most bytes that a batch of this single record needs without compression
-/// (`DefaultRecordBatch.estimateBatchSizeUpperBound`).
+/// An upper bound on the uncompressed size of a batch with only this record (`DefaultRecordBatch.estimateBatchSizeUpperBound`).
 #[must_use]
 pub fn record_size_upper_bound(key: Option<&[u8]>, value: Option<&[u8]>, headers: &[RecordHeader]) -> usize {
     crate::BATCH_OVERHEAD + MAX_RECORD_OVERHEAD + key_value_size(key, value, headers)
 }
 
-/// A record as a writer sees it: deltas instead of absolutes.
+/// A record to encode, with its offset and timestamp relative to the batch.
 #[derive(Clone, Copy)]
 pub(crate) struct RecordParts<'a> {
     pub timestamp_delta: i64,
@@ -75,7 +74,7 @@ pub(crate) struct RecordParts<'a> {
 }
 
 impl RecordParts<'_> {
-    /// Bytes with the length in front.
+    /// The encoded size, including the length prefix.
     pub(crate) fn size(&self) -> usize {
         let body = self.body_size();
         size_of_varint(as_length(body)) + body
@@ -117,23 +116,23 @@ fn put_nullable(out: &mut impl BufMut, bytes: Option<&[u8]>) {
     out.put_slice(bytes.unwrap_or_default());
 }
 
-/// Lengths are 32-bit in the format; nobody may build a record beyond that.
+/// Converts a length to the format's `i32`. Panics if it does not fit.
 pub(crate) fn as_length(length: usize) -> i32 {
     assert!(length <= i32::MAX as usize, "a record part of {length} bytes does not fit the format");
     length as i32
 }
 
-/// What a batch says about all of its records.
+/// The batch header fields needed to decode records.
 #[derive(Clone, Copy)]
 pub(crate) struct RecordContext {
     pub base_offset: i64,
     pub last_offset_delta: i32,
     pub base_timestamp: i64,
-    /// Where the batch has log append time: the timestamp of every record.
+    /// The timestamp of every record, if the batch uses `LogAppendTime`.
     pub append_timestamp: Option<i64>,
 }
 
-/// Reads records one behind the other from the decompressed body of a batch.
+/// Reads records sequentially from a batch's decompressed body.
 pub(crate) struct RecordReader<'a> {
     body: &'a Bytes,
     rest: &'a [u8],
@@ -154,10 +153,10 @@ impl<'a> RecordReader<'a> {
     pub(crate) fn read(&mut self) -> Result<Record, RecordError> {
         let declared = get_varint(&mut self.rest)?;
         let declared = usize::try_from(declared).map_err(|_| RecordError::InvalidRecord("negative size"))?;
-        let Some((mut input, behind)) = self.rest.split_at_checked(declared) else {
+        let Some((mut input, tail_bytes)) = self.rest.split_at_checked(declared) else {
             return Err(RecordError::Truncated { needed: declared as u64, available: self.rest.len() as u64 });
         };
-        self.rest = behind;
+        self.rest = tail_bytes;
         let record = self.read_body(&mut input)?;
         if !input.is_empty() {
             return Err(RecordError::InvalidRecord("size differs from what was declared"));
@@ -166,7 +165,7 @@ impl<'a> RecordReader<'a> {
     }
 
     fn read_body(&mut self, input: &mut &[u8]) -> Result<Record, RecordError> {
-        // The attributes byte of a record has no meaning yet.
+        // The record's attributes byte is unused.
         take(input, 1)?;
         let timestamp = self.timestamp(get_varlong(input)?)?;
         let offset = self.offset(get_varint(input)?)?;
@@ -190,7 +189,7 @@ impl<'a> RecordReader<'a> {
         Ok(self.context.base_offset + i64::from(delta))
     }
 
-    /// As in Kafka, any negative length stands for null.
+    /// Reads nullable bytes. As in Kafka, any negative length means null.
     fn nullable(&self, input: &mut &[u8]) -> Result<Option<Bytes>, RecordError> {
         match usize::try_from(get_varint(input)?) {
             Ok(length) => take(input, length).map(|bytes| Some(self.body.slice_ref(bytes))),

@@ -1,14 +1,14 @@
-//! What a leader writes into a batch that a producer built: base offset, leader epoch, append time.
+//! Sets the header fields that the leader assigns on append: base offset, leader epoch and log append time.
 //!
-//! Serves the log. Invariant: a stamped batch differs from the producer's in the named fields only.
+//! The producer's records are not modified.
 
 use bytes::{Bytes, BytesMut};
 
-use crate::builder::seal;
+use crate::builder::write_crc;
 use crate::header::{ATTRIBUTES_AT, BATCH_OVERHEAD, LOG_APPEND_TIME, LOG_OVERHEAD, MAX_TIMESTAMP_AT};
 
-/// Sets base offset and leader epoch of one whole batch; both lie outside of its checksum. Copies the bytes unless
-/// they are not shared. Panics if `batch` is shorter than a header: parse it first.
+/// Sets a batch's base offset and leader epoch, which the checksum does not cover. Copies the bytes only if they are shared.
+/// Panics if `batch` is shorter than a header, so parse it first.
 #[must_use]
 pub fn stamp(batch: Bytes, base_offset: i64, leader_epoch: i32) -> Bytes {
     let mut bytes = writable(batch);
@@ -17,25 +17,25 @@ pub fn stamp(batch: Bytes, base_offset: i64, leader_epoch: i32) -> Bytes {
     bytes.freeze()
 }
 
-/// Gives one whole batch the log append time `max_timestamp` (milliseconds) and a new checksum
-/// (`DefaultRecordBatch.setMaxTimestamp`). Panics if `batch` is shorter than a header: parse it first.
+/// Switches a batch to `LogAppendTime` with `max_timestamp` in milliseconds, and recomputes the checksum
+/// (`DefaultRecordBatch.setMaxTimestamp`). Panics if `batch` is shorter than a header, so parse it first.
 #[must_use]
 pub fn set_log_append_time(batch: Bytes, max_timestamp: i64) -> Bytes {
     let mut bytes = writable(batch);
     // The attributes' low byte holds the flag.
     bytes[ATTRIBUTES_AT + 1] |= LOG_APPEND_TIME as u8;
     bytes[MAX_TIMESTAMP_AT..MAX_TIMESTAMP_AT + 8].copy_from_slice(&max_timestamp.to_be_bytes());
-    seal(&mut bytes);
+    write_crc(&mut bytes);
     bytes.freeze()
 }
 
-/// Takes the mark of an append time off one whole batch, so that its records have their producer's timestamps, and gives it a new checksum.
-/// Panics if `batch` is shorter than a header: parse it first.
+/// Switches a batch to `CreateTime`, so that its records have the producer's timestamps, and recomputes the checksum. Panics if
+/// `batch` is shorter than a header, so parse it first.
 #[must_use]
 pub fn set_create_time(batch: Bytes) -> Bytes {
     let mut bytes = writable(batch);
     bytes[ATTRIBUTES_AT + 1] &= !(LOG_APPEND_TIME as u8);
-    seal(&mut bytes);
+    write_crc(&mut bytes);
     bytes.freeze()
 }
 

@@ -1,7 +1,7 @@
 //! Variable-length integers of the record format and of the protocol's flexible versions (`ByteUtils`).
 //!
-//! Serves records (zigzag varint, varlong) and whoever reads tagged fields (unsigned varint).
-//! Invariant: reading never consumes more than 5 (10 for longs) bytes, and agrees with the sizes computed here.
+//! Records use zigzag varints and varlongs, and tagged fields use unsigned varints. A read consumes at most 5 bytes, or 10 for
+//! a varlong.
 
 use bytes::BufMut;
 
@@ -32,28 +32,28 @@ pub fn put_unsigned_varint(out: &mut impl BufMut, value: u32) {
     out.put_u8(rest as u8);
 }
 
-/// Reads a zigzag varint and moves `input` behind it.
+/// Reads a zigzag varint and advances `input`.
 ///
 /// # Errors
-/// [`RecordError::Truncated`] at the end of input, [`RecordError::VarintTooLong`] after five continued bytes.
+/// [`RecordError::Truncated`] at the end of input, or [`RecordError::VarintTooLong`] if it exceeds five bytes.
 pub fn get_varint(input: &mut &[u8]) -> Result<i32, RecordError> {
     let raw = get_unsigned_varint(input)?;
     Ok((raw >> 1) as i32 ^ -((raw & 1) as i32))
 }
 
-/// Reads a zigzag varlong and moves `input` behind it.
+/// Reads a zigzag varlong and advances `input`.
 ///
 /// # Errors
-/// [`RecordError::Truncated`] at the end of input, [`RecordError::VarintTooLong`] after ten continued bytes.
+/// [`RecordError::Truncated`] at the end of input, or [`RecordError::VarintTooLong`] if it exceeds ten bytes.
 pub fn get_varlong(input: &mut &[u8]) -> Result<i64, RecordError> {
     let raw = get_raw(input, 10)?;
     Ok((raw >> 1) as i64 ^ -((raw & 1) as i64))
 }
 
-/// Reads an unsigned varint and moves `input` behind it.
+/// Reads an unsigned varint and advances `input`.
 ///
 /// # Errors
-/// [`RecordError::Truncated`] at the end of input, [`RecordError::VarintTooLong`] after five continued bytes.
+/// [`RecordError::Truncated`] at the end of input, or [`RecordError::VarintTooLong`] if it exceeds five bytes.
 pub fn get_unsigned_varint(input: &mut &[u8]) -> Result<u32, RecordError> {
     // As in Kafka, bits of the fifth byte beyond the 32nd are dropped.
     get_raw(input, 5).map(|raw| raw as u32)

@@ -1,4 +1,4 @@
-//! All suites of this folder as one program, which is linked once; each runs alone by its own name: `--test hostile`.
+//! Combines the test suites into one binary, so that they are linked once. To run one alone, name it: `--test hostile`.
 
 #![allow(clippy::duplicate_mod, reason = "each suite brings what it shares with others")]
 

@@ -1,4 +1,4 @@
-//! Bytes from outside: nothing panics, nothing is allocated on their word alone, and every refusal has its reason.
+//! Tests that malformed input never panics or causes unbounded allocation, and fails with the right error.
 
 mod common;
 
@@ -12,7 +12,7 @@ use proptest::prelude::*;
 
 const SMALL: Limits = Limits { max_decompressed_bytes: 1 << 20, max_records: 1000, max_headers: 1000 };
 
-/// Reads all there is to read; the results do not matter, only that there are results.
+/// Decodes everything in `bytes` and ignores errors, to check that nothing panics.
 fn read(bytes: Bytes) {
     for batches in [Batches::new(bytes.clone()), Batches::strict(bytes)] {
         for batch in batches.flatten() {
@@ -91,7 +91,7 @@ proptest! {
 }
 
 #[test]
-fn bombs_are_refused() {
+fn decompression_bombs_are_rejected() {
     let mut builder = BatchBuilder::new(Compression::None, None, TimestampType::CreateTime);
     builder.append(0, None, Some(&vec![0; 8 << 20]), &[]);
     for codec in Compression::ALL.into_iter().skip(1) {
@@ -138,7 +138,7 @@ fn records_out_of_order_are_refused() {
 }
 
 #[test]
-fn impossible_headers_are_refused() {
+fn invalid_headers_are_rejected() {
     let good = build(Compression::None, &[]).bytes;
     let invalid = |field, value| RecordError::InvalidField { field, value };
     let table: &[(usize, &[u8], RecordError)] = &[
@@ -164,7 +164,7 @@ fn impossible_headers_are_refused() {
 }
 
 #[test]
-fn damage_is_found_by_the_checksum() {
+fn checksum_detects_corruption() {
     let batch = BatchBuilder::new(Compression::None, None, TimestampType::CreateTime);
     let mut bytes = batch.build(0, 0).to_vec();
     bytes[60] ^= 1;
@@ -173,7 +173,7 @@ fn damage_is_found_by_the_checksum() {
     assert!(error.is_corrupt() && error.to_string().starts_with("Record is corrupt (stored crc = "), "{error}");
 }
 
-/// A batch of one record with this body, behind its length.
+/// Decodes a batch whose only record is `body`, with a length prefix added.
 fn record(body: &[u8]) -> Result<usize, RecordError> {
     let mut bytes = build(Compression::None, &[]).bytes.to_vec();
     put_varint(&mut bytes, body.len() as i32);
@@ -185,7 +185,7 @@ fn record(body: &[u8]) -> Result<usize, RecordError> {
 }
 
 #[test]
-fn impossible_records_are_refused() {
+fn invalid_records_are_rejected() {
     let table: &[(&[u8], Result<usize, &str>)] = &[
         (&[0, 0, 0, 1, 1, 0], Ok(1)),
         (&[0, 0, 0, 1, 1, 0, 0], Err("invalid record: size differs from what was declared")),

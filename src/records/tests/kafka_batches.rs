@@ -1,4 +1,4 @@
-//! Batches that Apache Kafka 4.3's `MemoryRecordsBuilder` wrote, one a codec, all with the same records.
+//! Tests against batches written by Apache Kafka 4.3's `MemoryRecordsBuilder`: one per codec, all with the same records.
 
 use bytes::Bytes;
 use ottla_records::{Batch, BatchBuilder, Compression, Limits, Record, RecordHeader, TimestampType};
@@ -75,7 +75,7 @@ fn expected() -> Vec<Record> {
 }
 
 #[test]
-fn are_read() {
+fn decodes_kafka_batches() {
     for (codec, hex) in batches_of_kafka() {
         let batch = Batch::parse(bytes_of(hex)).unwrap();
         batch.verify_crc().unwrap();
@@ -88,9 +88,9 @@ fn are_read() {
     }
 }
 
-/// Encoders of gzip and Zstandard may choose between equivalent codes; the others come out byte for byte.
+/// Skips gzip and Zstandard, whose encoders can produce different but equivalent output. The others must match byte for byte.
 #[test]
-fn are_written() {
+fn encoding_matches_kafka() {
     for (codec, hex) in batches_of_kafka() {
         if matches!(codec, Compression::Gzip | Compression::Zstd) {
             continue;

@@ -1,4 +1,4 @@
-//! What was built is read back, whatever the codec; what a leader stamps changes nothing else.
+//! Property tests: batches round-trip with every codec, and assigning offsets or timestamps changes nothing else.
 
 mod common;
 
@@ -12,7 +12,7 @@ use proptest::prelude::*;
 
 const LIMITS: fn() -> Limits = Limits::default;
 
-/// What a reader must find.
+/// The records that decoding should return.
 fn records(base_offset: i64, drafts: &[Draft]) -> Vec<Record> {
     (base_offset..)
         .zip(drafts.iter().cloned())
@@ -81,7 +81,7 @@ proptest! {
         epoch in 0..i32::MAX,
     ) {
         let batch = build(codec, &drafts);
-        // Once shared, once not.
+        // The inner call gets shared bytes and the outer call gets uniquely owned bytes.
         let stamped = stamp(stamp(batch.bytes.clone(), 1, 1), base_offset, epoch);
         let stamped = Batch::parse(stamped).unwrap();
         stamped.verify_crc().unwrap();
@@ -98,7 +98,7 @@ proptest! {
     }
 
     #[test]
-    fn compaction_keeps_the_frame(
+    fn compaction_preserves_the_batch_header(
         codec in compression(),
         drafts in proptest::collection::vec((draft(), any::<bool>()), 1..10),
         horizon_ms in proptest::option::of(0..i64::MAX),
@@ -131,7 +131,7 @@ proptest! {
     }
 
     #[test]
-    fn runs_of_batches(
+    fn concatenated_batches(
         batches in proptest::collection::vec((compression(), proptest::collection::vec(draft(), 1..4)), 0..5),
         cut in 0_usize..40,
     ) {

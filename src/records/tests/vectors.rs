@@ -138,7 +138,7 @@ fn varints_of_kafkas_own_tests() {
 }
 
 #[test]
-fn varints_that_never_end_are_refused() {
+fn unterminated_varints_are_rejected() {
     assert_eq!(get_varint(&mut &[0xff; 6][..]), Err(RecordError::VarintTooLong));
     assert_eq!(get_varlong(&mut &[0xff; 11][..]), Err(RecordError::VarintTooLong));
     assert_eq!(get_unsigned_varint(&mut &[0x80][..]), Err(RecordError::Truncated { needed: 2, available: 1 }));
@@ -162,7 +162,7 @@ fn sizes_of_small_batches() {
 }
 
 #[test]
-fn ids_and_names_are_kafkas() {
+fn ids_and_names_match_kafka() {
     let names = ["none", "gzip", "snappy", "lz4", "zstd"];
     for (id, name) in (0..).zip(names) {
         let codec = Compression::from_id(id).unwrap();

@@ -1,17 +1,17 @@
 //! LZ4 frames as Kafka and librdkafka write them (`Lz4BlockOutputStream`): independent blocks of 64 KiB, no checksum
 //! of the content.
 //!
-//! Invariant: only what Kafka itself would read is read; in particular no linked blocks and no dictionaries.
+//! Like Kafka, the decoder rejects linked blocks and dictionaries.
 
 use std::io::Write;
 
 use lz4_flex::frame::{BlockMode, BlockSize, FrameDecoder, FrameEncoder, FrameInfo};
 
-use super::{Codec, failed, read_limited, written};
+use super::{Codec, failed, read_limited, unwrap_write};
 use crate::{Compression, RecordError};
 
 const MAGIC: [u8; 4] = 0x184D_2204_u32.to_le_bytes();
-/// Bits of the flag byte that say version 1 and independent blocks, and those that must say so.
+/// The required frame flags (version 1, independent blocks), and the mask of the bits to check.
 const FLAGS: u8 = 0b0110_0000;
 const FLAGS_MASK: u8 = 0b1110_0011;
 
@@ -21,8 +21,8 @@ impl Codec for Lz4 {
     fn compress(&self, input: &[u8], _level: Option<i32>) -> Vec<u8> {
         let info = FrameInfo::new().block_size(BlockSize::Max64KB).block_mode(BlockMode::Independent);
         let mut encoder = FrameEncoder::with_frame_info(info, Vec::new());
-        written(encoder.write_all(input));
-        written(encoder.finish().map_err(Into::into))
+        unwrap_write(encoder.write_all(input));
+        unwrap_write(encoder.finish().map_err(Into::into))
     }
 
     fn decompress(&self, input: &[u8], limit: u64) -> Result<Vec<u8>, RecordError> {

@@ -1,6 +1,6 @@
-//! The five codecs behind one small trait, for builders and readers of batches.
+//! The five compression codecs and their common trait.
 //!
-//! Invariant: compressing is deterministic and cannot fail; decompressing never yields more than its limit.
+//! Compression is deterministic and cannot fail. Decompression enforces a limit on the output size.
 
 mod gzip;
 mod lz4;
@@ -12,7 +12,7 @@ use std::io::{self, Read};
 
 use crate::{Compression, RecordError};
 
-/// One way to compress the records of a batch.
+/// A compression codec for record batches.
 pub trait Codec: Sync {
     /// Compresses `input`. `level` is Kafka's `compression.<codec>.level`; codecs with a single level ignore it.
     fn compress(&self, input: &[u8], level: Option<i32>) -> Vec<u8>;
@@ -20,8 +20,7 @@ pub trait Codec: Sync {
     /// Decompresses `input` to at most `limit` bytes.
     ///
     /// # Errors
-    /// [`RecordError::Decompression`] for bytes the codec did not write, [`RecordError::LimitExceeded`] for more than
-    /// `limit` bytes of output.
+    /// [`RecordError::Decompression`] for corrupt input, or [`RecordError::LimitExceeded`] if the output exceeds `limit` bytes.
     fn decompress(&self, input: &[u8], limit: u64) -> Result<Vec<u8>, RecordError>;
 }
 
@@ -44,15 +43,15 @@ fn too_large(limit: u64) -> RecordError {
     RecordError::LimitExceeded { what: "decompressed bytes", limit }
 }
 
-/// Everything `source` yields, unless that is more than `limit` bytes.
+/// Reads `source` to the end, and fails if it yields more than `limit` bytes.
 fn read_limited(codec: Compression, source: impl Read, limit: u64) -> Result<Vec<u8>, RecordError> {
     let mut output = Vec::new();
     source.take(limit.saturating_add(1)).read_to_end(&mut output).map_err(|error| failed(codec, error))?;
     if output.len() as u64 > limit { Err(too_large(limit)) } else { Ok(output) }
 }
 
-/// Encoders that write to memory have no way to fail.
-fn written<T>(result: io::Result<T>) -> T {
+/// Unwraps the result of an in-memory write, which cannot fail.
+fn unwrap_write<T>(result: io::Result<T>) -> T {
     match result {
         Ok(value) => value,
         Err(error) => panic!("writing to memory failed: {error}"),

@@ -1,6 +1,6 @@
 //! No compression, for callers that treat all codecs alike.
 //!
-//! Invariant: the bytes go through unchanged.
+//! The bytes are copied unchanged.
 
 use super::{Codec, too_large};
 use crate::RecordError;

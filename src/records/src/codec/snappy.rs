@@ -1,7 +1,7 @@
-//! Snappy in the framing of xerial's snappy-java, which Kafka's clients write; raw Snappy is read as well.
+//! The Snappy codec, with the xerial snappy-java framing that Kafka's clients use. The decoder also accepts raw Snappy.
 //!
-//! Framing: a 16-byte header, then blocks of a 4-byte big-endian length and that many bytes of raw Snappy, each block
-//! up to 32 KiB before compression. Invariant: a block's declared size is checked before it is allocated.
+//! A stream has a 16-byte header followed by blocks. Each block is a 4-byte big-endian length and raw Snappy data, up to 32 KiB
+//! before compression. The decoder checks a block's declared size before it allocates.
 
 use bytes::Buf;
 
@@ -37,7 +37,7 @@ impl Codec for Snappy {
         }
         let mut rest = input;
         while !rest.is_empty() {
-            // Streams may be joined: a header may stand again before any block.
+            // Streams can be concatenated, so another header can precede any block.
             if rest.starts_with(&MAGIC) {
                 rest = rest.get(HEADER.len()..).ok_or_else(|| failed(Compression::Snappy, "truncated header"))?;
                 continue;
@@ -52,8 +52,8 @@ impl Codec for Snappy {
 fn take_block<'a>(rest: &mut &'a [u8]) -> Result<&'a [u8], RecordError> {
     let truncated = || failed(Compression::Snappy, "truncated block");
     let length = rest.try_get_u32().map_err(|_| truncated())?;
-    let (block, behind) = rest.split_at_checked(length as usize).ok_or_else(truncated)?;
-    *rest = behind;
+    let (block, tail_bytes) = rest.split_at_checked(length as usize).ok_or_else(truncated)?;
+    *rest = tail_bytes;
     Ok(block)
 }
 

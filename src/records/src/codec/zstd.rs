@@ -1,7 +1,7 @@
-//! Zstandard, encoder and decoder in pure Rust.
+//! The Zstandard codec, using a pure Rust implementation.
 //!
-//! Invariant: a frame is decoded block by block and given up as soon as the limit is passed; its checksum, where it
-//! has one, is verified.
+//! Frames are decoded block by block, and decoding stops once the output exceeds the limit. A frame's checksum is verified if
+//! present.
 
 use ruzstd::decoding::errors::{FrameDecoderError, ReadFrameHeaderError};
 use ruzstd::decoding::{BlockDecodingStrategy, FrameDecoder};
@@ -10,7 +10,7 @@ use ruzstd::encoding::{CompressionLevel, compress_to_vec};
 use super::{Codec, failed, too_large};
 use crate::{Compression, RecordError};
 
-/// The window that libzstd's decoder accepts by default (2^27); memory is taken as output grows, not at once.
+/// The default maximum window of libzstd's decoder (2^27). Memory is allocated as the output grows.
 const MAX_WINDOW_BYTES: u64 = 1 << 27;
 
 pub(super) struct Zstd;
@@ -23,7 +23,7 @@ impl Codec for Zstd {
     fn decompress(&self, input: &[u8], limit: u64) -> Result<Vec<u8>, RecordError> {
         let mut output = Vec::new();
         let mut rest = input;
-        // Frames may follow each other.
+        // Frames can be concatenated.
         while !rest.is_empty() {
             decode_frame(&mut rest, &mut output, limit)?;
         }
@@ -43,7 +43,7 @@ fn decode_frame(rest: &mut &[u8], output: &mut Vec<u8>, limit: u64) -> Result<()
         }
         other => other.map_err(error)?,
     }
-    // One byte more than allowed ends the decoding, at most one block (128 KiB) behind the limit.
+    // Stop once the output exceeds the limit. It overshoots by at most one block (128 KiB).
     let allowed = limit - output.len() as u64;
     let enough = usize::try_from(allowed.saturating_add(1)).unwrap_or(usize::MAX);
     let finished = decoder.decode_blocks(&mut *rest, BlockDecodingStrategy::UptoBytes(enough)).map_err(error)?;

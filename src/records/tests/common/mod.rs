@@ -14,14 +14,14 @@ pub struct Draft {
 }
 
 fn nullable_bytes(max: usize) -> impl Strategy<Value = Option<Bytes>> {
-    // Half of the values repeat themselves, so that the codecs find something to do.
+    // Half of the values are repetitive, so that they are compressible.
     let random = proptest::collection::vec(any::<u8>(), 0..max);
     let repeated = (any::<u8>(), 0..max * 20).prop_map(|(byte, length)| vec![byte; length]);
     proptest::option::of(prop_oneof![random, repeated].prop_map(Bytes::from))
 }
 
 fn header() -> impl Strategy<Value = RecordHeader> {
-    // Few names: keys repeat.
+    // Use only a few header keys, so that duplicates occur.
     (prop_oneof![Just(""), Just("a"), Just("trace-id"), Just("žluť")], nullable_bytes(20))
         .prop_map(|(key, value)| RecordHeader { key: Bytes::from_static(key.as_bytes()), value })
 }
