@@ -1,35 +1,34 @@
-//! What happens to a broker, and to members of the groups it coordinates. Serves brokers and clients, who say it; invariant: what
-//! did not happen in time is a fact as well, with how long it was waited for.
+//! Broker lifecycle events and group member timeouts, reported by brokers and clients.
 
 use crate::messages::msg;
 use std::fmt::{Display, Formatter, Result};
 
-/// Something that happened to a broker.
+/// A broker event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BrokerFact {
-    /// The controller knows it.
+    /// The broker registered with the controller.
     Registered {
-        /// The broker epoch it was given.
+        /// The assigned broker epoch.
         epoch: i64,
     },
-    /// The controller does not take it, with this error's Kafka name.
+    /// The controller rejected the registration with this Kafka error.
     RegistrationRefused(&'static str),
-    /// The controller does not take its heartbeats, with this error's Kafka name.
+    /// The controller rejected a heartbeat with this Kafka error.
     HeartbeatRefused(&'static str),
-    /// It is kept from clients.
+    /// The broker was fenced.
     Fenced,
-    /// It serves clients.
+    /// The broker was unfenced and can serve clients.
     Unfenced,
-    /// Its disk refused something.
+    /// A log directory failed with an I/O error.
     DirFailed {
         /// The log directory.
         dir: String,
-        /// What the disk said.
+        /// The I/O error message.
         error: String,
     },
-    /// No log directory is left that works.
+    /// All log directories have failed.
     NoDirLeft {
-        /// The one it had.
+        /// The failed log directory.
         dir: String,
     },
     /// The controller rejected a topic that the broker tried to create automatically.
@@ -60,27 +59,27 @@ impl Display for BrokerFact {
     }
 }
 
-/// A member did not do in time what it had to: it is in its group no more.
+/// A member missed a deadline and is no longer in its group.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MemberFact {
     /// The group.
     pub group: String,
     /// The member's id.
     pub member: String,
-    /// What it had to do.
+    /// The deadline that it missed.
     pub missed: MissedDeadline,
-    /// How long that was waited for, in milliseconds.
+    /// The timeout in milliseconds.
     pub allowed_ms: u64,
 }
 
-/// What a member of a group has to do in time.
+/// A deadline that a group member can miss.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MissedDeadline {
-    /// To send a heartbeat (`session.timeout.ms`).
+    /// Sending a heartbeat (`session.timeout.ms`).
     Heartbeat,
-    /// To ask for the next records (`max.poll.interval.ms`).
+    /// Calling `poll` (`max.poll.interval.ms`).
     Poll,
-    /// To take part in a rebalance: to join again, to fetch its assignment or to give partitions back.
+    /// Rejoining, syncing or revoking partitions during a rebalance.
     Rebalance,
 }
 

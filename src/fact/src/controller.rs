@@ -1,22 +1,23 @@
-//! What controllers decide, and what happens among them. Serves controllers, who say it; invariant: a decision is told whole, its
-//! sentence names a few partitions and counts the others.
+//! Controller decisions and metadata quorum events.
+//!
+//! A decision contains all of its changes, but its `Display` text lists only the first few partitions.
 
-use super::{PartitionName, listed};
+use super::{PartitionName, join_ids};
 use crate::messages::msg;
 use std::fmt::{Display, Formatter, Result};
 
-/// So many partitions are named in a decision's sentence; the rest is counted.
-const NAMED: usize = 4;
+/// The maximum number of partitions listed in a decision's text. The rest are shown as a count.
+const MAX_LISTED_PARTITIONS: usize = 4;
 
-/// Something that happened to a controller.
+/// A controller event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ControllerFact {
-    /// It decides from now on.
+    /// It became the active controller.
     Active {
         /// The controller epoch.
         epoch: i32,
     },
-    /// It does not decide any more.
+    /// It is no longer the active controller.
     NoLongerActive,
 }
 
@@ -25,47 +26,47 @@ pub enum ControllerFact {
 pub enum RoleName {
     /// Knows no leader.
     Unattached,
-    /// Asks whether it could win an election (KIP-996).
+    /// Requests pre-votes (KIP-996).
     Prospective,
     /// Asks for votes.
     Candidate,
-    /// Leads.
+    /// Leads the quorum.
     Leader,
     /// Fetches from the leader.
     Follower,
-    /// Led, and gave up.
+    /// Has stepped down as leader.
     Resigned,
     /// Fetches and has no vote (a broker).
     Observer,
 }
 
-/// Something that happened among the controllers, as one of them has it.
+/// A Raft event on one node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum QuorumFact {
-    /// It took a role.
+    /// The node changed its role.
     Role {
         /// The role.
         role: RoleName,
         /// The epoch.
         epoch: i32,
-        /// Who leads, as far as it knows.
+        /// The leader, if known.
         leader: Option<i32>,
     },
-    /// It led, and no majority fetched from it in time: it resigns.
+    /// The leader resigns because a majority of voters did not fetch in time.
     MajorityLate,
-    /// The end of its metadata log was not the leader's and was cut off.
+    /// The metadata log diverged from the leader's and was truncated.
     Truncated {
-        /// The log ends here now.
+        /// The new log end offset.
         to: i64,
     },
     /// It fetches a snapshot.
     FetchesSnapshot {
-        /// The offset it stands for.
+        /// The snapshot's end offset.
         offset: i64,
-        /// The epoch it stands for.
+        /// The snapshot's epoch.
         epoch: i32,
     },
-    /// The snapshot it fetched can't be read.
+    /// The fetched snapshot is corrupt.
     DamagedSnapshot,
     /// A voter rejected its fetch, because the two have different cluster IDs.
     ClusterIdRejected {
@@ -76,82 +77,82 @@ pub enum QuorumFact {
     },
 }
 
-/// What the active controller decided at once.
+/// The metadata changes that the active controller made in one operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Decision {
-    /// Why.
+    /// The trigger.
     pub reason: Reason,
-    /// What.
+    /// The changes.
     pub changes: Vec<Change>,
 }
 
-/// Why a controller decides something.
+/// The trigger of a controller decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reason {
-    /// Its own work: a new controller's first records.
+    /// An internal operation, such as writing a new controller's activation records.
     Own,
-    /// A client asked for it.
+    /// A client request.
     Client,
-    /// A broker registered, said that it is ready, or that it wants to stop.
+    /// A broker registered, or asked to be unfenced or to shut down.
     Broker,
-    /// A partition's leader proposed other in-sync replicas.
+    /// A partition leader proposed an ISR change.
     Leader,
-    /// A broker's session is over.
+    /// A broker's session expired.
     SessionOver,
-    /// Leaders are to be the preferred ones (`auto.leader.rebalance.enable`).
+    /// Automatic preferred leader election (`auto.leader.rebalance.enable`).
     Balance,
-    /// Partitions are without a leader, and unclean elections are allowed.
+    /// Unclean leader election for leaderless partitions.
     Unclean,
 }
 
 /// A change of the metadata.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Change {
-    /// Of a broker, by its id.
+    /// A change to the broker with this ID.
     Broker(i32, BrokerChange),
-    /// A new topic.
+    /// A topic was created.
     TopicCreated(String),
-    /// A topic is no more.
+    /// A topic was deleted.
     TopicDeleted(String),
-    /// Of a partition.
+    /// A change to a partition.
     Partition(PartitionChange),
 }
 
-/// A change of a broker.
+/// A change to a broker's registration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BrokerChange {
-    /// It is known from now on, with this epoch.
+    /// The broker registered with this epoch.
     Registered(i64),
-    /// It is not known any more.
+    /// The broker was unregistered.
     Unregistered,
-    /// It is kept from clients.
+    /// The broker was fenced.
     Fenced,
-    /// It serves clients.
+    /// The broker was unfenced.
     Unfenced,
-    /// It wants to stop.
+    /// The broker entered controlled shutdown.
     Stopping,
-    /// Something else about it.
+    /// Any other change.
     Other,
 }
 
-/// A change of a partition.
+/// A change to a partition's leader, ISR or ELR.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PartitionChange {
     /// The partition.
     pub name: PartitionName,
-    /// Who led before.
+    /// The previous leader.
     pub leader_before: Option<i32>,
-    /// Who leads.
+    /// The new leader.
     pub leader: Option<i32>,
-    /// Whether there was an election, also one that the same broker won.
+    /// Whether an election took place, even if the leader stayed the same.
     pub elected: bool,
     /// The leader epoch.
     pub epoch: i32,
-    /// Who was in sync before.
+    /// The previous ISR.
     pub isr_before: Vec<i32>,
-    /// Who is in sync.
+    /// The new ISR.
     pub isr: Vec<i32>,
-    /// Who may lead beside those (KIP-966).
+    /// The eligible leader replicas (KIP-966).
     pub elr: Vec<i32>,
 }
 
@@ -185,11 +186,11 @@ impl Display for Decision {
         let mut partitions = 0;
         let named = self.changes.iter().filter(|change| {
             partitions += usize::from(matches!(change, Change::Partition(_)));
-            !matches!(change, Change::Partition(_)) || partitions <= NAMED
+            !matches!(change, Change::Partition(_)) || partitions <= MAX_LISTED_PARTITIONS
         });
         let mut parts: Vec<String> = named.map(Change::to_string).collect();
-        if partitions > NAMED {
-            parts.push(format!("and {} more partitions", partitions - NAMED));
+        if partitions > MAX_LISTED_PARTITIONS {
+            parts.push(format!("and {} more partitions", partitions - MAX_LISTED_PARTITIONS));
         }
         f.write_str(&parts.join("; "))
     }
@@ -228,9 +229,9 @@ impl Display for PartitionChange {
             None => write!(f, "{}->none epoch={}", id(self.leader_before), self.epoch)?,
             Some(leader) => write!(f, "{}->{leader} epoch={}", id(self.leader_before), self.epoch)?,
         }
-        write!(f, " isr={}", listed(&self.isr))?;
+        write!(f, " isr={}", join_ids(&self.isr))?;
         if !self.elr.is_empty() {
-            write!(f, " elr={}", listed(&self.elr))?;
+            write!(f, " elr={}", join_ids(&self.elr))?;
         }
         Ok(())
     }

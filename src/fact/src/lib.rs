@@ -58,23 +58,25 @@ impl Display for Fact {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match self {
             // Kafka's own message has the partition in the middle.
-            Fact::Log(place, LogFact::TooFewInSync { isr, needed }) => log::too_few(f, place, isr, *needed),
-            Fact::Log(place, what) => write!(f, "{place}: {what}"),
-            Fact::Broker(what) => what.fmt(f),
-            Fact::Member(what) => what.fmt(f),
+            Fact::Log(partition, LogFact::TooFewInSync { isr, needed }) => {
+                log::fmt_not_enough_replicas(f, partition, isr, *needed)
+            }
+            Fact::Log(partition, fact) => write!(f, "{partition}: {fact}"),
+            Fact::Broker(fact) => fact.fmt(f),
+            Fact::Member(fact) => fact.fmt(f),
             Fact::SessionOver { broker, .. } => {
                 write!(f, "Fencing broker {broker} because its session has timed out.")
             }
-            Fact::Controller(id, what) => write!(f, "controller {id}: {what}"),
-            Fact::Quorum(id, what) => write!(f, "raft {id}: {what}"),
+            Fact::Controller(id, fact) => write!(f, "controller {id}: {fact}"),
+            Fact::Quorum(id, fact) => write!(f, "raft {id}: {fact}"),
             Fact::Decided(decision) => write!(f, "controller: {decision}"),
-            Fact::Fatal(why) => write!(f, "ERROR {why}"),
+            Fact::Fatal(message) => write!(f, "ERROR {message}"),
         }
     }
 }
 
 /// Joins ids with commas.
-fn listed(ids: &[i32]) -> String {
+fn join_ids(ids: &[i32]) -> String {
     ids.iter().map(i32::to_string).collect::<Vec<_>>().join(",")
 }
 

@@ -1,112 +1,112 @@
-//! What happens to a partition's replica. Serves brokers, who say it; invariant: the sentences are those that recordings have.
+//! Events that a broker reports about its replicas. Their text must match the recordings.
 
-use super::{PartitionName, listed};
+use super::{PartitionName, join_ids};
 use crate::messages::msg;
 use std::fmt::{Display, Formatter, Result};
 
-/// Something that happened to a replica.
+/// A replica event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LogFact {
-    /// The broker leads the partition from now on.
+    /// The broker became the partition's leader.
     Leads {
         /// The leader epoch.
         epoch: i32,
     },
-    /// The controller took the in-sync replicas that the leader proposed.
+    /// The controller accepted the leader's ISR change.
     InSync {
-        /// They.
+        /// The new ISR.
         isr: Vec<i32>,
     },
-    /// The controller did not take them.
+    /// The controller rejected the leader's ISR change.
     InSyncRefused {
-        /// What was proposed.
+        /// The proposed ISR.
         isr: Option<Vec<i32>>,
         /// The error's Kafka name.
         error: &'static str,
     },
-    /// A follower's fetch up to the end of the log was due and did not come: it can't count as in sync.
+    /// A follower did not catch up to the log end offset in time and is out of sync.
     FollowerLate {
         /// The follower.
         follower: i32,
-        /// How long ago it last had all there was, in milliseconds.
+        /// The time since it was last caught up, in milliseconds.
         behind_ms: u64,
-        /// How long it may be behind (`replica.lag.time.max.ms`).
+        /// The maximum lag (`replica.lag.time.max.ms`).
         allowed_ms: u64,
     },
-    /// A producer with `acks=all` was refused: too few replicas are in sync.
+    /// A produce request with `acks=all` was rejected because the ISR is too small.
     TooFewInSync {
-        /// Those that are.
+        /// The current ISR.
         isr: Vec<i32>,
-        /// How many are needed (`min.insync.replicas`).
+        /// The required size (`min.insync.replicas`).
         needed: usize,
     },
-    /// The end of the log was not the leader's and was cut off.
+    /// The log diverged from the leader's and was truncated.
     Truncated {
-        /// The log ended here.
+        /// The previous log end offset.
         from: i64,
-        /// It ends here now.
+        /// The new log end offset.
         to: i64,
-        /// The epoch in which the leader's log differs.
+        /// The diverging epoch.
         epoch: i32,
     },
-    /// The leader has nothing of what would come next here: the log begins anew.
+    /// The leader no longer has the follower's next offset, so the log was fully truncated and restarts at a new offset.
     BegunAnew {
-        /// The log ended here.
+        /// The previous log end offset.
         end: i64,
-        /// It begins here now.
+        /// The new log start offset.
         start: i64,
     },
-    /// What a crash left half written at the end of the log was cut off.
+    /// Recovery truncated a partial write that a crash left at the end of the log.
     TornTail {
-        /// How much that was.
+        /// The number of bytes removed.
         bytes: u64,
     },
-    /// Old segments were let go.
+    /// Old segments were deleted.
     SegmentsDeleted {
-        /// They.
+        /// The deleted segments.
         segments: Vec<DeletedSegment>,
-        /// The newest was among them, so that a new one was begun.
+        /// Whether the active segment was deleted too, so that a new one was rolled.
         rolled: bool,
-        /// The log begins here now.
+        /// The new log start offset.
         log_start_offset: i64,
     },
-    /// Of each key the newest record stays.
+    /// The log was compacted, keeping the latest record for each key.
     Compacted {
-        /// Up to here.
+        /// The end of the compacted range.
         end_offset: i64,
         /// Records before and after.
         records: [u64; 2],
         /// Bytes before and after.
         bytes: [u64; 2],
     },
-    /// A coordinator has read what its partition holds, and serves.
+    /// A coordinator finished loading its state from the partition.
     Loaded(CoordinatorState),
 }
 
-/// Whose state a partition of one of Kafka's own topics holds.
+/// The kind of state stored in a partition of an internal topic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CoordinatorState {
-    /// That of groups.
+    /// Group metadata and committed offsets.
     Groups,
-    /// That of transactions, in this epoch of the coordinator.
+    /// Transaction state, with the coordinator epoch.
     Transactions(i32),
-    /// That of share partitions.
+    /// Share partition state.
     ShareStates,
 }
 
-/// A segment that went.
+/// A deleted log segment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct DeletedSegment {
-    /// Its first offset.
+    /// The segment's base offset.
     pub base_offset: i64,
-    /// Why.
+    /// The reason for the deletion.
     pub because: DeletionCause,
 }
 
-/// Why a segment went.
+/// The reason why a segment was deleted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DeletionCause {
-    /// It lay before the log start offset.
+    /// It was below the log start offset.
     LogStart,
     /// The log was larger than this (`retention.bytes`).
     Size(i64),
@@ -118,15 +118,17 @@ impl Display for LogFact {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match self {
             LogFact::Leads { epoch } => f.write_str(&msg!(event_leader, epoch)),
-            LogFact::InSync { isr } => f.write_str(&msg!(event_isr_updated, isr = listed(isr))),
+            LogFact::InSync { isr } => f.write_str(&msg!(event_isr_updated, isr = join_ids(isr))),
             LogFact::InSyncRefused { isr: Some(isr), error } => {
-                f.write_str(&msg!(event_isr_rejected, isr = listed(isr), error))
+                f.write_str(&msg!(event_isr_rejected, isr = join_ids(isr), error))
             }
             LogFact::InSyncRefused { isr: None, error } => f.write_str(&msg!(event_isr_change_rejected, error)),
             LogFact::FollowerLate { follower, behind_ms, allowed_ms } => {
                 f.write_str(&msg!(event_follower_lagging, follower, behind_ms, allowed_ms))
             }
-            LogFact::TooFewInSync { isr, needed } => f.write_str(&msg!(event_isr_too_small, isr = listed(isr), needed)),
+            LogFact::TooFewInSync { isr, needed } => {
+                f.write_str(&msg!(event_isr_too_small, isr = join_ids(isr), needed))
+            }
             LogFact::Truncated { from, to, epoch } => f.write_str(&msg!(event_truncated, from, to, epoch)),
             LogFact::BegunAnew { end, start } => f.write_str(&msg!(event_log_restarted, end, start)),
             LogFact::TornTail { bytes } => f.write_str(&msg!(event_torn_tail, count = bytes)),
@@ -167,12 +169,17 @@ impl Display for DeletedSegment {
     }
 }
 
-pub(super) fn too_few(f: &mut Formatter<'_>, place: &PartitionName, isr: &[i32], needed: usize) -> Result {
+pub(super) fn fmt_not_enough_replicas(
+    f: &mut Formatter<'_>,
+    partition: &PartitionName,
+    isr: &[i32],
+    needed: usize,
+) -> Result {
     let ids: Vec<String> = isr.iter().map(i32::to_string).collect();
     write!(
         f,
         "The size of the current ISR : {} is insufficient to satisfy the min.isr requirement of {needed} for partition \
-         {place}, live replica(s) broker.id are : Set({})",
+         {partition}, live replica(s) broker.id are : Set({})",
         isr.len(),
         ids.join(", ")
     )

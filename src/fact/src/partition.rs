@@ -1,4 +1,6 @@
-//! A partition's name. Serves everybody who speaks of partitions, as `ottla_wire::TopicPartition`; invariant: ordered by topic, then by number, as the assignors want it.
+//! A partition's identifier, also exported as `ottla_wire::TopicPartition`.
+//!
+//! It sorts by topic and then by partition number, which the assignors rely on.
 
 use std::fmt;
 

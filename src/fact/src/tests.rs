@@ -1,13 +1,13 @@
-//! The sentences. Serves the crate's tests; invariant: they are those of earlier runs, which recordings and people know.
+//! Pins the `Display` text of facts, which recordings depend on.
 
 use super::*;
 
 #[test]
-fn sentences() {
-    let place = || PartitionName::new("orders", 2);
+fn display_text_is_stable() {
+    let partition = || PartitionName::new("orders", 2);
     let change = |elected, leader, isr: &[i32]| {
         Change::Partition(PartitionChange {
-            name: place(),
+            name: partition(),
             leader_before: Some(1),
             leader,
             elected,
@@ -20,20 +20,20 @@ fn sentences() {
     let decided = |changes| Fact::Decided(Decision { reason: Reason::SessionOver, changes });
     let deleted = |base_offset, because| DeletedSegment { base_offset, because };
     let facts = [
-        (Fact::Log(place(), LogFact::Leads { epoch: 4 }), "orders-2: became leader, epoch 4"),
-        (Fact::Log(place(), LogFact::InSync { isr: vec![1, 3] }), "orders-2: ISR updated to 1,3"),
+        (Fact::Log(partition(), LogFact::Leads { epoch: 4 }), "orders-2: became leader, epoch 4"),
+        (Fact::Log(partition(), LogFact::InSync { isr: vec![1, 3] }), "orders-2: ISR updated to 1,3"),
         (
-            Fact::Log(place(), LogFact::Truncated { from: 9, to: 7, epoch: 1 }),
+            Fact::Log(partition(), LogFact::Truncated { from: 9, to: 7, epoch: 1 }),
             "orders-2: log truncated from offset 9 to 7, epoch 1",
         ),
         (
-            Fact::Log(place(), LogFact::TooFewInSync { isr: vec![1, 3], needed: 3 }),
+            Fact::Log(partition(), LogFact::TooFewInSync { isr: vec![1, 3], needed: 3 }),
             "The size of the current ISR : 2 is insufficient to satisfy the min.isr requirement of 3 for partition orders-2, \
              live replica(s) broker.id are : Set(1, 3)",
         ),
         (
             Fact::Log(
-                place(),
+                partition(),
                 LogFact::SegmentsDeleted {
                     segments: vec![deleted(0, DeletionCause::Time(20_000)), deleted(2, DeletionCause::Size(100))],
                     rolled: true,
