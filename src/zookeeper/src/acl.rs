@@ -1,52 +1,52 @@
-//! Who may do what with a node. Serves the server's decisions, and clients that set it.
+//! Access control lists (ACLs) for znodes.
 //!
-//! Invariant: a list that a node keeps names schemes that are known here and has none twice.
+//! A stored ACL contains only supported schemes and no duplicate entries.
 
 use crate::ZkError;
 use crate::digest::sha1_base64;
 use crate::jute::{Malformed, Reader, Record, Writer};
 
-/// The rights there are, as bits.
+/// Permission bits.
 pub mod perms {
-    /// Read its data and the list of its children.
+    /// Read a znode's data and list its children.
     pub const READ: i32 = 1;
-    /// Change its data.
+    /// Set a znode's data.
     pub const WRITE: i32 = 2;
     /// Create children.
     pub const CREATE: i32 = 4;
     /// Delete children.
     pub const DELETE: i32 = 8;
-    /// Change its rights.
+    /// Set a znode's ACL.
     pub const ADMIN: i32 = 16;
-    /// All of them.
+    /// All permissions.
     pub const ALL: i32 = 31;
 }
 
-/// Somebody, by the scheme that knows them.
+/// An identity in an authentication scheme.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Id {
     /// `world`, `digest`, `ip` or `auth`.
     pub scheme: String,
-    /// Who, in that scheme's words.
+    /// The identifier, in the scheme's format.
     pub id: String,
 }
 
-/// Rights of somebody.
+/// An ACL entry, which grants permissions to an identity.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Acl {
-    /// Which, as bits of [`perms`].
+    /// The granted [`perms`] bits.
     pub perms: i32,
-    /// Whose.
+    /// The identity.
     pub id: Id,
 }
 
 impl Id {
-    /// Somebody by a scheme.
+    /// Creates an identity.
     pub fn new(scheme: &str, id: &str) -> Id {
         Id { scheme: scheme.to_owned(), id: id.to_owned() }
     }
 
-    /// Who shows `user:password` to the scheme `digest`: the password does not stand in any list of rights.
+    /// The `digest` identity for `user:password`. The password is hashed, so it never appears in an ACL.
     pub fn digest(user_and_password: &str) -> Id {
         let user = user_and_password.split(':').next().unwrap_or_default();
         Id::new("digest", &format!("{user}:{}", sha1_base64(user_and_password.as_bytes())))
@@ -54,18 +54,18 @@ impl Id {
 }
 
 impl Acl {
-    /// These rights for everybody.
+    /// An ACL that grants `perms` to everyone.
     pub fn world(perms: i32) -> Vec<Acl> {
         vec![Acl { perms, id: Id::new("world", "anyone") }]
     }
 
-    /// Everything for everybody, as nodes are most often created (`OPEN_ACL_UNSAFE`).
+    /// The usual ACL, which grants all permissions to everyone (`OPEN_ACL_UNSAFE`).
     pub fn open() -> Vec<Acl> {
         Acl::world(perms::ALL)
     }
 }
 
-/// Whether one of these lists gives somebody with these ids a right. A list without entries keeps nobody out.
+/// Whether `acl` grants `perm` to a client with these identities. An empty ACL allows everything.
 pub(crate) fn allows(acl: &[Acl], perm: i32, ids: &[Id]) -> bool {
     acl.is_empty()
         || ids.iter().any(|id| id.scheme == "super")
@@ -91,12 +91,12 @@ fn in_network(id: &str, network: &str, bits: &str) -> bool {
     bits == 0 || (id ^ network) >> (32 - bits) == 0
 }
 
-/// The list as a node keeps it: `auth` stands for whoever asks.
+/// Validates and deduplicates an ACL, and expands `auth` to the requester's identities.
 ///
 /// # Errors
-/// An empty list, or a scheme or a name that can't be.
-pub(crate) fn fixed(acl: &[Acl], ids: &[Id]) -> Result<Vec<Acl>, ZkError> {
-    let mut kept: Vec<Acl> = Vec::new();
+/// Returns `InvalidAcl` if the list is empty or has an invalid scheme or ID.
+pub(crate) fn fixup_acl(acl: &[Acl], ids: &[Id]) -> Result<Vec<Acl>, ZkError> {
+    let mut entries: Vec<Acl> = Vec::new();
     for entry in acl {
         let Acl { perms, id } = entry;
         let named: Vec<Id> = match id.scheme.as_str() {
@@ -111,12 +111,12 @@ pub(crate) fn fixed(acl: &[Acl], ids: &[Id]) -> Result<Vec<Acl>, ZkError> {
         }
         for id in named {
             let entry = Acl { perms: *perms, id };
-            if !kept.contains(&entry) {
-                kept.push(entry);
+            if !entries.contains(&entry) {
+                entries.push(entry);
             }
         }
     }
-    if kept.is_empty() { Err(ZkError::InvalidAcl) } else { Ok(kept) }
+    if entries.is_empty() { Err(ZkError::InvalidAcl) } else { Ok(entries) }
 }
 
 fn is_address(text: &str) -> bool {
@@ -150,23 +150,23 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_password_opens_what_it_closed() {
+    fn digest_acl_requires_the_same_password() {
         let me = Id::digest("u:p");
         assert_eq!(me.id, "u:Jq7wMyA/w2Vd5WIDAKdu4OIIFEQ=");
-        let acl = fixed(&[Acl { perms: perms::ALL, id: Id::new("auth", "") }], std::slice::from_ref(&me)).unwrap();
+        let acl = fixup_acl(&[Acl { perms: perms::ALL, id: Id::new("auth", "") }], std::slice::from_ref(&me)).unwrap();
         assert!(allows(&acl, perms::READ, &[me]));
         assert!(!allows(&acl, perms::READ, &[Id::digest("u:q"), Id::new("ip", "127.0.0.1")]));
     }
 
     #[test]
-    fn lists_that_name_nobody_are_refused() {
-        assert_eq!(fixed(&[], &[]), Err(ZkError::InvalidAcl));
-        assert_eq!(fixed(&[Acl { perms: 31, id: Id::new("who", "x") }], &[]), Err(ZkError::InvalidAcl));
-        assert_eq!(fixed(&[Acl { perms: 31, id: Id::new("auth", "") }], &[]), Err(ZkError::InvalidAcl));
+    fn invalid_acls_are_rejected() {
+        assert_eq!(fixup_acl(&[], &[]), Err(ZkError::InvalidAcl));
+        assert_eq!(fixup_acl(&[Acl { perms: 31, id: Id::new("who", "x") }], &[]), Err(ZkError::InvalidAcl));
+        assert_eq!(fixup_acl(&[Acl { perms: 31, id: Id::new("auth", "") }], &[]), Err(ZkError::InvalidAcl));
     }
 
     #[test]
-    fn networks_have_their_addresses() {
+    fn ip_acl_matches_a_subnet() {
         let acl = [Acl { perms: perms::READ, id: Id::new("ip", "10.1.0.0/16") }];
         let read = |ip| allows(&acl, perms::READ, &[Id::new("ip", ip)]);
         assert!(read("10.1.9.9") && !read("10.2.0.1"));

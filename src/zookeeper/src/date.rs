@@ -1,6 +1,6 @@
 //! Formats a timestamp like Java's `Date.toString`.
 
-/// A moment in milliseconds since 1970, such as `Thu Jan 01 00:00:00 UTC 1970`.
+/// Formats milliseconds since 1970, for example as `Thu Jan 01 00:00:00 UTC 1970`.
 pub fn java_date(ms: i64) -> String {
     const DAYS: [&str; 7] = ["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"];
     const MONTHS: [&str; 12] = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
@@ -16,7 +16,7 @@ mod tests {
     use super::java_date;
 
     #[test]
-    fn days_are_as_in_the_calendar() {
+    fn formats_known_dates() {
         assert_eq!(java_date(0), "Thu Jan 01 00:00:00 UTC 1970");
         assert_eq!(java_date(1_798_082_109_000), "Thu Dec 24 03:15:09 UTC 2026");
         assert_eq!(java_date(951_782_400_000), "Tue Feb 29 00:00:00 UTC 2000");

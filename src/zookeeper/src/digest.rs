@@ -4,11 +4,11 @@
 use base64::{Engine, engine::general_purpose::STANDARD};
 use sha1::{Digest, Sha1};
 
-/// Adler-32, as zlib has it.
+/// The Adler-32 checksum, as in zlib.
 pub(crate) fn adler32(bytes: &[u8]) -> u32 {
     const BASE: u32 = 65_521;
     let (mut a, mut b) = (1_u32, 0_u32);
-    // So many bytes can't overflow the sums.
+    // The sums cannot overflow within 5552 bytes.
     for chunk in bytes.chunks(5552) {
         for byte in chunk {
             a += u32::from(*byte);
@@ -42,7 +42,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn digests_are_as_everywhere() {
+    fn digests_match_known_values() {
         assert_eq!(adler32(b"Wikipedia"), 0x11e6_0398);
         assert_eq!(sha1_base64(b"abc"), "qZk+NkcGgWq6PiVxeFDCbJzQ2J0=");
         assert_eq!(sha1_base64(b""), "2jmj7l5rSw0yVb/vlWAYkK/YBwk=");

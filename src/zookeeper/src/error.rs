@@ -1,25 +1,24 @@
-//! What ZooKeeper answers when it does not do something (`KeeperException.Code`). Serves servers and clients; invariant: the code on the
-//! wire and the name that tools print belong together here and nowhere else.
+//! ZooKeeper's errors (`KeeperException.Code`), with their wire codes and the names that tools print.
 
 use thiserror::Error;
 
 macro_rules! errors {
     ($($(#[$doc:meta])* $name:ident = $code:literal, $text:literal;)*) => {
-        /// An error of ZooKeeper.
+        /// A ZooKeeper error.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
         pub enum ZkError {
             $($(#[$doc])* #[error("KeeperErrorCode = {}", $text)] $name,)*
         }
 
         impl ZkError {
-            /// The number on the wire.
+            /// The wire code.
             pub const fn code(self) -> i32 {
                 match self {
                     $(ZkError::$name => $code,)*
                 }
             }
 
-            /// The error of a number; one that is not known is a system error.
+            /// Converts a wire code. Unknown codes become `SystemError`.
             pub const fn from_code(code: i32) -> ZkError {
                 match code {
                     $($code => ZkError::$name,)*
@@ -31,53 +30,53 @@ macro_rules! errors {
 }
 
 errors! {
-    /// A part of a multi that would have been done, had all others been fine.
+    /// An operation in a multi was rolled back because a later one failed.
     RolledBack = 0, "ok";
-    /// Something is wrong with the server.
+    /// An internal server error.
     SystemError = -1, "SystemError";
-    /// A part of a multi behind the one that failed.
+    /// An operation in a multi was skipped because an earlier one failed.
     RuntimeInconsistency = -2, "RuntimeInconsistency";
-    /// Two servers do not have the same.
+    /// The servers' data is inconsistent.
     DataInconsistency = -3, "DataInconsistency";
-    /// The connection went while the request was on its way: it may have been done.
+    /// The connection was lost before the response arrived. The request may have been applied.
     ConnectionLoss = -4, "ConnectionLoss";
-    /// The request can't be read.
+    /// The request cannot be decoded.
     MarshallingError = -5, "MarshallingError";
-    /// This server can't do that.
+    /// The server does not support the operation.
     Unimplemented = -6, "Unimplemented";
-    /// It took too long.
+    /// The operation timed out.
     OperationTimeout = -7, "OperationTimeout";
-    /// A path or a flag that can't be.
+    /// A path or flag is invalid.
     BadArguments = -8, "BadArguments";
-    /// No quorum of the new members is there.
+    /// The new configuration has no connected quorum.
     NewConfigNoQuorum = -13, "NewConfigNoQuorum";
-    /// Members are being changed already.
+    /// Another reconfiguration is in progress.
     ReconfigInProgress = -14, "ReconfigInProgress";
     /// Any other error of an operation.
     ApiError = -100, "APIError";
     /// No such node.
     NoNode = -101, "NoNode";
-    /// The node's list of rights does not have this client.
+    /// The znode's ACL denies the operation.
     NoAuth = -102, "NoAuth";
-    /// The node has another version.
+    /// The znode's version does not match the expected version.
     BadVersion = -103, "BadVersion";
-    /// Nodes that end with their session have no children.
+    /// Ephemeral znodes cannot have children.
     NoChildrenForEphemerals = -108, "NoChildrenForEphemerals";
-    /// The node is there already.
+    /// The znode already exists.
     NodeExists = -110, "NodeExists";
     /// The node has children.
     NotEmpty = -111, "Directory not empty";
-    /// The session is over.
+    /// The session has expired.
     SessionExpired = -112, "Session expired";
-    /// The list of rights can't be.
+    /// The ACL is invalid.
     InvalidAcl = -114, "InvalidACL";
-    /// Who the client says it is could not be confirmed.
+    /// Authentication failed.
     AuthFailed = -115, "AuthFailed";
-    /// The session goes on at another server.
+    /// The session has moved to another server.
     SessionMoved = -118, "Session moved";
     /// There is no such watch.
     NoWatcher = -121, "No such watcher";
-    /// Members can't be changed here.
+    /// Dynamic reconfiguration is disabled.
     ReconfigDisabled = -123, "Reconfig is disabled";
 }
 
@@ -86,7 +85,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn codes_go_there_and_back() {
+    fn codes_round_trip() {
         for code in [0, -4, -101, -110, -123] {
             assert_eq!(ZkError::from_code(code).code(), code);
         }

@@ -1,63 +1,63 @@
-//! ZooKeeper's way of writing data (Jute): numbers big end first, strings and buffers with their length before them, -1 for none.
+//! Jute, the serialization format of ZooKeeper's messages, transaction logs and snapshots. Integers are big-endian. Strings and
+//! buffers have a length prefix, where -1 means null.
 //!
-//! Serves messages, transaction logs and snapshots. Invariant: whatever bytes come, reading ends with a value or [`Malformed`], and
-//! never takes more memory than there are bytes.
+//! Decoding any input returns a value or [`Malformed`]. Allocation is bounded by the input size, not by declared lengths.
 
 use bytes::Bytes;
 use thiserror::Error;
 
-/// Bytes that are not what they should be.
+/// The input is truncated or invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 #[error("malformed")]
 pub struct Malformed;
 
-/// What can be written and read.
+/// A type with a Jute encoding.
 pub trait Record: Sized {
-    /// Writes it.
+    /// Encodes the value.
     fn write(&self, to: &mut Writer);
-    /// Reads one.
+    /// Decodes a value.
     ///
     /// # Errors
-    /// Too few bytes, or none that mean this.
+    /// Fails if the input is truncated or invalid.
     fn read(from: &mut Reader) -> Result<Self, Malformed>;
 }
 
-/// Bytes being written.
+/// A Jute encoder.
 #[derive(Clone, Debug, Default)]
 pub struct Writer(Vec<u8>);
 
 impl Writer {
-    /// A record by itself.
+    /// Encodes a single record.
     pub fn record(record: &impl Record) -> Bytes {
         let mut writer = Writer::default();
         record.write(&mut writer);
         writer.finish()
     }
 
-    /// A number of 32 bits.
+    /// Writes a 32-bit integer.
     pub fn int(&mut self, n: i32) -> &mut Writer {
         self.0.extend_from_slice(&n.to_be_bytes());
         self
     }
 
-    /// A number of 64 bits.
+    /// Writes a 64-bit integer.
     pub fn long(&mut self, n: i64) -> &mut Writer {
         self.0.extend_from_slice(&n.to_be_bytes());
         self
     }
 
-    /// Yes or no.
-    pub fn bool(&mut self, yes: bool) -> &mut Writer {
-        self.0.push(u8::from(yes));
+    /// Writes a boolean.
+    pub fn bool(&mut self, value: bool) -> &mut Writer {
+        self.0.push(u8::from(value));
         self
     }
 
-    /// A text.
+    /// Writes a string.
     pub fn string(&mut self, text: &str) -> &mut Writer {
         self.buffer(Some(text.as_bytes()))
     }
 
-    /// Bytes, or none.
+    /// Writes a nullable buffer.
     pub fn buffer(&mut self, bytes: Option<&[u8]>) -> &mut Writer {
         let len = bytes.map_or(-1, |bytes| i32::try_from(bytes.len()).unwrap_or(i32::MAX));
         self.int(len);
@@ -65,31 +65,31 @@ impl Writer {
         self
     }
 
-    /// So many things of a kind.
+    /// Writes a count followed by the items.
     pub fn list<T>(&mut self, items: &[T], mut write: impl FnMut(&mut Writer, &T)) -> &mut Writer {
         self.int(i32::try_from(items.len()).unwrap_or(i32::MAX));
         items.iter().for_each(|item| write(self, item));
         self
     }
 
-    /// Bytes as they are.
+    /// Writes bytes without a length prefix.
     pub fn raw(&mut self, bytes: &[u8]) -> &mut Writer {
         self.0.extend_from_slice(bytes);
         self
     }
 
-    /// All that was written.
+    /// Returns the encoded bytes.
     pub fn finish(self) -> Bytes {
         self.0.into()
     }
 }
 
-/// Bytes being read.
+/// A Jute decoder.
 #[derive(Clone, Debug)]
 pub struct Reader(Bytes);
 
 impl Reader {
-    /// Reads these.
+    /// Creates a decoder over `bytes`.
     pub fn new(bytes: Bytes) -> Reader {
         Reader(bytes)
     }
@@ -99,10 +99,10 @@ impl Reader {
         self.0.len()
     }
 
-    /// The next bytes as they are.
+    /// Reads `len` bytes without a length prefix.
     ///
     /// # Errors
-    /// There are not so many.
+    /// Fails if the input is truncated.
     pub fn raw(&mut self, len: usize) -> Result<Bytes, Malformed> {
         if self.0.len() < len { Err(Malformed) } else { Ok(self.0.split_to(len)) }
     }
@@ -111,34 +111,34 @@ impl Reader {
         self.raw(N)?.as_ref().try_into().map_err(|_| Malformed)
     }
 
-    /// A number of 32 bits.
+    /// Reads a 32-bit integer.
     ///
     /// # Errors
-    /// Too few bytes.
+    /// Fails if the input is truncated.
     pub fn int(&mut self) -> Result<i32, Malformed> {
         self.array().map(i32::from_be_bytes)
     }
 
-    /// A number of 64 bits.
+    /// Reads a 64-bit integer.
     ///
     /// # Errors
-    /// Too few bytes.
+    /// Fails if the input is truncated.
     pub fn long(&mut self) -> Result<i64, Malformed> {
         self.array().map(i64::from_be_bytes)
     }
 
-    /// Yes or no.
+    /// Reads a boolean.
     ///
     /// # Errors
-    /// No byte.
+    /// Fails if the input is truncated.
     pub fn bool(&mut self) -> Result<bool, Malformed> {
         self.array().map(|[byte]: [u8; 1]| byte != 0)
     }
 
-    /// Bytes, or none.
+    /// Reads a nullable buffer.
     ///
     /// # Errors
-    /// Fewer than are announced.
+    /// Fails if the length is invalid or exceeds the input.
     pub fn buffer(&mut self) -> Result<Option<Bytes>, Malformed> {
         match self.int()? {
             -1 => Ok(None),
@@ -146,19 +146,19 @@ impl Reader {
         }
     }
 
-    /// A text.
+    /// Reads a string.
     ///
     /// # Errors
-    /// None, or no UTF-8.
+    /// Fails if the string is null, truncated or not UTF-8.
     pub fn string(&mut self) -> Result<String, Malformed> {
         let bytes = self.buffer()?.ok_or(Malformed)?;
         String::from_utf8(bytes.into()).map_err(|_| Malformed)
     }
 
-    /// Things of a kind; none at all are as an empty list.
+    /// Reads a list. A null list is returned as empty.
     ///
     /// # Errors
-    /// Fewer than are announced.
+    /// Fails if an item is missing or invalid.
     pub fn list<T>(&mut self, mut read: impl FnMut(&mut Reader) -> Result<T, Malformed>) -> Result<Vec<T>, Malformed> {
         let count = self.int()?.max(0);
         let mut items = Vec::new();
@@ -177,7 +177,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_written_is_read() {
+    fn values_round_trip() {
         let mut writer = Writer::default();
         writer.int(-2).long(3).bool(true).string("ä").buffer(None).list(&[1, 2], |w, n| {
             w.int(*n);
@@ -189,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn lengths_that_lie_are_found() {
+    fn invalid_lengths_are_rejected() {
         let reader = |bytes: &'static [u8]| Reader::new(Bytes::from_static(bytes));
         assert_eq!(reader(&[0, 0, 0, 9, 1]).buffer(), Err(Malformed));
         assert_eq!(reader(&[0xff, 0xff, 0xff, 0xfe]).buffer(), Err(Malformed));

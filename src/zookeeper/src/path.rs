@@ -1,8 +1,8 @@
-//! The names of nodes (`PathUtils`). Serves servers, which refuse what can't be one, and the shell, which says why.
+//! Validation and manipulation of znode paths (`PathUtils`).
 
 use thiserror::Error;
 
-/// Why a text is no path.
+/// The reason why a path is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum PathError {
     /// It is empty.
@@ -14,22 +14,22 @@ pub enum PathError {
     /// It ends with a slash.
     #[error("Path must not end with / character")]
     EndsWithSlash,
-    /// Something inside can't be.
+    /// It contains an invalid component or character.
     #[error("Invalid path string \"{path}\" caused by {what} @{at}")]
     Inside {
-        /// The whole text.
+        /// The invalid path.
         path: String,
-        /// What can't be.
+        /// A description of the problem.
         what: &'static str,
-        /// Where, in UTF-16 units.
+        /// The position, in UTF-16 code units.
         at: usize,
     },
 }
 
-/// Looks at the name of a node.
+/// Validates a znode path.
 ///
 /// # Errors
-/// It can't be one.
+/// Returns the first problem found.
 pub fn check_path(path: &str) -> Result<(), PathError> {
     match path {
         "" => return Err(PathError::Empty),
@@ -61,7 +61,7 @@ pub fn check_path(path: &str) -> Result<(), PathError> {
     Ok(())
 }
 
-/// The node above; none above the root, and none of what is no path.
+/// The parent path, or `None` for the root or a string without a slash.
 pub fn parent_of(path: &str) -> Option<&str> {
     match path.rfind('/')? {
         0 if path.len() > 1 => Some("/"),
@@ -70,12 +70,12 @@ pub fn parent_of(path: &str) -> Option<&str> {
     }
 }
 
-/// A node's own name.
+/// The last component of a path.
 pub fn name_of(path: &str) -> &str {
     path.rfind('/').map_or(path, |slash| &path[slash + 1..])
 }
 
-/// The path of a node below another.
+/// Joins a parent path and a child name.
 pub fn child_of(parent: &str, name: &str) -> String {
     if parent == "/" { format!("/{name}") } else { format!("{parent}/{name}") }
 }
@@ -85,17 +85,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_can_be_a_path() {
-        let said = |path| check_path(path).map_err(|error| error.to_string());
+    fn validates_paths() {
+        let check = |path| check_path(path).map_err(|error| error.to_string());
         let inside = |path, what| Err(format!("Invalid path string \"{path}\" caused by {what}"));
-        assert_eq!((said("/"), said("/a/b.c"), said("/...")), (Ok(()), Ok(()), Ok(())));
-        assert_eq!(said("a"), Err("Path must start with / character".into()));
-        assert_eq!(said("/a/"), Err("Path must not end with / character".into()));
-        assert_eq!(said(""), Err("Path length must be > 0".into()));
-        assert_eq!(said("/a//b"), inside("/a//b", "empty node name specified @3"));
-        assert_eq!(said("/a/./b"), inside("/a/./b", "relative paths not allowed @3"));
-        assert_eq!(said("/a/../b"), inside("/a/../b", "relative paths not allowed @4"));
-        assert_eq!(said("/a\u{7}"), inside("/a\u{7}", "invalid character @2"));
+        assert_eq!((check("/"), check("/a/b.c"), check("/...")), (Ok(()), Ok(()), Ok(())));
+        assert_eq!(check("a"), Err("Path must start with / character".into()));
+        assert_eq!(check("/a/"), Err("Path must not end with / character".into()));
+        assert_eq!(check(""), Err("Path length must be > 0".into()));
+        assert_eq!(check("/a//b"), inside("/a//b", "empty node name specified @3"));
+        assert_eq!(check("/a/./b"), inside("/a/./b", "relative paths not allowed @3"));
+        assert_eq!(check("/a/../b"), inside("/a/../b", "relative paths not allowed @4"));
+        assert_eq!(check("/a\u{7}"), inside("/a\u{7}", "invalid character @2"));
     }
 
     #[test]

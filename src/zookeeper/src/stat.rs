@@ -1,8 +1,8 @@
-//! What ZooKeeper says about a node beside its data (`Stat`). Serves servers, clients and the shell, which prints it.
+//! Znode metadata (`Stat`).
 
 use crate::jute::{Malformed, Reader, Record, Writer};
 
-/// About a node.
+/// The metadata of a znode.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Stat {
     /// The transaction that created it.
@@ -11,19 +11,19 @@ pub struct Stat {
     pub mzxid: i64,
     /// When it was created, in milliseconds since 1970.
     pub ctime: i64,
-    /// When its data were last changed.
+    /// When its data was last changed, in milliseconds since 1970.
     pub mtime: i64,
-    /// How often its data were changed.
+    /// The number of changes to its data.
     pub version: i32,
-    /// How often children came and went.
+    /// The number of changes to its list of children.
     pub cversion: i32,
-    /// How often its rights were changed.
+    /// The number of changes to its ACL.
     pub aversion: i32,
-    /// The session it ends with; 0 for none.
+    /// The owning session if it is ephemeral, otherwise 0.
     pub ephemeral_owner: i64,
-    /// How many bytes of data it has.
+    /// The length of its data in bytes.
     pub data_length: i32,
-    /// How many children it has.
+    /// The number of children.
     pub num_children: i32,
     /// The transaction that last changed the list of its children.
     pub pzxid: i64,

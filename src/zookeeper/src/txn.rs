@@ -1,7 +1,6 @@
-//! A transaction: what the leader has decided, as data. Serves the tree, which changes by nothing else, the log and the other servers.
+//! Transactions: the changes that the leader logs and replicates.
 //!
-//! Invariant: applied to equal trees it leaves equal trees, on whichever server and whenever. What failed is a transaction too: it has a
-//! number and changes nothing.
+//! Applying a transaction is deterministic. A failed request also becomes a transaction, which has a zxid but changes nothing.
 
 use crate::ZkError;
 use crate::acl::Acl;
@@ -12,15 +11,15 @@ use bytes::Bytes;
 /// A transaction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Txn {
-    /// The session that asked.
+    /// The session that sent the request.
     pub session: i64,
-    /// The request's number there.
+    /// The client's xid.
     pub cxid: i32,
-    /// Its own number: the leader's epoch, and a count.
+    /// The transaction ID: the leader's epoch in the high 32 bits and a counter in the low 32 bits.
     pub zxid: i64,
     /// The leader's clock, in milliseconds since 1970.
     pub time: i64,
-    /// What is to change.
+    /// The change to apply.
     pub change: Change,
 }
 
@@ -29,17 +28,18 @@ pub struct Txn {
 pub enum NodeLifetime {
     /// Until it is deleted.
     Persistent,
-    /// Until the session ends that created it.
+    /// Until the session that created it ends.
     Ephemeral,
-    /// Until its last child has gone.
+    /// Until its last child is deleted.
     Container,
 }
 
-/// A change.
+/// The body of a transaction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are named for what they are")]
 pub enum Change {
-    /// `parent_cversion`: how many children the parent has had with this one. `with_stat`: so the answer has the stat.
+    /// Creates a znode. `parent_cversion` counts the children ever created under the parent, including this one. With
+    /// `with_stat`, the response includes the stat.
     Create {
         path: String,
         data: Option<Bytes>,
@@ -51,19 +51,19 @@ pub enum Change {
     Delete {
         path: String,
     },
-    /// `version` is the new one.
+    /// Sets a znode's data. `version` is the new data version.
     SetData {
         path: String,
         data: Option<Bytes>,
         version: i32,
     },
-    /// `version` is the new one.
+    /// Sets a znode's ACL. `version` is the new ACL version.
     SetAcl {
         path: String,
         acl: Vec<Acl>,
         version: i32,
     },
-    /// Part of a multi: the node had the version that was wanted.
+    /// A version check in a multi that passed.
     Check {
         path: String,
         version: i32,
@@ -72,12 +72,12 @@ pub enum Change {
     CreateSession {
         timeout_ms: i32,
     },
-    /// The session's nodes go with it.
+    /// Closes the session and deletes its ephemeral znodes.
     CloseSession,
     Failed(ZkError),
 }
 
-/// What stands in the log for a change that failed.
+/// The opcode of a failed transaction in the log.
 const FAILED: i32 = -1;
 
 impl Change {
@@ -162,7 +162,7 @@ impl Change {
                 }
             })?),
             Op::CreateSession => Change::CreateSession { timeout_ms: from.int()? },
-            // Later versions list the nodes that go; the tree knows them.
+            // Newer versions list the ephemeral znodes here. The tree already tracks them.
             Op::CloseSession => Change::CloseSession,
             _ => return Err(Malformed),
         })
@@ -187,7 +187,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_change_is_read_as_it_was_written() {
+    fn transactions_round_trip() {
         let create = |life| Change::Create {
             path: "/a".into(),
             data: None,

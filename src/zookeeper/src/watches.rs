@@ -1,5 +1,4 @@
-//! Who is told when something happens to a node (`WatchManager`). Serves one server's clients; invariant: a watch tells once and is gone,
-//! unless it was asked to last.
+//! Server-side watches (`WatchManager`). A watch is removed when it fires, unless it is persistent.
 
 use crate::message::{EventKind, WatchedEvent, WatcherKind};
 use crate::path::parent_of;
@@ -11,44 +10,44 @@ type ByPath = BTreeMap<String, BTreeSet<ConnectionId>>;
 /// The watches of a server's clients.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Watches {
-    /// Of a node's data and its being there.
+    /// Data and existence watches.
     data: ByPath,
     children: ByPath,
-    /// Until they are taken back.
-    lasting: ByPath,
-    /// The same with all below the node.
+    /// Persistent watches.
+    persistent: ByPath,
+    /// Persistent recursive watches.
     recursive: ByPath,
 }
 
 impl Watches {
     fn lists(&mut self) -> [&mut ByPath; 4] {
-        [&mut self.data, &mut self.children, &mut self.lasting, &mut self.recursive]
+        [&mut self.data, &mut self.children, &mut self.persistent, &mut self.recursive]
     }
 
-    /// Watches a node's data and whether it is there.
+    /// Adds a one-time watch on a znode's data and existence.
     pub(crate) fn watch_data(&mut self, path: &str, client: ConnectionId) {
         self.data.entry(path.to_owned()).or_default().insert(client);
     }
 
-    /// Watches the list of a node's children.
+    /// Adds a one-time watch on a znode's children.
     pub(crate) fn watch_children(&mut self, path: &str, client: ConnectionId) {
         self.children.entry(path.to_owned()).or_default().insert(client);
     }
 
-    /// Watches until it is taken back.
-    pub(crate) fn watch_always(&mut self, path: &str, recursive: bool, client: ConnectionId) {
+    /// Adds a persistent watch.
+    pub(crate) fn add_persistent_watch(&mut self, path: &str, recursive: bool, client: ConnectionId) {
         let (list, other) = match recursive {
-            true => (&mut self.recursive, &mut self.lasting),
-            false => (&mut self.lasting, &mut self.recursive),
+            true => (&mut self.recursive, &mut self.persistent),
+            false => (&mut self.persistent, &mut self.recursive),
         };
-        // The later one is meant.
+        // The new watch replaces one in the other mode.
         if let Some(clients) = other.get_mut(path) {
             clients.remove(&client);
         }
         list.entry(path.to_owned()).or_default().insert(client);
     }
 
-    /// Who is to be told of an event; each is told once.
+    /// Returns the clients to notify of an event, and removes the one-time watches that fired.
     pub(crate) fn take(&mut self, event: &WatchedEvent) -> BTreeSet<ConnectionId> {
         let path = event.path.as_str();
         let mut clients = BTreeSet::new();
@@ -63,28 +62,28 @@ impl Watches {
         if matches!(event.kind, EventKind::NodeChildrenChanged | EventKind::NodeDeleted) {
             clients.extend(self.children.remove(path).into_iter().flatten());
         }
-        clients.extend(self.lasting.get(path).into_iter().flatten());
+        clients.extend(self.persistent.get(path).into_iter().flatten());
         clients
     }
 
-    /// Whether a client has such a watch.
+    /// Whether a client has a watch of this kind on `path`.
     pub(crate) fn has(&self, path: &str, kind: WatcherKind, client: ConnectionId) -> bool {
         let in_list = |list: &ByPath| list.get(path).is_some_and(|clients| clients.contains(&client));
-        let lasts = in_list(&self.lasting) || in_list(&self.recursive);
+        let has_persistent = in_list(&self.persistent) || in_list(&self.recursive);
         match kind {
-            WatcherKind::Data => in_list(&self.data) || lasts,
-            WatcherKind::Children => in_list(&self.children) || lasts,
-            WatcherKind::Any => in_list(&self.data) || in_list(&self.children) || lasts,
+            WatcherKind::Data => in_list(&self.data) || has_persistent,
+            WatcherKind::Children => in_list(&self.children) || has_persistent,
+            WatcherKind::Any => in_list(&self.data) || in_list(&self.children) || has_persistent,
         }
     }
 
-    /// Takes a client's watches of a node back; false if there was none.
+    /// Removes a client's watches of this kind on `path`. Returns false if there were none.
     pub(crate) fn remove(&mut self, path: &str, kind: WatcherKind, client: ConnectionId) -> bool {
-        let [data, children, lasting, recursive] = self.lists();
+        let [data, children, persistent, recursive] = self.lists();
         let lists = match kind {
             WatcherKind::Data => vec![data],
             WatcherKind::Children => vec![children],
-            WatcherKind::Any => vec![data, children, lasting, recursive],
+            WatcherKind::Any => vec![data, children, persistent, recursive],
         };
         let mut found = false;
         for list in lists {
@@ -98,7 +97,7 @@ impl Watches {
         found
     }
 
-    /// A connection is closed.
+    /// Removes all watches of a closed connection.
     pub(crate) fn forget(&mut self, client: ConnectionId) {
         for list in self.lists() {
             list.retain(|_, clients| {
@@ -108,18 +107,22 @@ impl Watches {
         }
     }
 
-    /// All watches, by their nodes.
+    /// The watching clients, by path.
     pub(crate) fn by_path(&self) -> BTreeMap<&str, BTreeSet<ConnectionId>> {
         let mut all: BTreeMap<&str, BTreeSet<ConnectionId>> = BTreeMap::new();
-        for (path, clients) in [&self.data, &self.children, &self.lasting, &self.recursive].into_iter().flatten() {
+        for (path, clients) in [&self.data, &self.children, &self.persistent, &self.recursive].into_iter().flatten() {
             all.entry(path).or_default().extend(clients);
         }
         all
     }
 
-    /// How many there are.
+    /// The total number of watches.
     pub(crate) fn count(&self) -> usize {
-        [&self.data, &self.children, &self.lasting, &self.recursive].into_iter().flatten().map(|(_, c)| c.len()).sum()
+        [&self.data, &self.children, &self.persistent, &self.recursive]
+            .into_iter()
+            .flatten()
+            .map(|(_, c)| c.len())
+            .sum()
     }
 }
 
@@ -134,7 +137,7 @@ mod tests {
     }
 
     #[test]
-    fn a_watch_tells_once() {
+    fn a_watch_fires_once() {
         let mut watches = Watches::default();
         watches.watch_data("/a", ME);
         watches.watch_children("/a", ME);
@@ -143,9 +146,9 @@ mod tests {
     }
 
     #[test]
-    fn a_lasting_watch_tells_again() {
+    fn a_persistent_watch_fires_repeatedly() {
         let mut watches = Watches::default();
-        watches.watch_always("/a", true, ME);
+        watches.add_persistent_watch("/a", true, ME);
         for _ in 0..2 {
             assert_eq!(count_notified(&mut watches, EventKind::NodeCreated, "/a/b/c"), 1);
         }

@@ -1,4 +1,4 @@
-//! All suites of this folder as one program, which is linked once; each runs alone by its own name: `--test recorded`.
+//! Combines all suites into one test binary to save link time. Each can also run alone, for example with `--test recorded`.
 
 #![allow(clippy::duplicate_mod, reason = "each suite brings what it shares with others")]
 

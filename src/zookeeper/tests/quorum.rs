@@ -1,4 +1,4 @@
-//! Three servers as one: they find a leader, a client talks to any of them, a minority may die, and all end with the same tree.
+//! Tests of a three-server ensemble: election, request forwarding, failover and convergence.
 
 mod common;
 
@@ -71,12 +71,12 @@ impl Bench {
     fn client(&mut self, servers: &[u32], requests: Vec<Request>) -> Pid {
         let address = |id: &u32| (format!("zookeeper-{id}"), 2180 + *id as u16);
         let session = Session::new(servers.iter().map(address).collect(), 12_000);
-        let client = Client { session, requests, next: None, heard: Vec::new() };
+        let client = Client { session, requests, next: None, received: Vec::new() };
         spawn(&mut self.world, self.hosts[SERVERS as usize], client)
     }
 
     fn answered(&self, client: Pid) -> usize {
-        answers(&self.world.process::<Client>(client).unwrap().heard).iter().filter(|answer| answer.is_ok()).count()
+        answers(&self.world.process::<Client>(client).unwrap().received).iter().filter(|answer| answer.is_ok()).count()
     }
 
     fn kill(&mut self, id: u32) {
@@ -84,7 +84,7 @@ impl Bench {
     }
 }
 
-fn numbered(count: usize) -> Vec<Request> {
+fn sequential_creates(count: usize) -> Vec<Request> {
     (0..count).map(|_| Request::create("/n-", Some("x".into()), CreateMode::PersistentSequential)).collect()
 }
 
@@ -96,7 +96,7 @@ fn a_client_of_a_follower_writes_through_the_leader() {
     let follower = if leader == 1 { 2 } else { 1 };
     assert_eq!(bench.role(follower), ServerRole::Following);
     let mut requests = vec![Request::create("/e", None, CreateMode::Ephemeral), Request::Sync { path: "/".into() }];
-    requests.extend(numbered(3));
+    requests.extend(sequential_creates(3));
     let client = bench.client(&[follower], requests);
     bench.until(20);
     assert_eq!(bench.answered(client), 5);
@@ -110,10 +110,10 @@ fn a_client_of_a_follower_writes_through_the_leader() {
 }
 
 #[test]
-fn a_leader_dies_and_nothing_that_was_answered_is_lost() {
+fn leader_failure_loses_no_acknowledged_writes() {
     for seed in 1..=5 {
         let mut bench = Bench::new(seed);
-        let client = bench.client(&[1, 2, 3], numbered(60));
+        let client = bench.client(&[1, 2, 3], sequential_creates(60));
         bench.until(20);
         let leader = bench.leader().unwrap();
         bench.kill(leader);
@@ -131,12 +131,12 @@ fn a_leader_dies_and_nothing_that_was_answered_is_lost() {
 }
 
 #[test]
-fn a_minority_serves_nobody() {
+fn a_minority_does_not_serve_clients() {
     let mut bench = Bench::new(1);
     bench.until(2);
     bench.kill(1);
     bench.kill(2);
-    let client = bench.client(&[3], numbered(1));
+    let client = bench.client(&[3], sequential_creates(1));
     bench.until(30);
     assert_eq!((bench.answered(client), bench.role(3)), (0, ServerRole::Looking));
     let pid = bench.start(1);
@@ -146,7 +146,7 @@ fn a_minority_serves_nobody() {
 }
 
 #[test]
-fn who_was_away_long_gets_the_whole_tree() {
+fn a_lagging_follower_receives_a_snapshot() {
     let mut bench = Bench::new(1);
     bench.until(2);
     let away = (1..=SERVERS).find(|id| Some(*id) != bench.leader()).unwrap();
@@ -164,10 +164,10 @@ fn who_was_away_long_gets_the_whole_tree() {
 }
 
 #[test]
-fn power_cuts_lose_nothing_that_was_answered() {
+fn power_cuts_lose_no_acknowledged_writes() {
     for seed in 1..=8 {
         let mut bench = Bench::new(seed);
-        let clients: Vec<Pid> = (0..3).map(|_| bench.client(&[1, 2, 3], numbered(150))).collect();
+        let clients: Vec<Pid> = (0..3).map(|_| bench.client(&[1, 2, 3], sequential_creates(150))).collect();
         let mut rng = Rng::new(seed);
         for round in 1..=10 {
             let unlucky = rng.below(u64::from(SERVERS)) as usize;

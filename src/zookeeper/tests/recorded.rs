@@ -1,5 +1,5 @@
-//! Frames that were sent to real ZooKeeper servers, and what those answered: ours answer the same, byte for byte. `tests/zookeeper/README.md` says
-//! how the files are made.
+//! Replays requests recorded from real ZooKeeper servers and compares the responses byte for byte. `tests/zookeeper/README.md`
+//! explains how to record them.
 
 use bytes::Bytes;
 use ottla_world::{ConnectionId, Input, Process, SpawnSpec, Stdio, Time, World, WorldConfig};
@@ -8,10 +8,10 @@ use ottla_zookeeper::{Answer, Op, Release, ServerConfig, ServerNode};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
-/// What went over one connection of a recording, by its name there.
+/// The expected and actual responses on one recorded connection.
 #[derive(Default)]
-struct Talk {
-    /// The operations by their numbers, to know what an answer is.
+struct Exchange {
+    /// The opcode of each xid, for decoding responses.
     ops: BTreeMap<i32, i32>,
     wanted: Vec<(String, String)>,
     got: Vec<String>,
@@ -20,7 +20,7 @@ struct Talk {
 struct Bench {
     world: World,
     open: BTreeMap<ConnectionId, String>,
-    talks: BTreeMap<String, Talk>,
+    exchanges: BTreeMap<String, Exchange>,
 }
 
 fn bytes_of(hex: &str) -> Bytes {
@@ -34,7 +34,7 @@ fn hex_of(bytes: &[u8]) -> String {
     })
 }
 
-/// A frame without what differs in every run: times of day, and the order of children, which is an accident of a hash table there.
+/// Formats a frame as hex, masking timestamps and sorting children, which ZooKeeper returns in hash order.
 fn masked(ops: &BTreeMap<i32, i32>, frame: &Bytes) -> String {
     let mut frame = frame.clone();
     let mut reader = Reader::new(frame.clone());
@@ -52,7 +52,7 @@ fn masked(ops: &BTreeMap<i32, i32>, frame: &Bytes) -> String {
         frame = writer.finish();
     }
     let mut hex = hex_of(&frame);
-    // Milliseconds since 1970 begin so for years.
+    // Epoch milliseconds from the period of the recordings have this prefix.
     while let Some(at) = hex.find("000001a2") {
         hex.replace_range(at..at + 16, "-the--time--now-");
     }
@@ -60,7 +60,7 @@ fn masked(ops: &BTreeMap<i32, i32>, frame: &Bytes) -> String {
 }
 
 impl Bench {
-    /// A server that began so many milliseconds after its machine, as the recorded one: the ids of its sessions come of that.
+    /// Starts a server at the same machine uptime as the recorded one, because session IDs are derived from it.
     fn new(release: Release, start_ms: u64) -> Bench {
         let start = Time::from_millis(start_ms);
         let mut world = World::new(WorldConfig { start, start_ms: 0x1a2_a000_0000, ..WorldConfig::default() });
@@ -70,7 +70,7 @@ impl Bench {
         let process: Box<dyn Process> = Box::new(ServerNode::new(config));
         let command = "zookeeper".to_owned();
         world.spawn(SpawnSpec { process, host, stdio: Stdio::null(), command, reads_stdin: false, delay_us: 0 });
-        Bench { world, open: BTreeMap::new(), talks: BTreeMap::new() }
+        Bench { world, open: BTreeMap::new(), exchanges: BTreeMap::new() }
     }
 
     fn run(&mut self) {
@@ -78,13 +78,13 @@ impl Bench {
         for input in self.world.take_outside() {
             let (connection, got) = match &input {
                 Input::Frame { connection, frame } => {
-                    let talk = &self.talks[&self.open[connection]];
-                    (*connection, masked(&talk.ops, frame))
+                    let exchange = &self.exchanges[&self.open[connection]];
+                    (*connection, masked(&exchange.ops, frame))
                 }
                 Input::Closed { connection } => (*connection, "closed".to_owned()),
                 _ => continue,
             };
-            self.talks.get_mut(&self.open[&connection]).unwrap().got.push(got);
+            self.exchanges.get_mut(&self.open[&connection]).unwrap().got.push(got);
         }
     }
 
@@ -96,19 +96,19 @@ impl Bench {
         }
         let mut reader = Reader::new(frame.clone());
         if let (Ok(xid), Ok(op), false) = (reader.int(), reader.int(), connects) {
-            self.talks.entry(name.to_owned()).or_default().ops.insert(xid, op);
+            self.exchanges.entry(name.to_owned()).or_default().ops.insert(xid, op);
         }
         let connection = self.open.iter().rev().find(|(_, other)| *other == name).unwrap().0;
         self.world.send_outside(*connection, frame);
-        self.talks.entry(name.to_owned()).or_default();
+        self.exchanges.entry(name.to_owned()).or_default();
         self.run();
     }
 }
 
-/// Says a recording to a server of ours; what differs, with the request before it.
+/// Replays a recording and returns the differences, each labelled with its request.
 fn differences(release: Release, recording: &str) -> String {
     let session = recording.lines().find_map(|line| line.strip_prefix("a< ")).unwrap();
-    // Behind the server's number stand the milliseconds.
+    // A session ID has the start time in milliseconds after the server ID.
     let start_ms = u64::from_str_radix(&session[18..28], 16).unwrap();
     let mut bench = Bench::new(release, start_ms);
     let (mut what, mut asked) = ("", false);
@@ -122,28 +122,28 @@ fn differences(release: Release, recording: &str) -> String {
         match rest.split_at(2) {
             ("> ", hex) => bench.send(name, bytes_of(hex), what.starts_with("connect ")),
             ("< ", hex) => {
-                let talk = bench.talks.get_mut(name).unwrap();
-                let wanted = masked(&talk.ops, &bytes_of(hex));
-                talk.wanted.push((what.to_owned(), wanted));
+                let exchange = bench.exchanges.get_mut(name).unwrap();
+                let wanted = masked(&exchange.ops, &bytes_of(hex));
+                exchange.wanted.push((what.to_owned(), wanted));
             }
-            // Whatever ours says is explained: in place of the answer before, or of none.
+            // A documented difference: accept any response in place of the recorded one, or where none was recorded.
             ("! ", _) => {
-                let wanted = &mut bench.talks.get_mut(name).unwrap().wanted;
+                let wanted = &mut bench.exchanges.get_mut(name).unwrap().wanted;
                 wanted.pop_if(|_| !unanswered);
                 wanted.push((what.to_owned(), String::new()));
             }
-            _ => bench.talks.get_mut(name).unwrap().wanted.push((what.to_owned(), "closed".to_owned())),
+            _ => bench.exchanges.get_mut(name).unwrap().wanted.push((what.to_owned(), "closed".to_owned())),
         }
     }
     let mut text = String::new();
-    for (name, Talk { wanted, got, .. }) in &bench.talks {
+    for (name, Exchange { wanted, got, .. }) in &bench.exchanges {
         for (at, (what, wanted)) in wanted.iter().enumerate() {
             let got = got.get(at).map_or("nothing", String::as_str);
             if !wanted.is_empty() && got != wanted {
                 writeln!(text, "{name}, {what}:\n  wanted {wanted}\n  got    {got}").unwrap();
             }
         }
-        // Nobody looked at the connections again after the last request.
+        // The recording does not capture connections that close after the last request.
         for more in got.iter().skip(wanted.len()).filter(|got| *got != "closed") {
             writeln!(text, "{name}: and {more}").unwrap();
         }

@@ -1,4 +1,4 @@
-//! A session and its server in a world: what is asked is answered in order, what is watched is told, and silence ends it.
+//! Tests of sessions on a standalone server: watches, reconnection, expiry and durability.
 
 mod common;
 
@@ -24,7 +24,7 @@ impl Bench {
 
     fn client(&mut self, requests: Vec<Request>) -> Pid {
         let session = Session::new(vec![("zookeeper".into(), 2181)], 6000);
-        let client = Client { session, requests, next: None, heard: Vec::new() };
+        let client = Client { session, requests, next: None, received: Vec::new() };
         spawn(&mut self.world, self.hosts[1], client)
     }
 
@@ -32,8 +32,8 @@ impl Bench {
         self.world.run_until(Time::from_millis(seconds * 1000));
     }
 
-    fn heard(&self, client: Pid) -> Vec<SessionEvent> {
-        self.world.process::<Client>(client).unwrap().heard.clone()
+    fn received(&self, client: Pid) -> Vec<SessionEvent> {
+        self.world.process::<Client>(client).unwrap().received.clone()
     }
 
     fn has(&self, path: &str) -> bool {
@@ -43,7 +43,7 @@ impl Bench {
 }
 
 #[test]
-fn a_node_of_a_session_goes_with_it_and_who_watches_is_told() {
+fn session_expiry_deletes_ephemerals_and_fires_watches() {
     let mut bench = Bench::new();
     let owner = bench.client(vec![Request::create("/controller", Some(Bytes::from("1")), CreateMode::Ephemeral)]);
     bench.until(1);
@@ -55,14 +55,16 @@ fn a_node_of_a_session_goes_with_it_and_who_watches_is_told() {
     assert!(bench.has("/controller"), "its session outlives it");
     bench.until(45);
     assert!(!bench.has("/controller"));
-    let heard = bench.heard(watcher);
+    let received = bench.received(watcher);
     let notified = |event: &SessionEvent| matches!(event, SessionEvent::Watched(e) if e.kind == EventKind::NodeDeleted);
-    assert_eq!(heard.iter().filter(|event| notified(event)).count(), 1);
-    assert!(answers(&heard).iter().all(|answer| matches!(answer, Ok(Answer::Stat(stat)) if stat.ephemeral_owner != 0)));
+    assert_eq!(received.iter().filter(|event| notified(event)).count(), 1);
+    assert!(
+        answers(&received).iter().all(|answer| matches!(answer, Ok(Answer::Stat(stat)) if stat.ephemeral_owner != 0))
+    );
 }
 
 #[test]
-fn a_session_finds_its_server_again_with_its_watches() {
+fn a_session_reconnects_and_restores_its_watches() {
     let mut bench = Bench::new();
     let requests = vec![
         Request::create("/a", None, CreateMode::Persistent),
@@ -79,8 +81,8 @@ fn a_session_finds_its_server_again_with_its_watches() {
     assert!(bench.has("/a") && bench.has("/b"), "the log has them, and the session goes on");
     bench.client(vec![Request::set("/a", "x", -1)]);
     bench.until(25);
-    let heard = bench.heard(client);
-    let kinds: Vec<&SessionEvent> = heard.iter().filter(|e| !matches!(e, SessionEvent::Answered(..))).collect();
+    let received = bench.received(client);
+    let kinds: Vec<&SessionEvent> = received.iter().filter(|e| !matches!(e, SessionEvent::Answered(..))).collect();
     assert!(
         matches!(
             kinds[..],
@@ -91,7 +93,7 @@ fn a_session_finds_its_server_again_with_its_watches() {
 }
 
 #[test]
-fn a_session_that_was_cut_off_too_long_is_over() {
+fn a_partitioned_session_expires() {
     let mut bench = Bench::new();
     let client = bench.client(vec![Request::create("/b", None, CreateMode::Ephemeral)]);
     bench.until(5);
@@ -105,16 +107,16 @@ fn a_session_that_was_cut_off_too_long_is_over() {
         bench.world.cause(&Fault::HealLink { from, to });
     }
     bench.until(30);
-    assert_eq!(bench.heard(client).last(), Some(&SessionEvent::Expired));
+    assert_eq!(bench.received(client).last(), Some(&SessionEvent::Expired));
 }
 
 #[test]
-fn what_was_answered_survives_a_power_cut() {
+fn acknowledged_writes_survive_a_power_cut() {
     let mut bench = Bench::new();
     let client =
         bench.client((0..20).map(|_| Request::create("/n-", None, CreateMode::PersistentSequential)).collect());
     bench.world.run_until(Time::from_micros(14_001_700));
-    let known = answers(&bench.heard(client)).len();
+    let known = answers(&bench.received(client)).len();
     let host = bench.hosts[0];
     bench.world.cause(&Fault::PowerCut { host });
     bench.world.cause(&Fault::PowerOn { host });

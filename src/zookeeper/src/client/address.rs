@@ -1,26 +1,26 @@
-//! Where a client finds its servers, and which node stands for the root there (`zookeeper.connect`, `ConnectStringParser`).
+//! Connect strings and chroot handling (`zookeeper.connect`, `ConnectStringParser`).
 
 use crate::ZkError;
 use crate::message::{Answer, Request};
 use crate::path::{PathError, check_path};
 
-/// The port of a server that is named without one.
+/// The default client port.
 const DEFAULT_PORT: u16 = 2181;
 
-/// `host:port,host:port/node`.
+/// A parsed `host:port,host:port/chroot`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ConnectString {
     /// The servers.
     pub servers: Vec<(String, u16)>,
-    /// The node that stands for the root; none for the root itself.
+    /// The chroot path, if any.
     pub chroot: Option<String>,
 }
 
 impl ConnectString {
-    /// Reads one.
+    /// Parses a connect string.
     ///
     /// # Errors
-    /// The node can't be one.
+    /// Fails if the chroot is not a valid path.
     pub fn parse(text: &str) -> Result<ConnectString, PathError> {
         let (servers, chroot) = match text.find('/') {
             Some(slash) => (&text[..slash], Some(&text[slash..]).filter(|path| *path != "/")),
@@ -36,7 +36,7 @@ impl ConnectString {
     }
 }
 
-/// The node that stands for the root.
+/// Translates between client paths and server paths.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Chroot(Option<String>);
 
@@ -45,30 +45,30 @@ impl Chroot {
         Chroot(path)
     }
 
-    /// Makes a client's paths the server's.
-    pub(super) fn enter(&self, request: &mut Request) {
+    /// Prepends the chroot to the paths in a request.
+    pub(super) fn prepend(&self, request: &mut Request) {
         let Some(root) = &self.0 else { return };
         if let Request::Multi(parts) | Request::MultiRead(parts) = request {
-            return parts.iter_mut().for_each(|part| self.enter(part));
+            return parts.iter_mut().for_each(|part| self.prepend(part));
         }
         if let Some(path) = path_of(request) {
             *path = if path == "/" { root.clone() } else { format!("{root}{path}") };
         }
     }
 
-    /// Makes a server's path the client's.
-    pub(super) fn leave(&self, path: &mut String) {
+    /// Strips the chroot from a server path.
+    pub(super) fn strip(&self, path: &mut String) {
         if let Some(rest) = self.0.as_ref().and_then(|root| path.strip_prefix(root.as_str())) {
             *path = if rest.is_empty() { "/".to_owned() } else { rest.to_owned() };
         }
     }
 
-    /// The same for the paths of an answer.
-    pub(super) fn leave_answer(&self, answer: &mut Result<Answer, ZkError>) {
+    /// Strips the chroot from the paths in a response.
+    pub(super) fn strip_response(&self, answer: &mut Result<Answer, ZkError>) {
         match answer {
-            Ok(Answer::Created { path, .. } | Answer::Synced { path }) => self.leave(path),
-            Ok(Answer::Multi(parts)) => parts.iter_mut().for_each(|part| self.leave_answer(part)),
-            Ok(Answer::Ephemerals(paths)) => paths.iter_mut().for_each(|path| self.leave(path)),
+            Ok(Answer::Created { path, .. } | Answer::Synced { path }) => self.strip(path),
+            Ok(Answer::Multi(parts)) => parts.iter_mut().for_each(|part| self.strip_response(part)),
+            Ok(Answer::Ephemerals(paths)) => paths.iter_mut().for_each(|path| self.strip(path)),
             _ => {}
         }
     }
@@ -102,7 +102,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn servers_and_root_are_read() {
+    fn parses_servers_and_chroot() {
         let read = |text| ConnectString::parse(text).unwrap();
         let servers = vec![("a".to_owned(), 2181), ("b".to_owned(), 2182)];
         assert_eq!(read("a,b:2182/kafka"), ConnectString { servers: servers.clone(), chroot: Some("/kafka".into()) });
@@ -111,13 +111,13 @@ mod tests {
     }
 
     #[test]
-    fn paths_go_in_and_come_out() {
+    fn chroot_is_prepended_and_stripped() {
         let chroot = Chroot::new(Some("/kafka".into()));
         let mut request = Request::Multi(vec![Request::exists("/", false), Request::delete("/a", 1)]);
-        chroot.enter(&mut request);
+        chroot.prepend(&mut request);
         assert_eq!(request, Request::Multi(vec![Request::exists("/kafka", false), Request::delete("/kafka/a", 1)]));
         let mut path = "/kafka".to_owned();
-        chroot.leave(&mut path);
+        chroot.strip(&mut path);
         assert_eq!(path, "/");
     }
 }

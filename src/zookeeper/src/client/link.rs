@@ -1,20 +1,21 @@
-//! The connection of a session, and which server it tries next (`StaticHostProvider`). Invariant: servers are tried in turn, beginning with any
-//! of them; who has tried all waits a second.
+//! A session's connection and server selection (`StaticHostProvider`).
+//!
+//! Servers are tried round-robin from a random start, with a one-second pause after each full round.
 
 use ottla_world::{ConnectionId, Context, Time};
 
 /// How long to wait once all servers were tried.
 const ROUND_MS: u64 = 1000;
-/// Up to so long before each attempt but the first, so that clients of a dead server do not come all at once.
+/// The maximum random delay before reconnecting, so that the clients of a failed server do not all reconnect at once.
 const SPREAD_MS: u64 = 1000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum State {
-    /// The next attempt is due.
+    /// Waiting for the next connection attempt.
     Idle {
         at: Time,
     },
-    /// Asked for, or open without the session.
+    /// Connecting, or waiting for the session handshake.
     Opening(ConnectionId),
     Open(ConnectionId),
 }
@@ -23,9 +24,9 @@ enum State {
 #[derive(Clone, Debug)]
 pub(super) struct Link {
     servers: Vec<(String, u16)>,
-    /// Which one is next; none before the first attempt.
+    /// The index of the next server to try. `None` before the first attempt.
     next: Option<usize>,
-    /// Attempts without success.
+    /// The number of consecutive failures.
     failed: usize,
     state: State,
 }
@@ -35,7 +36,7 @@ impl Link {
         Link { servers, next: None, failed: 0, state: State::Idle { at: Time::ZERO } }
     }
 
-    /// The connection, if there is one at all.
+    /// The connection, whether or not the handshake is complete.
     pub(super) fn any(&self) -> Option<ConnectionId> {
         match self.state {
             State::Idle { .. } => None,
@@ -43,7 +44,7 @@ impl Link {
         }
     }
 
-    /// The connection, if the session goes over it.
+    /// The connection, if the handshake is complete.
     pub(super) fn open(&self) -> Option<ConnectionId> {
         if let State::Open(connection) = self.state { Some(connection) } else { None }
     }
@@ -57,7 +58,7 @@ impl Link {
         if let State::Idle { at } = self.state { at } else { Time::MAX }
     }
 
-    /// Tries a server, if it is time.
+    /// Connects to the next server if an attempt is due. Returns whether it did.
     pub(super) fn connect_if_due(&mut self, cx: &mut Context<'_>) -> bool {
         if self.due() > cx.now() || self.servers.is_empty() {
             return false;
@@ -70,7 +71,7 @@ impl Link {
         true
     }
 
-    /// The session goes over it from here on.
+    /// Marks the handshake as complete.
     pub(super) fn opened(&mut self) -> ConnectionId {
         let connection = self.any().unwrap_or_default();
         self.state = State::Open(connection);
@@ -78,8 +79,8 @@ impl Link {
         connection
     }
 
-    /// The connection is gone; whether the session went over it.
-    pub(super) fn lose(&mut self, cx: &mut Context<'_>) -> bool {
+    /// Schedules a reconnect. Returns whether the lost connection had completed its handshake.
+    pub(super) fn handle_disconnect(&mut self, cx: &mut Context<'_>) -> bool {
         let was_open = self.open().is_some();
         self.failed += 1;
         let round = if self.failed.is_multiple_of(self.servers.len().max(1)) { ROUND_MS } else { 0 };

@@ -1,8 +1,8 @@
-//! A client's session (`ClientCnxn`): finds a server, keeps the session alive, asks in order, and watches again what it watched when it comes to
-//! another server.
+//! The client session that brokers and tools embed (`ClientCnxn`). It connects to a server, sends pings, keeps requests in
+//! order and restores its watches after reconnecting.
 //!
-//! Serves brokers and tools, which embed it. Invariant: each request is answered once. What was on its way when a connection went is answered by
-//! `ConnectionLoss`, since it may have been done; what was not sent yet waits for the next connection.
+//! Every request completes exactly once. When a connection drops, in-flight requests fail with `ConnectionLoss`, because they
+//! may have been applied. Unsent requests wait for the next connection.
 
 mod address;
 mod link;
@@ -25,28 +25,28 @@ use std::collections::VecDeque;
 use timeouts::Timeouts;
 use watches::ClientWatches;
 
-/// A request, to know its answer by.
+/// An ID that matches a response to its request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct RequestId(u64);
 
-/// What happens to a session.
+/// An event that a session reports to its owner.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SessionEvent {
-    /// It has a server.
+    /// The session connected to a server.
     Connected,
-    /// It has lost its server and looks for another. The session goes on until its time is over.
+    /// The connection was lost and the client is reconnecting. The session stays valid until it times out.
     Disconnected,
-    /// Its time is over: its nodes are gone, and all that is asked of it fails. Only another session helps.
+    /// The session expired. Its ephemeral znodes are deleted and all requests fail, so the client needs a new session.
     Expired,
-    /// It was closed as its client wished.
+    /// The client closed the session.
     Closed,
-    /// A request has its answer.
+    /// A request completed.
     Answered(RequestId, Result<Answer, ZkError>),
-    /// A watch tells.
+    /// A watch fired.
     Watched(WatchedEvent),
 }
 
-/// A request on its way.
+/// A request that awaits its response.
 #[derive(Clone, Debug)]
 struct InFlight {
     xid: i32,
@@ -54,7 +54,7 @@ struct InFlight {
     request: Request,
 }
 
-/// A session of a client.
+/// A client session.
 #[derive(Clone, Debug)]
 pub struct Session {
     link: Link,
@@ -64,31 +64,31 @@ pub struct Session {
     password: Bytes,
     last_zxid: i64,
     end: Option<End>,
-    /// Not sent yet.
+    /// Requests that have not been sent yet.
     waiting: VecDeque<(RequestId, Request)>,
     in_flight: VecDeque<InFlight>,
     next_xid: i32,
     next_id: u64,
     watching: ClientWatches,
-    /// Whether what waits fails with an attempt to connect.
-    is_impatient: bool,
-    /// Who the client said it is, for the next server.
+    /// Whether queued requests fail when a connection or connection attempt fails.
+    fails_fast: bool,
+    /// Auth requests to replay after reconnecting.
     identities: Vec<Request>,
-    /// What was said of that and has no answer yet; it comes out of turn.
-    unconfirmed: VecDeque<Option<RequestId>>,
+    /// Auth requests that await a response. These responses bypass the request order.
+    pending_auth: VecDeque<Option<RequestId>>,
 }
 
 /// How a session has ended, or is about to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum End {
-    /// It is to be closed once all is answered.
+    /// The session closes after its pending requests.
     Closing,
     Closed,
     Expired,
 }
 
 impl Session {
-    /// A session that looks for one of these servers. It asks to outlive `timeout_ms` of silence.
+    /// Creates a session that connects to one of `servers` and requests a session timeout of `timeout_ms`.
     pub fn new(servers: Vec<(String, u16)>, timeout_ms: u32) -> Session {
         Session {
             times: Timeouts::new(timeout_ms, servers.len()),
@@ -103,54 +103,53 @@ impl Session {
             next_xid: 1,
             next_id: 1,
             watching: ClientWatches::default(),
-            is_impatient: false,
+            fails_fast: false,
             identities: Vec::new(),
-            unconfirmed: VecDeque::new(),
+            pending_auth: VecDeque::new(),
         }
     }
 
-    /// The session for what `zookeeper.connect` says: servers, and the node that stands for the root.
+    /// Creates a session from a `zookeeper.connect` value, including its chroot.
     pub fn from_connect_string(connect: ConnectString, timeout_ms: u32) -> Session {
         Session { chroot: Chroot::new(connect.chroot), ..Session::new(connect.servers, timeout_ms) }
     }
 
-    /// The same that does not wait for a server that can't be had: all that was asked fails with the attempt, as ZooKeeper's own client has
-    /// it.
+    /// Makes queued requests fail when a connection attempt fails, as in ZooKeeper's Java client.
     #[must_use]
     pub fn impatient(self) -> Session {
-        Session { is_impatient: true, ..self }
+        Session { fails_fast: true, ..self }
     }
 
-    /// Its id; 0 before it has a server.
+    /// The session ID, or 0 before the first connection.
     pub fn id(&self) -> i64 {
         self.id
     }
 
-    /// How long it outlives silence, as the server has it, in milliseconds.
+    /// The negotiated session timeout in milliseconds.
     pub fn timeout_ms(&self) -> u32 {
         self.times.session_ms as u32
     }
 
-    /// Whether it has a server.
+    /// Whether the session is connected to a server.
     pub fn is_connected(&self) -> bool {
         self.link.open().is_some()
     }
 
-    /// Whether it has ended.
+    /// Whether the session is closed or expired.
     pub fn is_over(&self) -> bool {
         matches!(self.end, Some(End::Closed | End::Expired))
     }
 
-    /// Asks. It waits until there is a server; answers come in the order of the requests.
+    /// Queues a request to be sent once connected. Responses arrive in request order.
     pub fn send(&mut self, mut request: Request) -> RequestId {
         let id = RequestId(self.next_id);
         self.next_id += 1;
-        self.chroot.enter(&mut request);
+        self.chroot.prepend(&mut request);
         self.waiting.push_back((id, request));
         id
     }
 
-    /// Ends the session once all that was asked is answered: its nodes go at once.
+    /// Closes the session after its pending requests. The server then deletes its ephemeral znodes immediately.
     pub fn close(&mut self, cx: &mut Context<'_>) {
         if !self.is_over() {
             self.end = Some(End::Closing);
@@ -158,19 +157,19 @@ impl Session {
         }
     }
 
-    /// Takes an input; none if it is not for it.
+    /// Handles an input. Returns `None` if it does not belong to this session.
     pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> Option<Vec<SessionEvent>> {
         let mut events = Vec::new();
         match input {
-            Input::Connected { connection } if self.link.is(*connection) => self.greet(cx, *connection),
+            Input::Connected { connection } if self.link.is(*connection) => self.send_connect_request(cx, *connection),
             Input::ConnectFailed { connection, .. } | Input::Closed { connection } if self.link.is(*connection) => {
-                self.lose(cx, &mut events);
+                self.handle_disconnect(cx, &mut events);
             }
             Input::Frame { connection, frame } if self.link.is(*connection) => {
-                self.times.heard = cx.now();
+                self.times.last_received = cx.now();
                 if self.read(cx, frame.clone(), &mut events).is_err() {
                     cx.close(*connection);
-                    self.lose(cx, &mut events);
+                    self.handle_disconnect(cx, &mut events);
                 }
             }
             _ => return None,
@@ -178,7 +177,7 @@ impl Session {
         Some(events)
     }
 
-    /// Looks for a server, sends what waits, shows that it lives, and gives up on a silent server. To be called after each input.
+    /// Connects, sends queued requests and pings, and detects read timeouts. Call this after every input.
     pub fn poll(&mut self, cx: &mut Context<'_>) -> Vec<SessionEvent> {
         let mut events = Vec::new();
         let now = cx.now();
@@ -187,12 +186,12 @@ impl Session {
             self.fail_all(error, &mut events);
             return events;
         }
-        if self.link.any().is_some() && self.times.silent_until(self.is_connected()) <= now {
+        if self.link.any().is_some() && self.times.read_deadline(self.is_connected()) <= now {
             self.link.any().into_iter().for_each(|connection| cx.close(connection));
-            self.lose(cx, &mut events);
+            self.handle_disconnect(cx, &mut events);
         }
         if self.link.connect_if_due(cx) {
-            self.times.heard = now;
+            self.times.last_received = now;
         }
         self.transmit(cx);
         if let Some(connection) = self.link.open().filter(|_| self.times.ping_at() <= now) {
@@ -202,21 +201,21 @@ impl Session {
         events
     }
 
-    /// When time alone changes something.
+    /// The time at which `poll` must run next.
     pub fn next_wakeup(&self) -> Option<Time> {
         match self.link.any() {
             _ if self.is_over() => (!self.waiting.is_empty()).then_some(Time::ZERO),
-            Some(_) if self.is_connected() => Some(self.times.ping_at().min(self.times.silent_until(true))),
-            Some(_) => Some(self.times.silent_until(false)),
+            Some(_) if self.is_connected() => Some(self.times.ping_at().min(self.times.read_deadline(true))),
+            Some(_) => Some(self.times.read_deadline(false)),
             None => Some(self.link.due()),
         }
     }
 
-    /// Says which session it is.
-    fn greet(&mut self, cx: &mut Context<'_>, connection: ConnectionId) {
+    /// Starts the session handshake.
+    fn send_connect_request(&mut self, cx: &mut Context<'_>, connection: ConnectionId) {
         let request = ConnectRequest {
             last_zxid: self.last_zxid,
-            timeout_ms: self.times.asked_ms as i32,
+            timeout_ms: self.times.requested_ms as i32,
             session: self.id,
             password: self.password.clone(),
             read_only: Some(false),
@@ -224,17 +223,17 @@ impl Session {
         cx.send(connection, Writer::record(&request));
     }
 
-    /// The connection is gone.
-    fn lose(&mut self, cx: &mut Context<'_>, events: &mut Vec<SessionEvent>) {
-        let was_open = self.link.lose(cx);
-        let on_their_way = std::mem::take(&mut self.in_flight);
-        let unconfirmed = std::mem::take(&mut self.unconfirmed).into_iter().flatten();
-        events.extend(unconfirmed.map(|id| SessionEvent::Answered(id, Err(ZkError::ConnectionLoss))));
-        let is_last = on_their_way.iter().any(|sent| sent.request == Request::CloseSession);
-        for id in on_their_way.into_iter().filter_map(|sent| sent.id) {
+    /// Fails the in-flight requests and schedules a reconnect.
+    fn handle_disconnect(&mut self, cx: &mut Context<'_>, events: &mut Vec<SessionEvent>) {
+        let was_open = self.link.handle_disconnect(cx);
+        let lost = std::mem::take(&mut self.in_flight);
+        let pending_auth = std::mem::take(&mut self.pending_auth).into_iter().flatten();
+        events.extend(pending_auth.map(|id| SessionEvent::Answered(id, Err(ZkError::ConnectionLoss))));
+        let is_last = lost.iter().any(|sent| sent.request == Request::CloseSession);
+        for id in lost.into_iter().filter_map(|sent| sent.id) {
             events.push(SessionEvent::Answered(id, Err(ZkError::ConnectionLoss)));
         }
-        if self.is_impatient {
+        if self.fails_fast {
             self.fail_all(ZkError::ConnectionLoss, events);
         }
         if is_last {
@@ -250,7 +249,7 @@ impl Session {
         events.extend(waiting.into_iter().map(|(id, _)| SessionEvent::Answered(id, Err(error))));
     }
 
-    /// Reads a frame.
+    /// Handles a frame from the server.
     fn read(
         &mut self,
         cx: &mut Context<'_>,
@@ -260,7 +259,7 @@ impl Session {
         let mut reader = Reader::new(frame);
         if self.link.open().is_none() {
             let response = ConnectResponse::read(&mut reader)?;
-            self.handle_greeting(cx, response, events);
+            self.handle_connect_response(cx, response, events);
             return Ok(());
         }
         let header = ReplyHeader::read(&mut reader)?;
@@ -269,13 +268,13 @@ impl Session {
             PING_XID | SET_WATCHES_XID => {}
             AUTH_XID => {
                 let answer = if header.err == 0 { Ok(Answer::Done) } else { Err(ZkError::from_code(header.err)) };
-                let id = self.unconfirmed.pop_front().flatten();
+                let id = self.pending_auth.pop_front().flatten();
                 events.extend(id.map(|id| SessionEvent::Answered(id, answer)));
             }
             NOTIFICATION_XID => {
                 let mut event = WatchedEvent::read(&mut reader)?;
                 self.watching.on_event(&event);
-                self.chroot.leave(&mut event.path);
+                self.chroot.strip(&mut event.path);
                 events.push(SessionEvent::Watched(event));
             }
             xid => {
@@ -297,23 +296,28 @@ impl Session {
         mut answer: Result<Answer, ZkError>,
         events: &mut Vec<SessionEvent>,
     ) {
-        self.watching.answered(&sent.request, &answer);
+        self.watching.on_response(&sent.request, &answer);
         if sent.request.op() == Op::CloseSession {
             self.link.any().into_iter().for_each(|connection| cx.close(connection));
-            self.link.lose(cx);
+            self.link.handle_disconnect(cx);
             self.end = Some(End::Closed);
             events.push(SessionEvent::Closed);
         }
         if let Some(id) = sent.id {
-            self.chroot.leave_answer(&mut answer);
+            self.chroot.strip_response(&mut answer);
             events.push(SessionEvent::Answered(id, answer));
         }
     }
 
-    fn handle_greeting(&mut self, cx: &mut Context<'_>, response: ConnectResponse, events: &mut Vec<SessionEvent>) {
+    fn handle_connect_response(
+        &mut self,
+        cx: &mut Context<'_>,
+        response: ConnectResponse,
+        events: &mut Vec<SessionEvent>,
+    ) {
         if response.timeout_ms <= 0 {
             self.link.any().into_iter().for_each(|connection| cx.close(connection));
-            self.link.lose(cx);
+            self.link.handle_disconnect(cx);
             self.end = Some(End::Expired);
             events.push(SessionEvent::Expired);
             return self.fail_all(ZkError::SessionExpired, events);
@@ -324,7 +328,7 @@ impl Session {
         let connection = self.link.opened();
         for request in &self.identities {
             cx.send(connection, request_frame(AUTH_XID, request));
-            self.unconfirmed.push_back(None);
+            self.pending_auth.push_back(None);
         }
         if let Some(watched) = self.watching.all(self.last_zxid) {
             cx.send(connection, request_frame(SET_WATCHES_XID, &Request::SetWatches(watched)));
@@ -333,14 +337,14 @@ impl Session {
         events.push(SessionEvent::Connected);
     }
 
-    /// Sends what waits, if there is a server.
+    /// Sends the queued requests, if connected.
     fn transmit(&mut self, cx: &mut Context<'_>) {
         let Some(connection) = self.link.open() else { return };
         while let Some((id, request)) = self.waiting.pop_front() {
             if let Request::Auth { .. } = &request {
                 cx.send(connection, request_frame(AUTH_XID, &request));
                 self.identities.push(request);
-                self.unconfirmed.push_back(Some(id));
+                self.pending_auth.push_back(Some(id));
                 continue;
             }
             self.transmit_one(cx, connection, Some(id), request);

@@ -1,41 +1,48 @@
-//! How long a session waits for what, as ZooKeeper's client has it: of the session's time two thirds for a silent server, so that a third is left
-//! to find another.
+//! Client timeouts, as in ZooKeeper's Java client.
+//!
+//! The read timeout is two thirds of the session timeout, which leaves one third for reconnecting to another server.
 
 use ottla_world::Time;
 
-/// Nobody is silent for longer than this.
+/// The maximum interval between pings.
 const MAX_PING_INTERVAL_MS: u64 = 10_000;
 
-/// A session's times.
+/// A session's timeouts and last activity.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Timeouts {
-    /// What the client wants.
-    pub(super) asked_ms: u64,
-    /// What it got.
+    /// The requested session timeout.
+    pub(super) requested_ms: u64,
+    /// The negotiated session timeout.
     pub(super) session_ms: u64,
     servers: u64,
-    /// When something was last sent, and heard; an attempt to connect counts as heard.
+    /// The times of the last send and receive. A connection attempt also resets the receive time.
     pub(super) sent: Time,
-    pub(super) heard: Time,
+    pub(super) last_received: Time,
 }
 
 impl Timeouts {
-    pub(super) fn new(asked_ms: u32, servers: usize) -> Timeouts {
-        let asked_ms = u64::from(asked_ms);
-        Timeouts { asked_ms, session_ms: asked_ms, servers: servers.max(1) as u64, sent: Time::ZERO, heard: Time::ZERO }
+    pub(super) fn new(requested_ms: u32, servers: usize) -> Timeouts {
+        let requested_ms = u64::from(requested_ms);
+        Timeouts {
+            requested_ms,
+            session_ms: requested_ms,
+            servers: servers.max(1) as u64,
+            sent: Time::ZERO,
+            last_received: Time::ZERO,
+        }
     }
 
     fn read_ms(&self) -> u64 {
         self.session_ms * 2 / 3
     }
 
-    /// When a server that says nothing is given up.
-    pub(super) fn silent_until(&self, connected: bool) -> Time {
+    /// The time at which the read or connect timeout expires.
+    pub(super) fn read_deadline(&self, connected: bool) -> Time {
         let timeout_ms = if connected { self.read_ms() } else { self.session_ms / self.servers };
-        self.heard.plus_millis(timeout_ms.max(1))
+        self.last_received.plus_millis(timeout_ms.max(1))
     }
 
-    /// When the server must hear something.
+    /// The time at which the next ping is due.
     pub(super) fn ping_at(&self) -> Time {
         let half = self.read_ms() / 2;
         let early = if half > 2000 { half - 1000 } else { half };

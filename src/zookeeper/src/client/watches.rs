@@ -1,5 +1,6 @@
-//! What a session watches, to say it again to another server (`ZKWatchManager`). Invariant: a node stands here as long as its watch has not told
-//! anything.
+//! Tracks a session's watches so that they can be restored after reconnecting (`ZKWatchManager`).
+//!
+//! A one-time watch is tracked until it fires or is removed.
 
 use crate::ZkError;
 use crate::message::{Answer, EventKind, Request, Watched, WatchedEvent, WatcherKind};
@@ -16,24 +17,24 @@ pub(super) struct ClientWatches {
 }
 
 impl ClientWatches {
-    /// A request has its answer: perhaps it left a watch.
-    pub(super) fn answered(&mut self, request: &Request, answer: &Result<Answer, ZkError>) {
-        let is_there = answer.is_ok();
+    /// Records the watch that a completed request added or removed, if any.
+    pub(super) fn on_response(&mut self, request: &Request, answer: &Result<Answer, ZkError>) {
+        let succeeded = answer.is_ok();
         match request {
             Request::Exists { path, watch: true } if *answer == Err(ZkError::NoNode) => {
                 self.missing.insert(path.clone());
             }
-            Request::Exists { path, watch: true } | Request::GetData { path, watch: true } if is_there => {
+            Request::Exists { path, watch: true } | Request::GetData { path, watch: true } if succeeded => {
                 self.data.insert(path.clone());
             }
-            Request::GetChildren { path, watch: true, .. } if is_there => {
+            Request::GetChildren { path, watch: true, .. } if succeeded => {
                 self.children.insert(path.clone());
             }
-            Request::AddWatch { path, recursive } if is_there => {
+            Request::AddWatch { path, recursive } if succeeded => {
                 let list = if *recursive { &mut self.recursive } else { &mut self.lasting };
                 list.insert(path.clone());
             }
-            Request::RemoveWatches { path, kind } if is_there => self.remove(path, *kind),
+            Request::RemoveWatches { path, kind } if succeeded => self.remove(path, *kind),
             _ => {}
         }
     }
@@ -52,7 +53,7 @@ impl ClientWatches {
         }
     }
 
-    /// A watch has told, and is gone.
+    /// Removes the one-time watches that an event fired.
     pub(super) fn on_event(&mut self, event: &WatchedEvent) {
         let kind = match event.kind {
             EventKind::NodeChildrenChanged => WatcherKind::Children,
@@ -65,7 +66,7 @@ impl ClientWatches {
         self.remove(&event.path, kind);
     }
 
-    /// All of them, for a new server; none if there are none.
+    /// Builds the body of a SetWatches request, or returns `None` if there are no watches.
     pub(super) fn all(&self, since: i64) -> Option<Watched> {
         let list = |paths: &BTreeSet<String>| paths.iter().cloned().collect::<Vec<_>>();
         let watched = Watched {

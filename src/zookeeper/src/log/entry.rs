@@ -1,4 +1,4 @@
-//! A transaction as it stands in a log file (`FileTxnLog`): a checksum, the transaction with its length, an end mark.
+//! The transaction log format (`FileTxnLog`). Each entry has a checksum, a length-prefixed transaction and an end marker.
 
 use crate::digest::adler32;
 use crate::jute::{Reader, Record, Writer};
@@ -11,14 +11,14 @@ const VERSION: i32 = 2;
 const HEADER_BYTES: usize = 16;
 const END: u8 = 0x42;
 
-/// What a log file begins with.
+/// The log file header.
 pub(super) fn header() -> Bytes {
     let mut writer = Writer::default();
     writer.int(MAGIC).int(VERSION).long(0);
     writer.finish()
 }
 
-/// A transaction's entry.
+/// Encodes a transaction as a log entry.
 pub(super) fn encode(txn: &Txn) -> Bytes {
     let txn = Writer::record(txn);
     let mut writer = Writer::default();
@@ -26,12 +26,12 @@ pub(super) fn encode(txn: &Txn) -> Bytes {
     writer.finish()
 }
 
-/// The next entry; none at the end, at the zeros that ZooKeeper keeps room with, and at what is damaged.
+/// Reads the next entry. Returns `None` at EOF, at ZooKeeper's zero padding or at a corrupt entry.
 fn next(reader: &mut Reader) -> Option<Txn> {
     let sum = reader.long().ok()?;
     let txn = reader.buffer().ok()??;
-    let whole = !txn.is_empty() && reader.raw(1).ok()?[0] == END && sum == i64::from(adler32(&txn));
-    Txn::read(&mut Reader::new(txn)).ok().filter(|_| whole)
+    let is_intact = !txn.is_empty() && reader.raw(1).ok()?[0] == END && sum == i64::from(adler32(&txn));
+    Txn::read(&mut Reader::new(txn)).ok().filter(|_| is_intact)
 }
 
 fn entries(file: Bytes) -> Option<Reader> {
@@ -40,13 +40,13 @@ fn entries(file: Bytes) -> Option<Reader> {
     header.starts_with(&MAGIC.to_be_bytes()).then_some(reader)
 }
 
-/// The transactions of a file, up to the first that is damaged.
+/// Reads a file's transactions up to the first corrupt entry.
 pub(super) fn read_all(file: Bytes) -> Vec<Txn> {
     let Some(mut reader) = entries(file) else { return Vec::new() };
     std::iter::from_fn(|| next(&mut reader)).collect()
 }
 
-/// How long a file is with the transactions up to this one.
+/// The length of the file up to and including transaction `zxid`.
 pub(super) fn len_until(file: Bytes, zxid: i64) -> u64 {
     let len = file.len();
     let Some(mut reader) = entries(file) else { return 0 };

@@ -1,8 +1,7 @@
-//! What a server keeps on its disk: a log of transactions and, now and then, a snapshot of the tree (`FileTxnSnapLog`).
+//! A server's transaction log and periodic snapshots (`FileTxnSnapLog`), in the format that ZooKeeper's own tools read.
 //!
-//! Serves the server. Invariant: the newest snapshot that is whole and the logs after it give the tree again. A life of a server begins a log
-//! file of its own: what a power cut left half written at the end of the last one stays there and is read by nobody. Files are written as
-//! ZooKeeper's own tools read them.
+//! Recovery loads the newest valid snapshot and replays the later transactions. A restarted server begins a new log file, so a
+//! torn write at the end of the previous file stays in place and is ignored.
 
 mod entry;
 pub(crate) mod snapshot;
@@ -14,15 +13,15 @@ use crate::tree::Tree;
 use crate::txn::Txn;
 use ottla_world::{Disk, DiskError, Rng};
 
-/// So many snapshots are kept, with the logs that go on from them (`autopurge.snapRetainCount`).
+/// The number of snapshots to retain, along with the logs that follow them (`autopurge.snapRetainCount`).
 const RETAINED_SNAPSHOTS: usize = 3;
 
-/// The two epochs that a server of a quorum remembers.
+/// The two epochs that an ensemble member persists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Epoch {
-    /// It has heard of it from a leader.
+    /// The latest epoch that a leader proposed (`acceptedEpoch`).
     Accepted,
-    /// It has all that was before it.
+    /// The latest epoch with whose leader the server synchronized (`currentEpoch`).
     Current,
 }
 
@@ -30,29 +29,29 @@ pub(crate) enum Epoch {
 #[derive(Clone, Debug)]
 pub(crate) struct Storage {
     dir: String,
-    /// The log that is written to.
+    /// The active log file.
     file: Option<String>,
-    /// Transactions since the last snapshot, and how many make the next one due.
+    /// The number of transactions since the last snapshot. The next snapshot is taken when it exceeds `due`.
     count: u64,
     due: u64,
     snap_count: u64,
 }
 
 impl Storage {
-    /// The files below a directory; a snapshot is taken after about so many transactions (`snapCount`).
+    /// Creates the storage for `data_dir`. `snap_count` sets the approximate snapshot interval in transactions (`snapCount`).
     pub(crate) fn new(data_dir: &str, snap_count: u64, rng: &mut Rng) -> Storage {
         let mut storage = Storage { dir: format!("{data_dir}/version-2"), file: None, count: 0, due: 0, snap_count };
         storage.reset_snapshot_threshold(rng);
         storage
     }
 
-    /// Servers that began together do not take their snapshots together.
+    /// Picks a random threshold, so that servers do not all take snapshots at the same time.
     pub(crate) fn reset_snapshot_threshold(&mut self, rng: &mut Rng) {
         self.count = 0;
         self.due = self.snap_count / 2 + rng.below(self.snap_count / 2 + 1);
     }
 
-    /// Reads the tree, and the last transactions by themselves.
+    /// Restores the tree and the recent transaction history from disk.
     pub(crate) fn recover(&self, disk: &Disk) -> (Tree, History) {
         let snapshots = self.files(disk, "snapshot.");
         let whole = snapshots.iter().rev().find_map(|(zxid, path)| snapshot::read(disk.read_all(path)?, *zxid));
@@ -69,7 +68,7 @@ impl Storage {
         (tree, history)
     }
 
-    /// Files of a kind, with the transaction each is named for, in that order.
+    /// Lists the files with the prefix `kind`, sorted by the zxid in their names.
     fn files(&self, disk: &Disk, kind: &str) -> Vec<(i64, String)> {
         let prefix = format!("{}/{kind}", self.dir);
         let number = |path: &str| i64::from_str_radix(path.strip_prefix(&prefix)?, 16).ok();
@@ -78,7 +77,7 @@ impl Storage {
         files
     }
 
-    /// The logs that can have transactions after this one.
+    /// The log files that may contain transactions after `zxid`.
     fn logs_from(&self, disk: &Disk, zxid: i64) -> Vec<(i64, String)> {
         let mut logs = self.files(disk, "log.");
         let first = logs.iter().rposition(|(first, _)| *first <= zxid).unwrap_or(0);
@@ -86,13 +85,13 @@ impl Storage {
         logs
     }
 
-    /// Adds a transaction to the log; it is safe once the file that this gives is flushed.
+    /// Appends a transaction. It is durable once the returned file is flushed.
     pub(crate) fn append(&mut self, disk: &mut Disk, txn: &Txn) -> Result<String, DiskError> {
         let path = match &self.file {
             Some(path) => path.clone(),
             None => {
                 let path = format!("{}/log.{:x}", self.dir, txn.zxid);
-                // A file of this name has nothing that was read: its first entry would be this transaction.
+                // An existing file with this name has no recovered entries, because its first entry would have this zxid.
                 disk.remove(&path);
                 disk.append(&path, &entry::header())?;
                 self.file.insert(path).clone()
@@ -103,16 +102,16 @@ impl Storage {
         Ok(path)
     }
 
-    /// Whether enough has happened for a snapshot.
+    /// Whether a snapshot is due.
     pub(crate) fn is_due(&self) -> bool {
         self.count > self.due
     }
 
-    /// Takes a snapshot of what is committed, and begins another log.
+    /// Writes a snapshot of the committed state and rolls the log.
     pub(crate) fn snapshot(&mut self, disk: &mut Disk, tree: &Tree) -> Result<(), DiskError> {
         disk.replace(&format!("{}/snapshot.{:x}", self.dir, tree.zxid()), &snapshot::write(tree))?;
         if let Some(path) = self.file.take() {
-            // Whoever waits for this file's flush waits for nothing that only the next one has.
+            // Flush the old log now, because later flushes cover only the new file.
             disk.flush(&path)?;
         }
         self.purge(disk);
@@ -130,7 +129,7 @@ impl Storage {
         }
     }
 
-    /// Forgets all transactions after this one: the leader does not have them. False if a snapshot has them, too.
+    /// Discards the transactions after `zxid`, which the leader lacks. Returns false if a snapshot already includes any.
     pub(crate) fn truncate(&mut self, disk: &mut Disk, zxid: i64) -> Result<bool, DiskError> {
         self.file = None;
         if self.files(disk, "snapshot.").iter().any(|(last, _)| *last > zxid) {
@@ -160,20 +159,20 @@ impl Storage {
         Ok(())
     }
 
-    /// Forgets everything: the leader sends it whole.
+    /// Deletes all logs and snapshots, before a full sync from the leader.
     pub(crate) fn clear(&mut self, disk: &mut Disk) {
         self.file = None;
         disk.remove_all(&format!("{}/log.", self.dir));
         disk.remove_all(&format!("{}/snapshot.", self.dir));
     }
 
-    /// The epoch that this server has heard of last, or has last followed.
+    /// Reads a persisted epoch, or 0 if there is none.
     pub(crate) fn epoch(&self, disk: &Disk, kind: Epoch) -> i64 {
         let text = disk.read_all(&self.epoch_file(kind)).unwrap_or_default();
         std::str::from_utf8(&text).ok().and_then(|text| text.trim().parse().ok()).unwrap_or(0)
     }
 
-    /// Keeps an epoch: after a restart it listens to no earlier one.
+    /// Persists an epoch, so that the server still rejects older leaders after a restart.
     pub(crate) fn set_epoch(&self, disk: &mut Disk, kind: Epoch, epoch: i64) -> Result<(), DiskError> {
         disk.replace(&self.epoch_file(kind), epoch.to_string().as_bytes())
     }
@@ -186,7 +185,7 @@ impl Storage {
         format!("{}/{name}", self.dir)
     }
 
-    /// The bytes of all files.
+    /// The total size of the files.
     pub(crate) fn bytes(&self, disk: &Disk) -> u64 {
         disk.list(&self.dir).filter_map(|path| disk.len(path)).sum()
     }

@@ -1,4 +1,4 @@
-//! A tree as it stands in a snapshot file (`FileSnap`, `DataTree.serialize`): sessions, lists of rights, nodes, a checksum.
+//! The snapshot format (`FileSnap`, `DataTree.serialize`): sessions, ACLs, znodes and a checksum.
 
 use crate::acl::{Acl, perms};
 use crate::digest::adler32;
@@ -12,10 +12,10 @@ use std::sync::Arc;
 /// `ZKSN`.
 const MAGIC: i32 = 0x5a4b_534e;
 const VERSION: i32 = 2;
-/// The number of the list that gives everybody everything.
+/// The reference that denotes `OPEN_ACL_UNSAFE`.
 const OPEN: i64 = -1;
 
-/// The file of a tree.
+/// Serializes a tree.
 pub(crate) fn write(tree: &Tree) -> Bytes {
     let mut to = Writer::default();
     to.int(MAGIC).int(VERSION).long(-1);
@@ -58,16 +58,16 @@ fn write_acls(to: &mut Writer, tree: &Tree) -> BTreeMap<Arc<[Acl]>, i64> {
     acls
 }
 
-/// The tree of a file that was named for this transaction; none if the file is not whole.
+/// Deserializes the snapshot taken at `zxid`. Returns `None` if it is truncated or corrupt.
 pub(crate) fn read(file: Bytes, zxid: i64) -> Option<Tree> {
     let len = file.len();
     let mut from = Reader::new(file.clone());
     let mut tree = read_tree(&mut from).ok()?;
     let sum = adler32(&file[..len - from.left()]);
     let mut end = || Ok::<_, Malformed>((from.long()?, from.string()?));
-    let whole = end().is_ok_and(|(written, mark)| written == i64::from(sum) && mark == "/");
+    let is_intact = end().is_ok_and(|(written, mark)| written == i64::from(sum) && mark == "/");
     tree.set_zxid(zxid);
-    whole.then_some(tree)
+    is_intact.then_some(tree)
 }
 
 fn read_tree(from: &mut Reader) -> Result<Tree, Malformed> {

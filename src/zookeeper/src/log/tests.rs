@@ -1,4 +1,4 @@
-//! Tests of the files: what is written is read again, damage ends a log, and files of real ZooKeeper servers are read.
+//! Tests of recovery, corruption handling and compatibility with files from real ZooKeeper servers.
 
 use super::*;
 use crate::message::{CreateMode, Request};
@@ -11,7 +11,7 @@ fn txn(tree: &Tree, request: &Request) -> Txn {
     Txn { session: 1, cxid: 1, zxid: tree.zxid() + 1, time: 1000, change }
 }
 
-/// A disk with so many transactions, and the tree they leave.
+/// Logs `count` transactions and returns the storage, disk and resulting tree.
 fn filled(count: usize, snap_count: u64) -> (Storage, Disk, Tree) {
     let (mut disk, mut rng, mut tree) = (Disk::default(), Rng::new(1), Tree::default());
     let mut storage = Storage::new("data", snap_count, &mut rng);
@@ -29,7 +29,7 @@ fn filled(count: usize, snap_count: u64) -> (Storage, Disk, Tree) {
 }
 
 #[test]
-fn snapshots_and_logs_give_the_tree_again() {
+fn recovery_restores_the_tree() {
     for snap_count in [10, 100_000] {
         let (storage, disk, tree) = filled(95, snap_count);
         assert_eq!(storage.recover(&disk).0, tree);
@@ -39,7 +39,7 @@ fn snapshots_and_logs_give_the_tree_again() {
 }
 
 #[test]
-fn what_is_damaged_ends_a_log_and_spoils_a_snapshot() {
+fn recovery_ignores_corrupt_entries_and_snapshots() {
     let (storage, mut disk, tree) = filled(20, 100_000);
     disk.append("data/version-2/log.1", &[0, 0, 0, 0, 1, 2, 3]).unwrap();
     assert_eq!(storage.recover(&disk).0, tree);
@@ -79,7 +79,7 @@ fn files_of_real_servers_are_read() {
 }
 
 #[test]
-fn a_log_can_forget_its_end() {
+fn truncation_discards_later_transactions() {
     let (mut storage, mut disk, _) = filled(20, 100_000);
     assert_eq!(storage.truncate(&mut disk, 12), Ok(true));
     let (tree, history) = storage.recover(&disk);

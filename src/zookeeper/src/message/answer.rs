@@ -1,5 +1,4 @@
-//! What servers answer when nothing is wrong. Serves both sides; invariant: an answer alone says how it is written, the operation says how
-//! it is read.
+//! The bodies of successful responses. Decoding needs the request's opcode, which the response does not contain.
 
 use super::op::Op;
 use crate::ZkError;
@@ -8,19 +7,19 @@ use crate::jute::{Malformed, Reader, Record, Writer};
 use crate::stat::Stat;
 use bytes::Bytes;
 
-/// An answer.
+/// A successful response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are named for what they are")]
 pub enum Answer {
-    /// The new node's name, with its number if it got one.
+    /// The created path, including any sequence suffix.
     Created {
         path: String,
         stat: Option<Stat>,
     },
     Deleted,
-    /// A part of a multi that found the version it wanted.
+    /// A version check in a multi passed.
     Checked,
-    /// About a node that is there, or was changed.
+    /// The result of Exists, SetData or SetAcl.
     Stat(Stat),
     Data {
         data: Option<Bytes>,
@@ -37,19 +36,19 @@ pub enum Answer {
     Synced {
         path: String,
     },
-    /// Of a multi: all of them fine, or none done and each says why.
+    /// One result per operation. In a write multi, either all succeed or all report an error.
     Multi(Vec<Result<Answer, ZkError>>),
     Ephemerals(Vec<String>),
     Count(i32),
     Identities(Vec<Id>),
-    /// A watch lasts from now on.
+    /// A persistent watch was added.
     Watching,
-    /// Nothing more to say.
+    /// An empty response.
     Done,
 }
 
 impl Answer {
-    /// Writes its fields.
+    /// Encodes the response body.
     pub fn write(&self, to: &mut Writer) {
         match self {
             Answer::Created { path, stat } => {
@@ -77,7 +76,7 @@ impl Answer {
             Answer::Count(count) => {
                 to.int(*count);
             }
-            // Another error could stand here, and never does.
+            // The body is an error code, which is always 0.
             Answer::Watching => {
                 to.int(0);
             }
@@ -88,10 +87,10 @@ impl Answer {
         }
     }
 
-    /// Reads the answer to an operation.
+    /// Decodes the response body for `op`.
     ///
     /// # Errors
-    /// It is none.
+    /// Fails if the body is malformed.
     pub fn read(op: Op, from: &mut Reader) -> Result<Answer, Malformed> {
         Ok(match op {
             Op::Create => Answer::Created { path: from.string()?, stat: None },
@@ -115,7 +114,7 @@ impl Answer {
         })
     }
 
-    /// The operation that a part of a multi's answer says it answers.
+    /// The opcode of this result within a multi response.
     fn op(&self) -> Op {
         match self {
             Answer::Created { stat: None, .. } => Op::Create,
@@ -141,7 +140,7 @@ fn write_names(to: &mut Writer, names: &[String]) {
     });
 }
 
-/// What stands where a part's operation does if the part has failed.
+/// The opcode of a failed operation in a multi response.
 const FAILED: i32 = -1;
 
 fn write_parts(to: &mut Writer, parts: &[Result<Answer, ZkError>]) {
@@ -167,7 +166,7 @@ fn read_parts(from: &mut Reader) -> Result<Vec<Result<Answer, ZkError>>, Malform
             _ if done => return Ok(parts),
             FAILED => Err(ZkError::from_code(from.int()?)),
             code => match Op::from_code(code).ok_or(Malformed)? {
-                // Parts are no multis: an answer has no depth.
+                // Multis cannot be nested.
                 Op::Multi | Op::MultiRead => return Err(Malformed),
                 op => Ok(Answer::read(op, from)?),
             },
@@ -180,7 +179,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_answer_is_read_as_it_was_written() {
+    fn responses_round_trip() {
         let stat = Stat { czxid: 7, version: 2, ..Stat::default() };
         let parts = vec![
             Ok(Answer::Created { path: "/a".into(), stat: None }),

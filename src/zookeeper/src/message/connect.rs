@@ -1,38 +1,38 @@
-//! The first two frames of a connection: the client says which session it has, the server which one it got.
+//! The session handshake, which is the first exchange on a connection.
 
 use crate::jute::{Malformed, Reader, Record, Writer};
 use bytes::Bytes;
 
-/// What a client opens a connection with.
+/// A request to create or resume a session.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ConnectRequest {
-    /// The last transaction it has seen: a server that is behind it is not for it.
+    /// The last zxid that the client has seen. A server that is behind it rejects the connection.
     pub last_zxid: i64,
-    /// How long its session should outlive silence, in milliseconds.
+    /// The requested session timeout in milliseconds.
     pub timeout_ms: i32,
-    /// Its session, 0 for a new one.
+    /// The session ID, or 0 for a new session.
     pub session: i64,
-    /// The password of its session.
+    /// The session password.
     pub password: Bytes,
-    /// Whether a server that can only read would do; clients of old do not say.
+    /// Whether the client accepts a read-only server. Older clients omit this field.
     pub read_only: Option<bool>,
 }
 
-/// What a server answers.
+/// The response to a [`ConnectRequest`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ConnectResponse {
-    /// How long the session outlives silence; 0 if it is over.
+    /// The negotiated session timeout, or 0 if the session has expired.
     pub timeout_ms: i32,
-    /// The session; 0 if it is over.
+    /// The session ID, or 0 if the session has expired.
     pub session: i64,
-    /// Its password.
+    /// The session password.
     pub password: Bytes,
-    /// Whether this server can only read; not said to clients of old.
+    /// Whether the server is read-only. Omitted for older clients.
     pub read_only: Option<bool>,
 }
 
 impl ConnectResponse {
-    /// The session that was asked for is over.
+    /// The response for an expired session.
     pub fn over(read_only: Option<bool>) -> ConnectResponse {
         ConnectResponse { timeout_ms: 0, session: 0, password: Bytes::from_static(&[0; 16]), read_only }
     }

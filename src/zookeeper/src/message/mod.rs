@@ -1,7 +1,7 @@
-//! ZooKeeper's client protocol as data: how a session begins, what is asked and what is answered.
+//! The messages of ZooKeeper's client protocol.
 //!
-//! Serves servers and client sessions, which both build frames of nothing else. A frame of a client is a number (`xid`), the operation and
-//! its fields; the answer has the same number, the last transaction the server knows, and an error or the result.
+//! A request has an ID (`xid`), an opcode and a body. Its response has the same `xid`, the server's last zxid, and an error or
+//! a result.
 
 mod answer;
 mod connect;
@@ -19,23 +19,23 @@ use crate::ZkError;
 use crate::jute::{Malformed, Reader, Record, Writer};
 use bytes::Bytes;
 
-/// The number of a watch's news.
+/// The xid of a watch notification.
 pub const NOTIFICATION_XID: i32 = -1;
-/// The number of a ping.
+/// The xid of a ping.
 pub const PING_XID: i32 = -2;
-/// The number of a request that says who the client is.
+/// The xid of an Auth request.
 pub const AUTH_XID: i32 = -4;
-/// The number of a request that tells a new connection's server what the client watches.
+/// The xid of a SetWatches request, which restores watches after reconnecting.
 pub const SET_WATCHES_XID: i32 = -8;
 
-/// What stands before an answer.
+/// The header of a response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ReplyHeader {
-    /// The request's number.
+    /// The request's xid.
     pub xid: i32,
     /// The last transaction the server has applied.
     pub zxid: i64,
-    /// 0, or an error's code.
+    /// The error code, or 0 on success.
     pub err: i32,
 }
 
@@ -49,7 +49,7 @@ impl Record for ReplyHeader {
     }
 }
 
-/// The frame of a request.
+/// Encodes a request.
 pub fn request_frame(xid: i32, request: &Request) -> Bytes {
     let mut writer = Writer::default();
     writer.int(xid).int(request.op().code());
@@ -57,7 +57,7 @@ pub fn request_frame(xid: i32, request: &Request) -> Bytes {
     writer.finish()
 }
 
-/// The frame of an answer.
+/// Encodes a response.
 pub fn answer_frame(xid: i32, zxid: i64, answer: &Result<Answer, ZkError>) -> Bytes {
     let mut writer = Writer::default();
     ReplyHeader { xid, zxid, err: answer.as_ref().map_or_else(|error| error.code(), |_| 0) }.write(&mut writer);
@@ -67,7 +67,7 @@ pub fn answer_frame(xid: i32, zxid: i64, answer: &Result<Answer, ZkError>) -> By
     writer.finish()
 }
 
-/// The frame of a watch's news.
+/// Encodes a watch notification.
 pub fn event_frame(event: &WatchedEvent) -> Bytes {
     let mut writer = Writer::default();
     ReplyHeader { xid: NOTIFICATION_XID, zxid: -1, err: 0 }.write(&mut writer);

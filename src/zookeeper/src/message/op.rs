@@ -1,4 +1,4 @@
-//! The operations by their numbers (`ZooDefs.OpCode`), and how nodes are created. Serves requests and the transaction log.
+//! Opcodes (`ZooDefs.OpCode`) and create modes, used in requests and in the transaction log.
 
 macro_rules! ops {
     ($($(#[$doc:meta])* $name:ident = $code:literal, $short:literal;)*) => {
@@ -9,14 +9,14 @@ macro_rules! ops {
         }
 
         impl Op {
-            /// Its number.
+            /// The opcode.
             pub const fn code(self) -> i32 {
                 match self {
                     $(Op::$name => $code,)*
                 }
             }
 
-            /// The operation of a number.
+            /// Looks up an operation by opcode.
             pub const fn from_code(code: i32) -> Option<Op> {
                 match code {
                     $($code => Some(Op::$name),)*
@@ -24,7 +24,7 @@ macro_rules! ops {
                 }
             }
 
-            /// What the command `cons` calls it.
+            /// The abbreviation that the `cons` command prints.
             pub const fn short(self) -> &'static str {
                 match self {
                     $(Op::$name => $short,)*
@@ -35,70 +35,70 @@ macro_rules! ops {
 }
 
 ops! {
-    /// A node; the answer is its name.
+    /// Creates a znode and returns its path.
     Create = 1, "CREA";
-    /// A node is to go.
+    /// Deletes a znode.
     Delete = 2, "DELE";
-    /// About a node, if it is there.
+    /// Returns a znode's stat if it exists.
     Exists = 3, "EXIS";
-    /// A node's data.
+    /// Reads a znode's data.
     GetData = 4, "GETD";
-    /// Other data.
+    /// Sets a znode's data.
     SetData = 5, "SETD";
-    /// A node's rights.
+    /// Reads a znode's ACL.
     GetAcl = 6, "GETA";
-    /// Other rights.
+    /// Sets a znode's ACL.
     SetAcl = 7, "SETA";
-    /// The names of a node's children.
+    /// Lists a znode's children.
     GetChildren = 8, "GETC";
-    /// Wait until this server has what the leader has.
+    /// Waits until the server has caught up with the leader.
     Sync = 9, "SYNC";
-    /// The client is there.
+    /// Keeps the session alive.
     Ping = 11, "PING";
-    /// The names of a node's children, and about the node.
+    /// Lists a znode's children and returns its stat.
     GetChildren2 = 12, "GETC";
-    /// A node has a version.
+    /// Checks a znode's version.
     Check = 13, "CHEC";
-    /// All or nothing.
+    /// Applies several operations atomically.
     Multi = 14, "MULT";
-    /// A node; the answer is its name and stat.
+    /// Creates a znode and returns its path and stat.
     Create2 = 15, "CREA";
-    /// Other members of the quorum.
+    /// Changes the ensemble's membership.
     Reconfig = 16, "RECO";
-    /// Whether there is a watch.
+    /// Checks whether a watch exists.
     CheckWatches = 17, "CHKW";
-    /// A watch is to go.
+    /// Removes watches.
     RemoveWatches = 18, "REMW";
-    /// A node that goes when its last child has gone.
+    /// Creates a container znode, which is deleted after its last child.
     CreateContainer = 19, "CREA";
-    /// Such a node goes.
+    /// Deletes an empty container znode.
     DeleteContainer = 20, "DELE";
-    /// A node that goes when nothing happened to it for some time.
+    /// Creates a znode with a time to live.
     CreateTtl = 21, "CREA";
-    /// Several questions at once.
+    /// Performs several reads.
     MultiRead = 22, "MLTR";
-    /// Who the client is.
+    /// Authenticates the client.
     Auth = 100, "AUTH";
-    /// What the client watches.
+    /// Restores watches after reconnecting.
     SetWatches = 101, "SETW";
-    /// The nodes that end with this session.
+    /// Lists the session's ephemeral znodes.
     GetEphemerals = 103, "GETE";
-    /// How many nodes are below a node.
+    /// Counts a znode's descendants.
     CountDescendants = 104, "GETACN";
-    /// What the client watches, lasting watches too.
+    /// Like `SetWatches`, but includes persistent watches.
     SetWatches2 = 105, "STW2";
-    /// A watch that lasts.
+    /// Adds a persistent watch.
     AddWatch = 106, "ADDW";
-    /// Who the server thinks the client is.
+    /// Returns the client's authenticated identities.
     WhoAmI = 107, "HOMI";
-    /// A session begins.
+    /// Creates a session.
     CreateSession = -10, "SESS";
-    /// A session ends.
+    /// Closes a session.
     CloseSession = -11, "CLOS";
 }
 
 impl Op {
-    /// Whether it is decided by the leader and leaves a transaction.
+    /// Whether the operation goes through the leader and produces a transaction.
     pub const fn writes(self) -> bool {
         matches!(
             self,
@@ -118,7 +118,7 @@ impl Op {
         )
     }
 
-    /// Whether only servers of ZooKeeper 3.6 and later know it.
+    /// Whether the operation was added after ZooKeeper 3.5.
     pub const fn is_later(self) -> bool {
         matches!(
             self,
@@ -127,33 +127,33 @@ impl Op {
     }
 }
 
-/// How long a node lives, and whether its name gets a number.
+/// A znode's lifetime, and whether its name gets a sequence number.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum CreateMode {
-    /// Until it is deleted.
+    /// Exists until it is deleted.
     #[default]
     Persistent,
-    /// Until its session ends.
+    /// Deleted when its session ends.
     Ephemeral,
-    /// Until it is deleted; its name gets the next number.
+    /// Persistent, with a sequence number appended to the name.
     PersistentSequential,
-    /// Until its session ends; its name gets the next number.
+    /// Ephemeral, with a sequence number appended to the name.
     EphemeralSequential,
-    /// Until its last child has gone.
+    /// Deleted after its last child is deleted.
     Container,
-    /// Until nothing happened to it for some time.
+    /// Deleted if it is not modified within its TTL.
     PersistentWithTtl,
-    /// The same; its name gets the next number.
+    /// Like `PersistentWithTtl`, with a sequence number appended to the name.
     PersistentSequentialWithTtl,
 }
 
 impl CreateMode {
-    /// Its number on the wire.
+    /// The wire value.
     pub const fn flag(self) -> i32 {
         self as i32
     }
 
-    /// The mode of a number.
+    /// Looks up a mode by wire value.
     pub const fn from_flag(flag: i32) -> Option<CreateMode> {
         Some(match flag {
             0 => CreateMode::Persistent,
@@ -167,7 +167,7 @@ impl CreateMode {
         })
     }
 
-    /// Whether the name gets a number.
+    /// Whether a sequence number is appended to the name.
     pub const fn is_sequential(self) -> bool {
         matches!(
             self,
@@ -177,7 +177,7 @@ impl CreateMode {
         )
     }
 
-    /// Whether the node ends with its session.
+    /// Whether the znode is deleted when its session ends.
     pub const fn is_ephemeral(self) -> bool {
         matches!(self, CreateMode::Ephemeral | CreateMode::EphemeralSequential)
     }

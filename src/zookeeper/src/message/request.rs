@@ -1,5 +1,4 @@
-//! What clients ask. Serves client sessions, which write requests, and servers, which read them; invariant: a request that was read is whole,
-//! only its paths and rights are still to be looked at.
+//! Client requests and their encoding. Decoding checks the structure; paths and ACLs are validated later.
 
 use super::op::{CreateMode, Op};
 use crate::ZkError;
@@ -11,7 +10,7 @@ use bytes::Bytes;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are named for what they are")]
 pub enum Request {
-    /// `with_stat`: the answer has the new node's stat, not only its name.
+    /// Creates a znode. With `with_stat`, the response includes its stat.
     Create {
         path: String,
         data: Option<Bytes>,
@@ -19,7 +18,7 @@ pub enum Request {
         mode: CreateMode,
         with_stat: bool,
     },
-    /// A node that goes when nothing happened to it for `ttl_ms`.
+    /// Creates a znode that expires if it is not modified for `ttl_ms`.
     CreateTtl {
         path: String,
         data: Option<Bytes>,
@@ -27,12 +26,12 @@ pub enum Request {
         mode: CreateMode,
         ttl_ms: i64,
     },
-    /// Version -1: whichever it has.
+    /// Deletes a znode. Version -1 matches any version.
     Delete {
         path: String,
         version: i32,
     },
-    /// A container without children is to go.
+    /// Deletes an empty container znode.
     DeleteContainer {
         path: String,
     },
@@ -44,7 +43,7 @@ pub enum Request {
         path: String,
         watch: bool,
     },
-    /// Version -1: whichever it has.
+    /// Sets a znode's data. Version -1 matches any version.
     SetData {
         path: String,
         data: Option<Bytes>,
@@ -58,22 +57,22 @@ pub enum Request {
         acl: Vec<Acl>,
         version: i32,
     },
-    /// `with_stat`: the answer has the node's stat, too.
+    /// Lists a znode's children. With `with_stat`, the response includes its stat.
     GetChildren {
         path: String,
         watch: bool,
         with_stat: bool,
     },
-    /// Wait until this server has what the leader has.
+    /// Waits until the server has caught up with the leader.
     Sync {
         path: String,
     },
-    /// Of a multi: the node has this version.
+    /// Checks a znode's version within a multi.
     Check {
         path: String,
         version: i32,
     },
-    /// All of them or none.
+    /// Applies the operations atomically.
     Multi(Vec<Request>),
     MultiRead(Vec<Request>),
     CheckWatches {
@@ -84,7 +83,7 @@ pub enum Request {
         path: String,
         kind: WatcherKind,
     },
-    /// A watch that lasts; `recursive`: for all below the node, too.
+    /// Adds a persistent watch. With `recursive`, it also covers all descendants.
     AddWatch {
         path: String,
         recursive: bool,
@@ -96,14 +95,14 @@ pub enum Request {
         path: String,
     },
     WhoAmI,
-    /// Who the client is: for `digest`, `user:password`.
+    /// Authenticates the client. For `digest`, the credentials are `user:password`.
     Auth {
         scheme: String,
         auth: Bytes,
     },
-    /// What the client watches, on a new connection.
+    /// Restores watches after reconnecting.
     SetWatches(Watched),
-    /// Other members for the quorum.
+    /// Changes the ensemble's membership.
     Reconfig {
         joining: Option<String>,
         leaving: Option<String>,
@@ -114,66 +113,66 @@ pub enum Request {
     CloseSession,
 }
 
-/// Which watches of a node are meant.
+/// The type of watch to check or remove.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WatcherKind {
-    /// Of its children.
+    /// Child watches.
     Children,
-    /// Of its data and its being there.
+    /// Data and existence watches.
     Data,
-    /// All.
+    /// Watches of any type.
     Any,
 }
 
-/// What a client watches.
+/// The watches in a SetWatches request.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Watched {
-    /// The last transaction it has seen: what happened since is told at once.
+    /// The last zxid that the client has seen. Watches fire immediately for later changes.
     pub since: i64,
-    /// Nodes whose data it watches.
+    /// Paths with data watches.
     pub data: Vec<String>,
-    /// Nodes that were not there.
+    /// Watched paths that did not exist.
     pub missing: Vec<String>,
-    /// Nodes whose children it watches.
+    /// Paths with child watches.
     pub children: Vec<String>,
-    /// Nodes that it watches until it says otherwise.
+    /// Paths with persistent watches.
     pub lasting: Vec<String>,
-    /// The same with all below them.
+    /// Paths with persistent recursive watches.
     pub recursive: Vec<String>,
 }
 
 impl Request {
-    /// A new node that everybody may use; the answer has its stat.
+    /// A request to create a znode with the open ACL and return its stat.
     pub fn create(path: impl Into<String>, data: Option<Bytes>, mode: CreateMode) -> Request {
         Request::Create { path: path.into(), data, acl: Acl::open(), mode, with_stat: true }
     }
 
-    /// A node is to go; version -1: whichever it has.
+    /// A request to delete a znode. Version -1 matches any version.
     pub fn delete(path: impl Into<String>, version: i32) -> Request {
         Request::Delete { path: path.into(), version }
     }
 
-    /// About a node.
+    /// A request for a znode's stat.
     pub fn exists(path: impl Into<String>, watch: bool) -> Request {
         Request::Exists { path: path.into(), watch }
     }
 
-    /// A node's data.
+    /// A request for a znode's data.
     pub fn get(path: impl Into<String>, watch: bool) -> Request {
         Request::GetData { path: path.into(), watch }
     }
 
-    /// Other data; version -1: whichever it has.
+    /// A request to set a znode's data. Version -1 matches any version.
     pub fn set(path: impl Into<String>, data: impl Into<Bytes>, version: i32) -> Request {
         Request::SetData { path: path.into(), data: Some(data.into()), version }
     }
 
-    /// The names of a node's children, with its stat.
+    /// A request for a znode's children and stat.
     pub fn children(path: impl Into<String>, watch: bool) -> Request {
         Request::GetChildren { path: path.into(), watch, with_stat: true }
     }
 
-    /// The operation it is on the wire.
+    /// The request's opcode.
     pub fn op(&self) -> Op {
         match self {
             Request::Create { mode: CreateMode::Container, .. } => Op::CreateContainer,
@@ -210,7 +209,7 @@ impl Request {
         }
     }
 
-    /// Writes its fields.
+    /// Encodes the request body.
     pub fn write(&self, to: &mut Writer) {
         match self {
             Request::Create { path, data, acl, mode, .. } => {
@@ -262,10 +261,10 @@ impl Request {
         }
     }
 
-    /// Reads the fields of an operation.
+    /// Decodes the request body for `op`.
     ///
     /// # Errors
-    /// They can't be read, or can't be.
+    /// Fails if the body is malformed, an argument is invalid or the operation is unsupported.
     pub fn read(op: Op, from: &mut Reader) -> Result<Request, ZkError> {
         match op {
             Op::Create | Op::Create2 | Op::CreateContainer | Op::CreateTtl => read_create(op, from),
@@ -348,7 +347,7 @@ fn read_watcher(op: Op, from: &mut Reader) -> Result<Request, ZkError> {
     })
 }
 
-/// Each part has its operation before it, and a last header says that there are no more.
+/// Encodes a multi: a header and body for each operation, then a terminating header.
 fn write_parts(to: &mut Writer, parts: &[Request]) {
     for part in parts {
         to.int(part.op().code()).bool(false).int(-1);
@@ -371,7 +370,7 @@ fn read_parts(from: &mut Reader) -> Result<Vec<Request>, ZkError> {
 }
 
 impl Op {
-    /// Whether a multi, or a question of several parts, can have it.
+    /// Whether the operation may appear in a Multi or MultiRead.
     fn is_part(self) -> bool {
         let writes = self.writes() && !matches!(self, Op::Multi | Op::Reconfig | Op::CreateSession | Op::CloseSession);
         writes || matches!(self, Op::GetData | Op::GetChildren)
@@ -411,7 +410,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_request_is_read_as_it_was_written() {
+    fn requests_round_trip() {
         let path = || "/a".to_owned();
         let watched = Watched { since: 4, data: vec![path()], ..Watched::default() };
         let parts =

@@ -1,37 +1,37 @@
-//! What a watch tells: that something happened to a node, not what.
+//! Watch notifications. They contain the event type and path, but not the new data.
 
 use crate::jute::{Malformed, Reader, Record, Writer};
 
 /// What happened to a node (`Watcher.Event.EventType`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum EventKind {
-    /// It was created.
+    /// The znode was created.
     NodeCreated,
-    /// It is gone.
+    /// The znode was deleted.
     NodeDeleted,
-    /// It has other data.
+    /// The znode's data was set.
     NodeDataChanged,
-    /// A child came or went.
+    /// A child was created or deleted.
     NodeChildrenChanged,
 }
 
 impl EventKind {
-    /// Its number on the wire.
+    /// The wire value.
     pub const fn code(self) -> i32 {
         self as i32 + 1
     }
 }
 
-/// A watch's news.
+/// A watch notification.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WatchedEvent {
-    /// What happened.
+    /// The event type.
     pub kind: EventKind,
-    /// To which node.
+    /// The znode's path.
     pub path: String,
 }
 
-/// The state that a server names beside each event (`SyncConnected`).
+/// The connection state that the server sends with every event (`SyncConnected`).
 const CONNECTED: i32 = 3;
 
 impl Record for WatchedEvent {

@@ -1,43 +1,44 @@
-//! A server that follows (`Follower`): its connection to the leader and how far it has come with it. Invariant: it serves clients only once it has
-//! all that was committed before the leader's epoch.
+//! A follower's connection to the leader and its synchronization state (`Follower`).
+//!
+//! A follower serves clients only after it has all transactions committed before the leader's epoch.
 
 use super::Packet;
 use crate::jute::Writer;
 use ottla_world::{ConnectionId, Context, Time};
 use std::collections::BTreeSet;
 
-/// What a follower knows of its leader.
+/// The state of a follower.
 #[derive(Clone, Debug)]
 pub(crate) struct Follower {
     pub(crate) connection: ConnectionId,
     pub(crate) is_open: bool,
-    /// The epoch it may acknowledge once all is flushed.
+    /// The epoch of a `NewLeader` packet to acknowledge once the log is flushed.
     pub(crate) unacknowledged: Option<i64>,
-    pub(crate) serves: bool,
-    /// What the leader says is committed.
+    pub(crate) is_serving: bool,
+    /// The last zxid that the leader reported as committed.
     pub(crate) committed: i64,
-    /// When the leader was heard of.
-    pub(crate) heard: Time,
-    /// The sessions whose clients were heard of since the last ping.
+    /// The time of the last packet from the leader.
+    pub(crate) last_received: Time,
+    /// The sessions that were active since the last ping.
     pub(crate) touched: BTreeSet<i64>,
 }
 
 impl Follower {
-    /// Comes to a leader.
+    /// Creates a follower that is connecting to its leader.
     pub(crate) fn new(connection: ConnectionId, now: Time) -> Follower {
         Follower {
             connection,
             is_open: false,
             unacknowledged: None,
-            serves: false,
+            is_serving: false,
             committed: 0,
-            heard: now,
+            last_received: now,
             touched: BTreeSet::new(),
         }
     }
 
-    /// Tells the leader something.
-    pub(crate) fn tell(&self, cx: &mut Context<'_>, packet: &Packet) {
+    /// Sends a packet to the leader.
+    pub(crate) fn send_message(&self, cx: &mut Context<'_>, packet: &Packet) {
         cx.send(self.connection, Writer::record(packet));
     }
 }

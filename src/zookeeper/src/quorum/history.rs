@@ -1,26 +1,26 @@
-//! The last transactions of a server's log, to tell a follower what it lacks (`committedLog`). Invariant: they follow each other without a gap.
+//! The most recent transactions, without gaps, for synchronizing followers (`committedLog`).
 
 use crate::txn::Txn;
 use std::collections::VecDeque;
 
-/// So many are kept; whoever lacks more gets the whole tree.
+/// The number of transactions to retain. A follower that is further behind gets a snapshot.
 const MAX_TRANSACTIONS: usize = 500;
 
-/// The last transactions.
+/// The in-memory tail of the transaction log.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct History {
-    /// The transaction before the first one here.
+    /// The zxid that precedes the first retained transaction.
     base: i64,
     txns: VecDeque<Txn>,
 }
 
 impl History {
-    /// None after this one.
+    /// Creates an empty history that starts after `base`.
     pub(crate) fn after(base: i64) -> History {
         History { base, txns: VecDeque::new() }
     }
 
-    /// The last transaction.
+    /// The last logged zxid.
     pub(crate) fn last(&self) -> i64 {
         self.txns.back().map_or(self.base, |txn| txn.zxid)
     }
@@ -32,7 +32,8 @@ impl History {
         }
     }
 
-    /// For a server whose last transaction is `zxid`: the last one that both have, and those after it. None if that is too long ago.
+    /// For a follower at `zxid`, returns the last common zxid and the transactions after it. Returns `None` if `zxid` is older
+    /// than the history.
     pub(crate) fn since(&self, zxid: i64) -> Option<(i64, impl Iterator<Item = &Txn>)> {
         let shared = self.txns.partition_point(|txn| txn.zxid <= zxid);
         let last = shared.checked_sub(1).map_or(self.base, |at| self.txns[at].zxid);
@@ -46,7 +47,7 @@ mod tests {
     use crate::txn::Change;
 
     #[test]
-    fn what_a_follower_lacks_is_found() {
+    fn finds_the_transactions_a_follower_is_missing() {
         let mut history = History::after(3);
         for zxid in [4, 5, 10] {
             history.push(Txn { session: 0, cxid: 0, zxid, time: 0, change: Change::CloseSession });

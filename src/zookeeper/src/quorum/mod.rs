@@ -1,6 +1,7 @@
-//! What the servers of a quorum say to each other, who leads, and who has which transactions (`server.quorum`). Serves `server`.
+//! Leader election and replication between the servers of an ensemble (`server.quorum`).
 //!
-//! Invariant: an epoch has one leader, and each transaction belongs to an epoch; who has a transaction has all before it as its leader had them.
+//! Each epoch has one leader, and each transaction belongs to one epoch. A server that has a transaction also has all
+//! transactions that preceded it on that leader.
 
 mod election;
 mod follower;
@@ -16,7 +17,7 @@ pub(crate) use leader::{Leader, Learner, Stage};
 pub(crate) use packet::Packet;
 pub(crate) use voters::Voters;
 
-/// The number before an epoch's first transaction: all earlier ones are smaller.
+/// The zxid that precedes an epoch's first transaction. It is greater than all zxids of earlier epochs.
 pub(crate) const fn first_zxid(epoch: i64) -> i64 {
     epoch << 32
 }

@@ -1,4 +1,4 @@
-//! What a leader and its followers say to each other (`QuorumPacket`): a kind, a transaction's number, and what belongs to it.
+//! The messages between a leader and its followers (`QuorumPacket`).
 
 use crate::acl::Id;
 use crate::jute::{Malformed, Reader, Record, Writer};
@@ -11,7 +11,7 @@ use bytes::Bytes;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are named for what they are")]
 pub(crate) enum Packet {
-    /// A follower comes: who it is, and the last epoch it has heard of.
+    /// A follower's first packet, with its server ID and accepted epoch.
     FollowerInfo {
         epoch: i64,
         id: u32,
@@ -20,47 +20,47 @@ pub(crate) enum Packet {
     LeaderInfo {
         epoch: i64,
     },
-    /// A follower will listen to no earlier one: how far its own log is, and in which epoch.
+    /// A follower accepts the new epoch, and reports its current epoch and last zxid.
     AckEpoch {
         epoch: i64,
         zxid: i64,
     },
-    /// The follower is to forget what is after this transaction.
+    /// Tells a follower to discard the transactions after `zxid`.
     Trunc {
         zxid: i64,
     },
-    /// The follower is to have this tree.
+    /// Replaces a follower's tree with a snapshot.
     Snap {
         zxid: i64,
         tree: Bytes,
     },
     Proposal(Txn),
-    /// Flushed up to here.
+    /// The follower has flushed all transactions up to `zxid`.
     Ack {
         zxid: i64,
     },
-    /// Committed up to here.
+    /// All transactions up to `zxid` are committed.
     Commit {
         zxid: i64,
     },
-    /// The follower has been told all that was before the leader's epoch.
+    /// Ends synchronization: the leader has sent all transactions of earlier epochs.
     NewLeader {
         epoch: i64,
     },
-    /// It may serve clients.
+    /// The follower may start serving clients.
     UpToDate {
         zxid: i64,
     },
-    /// With the sessions whose clients were heard of.
+    /// A heartbeat. A follower's reply lists its recently active sessions.
     Ping(Vec<i64>),
-    /// A client comes with a session; the answer says whether it goes on.
+    /// Checks whether a reconnecting client's session is valid. The leader's reply has the result.
     Revalidate {
         session: i64,
-        goes_on: bool,
+        is_valid: bool,
     },
-    /// A client's request that writes.
+    /// A write request forwarded to the leader.
     Request(Submission),
-    /// A client wants to see all that is committed by now.
+    /// A client's Sync request, which the leader echoes after all earlier commits.
     Sync {
         session: i64,
         cxid: i32,
@@ -106,7 +106,7 @@ impl Record for Packet {
             Packet::Ping(sessions) => to.list(sessions, |to, id| {
                 to.long(*id);
             }),
-            Packet::Revalidate { session, goes_on } => to.long(*session).bool(*goes_on),
+            Packet::Revalidate { session, is_valid } => to.long(*session).bool(*is_valid),
             Packet::Request(Submission { server, session, cxid, op, body, ids }) => {
                 to.int(*server as i32).long(*session).int(*cxid).int(op.code()).buffer(Some(body));
                 to.list(ids, |to, id| id.write(to))
@@ -129,7 +129,7 @@ impl Record for Packet {
             3 => Packet::Ack { zxid: from.long()? },
             4 => Packet::Commit { zxid: from.long()? },
             5 => Packet::Ping(from.list(Reader::long)?),
-            6 => Packet::Revalidate { session: from.long()?, goes_on: from.bool()? },
+            6 => Packet::Revalidate { session: from.long()?, is_valid: from.bool()? },
             7 => Packet::Sync { session: from.long()?, cxid: from.int()? },
             10 => Packet::NewLeader { epoch: from.long()? },
             11 => Packet::FollowerInfo { epoch: from.long()?, id: from.int()? as u32 },
@@ -149,7 +149,7 @@ mod tests {
     use crate::txn::Change;
 
     #[test]
-    fn every_packet_is_read_as_it_was_written() {
+    fn packets_round_trip() {
         let submission = Submission {
             server: 2,
             session: 7,
@@ -166,7 +166,7 @@ mod tests {
             Packet::Snap { zxid: 1, tree: "x".into() },
             Packet::FollowerInfo { epoch: 1, id: 2 },
             Packet::AckEpoch { epoch: 1, zxid: 2 },
-            Packet::Revalidate { session: 1, goes_on: true },
+            Packet::Revalidate { session: 1, is_valid: true },
             Packet::Sync { session: 1, cxid: 5 },
         ];
         for packet in packets {

@@ -1,5 +1,6 @@
-//! The connections over which servers tell each other how they vote (`QuorumCnxManager`). Invariant: of what could not be said yet only the last
-//! word is kept: an older vote helps nobody.
+//! Outgoing connections for leader election (`QuorumCnxManager`).
+//!
+//! Only the latest unsent notification is queued for each peer, because it supersedes earlier votes.
 
 use super::Notification;
 use crate::jute::Writer;
@@ -8,7 +9,7 @@ use bytes::Bytes;
 use ottla_world::{ConnectionId, Context, Input, Time};
 use std::collections::BTreeMap;
 
-/// An attempt to connect is given up after so long, in milliseconds.
+/// The connect timeout in milliseconds.
 const CONNECT_TIMEOUT_MS: u64 = 5000;
 
 #[derive(Clone, Debug)]
@@ -17,7 +18,7 @@ struct Voter {
     port: u16,
     connection: Option<(ConnectionId, Time)>,
     is_open: bool,
-    unsaid: Option<Bytes>,
+    pending: Option<Bytes>,
 }
 
 /// The other servers.
@@ -25,25 +26,25 @@ struct Voter {
 pub(crate) struct Voters(BTreeMap<u32, Voter>);
 
 impl Voters {
-    /// All members but one's own.
+    /// Creates an entry for every member except this server.
     pub(crate) fn new(members: &[Member], own: u32) -> Voters {
         let voter = |member: &Member| {
             let (host, port) = (member.host.clone(), member.election_port);
-            (member.id, Voter { host, port, connection: None, is_open: false, unsaid: None })
+            (member.id, Voter { host, port, connection: None, is_open: false, pending: None })
         };
         Voters(members.iter().filter(|member| member.id != own).map(voter).collect())
     }
 
-    /// Tells all of them.
-    pub(crate) fn tell_all(&mut self, cx: &mut Context<'_>, said: &Notification) {
+    /// Sends a notification to all peers.
+    pub(crate) fn broadcast(&mut self, cx: &mut Context<'_>, notification: &Notification) {
         let ids: Vec<u32> = self.0.keys().copied().collect();
-        ids.into_iter().for_each(|id| self.tell(cx, id, said));
+        ids.into_iter().for_each(|id| self.send_message(cx, id, notification));
     }
 
-    /// Tells one of them.
-    pub(crate) fn tell(&mut self, cx: &mut Context<'_>, id: u32, said: &Notification) {
+    /// Sends a notification to one peer, connecting first if necessary.
+    pub(crate) fn send_message(&mut self, cx: &mut Context<'_>, id: u32, notification: &Notification) {
         let Some(voter) = self.0.get_mut(&id) else { return };
-        let frame = Writer::record(said);
+        let frame = Writer::record(notification);
         match voter.connection {
             Some((connection, _)) if voter.is_open => return cx.send(connection, frame),
             Some((connection, since)) if cx.now().millis_since(since) > CONNECT_TIMEOUT_MS => {
@@ -52,24 +53,24 @@ impl Voters {
             }
             _ => {}
         }
-        voter.unsaid = Some(frame);
+        voter.pending = Some(frame);
         if voter.connection.is_none() {
             voter.connection = Some((cx.connect(&voter.host, voter.port), cx.now()));
         }
     }
 
-    /// Takes an input; false if it is not for it.
+    /// Handles a connection event. Returns false if it does not belong to one of these connections.
     pub(crate) fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> bool {
         let (Input::Connected { connection } | Input::Closed { connection } | Input::ConnectFailed { connection, .. }) =
             input
         else {
             return false;
         };
-        let is_its = |voter: &&mut Voter| voter.connection.is_some_and(|(own, _)| own == *connection);
-        let Some(voter) = self.0.values_mut().find(is_its) else { return false };
+        let is_match = |voter: &&mut Voter| voter.connection.is_some_and(|(own, _)| own == *connection);
+        let Some(voter) = self.0.values_mut().find(is_match) else { return false };
         voter.is_open = matches!(input, Input::Connected { .. });
         if voter.is_open {
-            voter.unsaid.take().into_iter().for_each(|frame| cx.send(*connection, frame));
+            voter.pending.take().into_iter().for_each(|frame| cx.send(*connection, frame));
         } else {
             voter.connection = None;
         }

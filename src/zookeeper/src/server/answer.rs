@@ -1,5 +1,5 @@
-//! What becomes of a client's requests: those that write go to whoever decides, the others are answered from this server's tree in their turn
-//! (`FinalRequestProcessor`).
+//! Client request handling (`FinalRequestProcessor`). Writes go to the leader, and reads are served in order from the local
+//! tree.
 
 use super::client::{PendingRequest, Stage};
 use super::config::Release;
@@ -17,28 +17,29 @@ use bytes::Bytes;
 use ottla_world::{ConnectionId, Context};
 
 impl Running {
-    /// Takes a client's frame.
+    /// Handles a frame from a client.
     pub(super) fn handle_client(&mut self, cx: &mut Context<'_>, connection: ConnectionId, frame: Bytes) {
         let Some(client) = self.clients.get_mut(&connection) else { return };
-        client.said.received += 1;
+        client.stats.received += 1;
         self.totals.received += 1;
         match client.stage {
-            _ if frame.len() as u64 > self.config.max_request_bytes => self.end(cx, Some(connection)),
-            // `echo ruok | nc` sends the line's end, too.
-            Stage::Silent if frame.trim_ascii_end().len() == 4 => self.handle_word(cx, connection, &frame),
-            Stage::Silent => self.handle_connect(cx, connection, frame),
+            _ if frame.len() as u64 > self.config.max_request_bytes => self.close_client(cx, Some(connection)),
+            // `echo ruok | nc` also sends a newline.
+            Stage::Initial if frame.trim_ascii_end().len() == 4 => self.handle_four_letter_word(cx, connection, &frame),
+            Stage::Initial => self.handle_connect(cx, connection, frame),
             Stage::Opening | Stage::Open => self.handle_request(cx, connection, frame),
         }
     }
 
     fn handle_request(&mut self, cx: &mut Context<'_>, connection: ConnectionId, frame: Bytes) {
         let mut reader = Reader::new(frame);
-        let (Ok(xid), Ok(code)) = (reader.int(), reader.int()) else { return self.end(cx, Some(connection)) };
-        let knows = |op: &Op| *op != Op::CreateSession && (self.config.release >= Release::V3_8 || !op.is_later());
-        let Some(op) = Op::from_code(code).filter(knows) else {
+        let (Ok(xid), Ok(code)) = (reader.int(), reader.int()) else { return self.close_client(cx, Some(connection)) };
+        let is_supported =
+            |op: &Op| *op != Op::CreateSession && (self.config.release >= Release::V3_8 || !op.is_later());
+        let Some(op) = Op::from_code(code).filter(is_supported) else {
             let error = ReplyHeader { xid, zxid: -1, err: ZkError::Unimplemented.code() };
             self.send(cx, connection, Writer::record(&error));
-            return self.end(cx, Some(connection));
+            return self.close_client(cx, Some(connection));
         };
         let body = reader.raw(reader.left()).unwrap_or_default();
         if op == Op::Auth {
@@ -47,11 +48,11 @@ impl Running {
         let at = cx.now();
         let server = self.config.id;
         let Some(client) = self.clients.get_mut(&connection) else { return };
-        client.said.last_cxid = xid;
+        client.stats.last_cxid = xid;
         let session = client.session;
         match &mut self.role {
             Role::Following(follower) => _ = follower.touched.insert(session),
-            role => _ = role.deciding().map(|primary| primary.sessions.touch(at, session)),
+            role => _ = role.primary_mut().map(|primary| primary.sessions.touch(at, session)),
         }
         if op.writes() {
             client.queue.push_back(PendingRequest { xid, op, request: Ok(Request::Ping), waits: true, at });
@@ -59,33 +60,33 @@ impl Running {
             self.submit(cx, Submission { server, session, cxid: xid, op, body, ids });
         } else {
             let request = Request::read(op, &mut Reader::new(body));
-            // Only the leader knows what is committed by now.
-            let asks = if let Role::Following(follower) = &self.role {
+            // A follower forwards Sync, because only the leader knows the latest commit.
+            let forward_via = if let Role::Following(follower) = &self.role {
                 Some(follower).filter(|_| op == Op::Sync)
             } else {
                 None
             };
-            client.queue.push_back(PendingRequest { xid, op, request, waits: asks.is_some(), at });
-            match asks {
-                Some(follower) => follower.tell(cx, &Packet::Sync { session, cxid: xid }),
+            client.queue.push_back(PendingRequest { xid, op, request, waits: forward_via.is_some(), at });
+            match forward_via {
+                Some(follower) => follower.send_message(cx, &Packet::Sync { session, cxid: xid }),
                 None => self.serve(cx, connection),
             }
         }
     }
 
-    /// A client says who it is. It is answered at once, out of turn.
+    /// Handles an Auth request immediately, bypassing the request queue.
     fn handle_auth(&mut self, cx: &mut Context<'_>, connection: ConnectionId, xid: i32, body: Bytes) {
         let id = match Request::read(Op::Auth, &mut Reader::new(body)) {
             Ok(Request::Auth { scheme, auth }) if scheme == "digest" => {
                 String::from_utf8(auth.into()).ok().map(|auth| Id::digest(&auth))
             }
-            // Its address is known without its saying so.
+            // The `ip` scheme uses the connection's address and needs no credentials.
             Ok(Request::Auth { scheme, .. }) if scheme == "ip" => Some(Id::new("ip", "127.0.0.1")),
             _ => None,
         };
         let err = if id.is_some() { 0 } else { ZkError::AuthFailed.code() };
         self.send(cx, connection, Writer::record(&ReplyHeader { xid, zxid: 0, err }));
-        let Some(id) = id else { return self.end(cx, Some(connection)) };
+        let Some(id) = id else { return self.close_client(cx, Some(connection)) };
         if let Some(client) = self.clients.get_mut(&connection)
             && !client.ids.contains(&id)
         {
@@ -93,19 +94,19 @@ impl Running {
         }
     }
 
-    /// Answers what is next in turn, up to the first request that waits for its transaction.
+    /// Responds to queued requests in order, up to the first one that is waiting for a commit or for the leader.
     pub(super) fn serve(&mut self, cx: &mut Context<'_>, connection: ConnectionId) {
         loop {
             let Some(client) = self.clients.get_mut(&connection).filter(|client| client.stage == Stage::Open) else {
                 return;
             };
-            let Some(asked) = client.queue.pop_front_if(|asked| !asked.waits) else { return };
-            let answer = asked.request.clone().and_then(|request| self.read(cx, connection, &request));
-            self.answer(cx, connection, &asked, &answer);
+            let Some(pending) = client.queue.pop_front_if(|pending| !pending.waits) else { return };
+            let answer = pending.request.clone().and_then(|request| self.read(cx, connection, &request));
+            self.answer(cx, connection, &pending, &answer);
         }
     }
 
-    /// Answers a request that wrote, and what stood behind it.
+    /// Responds to a committed write, then to the reads queued behind it.
     pub(super) fn answer_write(
         &mut self,
         cx: &mut Context<'_>,
@@ -114,14 +115,16 @@ impl Running {
         answer: Result<Answer, ZkError>,
     ) {
         let Some(client) = self.clients.get_mut(&connection) else { return };
-        // Another connection of the same session may have asked; its client has given up on the answer.
-        let Some(asked) = client.queue.pop_front_if(|asked| asked.waits && asked.xid == txn.cxid) else { return };
-        // A server that was slow has taken up a connection that the client gave up long ago. Only by connecting again does the client get its
-        // session back (ZOOKEEPER-710).
+        // The request may have come from an earlier connection of this session. The client no longer expects that response.
+        let Some(pending) = client.queue.pop_front_if(|pending| pending.waits && pending.xid == txn.cxid) else {
+            return;
+        };
+        // A slow server revalidated the session for a connection that the client had abandoned. The client must reconnect to
+        // move its session back (ZOOKEEPER-710).
         if matches!(answer, Err(ZkError::SessionMoved)) {
-            return self.end(cx, Some(connection));
+            return self.close_client(cx, Some(connection));
         }
-        self.answer(cx, connection, &asked, &answer);
+        self.answer(cx, connection, &pending, &answer);
         self.serve(cx, connection);
     }
 
@@ -129,32 +132,32 @@ impl Running {
         &mut self,
         cx: &mut Context<'_>,
         connection: ConnectionId,
-        asked: &PendingRequest,
+        pending: &PendingRequest,
         answer: &Result<Answer, ZkError>,
     ) {
         let zxid = self.tree.zxid();
-        let took = cx.now().millis_since(asked.at);
+        let took = cx.now().millis_since(pending.at);
         self.totals.latency.add(took);
         if let Some(client) = self.clients.get_mut(&connection) {
-            client.said.latency.add(took);
-            client.said.last_op = Some(asked.op);
-            client.said.last_zxid = zxid;
-            client.said.last_answer_ms = cx.now().as_millis();
+            client.stats.latency.add(took);
+            client.stats.last_op = Some(pending.op);
+            client.stats.last_zxid = zxid;
+            client.stats.last_answer_ms = cx.now().as_millis();
         }
-        self.send(cx, connection, answer_frame(asked.xid, zxid, answer));
+        self.send(cx, connection, answer_frame(pending.xid, zxid, answer));
     }
 
     fn read(&mut self, cx: &mut Context<'_>, client: ConnectionId, request: &Request) -> Result<Answer, ZkError> {
         let (session, ids) = self.clients.get(&client).map(|c| (c.session, c.ids.clone())).unwrap_or_default();
-        let asker = Requester { session, ids: &ids };
+        let requester = Requester { session, ids: &ids };
         match request {
             Request::Exists { path, watch } => {
                 if path.contains('\0') {
                     return Err(ZkError::BadArguments);
                 }
-                // Old servers tell everybody that a node is there.
+                // ZooKeeper 3.5 does not check the ACL for Exists.
                 if self.config.release >= Release::V3_8 && self.tree.node(path).is_some() {
-                    self.tree.allowed(path, perms::READ, asker)?;
+                    self.tree.allowed(path, perms::READ, requester)?;
                 }
                 if *watch {
                     self.watches.watch_data(path, client);
@@ -162,7 +165,7 @@ impl Running {
                 self.tree.node(path).map(|node| Answer::Stat(node.stat())).ok_or(ZkError::NoNode)
             }
             Request::GetData { path, watch } => {
-                let node = self.tree.allowed(path, perms::READ, asker)?;
+                let node = self.tree.allowed(path, perms::READ, requester)?;
                 let answer = Answer::Data { data: node.data.clone(), stat: node.stat() };
                 if *watch {
                     self.watches.watch_data(path, client);
@@ -170,7 +173,7 @@ impl Running {
                 Ok(answer)
             }
             Request::GetChildren { path, watch, with_stat } => {
-                let node = self.tree.allowed(path, perms::READ, asker)?;
+                let node = self.tree.allowed(path, perms::READ, requester)?;
                 let names = node.children().map(str::to_owned).collect();
                 let stat = with_stat.then(|| node.stat());
                 if *watch {
@@ -179,9 +182,9 @@ impl Running {
                 Ok(Answer::Children { names, stat })
             }
             Request::GetAcl { path } => {
-                let node = self.tree.allowed(path, perms::READ | perms::ADMIN, asker)?;
-                let may_see = self.tree.allowed(path, perms::ADMIN, asker).is_ok();
-                Ok(Answer::Acl { acl: shown_acl(node, may_see), stat: node.stat() })
+                let node = self.tree.allowed(path, perms::READ | perms::ADMIN, requester)?;
+                let is_admin = self.tree.allowed(path, perms::ADMIN, requester).is_ok();
+                Ok(Answer::Acl { acl: shown_acl(node, is_admin), stat: node.stat() })
             }
             Request::MultiRead(parts) => {
                 Ok(Answer::Multi(parts.iter().map(|part| self.read_part(cx, client, part)).collect()))
@@ -196,11 +199,11 @@ impl Running {
                 let paths = self.tree.ephemerals_of(session).filter(|path| path.starts_with(prefix.as_str()));
                 Ok(Answer::Ephemerals(paths.map(str::to_owned).collect()))
             }
-            _ => self.read_about_watches(client, request),
+            _ => self.read_other_request(client, request),
         }
     }
 
-    fn read_about_watches(&mut self, client: ConnectionId, request: &Request) -> Result<Answer, ZkError> {
+    fn read_other_request(&mut self, client: ConnectionId, request: &Request) -> Result<Answer, ZkError> {
         match request {
             Request::CheckWatches { path, kind } => {
                 if self.watches.has(path, *kind, client) {
@@ -217,7 +220,7 @@ impl Running {
                 }
             }
             Request::AddWatch { path, recursive } => {
-                self.watches.watch_always(path, *recursive, client);
+                self.watches.add_persistent_watch(path, *recursive, client);
                 Ok(Answer::Watching)
             }
             Request::CountDescendants { path } => {
@@ -237,32 +240,32 @@ impl Running {
         }
     }
 
-    /// A client has come back and says what it watches: what it has missed is told at once.
+    /// Restores a reconnected client's watches, and immediately fires those whose events it missed.
     fn set_watches(&mut self, cx: &mut Context<'_>, client: ConnectionId, watched: &Watched) {
         let mut missed = Vec::new();
-        let mut tell = |kind, path: &String| missed.push(WatchedEvent { kind, path: path.clone() });
+        let mut fire = |kind, path: &String| missed.push(WatchedEvent { kind, path: path.clone() });
         for path in &watched.data {
             match self.tree.node(path) {
-                None => tell(EventKind::NodeDeleted, path),
-                Some(node) if node.stored.mzxid > watched.since => tell(EventKind::NodeDataChanged, path),
+                None => fire(EventKind::NodeDeleted, path),
+                Some(node) if node.stored.mzxid > watched.since => fire(EventKind::NodeDataChanged, path),
                 Some(_) => self.watches.watch_data(path, client),
             }
         }
         for path in &watched.missing {
             match self.tree.node(path) {
                 None => self.watches.watch_data(path, client),
-                Some(_) => tell(EventKind::NodeCreated, path),
+                Some(_) => fire(EventKind::NodeCreated, path),
             }
         }
         for path in &watched.children {
             match self.tree.node(path) {
-                None => tell(EventKind::NodeDeleted, path),
-                Some(node) if node.stored.pzxid > watched.since => tell(EventKind::NodeChildrenChanged, path),
+                None => fire(EventKind::NodeDeleted, path),
+                Some(node) if node.stored.pzxid > watched.since => fire(EventKind::NodeChildrenChanged, path),
                 Some(_) => self.watches.watch_children(path, client),
             }
         }
         for (paths, recursive) in [(&watched.lasting, false), (&watched.recursive, true)] {
-            paths.iter().for_each(|path| self.watches.watch_always(path, recursive, client));
+            paths.iter().for_each(|path| self.watches.add_persistent_watch(path, recursive, client));
         }
         for event in missed {
             self.send(cx, client, event_frame(&event));
@@ -270,17 +273,17 @@ impl Running {
     }
 }
 
-/// A node's rights for somebody who may read it: passwords are only for those who may change them.
-fn shown_acl(node: &Node, may_see: bool) -> Vec<crate::Acl> {
+/// The ACL that GetAcl returns. Password digests are masked unless the client has the ADMIN permission.
+fn shown_acl(node: &Node, is_admin: bool) -> Vec<crate::Acl> {
     let mut acl = node.acl.to_vec();
-    for entry in acl.iter_mut().filter(|entry| !may_see && entry.id.scheme == "digest") {
+    for entry in acl.iter_mut().filter(|entry| !is_admin && entry.id.scheme == "digest") {
         let user = entry.id.id.split(':').next().unwrap_or_default();
         entry.id.id = format!("{user}:x");
     }
     acl
 }
 
-/// Somebody by name, without the password.
+/// An identity without its password digest.
 fn shown_id(id: &Id) -> Id {
     Id::new(&id.scheme, id.id.split(':').next().unwrap_or_default())
 }

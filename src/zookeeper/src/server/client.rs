@@ -1,5 +1,6 @@
-//! A client's connection: its session, who it is, and what it asked and has no answer to yet. Serves `running`; invariant: answers leave in
-//! the order of the requests, so that a read sees what the same client wrote before.
+//! The server's state for a client connection: its session, identities and pending requests.
+//!
+//! Responses are sent in request order, so a client reads its own writes.
 
 use crate::ZkError;
 use crate::acl::Id;
@@ -7,25 +8,25 @@ use crate::message::{Op, Request};
 use ottla_world::{HostId, Time};
 use std::collections::VecDeque;
 
-/// How far a connection is.
+/// The state of a connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Stage {
-    /// Nothing was said yet.
-    Silent,
-    /// Its session is being opened.
+    /// No frame has been received yet.
+    Initial,
+    /// The session is being created or revalidated.
     Opening,
-    /// It asks.
+    /// The session is established.
     Open,
 }
 
-/// A request without an answer.
+/// A request that awaits its response.
 #[derive(Clone, Debug)]
 pub(super) struct PendingRequest {
     pub(super) xid: i32,
     pub(super) op: Op,
-    /// Of one that writes only the leader looks at the fields.
+    /// The decoded request. For a write this is a placeholder, because only the leader decodes the body.
     pub(super) request: Result<Request, ZkError>,
-    /// Its answer comes with a transaction, or from the leader.
+    /// Whether the response must wait for a commit or for the leader.
     pub(super) waits: bool,
     pub(super) at: Time,
 }
@@ -37,14 +38,14 @@ pub(super) struct Client {
     pub(super) host: HostId,
     pub(super) session: i64,
     pub(super) timeout_ms: i32,
-    /// What it said of servers that can only read, to be answered alike.
+    /// The ConnectRequest's read-only flag. The response includes that field only if the request did.
     pub(super) read_only: Option<bool>,
     pub(super) ids: Vec<Id>,
     pub(super) queue: VecDeque<PendingRequest>,
-    pub(super) said: ConnectionStats,
+    pub(super) stats: ConnectionStats,
 }
 
-/// What the plain-text commands tell of a connection.
+/// Per-connection statistics for the four-letter commands.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct ConnectionStats {
     pub(super) received: u64,
@@ -57,7 +58,7 @@ pub(super) struct ConnectionStats {
     pub(super) latency: Latency,
 }
 
-/// How long answers took, in milliseconds.
+/// Request latency statistics, in milliseconds.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Latency {
     pub(super) last: u64,
@@ -76,25 +77,25 @@ impl Latency {
         self.count += 1;
     }
 
-    /// In ten-thousandths of a millisecond.
+    /// The mean latency, in ten-thousandths of a millisecond.
     pub(super) fn average(&self) -> u64 {
         (self.total * 10_000 + self.count / 2).checked_div(self.count).unwrap_or(0)
     }
 }
 
 impl Client {
-    /// Somebody who has said nothing yet.
+    /// Creates the state for a newly accepted connection.
     pub(super) fn new(host: HostId, wall_ms: i64) -> Client {
         Client {
-            stage: Stage::Silent,
+            stage: Stage::Initial,
             host,
             session: 0,
             timeout_ms: 0,
             read_only: None,
-            // Everybody comes by `localhost` here.
+            // All simulated clients appear to connect from `localhost`.
             ids: vec![Id::new("ip", "127.0.0.1")],
             queue: VecDeque::new(),
-            said: ConnectionStats { since_ms: wall_ms, ..ConnectionStats::default() },
+            stats: ConnectionStats { since_ms: wall_ms, ..ConnectionStats::default() },
         }
     }
 }

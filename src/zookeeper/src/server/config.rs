@@ -1,18 +1,17 @@
-//! What a server is started with (`zoo.cfg`). Serves whoever starts one; invariant: defaults are those of ZooKeeper, which Kafka's
-//! `zookeeper.properties` leaves as they are.
+//! Server configuration (`zoo.cfg`). The defaults are ZooKeeper's, which Kafka's `zookeeper.properties` does not override.
 
-/// A release of ZooKeeper, as one came with each Kafka.
+/// The ZooKeeper release bundled with a Kafka version.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Release {
-    /// With Kafka 2.8.
+    /// Bundled with Kafka 2.8.
     V3_5,
-    /// With Kafka 3.9.
+    /// Bundled with Kafka 3.9.
     #[default]
     V3_8,
 }
 
 impl Release {
-    /// What it says it is.
+    /// The version string that the server reports.
     pub const fn text(self) -> &'static str {
         match self {
             Release::V3_5 => "3.5.9-83df9301aa5c2a5d284a9940177808c01bc35cef, built on 01/06/2021 20:03 GMT",
@@ -21,41 +20,41 @@ impl Release {
     }
 }
 
-/// A server of a quorum.
+/// A member of the ensemble.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Member {
-    /// Its number (`myid`).
+    /// The server ID (`myid`).
     pub id: u32,
-    /// Its host.
+    /// The host name.
     pub host: String,
-    /// Where followers find it if it leads.
+    /// The port that followers connect to when this server is the leader.
     pub quorum_port: u16,
-    /// Where others find it to vote.
+    /// The leader election port.
     pub election_port: u16,
 }
 
-/// What a server is started with.
+/// The configuration of a server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ServerConfig {
-    /// Its number (`myid`).
+    /// The server ID (`myid`).
     pub id: u32,
-    /// Which ZooKeeper it is.
+    /// The release to emulate.
     pub release: Release,
-    /// Where its files are.
+    /// The directory for logs and snapshots (`dataDir`).
     pub data_dir: String,
-    /// Where clients find it.
+    /// The port for client connections (`clientPort`).
     pub client_port: u16,
-    /// Its measure of time, in milliseconds.
+    /// The length of a tick in milliseconds (`tickTime`).
     pub tick_ms: u64,
-    /// All servers of its quorum; none if it is alone.
+    /// All members of the ensemble. Empty in standalone mode.
     pub members: Vec<Member>,
-    /// How many ticks followers have to come and to get what they lack.
+    /// The ticks allowed for a follower to connect and synchronize (`initLimit`).
     pub init_limit: u64,
-    /// How many ticks a follower and its leader may be silent.
+    /// The timeout between a follower and the leader, in ticks (`syncLimit`).
     pub sync_limit: u64,
-    /// A snapshot is taken after about so many transactions.
+    /// The approximate number of transactions between snapshots (`snapCount`).
     pub snap_count: u64,
-    /// The plain-text commands it answers (`4lw.commands.whitelist`); `*` is all of them.
+    /// The enabled four-letter commands (`4lw.commands.whitelist`). `*` enables all.
     pub commands: Vec<String>,
     /// `minSessionTimeout` in milliseconds. The default is 2 ticks.
     pub min_session_timeout_ms: Option<u64>,
@@ -66,7 +65,7 @@ pub struct ServerConfig {
 }
 
 impl ServerConfig {
-    /// A server that is alone, with the defaults.
+    /// The default configuration of a standalone server.
     pub fn new(id: u32, client_port: u16, data_dir: impl Into<String>) -> ServerConfig {
         ServerConfig {
             id,
@@ -85,15 +84,15 @@ impl ServerConfig {
         }
     }
 
-    /// Whether it answers a plain-text command.
-    pub(super) fn answers(&self, command: &str) -> bool {
+    /// Whether a four-letter command is enabled.
+    pub(super) fn is_command_enabled(&self, command: &str) -> bool {
         self.commands.iter().any(|known| known == "*" || known == command)
     }
 
-    /// What becomes of the time a client asks for.
-    pub(super) fn timeout_ms(&self, asked: i32) -> i32 {
+    /// Clamps a requested session timeout to the configured bounds.
+    pub(super) fn timeout_ms(&self, requested: i32) -> i32 {
         let (min, max) = self.session_timeout_bounds_ms();
-        i32::try_from(u64::try_from(asked).unwrap_or(0).max(min).min(max)).unwrap_or(i32::MAX)
+        i32::try_from(u64::try_from(requested).unwrap_or(0).max(min).min(max)).unwrap_or(i32::MAX)
     }
 
     /// The shortest and the longest session timeout that it grants.

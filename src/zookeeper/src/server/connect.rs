@@ -1,4 +1,4 @@
-//! How a client's session begins, goes on over another connection, and is told that it is over.
+//! The server side of the session handshake: creates or resumes a session, or reports that it has expired.
 
 use super::client::Stage;
 use super::primary::Submission;
@@ -12,17 +12,17 @@ use bytes::Bytes;
 use ottla_world::{ConnectionId, Context};
 
 impl Running {
-    /// Takes the first frame of a connection that is no plain-text command.
+    /// Handles a ConnectRequest.
     pub(super) fn handle_connect(&mut self, cx: &mut Context<'_>, connection: ConnectionId, frame: Bytes) {
         let Ok(request) = ConnectRequest::read(&mut Reader::new(frame)) else {
-            return self.end(cx, Some(connection));
+            return self.close_client(cx, Some(connection));
         };
-        // It has seen what this server has not: it must not see the past.
-        if !self.role.serves() || request.last_zxid > self.tree.zxid() {
-            return self.end(cx, Some(connection));
+        // Reject a client that has seen a later zxid than this server, so that it never reads older state.
+        if !self.role.is_serving() || request.last_zxid > self.tree.zxid() {
+            return self.close_client(cx, Some(connection));
         }
         let before = self.client_of(request.session).filter(|_| request.session != 0);
-        self.end(cx, before);
+        self.close_client(cx, before);
         let timeout_ms = self.config.timeout_ms(request.timeout_ms);
         let Some(client) = self.clients.get_mut(&connection) else { return };
         client.stage = Stage::Opening;
@@ -44,35 +44,35 @@ impl Running {
         }
     }
 
-    /// Asks whoever decides whether a session goes on.
+    /// Checks whether a session is still valid. A follower asks the leader.
     fn revalidate(&mut self, cx: &mut Context<'_>, connection: ConnectionId, session: i64) {
         if let Role::Following(follower) = &self.role {
-            return follower.tell(cx, &Packet::Revalidate { session, goes_on: false });
+            return follower.send_message(cx, &Packet::Revalidate { session, is_valid: false });
         }
         let server = self.config.id;
-        let goes_on = self.role.deciding().is_some_and(|primary| {
+        let is_valid = self.role.primary_mut().is_some_and(|primary| {
             primary.sessions.move_to(session, server);
             primary.sessions.touch(cx.now(), session)
         });
-        self.open(cx, connection, goes_on);
+        self.open(cx, connection, is_valid);
     }
 
-    /// Tells a client that its session is open, or that it is over.
-    pub(super) fn open(&mut self, cx: &mut Context<'_>, connection: ConnectionId, goes_on: bool) {
+    /// Sends the ConnectResponse, and closes the connection if the session is not valid.
+    pub(super) fn open(&mut self, cx: &mut Context<'_>, connection: ConnectionId, is_valid: bool) {
         let Some(client) = self.clients.get_mut(&connection) else { return };
-        // This server could write, or the client would have no answer.
+        // This server never runs in read-only mode.
         let read_only = client.read_only.map(|_| false);
         let (session, timeout_ms) = (client.session, client.timeout_ms);
-        let response = match goes_on {
+        let response = match is_valid {
             true => ConnectResponse { timeout_ms, session, password: password(session), read_only },
             false => ConnectResponse::over(read_only),
         };
         client.stage = Stage::Open;
         self.send(cx, connection, Writer::record(&response));
-        if goes_on {
+        if is_valid {
             self.serve(cx, connection);
         } else {
-            self.end(cx, Some(connection));
+            self.close_client(cx, Some(connection));
         }
     }
 }

@@ -1,4 +1,4 @@
-//! A server among others: how it finds a leader, and what it does once one is found (`QuorumPeer`).
+//! Runs a server as an ensemble member: elections and the transitions to leading or following (`QuorumPeer`).
 
 use super::role::Role;
 use super::running::Running;
@@ -9,19 +9,19 @@ use bytes::Bytes;
 use ottla_world::{ConnectionId, Context, Input, Time};
 
 impl Running {
-    /// Takes its place among the others.
+    /// Listens on the quorum and election ports and starts an election.
     pub(super) fn join(&mut self, cx: &mut Context<'_>) {
         if let Some(own) = self.config.members.iter().find(|member| member.id == self.config.id) {
             cx.listen(own.quorum_port);
             cx.listen(own.election_port);
         }
-        self.look(cx);
+        self.start_election(cx);
     }
 
-    /// Looks for a leader. Clients must find another server; what is in the log stays there until a leader says otherwise.
-    pub(super) fn look(&mut self, cx: &mut Context<'_>) {
+    /// Disconnects all clients and starts an election. Logged transactions remain unless the next leader truncates them.
+    pub(super) fn start_election(&mut self, cx: &mut Context<'_>) {
         let clients: Vec<ConnectionId> = self.clients.keys().copied().collect();
-        clients.into_iter().for_each(|client| self.end(cx, Some(client)));
+        clients.into_iter().for_each(|client| self.close_client(cx, Some(client)));
         match &self.role {
             Role::Following(follower) => cx.close(follower.connection),
             Role::Leading(leader) => leader.learners.keys().for_each(|learner| cx.close(*learner)),
@@ -38,14 +38,14 @@ impl Running {
         self.role = Role::Looking(Election::new(cx.now(), round, own, self.config.members.len()));
     }
 
-    /// Takes an input that is between servers; false if it is for somebody else.
+    /// Handles an input from another server. Returns false for any other input.
     pub(super) fn handle_quorum(&mut self, cx: &mut Context<'_>, input: &Input) -> bool {
         if self.config.members.is_empty() || self.voters.handle(cx, input) {
             return !self.config.members.is_empty();
         }
         match input {
             Input::Accepted { connection, port, .. } if *port != self.config.client_port => {
-                self.meet(cx, *connection, *port);
+                self.accept_peer(cx, *connection, *port);
                 true
             }
             Input::Connected { connection } => {
@@ -54,65 +54,67 @@ impl Running {
                 {
                     follower.is_open = true;
                     let epoch = self.storage.epoch(cx.disk(), Epoch::Accepted);
-                    follower.tell(cx, &Packet::FollowerInfo { epoch, id: self.config.id });
+                    follower.send_message(cx, &Packet::FollowerInfo { epoch, id: self.config.id });
                 }
                 true
             }
-            Input::Frame { connection, frame } => self.read_other(cx, *connection, frame),
-            Input::Closed { connection } | Input::ConnectFailed { connection, .. } => self.lose_other(cx, *connection),
+            Input::Frame { connection, frame } => self.handle_peer_frame(cx, *connection, frame),
+            Input::Closed { connection } | Input::ConnectFailed { connection, .. } => {
+                self.handle_peer_closed(cx, *connection)
+            }
             _ => false,
         }
     }
 
-    fn meet(&mut self, cx: &mut Context<'_>, connection: ConnectionId, port: u16) {
+    fn accept_peer(&mut self, cx: &mut Context<'_>, connection: ConnectionId, port: u16) {
         let is_election = self.config.members.iter().any(|member| member.election_port == port);
         match &mut self.role {
-            _ if is_election => self.callers.push(connection),
+            _ if is_election => self.election_connections.push(connection),
             Role::Leading(leader) => {
-                let learner = Learner { id: 0, stage: Stage::Silent, acked: 0, heard: cx.now() };
+                let learner = Learner { id: 0, stage: Stage::Initial, acked: 0, last_received: cx.now() };
                 leader.learners.insert(connection, learner);
             }
-            // It may know better than this server that this one leads.
+            // The peer may have concluded that this server is the leader before this server has.
             Role::Looking(_) => _ = self.early.insert(connection, Vec::new()),
             Role::Alone(_) | Role::Following(_) => cx.close(connection),
         }
     }
 
-    fn read_other(&mut self, cx: &mut Context<'_>, connection: ConnectionId, frame: &Bytes) -> bool {
+    fn handle_peer_frame(&mut self, cx: &mut Context<'_>, connection: ConnectionId, frame: &Bytes) -> bool {
         let mut reader = Reader::new(frame.clone());
-        if self.callers.contains(&connection) {
-            if let Ok(heard) = Notification::read(&mut reader) {
-                self.hear(cx, &heard);
+        if self.election_connections.contains(&connection) {
+            if let Ok(received) = Notification::read(&mut reader) {
+                self.handle_notification(cx, &received);
             }
             return true;
         }
-        if let Some(said) = self.early.get_mut(&connection) {
-            said.extend(Packet::read(&mut reader));
+        if let Some(packets) = self.early.get_mut(&connection) {
+            packets.extend(Packet::read(&mut reader));
             return true;
         }
         match &self.role {
             Role::Following(follower) if follower.connection == connection => match Packet::read(&mut reader) {
                 Ok(packet) => self.handle_leader(cx, packet),
-                Err(_) => self.look(cx),
+                Err(_) => self.start_election(cx),
             },
             Role::Leading(leader) if leader.learners.contains_key(&connection) => match Packet::read(&mut reader) {
                 Ok(packet) => self.handle_learner(cx, connection, packet),
-                Err(_) => _ = self.lose_other(cx, connection),
+                Err(_) => _ = self.handle_peer_closed(cx, connection),
             },
             _ => return false,
         }
         true
     }
 
-    fn lose_other(&mut self, cx: &mut Context<'_>, connection: ConnectionId) -> bool {
-        let callers = self.callers.len();
-        self.callers.retain(|caller| *caller != connection);
-        if self.callers.len() < callers || self.early.remove(&connection).is_some() {
+    fn handle_peer_closed(&mut self, cx: &mut Context<'_>, connection: ConnectionId) -> bool {
+        let election_connections = self.election_connections.len();
+        self.election_connections.retain(|caller| *caller != connection);
+        if self.election_connections.len() < election_connections || self.early.remove(&connection).is_some() {
             return true;
         }
         match &mut self.role {
             Role::Following(follower) if follower.connection == connection => {
-                self.look(cx);
+                self.start_election(cx);
                 true
             }
             Role::Leading(leader) => leader.learners.remove(&connection).is_some(),
@@ -120,67 +122,68 @@ impl Running {
         }
     }
 
-    /// Hears how another server votes.
-    fn hear(&mut self, cx: &mut Context<'_>, heard: &Notification) {
+    /// Handles a peer's election notification.
+    fn handle_notification(&mut self, cx: &mut Context<'_>, received: &Notification) {
         match &mut self.role {
             Role::Looking(election) => {
-                let tell = election.hear(cx.now(), heard);
-                let said = election.notification();
-                match tell {
-                    Some(Recipients::All) => self.voters.tell_all(cx, &said),
-                    Some(Recipients::Sender) => self.voters.tell(cx, heard.from, &said),
+                let recipients = election.handle_notification(cx.now(), received);
+                let own_vote = election.notification();
+                match recipients {
+                    Some(Recipients::All) => self.voters.broadcast(cx, &own_vote),
+                    Some(Recipients::Sender) => self.voters.send_message(cx, received.from, &own_vote),
                     None => {}
                 }
             }
-            role if heard.standing == PeerState::Looking => {
+            role if received.peer_state == PeerState::Looking => {
                 let (round, vote) = self.vote;
-                let said = Notification { from: self.config.id, standing: role.standing(), round, vote };
-                self.voters.tell(cx, heard.from, &said);
+                let own_vote = Notification { from: self.config.id, peer_state: role.peer_state(), round, vote };
+                self.voters.send_message(cx, received.from, &own_vote);
             }
             _ => {}
         }
     }
 
-    /// Does what time or others have made due.
+    /// Advances the current role and checks its timers.
     pub(super) fn poll_quorum(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
         match &mut self.role {
             Role::Alone(_) => {}
             Role::Looking(election) => {
-                if election.is_call_due(now) {
-                    let said = election.notification();
-                    self.voters.tell_all(cx, &said);
+                if election.is_notification_due(now) {
+                    let own_vote = election.notification();
+                    self.voters.broadcast(cx, &own_vote);
                 }
                 if let Some((leader, round)) = election.outcome(now) {
                     self.vote = (round, Vote { leader, ..election.notification().vote });
-                    self.settle(cx, leader);
+                    self.finish_election(cx, leader);
                 }
             }
             Role::Following(follower) => {
-                let limit = if follower.serves { self.config.sync_limit } else { self.config.init_limit };
-                if now.millis_since(follower.heard) > limit * self.config.tick_ms {
-                    return self.look(cx);
+                let limit = if follower.is_serving { self.config.sync_limit } else { self.config.init_limit };
+                if now.millis_since(follower.last_received) > limit * self.config.tick_ms {
+                    return self.start_election(cx);
                 }
                 if let Some(epoch) = follower.unacknowledged.take_if(|_| self.disk.is_idle()) {
-                    follower.tell(cx, &Packet::Ack { zxid: crate::quorum::first_zxid(epoch) });
+                    follower.send_message(cx, &Packet::Ack { zxid: crate::quorum::first_zxid(epoch) });
                 }
             }
             Role::Leading(_) => self.lead(cx),
         }
     }
 
-    /// A leader is found.
-    fn settle(&mut self, cx: &mut Context<'_>, leader: u32) {
+    /// Becomes the leader or a follower after an election.
+    fn finish_election(&mut self, cx: &mut Context<'_>, leader: u32) {
         let now = cx.now();
         let early = std::mem::take(&mut self.early);
         if leader == self.config.id {
             let mut own = Leader::new(self.config.members.len(), now);
             for connection in early.keys() {
-                own.learners.insert(*connection, Learner { id: 0, stage: Stage::Silent, acked: 0, heard: now });
+                own.learners
+                    .insert(*connection, Learner { id: 0, stage: Stage::Initial, acked: 0, last_received: now });
             }
             self.role = Role::Leading(Box::new(own));
-            for (connection, said) in early {
-                said.into_iter().for_each(|packet| self.handle_learner(cx, connection, packet));
+            for (connection, packets) in early {
+                packets.into_iter().for_each(|packet| self.handle_learner(cx, connection, packet));
             }
             return self.lead(cx);
         }
@@ -190,14 +193,14 @@ impl Running {
         self.role = Role::Following(Follower::new(connection, now));
     }
 
-    /// When time alone changes something between servers.
+    /// The next deadline of the current role.
     pub(super) fn next_quorum_wakeup(&self) -> Option<Time> {
         match &self.role {
             Role::Alone(_) => None,
             Role::Looking(election) => Some(election.next_wakeup()),
             Role::Following(follower) => {
-                let limit = if follower.serves { self.config.sync_limit } else { self.config.init_limit };
-                Some(follower.heard.plus_millis(limit * self.config.tick_ms + 1))
+                let limit = if follower.is_serving { self.config.sync_limit } else { self.config.init_limit };
+                Some(follower.last_received.plus_millis(limit * self.config.tick_ms + 1))
             }
             Role::Leading(leader) => Some(leader.tick_at),
         }

@@ -1,4 +1,4 @@
-//! What a follower does with what its leader says.
+//! A follower's handling of packets from the leader.
 
 use super::client::PendingRequest;
 use super::role::Role;
@@ -10,21 +10,21 @@ use bytes::Bytes;
 use ottla_world::Context;
 
 impl Running {
-    /// Takes what the leader says.
+    /// Handles a packet from the leader.
     pub(super) fn handle_leader(&mut self, cx: &mut Context<'_>, packet: Packet) {
         let Role::Following(follower) = &mut self.role else { return };
-        follower.heard = cx.now();
+        follower.last_received = cx.now();
         match packet {
             Packet::LeaderInfo { epoch } => {
                 if epoch < self.storage.epoch(cx.disk(), Epoch::Accepted) {
-                    return self.look(cx);
+                    return self.start_election(cx);
                 }
                 drop(self.storage.set_epoch(cx.disk(), Epoch::Accepted, epoch));
                 let current = self.storage.epoch(cx.disk(), Epoch::Current);
-                follower.tell(cx, &Packet::AckEpoch { epoch: current, zxid: self.history.last() });
+                follower.send_message(cx, &Packet::AckEpoch { epoch: current, zxid: self.history.last() });
             }
             Packet::Trunc { zxid } => self.truncate(cx, zxid),
-            Packet::Snap { zxid, tree } => self.take_tree(cx, zxid, tree),
+            Packet::Snap { zxid, tree } => self.install_snapshot(cx, zxid, tree),
             Packet::Proposal(txn) => self.write(cx, txn),
             Packet::Commit { zxid } => follower.committed = follower.committed.max(zxid),
             Packet::NewLeader { epoch } => {
@@ -34,41 +34,41 @@ impl Running {
             }
             Packet::UpToDate { zxid } => {
                 follower.committed = follower.committed.max(zxid);
-                follower.serves = true;
+                follower.is_serving = true;
             }
             Packet::Ping(_) => {
                 let touched = std::mem::take(&mut follower.touched).into_iter().collect();
-                follower.tell(cx, &Packet::Ping(touched));
+                follower.send_message(cx, &Packet::Ping(touched));
             }
-            Packet::Revalidate { session, goes_on } => {
-                self.client_of(session).into_iter().for_each(|client| self.open(cx, client, goes_on));
+            Packet::Revalidate { session, is_valid } => {
+                self.client_of(session).into_iter().for_each(|client| self.open(cx, client, is_valid));
             }
-            Packet::Sync { session, cxid } => self.synced(cx, session, cxid),
+            Packet::Sync { session, cxid } => self.complete_sync(cx, session, cxid),
             _ => {}
         }
     }
 
-    /// Forgets what the leader does not have.
+    /// Discards the transactions after `zxid`, which the leader does not have.
     fn truncate(&mut self, cx: &mut Context<'_>, zxid: i64) {
         match self.storage.truncate(cx.disk(), zxid) {
             Ok(true) => {}
-            // A snapshot has it, too: the leader sends all once this server has nothing.
+            // A snapshot already includes them. Delete everything, so that the leader does a full sync.
             Ok(false) => self.storage.clear(cx.disk()),
-            // The node ends.
+            // `ServerNode` detects the disk error and exits.
             Err(_) => return,
         }
         self.outstanding.clear();
         (self.tree, self.history) = self.storage.recover(cx.disk());
         self.applied = self.tree.zxid();
         if self.history.last() != zxid {
-            self.look(cx);
+            self.start_election(cx);
         }
     }
 
-    /// Takes the whole tree of the leader.
-    fn take_tree(&mut self, cx: &mut Context<'_>, zxid: i64, tree: Bytes) {
-        let Some(tree) = snapshot::read(tree, zxid) else { return self.look(cx) };
-        // Its error, if there is one, is found by the node, which ends.
+    /// Replaces the local state with the leader's snapshot.
+    fn install_snapshot(&mut self, cx: &mut Context<'_>, zxid: i64, tree: Bytes) {
+        let Some(tree) = snapshot::read(tree, zxid) else { return self.start_election(cx) };
+        // `ServerNode` detects any disk error and exits.
         drop(self.storage.replace_all(cx.disk(), &tree));
         self.outstanding.clear();
         self.history = History::after(zxid);
@@ -76,14 +76,14 @@ impl Running {
         self.tree = tree;
     }
 
-    /// A client that wanted to see all that is committed can.
-    fn synced(&mut self, cx: &mut Context<'_>, session: i64, cxid: i32) {
+    /// Completes a client's Sync request when the leader echoes it.
+    fn complete_sync(&mut self, cx: &mut Context<'_>, session: i64, cxid: i32) {
         let Some(connection) = self.client_of(session) else { return };
         let Some(client) = self.clients.get_mut(&connection) else { return };
-        let Some(asked) = client.queue.pop_front_if(|asked| asked.waits && asked.xid == cxid) else { return };
-        if let PendingRequest { request: Ok(Request::Sync { path }), .. } = &asked {
+        let Some(pending) = client.queue.pop_front_if(|pending| pending.waits && pending.xid == cxid) else { return };
+        if let PendingRequest { request: Ok(Request::Sync { path }), .. } = &pending {
             let answer = Ok(Answer::Synced { path: path.clone() });
-            self.answer(cx, connection, &asked, &answer);
+            self.answer(cx, connection, &pending, &answer);
         }
         self.serve(cx, connection);
     }

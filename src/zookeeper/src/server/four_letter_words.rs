@@ -1,7 +1,7 @@
-//! The plain-text commands of four letters (`ruok`, `stat`, `mntr`, …): one word opens the connection, the answer closes it.
+//! The four-letter commands (`ruok`, `stat`, `mntr`, …), used with `nc` and by monitoring tools. The client sends one word, and
+//! the server responds and closes the connection.
 //!
-//! Serves people with `nc`, and monitoring. Invariant: what is told is what this server has; of ZooKeeper's hundreds of figures those are
-//! told that mean something here.
+//! The output describes the local server, and includes only the ZooKeeper metrics that are meaningful in the simulation.
 
 use super::client::{Client, ConnectionStats};
 use super::config::Release;
@@ -11,19 +11,19 @@ use ottla_world::{ConnectionId, Context, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
-/// All commands there are here.
+/// The supported commands.
 const WORDS: [&str; 16] = [
     "conf", "cons", "crst", "dirs", "dump", "envi", "gtmk", "isro", "mntr", "ruok", "srst", "srvr", "stat", "wchc",
     "wchp", "wchs",
 ];
 
 impl Running {
-    /// Answers a command and closes; to what is none there is no answer.
-    pub(super) fn handle_word(&mut self, cx: &mut Context<'_>, connection: ConnectionId, frame: &[u8]) {
+    /// Responds to a command and closes the connection. An unknown command gets no response.
+    pub(super) fn handle_four_letter_word(&mut self, cx: &mut Context<'_>, connection: ConnectionId, frame: &[u8]) {
         let word = WORDS.into_iter().find(|word| word.as_bytes() == frame.trim_ascii_end());
         if let Some(word) = word {
-            let text = match self.config.answers(word) {
-                true if !self.role.serves() && word != "ruok" => {
+            let text = match self.config.is_command_enabled(word) {
+                true if !self.role.is_serving() && word != "ruok" => {
                     "This ZooKeeper instance is not currently serving requests\n".to_owned()
                 }
                 true => self.text_of(cx, word),
@@ -31,7 +31,7 @@ impl Running {
             };
             cx.send(connection, text.into());
         }
-        self.end(cx, Some(connection));
+        self.close_client(cx, Some(connection));
     }
 
     fn text_of(&mut self, cx: &mut Context<'_>, word: &str) -> String {
@@ -39,14 +39,14 @@ impl Running {
             "ruok" => "imok".to_owned(),
             "isro" => "rw".to_owned(),
             "gtmk" => "306".to_owned(),
-            "srvr" => format!("{}\n{}", self.version(), self.figures()),
+            "srvr" => format!("{}\n{}", self.version(), self.metrics()),
             "stat" => {
                 let clients: String =
                     self.clients.iter().map(|(id, client)| format!(" {}\n", short(*id, client))).collect();
-                format!("{}\nClients:\n{clients}\n{}", self.version(), self.figures())
+                format!("{}\nClients:\n{clients}\n{}", self.version(), self.metrics())
             }
-            "mntr" => self.monitored(cx),
-            "conf" => self.settings(cx),
+            "mntr" => self.mntr_report(cx),
+            "conf" => self.conf_report(cx),
             "cons" => {
                 let clients = self.clients.iter().map(|(id, client)| format!(" {}\n", long(*id, client)));
                 clients.chain(["\n".to_owned()]).collect()
@@ -57,9 +57,9 @@ impl Running {
                 format!("datadir_size: {bytes}\nlogdir_size: {bytes}\n")
             }
             "crst" => {
-                self.clients
-                    .values_mut()
-                    .for_each(|c| c.said = ConnectionStats { since_ms: c.said.since_ms, ..ConnectionStats::default() });
+                self.clients.values_mut().for_each(|c| {
+                    c.stats = ConnectionStats { since_ms: c.stats.since_ms, ..ConnectionStats::default() }
+                });
                 "Connection stats reset.\n".to_owned()
             }
             "srst" => {
@@ -67,7 +67,7 @@ impl Running {
                 "Server stats reset.\n".to_owned()
             }
             "dump" => self.dump(cx.now(), cx.wall_ms()),
-            _ => self.watched(word),
+            _ => self.watch_report(word),
         }
     }
 
@@ -87,40 +87,40 @@ impl Running {
         }
     }
 
-    /// Requests without an answer.
-    fn waiting(&self) -> usize {
+    /// The number of outstanding requests.
+    fn outstanding_requests(&self) -> usize {
         self.clients.values().map(|client| client.queue.len()).sum()
     }
 
-    fn figures(&self) -> String {
+    fn metrics(&self) -> String {
         let latency = self.totals.latency;
         let mut text = format!("Latency min/avg/max: {}/{}/{}\n", latency.min, self.average(), latency.max);
-        let figures = [
+        let metrics = [
             ("Received", self.totals.received.to_string()),
             ("Sent", self.totals.sent.to_string()),
             ("Connections", self.clients.len().to_string()),
-            ("Outstanding", self.waiting().to_string()),
+            ("Outstanding", self.outstanding_requests().to_string()),
             ("Zxid", format!("{:#x}", self.tree.zxid())),
             ("Mode", self.role.name().mode().to_owned()),
             ("Node count", self.node_count().to_string()),
         ];
-        for (name, value) in figures {
+        for (name, value) in metrics {
             let _ = writeln!(text, "{name}: {value}");
         }
         text
     }
 
-    /// ZooKeeper counts the root twice, by both of its names.
+    /// ZooKeeper counts the root twice, as `/` and as the empty path.
     fn node_count(&self) -> usize {
         self.tree.nodes().len() + 1
     }
 
-    fn monitored(&self, cx: &Context<'_>) -> String {
+    fn mntr_report(&self, cx: &Context<'_>) -> String {
         let latency = self.totals.latency;
         let ephemerals: usize = self.tree.owners().map(|owner| self.tree.ephemerals_of(owner).count()).sum();
         let data = |(path, node): (&str, &crate::Node)| path.len() + node.data.as_ref().map_or(0, bytes::Bytes::len);
         let bytes: usize = self.tree.nodes().map(data).sum();
-        let mut figures = vec![
+        let mut metrics = vec![
             ("version", self.config.release.text().to_owned()),
             ("avg_latency", self.average()),
             ("max_latency", latency.max.to_string()),
@@ -128,7 +128,7 @@ impl Running {
             ("packets_received", self.totals.received.to_string()),
             ("packets_sent", self.totals.sent.to_string()),
             ("num_alive_connections", self.clients.len().to_string()),
-            ("outstanding_requests", self.waiting().to_string()),
+            ("outstanding_requests", self.outstanding_requests().to_string()),
             ("server_state", self.role.name().mode().to_owned()),
             ("znode_count", self.node_count().to_string()),
             ("watch_count", self.watches.count().to_string()),
@@ -136,14 +136,14 @@ impl Running {
             ("approximate_data_size", bytes.to_string()),
         ];
         if self.config.release >= Release::V3_8 {
-            figures.push(("global_sessions", self.tree.sessions().len().to_string()));
-            figures.push(("uptime", cx.now().millis_since(self.started).to_string()));
+            metrics.push(("global_sessions", self.tree.sessions().len().to_string()));
+            metrics.push(("uptime", cx.now().millis_since(self.started).to_string()));
         }
-        figures.extend(self.role.figures());
-        figures.iter().map(|(name, value)| format!("zk_{name}\t{value}\n")).collect()
+        metrics.extend(self.role.metrics());
+        metrics.iter().map(|(name, value)| format!("zk_{name}\t{value}\n")).collect()
     }
 
-    fn settings(&self, cx: &Context<'_>) -> String {
+    fn conf_report(&self, cx: &Context<'_>) -> String {
         let config = &self.config;
         let (dir, bytes) = (format!("{}/version-2", config.data_dir), self.storage.bytes(cx.own_disk()));
         let mut text = format!("clientPort={}\nsecureClientPort=-1\n", config.client_port);
@@ -167,8 +167,8 @@ impl Running {
         text
     }
 
-    /// `wchs`, `wchc` and `wchp`: who watches what.
-    fn watched(&self, word: &str) -> String {
+    /// The watch reports `wchs`, `wchc` and `wchp`.
+    fn watch_report(&self, word: &str) -> String {
         let by_path = self.watches.by_path();
         let session = |client: &ConnectionId| format!("{:#x}", self.clients.get(client).map_or(0, |c| c.session));
         let mut by_client: BTreeMap<ConnectionId, BTreeSet<&str>> = BTreeMap::new();
@@ -201,7 +201,7 @@ impl Running {
 
     fn dump(&self, now: Time, wall_ms: i64) -> String {
         let mut sets: BTreeMap<Time, Vec<i64>> = BTreeMap::new();
-        for (id, at) in self.role.ends() {
+        for (id, at) in self.role.expiry_times() {
             sets.entry(at).or_default().push(id);
         }
         let count: usize = sets.values().map(Vec::len).sum();
@@ -220,14 +220,14 @@ impl Running {
     }
 }
 
-/// A client's address: all come from this machine, each from a port of its own.
+/// A synthetic client address: loopback, with a port derived from the connection ID.
 fn address(id: ConnectionId) -> String {
     format!("/127.0.0.1:{}", 32_768 + id.0 % 28_232)
 }
 
 fn short(id: ConnectionId, client: &Client) -> String {
     let (open, queued) = (u8::from(client.session != 0), client.queue.len());
-    let ConnectionStats { received, sent, .. } = client.said;
+    let ConnectionStats { received, sent, .. } = client.stats;
     format!("{}[{open}](queued={queued},recved={received},sent={sent})", address(id))
 }
 
@@ -237,14 +237,14 @@ fn long(id: ConnectionId, client: &Client) -> String {
         return text;
     }
     text.pop();
-    let said = &client.said;
+    let stats = &client.stats;
     let _ = write!(text, ",sid={:#x}", client.session);
-    if let Some(op) = said.last_op {
+    if let Some(op) = stats.last_op {
         let _ = write!(text, ",lop={}", op.short());
     }
-    let _ = write!(text, ",est={},to={},lcxid={:#x}", said.since_ms, client.timeout_ms, said.last_cxid);
-    let _ = write!(text, ",lzxid={:#x},lresp={}", said.last_zxid, said.last_answer_ms);
-    let latency = said.latency;
+    let _ = write!(text, ",est={},to={},lcxid={:#x}", stats.since_ms, client.timeout_ms, stats.last_cxid);
+    let _ = write!(text, ",lzxid={:#x},lresp={}", stats.last_zxid, stats.last_answer_ms);
+    let latency = stats.latency;
     let _ = write!(text, ",llat={},minlat={}", latency.last, latency.min);
     let _ = write!(text, ",avglat={},maxlat={})", latency.average() / 10_000, latency.max);
     text

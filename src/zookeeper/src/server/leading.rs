@@ -1,4 +1,4 @@
-//! What a leader does: it opens an epoch, tells each follower what it lacks, and commits what a majority has flushed.
+//! The leader's protocol: establishes an epoch, synchronizes followers and commits transactions that a majority has flushed.
 
 use super::primary::Primary;
 use super::role::Role;
@@ -9,33 +9,33 @@ use crate::quorum::{Packet, Stage};
 use ottla_world::{ConnectionId, Context};
 
 impl Running {
-    /// Goes as far as its followers let it.
+    /// Advances epoch negotiation, synchronization and the commit point.
     pub(super) fn lead(&mut self, cx: &mut Context<'_>) {
         self.open_epoch(cx);
-        self.agree(cx);
+        self.process_epoch_acks(cx);
         let Role::Leading(leader) = &mut self.role else { return };
-        if !leader.serves && leader.is_established() && self.disk.is_idle() {
-            leader.serves = true;
+        if !leader.is_serving && leader.is_established() && self.disk.is_idle() {
+            leader.is_serving = true;
             leader.committed = leader.first_zxid();
             self.epoch_zxid = leader.committed;
             let zxid = leader.committed;
-            leader.tell_all(cx, &Packet::UpToDate { zxid });
+            leader.broadcast(cx, &Packet::UpToDate { zxid });
         }
-        if leader.serves {
+        if leader.is_serving {
             let own = if self.disk.is_idle() { self.history.last().max(self.epoch_zxid) } else { self.disk.flushed };
             let zxid = leader.flushed_by_majority(own);
             if zxid > leader.committed {
                 leader.committed = zxid;
-                leader.tell_all(cx, &Packet::Commit { zxid });
+                leader.broadcast(cx, &Packet::Commit { zxid });
             }
         }
         self.tick(cx);
     }
 
-    /// Its epoch is later than all that a majority knows.
+    /// Chooses an epoch greater than any accepted by a majority, and proposes it to the followers.
     fn open_epoch(&mut self, cx: &mut Context<'_>) {
         let Role::Leading(leader) = &mut self.role else { return };
-        if leader.epoch == 0 && leader.has_majority(|learner| learner.stage > Stage::Silent) {
+        if leader.epoch == 0 && leader.has_majority(|learner| learner.stage > Stage::Initial) {
             let known = leader.learners.values().filter_map(|learner| match learner.stage {
                 Stage::Known { epoch } => Some(epoch),
                 _ => None,
@@ -55,8 +55,8 @@ impl Running {
         }
     }
 
-    /// Once a majority has agreed to the epoch, it decides, and tells each what it lacks.
-    fn agree(&mut self, cx: &mut Context<'_>) {
+    /// Once a majority has accepted the epoch, creates the write processor and synchronizes the followers.
+    fn process_epoch_acks(&mut self, cx: &mut Context<'_>) {
         let Role::Leading(leader) = &mut self.role else { return };
         let agreed: Vec<(ConnectionId, (i64, i64))> = leader
             .learners
@@ -69,8 +69,8 @@ impl Running {
         if leader.primary.is_none() && leader.epoch > 0 && leader.has_majority(|l| l.stage > Stage::EpochSent) {
             let own = (self.storage.epoch(cx.disk(), Epoch::Current), self.history.last());
             if agreed.iter().any(|(_, theirs)| *theirs > own) {
-                // That one should lead.
-                return self.look(cx);
+                // A follower is ahead of this server and should be the leader.
+                return self.start_election(cx);
             }
             drop(self.storage.set_epoch(cx.disk(), Epoch::Current, leader.epoch));
             let mut tree = self.tree.clone();
@@ -82,27 +82,27 @@ impl Running {
         }
     }
 
-    /// Tells a follower what it lacks, or has too much.
+    /// Sends a follower its missing transactions, preceded by a truncation or a snapshot if necessary.
     fn synchronize(&mut self, cx: &mut Context<'_>, connection: ConnectionId, zxid: i64) {
-        let mut tell = |packet: &Packet| cx.send(connection, Writer::record(packet));
+        let mut send_message = |packet: &Packet| cx.send(connection, Writer::record(packet));
         if let Some((shared, txns)) = self.history.since(zxid) {
             if shared != zxid {
-                tell(&Packet::Trunc { zxid: shared });
+                send_message(&Packet::Trunc { zxid: shared });
             }
-            txns.for_each(|txn| tell(&Packet::Proposal(txn.clone())));
+            txns.for_each(|txn| send_message(&Packet::Proposal(txn.clone())));
         } else {
-            tell(&Packet::Snap { zxid: self.applied, tree: snapshot::write(&self.tree) });
-            self.outstanding.iter().for_each(|txn| tell(&Packet::Proposal(txn.clone())));
+            send_message(&Packet::Snap { zxid: self.applied, tree: snapshot::write(&self.tree) });
+            self.outstanding.iter().for_each(|txn| send_message(&Packet::Proposal(txn.clone())));
         }
         if let Role::Leading(leader) = &mut self.role
             && let Some(learner) = leader.learners.get_mut(&connection)
         {
             learner.stage = Stage::Syncing;
-            tell(&Packet::NewLeader { epoch: leader.epoch });
+            send_message(&Packet::NewLeader { epoch: leader.epoch });
         }
     }
 
-    /// Shows that it is there, and looks whether enough followers are.
+    /// Pings the followers, and starts an election if the leader has no quorum.
     fn tick(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
         let Role::Leading(leader) = &mut self.role else { return };
@@ -110,22 +110,24 @@ impl Running {
             return;
         }
         leader.tick_at = now.plus_millis(self.config.tick_ms / 2);
-        leader.tell_all(cx, &Packet::Ping(Vec::new()));
-        let is_there =
-            |heard: ottla_world::Time| now.millis_since(heard) <= self.config.sync_limit * self.config.tick_ms;
+        leader.broadcast(cx, &Packet::Ping(Vec::new()));
+        let is_alive = |last_received: ottla_world::Time| {
+            now.millis_since(last_received) <= self.config.sync_limit * self.config.tick_ms
+        };
         let is_late = now.millis_since(leader.since) > self.config.init_limit * self.config.tick_ms;
-        let follow = leader.has_majority(|learner| learner.stage == Stage::Synced && is_there(learner.heard));
-        if !follow && (leader.serves || is_late) {
-            self.look(cx);
+        let has_quorum =
+            leader.has_majority(|learner| learner.stage == Stage::Synced && is_alive(learner.last_received));
+        if !has_quorum && (leader.is_serving || is_late) {
+            self.start_election(cx);
         }
     }
 
-    /// Takes what a follower says.
+    /// Handles a packet from a follower.
     pub(super) fn handle_learner(&mut self, cx: &mut Context<'_>, connection: ConnectionId, packet: Packet) {
         let Role::Leading(leader) = &mut self.role else { return };
-        let (serves, committed, first) = (leader.serves, leader.committed, leader.first_zxid());
+        let (is_serving, committed, first) = (leader.is_serving, leader.committed, leader.first_zxid());
         let Some(learner) = leader.learners.get_mut(&connection) else { return };
-        learner.heard = cx.now();
+        learner.last_received = cx.now();
         let server = learner.id;
         match packet {
             Packet::FollowerInfo { epoch, id } => {
@@ -139,25 +141,25 @@ impl Running {
                 learner.acked = learner.acked.max(zxid);
                 if learner.stage == Stage::Syncing && first > 0 && zxid >= first {
                     learner.stage = Stage::Synced;
-                    if serves {
+                    if is_serving {
                         cx.send(connection, Writer::record(&Packet::UpToDate { zxid: committed }));
                     }
                 }
             }
             Packet::Ping(sessions) => {
-                if let Some(primary) = self.role.deciding() {
+                if let Some(primary) = self.role.primary_mut() {
                     sessions.into_iter().for_each(|session| _ = primary.sessions.touch(cx.now(), session));
                 }
             }
             Packet::Revalidate { session, .. } => {
-                let goes_on = self.role.deciding().is_some_and(|primary| {
+                let is_valid = self.role.primary_mut().is_some_and(|primary| {
                     primary.sessions.move_to(session, server);
                     primary.sessions.touch(cx.now(), session)
                 });
-                cx.send(connection, Writer::record(&Packet::Revalidate { session, goes_on }));
+                cx.send(connection, Writer::record(&Packet::Revalidate { session, is_valid }));
             }
             Packet::Request(submission) => self.submit(cx, super::Submission { server, ..submission }),
-            // What was committed before was sent before.
+            // All earlier commits have already been sent on this connection.
             Packet::Sync { .. } => cx.send(connection, Writer::record(&packet)),
             _ => {}
         }

@@ -1,4 +1,4 @@
-//! A ZooKeeper server as a process. Serves labs; invariant: it knows only what came over its connections and what is on its disk.
+//! The ZooKeeper server process. Its state comes only from its connections and its own disk.
 
 mod answer;
 mod client;
@@ -24,10 +24,10 @@ use ottla_world::{Context, Input, Process, Time};
 use running::Running;
 use std::any::Any;
 
-/// What the program ends with when its disk refuses.
-const DISK_REFUSED: u8 = 10;
+/// The exit code after a disk error.
+const DISK_ERROR_EXIT_CODE: u8 = 10;
 
-/// A server.
+/// A ZooKeeper server.
 #[derive(Clone, Debug)]
 pub struct ServerNode {
     config: ServerConfig,
@@ -40,17 +40,17 @@ impl ServerNode {
         ServerNode { config, running: None }
     }
 
-    /// What it was started with.
+    /// The server's configuration.
     pub fn config(&self) -> &ServerConfig {
         &self.config
     }
 
-    /// The nodes as it has them; none before it has started.
+    /// The server's data tree, or `None` before startup.
     pub fn tree(&self) -> Option<&Tree> {
         self.running.as_ref().map(|running| &running.tree)
     }
 
-    /// What pictures show of it; none before it has started.
+    /// A snapshot of the server's state for the diagram, or `None` before startup.
     pub fn view(&self, now: Time) -> Option<ServerView> {
         self.running.as_ref().map(|running| view::view(running, now))
     }
@@ -64,7 +64,7 @@ impl Process for ServerNode {
     fn handle(&mut self, cx: &mut Context<'_>, input: Input) {
         match &input {
             Input::Start => {
-                // What the disk refused an earlier life is not this one's business.
+                // Discard any disk error left by a previous process.
                 cx.disk().take_refusal();
                 self.running = Some(Running::start(cx, self.config.clone()));
             }
@@ -75,7 +75,7 @@ impl Process for ServerNode {
         running.handle(cx, &input);
         if let Some(error) = cx.disk().take_refusal() {
             cx.note(Fact::Fatal(format!("Severe unrecoverable error, exiting: {error}")));
-            cx.exit(DISK_REFUSED);
+            cx.exit(DISK_ERROR_EXIT_CODE);
         }
     }
 

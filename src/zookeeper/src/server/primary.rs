@@ -1,7 +1,6 @@
-//! The server that decides: the one that is alone, or the leader (`PrepRequestProcessor`, `SessionTracker`).
+//! Turns write requests into transactions on the leader or standalone server (`PrepRequestProcessor`, `SessionTracker`).
 //!
-//! Serves `running`. Invariant: it decides on the tree as it will be once all that is decided is done; transactions get their numbers here,
-//! without gaps.
+//! Requests are validated against a tree that includes uncommitted proposals. Zxids are assigned here, without gaps.
 
 use super::config::{Release, ServerConfig};
 use crate::ZkError;
@@ -14,32 +13,32 @@ use crate::txn::{Change, Txn};
 use bytes::Bytes;
 use ottla_world::Time;
 
-/// A request that writes, as it comes to whoever decides.
+/// A write request submitted to the leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Submission {
-    /// The server whose client asks.
+    /// The server that received the request.
     pub(crate) server: u32,
     pub(crate) session: i64,
-    /// The request's number.
+    /// The client's xid.
     pub(crate) cxid: i32,
     pub(crate) op: Op,
-    /// Its fields as they came.
+    /// The encoded request body.
     pub(crate) body: Bytes,
-    /// Who the client is known to be.
+    /// The client's authenticated identities.
     pub(crate) ids: Vec<Id>,
 }
 
-/// Whoever decides.
+/// The write processor of the leader or standalone server.
 #[derive(Clone, Debug)]
 pub(crate) struct Primary {
-    /// With all that is decided, also what is not committed yet.
+    /// The tree with all proposals applied, including uncommitted ones.
     tree: Tree,
     pub(crate) sessions: Sessions,
     release: Release,
 }
 
 impl Primary {
-    /// Decides from now on, on all that is in this tree; its sessions get their full time anew.
+    /// Starts from `tree` and restarts the timeouts of all its sessions.
     pub(crate) fn new(tree: Tree, config: &ServerConfig, now: Time) -> Primary {
         let mut sessions = Sessions::new(config.tick_ms);
         for (id, timeout_ms) in tree.sessions() {
@@ -48,46 +47,46 @@ impl Primary {
         Primary { tree, sessions, release: config.release }
     }
 
-    /// The transaction that a request becomes; its number is used, also if it changes nothing.
-    pub(crate) fn decide(&mut self, now: Time, wall_ms: i64, asked: &Submission) -> Txn {
-        let Submission { session, cxid, .. } = *asked;
+    /// Converts a request to a transaction. A failed request also consumes a zxid.
+    pub(crate) fn decide(&mut self, now: Time, wall_ms: i64, submission: &Submission) -> Txn {
+        let Submission { session, cxid, .. } = *submission;
         let zxid = self.tree.zxid() + 1;
         let mut txn = Txn { session, cxid, zxid, time: wall_ms, change: Change::Failed(ZkError::SystemError) };
-        txn.change = self.change(now, asked, &txn).unwrap_or_else(Change::Failed);
+        txn.change = self.change(now, submission, &txn).unwrap_or_else(Change::Failed);
         self.tree.apply(&txn);
         txn
     }
 
-    fn change(&mut self, now: Time, asked: &Submission, number: &Txn) -> Result<Change, ZkError> {
-        let mut fields = Reader::new(asked.body.clone());
-        if asked.op == Op::CreateSession {
+    fn change(&mut self, now: Time, submission: &Submission, header: &Txn) -> Result<Change, ZkError> {
+        let mut fields = Reader::new(submission.body.clone());
+        if submission.op == Op::CreateSession {
             let timeout_ms = fields.int().map_err(|_| ZkError::MarshallingError)?;
-            self.sessions.track(now, asked.session, timeout_ms, asked.server);
+            self.sessions.track(now, submission.session, timeout_ms, submission.server);
             return Ok(Change::CreateSession { timeout_ms });
         }
-        let mut request = Request::read(asked.op, &mut fields)?;
+        let mut request = Request::read(submission.op, &mut fields)?;
         if request == Request::CloseSession {
-            self.sessions.close(asked.session);
+            self.sessions.close(submission.session);
             return Ok(Change::CloseSession);
         }
-        match self.sessions.server_of(asked.session) {
+        match self.sessions.server_of(submission.session) {
             None => return Err(ZkError::SessionExpired),
-            Some(server) if server != asked.server => return Err(ZkError::SessionMoved),
+            Some(server) if server != submission.server => return Err(ZkError::SessionMoved),
             Some(_) => {}
         }
         if let Request::Multi(parts) = &mut request
             && self.release < Release::V3_8
         {
-            parts.iter_mut().for_each(forget_stat);
+            parts.iter_mut().for_each(omit_stat);
         }
-        let asker = Requester { session: asked.session, ids: &asked.ids };
+        let requester = Requester { session: submission.session, ids: &submission.ids };
         match &request {
-            Request::Multi(parts) => Ok(self.tree.decide_multi(asker, parts, number)),
-            _ => self.tree.decide(asker, &request),
+            Request::Multi(parts) => Ok(self.tree.decide_multi(requester, parts, header)),
+            _ => self.tree.decide(requester, &request),
         }
     }
 
-    /// The containers that have had children and have none any more.
+    /// The container znodes that once had children and are now empty.
     pub(crate) fn empty_containers(&self) -> Vec<String> {
         let is_done = |node: &crate::tree::Node| {
             node.stored.ephemeral_owner == crate::tree::CONTAINER_OWNER
@@ -98,8 +97,8 @@ impl Primary {
     }
 }
 
-/// Old servers tell the stat of a new node only to who creates it by itself.
-fn forget_stat(part: &mut Request) {
+/// ZooKeeper 3.5 returns no stat for a create inside a multi.
+fn omit_stat(part: &mut Request) {
     if let Request::Create { with_stat, .. } = part {
         *with_stat = false;
     }

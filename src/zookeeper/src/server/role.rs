@@ -1,14 +1,14 @@
-//! What a server does for the others. Serves `running`; invariant: at most one server of an epoch decides.
+//! A server's role in the ensemble. At most one server per epoch processes writes.
 
 use super::primary::Primary;
 use super::view::ServerRole;
 use crate::quorum::{Election, Follower, Leader, PeerState, Stage};
 use ottla_world::Time;
 
-/// What a server does for the others.
+/// The current role and its state.
 #[derive(Clone, Debug)]
 pub(super) enum Role {
-    /// It has no others and decides itself.
+    /// Standalone mode, in which the server processes writes itself.
     Alone(Box<Primary>),
     Looking(Election),
     Following(Follower),
@@ -16,7 +16,7 @@ pub(super) enum Role {
 }
 
 impl Role {
-    /// What it is called.
+    /// The role without its state.
     pub(super) fn name(&self) -> ServerRole {
         match self {
             Role::Alone(_) => ServerRole::Alone,
@@ -26,8 +26,8 @@ impl Role {
         }
     }
 
-    /// What it says of itself when another asks for votes.
-    pub(super) fn standing(&self) -> PeerState {
+    /// The state to report in election notifications.
+    pub(super) fn peer_state(&self) -> PeerState {
         match self {
             Role::Looking(_) => PeerState::Looking,
             Role::Following(_) => PeerState::Following,
@@ -36,40 +36,40 @@ impl Role {
     }
 
     /// Whether it serves clients.
-    pub(super) fn serves(&self) -> bool {
+    pub(super) fn is_serving(&self) -> bool {
         match self {
             Role::Alone(_) => true,
             Role::Looking(_) => false,
-            Role::Following(follower) => follower.serves,
-            Role::Leading(leader) => leader.serves,
+            Role::Following(follower) => follower.is_serving,
+            Role::Leading(leader) => leader.is_serving,
         }
     }
 
-    /// What decides, if that is this server.
+    /// The write processor, if this server is standalone or an established leader.
     pub(super) fn primary(&self) -> Option<&Primary> {
         match self {
             Role::Alone(primary) => Some(primary),
-            Role::Leading(leader) => leader.primary.as_ref().filter(|_| leader.serves),
+            Role::Leading(leader) => leader.primary.as_ref().filter(|_| leader.is_serving),
             Role::Looking(_) | Role::Following(_) => None,
         }
     }
 
-    /// The same, to decide.
-    pub(super) fn deciding(&mut self) -> Option<&mut Primary> {
+    /// Mutable access to the write processor.
+    pub(super) fn primary_mut(&mut self) -> Option<&mut Primary> {
         match self {
             Role::Alone(primary) => Some(primary),
-            Role::Leading(leader) if leader.serves => leader.primary.as_mut(),
+            Role::Leading(leader) if leader.is_serving => leader.primary.as_mut(),
             Role::Looking(_) | Role::Following(_) | Role::Leading(_) => None,
         }
     }
 
-    /// Each session with the moment it would be over, if this server decides about them.
-    pub(super) fn ends(&self) -> Vec<(i64, Time)> {
-        self.primary().map(|primary| primary.sessions.ends().collect()).unwrap_or_default()
+    /// Each session's expiry time. Empty unless this server tracks session expiry.
+    pub(super) fn expiry_times(&self) -> Vec<(i64, Time)> {
+        self.primary().map(|primary| primary.sessions.expiry_times().collect()).unwrap_or_default()
     }
 
-    /// What the command `mntr` tells of a leader alone.
-    pub(super) fn figures(&self) -> Vec<(&'static str, String)> {
+    /// The `mntr` metrics that only a leader reports.
+    pub(super) fn metrics(&self) -> Vec<(&'static str, String)> {
         let Role::Leading(leader) = self else { return Vec::new() };
         let synced = leader.learners.values().filter(|learner| learner.stage == Stage::Synced).count();
         vec![("followers", leader.learners.len().to_string()), ("synced_followers", synced.to_string())]

@@ -1,8 +1,7 @@
-//! A server that has started: what comes in goes to the client it came from, to whoever decides, to the log, and once it is committed to the
+//! The state and main loop of a running server. A write is proposed by the leader, logged, committed and then applied to the
 //! tree.
 //!
-//! Invariant: a transaction is applied when it is committed, in the order of its number; it is committed when it is flushed on the disks of a
-//! majority.
+//! A transaction commits when a majority has flushed it. Committed transactions are applied in zxid order.
 
 use super::client::{Client, Latency, Stage};
 use super::config::ServerConfig;
@@ -20,34 +19,34 @@ use bytes::Bytes;
 use ottla_world::{ConnectionId, Context, FlushId, Input, Time};
 use std::collections::{BTreeMap, VecDeque};
 
-/// Containers without children are looked for this often.
-const CONTAINERS_MS: u64 = 60_000;
+/// The interval between checks for empty container znodes.
+const CONTAINER_CHECK_INTERVAL_MS: u64 = 60_000;
 
-/// A started server.
+/// The state of a running server.
 #[derive(Clone, Debug)]
 pub(super) struct Running {
     pub(super) config: ServerConfig,
     pub(super) storage: Storage,
-    /// What is committed.
+    /// The committed state.
     pub(super) tree: Tree,
-    /// The last transaction that the tree has. Its own number is later when a new leader has begun its epoch.
+    /// The last applied zxid. The tree's own zxid is higher at the start of a new epoch.
     pub(super) applied: i64,
-    /// In the log and not committed yet, in order.
+    /// Logged but uncommitted transactions, in order.
     pub(super) outstanding: VecDeque<Txn>,
-    /// The end of the log, for followers that lack it.
+    /// Recent transactions, for synchronizing followers.
     pub(super) history: History,
     pub(super) disk: DiskState,
     pub(super) clients: BTreeMap<ConnectionId, Client>,
     pub(super) watches: Watches,
     pub(super) role: Role,
     pub(super) voters: Voters,
-    /// Connections over which others say how they vote.
-    pub(super) callers: Vec<ConnectionId>,
-    /// Followers that came before this server knew that it leads, with what they said.
+    /// Incoming connections on the election port.
+    pub(super) election_connections: Vec<ConnectionId>,
+    /// Followers that connected before this server finished the election, with their buffered packets.
     pub(super) early: BTreeMap<ConnectionId, Vec<Packet>>,
-    /// How it voted last, and in which round.
+    /// The last election round and this server's vote in it.
     pub(super) vote: (i64, Vote),
-    /// The number before the first transaction of the leader's epoch.
+    /// The zxid that precedes the first transaction of the leader's epoch.
     pub(super) epoch_zxid: i64,
     pub(super) next_session: i64,
     pub(super) totals: Totals,
@@ -55,25 +54,25 @@ pub(super) struct Running {
     containers_at: Time,
 }
 
-/// How far the log is on the disk.
+/// The flush progress of the transaction log.
 #[derive(Clone, Debug, Default)]
 pub(super) struct DiskState {
-    /// The flush that is under way, and the last transaction it has.
+    /// The flush in progress and the last zxid that it covers.
     flushing: Option<(FlushId, i64)>,
-    /// Written since that flush began, and the last transaction of it.
+    /// The file and last zxid written since that flush began.
     written: Option<(String, i64)>,
-    /// The last transaction that is safe.
+    /// The last durable zxid.
     pub(super) flushed: i64,
 }
 
 impl DiskState {
-    /// Whether all that was written is safe.
+    /// Whether all writes have been flushed.
     pub(super) fn is_idle(&self) -> bool {
         self.flushing.is_none() && self.written.is_none()
     }
 }
 
-/// What the plain-text commands tell of the server.
+/// Server-wide statistics for the four-letter commands.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Totals {
     pub(super) received: u64,
@@ -82,14 +81,14 @@ pub(super) struct Totals {
 }
 
 impl Running {
-    /// Reads the disk and listens.
+    /// Recovers from disk and starts listening.
     pub(super) fn start(cx: &mut Context<'_>, config: ServerConfig) -> Running {
         let storage = Storage::new(&config.data_dir, config.snap_count, cx.rng());
         let (tree, history) = storage.recover(cx.disk());
         cx.listen(config.client_port);
         let now = cx.now();
         let mut running = Running {
-            // A server alone calls itself 1 in its sessions' names.
+            // A standalone server uses server ID 1 in its session IDs.
             next_session: first_id(config.id.max(1), now),
             disk: DiskState { flushed: tree.zxid(), ..DiskState::default() },
             role: Role::Alone(Box::new(Primary::new(tree.clone(), &config, now))),
@@ -101,17 +100,17 @@ impl Running {
             outstanding: VecDeque::new(),
             clients: BTreeMap::new(),
             watches: Watches::default(),
-            callers: Vec::new(),
+            election_connections: Vec::new(),
             early: BTreeMap::new(),
             vote: (0, Vote::default()),
             epoch_zxid: 0,
             totals: Totals::default(),
             started: now,
-            containers_at: now.plus_millis(CONTAINERS_MS),
+            containers_at: now.plus_millis(CONTAINER_CHECK_INTERVAL_MS),
             config,
         };
         if running.config.members.is_empty() {
-            // What is in its log is committed. An error, if there is one, is found by the node, which ends.
+            // A standalone server's whole log is committed. `ServerNode` detects any disk error and exits.
             drop(running.storage.snapshot(cx.disk(), &running.tree));
         } else {
             running.join(cx);
@@ -119,7 +118,7 @@ impl Running {
         running
     }
 
-    /// Takes an input.
+    /// Handles an input.
     pub(super) fn handle(&mut self, cx: &mut Context<'_>, input: &Input) {
         match input {
             _ if self.handle_quorum(cx, input) => {}
@@ -129,7 +128,7 @@ impl Running {
             Input::Frame { connection, frame } => self.handle_client(cx, *connection, frame.clone()),
             Input::Closed { connection } => self.forget(*connection),
             Input::Flushed(flush) => self.handle_flushed(cx, *flush),
-            // Of a flush that failed the disk remembers why; the node ends.
+            // The disk records a failed flush, and `ServerNode` then exits.
             _ => {}
         }
         self.poll_quorum(cx);
@@ -138,10 +137,10 @@ impl Running {
         self.flush(cx);
     }
 
-    /// Ends the sessions of silent clients, and containers that are of no use any more.
+    /// Closes expired sessions and deletes empty container znodes.
     fn expire(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
-        let Some(primary) = self.role.deciding() else { return };
+        let Some(primary) = self.role.primary_mut() else { return };
         let own = |session, op, body| {
             let server = self.config.id;
             Submission { server, session, cxid: 0, op, body, ids: Vec::new() }
@@ -149,7 +148,7 @@ impl Running {
         let expired = primary.sessions.expired(now).into_iter();
         let mut due: Vec<Submission> = expired.map(|id| own(id, Op::CloseSession, Bytes::new())).collect();
         if self.containers_at <= now {
-            self.containers_at = now.plus_millis(CONTAINERS_MS);
+            self.containers_at = now.plus_millis(CONTAINER_CHECK_INTERVAL_MS);
             let delete = |path: String| {
                 let mut fields = Writer::default();
                 fields.string(&path);
@@ -162,17 +161,17 @@ impl Running {
         }
     }
 
-    /// Hands a request that writes to whoever decides.
+    /// Proposes a write request, or forwards it to the leader.
     pub(super) fn submit(&mut self, cx: &mut Context<'_>, submission: Submission) {
-        if let Some(primary) = self.role.deciding() {
+        if let Some(primary) = self.role.primary_mut() {
             let txn = primary.decide(cx.now(), cx.wall_ms(), &submission);
             self.write(cx, txn);
         } else if let Role::Following(follower) = &self.role {
-            follower.tell(cx, &Packet::Request(submission));
+            follower.send_message(cx, &Packet::Request(submission));
         }
     }
 
-    /// Writes a transaction to the log. If the disk refuses, the node finds that and ends.
+    /// Logs a transaction and, on the leader, broadcasts the proposal. `ServerNode` detects any disk error and exits.
     pub(super) fn write(&mut self, cx: &mut Context<'_>, txn: Txn) {
         let Ok(path) = self.storage.append(cx.disk(), &txn) else { return };
         self.disk.written = Some((path, txn.zxid));
@@ -180,12 +179,12 @@ impl Running {
             self.history.push(txn.clone());
         }
         if let Role::Leading(leader) = &self.role {
-            leader.tell_all(cx, &Packet::Proposal(txn.clone()));
+            leader.broadcast(cx, &Packet::Proposal(txn.clone()));
         }
         self.outstanding.push_back(txn);
     }
 
-    /// All that was written while a flush was under way goes with the next one.
+    /// Starts a flush unless one is in progress. Writes made in the meantime are batched into the next flush.
     fn flush(&mut self, cx: &mut Context<'_>) {
         if self.disk.flushing.is_none()
             && let Some((path, zxid)) = self.disk.written.take()
@@ -198,18 +197,18 @@ impl Running {
         if let Some((_, zxid)) = self.disk.flushing.take_if(|(id, _)| *id == flush) {
             self.disk.flushed = zxid;
             if let Role::Following(follower) = &self.role {
-                follower.tell(cx, &Packet::Ack { zxid });
+                follower.send_message(cx, &Packet::Ack { zxid });
             }
         }
     }
 
-    /// Applies what is committed.
+    /// Applies the committed transactions.
     fn commit(&mut self, cx: &mut Context<'_>) {
         let committed = match &self.role {
             Role::Alone(_) => self.disk.flushed,
             Role::Looking(_) => return,
-            Role::Following(follower) if follower.serves => follower.committed,
-            Role::Leading(leader) if leader.serves => leader.committed,
+            Role::Following(follower) if follower.is_serving => follower.committed,
+            Role::Leading(leader) if leader.is_serving => leader.committed,
             Role::Following(_) | Role::Leading(_) => return,
         };
         while let Some(txn) = self.outstanding.pop_front_if(|txn| txn.zxid <= committed) {
@@ -235,35 +234,35 @@ impl Running {
             self.answer_write(cx, client, txn, applied.answer);
         }
         if txn.change == Change::CloseSession {
-            if let Some(primary) = self.role.deciding() {
+            if let Some(primary) = self.role.primary_mut() {
                 primary.sessions.remove(txn.session);
             }
-            self.end(cx, client);
+            self.close_client(cx, client);
         }
         if self.storage.is_due() {
             self.storage.reset_snapshot_threshold(cx.rng());
-            // Its error, if there is one, is found by the node, which ends.
+            // `ServerNode` detects any disk error and exits.
             drop(self.storage.snapshot(cx.disk(), &self.tree));
         }
     }
 
     /// The connection of a session.
     pub(super) fn client_of(&self, session: i64) -> Option<ConnectionId> {
-        let is_its = |client: &Client| client.session == session && client.stage != Stage::Silent;
-        self.clients.iter().find(|(_, client)| is_its(client)).map(|(connection, _)| *connection)
+        let is_match = |client: &Client| client.session == session && client.stage != Stage::Initial;
+        self.clients.iter().find(|(_, client)| is_match(client)).map(|(connection, _)| *connection)
     }
 
     /// Sends a frame to a client.
     pub(super) fn send(&mut self, cx: &mut Context<'_>, connection: ConnectionId, frame: Bytes) {
         if let Some(client) = self.clients.get_mut(&connection) {
-            client.said.sent += 1;
+            client.stats.sent += 1;
             self.totals.sent += 1;
             cx.send(connection, frame);
         }
     }
 
     /// Closes a connection.
-    pub(super) fn end(&mut self, cx: &mut Context<'_>, connection: Option<ConnectionId>) {
+    pub(super) fn close_client(&mut self, cx: &mut Context<'_>, connection: Option<ConnectionId>) {
         if let Some(connection) = connection {
             cx.close(connection);
             self.forget(connection);
@@ -276,7 +275,7 @@ impl Running {
         }
     }
 
-    /// When it wants to be woken.
+    /// The earliest timer deadline.
     pub(super) fn next_wakeup(&self) -> Option<Time> {
         let containers = (self.role.primary().is_some()).then_some(self.containers_at);
         let sessions = self.role.primary().and_then(|primary| primary.sessions.next_wakeup());

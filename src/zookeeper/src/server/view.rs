@@ -1,23 +1,23 @@
-//! What pictures show of a server: copies of what it has, at one moment.
+//! Read-only snapshots of a server's state for the diagram.
 
 use super::running::Running;
 use ottla_world::{HostId, Time};
 
-/// What a server does for the others.
+/// A server's role in the ensemble.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ServerRole {
-    /// It has no others.
+    /// Standalone mode.
     Alone,
-    /// It looks for a leader.
+    /// Taking part in a leader election.
     Looking,
-    /// It follows one.
+    /// A follower.
     Following,
-    /// It leads.
+    /// The leader.
     Leading,
 }
 
 impl ServerRole {
-    /// What the command `srvr` calls it.
+    /// The mode that the `srvr` command prints.
     pub const fn mode(self) -> &'static str {
         match self {
             ServerRole::Alone => "standalone",
@@ -28,37 +28,37 @@ impl ServerRole {
     }
 }
 
-/// A session that a server has a connection of.
+/// A session that is connected to a server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SessionView {
-    /// Its id.
+    /// The session ID.
     pub id: i64,
-    /// Its client's host.
+    /// The client's host.
     pub client: HostId,
-    /// How long it outlives silence, in milliseconds.
+    /// The session timeout in milliseconds.
     pub timeout_ms: i32,
 }
 
-/// A server at one moment.
+/// A snapshot of a server's state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ServerView {
-    /// Its number.
+    /// The server ID.
     pub id: u32,
-    /// What it does for the others.
+    /// The server's role.
     pub role: ServerRole,
     /// The last transaction it has applied.
     pub zxid: i64,
-    /// How many nodes it has.
+    /// The number of znodes.
     pub nodes: usize,
     /// The sessions of its clients.
     pub sessions: Vec<SessionView>,
-    /// All sessions there are, with what is left of their time if it decides about them, in milliseconds.
+    /// All sessions, each with the milliseconds until it expires if this server tracks expiry.
     pub known_sessions: Vec<(i64, Option<u64>)>,
 }
 
 pub(super) fn view(running: &Running, now: Time) -> ServerView {
-    let ends = running.role.ends();
-    let left = |id: i64| ends.iter().find(|(other, _)| *other == id).map(|(_, at)| at.millis_since(now));
+    let expiry_times = running.role.expiry_times();
+    let left = |id: i64| expiry_times.iter().find(|(other, _)| *other == id).map(|(_, at)| at.millis_since(now));
     let clients = running.clients.values().filter(|client| client.session != 0);
     ServerView {
         id: running.config.id,

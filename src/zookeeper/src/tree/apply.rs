@@ -1,4 +1,4 @@
-//! How a transaction changes the tree, what its asker is told, and what those who watch are told.
+//! Applies transactions to the tree, producing a response and watch events.
 
 use super::{CONTAINER_OWNER, Node, Tree};
 use crate::ZkError;
@@ -8,17 +8,17 @@ use crate::stat::Stat;
 use crate::txn::{Change, NodeLifetime, Txn};
 use std::sync::Arc;
 
-/// What came of a transaction.
+/// The result of applying a transaction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Applied {
-    /// For whoever asked.
+    /// The response for the client.
     pub answer: Result<Answer, ZkError>,
-    /// For those who watch, in order.
+    /// The watch events, in order.
     pub events: Vec<WatchedEvent>,
 }
 
 impl Tree {
-    /// Does what was decided.
+    /// Applies a transaction.
     pub fn apply(&mut self, txn: &Txn) -> Applied {
         let mut events = Vec::new();
         let answer = self.apply_change(txn, &txn.change, &mut events);
@@ -26,7 +26,7 @@ impl Tree {
         Applied { answer, events }
     }
 
-    /// Does a part of a transaction.
+    /// Applies one change of a transaction.
     pub(super) fn apply_change(
         &mut self,
         txn: &Txn,
@@ -53,7 +53,7 @@ impl Tree {
             }
             Change::Check { .. } => Ok(Answer::Checked),
             Change::Multi(parts) => {
-                // One that failed undoes those before it, which stand there as they would have been.
+                // If any operation failed, the earlier ones are still in the transaction but must not be applied.
                 let failed = parts.iter().any(|part| matches!(part, Change::Failed(_)));
                 let part = |part: &Change| match part {
                     Change::Failed(error) => Err(*error),
@@ -95,7 +95,7 @@ impl Tree {
         };
         let parent = parent_of(path).ok_or(ZkError::BadArguments)?;
         if self.node(path).is_some() {
-            // A snapshot of ZooKeeper's own may have what its log says again.
+            // Real ZooKeeper's snapshots are fuzzy, so the log may repeat a change that the snapshot includes.
             return Err(ZkError::NodeExists);
         }
         let ephemeral_owner = match life {
@@ -113,9 +113,9 @@ impl Tree {
             ephemeral_owner,
             ..Stat::default()
         };
-        // Most nodes have their parent's rights: one list for both.
-        let theirs = self.node(parent).ok_or(ZkError::NoNode)?.acl.clone();
-        let acl = if *theirs == **acl { theirs } else { acl.as_slice().into() };
+        // Most znodes have the same ACL as their parent, so share the allocation.
+        let parent_acl = self.node(parent).ok_or(ZkError::NoNode)?.acl.clone();
+        let acl = if *parent_acl == **acl { parent_acl } else { acl.as_slice().into() };
         self.put(path, Some(Arc::new(Node::new(data.clone(), acl, stored))));
         self.change(parent, |parent| {
             parent.stored.cversion = parent.stored.cversion.max(*parent_cversion);

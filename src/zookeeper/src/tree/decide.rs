@@ -1,7 +1,6 @@
-//! What a request would change, or why it changes nothing (`PrepRequestProcessor`). Serves whoever leads; invariant: deciding changes
-//! nothing that stays.
+//! Validates write requests and converts them to changes (`PrepRequestProcessor`). The tree is left unchanged.
 
-use super::{OWN_NODES, Tree};
+use super::{SYSTEM_NODES, Tree};
 use crate::ZkError;
 use crate::acl::{self, Acl, Id, perms};
 use crate::message::{CreateMode, Request};
@@ -10,30 +9,30 @@ use crate::txn::{Change, NodeLifetime, Txn};
 use bytes::Bytes;
 use std::collections::BTreeMap;
 
-/// Who asks.
+/// The client that sent a request.
 #[derive(Clone, Copy, Debug)]
 pub struct Requester<'a> {
     /// The session.
     pub session: i64,
-    /// Who the client is known to be.
+    /// The client's authenticated identities.
     pub ids: &'a [Id],
 }
 
 impl Tree {
-    /// What a request that writes would change in this tree.
+    /// Validates a write request and returns the change that it would make.
     ///
     /// # Errors
-    /// It can't be done.
-    pub fn decide(&self, asker: Requester<'_>, request: &Request) -> Result<Change, ZkError> {
+    /// Returns the error for the client, such as `NoNode`, `NoAuth` or `BadVersion`.
+    pub fn decide(&self, requester: Requester<'_>, request: &Request) -> Result<Change, ZkError> {
         match request {
             Request::Create { path, data, acl, mode, with_stat } => {
-                self.decide_create(asker, path, data.as_ref(), acl, *mode, *with_stat)
+                self.decide_create(requester, path, data.as_ref(), acl, *mode, *with_stat)
             }
-            // Unless a server is told otherwise it keeps no nodes for a time.
+            // TTL znodes are disabled by default in ZooKeeper.
             Request::CreateTtl { .. } => Err(ZkError::Unimplemented),
             Request::Delete { path, version } => {
                 let parent = parent_for_delete(path)?;
-                self.allowed(parent, perms::DELETE, asker)?;
+                self.allowed(parent, perms::DELETE, requester)?;
                 let node = self.node(path).ok_or(ZkError::NoNode)?;
                 next_version(node.stored.version, *version)?;
                 if node.children().len() > 0 {
@@ -52,18 +51,22 @@ impl Tree {
                 }
             }
             Request::SetData { path, data, version } => {
-                let now = self.checked(path, perms::WRITE, asker)?.stored.version;
-                Ok(Change::SetData { path: path.clone(), data: data.clone(), version: next_version(now, *version)? })
+                let current = self.checked(path, perms::WRITE, requester)?.stored.version;
+                Ok(Change::SetData {
+                    path: path.clone(),
+                    data: data.clone(),
+                    version: next_version(current, *version)?,
+                })
             }
             Request::SetAcl { path, acl, version } => {
                 check_path(path).map_err(|_| ZkError::BadArguments)?;
-                let acl = acl::fixed(acl, asker.ids)?;
-                let now = self.checked(path, perms::ADMIN, asker)?.stored.aversion;
-                Ok(Change::SetAcl { path: path.clone(), acl, version: next_version(now, *version)? })
+                let acl = acl::fixup_acl(acl, requester.ids)?;
+                let current = self.checked(path, perms::ADMIN, requester)?.stored.aversion;
+                Ok(Change::SetAcl { path: path.clone(), acl, version: next_version(current, *version)? })
             }
             Request::Check { path, version } => {
-                let now = self.checked(path, perms::READ, asker)?.stored.version;
-                Ok(Change::Check { path: path.clone(), version: next_version(now, *version)? })
+                let current = self.checked(path, perms::READ, requester)?.stored.version;
+                Ok(Change::Check { path: path.clone(), version: next_version(current, *version)? })
             }
             Request::Reconfig { .. } => Err(ZkError::ReconfigDisabled),
             Request::CloseSession => Ok(Change::CloseSession),
@@ -71,13 +74,13 @@ impl Tree {
         }
     }
 
-    /// Decides a multi part by part, each on what those before it leave, and leaves the tree as it was.
-    pub(crate) fn decide_multi(&mut self, asker: Requester<'_>, parts: &[Request], number: &Txn) -> Change {
+    /// Validates each operation of a multi against the result of the previous ones, then restores the tree.
+    pub(crate) fn decide_multi(&mut self, requester: Requester<'_>, parts: &[Request], header: &Txn) -> Change {
         let mut before = BTreeMap::new();
         let mut changes = Vec::new();
         let mut failed = None;
         for part in parts {
-            match self.decide(asker, part) {
+            match self.decide(requester, part) {
                 _ if failed.is_some() => changes.push(Change::Failed(ZkError::RuntimeInconsistency)),
                 Ok(change) => {
                     for path in
@@ -85,7 +88,7 @@ impl Tree {
                     {
                         before.entry(path.to_owned()).or_insert_with(|| self.shared(path));
                     }
-                    drop(self.apply_change(number, &change, &mut Vec::new()));
+                    drop(self.apply_change(header, &change, &mut Vec::new()));
                     changes.push(change);
                 }
                 Err(error) => {
@@ -94,28 +97,28 @@ impl Tree {
                 }
             }
         }
-        // Children before their parents: a parent comes back with the list it had.
+        // Restore children before parents, so that each parent ends up with its original child list.
         for (path, node) in before.into_iter().rev() {
             self.put(&path, node);
         }
         Change::Multi(changes)
     }
 
-    /// The node of a path, if the asker has this right there.
-    fn checked(&self, path: &str, perm: i32, asker: Requester<'_>) -> Result<&super::Node, ZkError> {
+    /// Like `allowed`, but validates the path first.
+    fn checked(&self, path: &str, perm: i32, requester: Requester<'_>) -> Result<&super::Node, ZkError> {
         check_path(path).map_err(|_| ZkError::BadArguments)?;
-        self.allowed(path, perm, asker)
+        self.allowed(path, perm, requester)
     }
 
-    /// A node, if it gives the asker this right.
-    pub(crate) fn allowed(&self, path: &str, perm: i32, asker: Requester<'_>) -> Result<&super::Node, ZkError> {
+    /// Returns a znode if its ACL grants `perm` to the requester.
+    pub(crate) fn allowed(&self, path: &str, perm: i32, requester: Requester<'_>) -> Result<&super::Node, ZkError> {
         let node = self.node(path).ok_or(ZkError::NoNode)?;
-        if acl::allows(&node.acl, perm, asker.ids) { Ok(node) } else { Err(ZkError::NoAuth) }
+        if acl::allows(&node.acl, perm, requester.ids) { Ok(node) } else { Err(ZkError::NoAuth) }
     }
 
     fn decide_create(
         &self,
-        asker: Requester<'_>,
+        requester: Requester<'_>,
         path: &str,
         data: Option<&Bytes>,
         acl: &[Acl],
@@ -124,15 +127,15 @@ impl Tree {
     ) -> Result<Change, ZkError> {
         let slash = path.rfind('/').filter(|_| !path.contains('\0')).ok_or(ZkError::BadArguments)?;
         let parent = if slash == 0 { "/" } else { &path[..slash] };
-        let acl = acl::fixed(acl, asker.ids)?;
-        let above = self.allowed(parent, perms::CREATE, asker)?;
-        let created = above.stored.cversion;
+        let acl = acl::fixup_acl(acl, requester.ids)?;
+        let parent_node = self.allowed(parent, perms::CREATE, requester)?;
+        let created = parent_node.stored.cversion;
         let path = if mode.is_sequential() { format!("{path}{created:010}") } else { path.to_owned() };
         check_path(&path).map_err(|_| ZkError::BadArguments)?;
         if self.node(&path).is_some() {
             return Err(ZkError::NodeExists);
         }
-        if above.is_ephemeral() {
+        if parent_node.is_ephemeral() {
             return Err(ZkError::NoChildrenForEphemerals);
         }
         let life = match mode {
@@ -146,7 +149,7 @@ impl Tree {
 }
 
 fn parent_for_delete(path: &str) -> Result<&str, ZkError> {
-    parent_of(path).filter(|_| !path.contains('\0') && !OWN_NODES.contains(&path)).ok_or(ZkError::BadArguments)
+    parent_of(path).filter(|_| !path.contains('\0') && !SYSTEM_NODES.contains(&path)).ok_or(ZkError::BadArguments)
 }
 
 fn changed_path(change: &Change) -> Option<&str> {
@@ -159,7 +162,7 @@ fn changed_path(change: &Change) -> Option<&str> {
     }
 }
 
-/// The version after this one, if it is the one that was wanted; -1 wants any.
-fn next_version(now: i32, wanted: i32) -> Result<i32, ZkError> {
-    if wanted == -1 || wanted == now { Ok(now.wrapping_add(1)) } else { Err(ZkError::BadVersion) }
+/// Checks the expected version and returns the next one. An expected version of -1 matches any.
+fn next_version(current: i32, expected: i32) -> Result<i32, ZkError> {
+    if expected == -1 || expected == current { Ok(current.wrapping_add(1)) } else { Err(ZkError::BadVersion) }
 }

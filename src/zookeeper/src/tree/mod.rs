@@ -1,7 +1,7 @@
-//! The nodes that ZooKeeper keeps (`DataTree`), with the sessions they belong to. Serves a server's reads; decisions look at it, too.
+//! The tree of znodes and the open sessions (`DataTree`).
 //!
-//! Invariant: each node but the root has its parent; the lists of children and of what ends with a session say what the nodes say. It is
-//! changed by transactions alone (`apply`), so that all servers have the same after the same.
+//! Every znode except the root has a parent, and the child and ephemeral indexes always match the znodes. Only transactions
+//! change the tree (`apply`), so servers that apply the same transactions have the same tree.
 
 mod apply;
 mod decide;
@@ -18,20 +18,20 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound;
 use std::sync::Arc;
 
-/// Whose a container is, in place of a session.
+/// The `ephemeral_owner` value that marks a container znode.
 pub(crate) const CONTAINER_OWNER: i64 = i64::MIN;
 
-/// The nodes that each server has from its beginning: nobody deletes them.
-const OWN_NODES: [&str; 4] = ["/", "/zookeeper", "/zookeeper/config", "/zookeeper/quota"];
+/// The built-in znodes, which cannot be deleted.
+const SYSTEM_NODES: [&str; 4] = ["/", "/zookeeper", "/zookeeper/config", "/zookeeper/quota"];
 
-/// A node.
+/// A znode.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Node {
-    /// Its data; none is another thing than empty ones.
+    /// The data. Null is distinct from empty.
     pub data: Option<Bytes>,
-    /// Who may do what with it.
+    /// The access control list.
     pub acl: Arc<[Acl]>,
-    /// As it is kept: `cversion` counts the children that were created, and what follows from the rest is 0.
+    /// The persisted stat. `cversion` counts only child creations, and the derived fields are 0.
     pub(crate) stored: Stat,
     children: BTreeSet<Box<str>>,
 }
@@ -41,11 +41,11 @@ impl Node {
         Node { data, acl, stored, children: BTreeSet::new() }
     }
 
-    /// What clients are told of it.
+    /// The stat that clients see.
     pub fn stat(&self) -> Stat {
         let count = self.children.len() as i32;
         Stat {
-            // Each child that is gone was created and deleted: two changes.
+            // Each deleted child accounts for two changes: its creation and its deletion.
             cversion: self.stored.cversion.wrapping_mul(2).wrapping_sub(count),
             data_length: self.data.as_ref().map_or(0, Bytes::len) as i32,
             num_children: count,
@@ -64,24 +64,24 @@ impl Node {
     }
 }
 
-/// All nodes.
+/// The data tree.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tree {
     nodes: BTreeMap<Arc<str>, Arc<Node>>,
-    /// The nodes that end with a session.
+    /// The ephemeral znodes of each session.
     ephemerals: BTreeMap<i64, BTreeSet<Arc<str>>>,
-    /// The sessions there are, with how long they outlive silence, in milliseconds.
+    /// The timeout of each open session, in milliseconds.
     sessions: BTreeMap<i64, i32>,
     zxid: i64,
 }
 
 impl Default for Tree {
-    /// A tree as a new server has it.
+    /// The initial tree of a new server.
     fn default() -> Tree {
         let mut tree = Tree::empty();
-        for path in OWN_NODES {
+        for path in SYSTEM_NODES {
             let rights = if path == "/zookeeper/config" { perms::READ } else { perms::ALL };
-            // The rights of this one were set without looking at their version.
+            // ZooKeeper sets the config znode's ACL with version -1.
             let aversion = if path == "/zookeeper/config" { -1 } else { 0 };
             let stored = Stat { aversion, ..Stat::default() };
             let node = Node::new(Some(Bytes::new()), Acl::world(rights).into(), stored);
@@ -96,7 +96,7 @@ impl Tree {
         Tree { nodes: BTreeMap::new(), ephemerals: BTreeMap::new(), sessions: BTreeMap::new(), zxid: 0 }
     }
 
-    /// The last transaction it has.
+    /// The last applied zxid.
     pub fn zxid(&self) -> i64 {
         self.zxid
     }
@@ -105,7 +105,7 @@ impl Tree {
         self.zxid = zxid;
     }
 
-    /// A node.
+    /// Looks up a znode.
     pub fn node(&self, path: &str) -> Option<&Node> {
         self.nodes.get(path).map(AsRef::as_ref)
     }
@@ -115,7 +115,7 @@ impl Tree {
         self.nodes.iter().map(|(path, node)| (path.as_ref(), node.as_ref()))
     }
 
-    /// The nodes below a path, without itself.
+    /// The paths of all descendants of `path`.
     pub fn below(&self, path: &str) -> impl Iterator<Item = &str> {
         let prefix = child_of(path, "");
         self.nodes
@@ -124,7 +124,7 @@ impl Tree {
             .take_while(move |below| below.starts_with(&prefix))
     }
 
-    /// The sessions there are, with how long they outlive silence.
+    /// The timeout of each open session, in milliseconds.
     pub fn sessions(&self) -> &BTreeMap<i64, i32> {
         &self.sessions
     }
@@ -133,17 +133,17 @@ impl Tree {
         self.sessions.insert(session, timeout_ms);
     }
 
-    /// The nodes that end with a session.
+    /// The paths of a session's ephemeral znodes.
     pub fn ephemerals_of(&self, session: i64) -> impl Iterator<Item = &str> {
         self.ephemerals.get(&session).into_iter().flatten().map(AsRef::as_ref)
     }
 
-    /// The sessions that nodes end with.
+    /// The sessions that own ephemeral znodes.
     pub fn owners(&self) -> impl ExactSizeIterator<Item = i64> {
         self.ephemerals.keys().copied()
     }
 
-    /// Puts a node in its place, or takes it away, and keeps the lists right.
+    /// Inserts, replaces or removes a znode, and updates the child and ephemeral indexes.
     pub(crate) fn put(&mut self, path: &str, node: Option<Arc<Node>>) {
         let owner = |node: &Arc<Node>| Some(node.stored.ephemeral_owner).filter(|_| node.is_ephemeral());
         if let Some(owner) = self.nodes.get(path).and_then(owner)
@@ -184,7 +184,7 @@ impl Tree {
         }
     }
 
-    /// What a node was, to be put back.
+    /// A shared reference to a znode, for restoring it later.
     pub(crate) fn shared(&self, path: &str) -> Option<Arc<Node>> {
         self.nodes.get(path).cloned()
     }

@@ -1,4 +1,4 @@
-//! Tests of the tree: what is decided, what it leaves, and that deciding changes nothing.
+//! Tests of multi validation, rollback and tree traversal.
 
 use super::*;
 use crate::ZkError;
@@ -7,25 +7,25 @@ use crate::txn::{Change, Txn};
 
 const ME: Requester<'_> = Requester { session: 7, ids: &[] };
 
-fn number(tree: &Tree) -> Txn {
+fn next_txn(tree: &Tree) -> Txn {
     Txn { session: 7, cxid: 1, zxid: tree.zxid() + 1, time: 5, change: Change::CloseSession }
 }
 
-/// Does a request; its answer.
-fn done(tree: &mut Tree, request: &Request) -> Result<Answer, ZkError> {
-    let numbered = number(tree);
+/// Validates and applies a request, and returns the response.
+fn execute(tree: &mut Tree, request: &Request) -> Result<Answer, ZkError> {
+    let header = next_txn(tree);
     let change = match request {
-        Request::Multi(parts) => tree.decide_multi(ME, parts, &numbered),
+        Request::Multi(parts) => tree.decide_multi(ME, parts, &header),
         _ => tree.decide(ME, request).unwrap_or_else(Change::Failed),
     };
-    tree.apply(&Txn { change, ..numbered }).answer
+    tree.apply(&Txn { change, ..header }).answer
 }
 
 #[test]
-fn a_multi_is_decided_part_by_part_and_leaves_no_trace() {
+fn validating_a_multi_leaves_the_tree_unchanged() {
     let mut tree = Tree::default();
-    done(&mut tree, &Request::create("/a", None, CreateMode::Persistent)).unwrap();
-    done(&mut tree, &Request::create("/a/b", None, CreateMode::Persistent)).unwrap();
+    execute(&mut tree, &Request::create("/a", None, CreateMode::Persistent)).unwrap();
+    execute(&mut tree, &Request::create("/a/b", None, CreateMode::Persistent)).unwrap();
     let before = tree.clone();
     let parts = [
         Request::delete("/a/b", -1),
@@ -34,33 +34,33 @@ fn a_multi_is_decided_part_by_part_and_leaves_no_trace() {
         Request::create("/c", None, CreateMode::Persistent),
         Request::set("/c", "x", 0),
     ];
-    let numbered = number(&tree);
-    let change = tree.decide_multi(ME, &parts, &numbered);
+    let header = next_txn(&tree);
+    let change = tree.decide_multi(ME, &parts, &header);
     assert!(matches!(&change, Change::Multi(parts) if parts.iter().all(|part| !matches!(part, Change::Failed(_)))));
     assert_eq!(tree, before);
-    tree.apply(&Txn { change, ..numbered });
+    tree.apply(&Txn { change, ..header });
     assert_eq!(tree.ephemerals_of(7).collect::<Vec<_>>(), ["/a"]);
     assert_eq!(tree.node("/c").unwrap().stat().version, 1);
 }
 
 #[test]
-fn a_multi_of_which_a_part_fails_says_which_and_does_nothing() {
+fn a_failed_multi_reports_each_result_and_changes_nothing() {
     let mut tree = Tree::default();
     let parts = vec![
         Request::create("/a", None, CreateMode::Persistent),
         Request::Check { path: "/a".into(), version: 3 },
         Request::delete("/a", -1),
     ];
-    let answer = done(&mut tree, &Request::Multi(parts)).unwrap();
+    let answer = execute(&mut tree, &Request::Multi(parts)).unwrap();
     let wanted = vec![Err(ZkError::RolledBack), Err(ZkError::BadVersion), Err(ZkError::RuntimeInconsistency)];
     assert_eq!((answer, tree.node("/a")), (Answer::Multi(wanted), None));
 }
 
 #[test]
-fn what_is_below_is_found_and_nothing_beside() {
+fn below_returns_only_descendants() {
     let mut tree = Tree::default();
     for path in ["/a", "/a/b", "/a/b/c", "/a-b", "/ab"] {
-        done(&mut tree, &Request::create(path, None, CreateMode::Persistent)).unwrap();
+        execute(&mut tree, &Request::create(path, None, CreateMode::Persistent)).unwrap();
     }
     assert_eq!(tree.below("/a").collect::<Vec<_>>(), ["/a/b", "/a/b/c"]);
     assert_eq!(tree.below("/").count(), 8);

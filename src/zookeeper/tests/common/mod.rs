@@ -1,16 +1,16 @@
-//! What suites share: a client that asks one request every second.
+//! Helpers shared by the test suites.
 
 use ottla_world::{Context, HostId, Input, Pid, Process, SpawnSpec, Stdio, Time, World};
 use ottla_zookeeper::{Answer, Request, Session, SessionEvent, ZkError};
 use std::any::Any;
 
-/// Asks what it is given, one request every second, and keeps what it hears.
+/// A client that sends one request per second and records its session events.
 #[derive(Clone, Debug)]
 pub struct Client {
     pub session: Session,
     pub requests: Vec<Request>,
     pub next: Option<Time>,
-    pub heard: Vec<SessionEvent>,
+    pub received: Vec<SessionEvent>,
 }
 
 impl Process for Client {
@@ -23,14 +23,14 @@ impl Process for Client {
             self.next = Some(cx.now());
         }
         let events = self.session.handle(cx, &input);
-        self.heard.extend(events.into_iter().flatten());
+        self.received.extend(events.into_iter().flatten());
         if self.next.is_some_and(|at| at <= cx.now()) {
             self.next = (self.requests.len() > 1).then(|| cx.now().plus_millis(1000));
             if !self.requests.is_empty() {
                 self.session.send(self.requests.remove(0));
             }
         }
-        self.heard.extend(self.session.poll(cx));
+        self.received.extend(self.session.poll(cx));
     }
 
     fn next_wakeup(&self) -> Option<Time> {
@@ -52,7 +52,7 @@ pub fn spawn(world: &mut World, host: HostId, process: impl Process + 'static) -
     world.spawn(SpawnSpec { process, host, stdio: Stdio::null(), command: "x".into(), reads_stdin: false, delay_us: 0 })
 }
 
-/// What was answered, in order.
+/// Extracts the responses, in order.
 pub fn answers(events: &[SessionEvent]) -> Vec<Result<Answer, ZkError>> {
     let answer = |event: &SessionEvent| match event {
         SessionEvent::Answered(_, answer) => Some(answer.clone()),
