@@ -1,5 +1,4 @@
-//! What all applications share: how they are called, their help, their errors. Serves the applications; invariant: a command line
-//! that is not understood does nothing and says why.
+//! Option parsing, help and usage errors for the sample applications.
 
 use crate::{
     java::{self, Kind, OptionSpec, Parsed, flag, required_arg},
@@ -10,28 +9,28 @@ use ottla_client::JavaError;
 use ottla_world::{Input, Time};
 use std::fmt::Debug;
 
-/// An application of a developer's own, built on Kafka's clients.
+/// A sample application built on the Kafka clients.
 pub trait App: Clone + Debug + 'static {
     /// The main class, as `jps` shows it.
     const CLASS: &'static str;
-    /// How it is called.
+    /// The name, description and options.
     const ABOUT: &'static AppInfo;
-    /// Reads the command line and begins.
+    /// Creates the application from its parsed options.
     ///
     /// # Errors
-    /// What is wrong with the command line, as a sentence.
+    /// A message that explains why the options are invalid.
     fn start(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<Self, String>;
     /// Takes one input; the first one is [`Input::Start`].
     fn input(&mut self, tool: &mut Tool<'_, '_>, input: &Input);
-    /// When it wants to be woken.
+    /// The next wakeup time.
     fn next_wakeup(&self) -> Option<Time>;
-    /// Its Kafka clients, for pictures.
+    /// The application's Kafka clients, for the diagram.
     fn clients(&self) -> Clients<'_> {
         Clients::default()
     }
 }
 
-/// How an application is called.
+/// An application's name, description and options.
 #[derive(Debug)]
 pub struct AppInfo {
     /// The command.
@@ -40,7 +39,7 @@ pub struct AppInfo {
     pub does: &'static str,
     /// Its options.
     pub options: &'static [OptionSpec],
-    /// Words it takes beside options.
+    /// The accepted positional arguments.
     pub words: &'static [&'static str],
 }
 
@@ -54,7 +53,7 @@ pub const CONFIG: OptionSpec = required_arg("config", Kind::String, "FILE", msg!
 /// `--property`.
 pub const PROPERTY: OptionSpec = required_arg("property", Kind::String, "NAME=VALUE", msg!(app_property));
 
-/// An application as a program.
+/// Runs an [`App`] as a Java program.
 #[derive(Clone, Debug)]
 pub struct AppMain<A>(Option<Box<A>>);
 
@@ -111,7 +110,7 @@ impl<A: App> AppMain<A> {
     }
 }
 
-/// What an exception says, with what caused it, on one line.
+/// The messages of an exception and its causes, on one line.
 pub fn explained(error: &JavaError) -> String {
     match &error.cause {
         Some(cause) => format!("{}: {}", error.text(), explained(cause)),
@@ -119,10 +118,10 @@ pub fn explained(error: &JavaError) -> String {
     }
 }
 
-/// A whole number of at least 0 from an option; `default` without the option.
+/// An option's value as a non-negative integer, or `default` if it is absent.
 ///
 /// # Errors
-/// Not such a number.
+/// The value is invalid or repeated.
 pub fn number(parsed: &Parsed, name: &str, default: u64) -> Result<u64, String> {
     let Some(text) = parsed.value(name).map_err(|error| explained(&error))? else { return Ok(default) };
     text.parse().map_err(|_| msg!(app_not_a_number, name, text))
@@ -136,10 +135,10 @@ pub fn text(parsed: &Parsed, name: &str) -> Result<String, String> {
     parsed.value(name).map(|text| text.unwrap_or_default().to_owned()).map_err(|error| explained(&error))
 }
 
-/// One of some words, from an option with a default.
+/// Looks up an option's value in `choices`.
 ///
 /// # Errors
-/// Another word.
+/// The value is not among the choices.
 pub fn choice<T: Copy>(parsed: &Parsed, name: &str, choices: &[(&str, T)]) -> Result<T, String> {
     let given = text(parsed, name)?;
     let names: Vec<&str> = choices.iter().map(|(word, _)| *word).collect();

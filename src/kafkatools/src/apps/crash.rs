@@ -1,5 +1,4 @@
-//! Crashes on request: a program ends at a named point as by `kill -9`. Serves the processors and their lessons; invariant: nothing is
-//! closed, committed or sent any more once the point is reached.
+//! `--crash-at`: kills a program at a named point, like `kill -9`. Nothing is closed, committed or sent afterwards.
 
 use crate::{
     java::{Kind, OptionSpec, Parsed, required_arg},
@@ -11,9 +10,9 @@ use std::ops::RangeInclusive;
 /// Where a program can crash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Point {
-    /// The record is read, nothing is done with it.
+    /// The record has been polled but not processed.
     BeforeProcessing,
-    /// Its effect is there.
+    /// The record has been processed.
     AfterProcessing,
     /// Its offset is about to be committed.
     BeforeCommit,
@@ -36,7 +35,7 @@ pub const CRASH_AT: OptionSpec = required_arg("crash-at", Kind::String, "POINT[:
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Crash {
     point: Point,
-    /// At which record, from 1.
+    /// The record to crash at, counted from 1.
     record: u64,
 }
 
@@ -44,7 +43,7 @@ impl Crash {
     /// Reads `--crash-at`.
     ///
     /// # Errors
-    /// No such point, or no number.
+    /// The point is unknown or the record number is invalid.
     pub fn read(parsed: &Parsed) -> Result<Option<Crash>, String> {
         let text = crate::apps::app::text(parsed, "crash-at")?;
         if text.is_empty() {
@@ -67,12 +66,12 @@ impl Crash {
         points.contains(&self.point)
     }
 
-    /// Whether the program is to crash here, with one of these records.
+    /// Whether a crash was requested at `point` for one of `records`.
     pub fn is_due(crash: Option<Crash>, point: Point, records: RangeInclusive<u64>) -> bool {
         crash.is_some_and(|crash| crash.point == point && records.contains(&crash.record))
     }
 
-    /// Ends the program if it was to crash here, with one of these records; whether it does.
+    /// Crashes the program if the crash is due, and returns whether it did.
     pub fn strike(crash: Option<Crash>, tool: &mut Tool<'_, '_>, point: Point, records: RangeInclusive<u64>) -> bool {
         let Some(crash) = crash.filter(|_| Crash::is_due(crash, point, records)) else {
             return false;

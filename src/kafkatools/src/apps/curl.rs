@@ -1,4 +1,4 @@
-//! `curl`, for services with a REST face. Serves whoever wants to ask one by hand; invariant: errors have curl's numbers and words.
+//! `curl`, for the lab's REST services. Exit codes and error messages match the real tool.
 
 use super::http::{Address, Exchange, Failure, Request, Response};
 use bytes::Bytes;
@@ -20,10 +20,10 @@ Usage: curl [options...] <url>
  -S, --show-error      Show error even when -s is used
      --json <data>     HTTP POST JSON
 ";
-/// How long an answer may take, in milliseconds.
+/// The request timeout.
 const TIMEOUT_MS: u64 = 120_000;
 
-/// What the command line says.
+/// The parsed options.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Call {
     url: Option<String>,
@@ -43,7 +43,7 @@ struct Curl {
     call: Call,
     address: Option<Address>,
     exchange: Option<Exchange>,
-    /// What came on standard input, while it is waited for.
+    /// Buffered standard input, for `@-`.
     stdin: Option<Vec<u8>>,
 }
 
@@ -64,7 +64,7 @@ impl Call {
     /// Reads a command line.
     ///
     /// # Errors
-    /// curl's exit code and words.
+    /// curl's exit code and error message.
     fn parse(args: &[String]) -> Result<Call, (u8, String)> {
         let mut call = Call::default();
         let mut rest = args.iter();

@@ -1,9 +1,8 @@
-//! The fields of a record's value. Serves the applications; invariant: a value is a JSON object or words such as `order=3 amount=20`,
-//! and anything else has no fields.
+//! Extracts fields from a record value that is a JSON object or a list of pairs such as `order=3 amount=20`.
 
 use serde_json::Value;
 
-/// The field of a value, as text; `None` if it has none of that name.
+/// The named field as text, if present.
 pub fn field(value: &[u8], name: &str) -> Option<String> {
     let text = std::str::from_utf8(value).ok()?.trim();
     if text.starts_with('{') {

@@ -1,6 +1,6 @@
-//! Applications as developers write them: on Kafka's clients, with effects outside Kafka. Started from a terminal, or by a lesson.
+//! Sample applications for the lessons on delivery guarantees and pipelines.
 //!
-//! Serves lessons on delivery and pipelines. Invariant: they are clients like any other; nothing in the cluster knows of them.
+//! They use the ordinary Kafka clients and get no special treatment from the cluster.
 
 mod app;
 mod crash;

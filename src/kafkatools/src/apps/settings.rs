@@ -1,12 +1,12 @@
-//! Settings of an application's Kafka clients, from files and single properties. Serves the applications; invariant: a name that no
-//! client has is refused, and what is given wins over what the application would choose.
+//! Kafka client configuration for the sample applications. Unknown keys are rejected, and user settings override the
+//! application's defaults.
 
 use super::app::{explained, text};
 use crate::{java::Parsed, java::parse_properties, messages::msg, tools::Tool};
 use ottla_wire::config::{ConfigKind, config_key};
 use std::collections::BTreeMap;
 
-/// What was given.
+/// The properties supplied by the user.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ClientSettings(BTreeMap<String, String>);
 
@@ -14,7 +14,7 @@ impl ClientSettings {
     /// Reads `--config`, `--property` and `--bootstrap-server`.
     ///
     /// # Errors
-    /// A file that is not there, a property without `=`, a name that no client has.
+    /// A file is missing, a property has no `=`, or a key is unknown.
     pub fn read(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<ClientSettings, String> {
         let mut given = BTreeMap::new();
         for path in parsed.values("config") {
@@ -35,8 +35,8 @@ impl ClientSettings {
         }
     }
 
-    /// The settings of one client: those given over those the application chose. How long a session is the broker says to members
-    /// of the consumer protocol, and they refuse to be told otherwise.
+    /// One client's configuration: user settings over the defaults in `chosen`. With `group.protocol=consumer`, the default
+    /// `session.timeout.ms` is omitted, because the broker controls it and the client rejects it.
     pub fn for_client(&self, kind: ConfigKind, chosen: &[(&str, &str)]) -> BTreeMap<String, String> {
         let own = if kind == ConfigKind::Producer { "producer." } else { "consumer." };
         let shared = self.0.iter().filter(|(name, _)| config_key(kind, name).is_some());
@@ -60,7 +60,7 @@ fn is_known(name: &str) -> bool {
     }
 }
 
-/// Turns a client's refusal of its settings into a sentence.
+/// Formats a client configuration error.
 pub fn refused(error: ottla_client::JavaError) -> String {
     explained(&error)
 }

@@ -1,5 +1,4 @@
-//! Checks of options that stand or may not stand together (`CommandLineUtils`). Serves the tools; invariant: the first check that
-//! fails gives the message, in the order the tool makes them.
+//! Checks for required and conflicting options (`CommandLineUtils`).
 
 use super::options::Parsed;
 
@@ -14,7 +13,7 @@ pub fn required(parsed: &Parsed, names: &[&str]) -> Result<(), String> {
     }
 }
 
-/// Fails if `used` stands together with one of the others.
+/// Fails if `used` is combined with any of `others`.
 ///
 /// # Errors
 /// The message.
@@ -25,7 +24,7 @@ pub fn invalid_with(parsed: &Parsed, used: &str, others: &[&str]) -> Result<(), 
     }
 }
 
-/// Fails unless exactly one of these options stands.
+/// Fails unless exactly one of these options is given.
 ///
 /// # Errors
 /// The message.
@@ -37,7 +36,7 @@ pub fn one_of(parsed: &Parsed, names: &[&str]) -> Result<(), String> {
     Err(format!("Exactly one of the following arguments is required: {}", list.join(", ")))
 }
 
-/// Fails if an option stands in its old and its new spelling.
+/// Fails if both the old and the new name of an option are given.
 ///
 /// # Errors
 /// The message.

@@ -1,14 +1,13 @@
-//! Dates in a pattern of Java's `SimpleDateFormat`. Serves kafka-consumer-perf-test; invariant: times are UTC, and a letter Java does not know
-//! is refused as there.
+//! Java's `SimpleDateFormat` patterns, in UTC.
 
 use super::throwable::throwable;
 use ottla_client::JavaError;
 use ottla_command::{calendar::DateTime, pad};
 
-/// A moment in this pattern.
+/// Formats a timestamp.
 ///
 /// # Errors
-/// `IllegalArgumentException` for a letter without a meaning.
+/// `IllegalArgumentException` for an unknown pattern letter.
 pub fn format_date(pattern: &str, wall_ms: i64) -> Result<String, JavaError> {
     let date = DateTime::from_millis(wall_ms);
     let mut out = String::new();
@@ -54,7 +53,7 @@ pub fn format_date(pattern: &str, wall_ms: i64) -> Result<String, JavaError> {
     Ok(out)
 }
 
-/// What is no number.
+/// Formats a non-numeric field.
 fn word(date: DateTime, letter: char, width: usize) -> Result<String, JavaError> {
     Ok(match letter {
         'M' => date.format("%b"),
@@ -76,7 +75,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn as_java_writes_it() {
+    fn matches_java() {
         let ms = 1_767_279_605_007;
         let cases = [
             ("yyyy-MM-dd HH:mm:ss:SSS", "2026-01-01 15:00:05:007"),

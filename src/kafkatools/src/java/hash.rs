@@ -1,5 +1,4 @@
-//! The order of Java's hash sets. Serves tools that print one; invariant: buckets by the spread hash, insertion order within a
-//! bucket.
+//! The iteration order of Java's `HashSet`: by bucket, then by insertion order.
 
 use ottla_client::TopicPartition;
 use ottla_wire::java::{order_by_hash, string_hash};
@@ -9,7 +8,7 @@ pub fn partition_hash(partition: &TopicPartition) -> i32 {
     (31i32.wrapping_add(partition.partition)).wrapping_mul(31).wrapping_add(string_hash(&partition.topic))
 }
 
-/// The order in which a `HashSet` that grew from its default size gives its members back.
+/// Sorts items into the iteration order of a `HashSet` with the default initial capacity.
 pub fn hash_set_order<T>(mut items: Vec<T>, hash: impl Fn(&T) -> i32) -> Vec<T> {
     order_by_hash(&mut items, hash, 16);
     items

@@ -1,5 +1,4 @@
-//! The help of a tool, in jopt-simple's two columns. Serves usage errors; invariant: 80 columns, options in alphabetical order,
-//! continued lines indented by two.
+//! jopt-simple's two-column help: 80 characters wide, sorted by option, with continuation lines indented by two.
 
 use super::{
     options::{Argument, OptionSpec},
@@ -23,10 +22,10 @@ pub fn help(width: Option<usize>, table: &[OptionSpec]) -> String {
     let line = "-".repeat(title.len());
     let heads = [(title, "Description"), (&line, "-----------")].map(|(a, b)| (a.to_owned(), b.to_owned()));
     let layout = |right: usize| -> Vec<(String, String)> {
-        heads.iter().chain(&rows).flat_map(|row| broken(row, left, right)).collect()
+        heads.iter().chain(&rows).flat_map(|row| wrap_row(row, left, right)).collect()
     };
     let mut lines = layout(right);
-    // What is left after breaking lines decides how wide the columns are (`Rows.fitToWidth`).
+    // The wrapped lines determine the column widths (`Rows.fitToWidth`).
     let left = lines.iter().map(|line| line.0.chars().count()).max().unwrap_or(0);
     let mut right = lines.iter().map(|line| line.1.chars().count()).max().unwrap_or(0);
     if let Some(width) = width {
@@ -57,14 +56,14 @@ fn row(option: &OptionSpec) -> (String, String) {
     (left, right.trim().to_owned())
 }
 
-/// A row in lines of these widths.
-fn broken((option, description): &(String, String), left: usize, right: usize) -> Vec<(String, String)> {
+/// Wraps a row to the column widths.
+fn wrap_row((option, description): &(String, String), left: usize, right: usize) -> Vec<(String, String)> {
     let (options, descriptions) = (pieces(option, left), pieces(description, right));
     let cell = |list: &[String], at: usize| list.get(at).cloned().unwrap_or_default();
     (0..options.len().max(descriptions.len())).map(|at| (cell(&options, at), cell(&descriptions, at))).collect()
 }
 
-/// A text in lines of a width, broken after blanks and dashes.
+/// Wraps text to `width`.
 fn pieces(text: &str, width: usize) -> Vec<String> {
     let mut pieces = Vec::new();
     for line in text.lines() {

@@ -1,5 +1,4 @@
-//! JSON files as Kafka's tools read them (`server.util.json`). Serves tools with a file of partitions; invariant: what is missing or of
-//! another type ends in a `JsonMappingException`.
+//! JSON decoding for the tools (`server.util.json`). A missing field or a wrong type causes a `JsonMappingException`.
 
 use super::jackson;
 use crate::messages::msg;
@@ -15,7 +14,7 @@ fn expected(what: &str, value: &Value) -> JavaError {
     mapping(format!("Expected {what}, received {value}"))
 }
 
-/// The first value of a text; what stands behind it is not looked at.
+/// Parses the first JSON value and ignores any trailing text.
 pub fn parse(text: &str) -> Option<Value> {
     try_parse(KafkaVersion::default(), text).ok()
 }
@@ -55,15 +54,15 @@ pub fn hint(path: &str, text: &str) -> Option<String> {
 /// A field of an object, if it is there.
 ///
 /// # Errors
-/// The value is no object.
+/// The value is not an object.
 pub fn optional_field<'v>(value: &'v Value, name: &str) -> Result<Option<&'v Value>, JavaError> {
     value.as_object().map(|object| object.get(name)).ok_or_else(|| expected("JSON object", value))
 }
 
-/// A field that has to be there.
+/// A required field.
 ///
 /// # Errors
-/// It is not, or the value is no object.
+/// The field is missing, or the value is not an object.
 pub fn field<'v>(value: &'v Value, name: &str) -> Result<&'v Value, JavaError> {
     optional_field(value, name)?.ok_or_else(|| mapping(format!("No such field exists: `{name}`")))
 }
@@ -71,32 +70,32 @@ pub fn field<'v>(value: &'v Value, name: &str) -> Result<&'v Value, JavaError> {
 /// The items of an array.
 ///
 /// # Errors
-/// It is none.
+/// The value is not an array.
 pub fn array(value: &Value) -> Result<&[Value], JavaError> {
     value.as_array().map(Vec::as_slice).ok_or_else(|| expected("JSON array", value))
 }
 
-/// A text.
+/// Decodes a string.
 ///
 /// # Errors
-/// It is none.
+/// The value is not a string.
 pub fn text(value: &Value) -> Result<&str, JavaError> {
     value.as_str().ok_or_else(|| expected("`String` value", value))
 }
 
-/// A whole number of 32 bits.
+/// Decodes an `Integer`.
 ///
 /// # Errors
-/// It is none.
+/// The value is not a 32-bit integer.
 pub fn int(value: &Value) -> Result<i32, JavaError> {
     let number = value.as_i64().and_then(|number| i32::try_from(number).ok());
     number.ok_or_else(|| expected("`Integer` value", value))
 }
 
-/// A whole number of 64 bits.
+/// Decodes a `Long`.
 ///
 /// # Errors
-/// It is none.
+/// The value is not a 64-bit integer.
 pub fn long(value: &Value) -> Result<i64, JavaError> {
     value.as_i64().ok_or_else(|| expected("`Long` value", value))
 }
@@ -104,7 +103,7 @@ pub fn long(value: &Value) -> Result<i64, JavaError> {
 /// Checks the field `version`, which may be missing.
 ///
 /// # Errors
-/// It is another than 1.
+/// The version is not 1.
 pub fn check_version(value: &Value) -> Result<(), JavaError> {
     match optional_field(value, "version")?.map(int).transpose()? {
         None | Some(1) => Ok(()),
@@ -120,7 +119,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn files_as_people_save_them() {
+    fn handles_hand_edited_files() {
         for (text, is_read) in [
             ("{\"a\": 1}", true),
             ("\r\n {\"a\":\r\n1}\r\n\r\n", true),

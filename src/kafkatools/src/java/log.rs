@@ -1,4 +1,4 @@
-//! Log lines as log4j writes them on standard error. Serves the tools; invariant: time stamps come from the host's wall clock.
+//! Formats log lines like log4j, with timestamps from the host's wall clock.
 
 use ottla_client::{Level, LogLine};
 use ottla_command::calendar::DateTime;
@@ -7,7 +7,7 @@ use ottla_command::calendar::DateTime;
 pub fn log_line(wall_ms: i64, line: &LogLine) -> String {
     let LogLine { level, text, logger } = line;
     let time = DateTime::from_millis(wall_ms).log4j();
-    // An exception that was logged with a text stands in the lines after it.
+    // A logged exception follows on separate lines.
     let (first, exception) = text.split_once('\n').map_or((text.as_str(), None), |(f, e)| (f, Some(e)));
     let mut out = format!("[{time}] {} {first} ({logger})\n", level.as_str());
     if let Some(exception) = exception {

@@ -1,6 +1,6 @@
-//! What all of Kafka's Java tools share: option parsing, help, exceptions, log lines, property files.
+//! Java behaviour shared by Kafka's tools: option parsing, help, exceptions, logging and properties files.
 //!
-//! Serves the tools. Invariant: texts and layouts are those of jopt-simple, log4j and the JVM; stack frames are never printed.
+//! Output matches jopt-simple, log4j and the JVM, except that stack frames are omitted.
 
 pub mod argparse;
 mod checks;

@@ -1,5 +1,5 @@
-//! Option parsing as jopt-simple does it, from tables. Serves every tool with such options; invariant: no abbreviations, a required
-//! argument swallows the next word whatever it is, and values are converted only when they are read.
+//! A table-driven version of jopt-simple. Abbreviations are not allowed, a required argument always consumes the next word, and
+//! values are converted lazily.
 
 use super::hash::hash_set_order;
 use ottla_client::JavaError;
@@ -9,17 +9,17 @@ use std::collections::BTreeMap;
 /// Whether an option takes a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Argument {
-    /// It never does.
+    /// No value.
     None,
-    /// It always does.
+    /// A required value.
     Required,
-    /// It may.
+    /// An optional value.
     Optional,
     /// One value or more, up to the next option.
     Several,
 }
 
-/// What a value is, as the help shows it.
+/// The type of an option's value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// Any text.
@@ -30,18 +30,18 @@ pub enum Kind {
     Long,
     /// A 16-bit number.
     Short,
-    /// A number with a fraction.
+    /// A floating-point number.
     Double,
-    /// A kind of election.
+    /// A leader election type.
     Election,
-    /// How names of resources are meant.
+    /// An ACL resource pattern type.
     Pattern,
     /// `true` or `false`.
     Boolean,
 }
 
 impl Kind {
-    /// The word in the help.
+    /// The type name shown in the help.
     pub const fn shown(self) -> &'static str {
         match self {
             Kind::String => "String",
@@ -63,25 +63,25 @@ pub struct OptionSpec {
     pub name: &'static str,
     /// Whether it takes a value.
     pub argument: Argument,
-    /// Which kind of value.
+    /// The value's type.
     pub kind: Kind,
-    /// What stands for the value in the help.
+    /// The value's placeholder in the help.
     pub shown: &'static str,
-    /// What it is for.
+    /// The help text.
     pub description: &'static str,
-    /// The value without the option; empty for none.
+    /// The default value; empty for none.
     pub default: &'static str,
-    /// Its other name, one letter; empty for none.
+    /// The short name; empty for none.
     pub letter: &'static str,
-    /// Whether a tool refuses to go on without it.
+    /// Whether the option is required.
     pub required: bool,
     /// The only values it takes; empty for any.
     pub choices: &'static [&'static str],
-    /// It stands only together with one of these; empty for always.
+    /// If not empty, the option is valid only together with one of these.
     pub with: &'static [&'static str],
 }
 
-/// An option of which nothing else is said.
+/// The defaults for the constructors below.
 const PLAIN: OptionSpec = OptionSpec {
     name: "",
     argument: Argument::None,
@@ -116,8 +116,8 @@ pub const fn optional(name: &'static str, shown: &'static str, description: &'st
 }
 
 impl OptionSpec {
-    /// Whether the next word is the value of an option that may have one: no option, and a number where one is wanted, which
-    /// may be below zero.
+    /// Whether `word` can be this option's optional value. Numeric options take any number, even a negative one; others take
+    /// anything that does not look like an option.
     fn may_take(&self, word: &str) -> bool {
         match self.kind {
             Kind::Integer | Kind::Long | Kind::Short | Kind::Double => word.parse::<f64>().is_ok(),
@@ -125,32 +125,32 @@ impl OptionSpec {
         }
     }
 
-    /// The same option with a default.
+    /// Sets the default value.
     pub const fn or(self, default: &'static str) -> OptionSpec {
         OptionSpec { default, ..self }
     }
 
-    /// The same option with another name of one letter.
+    /// Sets the short name.
     pub const fn letter(self, letter: &'static str) -> OptionSpec {
         OptionSpec { letter, ..self }
     }
 
-    /// The same option, without which the tool refuses to go on.
+    /// Makes the option required.
     pub const fn needed(self) -> OptionSpec {
         OptionSpec { required: true, ..self }
     }
 
-    /// The same option for these values only.
+    /// Restricts the allowed values.
     pub const fn one_of(self, choices: &'static [&'static str]) -> OptionSpec {
         OptionSpec { choices, ..self }
     }
 
-    /// The same option with as many values as follow it.
+    /// Accepts one or more values.
     pub const fn several(self) -> OptionSpec {
         OptionSpec { argument: Argument::Several, ..self }
     }
 
-    /// The same option, only together with one of these.
+    /// Allows the option only together with one of these.
     pub const fn with(self, with: &'static [&'static str]) -> OptionSpec {
         OptionSpec { with, ..self }
     }
@@ -181,19 +181,19 @@ fn looks_like_option(word: &str) -> bool {
 pub struct Parsed {
     found: BTreeMap<&'static str, Vec<String>>,
     defaults: BTreeMap<&'static str, &'static str>,
-    /// The options as they stood, each as often as it was there.
+    /// The options in command-line order, including repeats.
     pub order: Vec<&'static str>,
-    /// Words that are no options and no values of any.
+    /// The positional arguments.
     pub operands: Vec<String>,
-    /// Whether there was no word at all.
+    /// Whether the command line was empty.
     pub is_empty: bool,
 }
 
 impl Parsed {
-    /// Reads a command line by a table.
+    /// Parses a command line against an option table.
     ///
     /// # Errors
-    /// `UnrecognizedOptionException`, `OptionMissingRequiredArgumentException`, or an argument where none may be.
+    /// An option is unknown, lacks its argument, is required but missing, or depends on an absent option.
     pub fn parse(table: &'static [OptionSpec], args: &[String]) -> Result<Parsed, JavaError> {
         let defaults = table.iter().filter(|o| !o.default.is_empty()).map(|o| (o.name, o.default)).collect();
         let (found, operands) = (BTreeMap::new(), Vec::new());
@@ -210,7 +210,7 @@ impl Parsed {
             };
             let (name, inline) = text.split_once('=').map_or((text, None), |(n, v)| (n, Some(v.to_owned())));
             let Some(spec) = table.iter().find(|o| o.name == name) else {
-                // A single dash begins a row of one-letter options: the first letter is what is not known.
+                // A single dash starts a group of short options, so the first letter is reported.
                 let shown = match word.starts_with("--") {
                     true => name.to_owned(),
                     false => name.chars().take(1).collect(),
@@ -220,7 +220,7 @@ impl Parsed {
             parsed.order.push(spec.name);
             let values = parsed.found.entry(spec.name).or_default();
             match (spec.argument, inline) {
-                // A value where none belongs is dropped.
+                // A value attached to a flag is ignored.
                 (Argument::None, _) => {}
                 (_, Some(value)) => values.push(value),
                 (Argument::Required | Argument::Several, None) => match rest.next() {
@@ -239,11 +239,11 @@ impl Parsed {
         Ok(parsed)
     }
 
-    /// Options that a tool can't do without, and those that stand only with others.
+    /// Checks required options and dependencies between options.
     fn check_presence(&self, table: &[OptionSpec]) -> Result<(), JavaError> {
         let names = |wanted: &dyn Fn(&OptionSpec) -> bool| {
             let names: Vec<&str> = table.iter().filter(|option| wanted(option)).map(|option| option.name).collect();
-            // They come out of a map whose keys are lists of names.
+            // jopt-simple iterates over a hash map keyed by lists of names.
             let names = hash_set_order(names, |name| string_hash(name).wrapping_add(31));
             (!names.is_empty()).then(|| names.join(", "))
         };
@@ -292,7 +292,7 @@ impl Parsed {
         }
     }
 
-    /// The value of an option as a number of a kind.
+    /// Parses an option's value as a number.
     fn number<T: std::str::FromStr>(&self, name: &str) -> Result<Option<T>, JavaError> {
         let Some(text) = self.value(name)? else { return Ok(None) };
         text.parse().map(Some).map_err(|_| {
@@ -305,7 +305,7 @@ impl Parsed {
     /// The value of an option as an `Integer`.
     ///
     /// # Errors
-    /// As [`Parsed::value`]; `OptionArgumentConversionException` for what is no number.
+    /// As [`Parsed::value`]; `OptionArgumentConversionException` for an invalid number.
     pub fn integer(&self, name: &str) -> Result<Option<i32>, JavaError> {
         self.number(name)
     }
@@ -318,7 +318,7 @@ impl Parsed {
         self.number(name)
     }
 
-    /// The value of an option as one of some words, in any case.
+    /// Matches an option's value against `words`, ignoring case.
     ///
     /// # Errors
     /// `OptionArgumentConversionException` for another word.

@@ -1,12 +1,11 @@
-//! Property files and `key=value` arguments. Serves the tools; invariant: as `java.util.Properties.load` and
-//! `CommandLineUtils.parseKeyValueArgs` read them.
+//! Parses properties files (`java.util.Properties.load`) and `key=value` arguments (`CommandLineUtils.parseKeyValueArgs`).
 
 use std::collections::BTreeMap;
 
-/// What Java skips around keys.
+/// The whitespace that Java skips around keys.
 const BLANK: [char; 3] = [' ', '\t', '\u{c}'];
 
-/// The properties of a file's text. Java reads each byte as a letter of ISO 8859-1, a byte order mark too.
+/// Parses a properties file. Java decodes every byte as ISO 8859-1, including a byte order mark.
 pub fn parse_properties(text: &str) -> BTreeMap<String, String> {
     let text: String = text.bytes().map(char::from).collect();
     let text = text.replace("\r\n", "\n").replace('\r', "\n");
@@ -29,7 +28,7 @@ pub fn parse_properties(text: &str) -> BTreeMap<String, String> {
     properties
 }
 
-/// Where the key ends: at the first blank or mark without a backslash.
+/// The index of the first unescaped whitespace, `=` or `:`.
 fn key_end(line: &str) -> usize {
     let mut escaped = false;
     let end = line.char_indices().find(|(_, c)| {

@@ -1,5 +1,4 @@
-//! Java's random generators. Serves tools that begin them with a fixed seed, so that each run of theirs draws the same; invariant: the numbers
-//! of `java.util.Random` and `java.util.SplittableRandom`.
+//! `java.util.Random` and `java.util.SplittableRandom`, so that tools with a fixed seed generate the same data as in Kafka.
 
 /// `java.util.Random`.
 #[derive(Clone, Debug)]
@@ -20,7 +19,7 @@ impl Random {
         if bound > 0 && bound & (bound - 1) == 0 {
             return ((i64::from(bound) * i64::from(draw(&mut self.0))) >> 31) as i32;
         }
-        fair(bound, || draw(&mut self.0))
+        uniform_below(bound, || draw(&mut self.0))
     }
 }
 
@@ -45,12 +44,12 @@ impl SplittableRandom {
         if bound > 0 && bound & (bound - 1) == 0 {
             return self.next_int() & (bound - 1);
         }
-        fair(bound, || (self.next_int().cast_unsigned() >> 1) as i32)
+        uniform_below(bound, || (self.next_int().cast_unsigned() >> 1) as i32)
     }
 }
 
-/// The rest of a drawn number; those at the upper end, which would favour small rests, are drawn again.
-fn fair(bound: i32, mut draw: impl FnMut() -> i32) -> i32 {
+/// A uniform number below `bound`, using rejection sampling to avoid modulo bias.
+fn uniform_below(bound: i32, mut draw: impl FnMut() -> i32) -> i32 {
     if bound <= 0 {
         return 0;
     }

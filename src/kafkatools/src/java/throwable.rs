@@ -1,9 +1,8 @@
-//! Exceptions as the JVM prints them, without stack frames. Serves the tools; invariant: class, message and chain of causes stand
-//! as `Throwable.printStackTrace` gives them.
+//! Formats exceptions and their causes like `Throwable.printStackTrace`, without stack frames.
 
 use ottla_client::JavaError;
 
-/// What `printStackTrace` writes, frames left out.
+/// The output of `printStackTrace`, without frames.
 pub fn stack_trace(error: &JavaError) -> String {
     let mut text = format!("{error}\n");
     let mut cause = error.cause.as_deref();
@@ -14,7 +13,7 @@ pub fn stack_trace(error: &JavaError) -> String {
     text
 }
 
-/// An exception of any package.
+/// Creates an exception from a fully qualified class name.
 pub fn throwable(class: &str, message: impl Into<String>) -> JavaError {
     JavaError::new(class, message)
 }

@@ -1,7 +1,6 @@
-//! Where a line of text may break, as Java's `BreakIterator` finds it. Serves the helps and complaints of both option parsers; invariant:
-//! the pieces put together again are the text.
+//! Finds line break opportunities like Java's `BreakIterator`, for both option parsers.
 
-/// The pieces of a text, each with the blanks behind it: a line may break between any two.
+/// Splits text at each break opportunity. Pieces keep their trailing spaces, so they concatenate to the original.
 pub fn pieces(text: &str) -> Vec<&str> {
     let mut pieces = Vec::new();
     let mut start = 0;

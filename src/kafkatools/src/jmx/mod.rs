@@ -17,7 +17,7 @@ use crate::tools::perf::metrics::{Client, measure, tags};
 use ottla_wire::{KafkaVersion, java::double_text};
 use ottla_world::{Pid, World};
 
-/// The first word of the question.
+/// The first word of the host request.
 pub const QUERY: &str = "jmx";
 /// A third word, which also asks for the many attributes of `RequestMetrics`.
 pub const WITH_REQUESTS: &str = "requests";

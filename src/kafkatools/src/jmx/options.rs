@@ -31,7 +31,7 @@ pub const TABLE: &[OptionSpec] =
 pub const TABLE_2_8: &[OptionSpec] =
     &[ATTRIBUTES, DATE_FORMAT, HELP, AUTH, SSL, URL, OBJECT, ONE_TIME_2_8, FORMAT, INTERVAL, WAIT];
 
-/// What the command line asks for.
+/// The parsed options.
 #[derive(Clone, Debug)]
 pub struct Options {
     pub url: String,

@@ -1,5 +1,4 @@
-//! The settings that a client of an older version goes by. Serves Kafka's tools; invariant: what somebody gave stays as it is, unless the
-//! version has no such setting.
+//! Client configuration for the tools of Kafka 2.8 and 3.9.
 
 use crate::tools::Tool;
 use ottla_client::{JavaError, Level, LogLine, Producer};
@@ -10,7 +9,7 @@ use ottla_wire::{
 };
 use std::collections::BTreeMap;
 
-/// What makes today's client do what that of the tool's version does with the given settings.
+/// Applies the defaults of the tool's version, and drops settings that the version does not have.
 pub(crate) fn client_settings(
     tool: &mut Tool<'_, '_>,
     kind: ConfigKind,
@@ -29,7 +28,7 @@ pub(crate) fn client_settings(
             }
         }
     }
-    // Who asks for idempotence gets the acknowledgements that it needs.
+    // Idempotence needs `acks=all`, so the old defaults must not override it.
     let is_on = |text: &String| text.trim().eq_ignore_ascii_case("true");
     let is_idempotent = given.contains_key("transactional.id") || given.get("enable.idempotence").is_some_and(is_on);
     for (name, value) in defaults_in(version, kind).filter(|(_, value)| !value.is_empty()) {
@@ -40,7 +39,7 @@ pub(crate) fn client_settings(
     settings
 }
 
-/// A producer of the tool's version, which may have partitioners that are gone since.
+/// Creates a producer for the tool's version, with support for partitioners that have since been removed.
 ///
 /// # Errors
 /// As [`Producer::new`].

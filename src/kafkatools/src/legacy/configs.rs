@@ -1,11 +1,11 @@
-//! kafka-configs `--zookeeper`: settings are written where brokers look for them, with a note that tells them to look. Serves Kafka 2.8, and 3.9 as
-//! far as it goes there: for what must be set before any broker runs.
+//! `kafka-configs --zookeeper`: writes an entity's config znode and a change notification for the brokers. Kafka 3.9 allows
+//! this only for configs that must be set before brokers start.
 
 use super::options::CONFIGS;
 use super::topics::config_json;
 use super::znodes::{Answers, Round, ZnodeCommand, json};
 use crate::tools::Tool;
-use crate::tools::configs::{Refusal, added, deleted};
+use crate::tools::configs::{CommandError, added, deleted};
 use crate::{java::Parsed, messages::msg};
 use ottla_client::{JavaError, Level, LogLine};
 use ottla_wire::{
@@ -22,10 +22,10 @@ const SCRAM: &str = "SCRAM-SHA-";
 const RUNS: &str =
     "Broker configuration operations using ZooKeeper are only supported if the affected broker(s) are not running.";
 
-/// The name of the node that stands for all of a kind.
+/// The znode name of the default entity.
 const DEFAULT: &str = "<default>";
 
-/// What can have settings: its name on the command line, and in what is printed.
+/// Each entity type's command-line name and display name.
 const KINDS: [(&str, &str); 4] =
     [("topics", "topic"), ("clients", "client-id"), ("users", "user-principal"), ("brokers", "brokers")];
 
@@ -36,7 +36,7 @@ pub(super) struct Configs {
     version: KafkaVersion,
     kind: String,
     name: String,
-    /// Without a name: all that there are.
+    /// The entities to describe when no name is given.
     names: Vec<String>,
     step: u8,
 }
@@ -52,7 +52,7 @@ impl ZnodeCommand for Configs {
         })
     }
 
-    fn go_on(&mut self, tool: &mut Tool<'_, '_>, answers: Answers) -> Round {
+    fn advance(&mut self, tool: &mut Tool<'_, '_>, answers: Answers) -> Round {
         self.step += 1;
         match self.step {
             1 => {
@@ -80,7 +80,7 @@ impl ZnodeCommand for Configs {
 }
 
 impl Configs {
-    /// Reads the command line; the servers to ask.
+    /// Parses the command line and returns the ZooKeeper connect string.
     fn read(&mut self, args: &[String]) -> Result<String, String> {
         let text = |error: ottla_client::JavaError| error.text().to_owned();
         self.parsed = Parsed::parse(&CONFIGS, args).map_err(text)?;
@@ -119,20 +119,25 @@ impl Configs {
     }
 
     fn entity(&self) -> String {
-        let kind = KINDS.iter().find(|(kind, _)| *kind == self.kind).map_or(self.kind.as_str(), |(_, said)| said);
+        let kind = KINDS.iter().find(|(kind, _)| *kind == self.kind).map_or(self.kind.as_str(), |(_, label)| label);
         if self.name.is_empty() { format!("default {kind}") } else { format!("{kind} '{}'", self.name) }
     }
 
     fn describe(&self, tool: &mut Tool<'_, '_>, configs: &BTreeMap<String, String>) {
         let mut names: Vec<&str> = configs.keys().map(String::as_str).collect();
-        // They come out of `Properties`.
+        // Match the iteration order of `Properties`.
         order_by_hash(&mut names, |name| string_hash(name), 16);
         let list: Vec<String> = names.into_iter().map(|name| format!("{name}={}", configs[name])).collect();
         tool.println(format!("Configs for {} are {}", self.entity(), list.join(",")));
     }
 
-    /// Why 3.9 leaves it to brokers.
-    fn left_to_brokers(&self, running: usize, added: &BTreeMap<String, String>, deleted: &[String]) -> Option<String> {
+    /// The error message if Kafka 3.9 requires `--bootstrap-server` for this operation.
+    fn bootstrap_server_error(
+        &self,
+        running: usize,
+        added: &BTreeMap<String, String>,
+        deleted: &[String],
+    ) -> Option<String> {
         let pairs: Vec<String> = added.iter().map(|(name, value)| format!("{name}={value}")).collect();
         let what = match self.parsed.has("describe") {
             true => format!("describe {}", self.kind),
@@ -156,17 +161,17 @@ impl Configs {
         Some(format!("{NEEDED} {what}{why}"))
     }
 
-    /// Goes on with the entity's node, the brokers that run, and all entities of its kind.
+    /// Runs the action, given the entity's znode, the live brokers and all entities of its type.
     fn act(&mut self, tool: &mut Tool<'_, '_>, answers: &Answers) -> Result<Round, String> {
-        let text = |refusal: Refusal| match refusal {
-            Refusal::Usage(text) | Refusal::Line(text) => text,
+        let text = |refusal: CommandError| match refusal {
+            CommandError::Usage(text) | CommandError::Line(text) => text,
         };
         let (added, deleted) = (added(&self.parsed).map_err(text)?, deleted(&self.parsed).map_err(text)?);
-        let (mut configs, is_there) = (configs_of(answers.first()), answers.first().is_some_and(Result::is_ok));
-        let is_meant = |id: &&String| self.kind == "brokers" && (self.name.is_empty() || self.name == **id);
-        let running = children(answers.get(1)).iter().filter(is_meant).count();
+        let (mut configs, exists) = (configs_of(answers.first()), answers.first().is_some_and(Result::is_ok));
+        let is_selected = |id: &&String| self.kind == "brokers" && (self.name.is_empty() || self.name == **id);
+        let running = children(answers.get(1)).iter().filter(is_selected).count();
         if self.version > KafkaVersion::V2_8
-            && let Some(text) = self.left_to_brokers(running, &added, &deleted)
+            && let Some(text) = self.bootstrap_server_error(running, &added, &deleted)
         {
             return Err(text);
         }
@@ -216,15 +221,18 @@ impl Configs {
             tool.log(&LogLine { level: Level::Warn, text, logger: "kafka.zk.KafkaZkClient" });
         }
         let data = config_json(&configs);
-        let write = match is_there {
+        let write = match exists {
             true => Request::set(self.path(), data, -1),
             false => Request::create(self.path(), Some(data.into()), CreateMode::Persistent),
         };
         let path = self.path();
-        let news = format!("{{\"version\":2,\"entity_path\":\"{}\"}}", path.trim_start_matches("/config/"));
-        let tell =
-            Request::create("/config/changes/config_change_", Some(news.into()), CreateMode::PersistentSequential);
-        Ok(Round::Ask(vec![write, tell]))
+        let notification = format!("{{\"version\":2,\"entity_path\":\"{}\"}}", path.trim_start_matches("/config/"));
+        let notify = Request::create(
+            "/config/changes/config_change_",
+            Some(notification.into()),
+            CreateMode::PersistentSequential,
+        );
+        Ok(Round::Ask(vec![write, notify]))
     }
 }
 

@@ -1,6 +1,6 @@
-//! Elections through a broker, as Kafka 2.8 tells of them: kafka-leader-election, and kafka-preferred-replica-election with `--bootstrap-server`.
-//! Invariant: what is done is what today's tool does; only the words are of their time. Where a partition has the right leader already, 2.8 names
-//! those that were elected.
+//! Kafka 2.8's output for `kafka-leader-election` and `kafka-preferred-replica-election --bootstrap-server`.
+//!
+//! As in 2.8, the "already elected" message lists the newly elected partitions.
 
 use super::options::PREFERRED;
 use super::preferred::{DEPRECATED, partitions};
@@ -10,7 +10,7 @@ use crate::tools::{AdminCommand, AdminTool, Answer, Step};
 use ottla_client::{AdminRequest, AdminResponse, ElectionType, JavaError, TopicPartition};
 use std::collections::BTreeMap;
 
-/// How a tool calls what it does.
+/// The wording that differs between the two tools.
 struct Words {
     election: String,
     valid: &'static str,

@@ -1,5 +1,4 @@
-//! Kafka's tools as they were beside ZooKeeper. Serves the terminals of labs of those versions; invariant: what a version did not do otherwise
-//! than today's tool is not here, and what differs between versions stands in tables by version.
+//! The differences between the tools of Kafka 2.8 and 3.9 and the current ones, mostly as per-version tables.
 
 mod clients;
 mod configs;
@@ -14,8 +13,8 @@ mod znodes;
 mod zookeeper_shell;
 
 pub(crate) use clients::{client_settings, producer};
-pub(crate) use options::forget_later;
-pub(crate) use output::{logs, release, said, warning};
+pub(crate) use options::remove_unsupported_properties;
+pub(crate) use output::{logs, release, versioned_text, warning};
 pub(crate) use renamed::{parse, table};
 
 use crate::tools::{self, AdminMain, JavaProcess, STARTUP_US, version_of};
@@ -43,7 +42,7 @@ pub(crate) fn preferred_election(invocation: &Invocation) -> Box<dyn Process> {
     }
 }
 
-/// The program of a tool that an old version implements differently; `None` if the current one serves.
+/// An old version's own implementation of a tool, or `None` to use the current one.
 pub(crate) fn program(version: KafkaVersion, name: &str, invocation: &Invocation) -> Option<Program> {
     let asks_zookeeper = has_option(invocation, "--zookeeper");
     let process = match (name, version) {

@@ -1,5 +1,4 @@
-//! Options that tools had otherwise: what they were called, what was taken away since, what has come. Serves old command lines and their help;
-//! invariant: a table is today's but for what is said here.
+//! The option tables of Kafka 2.8 and 3.9, expressed as changes to the current tables.
 
 use crate::tools::{
     configs, console_consumer, console_producer, consumer_groups, dump_log, get_offsets, leader_election, perf,
@@ -12,20 +11,20 @@ use crate::{
 use ottla_wire::KafkaVersion::{self, V2_8, V3_9};
 use std::{collections::BTreeMap, sync::LazyLock};
 
-/// What a tool was like in a version.
+/// A tool's options in an old version.
 pub(super) struct LegacyTool {
     pub(super) version: KafkaVersion,
     pub(super) tool: &'static str,
     pub(super) table: LazyLock<Vec<OptionSpec>>,
-    /// Old names of options, and today's: none for those that did nothing.
+    /// Pairs of old and current option names. An empty current name means that the option is ignored.
     pub(super) renamed: &'static [(&'static str, &'static str)],
 }
 
-/// Today's table without some options and with others, in the order of their names.
-fn changed(today: &[OptionSpec], without: &[&str], with: &[OptionSpec]) -> Vec<OptionSpec> {
+/// The current table with options removed, added or replaced, sorted by name.
+fn changed(current: &[OptionSpec], without: &[&str], with: &[OptionSpec]) -> Vec<OptionSpec> {
     let is_retained =
         |option: &&OptionSpec| !without.contains(&option.name) && !with.iter().any(|o| o.name == option.name);
-    let mut table: Vec<OptionSpec> = today.iter().filter(is_retained).chain(with).copied().collect();
+    let mut table: Vec<OptionSpec> = current.iter().filter(is_retained).chain(with).copied().collect();
     table.sort_by_key(|option| option.name);
     table
 }
@@ -38,7 +37,7 @@ const PRODUCER_NAMES: &[(&str, &str)] = &[
     ("producer.config", "command-config"),
     ("property", "reader-property"),
 ];
-/// There `--batch-size` counted records, and nothing went by it.
+/// In 2.8, `--batch-size` was a record count and had no effect.
 const PRODUCER_NAMES_2_8: &[(&str, &str)] = &[
     ("batch-size", ""),
     ("broker-list", "bootstrap-server"),
@@ -61,7 +60,7 @@ const PERF_NAMES: &[(&str, &str)] = &[
     ("num-fetch-threads", ""),
     ("threads", ""),
 ];
-/// Of kafka-producer-perf-test and the verifiable clients.
+/// The renamed options of kafka-producer-perf-test and the verifiable clients.
 pub(super) const TEST_NAMES: &[(&str, &str)] = &[
     ("broker-list", "bootstrap-server"),
     ("consumer.config", "command-config"),
@@ -70,9 +69,9 @@ pub(super) const TEST_NAMES: &[(&str, &str)] = &[
 ];
 
 const BROKER_LIST: OptionSpec = required_arg("broker-list", Kind::String, "broker-list", msg!(old_broker_list));
-/// Today's option by its old name.
-fn once(today: &[OptionSpec], name: &'static str, old: &'static str) -> OptionSpec {
-    let option = today.iter().find(|option| option.name == name).copied();
+/// A current option under its old name.
+fn with_old_name(current: &[OptionSpec], name: &'static str, old: &'static str) -> OptionSpec {
+    let option = current.iter().find(|option| option.name == name).copied();
     OptionSpec { name: old, ..option.unwrap_or(flag(old, "")) }
 }
 
@@ -104,23 +103,23 @@ pub(super) static PREFERRED: LazyLock<Vec<OptionSpec>> = LazyLock::new(|| {
 const ZOOKEEPER_URLS: OptionSpec = required_arg("zookeeper", Kind::String, "urls", msg!(old_zookeeper));
 
 fn producer_names() -> [OptionSpec; 6] {
-    let once = |name, old| once(console_producer::TABLE, name, old);
+    let with_old_name = |name, old| with_old_name(console_producer::TABLE, name, old);
     [
         BROKER_LIST,
-        once("command-property", "producer-property"),
-        once("command-config", "producer.config"),
-        once("reader-property", "property"),
+        with_old_name("command-property", "producer-property"),
+        with_old_name("command-config", "producer.config"),
+        with_old_name("reader-property", "property"),
         PARTITION_MEMORY,
-        once("line-reader", "line-reader").or("kafka.tools.ConsoleProducer$LineMessageReader"),
+        with_old_name("line-reader", "line-reader").or("kafka.tools.ConsoleProducer$LineMessageReader"),
     ]
 }
 
 fn consumer_names() -> [OptionSpec; 4] {
-    let once = |name, old| once(console_consumer::TABLE, name, old);
+    let with_old_name = |name, old| with_old_name(console_consumer::TABLE, name, old);
     [
-        once("command-property", "consumer-property"),
-        once("command-config", "consumer.config"),
-        once("formatter-property", "property"),
+        with_old_name("command-property", "consumer-property"),
+        with_old_name("command-config", "consumer.config"),
+        with_old_name("formatter-property", "property"),
         KEY_DESERIALIZER,
     ]
 }
@@ -145,7 +144,7 @@ pub(super) static TOPICS_2_8: LazyLock<Vec<OptionSpec>> = LazyLock::new(|| {
     changed(topics::TABLE, &["partition-size-limit-per-response", "topic-id"], &with)
 });
 
-/// kafka-configs beside ZooKeeper.
+/// kafka-configs in versions with ZooKeeper.
 pub(super) static CONFIGS: LazyLock<Vec<OptionSpec>> = LazyLock::new(|| {
     let with = [
         required_arg("zk-tls-config-file", Kind::String, "ZooKeeper TLS configuration", msg!(old_zk_tls_config_file)),
@@ -155,7 +154,7 @@ pub(super) static CONFIGS: LazyLock<Vec<OptionSpec>> = LazyLock::new(|| {
 });
 
 fn producer_2_8() -> Vec<OptionSpec> {
-    let of = |name, kind| OptionSpec { kind, ..once(console_producer::TABLE, name, name) };
+    let of = |name, kind| OptionSpec { kind, ..with_old_name(console_producer::TABLE, name, name) };
     let own = [
         required_arg("batch-size", Kind::Integer, "size", msg!(old_batch_size)).or("200"),
         OptionSpec { kind: Kind::Long, ..PARTITION_MEMORY },
@@ -186,15 +185,19 @@ fn consumer_3_9() -> Vec<OptionSpec> {
 fn groups(without: &[&str]) -> Vec<OptionSpec> {
     let server =
         required_arg("bootstrap-server", Kind::String, "server to connect to", msg!(option_bootstrap_required));
-    changed(consumer_groups::TABLE, without, &[server, once(consumer_groups::TABLE, "timeout", "timeout").or("5000")])
+    changed(
+        consumer_groups::TABLE,
+        without,
+        &[server, with_old_name(consumer_groups::TABLE, "timeout", "timeout").or("5000")],
+    )
 }
 
 fn consumer_perf() -> Vec<OptionSpec> {
     let ignored = |name| required_arg(name, Kind::Integer, "count", msg!(option_ignored));
     let with = [
         BROKER_LIST,
-        once(perf::TABLE, "command-config", "consumer.config"),
-        once(perf::TABLE, "num-records", "messages"),
+        with_old_name(perf::TABLE, "command-config", "consumer.config"),
+        with_old_name(perf::TABLE, "num-records", "messages"),
         ignored("num-fetch-threads").or("1"),
         ignored("threads").or("10"),
         required_arg("topic", Kind::String, "topic", msg!(old_topic)),
@@ -216,19 +219,21 @@ fn offsets_2_8() -> Vec<OptionSpec> {
 
 fn offsets_3_9() -> Vec<OptionSpec> {
     let shown = "<timestamp> / -1 or latest / -2 or earliest / -3 or max-timestamp / -4 or earliest-local / -5 or latest-tiered";
-    let time = OptionSpec { shown, ..once(get_offsets::TABLE, "time", "time") };
+    let time = OptionSpec { shown, ..with_old_name(get_offsets::TABLE, "time", "time") };
     changed(get_offsets::TABLE, &[], &[OptionSpec { shown: "HOST1:PORT1,...,HOST3:PORT3", ..BROKER_LIST }, time])
 }
 
 fn reassign_3_9() -> Vec<OptionSpec> {
-    let server = once(&REASSIGN, "bootstrap-server", "bootstrap-server");
+    let server = with_old_name(&REASSIGN, "bootstrap-server", "bootstrap-server");
     changed(&REASSIGN, &["zookeeper"], &[OptionSpec { description: msg!(option_bootstrap_required), ..server }])
 }
 
 fn topics_3_9() -> Vec<OptionSpec> {
     let name = "partition-size-limit-per-response";
-    let limit =
-        OptionSpec { shown: "maximum number of partitions in one response.", ..once(topics::TABLE, name, name) };
+    let limit = OptionSpec {
+        shown: "maximum number of partitions in one response.",
+        ..with_old_name(topics::TABLE, name, name)
+    };
     changed(topics::TABLE, &[], &[limit])
 }
 
@@ -246,7 +251,7 @@ const fn old(
     LegacyTool { version, tool, table: LazyLock::new(table), renamed }
 }
 
-/// Tools that had other options.
+/// The tools whose options differ from the current ones.
 #[rustfmt::skip]
 pub(super) static OLD: [LegacyTool; 20] = [
     old(V2_8, "kafka-console-producer", producer_2_8, PRODUCER_NAMES_2_8),
@@ -271,8 +276,8 @@ pub(super) static OLD: [LegacyTool; 20] = [
     old(V3_9, "kafka-topics", topics_3_9, &[]),
 ];
 
-/// Takes out the properties of the console tools' reader and formatter that a version does not know: it passes over them.
-pub(crate) fn forget_later(version: KafkaVersion, properties: &mut BTreeMap<String, String>) {
+/// Removes the console reader and formatter properties that `version` does not know and therefore ignores.
+pub(crate) fn remove_unsupported_properties(version: KafkaVersion, properties: &mut BTreeMap<String, String>) {
     let later: &[&str] = match version {
         KafkaVersion::V2_8 => &["null.marker", "parse.headers", "print.delivery", "print.epoch"],
         KafkaVersion::V3_9 => &["print.delivery", "print.epoch"],

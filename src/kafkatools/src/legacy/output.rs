@@ -1,10 +1,9 @@
-//! What tools said in other words. Serves all tools of 2.8 and 3.9; invariant: a row is for one tool's own sentences, never for what it
-//! shows of records.
+//! Rewrites tool messages to the wording of Kafka 2.8 and 3.9. Record contents are never rewritten.
 
 use ottla_wire::KafkaVersion;
 use std::borrow::Cow;
 
-/// A tool, or the beginning of its name; today's words; those of then.
+/// A tool name prefix, the current text and the old text.
 type Row = (&'static str, &'static str, &'static str);
 
 const NOT_A_PAIR: &str = " or  \"key=[val1,val2]\" to group values which contain commas.";
@@ -63,8 +62,8 @@ const OF_3_9: &[Row] = &[
     ("kafka-topics", PAIR, "\"[[bootstrap-server], [config]]\""),
 ];
 
-/// A sentence of a tool as its version said it.
-pub(crate) fn said<'a>(version: KafkaVersion, tool: &str, text: &'a str) -> Cow<'a, str> {
+/// Rewrites a message for `version`.
+pub(crate) fn versioned_text<'a>(version: KafkaVersion, tool: &str, text: &'a str) -> Cow<'a, str> {
     let tables: &[&[Row]] = match version {
         KafkaVersion::V2_8 => &[BOTH, OF_2_8],
         KafkaVersion::V3_9 => &[BOTH, OF_3_9],
@@ -93,7 +92,7 @@ pub(crate) const fn release(version: KafkaVersion) -> &'static str {
     }
 }
 
-/// What older tools say to whoever gives a topic this setting.
+/// The warning that older tools print when this topic config is set, if any.
 pub(crate) fn warning(version: KafkaVersion, name: &str, value: &str) -> Option<String> {
     let more = match version {
         KafkaVersion::V2_8 => "",

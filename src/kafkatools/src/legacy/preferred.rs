@@ -1,5 +1,4 @@
-//! kafka-preferred-replica-election of Kafka 2.8: gives partitions back to their first replica. Serves old command lines; invariant: the controller does
-//! it, and the tool only asks.
+//! Kafka 2.8's `kafka-preferred-replica-election`: creates the znode that asks the controller to elect the preferred leaders.
 
 use super::options::PREFERRED;
 use super::znodes::{Answers, Round, ZnodeCommand, json, names};
@@ -11,14 +10,14 @@ use ottla_zookeeper::{CreateMode, Request};
 const PATH: &str = "/admin/preferred_replica_election";
 const ABOUT: &str = "This tool helps to causes leadership for each partition to be transferred back to the 'preferred replica', it can be used to balance leadership among the servers.";
 
-/// What it begins with.
+/// The deprecation notice printed at startup.
 pub(super) const DEPRECATED: &str =
     "This tool is deprecated. Please use kafka-leader-election tool. Tracking issue: KAFKA-8405";
 
-/// kafka-preferred-replica-election with `--zookeeper`, or with a command line that says neither.
+/// The `--zookeeper` form, which also handles help and usage errors.
 #[derive(Clone, Debug, Default)]
 pub(super) struct PreferredElection {
-    /// Those of the file; all if there is none.
+    /// The partitions in the JSON file; `None` selects all.
     wanted: Option<Vec<TopicPartition>>,
     topics: Vec<String>,
     chosen: Vec<String>,
@@ -51,7 +50,7 @@ impl ZnodeCommand for PreferredElection {
         Ok(parsed.value("zookeeper").ok().flatten().unwrap_or_default().to_owned())
     }
 
-    fn go_on(&mut self, tool: &mut Tool<'_, '_>, answers: Answers) -> Round {
+    fn advance(&mut self, tool: &mut Tool<'_, '_>, answers: Answers) -> Round {
         self.step += 1;
         match self.step {
             1 => Round::Ask(vec![Request::children("/brokers/topics", false)]),
@@ -81,7 +80,7 @@ impl ZnodeCommand for PreferredElection {
     }
 }
 
-/// The partitions of a file.
+/// Reads the partitions from a JSON file.
 pub(super) fn partitions(tool: &mut Tool<'_, '_>, path: &str) -> Result<Vec<TopicPartition>, JavaError> {
     use crate::java::json::{array, field, int, optional_field, parse, text};
     let content = tool.read_json_file(path).ok_or_else(|| JavaError::new("java.nio.file.NoSuchFileException", path))?;
@@ -95,15 +94,15 @@ pub(super) fn partitions(tool: &mut Tool<'_, '_>, path: &str) -> Result<Vec<Topi
 
 impl PreferredElection {
     fn elect(&mut self, tool: &mut Tool<'_, '_>, answers: &Answers) -> Round {
-        let mut there = Vec::new();
+        let mut existing = Vec::new();
         for (topic, answer) in self.topics.iter().zip(answers) {
             let node = json(Some(answer));
             let numbers = node["partitions"].as_object().into_iter().flatten();
-            there.extend(numbers.filter_map(|(number, _)| Some(TopicPartition::new(topic, number.parse().ok()?))));
+            existing.extend(numbers.filter_map(|(number, _)| Some(TopicPartition::new(topic, number.parse().ok()?))));
         }
-        there.sort();
-        let wanted = self.wanted.take().unwrap_or_else(|| there.clone());
-        let (chosen, absent): (Vec<_>, Vec<_>) = wanted.into_iter().partition(|partition| there.contains(partition));
+        existing.sort();
+        let wanted = self.wanted.take().unwrap_or_else(|| existing.clone());
+        let (chosen, absent): (Vec<_>, Vec<_>) = wanted.into_iter().partition(|partition| existing.contains(partition));
         for partition in absent {
             tool.println(format!(
                 "Skipping preferred replica leader election for partition {partition} since it doesn't exist."

@@ -1,5 +1,5 @@
-//! kafka-reassign-partitions `--zookeeper` of Kafka 2.8: a plan is left where the controller finds it. Serves old command lines; invariant: one plan at a
-//! time.
+//! Kafka 2.8's `kafka-reassign-partitions --zookeeper`: writes a plan to `/admin/reassign_partitions` for the controller. Only
+//! one plan can be active.
 
 use super::options::REASSIGN;
 use super::znodes::{Answers, Round, ZnodeCommand, json, names};
@@ -17,7 +17,7 @@ const PATH: &str = "/admin/reassign_partitions";
 const EXISTING: &str = "Cannot execute because there is an existing partition assignment.  Use --additional to override this and create a new partition assignment in addition to the existing one. The --additional flag can also be used to change the throttle by resubmitting the current reassignment.";
 const INCOMPLETE: &str = "Warning: because you are using the deprecated --zookeeper option, the results may be incomplete.  Use --bootstrap-server instead for more accurate results.";
 const ALWAYS: [&str; 3] = ["bootstrap-server", "command-config", "zookeeper"];
-/// Each action with the options it needs and those it may have; the last two ask brokers only.
+/// Each action with its required and permitted options. The last two do not support `--zookeeper`.
 const ACTIONS: [(&str, &[&str], &[&str]); 5] = [
     ("generate", &["topics-to-move-json-file", "broker-list"], &["disable-rack-aware"]),
     ("execute", &["reassignment-json-file"], &["throttle"]),
@@ -51,7 +51,7 @@ impl ZnodeCommand for Reassign {
         self.read(tool).map_err(|error| fail(tool, &error))
     }
 
-    fn go_on(&mut self, tool: &mut Tool<'_, '_>, answers: Answers) -> Round {
+    fn advance(&mut self, tool: &mut Tool<'_, '_>, answers: Answers) -> Round {
         self.step += 1;
         match self.step {
             1 => {
@@ -109,7 +109,7 @@ impl Reassign {
         }
     }
 
-    /// Reads the file; the servers to ask.
+    /// Reads the JSON file and returns the ZooKeeper connect string.
     fn read(&mut self, tool: &mut Tool<'_, '_>) -> Result<String, JavaError> {
         let generates = self.parsed.has("generate");
         let option = if generates { "topics-to-move-json-file" } else { "reassignment-json-file" };
@@ -171,7 +171,7 @@ impl Reassign {
         Ok(Round::Ask(vec![Request::create(PATH, Some(data.into()), CreateMode::Persistent)]))
     }
 
-    /// The replicas that partitions have now.
+    /// The current replica assignment.
     fn replicas(&self, answers: &[Result<Answer, ottla_zookeeper::ZkError>]) -> Plan {
         let mut now = Plan::new();
         for (topic, answer) in self.topics.iter().zip(answers) {

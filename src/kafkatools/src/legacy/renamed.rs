@@ -1,4 +1,4 @@
-//! Command lines in the words of their time: they are checked by the old table, and what is right is said to today's tool in today's words.
+//! Validates a command line against an old version's options, then translates it for the current tool.
 
 use super::options::{LegacyTool, OLD};
 use crate::java::{Argument, OptionSpec, Parsed};
@@ -11,12 +11,12 @@ fn old_of(invocation: &Invocation) -> Option<&'static LegacyTool> {
     OLD.iter().find(|old| old.version == version && old.tool == tool)
 }
 
-/// The options of the tool that is called, if its version had others than today's.
+/// The invoked tool's options, if they differ from the current version's.
 pub(crate) fn table(invocation: &Invocation) -> Option<&'static [OptionSpec]> {
     old_of(invocation).map(|old| old.table.as_slice())
 }
 
-/// Reads a command line as its version did, for the tool with today's table.
+/// Parses a command line by its version's rules. The result uses the current option names.
 ///
 /// # Errors
 /// As [`Parsed::parse`].
@@ -31,7 +31,7 @@ pub(crate) fn parse(today: &'static [OptionSpec], invocation: &Invocation) -> Re
     Ok(parsed)
 }
 
-/// The words with today's names of options; one whose name is empty there did nothing, and is left out.
+/// Replaces old option names with current ones, and drops options that map to an empty name.
 pub(super) fn translated(table: &[OptionSpec], renamed: &[(&str, &str)], args: &[String]) -> Vec<String> {
     let (mut words, mut translated) = (args.iter(), Vec::new());
     while let Some(word) = words.next() {
@@ -56,7 +56,7 @@ mod tests {
     #[test]
     fn old_names_become_new_ones_and_values_stay() {
         let args = ["--broker-list", "a:1", "--topic", "--property", "--batch-size", "1", "--property=x=y"];
-        let said = translated(&OLD[0].table, OLD[0].renamed, &args.map(str::to_owned));
-        assert_eq!(said, ["--bootstrap-server", "a:1", "--topic", "--property", "--reader-property=x=y"]);
+        let actual = translated(&OLD[0].table, OLD[0].renamed, &args.map(str::to_owned));
+        assert_eq!(actual, ["--bootstrap-server", "a:1", "--topic", "--property", "--reader-property=x=y"]);
     }
 }

@@ -1,5 +1,5 @@
-//! Tools that ask ZooKeeper themselves, as those of old do. Serves `--zookeeper`; invariant: a tool asks in rounds, and each round's answers
-//! come together, in the order of its questions.
+//! Runs the `--zookeeper` tools. A tool sends requests in rounds and receives each round's responses together, in request
+//! order.
 
 use crate::tools::{Main, Tool};
 use ottla_client::JavaError;
@@ -7,37 +7,37 @@ use ottla_world::{Input, Time};
 use ottla_zookeeper::{Answer, ConnectString, Request, RequestId, Session, SessionEvent, ZkError};
 use std::fmt::Debug;
 
-/// How long such a tool waits for a server, and its session outlives silence, in milliseconds.
+/// The connection and session timeout.
 const TIMEOUT_MS: u32 = 30_000;
 
-/// The answers of a round.
+/// The responses of a round.
 pub(super) type Answers = Vec<Result<Answer, ZkError>>;
 
 /// What a tool does next.
 #[derive(Clone, Debug)]
 pub(super) enum Round {
-    /// Ask all of these.
+    /// Send these requests.
     Ask(Vec<Request>),
-    /// End with this code.
+    /// Exit with this code.
     Exit(u8),
 }
 
-/// A tool on znodes.
+/// A tool that accesses ZooKeeper directly.
 pub(super) trait ZnodeCommand: Clone + Debug + 'static {
     /// The main class, as `jps` shows it.
     const CLASS: &'static str;
-    /// Reads the command line; the servers to ask, or the code to end with.
+    /// Parses the command line. Returns the connect string, or an exit code.
     fn start(&mut self, tool: &mut Tool<'_, '_>) -> Result<String, u8>;
-    /// Goes on with a round's answers; the first round has none.
-    fn go_on(&mut self, tool: &mut Tool<'_, '_>, answers: Answers) -> Round;
+    /// Handles a round's responses. The first call has none.
+    fn advance(&mut self, tool: &mut Tool<'_, '_>, answers: Answers) -> Round;
 }
 
-/// The program around such a tool.
+/// Runs a [`ZnodeCommand`] and owns its session.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ZnodeMain<C> {
     command: C,
     session: Option<Session>,
-    asked: Vec<RequestId>,
+    pending: Vec<RequestId>,
     answers: Answers,
     connect_deadline: Option<Time>,
 }
@@ -45,7 +45,7 @@ pub(super) struct ZnodeMain<C> {
 impl<C: ZnodeCommand> ZnodeMain<C> {
     fn next(&mut self, tool: &mut Tool<'_, '_>) {
         let answers = std::mem::take(&mut self.answers);
-        match self.command.go_on(tool, answers) {
+        match self.command.advance(tool, answers) {
             Round::Exit(code) => {
                 if let Some(session) = &mut self.session {
                     session.close(tool.cx);
@@ -54,7 +54,7 @@ impl<C: ZnodeCommand> ZnodeMain<C> {
             }
             Round::Ask(requests) => {
                 let session = self.session.as_mut();
-                self.asked = session.map(|s| requests.into_iter().map(|r| s.send(r)).collect()).unwrap_or_default();
+                self.pending = session.map(|s| requests.into_iter().map(|r| s.send(r)).collect()).unwrap_or_default();
             }
         }
     }
@@ -63,9 +63,9 @@ impl<C: ZnodeCommand> ZnodeMain<C> {
         for event in events {
             match event {
                 SessionEvent::Connected => self.connect_deadline = None,
-                SessionEvent::Answered(id, answer) if self.asked.contains(&id) => {
+                SessionEvent::Answered(id, answer) if self.pending.contains(&id) => {
                     self.answers.push(answer);
-                    if self.answers.len() == self.asked.len() {
+                    if self.answers.len() == self.pending.len() {
                         self.next(tool);
                     }
                 }
@@ -113,7 +113,7 @@ impl<C: ZnodeCommand> Main for ZnodeMain<C> {
     }
 }
 
-/// The names of a node's children, none if it is not there.
+/// A znode's children; empty if the request failed.
 pub(super) fn names(answer: Option<&Result<Answer, ZkError>>) -> Vec<String> {
     match answer {
         Some(Ok(Answer::Children { names, .. })) => names.clone(),
@@ -121,7 +121,7 @@ pub(super) fn names(answer: Option<&Result<Answer, ZkError>>) -> Vec<String> {
     }
 }
 
-/// A node's data as JSON; `null` if there are none.
+/// A znode's data as JSON; `null` if missing or invalid.
 pub(super) fn json(answer: Option<&Result<Answer, ZkError>>) -> serde_json::Value {
     match answer {
         Some(Ok(Answer::Data { data: Some(data), .. })) => serde_json::from_slice(data).unwrap_or_default(),

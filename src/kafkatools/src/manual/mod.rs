@@ -1,5 +1,4 @@
-//! The reference of Kafka's tools: what each is for, its options, examples. Serves `man` and the page; invariant: options come from the very
-//! tables by which the tools read their command lines.
+//! Manual pages for `man` and the site. Options come from the same tables that the tools parse with.
 
 mod texts;
 
@@ -13,26 +12,26 @@ use crate::{
 };
 pub(crate) use texts::{Text, run};
 
-/// The page about a tool.
+/// A tool's manual page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Page {
     /// Its name, without `.sh`.
     pub name: &'static str,
-    /// What it is for, in one line.
+    /// A one-line summary.
     pub summary: &'static str,
-    /// A sentence or two.
+    /// A short description.
     pub about: &'static str,
-    /// How it is called.
+    /// The usage lines.
     pub synopsis: Vec<String>,
     /// Its own options, then those of each command.
     pub sections: Vec<Section>,
-    /// Command lines that run.
+    /// Runnable examples.
     pub examples: &'static [Example],
-    /// Tools that belong near it.
+    /// Related tools.
     pub see: &'static [&'static str],
 }
 
-/// Options that stand together.
+/// The options of a tool or subcommand.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Section {
     /// The command they belong to; empty for the tool's own.
@@ -48,13 +47,13 @@ pub struct Section {
 pub struct Entry {
     /// Its names, the usual one first.
     pub flags: Vec<String>,
-    /// What stands for its value; empty if it has none.
+    /// The value's placeholder; empty for a flag.
     pub value: String,
-    /// What it is for.
+    /// The help text.
     pub description: &'static str,
-    /// The value without the option; empty for none.
+    /// The default value; empty for none.
     pub default: &'static str,
-    /// Whether nothing goes without it.
+    /// Whether the option is required.
     pub required: bool,
 }
 
@@ -71,7 +70,7 @@ impl Entry {
         Entry { flags: option.flags(), value, description: option.description, default: option.default, required }
     }
 
-    /// How it is written: `--id, -i <Integer>`.
+    /// The option's syntax, such as `--id, -i <Integer>`.
     pub fn written(&self) -> String {
         format!("{} {}", self.flags.join(", "), self.value).trim_end().to_owned()
     }
@@ -86,7 +85,7 @@ fn documented(name: &str) -> Option<(&'static ToolSpec, &'static Text)> {
     Some((tool, tool.manual.as_ref()?))
 }
 
-/// Whether there is a page about a tool, which is not made for that.
+/// Whether a tool has a page. Does not build the page.
 pub fn has_page(name: &str) -> bool {
     documented(name).is_some()
 }
@@ -159,7 +158,7 @@ impl Page {
     }
 }
 
-/// A text in lines, indented.
+/// Wraps and indents text.
 fn wrapped(text: &str, indent: usize) -> Vec<String> {
     let mut lines = vec![" ".repeat(indent)];
     for word in text.split_whitespace() {

@@ -1,23 +1,22 @@
-//! What the reference says of each tool beyond its options: a sentence or two, examples, kin. Serves the reference; invariant: each example
-//! runs on a cluster with a topic `orders` and a group `billing`.
+//! Descriptions and examples for manual pages. Every example must run on a cluster with a topic `orders` and a group `billing`.
 
 /// A command line and what it does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Example {
-    /// What it does.
+    /// The description.
     pub does: &'static str,
     /// The command line.
     pub line: &'static str,
 }
 
-/// What there is to say of a tool.
+/// The prose of a tool's manual page.
 #[derive(Clone, Copy, Debug)]
 pub struct Text {
-    /// A sentence or two.
+    /// A short description.
     pub about: &'static str,
     /// Examples.
     pub examples: &'static [Example],
-    /// Tools that belong near it.
+    /// Related tools.
     pub see: &'static [&'static str],
 }
 

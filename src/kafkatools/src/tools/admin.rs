@@ -1,5 +1,4 @@
-//! Tools that ask an admin client one question after the other. Serves kafka-topics and its kin; invariant: at most one question is
-//! open, and its answer decides the next step.
+//! Runs tools that use the admin client. At most one call is in flight, and its result determines the next step.
 
 use super::tool::{Clients, JavaProcess, Main, Tool};
 use ottla_client::{Admin, AdminRequest, AdminResponse, JavaError};
@@ -11,34 +10,34 @@ use std::{collections::BTreeMap, fmt::Debug};
 /// What a tool does next.
 #[derive(Clone, Debug)]
 pub enum Step {
-    /// Ask, and go on with the answer.
+    /// Send a request and wait for the response.
     Ask(AdminRequest),
-    /// Ask with a time-out in milliseconds.
+    /// Send a request with a timeout in milliseconds.
     AskWithin(AdminRequest, u64),
-    /// Wait for a line that a person types.
+    /// Wait for a line of user input.
     Wait,
-    /// End with this code.
+    /// Exit with this code.
     Exit(u8),
 }
 
-/// An answer, or the exception instead.
+/// The result of an admin call.
 pub type Answer = Result<AdminResponse, JavaError>;
 
-/// A tool on an admin client.
+/// A tool that uses the admin client.
 pub trait AdminCommand: Clone + Debug + 'static {
     /// The main class, as `jps` shows it.
     const CLASS: &'static str;
     /// Reads the command line and takes the first step.
     fn start(&mut self, tool: &mut AdminTool<'_, '_, '_>) -> Step;
-    /// Goes on with an answer.
+    /// Handles the result of the last call.
     fn answer(&mut self, tool: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step;
-    /// Goes on with a line it waited for.
+    /// Handles a line of user input.
     fn typed(&mut self, _tool: &mut AdminTool<'_, '_, '_>, _line: &str) -> Step {
         Step::Wait
     }
 }
 
-/// A tool's surroundings with its admin client.
+/// A tool's context and admin client.
 #[derive(Debug)]
 pub struct AdminTool<'t, 'a, 'w> {
     /// Printing, files, exit.
@@ -47,10 +46,10 @@ pub struct AdminTool<'t, 'a, 'w> {
 }
 
 impl AdminTool<'_, '_, '_> {
-    /// Makes the admin client.
+    /// Creates the admin client.
     ///
     /// # Errors
-    /// What Kafka's `Admin.create` throws.
+    /// The exceptions of Kafka's `Admin.create`.
     pub fn open(&mut self, config: &BTreeMap<String, String>) -> Result<(), JavaError> {
         let config = crate::legacy::client_settings(self.tool, ConfigKind::Admin, config);
         let admin =
@@ -60,7 +59,7 @@ impl AdminTool<'_, '_, '_> {
     }
 }
 
-/// The program around such a tool.
+/// Runs an [`AdminCommand`] and owns its client.
 #[derive(Clone, Debug, Default)]
 pub struct AdminMain<C> {
     command: C,
@@ -89,7 +88,7 @@ impl<C: AdminCommand> AdminMain<C> {
     }
 
     fn work(&mut self, tool: &mut Tool<'_, '_>) {
-        // Each answer may lead to a call that is answered at once, so look again until nothing happens.
+        // A response may trigger a call that completes immediately, so poll until there are no events.
         while !tool.has_exited()
             && let Some(admin) = &mut self.admin
         {

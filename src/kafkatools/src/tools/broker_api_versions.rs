@@ -1,5 +1,4 @@
-//! kafka-broker-api-versions (Kafka's `BrokerApiVersionsCommand`): what each broker speaks. Serves the shell; invariant: a broker's
-//! versions are those it told itself.
+//! `kafka-broker-api-versions` (`BrokerApiVersionsCommand`): prints each broker's ApiVersions response.
 
 use super::admin::{AdminCommand, AdminTool, Answer, Step};
 use crate::{
@@ -27,16 +26,16 @@ pub const TABLE: &[OptionSpec] = &[
     flag("version", msg!(option_version)),
 ];
 
-/// The APIs for clients of Kafka 4.3 (Kafka: `ApiKeys.clientApis`), as ranges of their numbers.
+/// The client API keys of Kafka 4.3 (`ApiKeys.clientApis`), as ranges.
 const CLIENT_APIS: [(i16, i16); 10] =
     [(0, 3), (8, 51), (55, 55), (57, 57), (60, 61), (64, 66), (68, 69), (71, 72), (74, 81), (83, 92)];
-/// Those of 3.9 that a broker beside ZooKeeper may lack.
+/// The client API keys of 3.9 that a ZooKeeper-mode broker may lack.
 const CLIENT_APIS_3_9: [(i16, i16); 5] = [(55, 55), (64, 64), (71, 72), (74, 81), (83, 87)];
 
 /// kafka-broker-api-versions.
 #[derive(Clone, Debug, Default)]
 pub struct BrokerApiVersions {
-    /// Those still to be asked, the next one last.
+    /// The brokers left to query, in reverse order.
     nodes: Vec<Node>,
 }
 
@@ -48,7 +47,7 @@ impl BrokerApiVersions {
         };
         let servers = parsed.value("bootstrap-server")?.unwrap_or_default();
         config.insert("bootstrap.servers".to_owned(), servers.to_owned());
-        // The tool has an admin client of its own, which tells its troubles unwrapped.
+        // Kafka's tool has its own admin client, which does not wrap exceptions.
         io.open(&config).map_err(|error| error.cause.clone().map_or(error, |cause| *cause))?;
         Ok(Step::Ask(AdminRequest::DescribeCluster { include_fenced_brokers: false }))
     }
@@ -137,12 +136,12 @@ fn shown(node: &Node) -> String {
     format!("{}:{} (id: {} rack: {rack} isFenced: {})", node.host, node.port, node.id, node.is_fenced)
 }
 
-/// One line an API, by number (Kafka: `NodeApiVersions.toString(true)`).
+/// One line per API, sorted by key (`NodeApiVersions.toString(true)`).
 fn versions(ranges: &[(i16, i16, i16)], version: KafkaVersion) -> Vec<String> {
     let mut all: BTreeMap<i16, String> = BTreeMap::new();
     let (ours, known): (Vec<_>, &[_]) = match version {
         KafkaVersion::V4_3 => (advertised(Role::Broker).collect(), &CLIENT_APIS),
-        // A tool speaks what the brokers that it came with do.
+        // A tool supports the same versions as the brokers of its release.
         KafkaVersion::V3_9 => (ranges.to_vec(), &CLIENT_APIS_3_9),
         KafkaVersion::V2_8 => (ranges.to_vec(), &[]),
     };

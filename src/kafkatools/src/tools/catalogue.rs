@@ -1,4 +1,4 @@
-//! What is derived from the table of tools: each version's section of the shell's catalogue, and lookups by name.
+//! Tool lookup by name, and each Kafka version's section of the shell's command catalogue.
 
 use super::{
     plain,
@@ -99,7 +99,7 @@ pub fn program(name: &str, invocation: &Invocation) -> Option<Program> {
     if let ("kafka-run-class", Some((class, args))) = (name, invocation.args.split_first())
         && let Some(tool) = run_class::tool_in(version_of(invocation), class)
     {
-        // By the catalogue: a version may have the tool otherwise.
+        // Try the catalogue first, because an old version may have its own implementation.
         let name = run_class::command_name(version_of(invocation), class, tool);
         let call = Invocation { name, args: args.to_vec(), ..invocation.clone() };
         return call.program().or_else(|| program(tool, &call));

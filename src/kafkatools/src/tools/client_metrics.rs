@@ -1,5 +1,5 @@
-//! kafka-client-metrics (Kafka's `ClientMetricsCommand`): which metrics clients are to send. Serves the shell; invariant: a subscription is
-//! there as long as it has a setting.
+//! `kafka-client-metrics` (`ClientMetricsCommand`): manages client metrics subscriptions. A subscription exists while it has at
+//! least one config.
 
 use super::admin::{AdminCommand, AdminTool, Answer, Step};
 use crate::{
@@ -28,7 +28,7 @@ pub const TABLE: &[OptionSpec] = &[
 const ABOUT: &str = "This tool helps to manipulate and describe client metrics configurations.";
 const ACTIONS: [&str; 4] = ["alter", "delete", "describe", "list"];
 const LOGGER: &str = "org.apache.kafka.tools.ClientMetricsCommand";
-/// How long each question may take, in milliseconds.
+/// The timeout for each admin call.
 const TIMEOUT_MS: u64 = 30_000;
 
 /// kafka-client-metrics.
@@ -40,16 +40,16 @@ pub struct ClientMetrics {
     shown: VecDeque<String>,
 }
 
-/// Why a command line is refused.
-enum Refusal {
-    /// With the help.
+/// A command-line error.
+enum CommandError {
+    /// Printed with the help.
     Usage(String),
-    /// As an exception.
+    /// Thrown as an `IllegalArgumentException`.
     Illegal(&'static str),
 }
 
-fn check(parsed: &Parsed) -> Result<(), Refusal> {
-    let usage = |text: &str| Err(Refusal::Usage(text.to_owned()));
+fn check(parsed: &Parsed) -> Result<(), CommandError> {
+    let usage = |text: &str| Err(CommandError::Usage(text.to_owned()));
     if parsed.is_empty || parsed.has("help") {
         return usage(ABOUT);
     }
@@ -57,23 +57,24 @@ fn check(parsed: &Parsed) -> Result<(), Refusal> {
         return usage("Command must include exactly one action: --alter, --delete, --describe or --list.");
     }
     if !parsed.has("bootstrap-server") {
-        return Err(Refusal::Illegal("--bootstrap-server must be specified."));
+        return Err(CommandError::Illegal("--bootstrap-server must be specified."));
     }
     let settings = ["generate-name", "interval", "match", "metrics"];
     for action in ["delete", "describe"] {
-        invalid_with(parsed, action, &settings).map_err(Refusal::Usage)?;
+        invalid_with(parsed, action, &settings).map_err(CommandError::Usage)?;
     }
-    invalid_with(parsed, "list", &["name", "generate-name", "interval", "match", "metrics"]).map_err(Refusal::Usage)?;
+    invalid_with(parsed, "list", &["name", "generate-name", "interval", "match", "metrics"])
+        .map_err(CommandError::Usage)?;
     let is_named = parsed.has("name");
     if parsed.has("alter") && is_named == parsed.has("generate-name") {
-        return Err(Refusal::Illegal("One of --name or --generate-name must be specified with --alter."));
+        return Err(CommandError::Illegal("One of --name or --generate-name must be specified with --alter."));
     }
     let interval = parsed.values("interval").last().filter(|text| !text.is_empty());
     if interval.is_some_and(|text| text.parse::<i32>().is_err()) {
-        return Err(Refusal::Illegal("Invalid interval value. Enter an integer, or leave empty to reset."));
+        return Err(CommandError::Illegal("Invalid interval value. Enter an integer, or leave empty to reset."));
     }
     if parsed.has("delete") && !is_named {
-        return Err(Refusal::Illegal("A client metrics resource name must be specified with --delete."));
+        return Err(CommandError::Illegal("A client metrics resource name must be specified with --delete."));
     }
     Ok(())
 }
@@ -99,7 +100,7 @@ impl ClientMetrics {
             }
         };
         Ok(match () {
-            () if self.parsed.has("alter") => self.alter(self.wanted()),
+            () if self.parsed.has("alter") => self.alter(self.alter_ops()),
             () if self.parsed.has("delete") => self.describe(),
             () => {
                 let types = vec![ConfigResourceType::ClientMetrics];
@@ -108,8 +109,8 @@ impl ClientMetrics {
         })
     }
 
-    /// What `--alter` sets; an empty value takes a setting away.
-    fn wanted(&self) -> Vec<AlterConfigOp> {
+    /// The operations for `--alter`. An empty value deletes the config.
+    fn alter_ops(&self) -> Vec<AlterConfigOp> {
         let op = |(option, key): (&str, &str)| {
             let value = self.parsed.values(option).join(",");
             self.parsed.has(option).then(|| match value.is_empty() {
@@ -158,7 +159,7 @@ impl ClientMetrics {
         self.show_next()
     }
 
-    fn go_on(&mut self, io: &mut AdminTool<'_, '_, '_>, response: AdminResponse) -> Result<Step, JavaError> {
+    fn advance(&mut self, io: &mut AdminTool<'_, '_, '_>, response: AdminResponse) -> Result<Step, JavaError> {
         match response {
             AdminResponse::ConfigResources(found) => {
                 Ok(self.listed(io, found.into_iter().map(|resource| resource.name).collect()))
@@ -202,8 +203,8 @@ impl AdminCommand for ClientMetrics {
         }
         let begun = match check(&self.parsed) {
             Ok(()) => self.begin(io),
-            Err(Refusal::Illegal(text)) => Err(throwable("java.lang.IllegalArgumentException", text)),
-            Err(Refusal::Usage(text)) => {
+            Err(CommandError::Illegal(text)) => Err(throwable("java.lang.IllegalArgumentException", text)),
+            Err(CommandError::Usage(text)) => {
                 io.tool.usage(&text, TABLE);
                 return Step::Exit(1);
             }
@@ -215,7 +216,7 @@ impl AdminCommand for ClientMetrics {
     }
 
     fn answer(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step {
-        answer.and_then(|response| self.go_on(io, response)).unwrap_or_else(|error| {
+        answer.and_then(|response| self.advance(io, response)).unwrap_or_else(|error| {
             let message = error.message.as_deref().unwrap_or("null");
             io.tool.println(format!("Error while executing client metrics command : {message}"));
             io.tool.log_trace(&error, LOGGER);

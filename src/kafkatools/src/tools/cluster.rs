@@ -1,4 +1,4 @@
-//! kafka-cluster (Kafka's `ClusterTool`). Serves the shell; invariant: each sub-command asks the cluster one question.
+//! `kafka-cluster` (`ClusterTool`). Each subcommand makes one admin call.
 
 use super::{
     admin::{AdminCommand, AdminTool, Answer, Step},
@@ -66,8 +66,8 @@ impl Cluster {
         self.arguments.number("id").unwrap_or(-1)
     }
 
-    /// Opens the admin client and asks.
-    fn ask(&self, io: &mut AdminTool<'_, '_, '_>) -> Result<Step, JavaError> {
+    /// Opens the admin client and builds the subcommand's request.
+    fn first_request(&self, io: &mut AdminTool<'_, '_, '_>) -> Result<Step, JavaError> {
         let arguments = &self.arguments;
         if arguments.has("config") {
             io.tool.println(
@@ -103,7 +103,7 @@ impl AdminCommand for Cluster {
             io.tool.die(&error);
             return Step::Exit(1);
         }
-        self.ask(io).unwrap_or_else(|error| {
+        self.first_request(io).unwrap_or_else(|error| {
             io.tool.die(&error);
             Step::Exit(1)
         })

@@ -1,5 +1,4 @@
-//! kafka-delete-records (Kafka's `DeleteRecordsCommand`). Serves the shell; invariant: what fails for one partition stands in its row and
-//! changes nothing for the others.
+//! `kafka-delete-records` (`DeleteRecordsCommand`). Each partition succeeds or fails independently.
 
 use super::admin::{AdminCommand, AdminTool, Answer, Step};
 use crate::{

@@ -1,4 +1,4 @@
-//! kafka-groups (Kafka's `GroupsCommand`): groups of every kind. Serves the shell; invariant: the order of the rows is the brokers'.
+//! `kafka-groups` (`GroupsCommand`): lists groups of all types, in the order that the brokers return them.
 
 use super::admin::{AdminCommand, AdminTool, Answer, Step};
 use crate::{
@@ -45,7 +45,7 @@ impl Groups {
         invalid_with(parsed, "streams", &["consumer", "group-type", "protocol", "share"])
     }
 
-    /// Whether a type was asked for that there is not.
+    /// Whether `--group-type` names an unknown type.
     fn has_unknown_type(&self) -> bool {
         let is_unknown = |kind: &String| !TYPES.contains(&kind.to_lowercase().as_str());
         self.parsed.has("list") && !self.parsed.has("help") && self.parsed.values("group-type").iter().any(is_unknown)
@@ -115,12 +115,12 @@ impl AdminCommand for Groups {
         match answer {
             Ok(AdminResponse::Groups { groups, .. }) => {
                 let groups: Vec<GroupListing> = groups.into_iter().filter(|group| self.wants(group)).collect();
-                // Java's client writes the type with a capital letter, whatever the broker said.
+                // Java's client capitalises the group type.
                 let kind =
                     |name: &str| name.get(..1).unwrap_or_default().to_uppercase() + name.get(1..).unwrap_or_default();
                 let rows = groups.iter().map(|g| [g.group_id.clone(), kind(&g.group_type), g.protocol_type.clone()]);
                 let rows: Vec<[String; 3]> = rows.collect();
-                // All columns are as wide as the widest cell of any.
+                // All columns share the width of the widest cell.
                 let width = rows.iter().flatten().map(|cell| cell.chars().count()).max().unwrap_or(0).max(20);
                 io.tool.println(["GROUP", "TYPE", "PROTOCOL"].map(|cell| pad::left(cell, width)).join(" "));
                 for [group, kind, protocol] in rows {

@@ -1,5 +1,4 @@
-//! kafka-log-dirs (Kafka's `LogDirsCommand`). Serves the shell; invariant: brokers without a wanted partition have an empty list, not
-//! none.
+//! `kafka-log-dirs` (`LogDirsCommand`). A log directory without matching partitions is shown with an empty list.
 
 use super::admin::{AdminCommand, AdminTool, Answer, Step};
 use crate::{
@@ -33,7 +32,7 @@ pub const TABLE: &[OptionSpec] = &[
 #[derive(Clone, Debug, Default)]
 pub struct LogDirs {
     topics: BTreeSet<String>,
-    asked: Vec<i32>,
+    broker_ids: Vec<i32>,
 }
 
 fn join(ids: &[i32]) -> String {
@@ -55,20 +54,20 @@ impl AdminCommand for LogDirs {
             Ok(AdminResponse::Cluster(cluster)) => {
                 let mut all: Vec<i32> = cluster.nodes.iter().map(|node| node.id).collect();
                 all.sort_unstable();
-                let unknown: Vec<i32> = self.asked.iter().filter(|id| !all.contains(id)).copied().collect();
+                let unknown: Vec<i32> = self.broker_ids.iter().filter(|id| !all.contains(id)).copied().collect();
                 if !unknown.is_empty() {
                     let (unknown, all) = (join(&unknown), join(&all));
                     io.tool.error_line(format!("ERROR: The given brokers do not exist from --broker-list: {unknown}. Current existent brokers: {all}"));
                     return Step::Exit(1);
                 }
-                if self.asked.is_empty() {
-                    self.asked = all;
+                if self.broker_ids.is_empty() {
+                    self.broker_ids = all;
                 }
                 io.tool.println("Querying brokers for log directories information");
-                Step::Ask(AdminRequest::DescribeLogDirs { brokers: self.asked.clone() })
+                Step::Ask(AdminRequest::DescribeLogDirs { brokers: self.broker_ids.clone() })
             }
             Ok(AdminResponse::LogDirs(each)) => {
-                io.tool.println(format!("Received log directory information from brokers {}", join(&self.asked)));
+                io.tool.println(format!("Received log directory information from brokers {}", join(&self.broker_ids)));
                 match self.json(each, io.tool.version()) {
                     Ok(json) => {
                         io.tool.println(json);
@@ -125,11 +124,11 @@ impl LogDirs {
         io.open(&config)?;
         for word in words(parsed.value("broker-list")?) {
             let number = |_| JavaError::new("java.lang.NumberFormatException", format!("For input string: \"{word}\""));
-            self.asked.push(word.parse().map_err(number)?);
+            self.broker_ids.push(word.parse().map_err(number)?);
         }
-        // A set of small numbers gives them back in order.
-        self.asked.sort_unstable();
-        self.asked.dedup();
+        // Java's `HashSet` iterates small integers in ascending order.
+        self.broker_ids.sort_unstable();
+        self.broker_ids.dedup();
         Ok(Step::Ask(AdminRequest::DescribeCluster { include_fenced_brokers: false }))
     }
 
@@ -162,7 +161,7 @@ impl LogDirs {
     }
 }
 
-/// Members in braces; 2.8 has them the other way round.
+/// Formats a JSON object. Kafka 2.8 prints the members in reverse order.
 fn object(version: KafkaVersion, mut members: Vec<String>) -> String {
     if version == KafkaVersion::V2_8 {
         members.reverse();

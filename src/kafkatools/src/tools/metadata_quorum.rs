@@ -1,5 +1,4 @@
-//! kafka-metadata-quorum (Kafka's `MetadataQuorumCommand`): `describe --status` and `describe --replication`. Serves the shell;
-//! invariant: the controllers' quorum is asked of the cluster at each run.
+//! `kafka-metadata-quorum` (`MetadataQuorumCommand`): describes the KRaft quorum's status and replication.
 
 use super::{
     admin::{AdminCommand, AdminTool, Answer, Step},
@@ -17,7 +16,7 @@ use crate::{
 use ottla_client::{AdminRequest, AdminResponse, JavaError, QuorumInfo, QuorumReplica};
 use ottla_wire::java::{uuid_from_text, uuid_text};
 
-/// What a cluster with fixed voters answers.
+/// The error for adding a controller to a static quorum.
 const FIXED: &str = msg!(quorum_fixed);
 
 /// Commands and options.
@@ -69,26 +68,26 @@ pub struct MetadataQuorum {
     cluster_id: Option<String>,
 }
 
-/// Why the tool ends with 1.
-enum Refusal {
-    /// A line.
+/// An error that causes exit code 1.
+enum CommandError {
+    /// A message without a stack trace.
     Line(String),
     /// Message and stack trace.
     Thrown(JavaError),
 }
 
-impl From<JavaError> for Refusal {
-    fn from(error: JavaError) -> Refusal {
-        Refusal::Thrown(error)
+impl From<JavaError> for CommandError {
+    fn from(error: JavaError) -> CommandError {
+        CommandError::Thrown(error)
     }
 }
 
-fn line<T>(text: impl Into<String>) -> Result<T, Refusal> {
-    Err(Refusal::Line(text.into()))
+fn line<T>(text: impl Into<String>) -> Result<T, CommandError> {
+    Err(CommandError::Line(text.into()))
 }
 
 impl MetadataQuorum {
-    fn ask(&self, io: &mut AdminTool<'_, '_, '_>) -> Result<Step, Refusal> {
+    fn first_request(&self, io: &mut AdminTool<'_, '_, '_>) -> Result<Step, CommandError> {
         let arguments = &self.arguments;
         let file = arguments.text("command-config");
         if let Some(path) = file.filter(|path| io.tool.read_file(path).is_none()) {
@@ -116,8 +115,8 @@ impl MetadataQuorum {
         }
     }
 
-    /// Shows what removing a controller would do, or asks for it.
-    fn remove(&self, io: &mut AdminTool<'_, '_, '_>) -> Result<Step, Refusal> {
+    /// Builds the RemoveRaftVoter request, or prints the dry run.
+    fn remove(&self, io: &mut AdminTool<'_, '_, '_>) -> Result<Step, CommandError> {
         let id: i32 = self.arguments.number("controller-id").unwrap_or(-1);
         if id < 0 {
             return line(format!("Invalid negative --controller-id: {id}"));
@@ -142,10 +141,10 @@ impl AdminCommand for MetadataQuorum {
             Ok(arguments) => arguments,
             Err(code) => return Step::Exit(code),
         };
-        self.ask(io).unwrap_or_else(|refusal| {
+        self.first_request(io).unwrap_or_else(|refusal| {
             match refusal {
-                Refusal::Line(text) => io.tool.eprintln(text),
-                Refusal::Thrown(error) => io.tool.die(&error),
+                CommandError::Line(text) => io.tool.eprintln(text),
+                CommandError::Thrown(error) => io.tool.die(&error),
             }
             Step::Exit(1)
         })
@@ -179,7 +178,7 @@ fn leader(quorum: &QuorumInfo) -> Option<&QuorumReplica> {
     quorum.voters.iter().find(|voter| voter.replica_id == quorum.leader_id)
 }
 
-/// A replica as kafka-metadata-quorum writes it in JSON; controllers of a fixed quorum have no directory id.
+/// Formats a replica as JSON. Voters in a static quorum have no directory ID.
 fn member(quorum: &QuorumInfo, replica: &QuorumReplica) -> String {
     let id = replica.replica_id;
     let directory = match replica.directory_id.is_nil() {

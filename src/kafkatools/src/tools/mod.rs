@@ -1,6 +1,6 @@
-//! Kafka's own command-line tools, as processes on the client crate.
+//! Kafka's command-line tools, as simulated processes built on the client crate.
 //!
-//! Serves the shell. Invariant: a tool talks to a cluster only over the wire, and prints what the real tool prints.
+//! They reach a cluster only through Kafka's protocol, and their output matches the real tools.
 
 mod acls;
 mod admin;
@@ -56,26 +56,26 @@ pub use server::{START_SERVER, START_ZOOKEEPER};
 pub use server_config::validate_server;
 pub use tool::{Clients, JavaProcess, Main, STARTUP_US, Tool};
 
-/// The name as it stands here: people type it with `.sh`, too.
+/// A tool's name without the `.sh` suffix.
 pub fn plain(name: &str) -> &str {
     name.strip_suffix(".sh").unwrap_or(name)
 }
 
-/// The name of the tool that is called, whatever path leads to it.
+/// The invoked tool's name, without its directory or `.sh`.
 pub(crate) fn command_of(invocation: &Invocation) -> &str {
     plain(invocation.name.rsplit('/').next().unwrap_or_default())
 }
 
-/// What a tool's command line may hold.
+/// A tool's command-line syntax.
 #[derive(Clone, Copy, Debug)]
 pub enum Syntax {
-    /// Options.
+    /// A flat option table.
     Options(&'static [OptionSpec]),
-    /// Commands with options of their own, or options that are read as those are.
+    /// An argparse4j command, with or without subcommands.
     Commands(&'static CommandSpec),
 }
 
-/// What the command line of a Kafka tool may hold; `None` if there is none of that name.
+/// The named tool's syntax, or `None` for an unknown tool.
 pub fn syntax(name: &str) -> Option<Syntax> {
     find(name).map(|tool| tool.syntax)
 }
@@ -100,7 +100,7 @@ pub fn commands_of(name: &str) -> Vec<&'static str> {
     }
 }
 
-/// The version whose tools are called.
+/// The Kafka version of the invoked tool.
 pub fn version_of(invocation: &Invocation) -> KafkaVersion {
     invocation.env.catalogue.release().and_then(|release| release.parse().ok()).unwrap_or_default()
 }
@@ -110,7 +110,7 @@ mod tests {
     use super::*;
     use crate::java::argparse::usage;
 
-    /// The usages of the real tools, in their words.
+    /// Usage texts recorded from the real tools.
     const USAGES: &str = include_str!("usages.txt");
 
     #[test]

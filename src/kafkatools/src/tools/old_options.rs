@@ -1,14 +1,14 @@
-//! What older tutorials write and today's tools refuse. Serves people in front of a terminal; invariant: one line, marked as the lab's own, below
-//! the real tool's words, and never where output goes into a file or a recording.
+//! Hints for removed options that older tutorials still use. A hint is one `[ottla]` line after the tool's error, shown only in
+//! a terminal.
 
 use crate::messages::msg;
 use ottla_command::program::Invocation;
 use ottla_wire::KafkaVersion;
 
-/// This variable set to `off` keeps these lines away.
-const SWITCH: &str = "OTTLA_HINTS";
+/// Set this environment variable to `off` to disable hints.
+const HINTS_VARIABLE: &str = "OTTLA_HINTS";
 
-/// Beginnings of tools' names, an option they had, what to do today.
+/// A tool name prefix, a removed option and its hint.
 const OLD: &[(&str, &str, &str)] = &[
     ("kafka-acls", "authorizer-properties", msg!(hint_authorizer)),
     ("kafka-", "zookeeper", msg!(hint_no_zookeeper)),
@@ -22,18 +22,18 @@ const OLD: &[(&str, &str, &str)] = &[
     ("kafka-consumer-groups", "formatter", msg!(hint_formatter)),
 ];
 
-/// What there is to say of them beside ZooKeeper, where they were on their way out.
-const BESIDE_ZOOKEEPER: &[(&str, &str, &str)] =
+/// The hints for Kafka 2.8 and 3.9.
+const LEGACY_HINTS: &[(&str, &str, &str)] =
     &[("kafka-", "zookeeper", msg!(hint_use_bootstrap)), ("kafka-", "new-consumer", msg!(hint_new_consumer))];
 
 /// Whether the user has left the hints switched on.
 pub fn hints_enabled(invocation: &Invocation) -> bool {
-    invocation.env.variables.get(SWITCH).is_none_or(|value| value != "off")
+    invocation.env.variables.get(HINTS_VARIABLE).is_none_or(|value| value != "off")
 }
 
-/// The line for a command that was refused; `None` if there is nothing to say.
+/// The hint for a failed command, if any.
 pub fn hint(invocation: &Invocation) -> Option<String> {
-    let old = if super::version_of(invocation) < KafkaVersion::V4_3 { BESIDE_ZOOKEEPER } else { OLD };
+    let old = if super::version_of(invocation) < KafkaVersion::V4_3 { LEGACY_HINTS } else { OLD };
     if !hints_enabled(invocation) {
         return None;
     }
@@ -53,14 +53,14 @@ mod tests {
     use ottla_command::program::Environment;
 
     #[test]
-    fn old_tutorials_get_a_line() {
+    fn removed_options_get_a_hint() {
         let call = |line: &str| {
             let mut words = line.split_whitespace().map(str::to_owned);
             Invocation { name: words.next().unwrap(), args: words.collect(), ..Invocation::default() }
         };
         let old = call("bin/kafka-topics.sh --list --zookeeper=localhost:2181");
         assert!(hint(&old).unwrap().starts_with("[ottla] --zookeeper: Kafka 4 has no ZooKeeper."));
-        let variables = [(SWITCH.to_owned(), "off".to_owned())].into();
+        let variables = [(HINTS_VARIABLE.to_owned(), "off".to_owned())].into();
         let env = Environment { variables, ..Environment::default() };
         assert_eq!(hint(&Invocation { env, ..old }), None);
         assert_eq!(hint(&call("kafka-topics.sh --list --topic zookeeper")), None);

@@ -1,11 +1,10 @@
-//! kafka-run-class: a tool by its class, as the scripts themselves start it. Serves old instructions; invariant: a class of a tool that is here
-//! does what the tool does, and any other is not found.
+//! `kafka-run-class`: runs a tool by its main class. Any other class fails with `ClassNotFoundException`.
 
 use super::tool::{Main, Tool};
 use ottla_wire::KafkaVersion::{self, V2_8, V3_9};
 use ottla_world::{Input, Time};
 
-/// Classes that have moved since, their tools, and the last of our versions that has them under this name.
+/// Old class names, each with its tool and the last supported version that uses the name.
 const MOVED: &[(&str, &str, KafkaVersion)] = &[
     ("kafka.admin.AclCommand", "kafka-acls", V3_9),
     ("kafka.admin.BrokerApiVersionsCommand", "kafka-broker-api-versions", V3_9),
@@ -63,12 +62,12 @@ pub fn tool_of(class: &str) -> Option<&'static str> {
     super::all().find(|tool| tool.class == Some(class)).map(|tool| tool.name)
 }
 
-/// The whole name of a tool's class.
+/// A tool's fully qualified class name.
 pub fn class_of(tool: &str) -> Option<String> {
     super::find(tool)?.class.map(str::to_owned)
 }
 
-/// The Java machine, asked for a class that it does not find.
+/// Prints the JVM's error for an unknown main class.
 #[derive(Clone, Debug, Default)]
 pub struct NoClass;
 
@@ -96,7 +95,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn classes_by_their_whole_names() {
+    fn resolves_fully_qualified_class_names() {
         assert_eq!(tool_of("org.apache.kafka.tools.GetOffsetShell"), Some("kafka-get-offsets"));
         assert_eq!(tool_of("kafka.admin.ConfigCommand"), Some("kafka-configs"));
         assert_eq!(tool_of("kafka.tools.GetOffsetShell"), None);

@@ -1,5 +1,5 @@
-//! Users' passwords on the command lines of kafka-configs and kafka-storage. Serves both; invariant: a password is salted and hashed
-//! before it leaves the tool.
+//! Parses SCRAM credentials for `kafka-configs` and `kafka-storage`. Passwords are salted and hashed before they leave the
+//! tool.
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 use ottla_client::{JavaError, NewCredential};
@@ -7,31 +7,31 @@ use ottla_wire::scram::{MAX_ITERATIONS, MIN_ITERATIONS, ScramMechanism};
 use ottla_world::Rng;
 use std::collections::BTreeMap;
 
-/// A user with a password, as kafka-storage hands it to a new cluster.
+/// A SCRAM user in a new cluster's bootstrap metadata.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FirstUser {
+pub struct BootstrapUser {
     /// The user's name.
     pub name: String,
     /// The password, salted.
     pub credential: NewCredential,
 }
 
-/// Random bytes as Kafka draws them: a number in digits and letters (`ScramFormatter.secureRandomString`).
+/// A random base-36 salt (`ScramFormatter.secureRandomString`).
 fn salt(rng: &mut Rng) -> Vec<u8> {
     (0..26).map(|_| b"0123456789abcdefghijklmnopqrstuvwxyz"[rng.below(36) as usize]).collect()
 }
 
 fn hashed(mechanism: ScramMechanism, password: &str, salt: Vec<u8>, iterations: i32) -> NewCredential {
-    // With more of them the cluster refuses whatever comes.
+    // The cluster rejects higher iteration counts, so there is no need to compute them.
     let rounds = iterations.clamp(1, MAX_ITERATIONS).unsigned_abs();
     let salted_password = mechanism.salted_password(password.as_bytes(), &salt, rounds);
     NewCredential { mechanism, iterations, salt, salted_password }
 }
 
-/// What kafka-configs is given for a mechanism: `password=secret` or `iterations=8192,password=secret`.
+/// Parses a `kafka-configs` value: `password=secret` or `iterations=8192,password=secret`.
 ///
 /// # Errors
-/// The inner error is a message of the tool, the outer one an exception.
+/// The inner error is a command-line error, and the outer one an exception.
 pub fn from_setting(
     mechanism: ScramMechanism,
     text: &str,
@@ -59,11 +59,11 @@ pub fn from_setting(
     Ok(Ok(hashed(mechanism, password, salt(rng), iterations)))
 }
 
-/// What kafka-storage is given, such as `SCRAM-SHA-256=[name=alice,password=secret]` (`ScramParser`).
+/// Parses an `--add-scram` value such as `SCRAM-SHA-256=[name=alice,password=secret]` (`ScramParser`).
 ///
 /// # Errors
-/// The message of the first rule that is broken.
-pub fn first_user(argument: &str, rng: &mut Rng) -> Result<FirstUser, String> {
+/// The message of the first failed check.
+pub fn parse_bootstrap_user(argument: &str, rng: &mut Rng) -> Result<BootstrapUser, String> {
     let argument = argument.trim();
     let missing = || format!("Failed to find equals sign in SCRAM argument '{argument}'");
     let (mechanism, config) = argument.split_once('=').ok_or_else(missing)?;
@@ -111,7 +111,7 @@ pub fn first_user(argument: &str, rng: &mut Rng) -> Result<FirstUser, String> {
         Ok(salted_password) => NewCredential { mechanism, iterations, salt, salted_password },
         Err(password) => hashed(mechanism, password, salt, iterations),
     };
-    Ok(FirstUser { name, credential })
+    Ok(BootstrapUser { name, credential })
 }
 
 #[cfg(test)]
@@ -130,14 +130,14 @@ mod tests {
         );
         assert!(set("iterations=100,password=x").unwrap().is_err());
         assert!(set("password=").is_err());
-        // As long as a few thousand rounds, not two billion.
+        // This returns quickly because the hashing rounds are capped.
         assert_eq!(set("iterations=2000000000,password=x").unwrap().unwrap().iterations, 2_000_000_000);
     }
 
     #[test]
     fn arguments_of_kafka_storage() {
         let rng = &mut Rng::new(1);
-        let mut read = |text| first_user(text, rng);
+        let mut read = |text| parse_bootstrap_user(text, rng);
         assert_eq!(read("SCRAM-SHA-256=[name=alice,password=secret]").unwrap().name, "alice");
         let given = read("SCRAM-SHA-512=[name=alice,iterations=8192,salt=\"N3E=\",saltedpassword=\"YCE=\"]").unwrap();
         assert_eq!(

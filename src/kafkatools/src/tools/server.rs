@@ -1,5 +1,5 @@
-//! kafka-server-start and kafka-server-stop, and the same for ZooKeeper: a server in this terminal or behind it. Serves the shell; invariant: no
-//! tool can be a server, so the first asks whoever runs the world to go on as one, with what the configuration file says.
+//! The start and stop scripts for Kafka and ZooKeeper. This crate cannot run a server, so a start script passes the
+//! configuration to the host, which replaces the process with one.
 
 use super::tool::{Main, Tool};
 use crate::{
@@ -12,20 +12,20 @@ use ottla_command::{calendar::DateTime, files::resolve};
 use ottla_world::{Context, Fd, Input, Pid, ProcessInfo, Signal, Sink, Stdio, Time};
 use std::collections::BTreeMap;
 
-/// The first word of the question to the host; the file and each `property=value` follow.
+/// The first word of the host request. The file name and `property=value` pairs follow.
 pub const START_SERVER: &str = "kafka-server-start";
 /// The same for a ZooKeeper server.
 pub const START_ZOOKEEPER: &str = "zookeeper-server-start";
 
-/// What differs between the two.
+/// The differences between the Kafka and ZooKeeper scripts.
 struct Server {
     start: &'static str,
     usage: &'static str,
-    /// Where the output of one behind the terminal goes.
+    /// The output file for `-daemon`.
     log: &'static str,
     /// Its main class, as `ps` shows it.
     main: &'static str,
-    nothing: &'static str,
+    not_running: &'static str,
 }
 
 const KAFKA: Server = Server {
@@ -33,23 +33,23 @@ const KAFKA: Server = Server {
     usage: "[-daemon] server.properties [--override property=value]*",
     log: "logs/kafkaServer.out",
     main: "kafka.Kafka ",
-    nothing: "No kafka server to stop",
+    not_running: "No kafka server to stop",
 };
 const ZOOKEEPER: Server = Server {
     start: START_ZOOKEEPER,
     usage: "[-daemon] zookeeper.properties",
     log: "logs/zookeeper.out",
     main: "org.apache.zookeeper.server.quorum.QuorumPeerMain ",
-    nothing: "No zookeeper server to stop",
+    not_running: "No zookeeper server to stop",
 };
 
-/// Which of them the script is for.
+/// The server type, from the script's name.
 fn server(tool: &Tool<'_, '_>) -> &'static Server {
     let name = tool.invocation.name.rsplit('/').next().unwrap_or_default();
     if name.starts_with("zookeeper") { &ZOOKEEPER } else { &KAFKA }
 }
 
-/// The options of kafka-server-start; a file stands between them.
+/// The options of kafka-server-start. The properties file goes between them.
 pub const START: &[OptionSpec] = &[
     flag("", msg!(server_daemon)).letter("daemon"),
     required_arg("override", Kind::String, "property=value", msg!(server_override)),
@@ -104,11 +104,11 @@ fn start(tool: &mut Tool<'_, '_>) {
     }
 }
 
-/// Starts the same command behind the terminal.
+/// Runs the same command in the background.
 fn daemon(tool: &mut Tool<'_, '_>, args: &[String]) {
     let mut invocation = tool.invocation.clone();
     invocation.args = args.to_vec();
-    // What an earlier server said is gone.
+    // Truncate the previous server's output.
     let path = server(tool).log;
     let _ = tool.cx.disk().replace(path, b"");
     let log = Sink::File(path.to_owned());
@@ -201,7 +201,7 @@ fn stop(tool: &mut Tool<'_, '_>) {
         servers.retain(|server| server.is_local || server.property("process.roles") != Some("controller"));
     }
     if servers.is_empty() {
-        tool.println(server.nothing);
+        tool.println(server.not_running);
         return tool.exit(1);
     }
     for server in servers {

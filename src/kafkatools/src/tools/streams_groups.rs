@@ -1,8 +1,7 @@
-//! kafka-streams-groups (Kafka's `StreamsGroupCommand`): groups whose coordinator gives tasks to Kafka Streams applications (KIP-1071). Serves
-//! the shell; invariant: what is told comes from the brokers' lists of groups.
+//! `kafka-streams-groups` (`StreamsGroupCommand`), for groups whose coordinator assigns Kafka Streams tasks (KIP-1071).
 //!
-//! Brokers here refuse the heartbeats that would make such a group, so there is none to describe: the lists tell why a group that was named
-//! is not one.
+//! The brokers reject StreamsGroupHeartbeat, so no such group can exist. The tool uses ListGroups only to choose the right
+//! error.
 
 use super::admin::{AdminCommand, AdminTool, Answer, Step};
 use crate::{
@@ -124,7 +123,7 @@ fn check_states(parsed: &Parsed) -> Result<(), String> {
     }
 }
 
-/// Why a group can't be described: it is not there, or of another type.
+/// The error for a group that is missing or has another type.
 fn no_streams_group(group: &str, all: &[GroupListing]) -> JavaError {
     let text = match all.iter().any(|listed| listed.group_id == group) {
         true => format!("Group {group} is not a streams group."),

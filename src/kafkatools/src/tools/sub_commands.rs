@@ -1,47 +1,46 @@
-//! What tools with sub-commands share (argparse4j): reading their command line, and the options that say where the cluster is. Serves
-//! kafka-cluster and its kin; invariant: what ends the tool is printed here, on the stream where Kafka's tools print it.
+//! Argument parsing, error output and admin client configuration for the tools that use argparse4j.
 
 use super::tool::Tool;
 use crate::java::{
     VERSION,
-    argparse::{Arguments, CommandSpec, Refusal, parse},
+    argparse::{Arguments, CommandSpec, EarlyExit, parse},
 };
 use ottla_client::JavaError;
 use std::collections::BTreeMap;
 
-/// What the version of Kafka was made of, as kafka-transactions tells it.
+/// The commit ID that `kafka-transactions --version` prints.
 const COMMIT: &str = "26b251a451ce941d";
 
 /// Reads the command line.
 ///
 /// # Errors
-/// The code with which the tool ends; `help` is that of a help screen.
+/// The exit code, which is `help` if help was requested.
 pub fn read(tool: &mut Tool<'_, '_>, spec: &'static CommandSpec, help: u8) -> Result<Arguments, u8> {
-    parse(spec, &tool.invocation.args).map_err(|refusal| refuse(tool, refusal, help))
+    parse(spec, &tool.invocation.args).map_err(|early_exit| refuse(tool, early_exit, help))
 }
 
-/// Tells why a command line can't be worked on; the code with which the tool ends.
-pub fn refuse(tool: &mut Tool<'_, '_>, refusal: Refusal, help: u8) -> u8 {
-    match refusal {
-        Refusal::Help(text) => {
+/// Prints the help, version or error, and returns the exit code.
+pub fn refuse(tool: &mut Tool<'_, '_>, early_exit: EarlyExit, help: u8) -> u8 {
+    match early_exit {
+        EarlyExit::Help(text) => {
             tool.print(text.as_bytes());
             help
         }
-        Refusal::Version => {
+        EarlyExit::Version => {
             tool.println(format!("{VERSION} (Commit:{COMMIT})"));
             0
         }
-        Refusal::Error { text, .. } => {
+        EarlyExit::Error { text, .. } => {
             tool.eprint(text);
             1
         }
     }
 }
 
-/// The settings of an admin client: a file of them, and the servers.
+/// Builds the admin client config from a file and the bootstrap option.
 ///
 /// # Errors
-/// The file is not there, or there are no servers.
+/// The file or the bootstrap option is missing.
 pub fn admin_config(
     tool: &mut Tool<'_, '_>,
     arguments: &Arguments,

@@ -1,5 +1,4 @@
-//! Tables as Kafka's newer tools print them (`ToolsUtils.prettyPrintTable`). Serves those tools; invariant: each cell is as wide as the
-//! widest of its column, and a tab follows every one, the last too.
+//! Formats tables like `ToolsUtils.prettyPrintTable`. Every cell is padded to its column's width and followed by a tab.
 
 use ottla_command::pad;
 

@@ -1,5 +1,4 @@
-//! A Java program as a process: what it prints, how it ends. Serves Kafka's tools; invariant: output is gathered during one input
-//! and written at its end, and nothing is written after the exit.
+//! Runs a Java program as a simulated process. Output is buffered while an input is handled, then written before any exit.
 
 use super::{
     command_of,
@@ -20,24 +19,24 @@ use ottla_wire::{KafkaVersion, config::ConfigKind};
 use ottla_world::{Context, Fd, Input, Process, Signal, Sink, Source, Time};
 use std::{any::Any, borrow::Cow, collections::BTreeMap, fmt::Debug};
 
-/// How long a Java program takes to come up, in microseconds.
+/// The JVM's startup time.
 pub const STARTUP_US: u64 = 300_000;
 
 /// A Java program.
 pub trait Main: Clone + Debug + 'static {
     /// The main class, as `jps` shows it.
     const CLASS: &'static str;
-    /// Takes one input.
+    /// Handles one input.
     fn input(&mut self, tool: &mut Tool<'_, '_>, input: &Input);
-    /// When it wants to be woken.
+    /// The next wakeup time.
     fn next_wakeup(&self) -> Option<Time>;
-    /// Its Kafka clients, for pictures.
+    /// The program's Kafka clients, for the diagram.
     fn clients(&self) -> Clients<'_> {
         Clients::default()
     }
 }
 
-/// The Kafka clients inside a program, and what it was told to do with them.
+/// A program's Kafka clients and the topics that it uses.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Clients<'a> {
     /// Its producer.
@@ -48,24 +47,24 @@ pub struct Clients<'a> {
     pub share_consumer: Option<&'a ShareConsumer>,
     /// Its admin client.
     pub admin: Option<&'a Admin>,
-    /// The topic it is to read; its consumer may not know that yet.
+    /// The topic to consume, even before the consumer subscribes.
     pub source: Option<&'a str>,
-    /// The topic it is to write to; its producer hears of that with the first record.
+    /// The topic to produce to, even before the first send.
     pub target: Option<&'a str>,
 }
 
 impl<'a> Clients<'a> {
-    /// Those of a program that writes to a topic.
+    /// A producer and its topic.
     pub fn writing(producer: &'a Producer, target: &'a str) -> Clients<'a> {
         Clients { producer: Some(producer), target: Some(target), ..Clients::default() }
     }
 
-    /// Those of a program that reads.
+    /// A single consumer.
     pub fn reading(consumer: &'a Consumer) -> Clients<'a> {
         Clients { consumer: Some(consumer), ..Clients::default() }
     }
 
-    /// Whether there is one, or will be.
+    /// Whether the program has or will create a Kafka client.
     pub fn are_there(&self) -> bool {
         self.reads() || self.writes() || self.admin.is_some()
     }
@@ -81,12 +80,12 @@ impl<'a> Clients<'a> {
     }
 }
 
-/// The program's surroundings during one input.
+/// The program's context while it handles one input.
 #[derive(Debug)]
 pub struct Tool<'a, 'w> {
     /// The context.
     pub cx: &'a mut Context<'w>,
-    /// How it was called.
+    /// The command line and environment.
     pub invocation: &'a Invocation,
     output: Output,
     /// An `[ottla]` line that explains a failure during this input.
@@ -97,29 +96,29 @@ pub struct Tool<'a, 'w> {
 /// How a program ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Ending {
-    /// It returns this code.
+    /// A normal exit with this code.
     Code(u8),
-    /// As by `kill -9`.
+    /// Killed by SIGKILL.
     Crash,
 }
 
 impl Tool<'_, '_> {
-    /// Prints a line on standard output, in the words of its version.
+    /// Prints a line on standard output, using the wording of the tool's version.
     pub fn println(&mut self, line: impl AsRef<str>) {
-        self.print(self.said(line.as_ref()).as_bytes());
+        self.print(self.versioned_text(line.as_ref()).as_bytes());
         self.print(b"\n");
     }
 
-    fn said<'t>(&self, text: &'t str) -> Cow<'t, str> {
-        legacy::said(self.version(), command_of(self.invocation), text)
+    fn versioned_text<'t>(&self, text: &'t str) -> Cow<'t, str> {
+        legacy::versioned_text(self.version(), command_of(self.invocation), text)
     }
 
-    /// What `--version` prints.
+    /// Prints the `--version` output.
     pub fn print_version(&mut self) {
         self.println(legacy::release(self.version()));
     }
 
-    /// Says what its version has to say to settings of a topic.
+    /// Prints this version's warnings about topic configs.
     pub fn warn_of(&mut self, configs: &BTreeMap<String, String>) {
         let version = self.version();
         configs
@@ -128,7 +127,7 @@ impl Tool<'_, '_> {
             .for_each(|text| self.println(text));
     }
 
-    /// Reads the command line, by the options that its version has.
+    /// Parses the command line with this version's options.
     ///
     /// # Errors
     /// As [`Parsed::parse`].
@@ -152,7 +151,7 @@ impl Tool<'_, '_> {
         Consumer::with_resolver(&legacy::client_settings(self, ConfigKind::Consumer, given), self.cx.resolver())
     }
 
-    /// Which Kafka it came with.
+    /// The tool's Kafka version.
     pub fn version(&self) -> KafkaVersion {
         super::version_of(self.invocation)
     }
@@ -170,13 +169,13 @@ impl Tool<'_, '_> {
 
     /// Prints on standard error.
     pub fn eprint(&mut self, text: impl AsRef<str>) {
-        let text = self.said(text.as_ref());
+        let text = self.versioned_text(text.as_ref());
         self.output.write(Fd::Stderr, text.as_bytes());
     }
 
     /// Prints a warning or an error, and records what it is.
     pub fn report(&mut self, fd: Fd, text: &str, level: Option<Level>, cause: Cause) {
-        let text = self.said(text);
+        let text = self.versioned_text(text);
         self.output.report(fd, &text, level, cause);
     }
 
@@ -232,8 +231,8 @@ impl Tool<'_, '_> {
         self.report(Fd::Stderr, &text, Some(Level::Error), Cause::from_exception(error));
     }
 
-    /// Message, stack trace and an empty line on standard error, exit code 1: how many tools end on an exception. Those of
-    /// 2.8 do not catch it.
+    /// Prints an exception's message and stack trace on standard error and exits with code 1. In Kafka 2.8 the exception is
+    /// uncaught instead.
     pub fn die(&mut self, error: &JavaError) {
         if self.version() == KafkaVersion::V2_8 {
             self.print_uncaught(error);
@@ -244,7 +243,7 @@ impl Tool<'_, '_> {
         self.exit(1);
     }
 
-    /// Writes an ERROR line and the exception it is about.
+    /// Logs an ERROR line followed by a stack trace.
     pub fn log_exception(&mut self, text: &str, error: &JavaError, logger: &'static str) {
         let line = java::error_line(format!("{text}\n{}", java::stack_trace(error)), logger);
         self.log_with_cause(&line, Cause::from_exception(error));
@@ -255,7 +254,7 @@ impl Tool<'_, '_> {
         error.log.iter().for_each(|line| self.log(line));
     }
 
-    /// Message and help on standard error, exit code 1 (`CommandLineUtils.printUsageAndExit`).
+    /// Prints a message and the help on standard error and exits with code 1 (`CommandLineUtils.printUsageAndExit`).
     pub fn usage(&mut self, message: &str, table: &[OptionSpec]) {
         self.eprintln(message);
         self.eprint(java::help(self.help_width(), legacy::table(self.invocation).unwrap_or(table)));
@@ -268,7 +267,7 @@ impl Tool<'_, '_> {
         spec.old_help_width.filter(|_| self.version().has_zookeeper()).or(spec.help_width)
     }
 
-    /// What an exception leaves that nobody caught: exit code 1.
+    /// Prints an uncaught exception and exits with code 1.
     pub fn uncaught(&mut self, error: &JavaError) {
         self.log_of(error);
         self.print_uncaught(error);
@@ -280,7 +279,7 @@ impl Tool<'_, '_> {
         self.exit.get_or_insert(Ending::Code(code));
     }
 
-    /// Ends the program by SIGKILL after this input: nothing that it still wants to say or send is heard.
+    /// Kills the program with SIGKILL after this input, without a graceful shutdown.
     pub fn crash(&mut self) {
         self.exit.get_or_insert(Ending::Crash);
     }
@@ -290,14 +289,14 @@ impl Tool<'_, '_> {
         self.exit.is_some()
     }
 
-    /// Whether a person sits at standard input and output (`System.console()`).
+    /// Whether standard input and output are interactive (`System.console()`).
     pub fn has_console(&self) -> bool {
         let stdio = self.cx.stdio();
         matches!(stdio.stdin, Source::Terminal(_))
             && (matches!(stdio.stdout, Sink::Terminal(_)) || matches!(stdio.stdout, Sink::Capture(_)))
     }
 
-    /// A file of the host, by a path as typed.
+    /// Reads a file, resolving `path` against the working directory.
     pub fn read_file(&mut self, path: &str) -> Option<String> {
         let name = resolve(&self.invocation.cwd, path);
         Files::new(self.cx).read_all(&name).map(|data| String::from_utf8_lossy(&data).into_owned())
@@ -321,13 +320,13 @@ impl Tool<'_, '_> {
     }
 }
 
-/// Any [`Main`]: so there is one kind of process, whichever program it runs.
+/// An object-safe [`Main`], so that one process type can run any program.
 trait AnyMain: Debug {
     fn class(&self) -> &'static str;
-    fn take(&mut self, tool: &mut Tool<'_, '_>, input: &Input);
+    fn handle_input(&mut self, tool: &mut Tool<'_, '_>, input: &Input);
     fn wakeup(&self) -> Option<Time>;
     fn held_clients(&self) -> Clients<'_>;
-    fn again(&self) -> Box<dyn AnyMain>;
+    fn clone_main(&self) -> Box<dyn AnyMain>;
 }
 
 impl<M: Main> AnyMain for M {
@@ -335,7 +334,7 @@ impl<M: Main> AnyMain for M {
         M::CLASS
     }
 
-    fn take(&mut self, tool: &mut Tool<'_, '_>, input: &Input) {
+    fn handle_input(&mut self, tool: &mut Tool<'_, '_>, input: &Input) {
         self.input(tool, input);
     }
 
@@ -347,7 +346,7 @@ impl<M: Main> AnyMain for M {
         self.clients()
     }
 
-    fn again(&self) -> Box<dyn AnyMain> {
+    fn clone_main(&self) -> Box<dyn AnyMain> {
         Box::new(self.clone())
     }
 }
@@ -365,7 +364,7 @@ impl JavaProcess {
         Box::new(JavaProcess { main: Box::new(main), invocation: invocation.clone() })
     }
 
-    /// How it was called.
+    /// The command line and environment.
     pub(crate) fn invocation(&self) -> &Invocation {
         &self.invocation
     }
@@ -393,7 +392,7 @@ impl Process for JavaProcess {
         {
             tool.println(warning);
         }
-        self.main.take(&mut tool, &input);
+        self.main.handle_input(&mut tool, &input);
         let Tool { cx, mut output, hint: own_hint, exit, .. } = tool;
         if matches!(exit, Some(Ending::Code(1..))) && matches!(cx.stdio().stderr, Sink::Terminal(_)) {
             let text = own_hint.filter(|_| hints_enabled(&self.invocation)).or_else(|| hint(&self.invocation));
@@ -418,7 +417,7 @@ impl Process for JavaProcess {
     }
 
     fn boxed_clone(&self) -> Box<dyn Process> {
-        Box::new(JavaProcess { main: self.main.again(), invocation: self.invocation.clone() })
+        Box::new(JavaProcess { main: self.main.clone_main(), invocation: self.invocation.clone() })
     }
 
     fn as_any(&self) -> &dyn Any {

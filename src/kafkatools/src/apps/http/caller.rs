@@ -1,19 +1,19 @@
-//! Calls a service until it answers, as a program does that must not lose an effect. Serves the processors; invariant: one request at a
-//! time, repeated until there is an answer, so that it may take effect more than once.
+//! An HTTP client that retries one request at a time until it gets a response. A request may therefore take effect more than
+//! once.
 
 use super::{Address, Exchange, Failure, Request, Response};
 use ottla_world::{Context, Input, Time};
 
-/// How long an answer may take, and how long it waits before it asks again, in milliseconds.
+/// The timeout for each attempt.
 const TIMEOUT_MS: u64 = 5000;
-const AGAIN_MS: u64 = 1000;
+const RETRY_BACKOFF_MS: u64 = 1000;
 
-/// How far a call is.
+/// The result of an attempt.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CallStatus {
     /// The service answered.
     Answered(Response),
-    /// It did not; it is asked again in a second.
+    /// The attempt failed and will be retried in a second.
     Failed(Failure),
 }
 
@@ -23,30 +23,30 @@ pub struct Caller {
     address: Address,
     request: Option<Request>,
     exchange: Option<Exchange>,
-    again_at: Time,
+    retry_at: Time,
 }
 
 impl Caller {
-    /// A client that has not asked anything yet.
+    /// Creates an idle client.
     pub fn new(address: Address) -> Caller {
-        Caller { address, request: None, exchange: None, again_at: Time::MAX }
+        Caller { address, request: None, exchange: None, retry_at: Time::MAX }
     }
 
-    /// Whom it calls.
+    /// The service's address.
     pub fn address(&self) -> &Address {
         &self.address
     }
 
-    /// Sends a request; one that was not answered is forgotten.
+    /// Sends a request, abandoning any pending one.
     pub fn call(&mut self, cx: &mut Context<'_>, request: Request) {
         self.exchange = Some(Exchange::begin(cx, &self.address, &request, TIMEOUT_MS));
         self.request = Some(request);
-        self.again_at = Time::MAX;
+        self.retry_at = Time::MAX;
     }
 
-    /// Takes any input of the process.
+    /// Handles a process input. Returns the result when an attempt finishes.
     pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> Option<CallStatus> {
-        if self.again_at <= cx.now()
+        if self.retry_at <= cx.now()
             && let Some(request) = self.request.take()
         {
             self.call(cx, request);
@@ -59,15 +59,15 @@ impl Caller {
             }
             Err(failure) => {
                 self.exchange = None;
-                self.again_at = cx.now().plus_millis(AGAIN_MS);
+                self.retry_at = cx.now().plus_millis(RETRY_BACKOFF_MS);
                 Some(CallStatus::Failed(failure))
             }
         }
     }
 
-    /// When it wants to be woken.
+    /// The time of the next timeout or retry.
     pub fn next_wakeup(&self) -> Option<Time> {
-        let again = Some(self.again_at).filter(|at| *at < Time::MAX);
+        let again = Some(self.retry_at).filter(|at| *at < Time::MAX);
         self.exchange.as_ref().map(Exchange::next_wakeup).into_iter().chain(again).min()
     }
 }

@@ -1,4 +1,4 @@
-//! One request and its answer, on a connection of its own. Serves `curl` and callers; invariant: it ends with an answer or a reason.
+//! A single HTTP request and response on a dedicated connection.
 
 use super::message::{Request, Response};
 use crate::messages::msg;
@@ -30,18 +30,18 @@ impl fmt::Display for Address {
     }
 }
 
-/// Why there is no answer.
+/// The reason that a request got no response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Failure {
-    /// The name means nothing here.
+    /// The host name could not be resolved.
     UnknownHost,
-    /// Nobody listens there.
+    /// The connection was refused.
     Refused,
-    /// The other end closed without a word.
+    /// The server closed the connection without responding.
     Closed,
-    /// It took too long.
+    /// The request timed out.
     TimedOut,
-    /// What came is no HTTP.
+    /// The response is not valid HTTP.
     NoHttp,
 }
 
@@ -57,7 +57,7 @@ impl fmt::Display for Failure {
     }
 }
 
-/// A request under way.
+/// An in-flight request.
 #[derive(Clone, Debug)]
 pub struct Exchange {
     connection: ConnectionId,
@@ -72,7 +72,7 @@ impl Exchange {
         Exchange { connection, frame: request.to_frame(), deadline: cx.now().plus_millis(timeout_ms) }
     }
 
-    /// Takes any input of the process; the end, if this was it.
+    /// Handles a process input. Returns the result when the exchange finishes.
     pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> Option<Result<Response, Failure>> {
         let end = match input {
             Input::Connected { connection } if *connection == self.connection => {
@@ -94,7 +94,7 @@ impl Exchange {
         Some(end)
     }
 
-    /// When it is given up.
+    /// The request's deadline.
     pub fn next_wakeup(&self) -> Time {
         self.deadline
     }

@@ -1,8 +1,8 @@
-//! Requests and answers as bytes. Serves both ends; invariant: bounded, and complete by its `Content-Length`.
+//! Encodes and parses HTTP messages. The body must match `Content-Length`.
 
 use bytes::Bytes;
 
-/// Longer heads are refused, in bytes.
+/// The maximum size of the start line and headers.
 const MAX_HEAD_BYTES: usize = 16_384;
 
 /// A request.
@@ -14,18 +14,18 @@ pub struct Request {
     pub target: String,
     /// Headers, as sent, without `Content-Length`.
     pub headers: Vec<(String, String)>,
-    /// What follows the head.
+    /// The body.
     pub body: Bytes,
 }
 
-/// An answer.
+/// A response.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Response {
     /// 200, 404, ….
     pub status: u16,
     /// Headers, as sent, without `Content-Length`.
     pub headers: Vec<(String, String)>,
-    /// What follows the head.
+    /// The body.
     pub body: Bytes,
 }
 
@@ -73,7 +73,7 @@ impl Request {
         Request { method: method.to_owned(), target: target.to_owned(), headers, body }
     }
 
-    /// Reads a request; `None` for what is none.
+    /// Parses a request, or returns `None` if it is malformed.
     pub fn parse(bytes: &Bytes) -> Option<Request> {
         let Message { first, headers, body } = parse(bytes)?;
         let mut words = first.split(' ');
@@ -84,12 +84,12 @@ impl Request {
         Some(Request { method: method.to_owned(), target: target.to_owned(), headers, body })
     }
 
-    /// Its bytes.
+    /// Encodes the request.
     pub fn to_frame(&self) -> Bytes {
         frame(&format!("{} {} HTTP/1.1", self.method, self.target), &self.headers, &self.body)
     }
 
-    /// The parts of its path.
+    /// The decoded path segments.
     pub fn path(&self) -> Vec<String> {
         let path = self.target.split('?').next().unwrap_or_default();
         path.split('/').filter(|part| !part.is_empty()).map(decoded).collect()
@@ -104,13 +104,13 @@ impl Request {
 }
 
 impl Response {
-    /// An answer with a JSON body.
+    /// A response with a JSON body.
     pub fn json(status: u16, body: impl Into<Bytes>) -> Response {
         let headers = vec![("content-type".to_owned(), "application/json".to_owned())];
         Response { status, headers, body: body.into() }
     }
 
-    /// Reads an answer; `None` for what is none.
+    /// Parses a response, or returns `None` if it is malformed.
     pub fn parse(bytes: &Bytes) -> Option<Response> {
         let Message { first, headers, body } = parse(bytes)?;
         let (version, rest) = first.split_once(' ')?;
@@ -118,7 +118,7 @@ impl Response {
         version.starts_with("HTTP/1.").then_some(Response { status, headers, body })
     }
 
-    /// Its bytes.
+    /// Encodes the response.
     pub fn to_frame(&self) -> Bytes {
         frame(&self.status_line(), &self.headers, &self.body)
     }
@@ -138,7 +138,7 @@ impl Response {
     }
 }
 
-/// Text of a URL, with `%41` and `+` turned back.
+/// Percent-decodes text, treating `+` as a space.
 fn decoded(text: &str) -> String {
     let mut out = Vec::new();
     let mut rest = text.as_bytes();
@@ -151,7 +151,7 @@ fn decoded(text: &str) -> String {
     String::from_utf8_lossy(&out).into_owned()
 }
 
-/// Text as it may stand in a path or query.
+/// Percent-encodes text for a path or query.
 pub(super) fn encoded(text: &str) -> String {
     let one = |byte: u8| match byte {
         b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'-' | b'_' | b'.' | b'~' | b'@' => char::from(byte).to_string(),
@@ -161,7 +161,7 @@ pub(super) fn encoded(text: &str) -> String {
 }
 
 impl Request {
-    /// A target for a path of these parts.
+    /// Builds a request target from path segments.
     pub fn target_of(parts: &[&str]) -> String {
         parts.iter().map(|part| format!("/{}", encoded(part))).collect()
     }
@@ -172,7 +172,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn there_and_back() {
+    fn round_trip() {
         let request = Request::json("PUT", "/posts/_search?q=two+words%21&size=1", "{}");
         assert_eq!(Request::parse(&request.to_frame()), Some(request.clone()));
         assert_eq!(request.path(), ["posts", "_search"]);
@@ -184,7 +184,7 @@ mod tests {
     }
 
     #[test]
-    fn strangers() {
+    fn malformed_requests_are_rejected() {
         let bad: [&[u8]; 8] = [
             b"",
             b"\x00\x12\x00\x04\x00\x00\x00\x01",

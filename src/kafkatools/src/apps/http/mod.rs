@@ -1,6 +1,6 @@
-//! HTTP between programs of a lab that are not Kafka: an external ledger, a search index, `curl`.
+//! HTTP for the ledger, the search index and their clients.
 //!
-//! Serves the applications. Invariant: a frame is one whole request or one whole answer; what is neither is refused.
+//! Each frame must hold exactly one complete request or response.
 
 mod caller;
 mod exchange;

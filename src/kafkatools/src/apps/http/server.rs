@@ -1,5 +1,5 @@
-//! A service that answers requests and keeps what it was given on its disk. Serves ledger and search index; invariant: nothing is
-//! answered before the change it tells of is on the disk, so a service that comes back knows what it said.
+//! The HTTP server behind the ledger and the search index. Changes are flushed to disk before they are acknowledged, so they
+//! survive a restart.
 
 use super::{Request, Response};
 use crate::messages::msg;
@@ -7,15 +7,15 @@ use bytes::Bytes;
 use ottla_world::{Context, Fd, Input, Process, Time};
 use std::{any::Any, fmt::Debug, sync::Arc};
 
-/// What a service holds.
+/// A service's state and request handler.
 pub trait Resource: Clone + Debug + Default + 'static {
     /// The service's name, as `jps` shows it.
     const NAME: &'static str;
-    /// The file that keeps it.
+    /// The path of the change log.
     const FILE: &'static str;
-    /// Answers a request; the lines to be kept, if it changes something.
+    /// Handles a request. Returns the response and any lines to append to the change log.
     fn answer(&self, request: &Request) -> (Response, Vec<String>);
-    /// Takes in a line that was kept.
+    /// Applies one line of the change log.
     fn replay(&mut self, line: &str);
 }
 
@@ -23,7 +23,7 @@ pub trait Resource: Clone + Debug + Default + 'static {
 #[derive(Clone, Debug)]
 pub struct Server<R> {
     port: u16,
-    /// Checkpoints share what is not changed afterwards.
+    /// Copy-on-write, so checkpoints share unchanged state.
     resource: Arc<R>,
 }
 
@@ -33,7 +33,7 @@ impl<R: Resource> Server<R> {
         Server { port, resource: Arc::default() }
     }
 
-    /// What it holds.
+    /// The service's state.
     pub fn resource(&self) -> &R {
         &self.resource
     }
@@ -90,7 +90,7 @@ impl<R: Resource> Process for Server<R> {
                     cx.send_after(flush, connection, response.to_frame());
                 }
                 Some((response, false)) => cx.send(connection, response.to_frame()),
-                // Whoever speaks something else is not served.
+                // The request is not valid HTTP.
                 None => cx.close(connection),
             },
             Input::Signal(signal) => cx.exit(128 + signal.number()),

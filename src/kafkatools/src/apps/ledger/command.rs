@@ -1,4 +1,4 @@
-//! `ledger`: prints the ledger, or clears it. Serves whoever wants to know what was done; invariant: it asks the service, as anybody could.
+//! `ledger`: prints or clears the ledger through its REST API.
 
 use super::{Entry, OrderLedger, PORT};
 use crate::{
@@ -12,14 +12,14 @@ use crate::{
 };
 use ottla_world::{Input, Time};
 
-/// Where the ledger is, for all who ask it.
+/// `--ledger`, the service's address.
 pub const SERVER: OptionSpec =
     required_arg("ledger", Kind::String, "HOST:PORT", msg!(app_ledger_address)).or("localhost:7000");
 
 const ABOUT: AppInfo =
     AppInfo { name: "ledger", does: msg!(app_ledger_about), options: &[SERVER, HELP], words: &["clear", "serve"] };
 
-/// How long the service may take, in milliseconds.
+/// The request timeout.
 const TIMEOUT_MS: u64 = 5000;
 
 /// The `ledger` command.
@@ -81,13 +81,13 @@ impl LedgerCommand {
 /// The address in the options.
 ///
 /// # Errors
-/// It is none.
+/// The address is invalid.
 pub fn address(parsed: &Parsed) -> Result<Address, String> {
     let text = crate::apps::app::text(parsed, "ledger")?;
     Address::parse(&text).ok_or_else(|| msg!(app_ledger_bad_address, text))
 }
 
-/// What to say when the ledger does not answer.
+/// The error message for an unreachable ledger.
 pub fn no_answer(address: &Address, failure: Failure) -> String {
     if failure == Failure::Refused && address.port == PORT {
         msg!(app_ledger_not_running, address, failure)
@@ -118,7 +118,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_stands_twice_is_marked() {
+    fn duplicates_are_marked() {
         let entry = |order: &str, amount, offset| Entry {
             order: order.into(),
             customer: "ada".into(),

@@ -1,4 +1,4 @@
-//! The book itself and its REST face. Serves the ledger's process; invariant: entries are added at the end and never changed.
+//! The append-only order ledger and its REST API.
 
 use crate::{
     apps::http::{Request, Resource, Response},
@@ -8,19 +8,19 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// An effect.
+/// A booked order.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Entry {
-    /// What was paid for: the order's id.
+    /// The order ID.
     pub order: String,
-    /// Who pays.
+    /// The customer's name.
     pub customer: String,
-    /// How much.
+    /// The amount charged.
     pub amount: i64,
     /// The record that it was booked for, as `orders-0@3`.
     pub record: String,
-    /// Who booked it: the processor's group.
+    /// The consumer group of the processor that booked it.
     pub by: String,
 }
 
@@ -30,7 +30,7 @@ pub struct OrderLedger {
     entries: Vec<Entry>,
     /// How often each order is booked.
     times: BTreeMap<String, u32>,
-    /// How often each order was to be put into the book again, without effect.
+    /// The number of ignored duplicates per order.
     ignored: BTreeMap<String, u32>,
     /// The idempotency keys that have been used.
     keys: BTreeSet<String>,
@@ -41,14 +41,14 @@ pub struct OrderLedger {
 #[serde(rename_all = "snake_case")]
 enum Line {
     Add(Entry),
-    /// An order that was in the book already.
+    /// An ignored duplicate of this order.
     Ignore(String),
     Clear,
     /// An entry with its idempotency key, on one line so that a power cut cannot separate them.
     AddOnce(String, Entry),
 }
 
-/// More entries are refused.
+/// The ledger's capacity.
 const MAX_ENTRIES: usize = 100_000;
 
 impl OrderLedger {
@@ -57,7 +57,7 @@ impl OrderLedger {
         &self.entries
     }
 
-    /// How many orders are booked, however often.
+    /// The number of distinct orders.
     pub fn orders(&self) -> u64 {
         self.times.len() as u64
     }
@@ -67,12 +67,12 @@ impl OrderLedger {
         self.times.iter().filter(|(_, times)| **times > 1).map(|(order, times)| (order.as_str(), *times))
     }
 
-    /// The orders that were to be put into the book again, and how often; nothing came of it.
+    /// The number of ignored duplicates per order.
     pub fn ignored(&self) -> &BTreeMap<String, u32> {
         &self.ignored
     }
 
-    /// A book of these entries.
+    /// Creates a ledger with these entries.
     pub fn from_entries(entries: Vec<Entry>) -> OrderLedger {
         let mut book = OrderLedger::default();
         entries.into_iter().for_each(|entry| book.add(entry));
@@ -144,7 +144,7 @@ impl Resource for OrderLedger {
             }
             Ok(Line::Ignore(order)) => *self.ignored.entry(order).or_default() += 1,
             Ok(Line::Clear) => *self = OrderLedger::default(),
-            // The torn end of a file that a power cut left.
+            // Ignore a partial last line left by a power failure.
             Err(_) => {}
         }
     }
@@ -161,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn adding_is_repeated_and_putting_is_not() {
+    fn put_is_idempotent_and_post_is_not() {
         let mut book = OrderLedger::default();
         let lamp = r#"{"order":"3","customer":"ada","amount":20,"record":"orders-0@2"}"#;
         assert_eq!(ask(&mut book, "POST", "/entries", lamp).0, 201);
@@ -177,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn strangers_are_told_what_is_wrong() {
+    fn invalid_requests_get_error_statuses() {
         let cases = [("POST", "/entries", "{"), ("PATCH", "/entries", ""), ("GET", "/", ""), ("PUT", "/entries/1", "")];
         let status = |(method, target, body)| ask(&mut OrderLedger::default(), method, target, body).0;
         assert_eq!(cases.map(status), [400, 405, 404, 400]);

@@ -1,7 +1,6 @@
-//! An external ledger: effects outside Kafka, kept by a service of its own.
+//! A ledger service that stores the order processor's side effects outside Kafka.
 //!
-//! Serves the order processor and whoever wants to see what a crash did. Invariant: it knows nothing of Kafka, and what it was told
-//! it keeps, twice if it was told twice.
+//! An order that is posted twice without an idempotency key is booked twice, which makes redelivery visible.
 
 mod command;
 mod entries;
@@ -11,7 +10,7 @@ pub use entries::{Entry, OrderLedger};
 
 use super::http::Server;
 
-/// Where it listens if nobody says otherwise.
+/// The default port.
 pub const PORT: u16 = 7000;
 
 /// The ledger's process.

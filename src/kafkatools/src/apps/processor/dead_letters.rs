@@ -1,5 +1,4 @@
-//! Dead letters: records that could not be processed, written to another topic as they were. Serves the processor; invariant: the offset of
-//! a dead letter is committed only after the letter is written.
+//! Copies unprocessable records to a dead-letter topic. A record counts as processed only once its copy is acknowledged.
 
 use super::job::place;
 use crate::{
@@ -21,7 +20,7 @@ impl DeadLetters {
         DeadLetters { producer, topic }
     }
 
-    /// Writes a record with why it is here and where it was, in headers.
+    /// Sends the record with added `error` and `from` headers.
     pub(super) fn write(&mut self, tool: &mut Tool<'_, '_>, record: &ConsumerRecord, why: &str) {
         let mut headers = record.headers.clone();
         headers.push(("error".to_owned(), Some(why.to_owned().into())));
@@ -36,7 +35,7 @@ impl DeadLetters {
         self.producer.send(tool.cx, letter);
     }
 
-    /// Takes any input; whether the letter is written, or why not, once that is known.
+    /// Handles an input. When the send completes, returns the dead letter's location or the error.
     pub(super) fn handle(&mut self, tool: &mut Tool<'_, '_>, input: &Input) -> Option<Result<String, String>> {
         self.producer.handle(tool.cx, input);
         self.producer.poll(tool.cx);

@@ -1,4 +1,4 @@
-//! What a processor does with its records. Serves the loop; invariant: a job only turns records into requests and answers into words.
+//! The application-specific part of a processor: turns records into HTTP requests, and responses into output.
 
 use crate::{
     apps::{
@@ -14,32 +14,32 @@ use std::fmt::Debug;
 pub trait Job: Clone + Debug + 'static {
     /// The main class.
     const CLASS: &'static str;
-    /// How it is called.
+    /// The name, description and options.
     const ABOUT: &'static AppInfo;
-    /// How many records one request may be for.
+    /// The maximum number of records per request.
     const MAX_RECORDS: usize;
-    /// Reads its own options, and where its service listens.
+    /// Parses the job's options and the service's address.
     ///
     /// # Errors
-    /// What is wrong with them.
+    /// An option is invalid.
     fn read(parsed: &Parsed) -> Result<(Self, Address), String>;
-    /// Whether a record is what it is for.
+    /// Checks that a record can be processed.
     ///
     /// # Errors
-    /// Why not.
+    /// The reason that the record is invalid.
     fn check(&self, record: &ConsumerRecord) -> Result<(), String>;
-    /// The request that has the effect of these records, which are all of the right kind.
+    /// Builds the request for records that passed the check.
     fn request(&self, records: &[ConsumerRecord]) -> Request;
-    /// What to say when it was answered, a line each.
+    /// The lines to print for a response.
     ///
     /// # Errors
-    /// The service refused.
+    /// The service rejected the request.
     fn report(&self, records: &[ConsumerRecord], response: &Response) -> Result<Vec<String>, String>;
-    /// What to say when there is no answer.
+    /// The error message for an unreachable service.
     fn no_answer(address: &Address, failure: Failure) -> String;
 }
 
-/// Where a record stands, as `orders-0@3`.
+/// Formats a record's topic, partition and offset as `orders-0@3`.
 pub(super) fn place(record: &ConsumerRecord) -> String {
     format!("{}-{}@{}", record.topic, record.partition, record.offset)
 }

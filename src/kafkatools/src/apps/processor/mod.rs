@@ -1,8 +1,7 @@
-//! Programs that read records in a group, have an effect outside Kafka for each, and commit: `order-processor` books orders in a ledger,
-//! `tweet-indexer` writes posts into a search index.
+//! Consumers with side effects outside Kafka: `order-processor` books orders in a ledger, and `tweet-indexer` writes posts to a
+//! search index.
 //!
-//! Serves the lessons on delivery. Invariant: it is one loop, as a developer would write it: poll, process, commit, each step done before
-//! the next begins; only crashes and refusals get between.
+//! Both run the same synchronous loop of polling, processing and committing.
 
 mod dead_letters;
 mod job;

@@ -1,4 +1,4 @@
-//! The options that all processors have. Serves the processors; invariant: what contradicts itself is refused.
+//! Parses and validates the options common to all processors.
 
 use crate::{
     apps::{
@@ -25,19 +25,19 @@ pub(super) const COUNT: OptionSpec = required_arg("count", Kind::Long, "N", msg!
 /// When offsets are committed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum CommitWhen {
-    /// After the records of a poll.
+    /// After processing each polled batch.
     After,
     /// After each record.
     Each,
-    /// Before the records of a poll.
+    /// Before processing each polled batch.
     Before,
-    /// By the client, now and then.
+    /// Periodically, with `enable.auto.commit`.
     Auto,
     /// Not at all.
     Never,
 }
 
-/// What becomes of a record that can't be read.
+/// How to handle a malformed record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum OnError {
     Stop,
@@ -45,7 +45,7 @@ pub(super) enum OnError {
     DeadLetter,
 }
 
-/// What the command line says.
+/// The parsed options.
 #[derive(Clone, Debug)]
 pub(super) struct Options {
     pub(super) topic: String,
@@ -93,7 +93,7 @@ impl Options {
 }
 
 impl CommitWhen {
-    /// What it says about itself at the start.
+    /// The startup message that describes the commit strategy.
     pub(super) fn describe(self, group: &str) -> String {
         match self {
             CommitWhen::After => msg!(app_commits_after, group),

@@ -1,4 +1,4 @@
-//! Orders, booked in a ledger. Serves `order-processor`; invariant: a record that does not say how much is no order.
+//! `order-processor`: books orders in the ledger. Each record needs an order ID and a numeric amount.
 
 use super::{
     job::{Job, place},

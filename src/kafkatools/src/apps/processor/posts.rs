@@ -1,4 +1,4 @@
-//! Posts, written into a search index in bulk. Serves `tweet-indexer`; invariant: a record that is no JSON object is no post.
+//! `tweet-indexer`: bulk-indexes posts. Each record must be a JSON object.
 
 use super::{
     job::{Job, place},

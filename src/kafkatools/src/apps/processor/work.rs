@@ -1,5 +1,4 @@
-//! The processor's loop. Serves the processor; invariant: a stage ends before the next begins, and between two polls the consumer only
-//! keeps its membership, as Java's does.
+//! The processor's main loop. Between polls the consumer only maintains its group membership, as in Java.
 
 use super::{
     dead_letters::DeadLetters,
@@ -27,22 +26,22 @@ use std::{
 
 type Offsets = BTreeMap<TopicPartition, OffsetAndMetadata>;
 
-/// What it is doing.
+/// The state of the main loop.
 #[derive(Clone, Debug, PartialEq)]
 enum Stage {
-    /// It asks for records.
+    /// Polling for records.
     Polling,
-    /// It takes up the next record of the poll.
+    /// Ready for the next polled record.
     Next,
-    /// It works on a record until then.
+    /// Processing until this time.
     Working(Time),
-    /// The service is to answer.
+    /// Waiting for the service's response.
     Calling,
     /// A dead letter is being written.
-    Burying,
+    DeadLettering,
     /// A commit is under way.
     Committing,
-    /// The consumer closes; then this exit code.
+    /// Closing the consumer before exiting with this code.
     Closing(u8),
 }
 
@@ -57,15 +56,15 @@ pub struct Processor<J> {
     stage: Stage,
     /// The rest of the last poll.
     batch: VecDeque<ConsumerRecord>,
-    /// The records in work: as many as one request is for.
+    /// The records being processed, all in one request.
     current: Vec<ConsumerRecord>,
-    /// Positions behind what is processed and not committed.
+    /// The offsets to commit for processed records.
     processed: Offsets,
-    /// Records taken up so far: the number of the last one in work, from 1.
+    /// The number of records taken so far, including the current ones.
     taken: u64,
-    /// The last record whose offset was sent to be committed.
+    /// The number of the last record covered by a commit request.
     committed: u64,
-    /// Ctrl-C came: what is begun is ended, and nothing more begun.
+    /// The exit code after a signal. The current records are finished first.
     stopping: Option<u8>,
 }
 
@@ -114,7 +113,7 @@ impl<J: Job> App for Processor<J> {
         }
         self.consumer.handle(tool.cx, input);
         let called = self.service.handle(tool.cx, input);
-        let buried = self.dead_letters.as_mut().and_then(|letters| letters.handle(tool, input));
+        let dead_lettered = self.dead_letters.as_mut().and_then(|letters| letters.handle(tool, input));
         match self.stage {
             Stage::Polling | Stage::Closing(_) => self.consumer.poll(tool.cx),
             _ => self.consumer.keep_alive(tool.cx),
@@ -122,8 +121,8 @@ impl<J: Job> App for Processor<J> {
         if let Some(called) = called {
             self.called(tool, called);
         }
-        if let Some(buried) = buried {
-            self.buried(tool, buried);
+        if let Some(dead_lettered) = dead_lettered {
+            self.dead_lettered(tool, dead_lettered);
         }
         self.events(tool);
         while !tool.has_exited() && self.step(tool) {
@@ -147,12 +146,12 @@ impl<J: Job> App for Processor<J> {
 }
 
 impl<J: Job> Processor<J> {
-    /// Goes on as far as it can at this moment; false if it has to wait.
+    /// Advances one step. Returns false if the loop must wait.
     fn step(&mut self, tool: &mut Tool<'_, '_>) -> bool {
         match &self.stage {
             Stage::Polling => self.poll(tool),
             Stage::Next => self.next(tool),
-            Stage::Working(until) if *until <= tool.cx.now() => self.act(tool),
+            Stage::Working(until) if *until <= tool.cx.now() => self.process_current(tool),
             Stage::Closing(code) if self.consumer.is_closed() => {
                 tool.println(msg!(app_consumed, count = self.taken));
                 tool.exit(*code);
@@ -193,16 +192,16 @@ impl<J: Job> Processor<J> {
             }
             return true;
         }
-        self.take_up();
-        if Crash::strike(self.options.crash, tool, Point::BeforeProcessing, self.in_work()) {
+        self.take_records();
+        if Crash::strike(self.options.crash, tool, Point::BeforeProcessing, self.current_range()) {
             return false;
         }
         self.stage = Stage::Working(tool.cx.now().plus_millis(self.options.work_ms));
         true
     }
 
-    /// Takes as many records as one request is for; one that can't be read goes alone.
-    fn take_up(&mut self) {
+    /// Takes the records for one request. A malformed record is taken alone.
+    fn take_records(&mut self) {
         let room = self.options.count.map_or(u64::MAX, |count| count - self.taken);
         let max = J::MAX_RECORDS.min(usize::try_from(room).unwrap_or(usize::MAX));
         let good = self.batch.iter().take(max).take_while(|record| self.job.check(record).is_ok()).count();
@@ -210,13 +209,13 @@ impl<J: Job> Processor<J> {
         self.taken += self.current.len() as u64;
     }
 
-    /// The numbers of the records in work.
-    fn in_work(&self) -> RangeInclusive<u64> {
+    /// The numbers of the current records, counted from 1.
+    fn current_range(&self) -> RangeInclusive<u64> {
         self.taken + 1 - self.current.len() as u64..=self.taken
     }
 
-    /// The work is done: now comes its effect.
-    fn act(&mut self, tool: &mut Tool<'_, '_>) -> bool {
+    /// Sends the current records to the service, or applies `--on-error`.
+    fn process_current(&mut self, tool: &mut Tool<'_, '_>) -> bool {
         let Some(record) = self.current.first() else { return false };
         match (self.job.check(record), self.options.on_error, &mut self.dead_letters) {
             (Ok(()), ..) => {
@@ -227,7 +226,7 @@ impl<J: Job> Processor<J> {
             (Err(why), _, Some(letters)) => {
                 tool.error_line(msg!(app_unparsable, record = place(record), why));
                 letters.write(tool, record, &why);
-                self.stage = Stage::Burying;
+                self.stage = Stage::DeadLettering;
                 false
             }
             (Err(why), OnError::Skip, _) => {
@@ -263,8 +262,8 @@ impl<J: Job> Processor<J> {
         }
     }
 
-    fn buried(&mut self, tool: &mut Tool<'_, '_>, buried: Result<String, String>) {
-        match buried {
+    fn dead_lettered(&mut self, tool: &mut Tool<'_, '_>, dead_lettered: Result<String, String>) {
+        match dead_lettered {
             Ok(place) => {
                 tool.println(msg!(app_dead_lettered, place));
                 self.done(tool);
@@ -276,10 +275,10 @@ impl<J: Job> Processor<J> {
         }
     }
 
-    /// The records in work are processed.
+    /// Marks the current records as processed.
     fn done(&mut self, tool: &mut Tool<'_, '_>) -> bool {
         self.stage = Stage::Next;
-        if Crash::strike(self.options.crash, tool, Point::AfterProcessing, self.in_work()) {
+        if Crash::strike(self.options.crash, tool, Point::AfterProcessing, self.current_range()) {
             return false;
         }
         let offsets: Offsets = std::mem::take(&mut self.current).iter().map(position).collect();
@@ -291,7 +290,7 @@ impl<J: Job> Processor<J> {
         true
     }
 
-    /// Commits, and waits for the answer; what is begun after it is in `stage` already.
+    /// Starts a commit. The loop pauses until it completes.
     fn commit(&mut self, tool: &mut Tool<'_, '_>, offsets: Offsets, last: u64) {
         if Crash::strike(self.options.crash, tool, Point::BeforeCommit, self.committed + 1..=last) {
             return;
@@ -342,7 +341,7 @@ impl<J: Job> Processor<J> {
     }
 }
 
-/// The position behind a record.
+/// The offset to commit after a record.
 fn position(record: &ConsumerRecord) -> (TopicPartition, OffsetAndMetadata) {
     let leader_epoch = record.leader_epoch;
     let at = OffsetAndMetadata { leader_epoch, ..OffsetAndMetadata::new(record.offset + 1) };

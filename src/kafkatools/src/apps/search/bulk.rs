@@ -1,17 +1,17 @@
-//! `_bulk`: many changes in one request. Serves indexers; invariant: a bad document does not keep the others out.
+//! The `_bulk` endpoint. An invalid document does not fail the other items.
 
 use super::documents::{Change, Documents};
 use crate::messages::msg;
 use serde_json::{Map, Value, json};
 use std::collections::BTreeSet;
 
-/// More changes in one request are refused.
+/// The maximum number of items per request.
 const MAX_CHANGES: usize = 10_000;
 
-/// Reads the lines of a bulk request: its answer, and the changes.
+/// Parses a bulk request and returns the response and the changes to apply.
 ///
 /// # Errors
-/// The request as a whole can't be read.
+/// The request is malformed or too large.
 pub(super) fn bulk(documents: &Documents, index: Option<&str>, body: &str) -> Result<(Value, Vec<Change>), String> {
     if !body.ends_with('\n') {
         return Err("The bulk request must be terminated by a newline [\\n]".to_owned());

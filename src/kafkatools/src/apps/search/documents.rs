@@ -1,4 +1,4 @@
-//! Documents and indices. Serves the search index; invariant: a document of an id that is there already replaces it.
+//! Document storage for the search index. Writing to an existing ID replaces the document.
 
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -9,11 +9,11 @@ use std::collections::BTreeMap;
 pub struct Document {
     /// Its fields.
     pub source: Map<String, Value>,
-    /// The same as text: two documents of one text are one thing indexed twice.
+    /// The fields as JSON text, used to detect duplicates.
     pub text: String,
     /// How often it was written, from 1.
     pub version: u64,
-    /// Which write of the whole server it came with.
+    /// The server-wide sequence number of its last write.
     pub sequence: u64,
 }
 
@@ -51,7 +51,7 @@ impl Documents {
         self.indices.get(index)?.get(id)
     }
 
-    /// An id for the `n`-th document of a request that brings none: twenty characters that say nothing.
+    /// Generates a random 20-character ID for the `n`-th document of a request.
     pub(super) fn new_id(&self, n: u64) -> String {
         const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
         let mut rng = ottla_world::Rng::stream(self.written, "document", n);

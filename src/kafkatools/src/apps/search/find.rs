@@ -1,10 +1,10 @@
-//! Finding documents by their words. Serves the search index; invariant: those with more of the words come first, then the older ones.
+//! Keyword search. Results are ranked by the number of matching words, then oldest first.
 
 use super::documents::{Document, Index};
 use crate::messages::msg;
 use serde_json::{Map, Value};
 
-/// What is looked for.
+/// A search query.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Query {
     /// Everything.
@@ -30,7 +30,7 @@ impl Query {
     /// Reads the body of a search: `match_all`, `match`, `term` or `query_string`.
     ///
     /// # Errors
-    /// Another kind of query.
+    /// The query is malformed or unsupported.
     pub(super) fn of_body(body: &Map<String, Value>) -> Result<Query, String> {
         let Some(query) = body.get("query") else { return Ok(Query::All) };
         let Some((kind, inner)) = query.as_object().and_then(|query| query.iter().next()) else {
@@ -48,7 +48,7 @@ impl Query {
         }
     }
 
-    /// How many of the words the document has; 0 if it is not looked for.
+    /// The number of matching words; 0 means no match.
     fn score(&self, document: &Document) -> u64 {
         let Query::Words(wanted) = self else { return 1 };
         let has = |(field, word): &&(Option<String>, String)| {
@@ -61,7 +61,7 @@ impl Query {
         wanted.iter().filter(has).count() as u64
     }
 
-    /// The documents found, each with its id and how well it fits.
+    /// The matching documents with their IDs and scores.
     pub(super) fn find<'a>(&self, index: &'a Index) -> Vec<(&'a String, &'a Document, u64)> {
         let scored = index.iter().map(|(id, document)| (id, document, self.score(document)));
         let mut found: Vec<_> = scored.filter(|(.., score)| *score > 0).collect();

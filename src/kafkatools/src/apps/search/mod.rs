@@ -1,6 +1,6 @@
-//! A small search index with a REST face, as Elasticsearch and OpenSearch have one: documents in indices, found by their words.
+//! A small search index with a REST API modelled on Elasticsearch and OpenSearch.
 //!
-//! Serves the pipeline from tweets to search. Invariant: it knows nothing of Kafka; what it answers has the shape those engines give it.
+//! It is the sink of the tweet pipeline and does not depend on Kafka.
 
 mod bulk;
 mod documents;

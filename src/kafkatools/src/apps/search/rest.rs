@@ -1,5 +1,4 @@
-//! The search index's REST face. Serves `curl` and indexers; invariant: paths, methods and shapes of answers as Elasticsearch's, for what it
-//! has.
+//! The search index's REST API: a subset of Elasticsearch's paths, methods and response formats.
 
 use super::{
     bulk::bulk,
@@ -12,9 +11,9 @@ use crate::{
 };
 use serde_json::{Map, Value, json};
 
-/// Documents in one answer, without `size` and at most.
+/// The default and maximum number of hits per response.
 const SIZE: (usize, usize) = (10, 1000);
-/// Longer names of indices are refused.
+/// The maximum length of an index name.
 const MAX_NAME_LENGTH: usize = 100;
 
 type Answer = (u16, Value, Vec<Change>);
@@ -42,7 +41,7 @@ impl Resource for Documents {
     }
 
     fn replay(&mut self, line: &str) {
-        // The torn end of a file that a power cut left is no change.
+        // Ignore a partial last line left by a power failure.
         if let Ok(change) = serde_json::from_str(line) {
             self.apply(change);
         }
@@ -191,7 +190,7 @@ mod tests {
     }
 
     #[test]
-    fn strangers_are_told_what_is_wrong() {
+    fn invalid_requests_get_error_statuses() {
         let mut all = Documents::default();
         let cases = [
             ("GET /nothing/_search", 404),

@@ -1,22 +1,22 @@
-//! Whose records come next. Serves the sources; invariant: the same seed gives the same keys.
+//! Key generation for the sample producers. The same seed gives the same keys.
 
 use crate::messages::msg;
 use ottla_world::Rng;
 
 const NAMES: [&str; 12] = ["ada", "bob", "cleo", "dan", "eva", "finn", "gil", "hana", "ivo", "june", "kofi", "lena"];
-/// More keys are refused.
+/// The maximum number of distinct keys.
 const MAX_KEYS: u64 = 1_000_000;
 
 /// How keys are chosen.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Keys {
-    /// There are none.
+    /// Null keys.
     None,
-    /// One of so many, each as likely as the other.
+    /// A uniform choice among this many keys.
     Random(u64),
-    /// One of so many, the first in half of all cases, the second in a quarter, ….
+    /// A skewed choice among this many keys: the first has probability 1/2, the second 1/4, and so on.
     Skewed(u64),
-    /// These in turn.
+    /// Round-robin over these keys.
     List(Vec<String>),
 }
 
@@ -24,7 +24,7 @@ impl Keys {
     /// Reads `none`, `random:20`, `skewed:20` or `ada,bob`.
     ///
     /// # Errors
-    /// None of these.
+    /// The text matches none of these forms.
     pub fn parse(text: &str) -> Result<Keys, String> {
         let count = |text: &str| {
             let count = text.parse().ok().filter(|count| (1..=MAX_KEYS).contains(count));

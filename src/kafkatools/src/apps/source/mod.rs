@@ -1,6 +1,6 @@
-//! Programs that write records at a pace: orders, posts.
+//! Sample producers that generate orders or posts at a given rate and print the result of each send.
 //!
-//! Serves lessons that need something to happen in a topic. Invariant: they write with Kafka's producer and say what became of each record.
+//! Lessons use them to put traffic on a topic.
 
 mod keys;
 mod orders;

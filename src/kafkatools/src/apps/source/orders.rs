@@ -1,4 +1,4 @@
-//! `order-producer`: orders of a shop, or any text. Serves lessons; invariant: orders are numbered one after the other.
+//! `order-producer`: produces sequentially numbered orders, or values from a template.
 
 use super::{
     keys::Keys,
@@ -32,10 +32,10 @@ const ABOUT: AppInfo = AppInfo {
     words: &[],
 };
 
-/// Larger values are refused, in bytes: no broker would take them.
+/// The maximum value size in bytes, well above the broker's default limit.
 const MAX_BYTES: u64 = 10_000_000;
 
-/// Makes orders.
+/// The order generator.
 #[derive(Clone, Debug)]
 pub struct Orders {
     keys: Keys,

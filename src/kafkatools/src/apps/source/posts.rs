@@ -1,4 +1,4 @@
-//! `tweet-producer`: posts as a public stream has them. Serves the pipeline to a search index; invariant: the same seed gives the same posts.
+//! `tweet-producer`: produces posts for the search pipeline. The same seed gives the same posts.
 
 use super::program::{COUNT, GeneratedRecord, Generator, QUIET, RATE};
 use crate::{
@@ -29,7 +29,7 @@ const ABOUT: AppInfo = AppInfo {
 
 const AUTHORS: [&str; 8] = ["ada", "bjorn", "chloe", "dieter", "emil", "franka", "gregor", "ottla"];
 
-/// Openings, subjects and ends of a language's posts.
+/// A language code with its openings, subjects and endings.
 type Phrases = (&'static str, [&'static str; 4], [&'static str; 6], [&'static str; 4]);
 
 const LANGUAGES: [Phrases; 4] = [
@@ -59,7 +59,7 @@ const LANGUAGES: [Phrases; 4] = [
     ),
 ];
 
-/// Makes posts.
+/// The post generator.
 #[derive(Clone, Debug)]
 pub struct Posts {
     first: u64,
@@ -76,7 +76,7 @@ impl Generator for Posts {
 
     fn make(&mut self, n: u64, rng: &mut Rng) -> GeneratedRecord {
         let author = pick(rng, &AUTHORS);
-        // Half of the world writes English.
+        // Bias the choice towards English.
         let (lang, openings, subjects, ends) = if rng.chance(1, 2) { LANGUAGES[0] } else { pick(rng, &LANGUAGES) };
         let text = format!("{} {} {}", pick(rng, &openings), pick(rng, &subjects), pick(rng, &ends));
         let id = self.first.saturating_add(n).to_string();

@@ -1,5 +1,4 @@
-//! The loop of a program that writes. Serves all sources; invariant: one line for what became of each record, unless it is to be quiet, and
-//! a sum at the end.
+//! The main loop of the sample producers. Prints each record's result (only failures with `--quiet`) and a final summary.
 
 use crate::{
     apps::{
@@ -22,7 +21,7 @@ pub const RATE: OptionSpec = required_arg("rate", Kind::Long, "N", msg!(app_rate
 /// `--quiet`.
 pub const QUIET: OptionSpec = flag("quiet", msg!(app_quiet));
 
-/// At full speed, so many records are made before the program looks up, and so long that takes in microseconds.
+/// The maximum number of records per burst, and the pause after a full burst in microseconds.
 const BURST: (u64, u64) = (100, 10_000);
 
 /// A record to be written.
@@ -34,28 +33,28 @@ pub struct GeneratedRecord {
     pub value: String,
 }
 
-/// What makes the records of a source.
+/// Generates records for a sample producer.
 pub trait Generator: Clone + Debug + 'static {
     /// The main class.
     const CLASS: &'static str;
-    /// How it is called; the options have `topic`, [`COUNT`], [`RATE`], [`QUIET`] and those of the client.
+    /// The program's name and options, which must include `topic`, [`COUNT`], [`RATE`], [`QUIET`] and the client options.
     const ABOUT: &'static AppInfo;
-    /// Reads its own options.
+    /// Parses the generator's options.
     ///
     /// # Errors
-    /// What is wrong with them.
+    /// An option is invalid.
     fn read(parsed: &Parsed) -> Result<Self, String>;
     /// The `n`-th record, from 0.
     fn make(&mut self, n: u64, rng: &mut Rng) -> GeneratedRecord;
 }
 
-/// A program that writes what its maker makes.
+/// A program that produces a generator's records.
 #[derive(Clone, Debug)]
 pub struct Source<M> {
     maker: M,
     producer: Producer,
     topic: String,
-    /// How many, if there is an end.
+    /// The number of records to produce, if limited.
     count: Option<u64>,
     interval_us: u64,
     quiet: bool,
@@ -63,7 +62,7 @@ pub struct Source<M> {
     made: u64,
     acknowledged: u64,
     failed: u64,
-    /// What was sent and not answered.
+    /// The values of in-flight records.
     open: BTreeMap<SendId, String>,
     code: Option<u8>,
 }
@@ -103,11 +102,11 @@ impl<M: Generator> App for Source<M> {
             input => drop(self.producer.handle(tool.cx, input)),
         }
         self.producer.poll(tool.cx);
-        self.make_due(tool);
-        self.answers(tool);
+        self.send_due_records(tool);
+        self.handle_send_results(tool);
         if self.is_done() {
             self.close(tool, 0);
-            self.answers(tool);
+            self.handle_send_results(tool);
         }
         self.producer.take_log().iter().for_each(|line| tool.log(line));
         if let Some(code) = self.code.filter(|_| self.producer.is_closed()) {
@@ -143,8 +142,8 @@ impl<M: Generator> Source<M> {
         }
     }
 
-    /// Sends what is due. A producer that is blocked makes the program wait, as Java's `send` does.
-    fn make_due(&mut self, tool: &mut Tool<'_, '_>) {
+    /// Sends the records that are due. Stops while the producer is blocked, like Java's `send`.
+    fn send_due_records(&mut self, tool: &mut Tool<'_, '_>) {
         let now = tool.cx.now();
         for _ in 0..BURST.0 {
             if !self.wants_more() || self.producer.is_blocked() || self.next > now {
@@ -162,11 +161,11 @@ impl<M: Generator> Source<M> {
             self.open.insert(id, value);
             self.next = self.next + self.interval_us;
         }
-        // Time passes while records are made, or a rate that is too high would hold time itself.
+        // A burst must take time, or a very high rate would stall the virtual clock.
         self.next = now + BURST.1;
     }
 
-    fn answers(&mut self, tool: &mut Tool<'_, '_>) {
+    fn handle_send_results(&mut self, tool: &mut Tool<'_, '_>) {
         for event in self.producer.take_events() {
             let value = self.open.remove(&event.send()).unwrap_or_default();
             let shown: String = value.chars().take(60).collect();

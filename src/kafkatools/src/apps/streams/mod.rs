@@ -1,7 +1,6 @@
-//! `stream-processor`: reads one topic and writes another: filters, picks fields, counts by key.
+//! `stream-processor`: consumes one topic, filters, selects fields or counts by key, and produces to another.
 //!
-//! Serves lessons on streams and transactions. Invariant: what it knows beside the record in its hand is in a topic of its own, so that
-//! another instance can take over.
+//! Its state is stored in a changelog topic, so another instance can take over.
 
 mod options;
 mod restore;

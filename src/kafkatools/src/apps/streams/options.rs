@@ -1,4 +1,4 @@
-//! The stream processor's command line. Serves the processor; invariant: what contradicts itself is refused.
+//! Parses and validates the stream processor's options.
 
 use super::transform::Transform;
 use crate::{
@@ -33,18 +33,18 @@ pub(super) const ABOUT: AppInfo = AppInfo {
     words: &[],
 };
 
-/// What a crash may do to the output.
+/// The processing guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Guarantee {
-    /// Records may be there again.
+    /// A crash may cause duplicates.
     AtLeastOnce,
-    /// The same, though each batch is written whole or not at all.
+    /// Each batch is written atomically, but a crash may still cause duplicates.
     Transactions,
-    /// Each record has its effect on the output once.
+    /// Each record affects the output exactly once.
     ExactlyOnce,
 }
 
-/// What the command line says.
+/// The parsed options.
 #[derive(Clone, Debug)]
 pub(super) struct Options {
     pub(super) from: String,

@@ -1,11 +1,10 @@
-//! Counts, and how they come back from their changelog. Serves the stream processor; invariant: a partition's counts are complete before a
-//! record of that partition is processed.
+//! The stream processor's counts. They are restored from the changelog before any record of their partition is processed.
 
 use ottla_client::{Consumer, TopicPartition};
 use ottla_world::{Context, Input, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How many records of each key there were, by partition of the source.
+/// Record counts by source partition and key.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Counts(BTreeMap<i32, BTreeMap<Vec<u8>, u64>>);
 
@@ -17,24 +16,24 @@ impl Counts {
         *count
     }
 
-    /// Forgets what another instance counts now.
+    /// Drops the counts of revoked or lost partitions.
     pub(super) fn forget(&mut self, partitions: &[TopicPartition]) {
         partitions.iter().for_each(|partition| _ = self.0.remove(&partition.partition));
     }
 }
 
-/// Reads the changelog from its beginning to where its end was.
+/// Reads the changelog from the beginning up to its end offsets at the start of the restore.
 #[derive(Clone, Debug)]
 pub(super) struct Restore {
     consumer: Consumer,
     partitions: BTreeSet<TopicPartition>,
-    /// Where the logs end, once that is known.
+    /// The end offsets, once known.
     ends: Option<BTreeMap<TopicPartition, i64>>,
     read: u64,
 }
 
 impl Restore {
-    /// Begins; the consumer has no group.
+    /// Starts the restore. The consumer must have no group.
     pub(super) fn begin(mut consumer: Consumer, changelog: &str, partitions: &[TopicPartition]) -> Restore {
         let partitions: Vec<TopicPartition> =
             partitions.iter().map(|source| TopicPartition::new(changelog, source.partition)).collect();
@@ -43,7 +42,7 @@ impl Restore {
         Restore { consumer, partitions: partitions.into_iter().collect(), ends: None, read: 0 }
     }
 
-    /// Takes any input; how many changes were read, once all are.
+    /// Handles an input. Returns the number of records read once the restore is complete.
     pub(super) fn handle(&mut self, cx: &mut Context<'_>, input: &Input, counts: &mut Counts) -> Option<u64> {
         self.consumer.handle(cx, input);
         self.consumer.poll(cx);

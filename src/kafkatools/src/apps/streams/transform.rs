@@ -1,4 +1,4 @@
-//! Filter and map. Serves the stream processor; invariant: depends on the record alone.
+//! The stream processor's stateless filter and map.
 
 use crate::{apps::fields::field, messages::msg};
 
@@ -10,7 +10,7 @@ struct Condition {
     value: String,
 }
 
-/// What is done with each value.
+/// The filters and projection applied to each value.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Transform {
     conditions: Vec<Condition>,
@@ -52,7 +52,7 @@ impl Transform {
         })
     }
 
-    /// What becomes of a value; `None` if it is filtered out.
+    /// Transforms a value, or returns `None` if it is filtered out.
     pub(super) fn apply(&self, value: &[u8]) -> Option<Vec<u8>> {
         if !self.conditions.iter().all(|condition| condition.holds(value)) {
             return None;

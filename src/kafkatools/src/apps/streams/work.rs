@@ -1,5 +1,5 @@
-//! The stream processor's loop. Serves the processor; invariant: offsets are committed only when everything that was made of their
-//! records is written, in the same transaction or after it.
+//! The stream processor's main loop. Offsets are committed only after their output is acknowledged, in the same transaction or
+//! afterwards.
 
 use super::{
     options::{ABOUT, Guarantee, Options},
@@ -26,29 +26,29 @@ use std::collections::{BTreeMap, VecDeque};
 
 type Offsets = BTreeMap<TopicPartition, OffsetAndMetadata>;
 
-/// What it is doing.
+/// The state of the main loop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Stage {
-    /// The changelog is looked for, and made if it is not there.
+    /// Creating the changelog topic if necessary.
     Preparing,
-    /// The producer gets its id; what an older instance left open is aborted.
+    /// Waiting for `initTransactions`, which aborts an earlier instance's open transaction.
     Starting,
     Polling,
-    /// It takes up the next record of the poll.
+    /// Ready for the next polled record.
     Next,
-    /// It works on a record until then.
+    /// Processing a record until this time.
     Working(Time),
-    /// What was sent is to be acknowledged; then it dies, as it was told to.
+    /// Waiting for acknowledgements before the requested crash.
     Dying,
-    /// What was sent is to be acknowledged.
+    /// Waiting for acknowledgements.
     Flushing,
-    /// The offsets are on their way into the transaction.
+    /// Waiting for `sendOffsetsToTransaction`.
     Offsets,
     /// The transaction is being committed.
     Ending,
     /// The offsets are being committed by the consumer.
     Committing,
-    /// The clients close; then this exit code.
+    /// Closing the clients before exiting with this code.
     Closing(u8),
 }
 
@@ -68,7 +68,7 @@ pub struct StreamProcessor {
     processed: Offsets,
     taken: u64,
     committed: u64,
-    /// What was sent and is to be told of when it is acknowledged.
+    /// The line to print when each in-flight record is acknowledged.
     open: BTreeMap<SendId, String>,
     stopping: Option<u8>,
 }
@@ -170,7 +170,7 @@ impl App for StreamProcessor {
 }
 
 impl StreamProcessor {
-    /// Asks how many partitions the source has, if a changelog is needed; begins otherwise.
+    /// Looks up the source's partition count if a changelog is needed; otherwise starts processing.
     fn prepare(&mut self, tool: &mut Tool<'_, '_>) {
         match &mut self.admin {
             Some(admin) => {
@@ -236,17 +236,17 @@ impl StreamProcessor {
         }
     }
 
-    /// Goes on as far as it can at this moment; false if it has to wait.
+    /// Advances one step. Returns false if the loop must wait.
     fn step(&mut self, tool: &mut Tool<'_, '_>) -> bool {
         match self.stage {
             Stage::Polling if self.restore.is_none() => self.poll(tool),
             Stage::Next => self.next(tool),
-            Stage::Working(until) if until <= tool.cx.now() => self.act(tool),
+            Stage::Working(until) if until <= tool.cx.now() => self.process_record(tool),
             Stage::Dying if self.producer.pending() == 0 => {
                 Crash::strike(self.options.crash, tool, Point::AfterProcessing, self.taken..=self.taken);
                 false
             }
-            Stage::Flushing if self.producer.pending() == 0 => self.written(tool),
+            Stage::Flushing if self.producer.pending() == 0 => self.on_flushed(tool),
             Stage::Closing(code) if self.consumer.is_closed() && self.producer.is_closed() => {
                 tool.println(msg!(app_consumed, count = self.taken));
                 tool.exit(code);
@@ -295,8 +295,8 @@ impl StreamProcessor {
         true
     }
 
-    /// The work is done: what it made is sent.
-    fn act(&mut self, tool: &mut Tool<'_, '_>) -> bool {
+    /// Transforms the current record and sends the output.
+    fn process_record(&mut self, tool: &mut Tool<'_, '_>) -> bool {
         let Some(record) = self.current.take() else { return false };
         let place = format!("{}-{}@{}", record.topic, record.partition, record.offset);
         match self.options.transform.apply(record.value.as_deref().unwrap_or_default()) {
@@ -338,8 +338,8 @@ impl StreamProcessor {
         }
     }
 
-    /// Everything that was made of the poll's records is acknowledged.
-    fn written(&mut self, tool: &mut Tool<'_, '_>) -> bool {
+    /// Starts the commit once all of the batch's output is acknowledged.
+    fn on_flushed(&mut self, tool: &mut Tool<'_, '_>) -> bool {
         match (self.options.guarantee, self.consumer.group_metadata()) {
             (Guarantee::ExactlyOnce, Some(group)) => {
                 self.stage = Stage::Offsets;
@@ -354,12 +354,12 @@ impl StreamProcessor {
         false
     }
 
-    /// Whether it dies here, before the commit of the poll's records.
+    /// Crashes if a crash before this commit was requested, and returns whether it did.
     fn dies_before_commit(&self, tool: &mut Tool<'_, '_>) -> bool {
         Crash::strike(self.options.crash, tool, Point::BeforeCommit, self.committed + 1..=self.taken)
     }
 
-    /// Records and offsets are in the transaction: it can be committed.
+    /// Commits the transaction, which now contains the records and offsets.
     fn end_transaction(&mut self, tool: &mut Tool<'_, '_>) {
         if !self.dies_before_commit(tool) {
             self.stage = Stage::Ending;
@@ -367,7 +367,7 @@ impl StreamProcessor {
         }
     }
 
-    /// The records are written: their offsets can be committed.
+    /// Commits the processed offsets through the consumer.
     fn commit(&mut self, tool: &mut Tool<'_, '_>) {
         if !self.dies_before_commit(tool) {
             self.stage = Stage::Committing;
@@ -375,8 +375,8 @@ impl StreamProcessor {
         }
     }
 
-    /// The offsets are committed, and with them the records.
-    fn done(&mut self, tool: &mut Tool<'_, '_>, report: &str) {
+    /// Finishes a batch after its commit.
+    fn on_committed(&mut self, tool: &mut Tool<'_, '_>, report: &str) {
         let records = self.committed + 1..=self.taken;
         self.processed.clear();
         self.committed = self.taken;
@@ -402,7 +402,7 @@ impl StreamProcessor {
                 (TransactionCall::Init, _) => self.stage = Stage::Polling,
                 (TransactionCall::SendOffsets, _) => self.end_transaction(tool),
                 (TransactionCall::Commit, _) if self.options.guarantee == Guarantee::ExactlyOnce => {
-                    self.done(tool, msg!(app_stream_committed));
+                    self.on_committed(tool, msg!(app_stream_committed));
                 }
                 (TransactionCall::Commit, _) => self.commit(tool),
                 _ => {}
@@ -427,7 +427,7 @@ impl StreamProcessor {
                 ConsumerEvent::Committed { error: Some(error), .. } => return fail(tool, &error),
                 ConsumerEvent::Committed { offsets, error: None } => {
                     let shown: Vec<String> = offsets.iter().map(|(p, at)| format!("{p}@{}", at.offset)).collect();
-                    self.done(tool, &msg!(app_committed, offsets = shown.join(" ")));
+                    self.on_committed(tool, &msg!(app_committed, offsets = shown.join(" ")));
                 }
                 ConsumerEvent::Failed { error } if !matches!(self.stage, Stage::Closing(_)) => {
                     return fail(tool, &error);

@@ -1,5 +1,4 @@
-//! What a command line said, once it was read. Serves the tools; invariant: every value was checked against its option's kind, and an option
-//! that is stored once has its last value.
+//! Parsed and type-checked arguments. If a single-valued option is repeated, the last value wins.
 
 use super::super::options::OptionSpec;
 use std::collections::BTreeMap;

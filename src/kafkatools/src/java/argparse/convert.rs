@@ -1,11 +1,11 @@
-//! Values of options as Java reads them. Serves the parser; invariant: what passes here parses as its kind.
+//! Validates option values against their Java types.
 
 use super::super::options::{Kind, OptionSpec};
 
 /// Checks a value.
 ///
 /// # Errors
-/// The complaint, without the option's name.
+/// The error message, without the option's name.
 pub fn check(option: &OptionSpec, value: &str) -> Result<(), String> {
     let refused = |class: &str, why: String| Err(format!("could not convert '{value}' to {class} ({why})"));
     let unreadable = || format!("For input string: \"{value}\"");

@@ -1,5 +1,4 @@
-//! Usage and help of a command, in argparse4j's layout. Serves help and complaints; invariant: 75 columns, and lines but the last are
-//! filled out with blanks in their middle.
+//! Formats usage and help like argparse4j, justified to 75 columns.
 
 use super::{
     super::{
@@ -10,12 +9,12 @@ use super::{
 };
 
 const WIDTH: usize = 75;
-/// Where the explanations stand.
+/// The column where descriptions start.
 const COLUMN: usize = 25;
-/// A tool's name that is longer stands on a line of its own.
+/// A longer `usage: NAME` prefix gets its own line.
 const LONGEST_START: usize = 30;
 
-/// What stands for an option's value.
+/// The metavar for an option's value.
 fn value(option: &OptionSpec) -> String {
     let name = match option.shown {
         "" => option.name.replace('-', "_").to_uppercase(),
@@ -36,7 +35,7 @@ fn syntax(option: &OptionSpec) -> String {
     if option.required { bare(option) } else { format!("[{}]", bare(option)) }
 }
 
-/// Options that exclude each other, in brackets with bars between.
+/// Formats a mutually exclusive group, such as `[--a | --b]`.
 fn exclusive(command: &CommandSpec, group: &GroupSpec, words: &mut Vec<String>) {
     let options: Vec<&OptionSpec> = group.options.iter().filter_map(|name| command.option(name)).collect();
     let (open, close) = match group.rule {
@@ -141,7 +140,7 @@ pub fn help(tool: &'static CommandSpec, command: Option<&'static CommandSpec>) -
     out
 }
 
-/// A name with its explanation beside it, or below if it is long.
+/// Formats a name and its description, which goes on the next line if the name is long.
 fn entry(name: &str, explanation: &str) -> String {
     if explanation.is_empty() {
         return format!("  {name}\n");
@@ -153,7 +152,7 @@ fn entry(name: &str, explanation: &str) -> String {
     }
 }
 
-/// A text in lines; the first one begins at a column, the others are indented.
+/// Wraps and justifies text. The first line starts at `column`, the others at `indent`.
 pub fn filled(text: &str, column: usize, indent: usize) -> String {
     let (mut out, mut line, mut length) = (String::new(), String::new(), column);
     for piece in pieces(text) {
@@ -171,7 +170,7 @@ pub fn filled(text: &str, column: usize, indent: usize) -> String {
     out + &line
 }
 
-/// A line whose gaps are widened by so many blanks, those in the middle first.
+/// Pads a line with `missing` spaces, widening the middle gaps first.
 fn justified(line: &str, missing: usize) -> String {
     let trimmed = line.trim_matches(' ');
     let missing = missing + line.len() - trimmed.len();

@@ -1,5 +1,5 @@
-//! Tools with sub-commands, as argparse4j reads them, from tables: what a command is called, which options it takes, which of them exclude
-//! each other. Serves kafka-cluster and its kin; invariant: usage, help, completion and what is refused come from one table.
+//! A table-driven version of argparse4j, for tools such as `kafka-cluster`. Usage, help, completion and validation share one
+//! table.
 
 mod arguments;
 mod convert;
@@ -11,7 +11,7 @@ pub use arguments::Arguments;
 pub use layout::help;
 #[cfg(test)]
 pub use layout::usage;
-pub use parse::{Refusal, complaint, parse};
+pub use parse::{EarlyExit, parse, usage_error};
 
 use super::options::{OptionSpec, flag};
 
@@ -21,24 +21,24 @@ pub const HELP: OptionSpec = flag("help", "Show this help message and exit.").le
 /// A tool, or one of its commands.
 #[derive(Clone, Copy, Debug)]
 pub struct CommandSpec {
-    /// Its name; that of a tool stands in its messages.
+    /// The name. A tool's name also appears in its error messages.
     pub name: &'static str,
-    /// What it is for.
+    /// The description.
     pub about: &'static str,
     /// Its options, in the order of its usage.
     pub options: &'static [OptionSpec],
     /// Options that belong together.
     pub groups: &'static [GroupSpec],
-    /// What it can be told to do.
+    /// The subcommands.
     pub commands: &'static [CommandSpec],
-    /// What stands for the commands in the usage, and above them in the help; empty for their names.
+    /// The metavar for subcommands in usage and help. If empty, their names are listed.
     pub placeholder: &'static str,
 }
 
 /// Options that belong together.
 #[derive(Clone, Copy, Debug)]
 pub struct GroupSpec {
-    /// Stands above them in the help.
+    /// The heading in the help.
     pub title: &'static str,
     /// Their names.
     pub options: &'static [&'static str],
@@ -57,28 +57,28 @@ pub enum Rule {
     ExactlyOne,
 }
 
-/// A command without further ones.
+/// A command without subcommands.
 pub const fn command(name: &'static str, about: &'static str, options: &'static [OptionSpec]) -> CommandSpec {
     CommandSpec { name, about, options, groups: &[], commands: &[], placeholder: "" }
 }
 
-/// Options of which one has to be used.
+/// A required mutually exclusive group.
 pub const fn exactly_one(options: &'static [&'static str]) -> GroupSpec {
     GroupSpec { title: "", options, rule: Rule::ExactlyOne }
 }
 
-/// Options of which one may be used.
+/// An optional mutually exclusive group.
 pub const fn at_most_one(options: &'static [&'static str]) -> GroupSpec {
     GroupSpec { title: "", options, rule: Rule::AtMostOne }
 }
 
 impl CommandSpec {
-    /// The same with groups.
+    /// Sets the option groups.
     pub const fn groups(self, groups: &'static [GroupSpec]) -> CommandSpec {
         CommandSpec { groups, ..self }
     }
 
-    /// The same with commands.
+    /// Sets the subcommands.
     pub const fn commands(self, commands: &'static [CommandSpec]) -> CommandSpec {
         CommandSpec { commands, ..self }
     }

@@ -1,5 +1,4 @@
-//! Reading a command line by a table, as argparse4j does it. Serves the tools; invariant: what a command itself refuses is told before what
-//! the tool above it misses.
+//! Parses a command line like argparse4j. A subcommand's parse errors take precedence over missing top-level options.
 
 use super::{
     super::options::{Argument, OptionSpec},
@@ -9,18 +8,18 @@ use super::{
     similar::suggestions,
 };
 
-/// Why a command line can't be worked on.
+/// The reason that parsing stopped.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Refusal {
-    /// It asked for help: this one.
+pub enum EarlyExit {
+    /// Help was requested. Holds the help text.
     Help(String),
-    /// It asked for the version.
+    /// The version was requested.
     Version,
-    /// A complaint.
+    /// The arguments are invalid.
     Error {
-        /// The complaint alone.
+        /// The error message.
         message: String,
-        /// With the usage before it and suggestions below.
+        /// The full output: usage, message and suggestions.
         text: String,
     },
 }
@@ -28,40 +27,40 @@ pub enum Refusal {
 /// Reads a command line.
 ///
 /// # Errors
-/// Help that was asked for, or a complaint.
-pub fn parse(tool: &'static CommandSpec, args: &[String]) -> Result<Arguments, Refusal> {
-    let mut reading = Reading { tool, args, at: 0, separated: false, missing: None, found: Arguments::default() };
-    reading.level(None)?;
-    match reading.missing {
+/// Help or the version was requested, or the arguments are invalid.
+pub fn parse(tool: &'static CommandSpec, args: &[String]) -> Result<Arguments, EarlyExit> {
+    let mut parser = Parser { tool, args, at: 0, separated: false, missing: None, found: Arguments::default() };
+    parser.level(None)?;
+    match parser.missing {
         Some(refusal) => Err(refusal),
-        None => Ok(reading.found),
+        None => Ok(parser.found),
     }
 }
 
-/// The complaint of a tool about arguments that can't stand together.
-pub fn complaint(tool: &'static CommandSpec, command: Option<&'static CommandSpec>, message: &str) -> Refusal {
+/// Builds a usage error.
+pub fn usage_error(tool: &'static CommandSpec, command: Option<&'static CommandSpec>, message: &str) -> EarlyExit {
     let line = filled(&format!("{}: error: {message}\n", tool.name), 0, 0);
-    Refusal::Error { message: message.to_owned(), text: usage(tool, command) + &line }
+    EarlyExit::Error { message: message.to_owned(), text: usage(tool, command) + &line }
 }
 
-impl Refusal {
-    /// The same with suggestions below.
-    fn suggesting(self, more: &str) -> Refusal {
+impl EarlyExit {
+    /// Appends suggestions to an error.
+    fn suggesting(self, more: &str) -> EarlyExit {
         match self {
-            Refusal::Error { message, text } => Refusal::Error { message, text: text + more },
+            EarlyExit::Error { message, text } => EarlyExit::Error { message, text: text + more },
             other => other,
         }
     }
 }
 
-struct Reading<'a> {
+struct Parser<'a> {
     tool: &'static CommandSpec,
     args: &'a [String],
     at: usize,
     /// Whether `--` was met: nothing after it is an option.
     separated: bool,
-    /// What was missing above the command, told when the command itself has nothing to say.
-    missing: Option<Refusal>,
+    /// The first missing-option error, deferred until the subcommand has been parsed.
+    missing: Option<EarlyExit>,
     found: Arguments,
 }
 
@@ -74,17 +73,17 @@ fn is_number(word: &str) -> bool {
     word.strip_prefix('-').is_some_and(|rest| !rest.is_empty() && rest.bytes().all(|b| b.is_ascii_digit()))
 }
 
-impl Reading<'_> {
-    fn refuse(&self, command: Option<&'static CommandSpec>, message: &str) -> Refusal {
-        complaint(self.tool, command, message)
+impl Parser<'_> {
+    fn refuse(&self, command: Option<&'static CommandSpec>, message: &str) -> EarlyExit {
+        usage_error(self.tool, command, message)
     }
 
     fn is_flag(&self, word: &str) -> bool {
         !self.separated && word.starts_with('-') && !word.trim_start_matches('-').is_empty() && !is_number(word)
     }
 
-    /// Reads the words of the tool (`None`) or of one of its commands.
-    fn level(&mut self, command: Option<&'static CommandSpec>) -> Result<(), Refusal> {
+    /// Parses the arguments of the tool (`None`) or of a subcommand.
+    fn level(&mut self, command: Option<&'static CommandSpec>) -> Result<(), EarlyExit> {
         let spec = command.unwrap_or(self.tool);
         self.found.begin(spec.options);
         let mut used: Vec<&'static OptionSpec> = Vec::new();
@@ -112,15 +111,15 @@ impl Reading<'_> {
         Ok(())
     }
 
-    /// A command by its name or the beginning of it.
-    fn command(&self, word: &str) -> Result<&'static CommandSpec, Refusal> {
+    /// Finds a subcommand by name or unique prefix.
+    fn command(&self, word: &str) -> Result<&'static CommandSpec, EarlyExit> {
         let commands = self.tool.commands;
         if let Some(command) = commands.iter().find(|command| command.name == word) {
             return Ok(command);
         }
-        let mut fitting: Vec<&'static CommandSpec> =
+        let mut candidates: Vec<&'static CommandSpec> =
             commands.iter().filter(|command| !word.is_empty() && command.name.starts_with(word)).collect();
-        match fitting.as_slice() {
+        match candidates.as_slice() {
             [command] => Ok(command),
             [] => {
                 let names: Vec<String> = commands.iter().map(|command| format!("'{}'", command.name)).collect();
@@ -130,28 +129,32 @@ impl Reading<'_> {
                 Err(self.refuse(None, &message).suggesting(&suggestions(word, &names)))
             }
             _ => {
-                fitting.sort_by_key(|command| command.name);
-                let names: Vec<&str> = fitting.iter().map(|command| command.name).collect();
+                candidates.sort_by_key(|command| command.name);
+                let names: Vec<&str> = candidates.iter().map(|command| command.name).collect();
                 Err(self.refuse(None, &format!("ambiguous command: {word} could match {}", names.join(", "))))
             }
         }
     }
 
-    /// An option by its name, its letter, or the beginning of its name.
-    fn find(&self, command: Option<&'static CommandSpec>, flag: &str) -> Result<Option<&'static OptionSpec>, Refusal> {
+    /// Finds an option by long name, short name or unique prefix.
+    fn find(
+        &self,
+        command: Option<&'static CommandSpec>,
+        flag: &str,
+    ) -> Result<Option<&'static OptionSpec>, EarlyExit> {
         let options = command.unwrap_or(self.tool).options;
         let all = || options.iter().flat_map(|option| option.flags().into_iter().map(move |flag| (flag, option)));
         if let Some((_, option)) = all().find(|(known, _)| known == flag) {
             return Ok(Some(option));
         }
-        let mut fitting: Vec<(String, &'static OptionSpec)> =
+        let mut candidates: Vec<(String, &'static OptionSpec)> =
             all().filter(|(known, _)| known.starts_with(flag)).collect();
-        match fitting.as_slice() {
+        match candidates.as_slice() {
             [] => Ok(None),
             [(_, option)] => Ok(Some(option)),
             _ => {
-                fitting.sort_by(|a, b| a.0.cmp(&b.0));
-                let names: Vec<String> = fitting.into_iter().map(|(flag, _)| flag).collect();
+                candidates.sort_by(|a, b| a.0.cmp(&b.0));
+                let names: Vec<String> = candidates.into_iter().map(|(flag, _)| flag).collect();
                 Err(self.refuse(command, &format!("ambiguous option: {flag} could match {}", names.join(", "))))
             }
         }
@@ -162,13 +165,13 @@ impl Reading<'_> {
         command: Option<&'static CommandSpec>,
         word: &str,
         used: &mut Vec<&'static OptionSpec>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), EarlyExit> {
         let (flag, inline) = word.split_once('=').map_or((word, None), |(flag, value)| (flag, Some(value)));
         if let Some(option) = self.find(command, flag)? {
             self.at += 1;
             return self.take(command, option, inline, used);
         }
-        // Letters in a row: `-abc`, or a letter with its value: `-i1`.
+        // Combined short options (`-abc`), or one with an attached value (`-i1`).
         let letters = if word.starts_with("--") { "" } else { &word[1..] };
         for (at, letter) in letters.char_indices() {
             let Some(option) = self.find(command, &format!("-{letter}")).ok().flatten() else { break };
@@ -194,10 +197,10 @@ impl Reading<'_> {
         option: &'static OptionSpec,
         inline: Option<&str>,
         used: &mut Vec<&'static OptionSpec>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), EarlyExit> {
         let spec = command.unwrap_or(self.tool);
-        let refuse = |reading: &Self, message: String| {
-            Err(reading.refuse(command, &format!("argument {}: {message}", written(option))))
+        let refuse = |parser: &Self, message: String| {
+            Err(parser.refuse(command, &format!("argument {}: {message}", written(option))))
         };
         if let Some(group) = spec.group_of(option.name).filter(|group| group.excludes())
             && let Some(other) =
@@ -210,8 +213,8 @@ impl Reading<'_> {
         match (option.argument, inline) {
             (Argument::None, Some(value)) => return refuse(self, format!("ignore implicit argument '{value}'")),
             (Argument::None, None) => match option.name {
-                "help" => return Err(Refusal::Help(help(self.tool, command))),
-                "version" => return Err(Refusal::Version),
+                "help" => return Err(EarlyExit::Help(help(self.tool, command))),
+                "version" => return Err(EarlyExit::Version),
                 _ => {}
             },
             (_, Some(value)) => values.push(value.to_owned()),
@@ -239,7 +242,7 @@ impl Reading<'_> {
         Ok(())
     }
 
-    /// Notes what is missing, if nothing was missing before: of required options the last, then groups without any.
+    /// Records the last missing required option, or else a missing required group, unless an error is already recorded.
     fn check_missing(&mut self, command: Option<&'static CommandSpec>, used: &[&'static OptionSpec]) {
         if self.missing.is_some() {
             return;

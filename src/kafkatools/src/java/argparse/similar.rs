@@ -1,13 +1,12 @@
-//! What was probably meant by a word that nobody knows. Serves complaints; invariant: the weights are those of git's help, as argparse4j
-//! has them.
+//! "Did you mean" suggestions. Like argparse4j, this uses git's edit distance weights.
 
-/// Farther than this, a word is no suggestion.
+/// Suggestions must be closer than this edit distance.
 const THRESHOLD: usize = 7;
-const CHANGE: usize = 2;
-const PUT_IN: usize = 1;
-const TAKE_OUT: usize = 4;
+const SUBSTITUTION_COST: usize = 2;
+const INSERTION_COST: usize = 1;
+const DELETION_COST: usize = 4;
 
-/// The suggestions for a word as they stand below the complaint; empty if none is near. `names` are what is shown and what is compared.
+/// Formats the suggestions for `word`, if any. Each entry of `names` is a display name and the text to compare.
 pub fn suggestions(word: &str, names: &[(String, &str)]) -> String {
     let mut near: Vec<(usize, &str)> = names
         .iter()
@@ -19,7 +18,7 @@ pub fn suggestions(word: &str, names: &[(String, &str)]) -> String {
     format!("\nDid you mean:\n{}", lines.collect::<String>())
 }
 
-/// What it costs to make one word of the other; two neighbours that changed places cost nothing.
+/// The weighted Damerau-Levenshtein distance. Transpositions are free.
 fn distance(from: &str, to: &str) -> usize {
     let (from, to): (Vec<char>, Vec<char>) = (from.chars().collect(), to.chars().collect());
     let mut before_last = vec![0; to.len() + 1];
@@ -28,11 +27,11 @@ fn distance(from: &str, to: &str) -> usize {
         let mut row = vec![i; to.len() + 1];
         for j in 1..=to.len() {
             let same = from[i - 1] == to[j - 1];
-            let mut cost = last[j - 1] + if same { 0 } else { CHANGE };
+            let mut cost = last[j - 1] + if same { 0 } else { SUBSTITUTION_COST };
             if i > 1 && j > 1 && !same && from[i - 2] == to[j - 1] && from[i - 1] == to[j - 2] {
                 cost = cost.min(before_last[j - 2]);
             }
-            row[j] = cost.min(last[j] + TAKE_OUT).min(row[j - 1] + PUT_IN);
+            row[j] = cost.min(last[j] + DELETION_COST).min(row[j - 1] + INSERTION_COST);
         }
         before_last = std::mem::replace(&mut last, row);
     }

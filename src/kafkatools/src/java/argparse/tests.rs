@@ -1,4 +1,4 @@
-//! argparse4j's rules, as the real parser was seen to keep them. Serves the parser; invariant: complaints are compared letter by letter.
+//! Checks parsing and exact error messages against the observed behaviour of argparse4j.
 
 use super::{
     super::options::{Kind, required_arg},
@@ -27,29 +27,29 @@ const TOOL: CommandSpec = command(
 .groups(&[exactly_one(&["bootstrap-server", "bootstrap-controller"])])
 .commands(&[ONE, command("add-controller", "", &[HELP]), command("remove-controller", "", &[HELP])]);
 
-fn read(line: &str) -> Result<Arguments, Refusal> {
+fn read(line: &str) -> Result<Arguments, EarlyExit> {
     let words: Vec<String> = line.split_whitespace().map(str::to_owned).collect();
     parse(&TOOL, &words)
 }
 
 fn refused(line: &str) -> String {
     match read(line) {
-        Err(Refusal::Error { message, .. }) => message,
+        Err(EarlyExit::Error { message, .. }) => message,
         other => panic!("{line}: {other:?}"),
     }
 }
 
 #[test]
-fn what_is_read() {
+fn parses_valid_arguments() {
     let all = read("--bootstrap-s a:1 describe --status -i1 --props a=b c=d --id=7").unwrap();
     assert_eq!((all.command, all.text("bootstrap-server"), all.has("status")), ("describe", Some("a:1"), true));
     assert_eq!((all.number("id"), all.all("props").join(" ")), (Some(7), "a=b c=d".to_owned()));
     assert_eq!(read("--bootstrap-server a des -i 1").unwrap().command, "describe");
-    assert!(matches!(read("describe --help"), Err(Refusal::Help(text)) if text.contains("--id ID, -i ID")));
+    assert!(matches!(read("describe --help"), Err(EarlyExit::Help(text)) if text.contains("--id ID, -i ID")));
 }
 
 #[test]
-fn what_is_refused() {
+fn rejects_invalid_arguments() {
     let cases = [
         ("", "too few arguments"),
         ("describe -i 1", "one of the arguments --bootstrap-server --bootstrap-controller is required"),
@@ -72,7 +72,7 @@ fn what_is_refused() {
 }
 
 #[test]
-fn complaints_as_recorded() {
+fn errors_match_recordings() {
     let cases = [
         (
             "--bootstrap-server a status",
@@ -90,7 +90,7 @@ fn complaints_as_recorded() {
         ("describe --stat-us", "unrecognized arguments: '--stat-us'\n\nDid you mean:\n\t--status\n"),
     ];
     for (line, expected) in cases {
-        let Err(Refusal::Error { text, .. }) = read(line) else { panic!("{line}") };
+        let Err(EarlyExit::Error { text, .. }) = read(line) else { panic!("{line}") };
         assert!(text.ends_with(expected), "{line}: {text}");
     }
 }

@@ -1,4 +1,4 @@
-//! A topic as ZooKeeper has it, and its rows in `--describe`.
+//! A topic's state in ZooKeeper, and its `--describe` output.
 
 use crate::java::Parsed;
 use ottla_wire::{KafkaVersion, config::described_place};
@@ -11,10 +11,10 @@ use std::collections::BTreeMap;
 pub(super) struct Topic {
     pub(super) name: String,
     pub(super) id: String,
-    pub(super) is_going: bool,
+    pub(super) is_marked_for_deletion: bool,
     pub(super) partitions: BTreeMap<i32, Vec<i32>>,
     pub(super) configs: BTreeMap<String, String>,
-    /// Leader and in-sync replicas; none of a partition that the controller has not seen yet.
+    /// The leader and ISR of each partition that the controller has initialised.
     pub(super) states: BTreeMap<i32, (i32, Vec<i32>)>,
 }
 
@@ -28,7 +28,7 @@ fn joined(ids: &[i32]) -> String {
 }
 
 impl Topic {
-    /// Reads its two nodes.
+    /// Reads the topic's assignment and config znodes.
     pub(super) fn read(&mut self, topic: &Value, config: &Value) {
         self.id = topic["topic_id"].as_str().unwrap_or_default().to_owned();
         let partitions = topic["partitions"].as_object().into_iter().flatten();
@@ -37,12 +37,12 @@ impl Topic {
         self.configs = configs.filter_map(|(name, value)| Some((name.clone(), value.as_str()?.to_owned()))).collect();
     }
 
-    /// Where its partitions' states are.
+    /// The paths of the partition state znodes.
     pub(super) fn states(&self) -> impl Iterator<Item = String> {
         self.partitions.keys().map(|id| format!("/brokers/topics/{}/partitions/{id}/state", self.name))
     }
 
-    /// Reads these.
+    /// Reads the partition state znodes.
     pub(super) fn read_states<'a>(&mut self, answers: &mut impl Iterator<Item = &'a Result<Answer, ZkError>>) {
         for (id, answer) in self.partitions.keys().zip(answers) {
             let state = super::super::znodes::json(Some(answer));
@@ -69,7 +69,7 @@ impl Topic {
                 self.id,
                 self.partitions.len(),
                 configs.join(","),
-                if self.is_going { "\tMarkedForDeletion: true" } else { "" }
+                if self.is_marked_for_deletion { "\tMarkedForDeletion: true" } else { "" }
             ));
         }
         for (id, replicas) in self.partitions.iter().filter(|_| !overridden) {
@@ -82,7 +82,7 @@ impl Topic {
             if is_reported {
                 let leader = leader.map_or("none".to_owned(), |leader| leader.to_string());
                 let (name, replicas, isr) = (&self.name, joined(replicas), joined(isr));
-                let marked = if self.is_going { "\tMarkedForDeletion: true" } else { "" };
+                let marked = if self.is_marked_for_deletion { "\tMarkedForDeletion: true" } else { "" };
                 rows.push(format!(
                     "\tTopic: {name}\tPartition: {id}\tLeader: {leader}\tReplicas: {replicas}\tIsr: {isr}{marked}"
                 ));

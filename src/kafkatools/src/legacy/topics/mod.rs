@@ -1,4 +1,4 @@
-//! kafka-topics `--zookeeper` (`ZookeeperTopicService`): the tool writes what it wants into ZooKeeper, and the controller finds it there.
+//! `kafka-topics --zookeeper` (`ZookeeperTopicService`): writes changes to ZooKeeper, where the controller picks them up.
 
 mod describe;
 mod placement;
@@ -30,7 +30,7 @@ pub(super) struct Topics {
     parsed: Parsed,
     state: State,
     brokers: Vec<i32>,
-    /// The topics that the options mean, as far as they are read.
+    /// The selected topics, filled in as their znodes are read.
     topics: Vec<Topic>,
 }
 
@@ -41,7 +41,7 @@ enum State {
     Looking,
     ReadingTopics,
     ReadingPartitions,
-    /// What is said once all is written.
+    /// Holds the lines to print when the writes complete.
     Writing(Vec<String>),
 }
 
@@ -80,7 +80,7 @@ impl ZnodeCommand for Topics {
         })
     }
 
-    fn go_on(&mut self, tool: &mut Tool<'_, '_>, answers: Answers) -> Round {
+    fn advance(&mut self, tool: &mut Tool<'_, '_>, answers: Answers) -> Round {
         self.next(tool, &answers).unwrap_or_else(|error| {
             let text = error.message.as_deref().unwrap_or("null");
             tool.println(format!("Error while executing topic command : {text}"));
@@ -136,12 +136,12 @@ impl Topics {
         }
     }
 
-    /// Knows which topics there are, and which of them are being deleted.
+    /// Starts the action, given all topics and those marked for deletion.
     fn choose(
         &mut self,
         tool: &mut Tool<'_, '_>,
         all: Vec<String>,
-        going: &BTreeSet<String>,
+        deleting: &BTreeSet<String>,
     ) -> Result<Round, JavaError> {
         if self.parsed.has("create") {
             return self.create(tool, &all);
@@ -149,14 +149,14 @@ impl Topics {
         let without_internal = self.parsed.has("exclude-internal");
         let wanted = self.parsed.value("topic")?.map(str::to_owned);
         let filter = wanted.as_deref().map(IncludeList::new).transpose()?;
-        let is_meant = |topic: &String| match &filter {
+        let is_selected = |topic: &String| match &filter {
             Some(filter) => filter.allows(topic, without_internal),
             None => !(without_internal && is_internal(topic)),
         };
-        let topics: Vec<String> = all.into_iter().filter(is_meant).collect();
+        let topics: Vec<String> = all.into_iter().filter(is_selected).collect();
         if self.parsed.has("list") {
             for topic in topics {
-                tool.println(if going.contains(&topic) { format!("{topic} - marked for deletion") } else { topic });
+                tool.println(if deleting.contains(&topic) { format!("{topic} - marked for deletion") } else { topic });
             }
             return Ok(Round::Exit(0));
         }
@@ -167,20 +167,20 @@ impl Topics {
             return Ok(Round::Exit(0));
         }
         if self.parsed.has("delete") {
-            let said = |topic: &String| {
-                if going.contains(topic) {
+            let deletion_message = |topic: &String| {
+                if deleting.contains(topic) {
                     return format!("Topic {topic} is already marked for deletion.");
                 }
                 let note = "Note: This will have no impact if delete.topic.enable is not set to true.";
                 format!("Topic {topic} is marked for deletion.\n{note}")
             };
-            self.state = State::Writing(topics.iter().map(said).collect());
+            self.state = State::Writing(topics.iter().map(deletion_message).collect());
             let mark = |topic| Request::create(format!("/admin/delete_topics/{topic}"), None, CreateMode::Persistent);
             return Ok(Round::Ask(topics.into_iter().map(mark).collect()));
         }
         self.topics = topics
             .into_iter()
-            .map(|name| Topic { is_going: going.contains(&name), name, ..Topic::default() })
+            .map(|name| Topic { is_marked_for_deletion: deleting.contains(&name), name, ..Topic::default() })
             .collect();
         self.state = State::ReadingTopics;
         let paths = self
@@ -247,9 +247,9 @@ impl Topics {
                 topic.configs.extend(added.clone());
                 topic.configs.retain(|name, _| !removed.contains(name));
                 requests.push(Request::set(format!("/config/topics/{}", topic.name), config_json(&topic.configs), -1));
-                let news = format!("{{\"version\":2,\"entity_path\":\"topics/{}\"}}", topic.name);
+                let notification = format!("{{\"version\":2,\"entity_path\":\"topics/{}\"}}", topic.name);
                 let mode = CreateMode::PersistentSequential;
-                requests.push(Request::create("/config/changes/config_change_", Some(news.into()), mode));
+                requests.push(Request::create("/config/changes/config_change_", Some(notification.into()), mode));
                 lines.push(format!("Updated config for topic {}.", topic.name));
             }
             if let Some(total) = total {
@@ -281,14 +281,14 @@ impl Topics {
     }
 }
 
-/// A topic's settings as its node in `/config/topics` has them.
+/// The JSON for a znode under `/config`.
 pub(super) fn config_json(configs: &BTreeMap<String, String>) -> String {
     let text = |text: &String| serde_json::Value::from(text.as_str()).to_string();
     let entries: Vec<String> = configs.iter().map(|(name, value)| format!("{}:{}", text(name), text(value))).collect();
     format!("{{\"version\":1,\"config\":{{{}}}}}", entries.join(","))
 }
 
-/// A topic as its node in `/brokers/topics` has it.
+/// The JSON for a znode under `/brokers/topics`.
 fn topic_json(partitions: &BTreeMap<i32, Vec<i32>>, id: &str) -> String {
     let mut list = String::new();
     for (partition, replicas) in partitions {

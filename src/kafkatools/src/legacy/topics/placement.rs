@@ -1,11 +1,11 @@
-//! Which brokers get which replicas (`AdminUtils.assignReplicasToBrokers`): first replicas go round, the others follow at a distance that grows with
-//! each round.
+//! Replica assignment (`AdminUtils.assignReplicasToBrokers`). First replicas are assigned round-robin, and followers at a shift
+//! that grows with each round.
 
 use ottla_client::JavaError;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// Checks what is asked for.
+/// Validates the partition count and replication factor.
 pub(super) fn check(count: i32, factor: i32, brokers: usize) -> Result<(), JavaError> {
     if count <= 0 {
         let text = "Number of partitions must be larger than 0.";
@@ -22,7 +22,7 @@ pub(super) fn check(count: i32, factor: i32, brokers: usize) -> Result<(), JavaE
     Ok(())
 }
 
-/// The replicas of partitions, beginning with one broker and one distance.
+/// Assigns replicas from a start index and an initial shift.
 pub(super) fn replicas(
     brokers: &[i32],
     partitions: Range<i32>,
@@ -49,7 +49,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn replicas_go_round() {
+    fn assigns_round_robin() {
         let placed = replicas(&[1, 2, 3], 0..4, 2, (0, 0));
         assert_eq!(placed.into_values().collect::<Vec<_>>(), [[1, 2], [2, 3], [3, 1], [1, 3]]);
     }

@@ -1,4 +1,4 @@
-//! What a command prints of its answers, and what it asks next.
+//! Handles responses in the ZooKeeper shell: prints results and sends follow-up requests.
 
 use super::ZooKeeperShell;
 use super::command::{Failure, Next, PERMS, Step, acl_of};
@@ -8,7 +8,7 @@ use ottla_wire::KafkaVersion;
 use ottla_zookeeper::{Answer, Request, Stat, ZkError, child_of, java_date};
 
 impl ZooKeeperShell {
-    /// Goes on with an answer.
+    /// Handles the response to a command's current step.
     pub(super) fn answered(
         &mut self,
         tool: &mut Tool<'_, '_>,
@@ -24,7 +24,7 @@ impl ZooKeeperShell {
             }
             Step::Walk { command, mut stack, mut found } => {
                 let path = stack.pop().unwrap_or_default();
-                // Below the first node one may have gone meanwhile.
+                // A descendant may have been deleted during the traversal.
                 let names = match answer {
                     Ok(Answer::Children { mut names, .. }) => {
                         names.sort();
@@ -59,7 +59,7 @@ impl ZooKeeperShell {
         }
     }
 
-    /// All nodes are found, those above before those below.
+    /// Continues after the traversal. `found` lists parents before their children.
     fn walked(&self, tool: &mut Tool<'_, '_>, command: Parsed, found: Vec<String>) -> Result<Next, Failure> {
         if command.name == "ls" {
             found.iter().for_each(|path| tool.println(path));
@@ -71,7 +71,7 @@ impl ZooKeeperShell {
                 let set = |path| Request::SetAcl { path, acl: acl.clone(), version: -1 };
                 found.into_iter().rev().map(set).collect()
             }
-            // The last one is asked first.
+            // Requests are popped from the end, so children are deleted first.
             _ => found.into_iter().map(|path| Request::delete(path, -1)).collect(),
         };
         match requests.pop() {
@@ -88,7 +88,7 @@ impl ZooKeeperShell {
                 names.sort();
                 let stat = stat.filter(|_| wants_stat || command.name == "ls2");
                 let list = format!("[{}]", names.join(", "));
-                // Kafka 2.8's shell ends the line behind the stat.
+                // Kafka 2.8's shell prints the newline after the stat.
                 match stat {
                     Some(stat) if self.version == KafkaVersion::V2_8 && command.name == "ls" => {
                         tool.print(list.as_bytes());
@@ -129,11 +129,11 @@ impl ZooKeeperShell {
         }
     }
 
-    /// An error in the shell's words.
+    /// Converts an error to the shell's message.
     fn failure(&self, command: &Parsed, error: ZkError, path: &str) -> Failure {
         let is_old = self.version == KafkaVersion::V2_8;
         let words = match error {
-            // This one hands the exception on as it is.
+            // In 2.8, `get` prints the raw exception.
             _ if is_old && command.name == "get" => {
                 return Failure::new(format!(
                     "org.apache.zookeeper.KeeperException${error:?}Exception: {error} for {path}"

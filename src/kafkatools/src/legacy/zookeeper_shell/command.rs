@@ -1,4 +1,4 @@
-//! What a command asks first: its words become a request, or it is done without one.
+//! Starts a ZooKeeper shell command: builds its first request or runs it locally.
 
 use super::ZooKeeperShell;
 use super::table::{self, Parsed};
@@ -7,38 +7,38 @@ use bytes::Bytes;
 use ottla_zookeeper::message::WatcherKind;
 use ottla_zookeeper::{Acl, CreateMode, Id, Release, Request, RequestId, check_path, perms};
 
-/// What the shell does now.
+/// The command in progress.
 #[derive(Clone, Debug)]
 pub(super) struct PendingCommand {
     pub(super) id: Option<RequestId>,
     pub(super) step: Step,
 }
 
-/// How far a command is.
+/// The state of a command.
 #[derive(Clone, Debug)]
 pub(super) enum Step {
-    /// The answer is what it wants to show.
+    /// Waiting for a response to print.
     Show(Parsed),
-    /// It looks for all nodes below one.
+    /// Traversing a subtree.
     Walk { command: Parsed, stack: Vec<String>, found: Vec<String> },
-    /// It asks these one after the other, the last one first.
+    /// Sending these requests one at a time, last first.
     Each { command: Parsed, requests: Vec<Request> },
-    /// The shell ends with its session.
+    /// Closing the session, then exiting.
     Quit,
-    /// The session ends.
+    /// Closing the session.
     Close,
 }
 
-/// What comes next.
+/// A command's next action.
 #[derive(Clone, Debug)]
 pub(super) enum Next {
     Ask(Request, Step),
-    /// For the end of the session.
+    /// Wait for the session to close.
     Wait(Step),
     Done,
 }
 
-/// Why a command failed, with the exit code of a shell that ends with it.
+/// A failed command's exit code and message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Failure {
     pub(super) code: u8,
@@ -51,7 +51,7 @@ impl Failure {
     }
 }
 
-/// The words of a line: parts in quotes are one, without them.
+/// Splits a line into words. Quoted text is one word, with the quotes removed.
 pub(super) fn words_of(line: &str) -> Vec<String> {
     let mut words = Vec::new();
     let mut rest = line.trim_start();
@@ -89,7 +89,7 @@ impl ZooKeeperShell {
         }
         let Some(path) = command.args.first().cloned() else { return self.without_path(tool, command) };
         if !matches!(name, "addauth") {
-            // A number will stand behind the name of a sequential node.
+            // The server appends a number to a sequential znode's name.
             let whole = if name == "create" && command.has('s') { format!("{path}1") } else { path.clone() };
             check_path(&whole).map_err(|error| Failure::new(error.to_string()))?;
         }
@@ -97,13 +97,13 @@ impl ZooKeeperShell {
             "deleteall" | "rmr" => return Ok(self.walk(tool, command, path)),
             "ls" if command.has('R') => return Ok(self.walk(tool, command, path)),
             "setAcl" if command.has('R') => return Ok(self.walk(tool, command, path)),
-            "create" | "set" | "delete" | "setAcl" => self.writing(tool, &command, path)?,
-            _ => self.reading(tool, &command, path)?,
+            "create" | "set" | "delete" | "setAcl" => self.write_request(tool, &command, path)?,
+            _ => self.read_request(tool, &command, path)?,
         };
         Ok(Next::Ask(request, Step::Show(command)))
     }
 
-    /// Commands of the shell itself; none if it is another one.
+    /// Runs a local command. Returns `None` for any other command.
     fn own_command(&mut self, tool: &mut Tool<'_, '_>, command: &Parsed) -> Option<Result<Next, Failure>> {
         let argument = command.args.first().map(String::as_str);
         let is_alive = self.session.as_ref().is_some_and(|session| !session.is_over());
@@ -114,7 +114,7 @@ impl ZooKeeperShell {
             }
             ("quit", _) => self.exit(tool),
             ("redo", Some(number)) => {
-                // The line that says so counts, and is not one to say again.
+                // The last history entry is this `redo`, which cannot be repeated.
                 let last = self.history.len().saturating_sub(1);
                 let old = number.parse().ok().filter(|at: &usize| *at < last).map(|at| self.history[at].clone());
                 let Some(old) = old else { return Some(Err(Failure::new("Command index out of range"))) };
@@ -176,7 +176,7 @@ impl ZooKeeperShell {
         Next::Ask(request, Step::Walk { command, stack: vec![path], found: Vec::new() })
     }
 
-    fn reading(&self, tool: &mut Tool<'_, '_>, command: &Parsed, path: String) -> Result<Request, Failure> {
+    fn read_request(&self, tool: &mut Tool<'_, '_>, command: &Parsed, path: String) -> Result<Request, Failure> {
         let second = command.args.get(1);
         let mut watch = command.has('w');
         let old_way = match command.name.as_str() {
@@ -218,7 +218,7 @@ impl ZooKeeperShell {
         })
     }
 
-    fn writing(&self, tool: &mut Tool<'_, '_>, command: &Parsed, path: String) -> Result<Request, Failure> {
+    fn write_request(&self, tool: &mut Tool<'_, '_>, command: &Parsed, path: String) -> Result<Request, Failure> {
         let second = command.args.get(1).cloned();
         let usage = || table::usage(&command.name, self.version);
         let version = match command.value('v').map(str::parse) {
@@ -267,7 +267,7 @@ fn mode_of(command: &Parsed) -> Result<CreateMode, Failure> {
     })
 }
 
-/// Rights as people write them: `world:anyone:cdrwa`.
+/// Parses ACLs such as `world:anyone:cdrwa`.
 pub(super) fn acl_of(tool: &mut Tool<'_, '_>, text: &str) -> Vec<Acl> {
     let mut acl = Vec::new();
     for entry in text.split(',') {
@@ -288,7 +288,7 @@ pub(super) fn acl_of(tool: &mut Tool<'_, '_>, text: &str) -> Vec<Acl> {
     acl
 }
 
-/// The letters of rights, in the order in which they are printed.
+/// The permission letters, in print order.
 pub(super) const PERMS: [(char, i32); 5] =
     [('c', perms::CREATE), ('d', perms::DELETE), ('r', perms::READ), ('w', perms::WRITE), ('a', perms::ADMIN)];
 

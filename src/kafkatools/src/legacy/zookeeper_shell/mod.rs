@@ -1,6 +1,6 @@
-//! zookeeper-shell (`ZooKeeperMain`): one command on its line, or one after the other from its input. Serves tutorials and the curious.
+//! `zookeeper-shell` (`ZooKeeperMain`): runs one command from its arguments, or commands from standard input.
 //!
-//! Invariant: a command is done before the next one is read; what a watch tells comes whenever it comes.
+//! Commands run sequentially. Watch events are printed as they arrive.
 
 mod answers;
 mod command;
@@ -13,7 +13,7 @@ use ottla_world::{Input, Time};
 use ottla_zookeeper::{ConnectString, EventKind, Session, SessionEvent};
 use std::collections::VecDeque;
 
-/// How long the shell's session outlives silence, in milliseconds.
+/// The session timeout.
 const TIMEOUT_MS: u32 = 30_000;
 const USAGE: &str = "USAGE: zookeeper-shell.sh zookeeper_host:port[/path] [-zk-tls-config-file file] [args...]";
 
@@ -23,16 +23,16 @@ pub struct ZooKeeperShell {
     version: KafkaVersion,
     server: String,
     session: Option<Session>,
-    /// Whether it ends with the command on its line.
+    /// Whether the shell exits after the command in its arguments.
     is_single: bool,
-    /// Read and not done yet; the last one may not be whole.
+    /// Complete input lines that have not run yet.
     lines: VecDeque<String>,
     unfinished: String,
-    has_all: bool,
+    stdin_closed: bool,
     history: Vec<String>,
     prints_watches: bool,
     code: u8,
-    doing: Option<PendingCommand>,
+    pending: Option<PendingCommand>,
 }
 
 impl ZooKeeperShell {
@@ -45,11 +45,11 @@ impl ZooKeeperShell {
             is_single: false,
             lines: VecDeque::new(),
             unfinished: String::new(),
-            has_all: false,
+            stdin_closed: false,
             history: Vec::new(),
             prints_watches: true,
             code: 0,
-            doing: None,
+            pending: None,
         }
     }
 
@@ -74,7 +74,7 @@ impl ZooKeeperShell {
         }
     }
 
-    /// Begins a session, in place of the one there is.
+    /// Opens a session, closing any existing one.
     fn connect(&mut self, tool: &mut Tool<'_, '_>, server: &str) {
         self.close(tool);
         server.clone_into(&mut self.server);
@@ -93,7 +93,7 @@ impl ZooKeeperShell {
         }
     }
 
-    /// Does a command of its input.
+    /// Runs one input line.
     fn line(&mut self, tool: &mut Tool<'_, '_>, line: &str) {
         if line.is_empty() {
             return;
@@ -104,19 +104,19 @@ impl ZooKeeperShell {
 
     fn begin(&mut self, tool: &mut Tool<'_, '_>, words: Vec<String>) {
         let next = self.start_command(tool, &words);
-        self.go_on(tool, next);
+        self.advance(tool, next);
     }
 
-    /// Asks what a command asks next, or ends it.
-    fn go_on(&mut self, tool: &mut Tool<'_, '_>, next: Result<Next, Failure>) {
+    /// Sends the command's next request, or finishes the command.
+    fn advance(&mut self, tool: &mut Tool<'_, '_>, next: Result<Next, Failure>) {
         match next {
             Ok(Next::Ask(request, step)) => {
                 let id = self.session.as_mut().map(|session| session.send(request));
-                self.doing = Some(PendingCommand { id, step });
+                self.pending = Some(PendingCommand { id, step });
                 return;
             }
             Ok(Next::Wait(step)) => {
-                self.doing = Some(PendingCommand { id: None, step });
+                self.pending = Some(PendingCommand { id: None, step });
                 return;
             }
             Ok(Next::Done) => self.code = 0,
@@ -140,9 +140,9 @@ impl ZooKeeperShell {
     fn event(&mut self, tool: &mut Tool<'_, '_>, event: SessionEvent) {
         match event {
             SessionEvent::Answered(id, answer) => {
-                if let Some(doing) = self.doing.take_if(|doing| doing.id == Some(id)) {
-                    let next = self.answered(tool, doing.step, answer);
-                    self.go_on(tool, next);
+                if let Some(pending) = self.pending.take_if(|pending| pending.id == Some(id)) {
+                    let next = self.answered(tool, pending.step, answer);
+                    self.advance(tool, next);
                 }
             }
             SessionEvent::Connected => self.watched(tool, "SyncConnected", "None", "null"),
@@ -151,10 +151,10 @@ impl ZooKeeperShell {
             SessionEvent::Closed => {
                 self.watched(tool, "Closed", "None", "null");
                 // `quit` and `close` wait for this.
-                if let Some(doing) = self.doing.take() {
-                    match doing.step {
+                if let Some(pending) = self.pending.take() {
+                    match pending.step {
                         command::Step::Quit => self.exit(tool),
-                        _ => self.go_on(tool, Ok(Next::Done)),
+                        _ => self.advance(tool, Ok(Next::Done)),
                     }
                 }
             }
@@ -176,19 +176,19 @@ impl ZooKeeperShell {
         }
     }
 
-    /// Lets the session work and does what was read, until there is nothing to do at once.
+    /// Polls the session and runs queued commands until it must wait.
     fn work(&mut self, tool: &mut Tool<'_, '_>) {
         while !tool.has_exited() {
             let events = self.session.as_mut().map(|session| session.poll(tool.cx)).unwrap_or_default();
             let is_quiet = events.is_empty();
             events.into_iter().for_each(|event| self.event(tool, event));
-            if self.doing.is_some() || tool.has_exited() {
+            if self.pending.is_some() || tool.has_exited() {
                 if is_quiet {
                     return;
                 }
             } else if let Some(line) = self.lines.pop_front() {
                 self.line(tool, &line);
-            } else if self.has_all && !self.is_single {
+            } else if self.stdin_closed && !self.is_single {
                 self.exit(tool);
             } else if is_quiet {
                 return;
@@ -214,7 +214,7 @@ impl Main for ZooKeeperShell {
             Input::StdinClosed => {
                 let last = std::mem::take(&mut self.unfinished);
                 self.lines.extend(Some(last).filter(|last| !last.is_empty()));
-                self.has_all = true;
+                self.stdin_closed = true;
             }
             input => {
                 let events = self.session.as_mut().and_then(|session| session.handle(tool.cx, input));

@@ -1,11 +1,10 @@
-//! The shell's commands, with how each version writes their usage, and the words that commons-cli has for options. Serves the shell and its
-//! list of commands.
+//! The ZooKeeper shell's commands, their usage in each version, and option parsing as in commons-cli.
 
 use super::command::Failure;
 use ottla_wire::KafkaVersion;
 use std::collections::BTreeMap;
 
-/// A command: its usage in Kafka 2.8 and 3.9, none if it is not there; its options without and with a value.
+/// A command with its usage in Kafka 2.8 and 3.9 (`None` if absent), its flags and its options that take values.
 struct Command {
     name: &'static str,
     usages: [Option<&'static str>; 2],
@@ -21,7 +20,7 @@ const fn later(name: &'static str, usage: &'static str, flags: &'static str, val
     Command { name, usages: [None, Some(usage)], flags, values }
 }
 
-/// In the order of Java's strings: capitals first.
+/// Sorted like Java strings, with upper case first.
 const COMMANDS: &[Command] = &[
     later(
         "addWatch",
@@ -92,26 +91,26 @@ pub(super) fn has(name: &str, version: KafkaVersion) -> bool {
     find(name, version).is_some()
 }
 
-/// A command that was not given what it needs.
+/// The usage error for a command.
 pub(super) fn usage(name: &str, version: KafkaVersion) -> Failure {
     let usage = find(name, version).and_then(|command| usage_in(command, version)).unwrap_or_default();
     Failure::new(format!("{name} {usage}"))
 }
 
-/// A command's words, its options apart.
+/// A parsed command.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Parsed {
     pub(super) name: String,
     options: BTreeMap<char, String>,
-    /// What is left, without the command's name.
+    /// The positional arguments.
     pub(super) args: Vec<String>,
 }
 
 impl Parsed {
-    /// Reads a command's words.
+    /// Parses a command.
     ///
     /// # Errors
-    /// An option it does not have, or one without its value.
+    /// An option is unknown or lacks its value.
     pub(super) fn read(words: &[String], version: KafkaVersion) -> Result<Parsed, Failure> {
         let mut words = words.iter();
         let mut parsed = Parsed { name: words.next().cloned().unwrap_or_default(), ..Parsed::default() };
@@ -157,7 +156,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn options_stand_anywhere() {
+    fn options_may_follow_arguments() {
         let read = |line: &str| {
             let words: Vec<String> = line.split(' ').map(str::to_owned).collect();
             Parsed::read(&words, KafkaVersion::V2_8)

@@ -1,5 +1,4 @@
-//! kafka-acls (Kafka's `AclCommand`). Serves the shell; invariant: what is asked for goes to the cluster, whose brokers have no authorizer
-//! and refuse it.
+//! `kafka-acls` (`AclCommand`). It sends real requests, which the brokers reject because they have no authorizer.
 
 mod options;
 
@@ -10,7 +9,7 @@ use options::{check, check_change};
 use ottla_client::{AclBinding, AdminRequest, JavaError};
 use std::collections::BTreeMap;
 
-/// `AclOperation`, from code 2 on: as typed, and as shown.
+/// The command-line and display names of each `AclOperation`, starting at code 2.
 const OPERATIONS: [(&str, &str); 14] = [
     ("All", "ALL"),
     ("Read", "READ"),
@@ -27,7 +26,7 @@ const OPERATIONS: [(&str, &str); 14] = [
     ("DescribeTokens", "DESCRIBE_TOKENS"),
     ("TwoPhaseCommit", "TWO_PHASE_COMMIT"),
 ];
-/// A type of resource: its option, its code, its name, and what can be done to it.
+/// A resource type and the operations that it supports.
 struct Resource {
     option: &'static str,
     code: i8,
@@ -79,25 +78,25 @@ const ALLOW: i8 = 3;
 /// kafka-acls.
 #[derive(Clone, Debug, Default)]
 pub struct Acls {
-    /// What is to be done once the cluster has told what there is, or a person has said yes.
+    /// The request to send after DescribeAcls or the user's confirmation.
     next: Option<AdminRequest>,
 }
 
-/// Why it ends with 1.
-enum Refusal {
-    /// Message and help.
+/// An error that causes exit code 1.
+enum CommandError {
+    /// A usage error, printed with the help.
     Usage(String),
-    /// What the cluster, or a file, refuses.
+    /// An exception.
     Thrown(JavaError),
 }
 
-impl From<JavaError> for Refusal {
-    fn from(error: JavaError) -> Refusal {
-        Refusal::Thrown(error)
+impl From<JavaError> for CommandError {
+    fn from(error: JavaError) -> CommandError {
+        CommandError::Thrown(error)
     }
 }
 
-/// What is meant of each type; the cluster has one name.
+/// The selected resource names of one type. The cluster's name is fixed.
 fn named(parsed: &Parsed, resource: &Resource) -> Vec<String> {
     match resource.option {
         "cluster" if parsed.has("cluster") || parsed.has("idempotent") => vec!["kafka-cluster".to_owned()],
@@ -105,7 +104,7 @@ fn named(parsed: &Parsed, resource: &Resource) -> Vec<String> {
     }
 }
 
-/// What is allowed or denied: what the role needs, or what was said.
+/// The operations implied by `--producer` and `--consumer`, or given with `--operation`.
 fn operations(parsed: &Parsed, resource: &Resource) -> Vec<String> {
     let mut wanted: Vec<&str> = Vec::new();
     if parsed.has("producer") {
@@ -134,30 +133,30 @@ fn operations(parsed: &Parsed, resource: &Resource) -> Vec<String> {
     }
 }
 
-/// An operation's code, if the resource knows it.
-fn operation(resource: &Resource, name: &str) -> Result<i8, Refusal> {
+/// An operation's code, if the resource type supports it.
+fn operation(resource: &Resource, name: &str) -> Result<i8, CommandError> {
     let is_known = name.eq_ignore_ascii_case("All") || resource.operations.iter().any(|o| o.eq_ignore_ascii_case(name));
     let at = OPERATIONS.iter().position(|(known, _)| known.eq_ignore_ascii_case(name)).filter(|_| is_known);
     at.and_then(|at| i8::try_from(at + 2).ok()).ok_or_else(|| {
         let shown = |name: &&str| OPERATIONS.iter().find(|(known, _)| known == name).map_or("", |(_, shown)| shown);
         let names: Vec<&str> = resource.operations.iter().chain([&"All"]).map(shown).collect();
-        Refusal::Usage(format!("ResourceType {} only supports operations [{}]", resource.name, names.join(", ")))
+        CommandError::Usage(format!("ResourceType {} only supports operations [{}]", resource.name, names.join(", ")))
     })
 }
 
-fn bindings(parsed: &Parsed, pattern_type: i8) -> Result<Vec<AclBinding>, Refusal> {
+fn bindings(parsed: &Parsed, pattern_type: i8) -> Result<Vec<AclBinding>, CommandError> {
     let hosts = |option: &str| match parsed.values(option) {
         [] => vec!["*".to_owned()],
         hosts => hosts.to_vec(),
     };
-    let people = [("allow-principal", "allow-host", ALLOW), ("deny-principal", "deny-host", DENY)];
+    let permissions = [("allow-principal", "allow-host", ALLOW), ("deny-principal", "deny-host", DENY)];
     let mut bindings = Vec::new();
     for resource in &RESOURCES {
         for resource_name in named(parsed, resource) {
             for name in operations(parsed, resource) {
                 let operation = operation(resource, &name)?;
-                for (who, from, permission_type) in people {
-                    for principal in parsed.values(who) {
+                for (principal_option, from, permission_type) in permissions {
+                    for principal in parsed.values(principal_option) {
                         let of_host = |host| AclBinding {
                             resource_type: resource.code,
                             resource_name: resource_name.clone(),
@@ -176,7 +175,7 @@ fn bindings(parsed: &Parsed, pattern_type: i8) -> Result<Vec<AclBinding>, Refusa
     Ok(bindings)
 }
 
-/// The question before rights are taken back.
+/// The confirmation prompt for removing ACLs.
 fn question(bindings: &[AclBinding]) -> String {
     let entry = |binding: &AclBinding| {
         let operation = usize::try_from(binding.operation - 2).ok().and_then(|at| OPERATIONS.get(at));
@@ -205,7 +204,7 @@ fn fail(io: &mut AdminTool<'_, '_, '_>, error: &JavaError) -> Step {
 }
 
 impl Acls {
-    fn begin(&mut self, io: &mut AdminTool<'_, '_, '_>, parsed: &Parsed) -> Result<Step, Refusal> {
+    fn begin(&mut self, io: &mut AdminTool<'_, '_, '_>, parsed: &Parsed) -> Result<Step, CommandError> {
         let mut config = match parsed.value("command-config")? {
             Some(path) => io.tool.load_properties(path)?,
             None => BTreeMap::new(),
@@ -222,7 +221,7 @@ impl Acls {
         if parsed.has("list") {
             return Ok(Step::Ask(AdminRequest::DescribeAcls));
         }
-        check_change(parsed, pattern).map_err(Refusal::Usage)?;
+        check_change(parsed, pattern).map_err(CommandError::Usage)?;
         let code = PATTERNS.iter().position(|known| *known == pattern).and_then(|at| i8::try_from(at + 1).ok());
         let bindings = bindings(parsed, code.unwrap_or(3))?;
         if parsed.has("add") {
@@ -263,8 +262,8 @@ impl AdminCommand for Acls {
         }
         match self.begin(io, &parsed) {
             Ok(step) => step,
-            Err(Refusal::Usage(message)) => usage(io, &message),
-            Err(Refusal::Thrown(error)) => fail(io, &error),
+            Err(CommandError::Usage(message)) => usage(io, &message),
+            Err(CommandError::Thrown(error)) => fail(io, &error),
         }
     }
 

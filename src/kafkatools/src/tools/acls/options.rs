@@ -1,5 +1,4 @@
-//! The options of kafka-acls and the rules between them (`AclCommandOptions`). Serves the tool; invariant: checks run in the real tool's
-//! order.
+//! The options of `kafka-acls` (`AclCommandOptions`), validated in the same order as in Kafka.
 
 use crate::{
     java::{Kind, OptionSpec, Parsed, flag, invalid_with, optional, required_arg},
@@ -35,7 +34,7 @@ pub const TABLE: &[OptionSpec] = &[
     flag("version", msg!(option_version)),
 ];
 
-/// What stands for names of resources.
+/// The options that select resources.
 const RESOURCES: [&str; 7] =
     ["topic", "cluster", "group", "transactional-id", "delegation-token", "user-principal", "idempotent"];
 
@@ -51,8 +50,8 @@ pub fn check(parsed: &Parsed) -> Result<(), String> {
     refuse(!server && !controller, "One of --bootstrap-server or --bootstrap-controller must be specified")?;
     let actions = ["add", "remove", "list"].iter().filter(|action| has(action)).count();
     refuse(actions != 1, "Command must include exactly one action: --list, --add, --remove. ")?;
-    let people = ["producer", "consumer", "allow-host", "allow-principal", "deny-host", "deny-principal"];
-    invalid_with(parsed, "list", &people)?;
+    let acl_options = ["producer", "consumer", "allow-host", "allow-principal", "deny-host", "deny-principal"];
+    invalid_with(parsed, "list", &acl_options)?;
     invalid_with(parsed, "producer", &["operation", "deny-principal", "deny-host"])?;
     invalid_with(parsed, "consumer", &["operation", "deny-principal", "deny-host"])?;
     refuse(has("principal") && !has("list"), "The --principal option is only available if --list is set")?;
@@ -66,7 +65,7 @@ pub fn check(parsed: &Parsed) -> Result<(), String> {
     )
 }
 
-/// Checks what is added or removed, once the cluster's client is there.
+/// Validates `--add` and `--remove`. Runs after the admin client is created.
 ///
 /// # Errors
 /// The message of the usage error.

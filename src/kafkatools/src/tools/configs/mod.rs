@@ -1,10 +1,10 @@
-//! kafka-configs (Kafka's `ConfigCommand`): settings of topics, brokers and groups, quotas and passwords. Serves the shell; invariant:
-//! what one command changes, it changes in one request.
+//! `kafka-configs` (`ConfigCommand`): manages topic, broker and group configs, client quotas and SCRAM credentials. A command
+//! sends all of its changes in one request.
 
 mod options;
 mod passwords;
 mod quotas;
 mod state;
 
-pub use options::{Refusal, TABLE, added, deleted};
+pub use options::{CommandError, TABLE, added, deleted};
 pub use state::Configs;

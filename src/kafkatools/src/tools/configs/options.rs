@@ -1,5 +1,4 @@
-//! The options of kafka-configs, what they name and what they change. Serves the tool; invariant: checks run in the real tool's
-//! order, and a message stands alone unless it is a usage error.
+//! The options of `kafka-configs`, validated in the same order as in Kafka.
 
 use crate::{
     java::{Kind, OptionSpec, Parsed, flag, invalid_with, required_arg},
@@ -39,7 +38,7 @@ pub const TABLE: &[OptionSpec] = &[
 ];
 
 const TYPES: [&str; 8] = ["topics", "clients", "users", "brokers", "ips", "client-metrics", "groups", "broker-loggers"];
-/// Options that name one entity, and those for the default of a type.
+/// Shorthand options that name an entity, with their entity types.
 const FLAGS: [(&str, &str); 8] = [
     ("topic", "topics"),
     ("client", "clients"),
@@ -59,45 +58,45 @@ const DEFAULT_FLAGS: [(&str, &str); 4] = [
 /// Types that have defaults.
 const WITH_DEFAULTS: [&str; 4] = ["users", "clients", "brokers", "ips"];
 
-/// What is described or changed: types and names, which belong together by their places; the empty name is the default of a type.
+/// The selected entities. Types and names are paired by position, and an empty name means the type's default entity.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Entities {
     /// `topics`, `brokers`, …: at least one.
     pub kinds: Vec<String>,
-    /// The names; without any, all of the type are meant.
+    /// The entity names. If there are none, all entities of the type are selected.
     pub names: Vec<String>,
 }
 
-/// A usage error (with help) or a message alone.
+/// A command-line error.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Refusal {
-    /// Message and help.
+pub enum CommandError {
+    /// A message printed with the help.
     Usage(String),
-    /// The message.
+    /// A message printed without the help.
     Line(String),
 }
 
-fn line<T>(text: impl Into<String>) -> Result<T, Refusal> {
-    Err(Refusal::Line(text.into()))
+fn line<T>(text: impl Into<String>) -> Result<T, CommandError> {
+    Err(CommandError::Line(text.into()))
 }
 
-fn value(parsed: &Parsed, name: &str) -> Result<Option<String>, Refusal> {
-    parsed.value(name).map(|v| v.map(str::to_owned)).map_err(|e| Refusal::Line(e.text().to_owned()))
+fn value(parsed: &Parsed, name: &str) -> Result<Option<String>, CommandError> {
+    parsed.value(name).map(|v| v.map(str::to_owned)).map_err(|e| CommandError::Line(e.text().to_owned()))
 }
 
 impl Entities {
-    /// The type that stands first.
+    /// The first entity type.
     pub fn kind(&self) -> &str {
         self.kinds.first().map_or("", String::as_str)
     }
 
-    /// The name that stands first.
+    /// The first entity name.
     pub fn name(&self) -> Option<&str> {
         self.names.first().map(String::as_str)
     }
 
-    /// What the options name.
-    fn from_options(parsed: &Parsed) -> Result<Entities, Refusal> {
+    /// Collects the entities from the options.
+    fn from_options(parsed: &Parsed) -> Result<Entities, CommandError> {
         let given = |flags: &[(&'static str, &'static str)]| -> Vec<(&'static str, String)> {
             flags.iter().filter(|(flag, _)| parsed.has(flag)).map(|(flag, kind)| (*flag, (*kind).to_owned())).collect()
         };
@@ -129,15 +128,15 @@ impl Entities {
     }
 }
 
-/// Checks the options (`ConfigCommandOptions.checkArgs`) and tells what they name.
+/// Validates the options (`ConfigCommandOptions.checkArgs`) and returns the selected entities.
 ///
 /// # Errors
-/// The first rule that is broken.
-pub fn check(parsed: &Parsed) -> Result<Entities, Refusal> {
+/// The first failed check.
+pub fn check(parsed: &Parsed) -> Result<Entities, CommandError> {
     if parsed.has("describe") == parsed.has("alter") {
-        return Err(Refusal::Usage("Command must include exactly one action: --describe, --alter".to_owned()));
+        return Err(CommandError::Usage("Command must include exactly one action: --describe, --alter".to_owned()));
     }
-    invalid_with(parsed, "describe", &["add-config", "delete-config"]).map_err(Refusal::Usage)?;
+    invalid_with(parsed, "describe", &["add-config", "delete-config"]).map_err(CommandError::Usage)?;
     let entities = Entities::from_options(parsed)?;
     let kinds = &entities.kinds;
     let repeated = kinds.iter().enumerate().filter(|(at, kind)| kinds[..*at].contains(kind));
@@ -186,8 +185,8 @@ fn is_address(name: &str) -> bool {
     ottla_client::resolves(name)
 }
 
-/// What the action needs.
-fn check_action(parsed: &Parsed, entities: &Entities) -> Result<(), Refusal> {
+/// Validates the options specific to `--describe` or `--alter`.
+fn check_action(parsed: &Parsed, entities: &Entities) -> Result<(), CommandError> {
     let kinds = entities.kinds.join(",");
     if parsed.has("describe") {
         let topic = entities.name().filter(|name| entities.kind() == "topics" && !name.is_empty());
@@ -222,7 +221,7 @@ fn check_action(parsed: &Parsed, entities: &Entities) -> Result<(), Refusal> {
     }
 }
 
-/// Parts of a text at a separator that does not stand in brackets.
+/// Splits text at separators outside square brackets.
 fn split(text: &str, separator: char) -> Vec<String> {
     let mut parts = vec![String::new()];
     let mut inside = false;
@@ -237,7 +236,7 @@ fn split(text: &str, separator: char) -> Vec<String> {
 }
 
 /// The settings of `--add-config`.
-pub fn added(parsed: &Parsed) -> Result<BTreeMap<String, String>, Refusal> {
+pub fn added(parsed: &Parsed) -> Result<BTreeMap<String, String>, CommandError> {
     let mut configs = BTreeMap::new();
     for word in value(parsed, "add-config")?.iter().flat_map(|text| split(text, ',')) {
         let parts = split(&word, '=');
@@ -252,7 +251,7 @@ pub fn added(parsed: &Parsed) -> Result<BTreeMap<String, String>, Refusal> {
 }
 
 /// The settings of `--delete-config`.
-pub fn deleted(parsed: &Parsed) -> Result<Vec<String>, Refusal> {
+pub fn deleted(parsed: &Parsed) -> Result<Vec<String>, CommandError> {
     let text = value(parsed, "delete-config")?.unwrap_or_default();
     Ok(text.split(',').map(str::trim).filter(|name| !name.is_empty()).map(str::to_owned).collect())
 }
@@ -261,7 +260,7 @@ pub fn deleted(parsed: &Parsed) -> Result<Vec<String>, Refusal> {
 mod tests {
     use super::*;
 
-    fn add(text: &str) -> Result<Vec<(String, String)>, Refusal> {
+    fn add(text: &str) -> Result<Vec<(String, String)>, CommandError> {
         let parsed = Parsed::parse(TABLE, &["--add-config".to_owned(), text.to_owned()]).unwrap();
         added(&parsed).map(|map| map.into_iter().collect())
     }

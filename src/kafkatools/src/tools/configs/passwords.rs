@@ -1,27 +1,27 @@
-//! Passwords of users in kafka-configs (`ConfigCommand.alterUserScramCredentialConfigs`). Serves the tool; invariant: passwords and
-//! quotas are never changed together.
+//! SCRAM credentials in `kafka-configs` (`ConfigCommand.alterUserScramCredentialConfigs`). They cannot be altered together with
+//! quotas.
 
-use super::options::Refusal;
+use super::options::CommandError;
 use crate::tools::scram::from_setting;
 use ottla_client::{AdminRequest, JavaError};
 use ottla_wire::scram::ScramMechanism;
 use ottla_world::Rng;
 use std::collections::BTreeMap;
 
-/// The change of a user's passwords that these settings are; `None` if they are quotas.
+/// Builds the AlterUserScramCredentials request, or returns `None` if no SCRAM mechanism is named.
 ///
 /// # Errors
-/// The inner error is a message of the tool, the outer one an exception.
+/// The inner error is a command-line error, and the outer one an exception.
 pub(super) fn change(
     user: &str,
     added: &BTreeMap<String, String>,
     deleted: &[String],
     rng: &mut Rng,
-) -> Result<Option<Result<AdminRequest, Refusal>>, JavaError> {
+) -> Result<Option<Result<AdminRequest, CommandError>>, JavaError> {
     let set: Vec<(ScramMechanism, &String)> =
         added.iter().filter_map(|(name, value)| Some((ScramMechanism::from_name(name)?, value))).collect();
     let deletions: Vec<ScramMechanism> = deleted.iter().filter_map(|name| ScramMechanism::from_name(name)).collect();
-    let refused = |message: String| Ok(Some(Err(Refusal::Line(message))));
+    let refused = |message: String| Ok(Some(Err(CommandError::Line(message))));
     if set.is_empty() && deletions.is_empty() {
         return Ok(None);
     }
@@ -49,9 +49,9 @@ pub(super) fn change(
     Ok(Some(Ok(AdminRequest::AlterUserScramCredentials { user: user.to_owned(), deletions, upsertions })))
 }
 
-/// The line of a description.
-pub(super) fn row(user: &str, kept: &[(ScramMechanism, i32)]) -> String {
+/// A user's line in the `--describe` output.
+pub(super) fn row(user: &str, credentials: &[(ScramMechanism, i32)]) -> String {
     let one = |(mechanism, iterations): &(ScramMechanism, i32)| format!("{}=iterations={iterations}", mechanism.name());
-    let all: Vec<String> = kept.iter().map(one).collect();
+    let all: Vec<String> = credentials.iter().map(one).collect();
     format!("SCRAM credential configs for user-principal '{user}' are {}", all.join(", "))
 }

@@ -1,6 +1,6 @@
-//! Quotas of users, clients and addresses in kafka-configs. Serves the tool; invariant: a user and a client together are one entity.
+//! User, client and IP quotas in `kafka-configs`. A user and a client ID together form one entity.
 
-use super::options::{Entities, Refusal};
+use super::options::{CommandError, Entities};
 use crate::tools::admin::Step;
 use ottla_client::{AdminRequest, QuotaEntry, QuotaMatch};
 use ottla_wire::{
@@ -10,25 +10,25 @@ use ottla_wire::{
 };
 use std::collections::BTreeMap;
 
-/// (the tool's type, Kafka's type, how a description names it).
+/// Each entity type's command-line name, protocol name and display name.
 const TYPES: [(&str, &str, &str); 3] =
     [("users", "user", "user-principal"), ("clients", "client-id", "client-id"), ("ips", "ip", "ip")];
 const CLIENT_QUOTAS: [&str; 4] =
     ["producer_byte_rate", "consumer_byte_rate", "request_percentage", "controller_mutation_rate"];
 const IP_QUOTAS: [&str; 1] = ["connection_creation_rate"];
 
-/// Whose quotas: types with names; the empty name is the default, none is all.
+/// The selected quota entity, as types and names. An empty name selects the default, and `None` matches any name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct QuotaCommand {
     parts: Vec<(String, Option<String>)>,
 }
 
-fn line<T>(text: impl Into<String>) -> Result<T, Refusal> {
-    Err(Refusal::Line(text.into()))
+fn line<T>(text: impl Into<String>) -> Result<T, CommandError> {
+    Err(CommandError::Line(text.into()))
 }
 
 impl QuotaCommand {
-    /// Whose quotas these entities have; `None` if they are of another kind.
+    /// Creates the command, or returns `None` if these entity types have no quotas.
     pub fn for_entities(entities: &Entities) -> Option<QuotaCommand> {
         let names = entities.names.iter().cloned().map(Some).chain(std::iter::repeat(None));
         let parts: Vec<(String, Option<String>)> = entities.kinds.iter().cloned().zip(names).collect();
@@ -36,7 +36,7 @@ impl QuotaCommand {
         (!parts.is_empty() && parts.iter().all(is_known)).then_some(QuotaCommand { parts })
     }
 
-    /// What there is to see.
+    /// Builds the DescribeClientQuotas request.
     pub fn describe(&self) -> Step {
         let component = |(kind, name): &(String, Option<String>)| {
             let wanted = match name.as_deref() {
@@ -53,13 +53,13 @@ impl QuotaCommand {
     /// Checks the names of settings.
     ///
     /// # Errors
-    /// A name that is no quota.
-    pub fn check(&self, added: &BTreeMap<String, String>, deleted: &[String]) -> Result<(), Refusal> {
+    /// A config name is invalid for the entity type.
+    pub fn check(&self, added: &BTreeMap<String, String>, deleted: &[String]) -> Result<(), CommandError> {
         let kind = self.parts.first().map_or("", |(kind, _)| kind.as_str());
         check_names(kind, self.parts.len(), added, deleted)
     }
 
-    /// The user whose passwords could be meant, if it is one user alone; the empty name is the default.
+    /// The user name, if the entity is only a user and so can have SCRAM credentials. Empty for the default user.
     pub fn user(&self) -> Option<&str> {
         match self.parts.as_slice() {
             [(kind, name)] if kind == "users" => Some(name.as_deref().unwrap_or_default()),
@@ -67,7 +67,7 @@ impl QuotaCommand {
         }
     }
 
-    /// The users whose passwords are described with their quotas; `None` if clients or the default are asked for.
+    /// The users whose SCRAM credentials are also described. `None` for other entity types and the default user.
     pub fn users(&self) -> Option<Vec<String>> {
         match self.parts.as_slice() {
             [(kind, name)] if kind == "users" && name.as_deref() != Some("") => Some(name.iter().cloned().collect()),
@@ -75,10 +75,10 @@ impl QuotaCommand {
         }
     }
 
-    /// The change.
+    /// Builds the AlterClientQuotas request.
     ///
     /// # Errors
-    /// The message for a value that is no number.
+    /// A value is not a number.
     pub fn alter(&self, added: &BTreeMap<String, String>, deleted: &[String]) -> Result<Step, String> {
         let mut ops = Vec::new();
         for (name, value) in added {
@@ -95,7 +95,7 @@ impl QuotaCommand {
         Ok(Step::Ask(AdminRequest::AlterClientQuotas { entity: self.parts.iter().map(part).collect(), ops }))
     }
 
-    /// The line after a change.
+    /// The success message for `--alter`.
     pub fn done(&self) -> String {
         match self.parts.first() {
             Some((kind, Some(name))) if !name.is_empty() => {
@@ -111,7 +111,12 @@ fn entity_type(kind: &str) -> &'static str {
     TYPES.iter().find(|(known, ..)| *known == kind).map_or("", |(_, entity_type, _)| entity_type)
 }
 
-fn check_names(kind: &str, parts: usize, added: &BTreeMap<String, String>, deleted: &[String]) -> Result<(), Refusal> {
+fn check_names(
+    kind: &str,
+    parts: usize,
+    added: &BTreeMap<String, String>,
+    deleted: &[String],
+) -> Result<(), CommandError> {
     let known: &[&str] = if kind == "ips" { &IP_QUOTAS } else { &CLIENT_QUOTAS };
     let unknown = |names: &mut dyn Iterator<Item = &String>| -> Vec<String> {
         names.filter(|name| !known.contains(&name.as_str())).cloned().collect()
@@ -142,7 +147,7 @@ fn check_names(kind: &str, parts: usize, added: &BTreeMap<String, String>, delet
     Ok(())
 }
 
-/// The lines of a description.
+/// The `--describe` output.
 pub fn rows(entries: &[QuotaEntry]) -> Vec<String> {
     let row = |entry: &QuotaEntry| {
         let part = |(_, entity_type, shown): &(&str, &str, &str)| {
@@ -154,7 +159,7 @@ pub fn rows(entries: &[QuotaEntry]) -> Vec<String> {
             let bits = entry.values.get(key).copied().unwrap_or_default();
             format!("{key}={}", ConfigValue::Double(f64::from_bits(bits)).to_java_text())
         };
-        // The broker's map first, then the one made of its answer.
+        // The keys pass through two hash maps: the broker's, then the admin client's.
         let keys = hash_map_order(unsized_hash_map_order(entry.values.keys().map(String::as_str)));
         let values: Vec<String> = keys.into_iter().map(value).collect();
         format!("Quota configs for {} are {}", entity.join(", "), values.join(", "))

@@ -1,8 +1,8 @@
-//! The steps of kafka-configs. Serves the shell; invariant: what the cluster refuses is told with the whole command line and the
-//! exception, what the tool refuses itself in one line.
+//! The state machine of `kafka-configs`. Cluster errors are printed with the command line and a stack trace; validation errors
+//! have no trace.
 
 use super::{
-    options::{Entities, Refusal, TABLE, added, check, deleted},
+    options::{CommandError, Entities, TABLE, added, check, deleted},
     passwords,
     quotas::{self, QuotaCommand},
 };
@@ -32,15 +32,15 @@ enum State {
     #[default]
     Starting,
     Altering,
-    /// What is set now: tools of old refuse to take back what is not.
+    /// Reading the current configs, because tools before Kafka 4 refuse to delete one that is not set.
     CheckingConfigs(Vec<AlterConfigOp>),
-    /// Which of the type there are.
+    /// Listing the entities of the selected type.
     FindingNames,
-    /// Which groups there are; the names that have settings follow.
+    /// Listing the resources that have configs. Holds the names found so far.
     FindingConfigured(Vec<String>),
-    /// The settings of these, in this order.
+    /// Describing these entities, in this order.
     Describing(Vec<String>),
-    /// What quotas there are, to change them: what is set, what is taken back.
+    /// Reading the current quotas. Holds the quotas to set and to delete.
     CheckingQuotas(BTreeMap<String, String>, Vec<String>),
 }
 
@@ -50,11 +50,11 @@ impl AdminCommand for Configs {
     fn start(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Step {
         match self.begin(io) {
             Ok(Ok(step)) => step,
-            Ok(Err(Refusal::Usage(message))) => {
+            Ok(Err(CommandError::Usage(message))) => {
                 io.tool.usage(&message, TABLE);
                 Step::Exit(1)
             }
-            Ok(Err(Refusal::Line(message))) => {
+            Ok(Err(CommandError::Line(message))) => {
                 io.tool.eprintln(message);
                 Step::Exit(1)
             }
@@ -63,7 +63,7 @@ impl AdminCommand for Configs {
     }
 
     fn answer(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step {
-        match answer.and_then(|response| self.go_on(io, response)) {
+        match answer.and_then(|response| self.advance(io, response)) {
             Ok(step) => step,
             Err(error) => {
                 let wrapped = JavaError::new("java.util.concurrent.ExecutionException", error.to_string());
@@ -73,7 +73,7 @@ impl AdminCommand for Configs {
     }
 }
 
-/// A message alone.
+/// Prints a message and exits with code 1.
 fn refuse(io: &mut AdminTool<'_, '_, '_>, message: &str) -> Step {
     io.tool.eprintln(message);
     Step::Exit(1)
@@ -87,15 +87,16 @@ fn fail(io: &mut AdminTool<'_, '_, '_>, error: &JavaError) -> Step {
 }
 
 impl Configs {
-    /// Reads the options and asks the first question; the outer error is an exception, the inner one a message.
-    fn begin(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Result<Result<Step, Refusal>, JavaError> {
+    /// Parses the options and builds the first request. The outer error is an exception, and the inner one a command-line
+    /// error.
+    fn begin(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Result<Result<Step, CommandError>, JavaError> {
         self.parsed = match io.tool.parse(TABLE) {
             Ok(parsed) => parsed,
-            Err(error) => return Ok(Err(Refusal::Line(error.text().to_owned()))),
+            Err(error) => return Ok(Err(CommandError::Line(error.text().to_owned()))),
         };
         if self.parsed.is_empty || self.parsed.has("help") {
             let about = "This tool helps to manipulate and describe entity config for a topic, client, user, broker, ip, client-metrics or group";
-            return Ok(Err(Refusal::Usage(about.to_owned())));
+            return Ok(Err(CommandError::Usage(about.to_owned())));
         }
         if self.parsed.has("version") {
             io.tool.print_version();
@@ -106,7 +107,7 @@ impl Configs {
             Err(refusal) => return Ok(Err(refusal)),
         };
         if self.entities.kind() == "broker-loggers" {
-            return Ok(Err(Refusal::Line(msg!(configs_log_levels_fixed).to_owned())));
+            return Ok(Err(CommandError::Line(msg!(configs_log_levels_fixed).to_owned())));
         }
         self.quota = QuotaCommand::for_entities(&self.entities);
         let mut config = match self.parsed.value("command-config")? {
@@ -123,7 +124,9 @@ impl Configs {
         io.open(&config)?;
         if self.parsed.has("alter") {
             if self.entities.kinds.len() != self.entities.names.len() {
-                return Ok(Err(Refusal::Line("An entity name must be specified for every entity type".to_owned())));
+                return Ok(Err(CommandError::Line(
+                    "An entity name must be specified for every entity type".to_owned(),
+                )));
             }
             return self.alter(io);
         }
@@ -133,7 +136,7 @@ impl Configs {
         }
     }
 
-    fn alter(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Result<Result<Step, Refusal>, JavaError> {
+    fn alter(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Result<Result<Step, CommandError>, JavaError> {
         let (added, deleted) = match added(&self.parsed).and_then(|a| deleted(&self.parsed).map(|d| (a, d))) {
             Ok(changes) => changes,
             Err(refusal) => return Ok(Err(refusal)),
@@ -190,7 +193,7 @@ impl Configs {
     }
 
     fn find_names(&mut self, version: KafkaVersion) -> Step {
-        // With all settings, and before Kafka 4, nobody asks first whether the entity is there.
+        // With `--all`, and before Kafka 4, the tool does not check that the entity exists.
         if let Some(name) = self.entities.name().filter(|_| self.parsed.has("all") || version.has_zookeeper()) {
             let name = name.to_owned();
             return self.describe(vec![name]);
@@ -213,7 +216,7 @@ impl Configs {
         Step::Ask(AdminRequest::DescribeConfigs { resources, include_synonyms: true, include_documentation: false })
     }
 
-    /// Goes on with the names there are: the one asked for, or all.
+    /// Describes the requested entity, or all of the existing `names`.
     fn found(&mut self, io: &mut AdminTool<'_, '_, '_>, mut names: Vec<String>) -> Step {
         let one = self.entities.kind().trim_end_matches('s').to_owned();
         match self.entities.name().map(str::to_owned) {
@@ -235,7 +238,7 @@ impl Configs {
         }
     }
 
-    fn go_on(&mut self, io: &mut AdminTool<'_, '_, '_>, response: AdminResponse) -> Result<Step, JavaError> {
+    fn advance(&mut self, io: &mut AdminTool<'_, '_, '_>, response: AdminResponse) -> Result<Step, JavaError> {
         match (std::mem::take(&mut self.state), response) {
             (State::Altering, AdminResponse::ConfigsAltered(each)) => {
                 each.into_values().collect::<Result<Vec<()>, JavaError>>()?;
@@ -281,7 +284,7 @@ impl Configs {
                 })
             }
             (_, AdminResponse::Credentials(users)) => {
-                users.iter().for_each(|(user, kept)| io.tool.println(passwords::row(user, kept)));
+                users.iter().for_each(|(user, credentials)| io.tool.println(passwords::row(user, credentials)));
                 Ok(Step::Exit(0))
             }
             (_, AdminResponse::Done) => {
@@ -306,7 +309,7 @@ impl Configs {
         }
     }
 
-    /// Changes settings, unless one is to be taken back that is not set.
+    /// Alters the configs, unless one to be deleted is not set.
     fn change_known(&mut self, io: &mut AdminTool<'_, '_, '_>, ops: Vec<AlterConfigOp>, now: &[ConfigEntry]) -> Step {
         let is_set = |name: &str| now.iter().any(|entry| entry.name == name && entry.source != ConfigSource::Default);
         let invalid = ops.iter().filter_map(|op| match op {
@@ -319,7 +322,7 @@ impl Configs {
         }
     }
 
-    /// All brokers, and the default of all if nobody is named.
+    /// All broker IDs, plus the cluster default if no broker was named.
     fn brokers(&self, mut ids: Vec<i32>) -> Vec<String> {
         ids.sort_unstable();
         let default = self.entities.name().is_none().then(String::new);
@@ -339,7 +342,7 @@ impl Configs {
         entries.retain(|entry| all || entry.source == own);
         entries.sort_by(|a, b| a.name.cmp(&b.name));
         if version == KafkaVersion::V2_8 {
-            // 2.8 printed them as the broker gave them.
+            // Kafka 2.8 prints configs in the broker's order.
             entries.sort_by_key(|entry| described_place(version, &entry.name));
         }
         entries.iter().map(row).collect()

@@ -1,5 +1,4 @@
-//! What both console consumers read in the same way: settings of the consumer and its group, the formatter. Serves their options; invariant:
-//! checks run in the real tools' order.
+//! Option handling shared by the console consumer and the console share consumer. Checks run in the same order as in Kafka.
 
 use super::formatter::Formatter;
 use crate::{
@@ -10,33 +9,33 @@ use ottla_client::JavaError;
 use ottla_wire::{KafkaVersion, java::string_hash};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Why the tool ends before it begins.
+/// A reason to exit during option parsing.
 #[derive(Clone, Debug)]
-pub enum Refusal {
-    /// Message and help.
+pub enum EarlyExit {
+    /// A usage error, printed with the help.
     Usage(String),
     /// One line on standard error.
     Line(String),
-    /// An exception nobody catches.
+    /// An uncaught exception.
     Thrown(JavaError),
-    /// What was asked for is printed: there is nothing to do.
+    /// The version has been printed.
     Done,
 }
 
-impl From<JavaError> for Refusal {
+impl From<JavaError> for EarlyExit {
     fn from(error: JavaError) -> Self {
-        Refusal::Thrown(error)
+        EarlyExit::Thrown(error)
     }
 }
 
-impl Refusal {
-    /// Tells it and ends the tool.
-    pub fn tell(self, tool: &mut Tool<'_, '_>, table: &'static [OptionSpec]) {
+impl EarlyExit {
+    /// Prints the error, if any, and exits.
+    pub fn report(self, tool: &mut Tool<'_, '_>, table: &'static [OptionSpec]) {
         match self {
-            Refusal::Usage(message) => tool.usage(&message, table),
-            Refusal::Thrown(error) => tool.uncaught(&error),
-            Refusal::Done => tool.exit(0),
-            Refusal::Line(message) => {
+            EarlyExit::Usage(message) => tool.usage(&message, table),
+            EarlyExit::Thrown(error) => tool.uncaught(&error),
+            EarlyExit::Done => tool.exit(0),
+            EarlyExit::Line(message) => {
                 tool.eprintln(message);
                 tool.exit(1);
             }
@@ -44,27 +43,27 @@ impl Refusal {
     }
 }
 
-/// Reads the command line; help and version end it.
-pub fn parse(tool: &mut Tool<'_, '_>, table: &'static [OptionSpec], about: &str) -> Result<Parsed, Refusal> {
-    let parsed = tool.parse(table).map_err(|e| Refusal::Usage(e.text().to_owned()))?;
+/// Parses the command line and handles `--help` and `--version`.
+pub fn parse(tool: &mut Tool<'_, '_>, table: &'static [OptionSpec], about: &str) -> Result<Parsed, EarlyExit> {
+    let parsed = tool.parse(table).map_err(|e| EarlyExit::Usage(e.text().to_owned()))?;
     if parsed.is_empty || parsed.has("help") {
-        return Err(Refusal::Usage(about.to_owned()));
+        return Err(EarlyExit::Usage(about.to_owned()));
     }
     if parsed.has("version") {
         tool.print_version();
-        return Err(Refusal::Done);
+        return Err(EarlyExit::Done);
     }
     Ok(parsed)
 }
 
-/// The spelling that was used. Both at once are refused, and the old one is told of.
+/// Returns the name used for each renamed option. Warns about an old name, and fails if both are given.
 fn renamed(
     tool: &mut Tool<'_, '_>,
     parsed: &Parsed,
     pairs: &[(&'static str, &'static str)],
-) -> Result<Vec<&'static str>, Refusal> {
+) -> Result<Vec<&'static str>, EarlyExit> {
     for (old, new) in pairs {
-        at_most_one_way(parsed, old, new).map_err(Refusal::Usage)?;
+        at_most_one_way(parsed, old, new).map_err(EarlyExit::Usage)?;
     }
     let used = pairs.iter().map(|(old, new)| {
         if !parsed.has(old) {
@@ -78,13 +77,13 @@ fn renamed(
     Ok(used.collect())
 }
 
-/// The settings of the consumer, from a file and from options, and the group they and `--group` name. `old_file` is the old name of
+/// Builds the consumer config from the file and options, and resolves the group ID. `old_file` is the old name of
 /// `--command-config`.
 pub fn settings(
     tool: &mut Tool<'_, '_>,
     parsed: &Parsed,
     old_file: &'static str,
-) -> Result<(BTreeMap<String, String>, Option<String>), Refusal> {
+) -> Result<(BTreeMap<String, String>, Option<String>), EarlyExit> {
     let pairs = [("consumer-property", "command-property"), (old_file, "command-config")];
     let used = renamed(tool, parsed, &pairs)?;
     let mut settings = match parsed.value(used[1])? {
@@ -99,7 +98,7 @@ pub fn settings(
     let mut groups = hash_set_order(groups, |group| string_hash(group));
     if groups.len() > 1 {
         let list: Vec<String> = groups.iter().map(|id| format!("'{id}'")).collect();
-        return Err(Refusal::Usage(format!(
+        return Err(EarlyExit::Usage(format!(
             "The group ids provided in different places (directly using '--group', via '--consumer-property', or via \
              '--{old_file}') do not match. Detected group ids: {}",
             list.join(", ")
@@ -111,12 +110,12 @@ pub fn settings(
     Ok((settings, groups.pop()))
 }
 
-/// What prints records.
-pub fn formatter(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<Formatter, Refusal> {
+/// Creates the message formatter.
+pub fn formatter(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<Formatter, EarlyExit> {
     let used = renamed(tool, parsed, &[("property", "formatter-property")])?;
     let class = parsed.value("formatter")?.unwrap_or_default();
     let mut properties = match parsed.value("formatter-config")? {
-        Some(path) => tool.load_properties(path).map_err(|_| Refusal::Usage(path.to_owned()))?,
+        Some(path) => tool.load_properties(path).map_err(|_| EarlyExit::Usage(path.to_owned()))?,
         None => BTreeMap::new(),
     };
     for (option, property) in [("key-deserializer", "key.deserializer"), ("value-deserializer", "value.deserializer")] {
@@ -125,10 +124,10 @@ pub fn formatter(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<Formatter, 
         }
     }
     properties.extend(parse_key_values(parsed.values(used[0])));
-    crate::legacy::forget_later(tool.version(), &mut properties);
+    crate::legacy::remove_unsupported_properties(tool.version(), &mut properties);
     Formatter::new(tool, class, &properties).map_err(|error| match tool.version() {
-        _ if error.is("UnsupportedOperationException") => Refusal::Line(error.text().to_owned()),
-        KafkaVersion::V2_8 => Refusal::Thrown(error),
-        _ => Refusal::Usage(error.text().to_owned()),
+        _ if error.is("UnsupportedOperationException") => EarlyExit::Line(error.text().to_owned()),
+        KafkaVersion::V2_8 => EarlyExit::Thrown(error),
+        _ => EarlyExit::Usage(error.text().to_owned()),
     })
 }

@@ -1,28 +1,27 @@
-//! Kafka's standard deserializers, by class name. Serves the formatters; invariant: a value of the wrong size is an error, never a
-//! guess.
+//! Kafka's standard deserializers, selected by class name.
 
 use ottla_client::JavaError;
 
 const PACKAGE: &str = "org.apache.kafka.common.serialization.";
 
-/// What turns bytes into text: the object it makes of them, as Java's `toString` shows it.
+/// A deserializer, whose result is formatted like Java's `toString`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Deserializer {
-    /// UTF-8 text; what is none becomes the replacement character.
+    /// UTF-8 text. Invalid bytes become the replacement character.
     Text,
-    /// An array of bytes: its type and a number.
+    /// A byte array, printed as `[B@` and a hash.
     Array,
-    /// `Bytes`: ASCII, and the others in hexadecimal.
+    /// `Bytes`, with non-printable bytes in hexadecimal.
     Bytes,
-    /// `ByteBuffer`: how long it is.
+    /// `ByteBuffer`, printed as its position, limit and capacity.
     Buffer,
     /// A UUID in its text form.
     Uuid,
-    /// Nothing, which no record has here: a null is read as its literal.
+    /// `VoidDeserializer`. It always fails, because the formatter replaces nulls with `null.literal` first.
     Void,
-    /// A whole number of so many bytes.
+    /// An integer, with the class name and size in bytes.
     Number(&'static str, usize),
-    /// A floating point number, as Java writes it.
+    /// A floating-point number, with the class name and size in bytes.
     Floating(&'static str, usize),
     /// One byte: true or false.
     Boolean,
@@ -48,7 +47,7 @@ impl Deserializer {
         })
     }
 
-    /// The text of some bytes.
+    /// Deserializes bytes to text. Fixed-size types reject any other length.
     pub fn text(self, bytes: &[u8]) -> Result<String, JavaError> {
         let wrong = |message: String| Err(JavaError::kafka("SerializationException", message));
         match self {
@@ -91,7 +90,7 @@ impl Deserializer {
     }
 }
 
-/// As `UUID.fromString` reads it: five groups of hexadecimal digits, each cut to its size.
+/// Parses like `UUID.fromString`: five hexadecimal groups, each truncated to its width.
 fn uuid(text: &str) -> Result<String, JavaError> {
     let groups: Vec<&str> = text.split('-').collect();
     let read = |(index, size): (usize, usize)| {

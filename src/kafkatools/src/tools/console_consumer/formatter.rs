@@ -1,5 +1,4 @@
-//! How records are printed (Kafka's `DefaultMessageFormatter` and its kin). Serves kafka-console-consumer; invariant: fields stand in a
-//! fixed order whatever the order of the options.
+//! The console consumer's message formatters, such as `DefaultMessageFormatter`. Fields are printed in a fixed order.
 
 use super::deserializer::Deserializer;
 use crate::{messages::msg, tools::tool::Tool};
@@ -19,16 +18,16 @@ const UNSUPPORTED: &[&str] = &[
     "kafka.coordinator.transaction.TransactionLog$TransactionLogMessageFormatter",
 ];
 
-/// What prints records.
+/// A message formatter.
 #[derive(Clone, Debug)]
 pub enum Formatter {
     /// Fields with separators.
     Fields(Box<Fields>),
-    /// Records of a coordinator's topic as JSON, of these types of keys.
+    /// Coordinator records with these key types, as JSON.
     Coordinator(CoordinatorLog, &'static [i16]),
-    /// Committed offsets, a line each, as before Kafka 4.
+    /// One line per offset commit, as before Kafka 4.
     Commits,
-    /// Nothing at all.
+    /// `NoOpMessageFormatter`.
     Nothing,
 }
 
@@ -47,7 +46,7 @@ pub struct Fields {
     line_separator: String,
     headers_separator: String,
     null_literal: String,
-    /// Of keys, values and headers; without one the bytes are printed as they are.
+    /// The key, value and header deserializers. `None` prints raw bytes.
     deserializers: [Option<Deserializer>; 3],
 }
 
@@ -98,10 +97,10 @@ impl Formatter {
         }
     }
 
-    /// Writes a record to `out`. What stands before a field that can't be read is written all the same.
+    /// Writes a record to `out`. On error, the earlier fields have already been written.
     ///
     /// # Errors
-    /// A field that is not what its deserializer reads.
+    /// A field cannot be deserialized.
     pub fn write(&self, record: &ConsumerRecord, out: &mut Vec<u8>) -> Result<(), JavaError> {
         match self {
             Formatter::Fields(fields) => return fields.write(record, out),
@@ -115,7 +114,7 @@ impl Formatter {
     }
 }
 
-/// The name that a formatter has since it left the package `kafka.tools`.
+/// Maps a class in the old `kafka.tools` package to its current name.
 fn today(tool: &mut Tool<'_, '_>, class: &str) -> String {
     let Some(name) = class.strip_prefix("kafka.tools.").filter(|_| tool.version().has_zookeeper()) else {
         return class.to_owned();
@@ -148,8 +147,8 @@ fn commit_line(record: &ConsumerRecord) -> Option<String> {
     ))
 }
 
-/// A coordinator's record as JSON, without an end of line as the real formatters leave it (Kafka:
-/// `CoordinatorRecordMessageFormatter`); nothing for other types and for what can't be read.
+/// Formats a coordinator record as JSON without a newline, like `CoordinatorRecordMessageFormatter`. Returns `None` for other
+/// key types and undecodable records.
 fn coordinator_text(log: CoordinatorLog, kinds: &[i16], record: &ConsumerRecord) -> Option<String> {
     let (kind, key) = coordinator_key(log, record.key.as_deref()?).ok()?;
     let key = key.filter(|_| kinds.contains(&kind))?;
@@ -194,7 +193,7 @@ impl Fields {
         }
     }
 
-    /// A null is read as its literal, whatever the deserializer makes of that.
+    /// Writes one field. A null is replaced with `null.literal` before deserialization.
     fn write_bytes(&self, bytes: Option<&Bytes>, which: usize, out: &mut Vec<u8>) -> Result<(), JavaError> {
         let bytes = bytes.map_or(self.null_literal.as_bytes(), |bytes| bytes);
         match self.deserializers[which] {
@@ -204,8 +203,8 @@ impl Fields {
         Ok(())
     }
 
-    /// The fields that need no reading.
-    fn facts(&self, record: &ConsumerRecord) -> Vec<String> {
+    /// The enabled metadata fields, such as timestamp and offset.
+    fn metadata_fields(&self, record: &ConsumerRecord) -> Vec<String> {
         let ms = record.timestamp_ms;
         let time = match record.timestamp_type {
             RecordTimestampType::None => "NO_TIMESTAMP".to_owned(),
@@ -238,14 +237,15 @@ impl Fields {
     }
 
     fn write(&self, record: &ConsumerRecord, out: &mut Vec<u8>) -> Result<(), JavaError> {
-        let facts = self.facts(record);
-        let mut open = facts.len() + [self.headers, self.key, self.value].iter().filter(|wanted| **wanted).count();
+        let metadata_fields = self.metadata_fields(record);
+        let mut open =
+            metadata_fields.len() + [self.headers, self.key, self.value].iter().filter(|wanted| **wanted).count();
         let mut end_field = |out: &mut Vec<u8>| {
             open -= 1;
             out.extend(if open > 0 { self.key_separator.as_bytes() } else { self.line_separator.as_bytes() });
         };
-        for fact in facts {
-            out.extend(fact.into_bytes());
+        for field in metadata_fields {
+            out.extend(field.into_bytes());
             end_field(out);
         }
         if self.headers {

@@ -1,5 +1,5 @@
-//! kafka-console-consumer (Kafka's `ConsoleConsumer`). Serves the shell; invariant: the positions it leaves behind are those of what it
-//! printed, not of what it fetched.
+//! `kafka-console-consumer` (`ConsoleConsumer`). It commits offsets only for records that it has processed, even if it fetched
+//! more.
 
 pub mod common;
 mod deserializer;

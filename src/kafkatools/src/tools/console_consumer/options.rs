@@ -1,8 +1,7 @@
-//! The options of kafka-console-consumer and the settings they make (`ConsoleConsumerOptions`). Serves the tool; invariant: checks run
-//! in the real tool's order.
+//! The options of `kafka-console-consumer` (`ConsoleConsumerOptions`), validated in the same order as in Kafka.
 
 use super::{
-    common::{Refusal, formatter, parse, settings},
+    common::{EarlyExit, formatter, parse, settings},
     formatter::Formatter,
 };
 use crate::{
@@ -42,7 +41,7 @@ pub const TABLE: &[OptionSpec] = &[
     flag("version", msg!(option_version)),
 ];
 
-/// Where a partition is read from.
+/// The starting position for `--partition`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StartOffset {
     /// Its first record.
@@ -53,23 +52,23 @@ pub enum StartOffset {
     At(i64),
 }
 
-/// Everything that is known once the options were read.
+/// The validated options.
 #[derive(Clone, Debug)]
 pub struct Settings {
-    /// The options themselves: some are read only when they are needed.
+    /// The raw options. Some are converted only when needed.
     pub parsed: Parsed,
     /// Settings of the consumer.
     pub consumer: BTreeMap<String, String>,
-    /// Where --partition begins.
+    /// The starting position for `--partition`.
     pub from: StartOffset,
     /// How long to wait for a record.
     pub timeout_ms: Option<u64>,
-    /// What prints.
+    /// The message formatter.
     pub formatter: Formatter,
 }
 
-fn check(parsed: &Parsed) -> Result<(), Refusal> {
-    let usage = Refusal::Usage;
+fn check(parsed: &Parsed) -> Result<(), EarlyExit> {
+    let usage = EarlyExit::Usage;
     one_of(parsed, &["topic", "include"]).map_err(usage)?;
     if parsed.integer("partition")?.is_some() {
         if !parsed.has("topic") {
@@ -84,15 +83,15 @@ fn check(parsed: &Parsed) -> Result<(), Refusal> {
     required(parsed, &["bootstrap-server"]).map_err(usage)
 }
 
-fn consumer_settings(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<BTreeMap<String, String>, Refusal> {
+fn consumer_settings(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<BTreeMap<String, String>, EarlyExit> {
     let (mut settings, group) = settings(tool, parsed, "consumer.config")?;
     if group.is_some() && parsed.has("partition") {
-        return Err(Refusal::Usage("Options group and partition cannot be specified together.".to_owned()));
+        return Err(EarlyExit::Usage("Options group and partition cannot be specified together.".to_owned()));
     }
     let beginning = parsed.has("from-beginning");
     match settings.get("auto.offset.reset") {
         Some(reset) if beginning && reset != "earliest" => {
-            return Err(Refusal::Line(format!(
+            return Err(EarlyExit::Line(format!(
                 "Can't simultaneously specify --from-beginning and 'auto.offset.reset={reset}', please remove one option"
             )));
         }
@@ -122,7 +121,7 @@ fn consumer_settings(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<BTreeMa
     Ok(settings)
 }
 
-fn offset(parsed: &Parsed) -> Result<StartOffset, Refusal> {
+fn offset(parsed: &Parsed) -> Result<StartOffset, EarlyExit> {
     if !parsed.has("offset") {
         return Ok(if parsed.has("from-beginning") { StartOffset::Earliest } else { StartOffset::Latest });
     }
@@ -132,7 +131,7 @@ fn offset(parsed: &Parsed) -> Result<StartOffset, Refusal> {
         "latest" => Ok(StartOffset::Latest),
         _ => match text.parse() {
             Ok(offset @ 0..) => Ok(StartOffset::At(offset)),
-            _ => Err(Refusal::Usage(format!(
+            _ => Err(EarlyExit::Usage(format!(
                 "The provided offset value '{text}' is incorrect. Valid values are 'earliest', 'latest', or a \
                  non-negative long."
             ))),
@@ -141,11 +140,11 @@ fn offset(parsed: &Parsed) -> Result<StartOffset, Refusal> {
 }
 
 /// Reads the command line.
-pub fn read(tool: &mut Tool<'_, '_>) -> Result<Settings, Refusal> {
+pub fn read(tool: &mut Tool<'_, '_>) -> Result<Settings, EarlyExit> {
     let about = "This tool helps to read data from Kafka topics and outputs it to standard output.";
     let parsed = parse(tool, TABLE, about)?;
     check(&parsed)?;
-    // Older tools read these before there is a consumer.
+    // Older tools convert these options before creating the consumer.
     if tool.version().has_zookeeper() {
         parsed.value("topic")?;
     }

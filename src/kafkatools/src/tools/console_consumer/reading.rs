@@ -1,5 +1,5 @@
-//! The loop of both console consumers: records come, are printed and counted. Serves them; invariant: each record handed out is settled with
-//! its source at once, and what was fetched beyond is given back before closing.
+//! The poll loop shared by both console consumers. Each record is acknowledged to its source after printing, and unprocessed
+//! records are returned before closing.
 
 use super::formatter::Formatter;
 use crate::{
@@ -15,51 +15,51 @@ const PIPE_WRITE_US: u64 = 20;
 /// A write to a pipe holds one record, plus this fraction of those printed so far. Long topics therefore need few events.
 const PIPE_CHUNK_DIVISOR: u64 = 32;
 
-/// Where records come from.
+/// A consumer or share consumer.
 pub trait Source: Clone + Debug + 'static {
     /// The main class.
     const CLASS: &'static str;
     /// The class's name in log lines.
     const LOGGER: &'static str;
-    /// What becomes of a record that can't be printed.
-    const PASSING: &'static str;
-    /// Starts it, or tells why not.
-    fn start(tool: &mut Tool<'_, '_>) -> Option<Reading<Self>>;
-    /// Takes an input.
+    /// The verb logged for a record that cannot be formatted: "skipping" or "rejecting".
+    const ERROR_ACTION: &'static str;
+    /// Starts the consumer. Returns `None` if the tool has exited instead.
+    fn start(tool: &mut Tool<'_, '_>) -> Option<PollLoop<Self>>;
+    /// Handles a process input.
     fn handle(&mut self, cx: &mut Context<'_>, input: &Input);
-    /// Works on.
+    /// Polls the client.
     fn work(&mut self, cx: &mut Context<'_>);
-    /// Hands out what has come.
+    /// Returns the fetched records.
     ///
     /// # Errors
-    /// What ends the reading.
+    /// A fatal consumer error.
     fn records(&mut self, cx: &mut Context<'_>) -> Result<Vec<ConsumerRecord>, JavaError>;
-    /// A record is done with, printed or not.
+    /// Acknowledges a record. `printed` is false if formatting failed.
     ///
     /// # Errors
-    /// What ends the reading.
+    /// A fatal consumer error.
     fn settle(&mut self, record: &ConsumerRecord, printed: bool) -> Result<(), JavaError>;
-    /// These were handed out and are not wanted.
-    fn give_back(&mut self, records: &[ConsumerRecord]);
-    /// What it logged.
+    /// Returns polled but unprocessed records, so that they are delivered again.
+    fn return_unprocessed(&mut self, records: &[ConsumerRecord]);
+    /// Drains the client's log lines.
     fn take_log(&mut self) -> Vec<LogLine>;
-    /// What went wrong since.
+    /// Takes the first error since the last call.
     fn take_failure(&mut self) -> Option<JavaError>;
     /// Begins to close.
     fn close(&mut self, cx: &mut Context<'_>);
     /// Whether it is closed.
     fn is_closed(&self) -> bool;
-    /// When it wants to be woken.
+    /// The next wakeup time.
     fn next_wakeup(&self) -> Option<Time>;
-    /// The consumer, for pictures.
+    /// The consumer, for the diagram.
     fn clients(&self) -> Clients<'_>;
 }
 
 /// A console consumer.
 #[derive(Clone, Debug)]
 pub struct ConsoleReader<S> {
-    /// What it does, once it does something.
-    pub running: Option<Box<Reading<S>>>,
+    /// The poll loop, once started.
+    pub running: Option<Box<PollLoop<S>>>,
 }
 
 impl<S> Default for ConsoleReader<S> {
@@ -68,16 +68,16 @@ impl<S> Default for ConsoleReader<S> {
     }
 }
 
-/// A reading under way.
+/// The state of the poll loop.
 #[derive(Clone, Debug)]
-pub struct Reading<S> {
-    /// Where records come from.
+pub struct PollLoop<S> {
+    /// The consumer.
     pub source: S,
     formatter: Formatter,
-    /// Go on after a record that can't be printed.
-    passes_errors: bool,
-    /// Tell when it is over.
-    tells_events: bool,
+    /// Whether to continue after a formatting error.
+    continues_on_error: bool,
+    /// `--enable-systest-events`: print `shutdown_complete` on exit.
+    systest_events: bool,
     max_messages: Option<u64>,
     timeout_ms: Option<u64>,
     count: u64,
@@ -85,27 +85,27 @@ pub struct Reading<S> {
     pending: VecDeque<ConsumerRecord>,
     /// The end of the pause after a write to a pipe.
     resume_at: Option<Time>,
-    /// When waiting for the next record ends.
+    /// The `--timeout-ms` deadline.
     deadline: Option<Time>,
     closing: Option<Ending>,
 }
 
-/// How the tool ends once the source is closed.
+/// The exit status, applied once the source is closed.
 #[derive(Clone, Debug)]
 struct Ending {
     code: u8,
-    /// An exception that comes after the count.
+    /// An exception to log after the message count.
     error: Option<JavaError>,
 }
 
-/// The tool's last words on an exception.
+/// Logs a fatal exception and exits with code 1.
 pub fn unknown_error(tool: &mut Tool<'_, '_>, error: &JavaError, logger: &'static str) {
     tool.log_exception("Unknown error when running consumer: ", error, logger);
     tool.exit(1);
 }
 
-impl<S: Source> Reading<S> {
-    /// Begins to read.
+impl<S: Source> PollLoop<S> {
+    /// Starts the poll loop.
     pub fn new(
         tool: &mut Tool<'_, '_>,
         source: S,
@@ -113,11 +113,13 @@ impl<S: Source> Reading<S> {
         formatter: Formatter,
         timeout_ms: Option<u64>,
     ) -> Self {
-        let mut reading = Reading {
+        let mut reading = PollLoop {
             source,
             formatter,
-            passes_errors: ["skip-message-on-error", "reject-message-on-error"].iter().any(|name| parsed.has(name)),
-            tells_events: parsed.has("enable-systest-events"),
+            continues_on_error: ["skip-message-on-error", "reject-message-on-error"]
+                .iter()
+                .any(|name| parsed.has(name)),
+            systest_events: parsed.has("enable-systest-events"),
             max_messages: None,
             timeout_ms,
             count: 0,
@@ -135,21 +137,21 @@ impl<S: Source> Reading<S> {
         reading
     }
 
-    /// Begins to wait for a record.
+    /// Restarts the `--timeout-ms` timer.
     fn wait_for_next(&mut self, tool: &Tool<'_, '_>) {
-        // Java ends when more than the time has passed.
+        // Java times out only once the elapsed time exceeds the timeout.
         self.deadline = self.timeout_ms.map(|ms| tool.cx.now().plus_millis(ms.saturating_add(1)));
     }
 
     fn close(&mut self, tool: &mut Tool<'_, '_>, code: u8, error: Option<JavaError>) {
         self.closing = Some(Ending { code, error });
         self.resume_at = None;
-        self.source.give_back(&Vec::from(std::mem::take(&mut self.pending)));
+        self.source.return_unprocessed(&Vec::from(std::mem::take(&mut self.pending)));
         self.source.close(tool.cx);
     }
 
-    /// Ends with an exception that the tool writes down, but not with a failure.
-    fn give_up(&mut self, tool: &mut Tool<'_, '_>, error: &JavaError) {
+    /// Logs an exception and shuts down with exit code 0.
+    fn terminate(&mut self, tool: &mut Tool<'_, '_>, error: &JavaError) {
         tool.log_exception("Error processing message, terminating consumer process: ", error, S::LOGGER);
         self.close(tool, 0, None);
     }
@@ -171,15 +173,15 @@ impl<S: Source> Reading<S> {
                     self.pending = records.into();
                     self.print(tool);
                 }
-                Err(error) => self.give_up(tool, &error),
+                Err(error) => self.terminate(tool, &error),
             }
         }
         self.source.take_log().iter().for_each(|line| tool.log(line));
         if let Some(error) = self.source.take_failure().filter(|_| self.closing.is_none()) {
-            self.give_up(tool, &error);
+            self.terminate(tool, &error);
         }
         if self.closing.is_none() && self.deadline.is_some_and(|deadline| tool.cx.now() >= deadline) {
-            self.give_up(tool, &JavaError { message: None, ..JavaError::timeout("") });
+            self.terminate(tool, &JavaError { message: None, ..JavaError::timeout("") });
         }
         self.end(tool);
     }
@@ -203,8 +205,8 @@ impl<S: Source> Reading<S> {
         tool.print(&text);
         let printed = match written {
             Ok(()) => true,
-            Err(error) if self.passes_errors => {
-                let text = format!("Error processing message, {} this message: ", S::PASSING);
+            Err(error) if self.continues_on_error => {
+                let text = format!("Error processing message, {} this message: ", S::ERROR_ACTION);
                 tool.log_exception(&text, &error, S::LOGGER);
                 false
             }
@@ -228,7 +230,7 @@ impl<S: Source> Reading<S> {
         self.source.take_log().iter().for_each(|line| tool.log(line));
         let Some(Ending { code, error }) = self.closing.clone() else { return };
         tool.eprintln(format!("Processed a total of {} messages", self.count));
-        if self.tells_events {
+        if self.systest_events {
             tool.println("shutdown_complete");
         }
         match error {

@@ -1,9 +1,9 @@
-//! What kafka-console-consumer reads from: a consumer. Serves the shell; invariant: the positions it leaves behind are behind what was handed
-//! out, not behind what was fetched.
+//! The consumer behind `kafka-console-consumer`. Before closing, it seeks back to the first unprocessed record of each
+//! partition.
 
 use super::{
     options::{Settings, StartOffset, TABLE, read},
-    reading::{ConsoleReader, Reading, Source, unknown_error},
+    reading::{ConsoleReader, PollLoop, Source, unknown_error},
 };
 use crate::tools::tool::{Clients, Tool};
 use ottla_client::{Consumer, ConsumerEvent, ConsumerRecord, JavaError, LogLine, TopicPartition};
@@ -43,20 +43,20 @@ fn open(tool: &mut Tool<'_, '_>, settings: &Settings) -> Result<Consumer, JavaEr
 impl Source for Consumer {
     const CLASS: &'static str = "ConsoleConsumer";
     const LOGGER: &'static str = "org.apache.kafka.tools.consumer.ConsoleConsumer";
-    const PASSING: &'static str = "skipping";
+    const ERROR_ACTION: &'static str = "skipping";
 
-    fn start(tool: &mut Tool<'_, '_>) -> Option<Reading<Consumer>> {
+    fn start(tool: &mut Tool<'_, '_>) -> Option<PollLoop<Consumer>> {
         let settings = match read(tool) {
             Ok(settings) => settings,
             Err(refusal) => {
-                refusal.tell(tool, TABLE);
+                refusal.report(tool, TABLE);
                 return None;
             }
         };
         match open(tool, &settings) {
             Ok(consumer) => {
                 let Settings { parsed, formatter, timeout_ms, .. } = settings;
-                Some(Reading::new(tool, consumer, &parsed, formatter, timeout_ms))
+                Some(PollLoop::new(tool, consumer, &parsed, formatter, timeout_ms))
             }
             Err(error) => {
                 tool.log_of(&error);
@@ -82,12 +82,12 @@ impl Source for Consumer {
         Ok(())
     }
 
-    fn give_back(&mut self, records: &[ConsumerRecord]) {
+    fn return_unprocessed(&mut self, records: &[ConsumerRecord]) {
         let mut seen = BTreeSet::new();
         for record in records {
             let partition = TopicPartition::new(record.topic.clone(), record.partition);
             if seen.insert(partition.clone()) {
-                // A partition that was lost meanwhile has no position to be moved.
+                // The seek fails harmlessly if the partition is no longer assigned.
                 let _ = self.seek(&partition, record.offset);
             }
         }

@@ -1,5 +1,5 @@
-//! kafka-console-producer (Kafka's `ConsoleProducer`). Serves the shell; invariant: lines are read one by one as the real tool reads
-//! them, so a bad line ends it after the lines before it were sent.
+//! `kafka-console-producer` (`ConsoleProducer`). Lines are sent as they are read, so those before a malformed line are still
+//! produced.
 
 mod options;
 mod reader;

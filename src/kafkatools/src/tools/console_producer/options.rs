@@ -1,5 +1,5 @@
-//! The options of kafka-console-producer and the settings they make (`ConsoleProducerOptions`). Serves the tool; invariant: an option
-//! given beats a property, a property beats an option's default.
+//! The options of `kafka-console-producer` (`ConsoleProducerOptions`). An explicit option overrides a property, which overrides
+//! the option's default.
 
 use crate::{
     java::{Kind, OptionSpec, Parsed, at_most_one_way, flag, optional, parse_key_values, required, required_arg},
@@ -77,24 +77,24 @@ const MERGED: &[(&str, &str, Kind)] = &[
 
 /// A usage error, or an exception.
 #[derive(Clone, Debug)]
-pub enum Refusal {
-    /// Message and help.
+pub enum CommandError {
+    /// A usage error, printed with the help.
     Usage(String),
     /// An exception.
     Thrown(JavaError),
 }
 
-impl From<JavaError> for Refusal {
+impl From<JavaError> for CommandError {
     fn from(error: JavaError) -> Self {
-        Refusal::Thrown(error)
+        CommandError::Thrown(error)
     }
 }
 
-/// Checks how options stand together and tells of old spellings.
-pub fn check(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<(), Refusal> {
-    required(parsed, &["topic"]).map_err(Refusal::Usage)?;
+/// Validates the options and warns about deprecated names.
+pub fn check(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<(), CommandError> {
+    required(parsed, &["topic"]).map_err(CommandError::Usage)?;
     for (new, old) in RENAMED {
-        at_most_one_way(parsed, new, old).map_err(Refusal::Usage)?;
+        at_most_one_way(parsed, new, old).map_err(CommandError::Usage)?;
         if parsed.has(old) {
             tool.println(format!(
                 "Warning: --{old} is deprecated and will be removed in a future version. Use --{new} instead."
@@ -104,7 +104,7 @@ pub fn check(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<(), Refusal> {
     if parsed.has("max-partition-memory-bytes") {
         tool.println("Warning: --max-partition-memory-bytes is deprecated and will be removed in Apache Kafka 5.0. Use --batch-size instead.");
     }
-    validate_bootstrap(parsed.value("bootstrap-server")?).map_err(Refusal::Usage)
+    validate_bootstrap(parsed.value("bootstrap-server")?).map_err(CommandError::Usage)
 }
 
 /// Checks that each server has a port (`ToolsUtils.validateBootstrapServer`).
@@ -122,7 +122,7 @@ pub fn validate_bootstrap(servers: Option<&str>) -> Result<(), String> {
     }
 }
 
-/// Either spelling of an option.
+/// The old option name if it was used, otherwise the new one.
 fn either<'a>(parsed: &Parsed, new: &'a str, old: &'a str) -> &'a str {
     if parsed.has(old) { old } else { new }
 }
@@ -135,7 +135,7 @@ pub fn reader_properties(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<BTr
     }
     properties.insert("topic".to_owned(), parsed.value("topic")?.unwrap_or_default().to_owned());
     properties.extend(parse_key_values(parsed.values(either(parsed, "reader-property", "property"))));
-    crate::legacy::forget_later(tool.version(), &mut properties);
+    crate::legacy::remove_unsupported_properties(tool.version(), &mut properties);
     Ok(properties)
 }
 

@@ -1,5 +1,4 @@
-//! Lines to records (Kafka's `LineMessageReader`). Serves kafka-console-producer; invariant: line numbers count every line read, and the
-//! split is at the first separator.
+//! Parses input lines into records (`LineMessageReader`), splitting at the first occurrence of each separator.
 
 use bytes::Bytes;
 use ottla_client::{JavaError, ProducerRecord};
@@ -7,7 +6,7 @@ use ottla_wire::KafkaVersion;
 use regex::Regex;
 use std::collections::BTreeMap;
 
-/// The reader's settings and how far it is.
+/// The reader's settings and current line number.
 #[derive(Clone, Debug)]
 pub struct LineReader {
     topic: String,
@@ -28,7 +27,7 @@ fn kafka_exception(message: impl Into<String>) -> JavaError {
 }
 
 impl LineReader {
-    /// Where its records go.
+    /// The target topic.
     pub fn topic(&self) -> &str {
         &self.topic
     }
@@ -76,13 +75,13 @@ impl LineReader {
         })
     }
 
-    /// The same reader as a version had it: its words for a line without a key are its own.
+    /// Sets the Kafka version, which determines the error message for a missing key.
     #[must_use]
     pub fn with_version(self, version: KafkaVersion) -> LineReader {
         LineReader { version, ..self }
     }
 
-    /// The record of the next line.
+    /// Parses the next line into a record.
     pub fn read(&mut self, line: &str) -> Result<ProducerRecord, JavaError> {
         self.line_number += 1;
         let mut rest = line;

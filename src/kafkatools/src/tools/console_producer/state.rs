@@ -1,8 +1,8 @@
-//! The loop of kafka-console-producer. Serves the shell; invariant: a line is read, and a prompt shown, only when the send before it
-//! would have returned in Java.
+//! The main loop of `kafka-console-producer`. It prompts for and reads a line only once Java's previous `send` would have
+//! returned.
 
 use super::{
-    options::{Refusal, TABLE, check, producer_properties, reader_properties},
+    options::{CommandError, TABLE, check, producer_properties, reader_properties},
     reader::LineReader,
 };
 use crate::tools::tool::{Clients, Main, Tool};
@@ -26,11 +26,11 @@ struct Running {
     reader: LineReader,
     console: bool,
     sync: bool,
-    /// With --sync: the send whose answer is awaited.
+    /// With `--sync`, the send that is awaiting acknowledgement.
     awaited: Option<SendId>,
-    /// The prompt of the next line stands.
+    /// Whether the prompt for the next line has been printed.
     prompted: bool,
-    /// The exit code, once nothing more is read.
+    /// The exit code, once the producer is closing.
     closing: Option<u8>,
 }
 
@@ -67,8 +67,8 @@ impl ConsoleProducer {
     fn start(&mut self, tool: &mut Tool<'_, '_>) {
         match self.open(tool) {
             Ok(()) => {}
-            Err(Refusal::Usage(message)) => tool.usage(&message, TABLE),
-            Err(Refusal::Thrown(error)) => {
+            Err(CommandError::Usage(message)) => tool.usage(&message, TABLE),
+            Err(CommandError::Thrown(error)) => {
                 tool.log_of(&error);
                 match error.class.starts_with("joptsimple.") {
                     true => tool.eprintln(error.text()),
@@ -79,16 +79,16 @@ impl ConsoleProducer {
         }
     }
 
-    fn open(&mut self, tool: &mut Tool<'_, '_>) -> Result<(), Refusal> {
-        let parsed = tool.parse(TABLE).map_err(|e| Refusal::Usage(e.text().to_owned()))?;
+    fn open(&mut self, tool: &mut Tool<'_, '_>) -> Result<(), CommandError> {
+        let parsed = tool.parse(TABLE).map_err(|e| CommandError::Usage(e.text().to_owned()))?;
         if tool.version().has_zookeeper()
             && !["bootstrap-server", "help", "version"].iter().any(|name| parsed.has(name))
         {
-            return Err(Refusal::Usage("Missing required option(s) [bootstrap-server]".to_owned()));
+            return Err(CommandError::Usage("Missing required option(s) [bootstrap-server]".to_owned()));
         }
         if parsed.is_empty || parsed.has("help") {
             let about = "This tool helps to read data from standard input and publish it to Kafka.";
-            return Err(Refusal::Usage(about.to_owned()));
+            return Err(CommandError::Usage(about.to_owned()));
         }
         if parsed.has("version") {
             tool.print_version();
@@ -99,7 +99,7 @@ impl ConsoleProducer {
         let class = parsed.value("line-reader")?.unwrap_or_default();
         let is_old = tool.version().has_zookeeper() && class == "kafka.tools.ConsoleProducer$LineMessageReader";
         if class != "org.apache.kafka.tools.LineMessageReader" && !is_old {
-            return Err(Refusal::Thrown(JavaError::new("java.lang.ClassNotFoundException", class)));
+            return Err(CommandError::Thrown(JavaError::new("java.lang.ClassNotFoundException", class)));
         }
         let reader = LineReader::new(&reader_properties(tool, &parsed)?)?.with_version(tool.version());
         let properties = producer_properties(tool, &parsed)?;
@@ -177,7 +177,7 @@ impl Running {
         }
     }
 
-    /// Lets the producer work and tells what came of it.
+    /// Polls the producer and reports failed sends.
     fn poll(&mut self, tool: &mut Tool<'_, '_>) {
         self.producer.poll(tool.cx);
         self.producer.take_log().iter().for_each(|line| tool.log(line));
@@ -185,11 +185,11 @@ impl Running {
             let awaited = self.awaited.take_if(|id| *id == event.send()).is_some();
             let ProducerEvent::Failed { topic, key_bytes, value_bytes, mut error, .. } = event else { continue };
             if tool.version() == KafkaVersion::V2_8 && error.is("InvalidRecordException") {
-                // Its producer does not read what is wrong with single records.
+                // Kafka 2.8's producer ignores per-record errors.
                 error.message = Some("One or more records have been rejected".to_owned());
             }
             if error.class == "java.lang.IllegalStateException" {
-                // Java's producer throws it at the call.
+                // Java throws this directly from `send`.
                 tool.eprint_trace(&error);
                 self.close(tool, 1);
                 continue;

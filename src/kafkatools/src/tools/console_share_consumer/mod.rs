@@ -1,5 +1,5 @@
-//! kafka-console-share-consumer (Kafka's `ConsoleShareConsumer`). Serves the shell; invariant: each record that it prints is acknowledged,
-//! each that it does not print goes back to the group.
+//! `kafka-console-share-consumer` (`ConsoleShareConsumer`). Printed records are acknowledged, and unprocessed ones are released
+//! on close.
 
 mod options;
 mod state;

@@ -1,12 +1,11 @@
-//! The options of kafka-console-share-consumer and the settings they make (`ConsoleShareConsumerOptions`). Serves the tool; invariant:
-//! checks run in the real tool's order.
+//! The options of `kafka-console-share-consumer` (`ConsoleShareConsumerOptions`), validated in the same order as in Kafka.
 
 use crate::{
     java::{Kind, OptionSpec, Parsed, flag, required, required_arg},
     messages::msg,
     tools::{
         console_consumer::{
-            common::{Refusal, formatter, parse, settings},
+            common::{EarlyExit, formatter, parse, settings},
             formatter::Formatter,
         },
         tool::Tool,
@@ -15,7 +14,7 @@ use crate::{
 use ottla_client::AcknowledgeType;
 use std::collections::BTreeMap;
 
-/// The group of who names none.
+/// The default group ID.
 const DEFAULT_GROUP: &str = "console-share-consumer";
 
 /// The options.
@@ -44,23 +43,23 @@ pub const TABLE: &[OptionSpec] = &[
     flag("version", msg!(option_version)),
 ];
 
-/// Everything that is known once the options were read.
+/// The validated options.
 #[derive(Clone, Debug)]
 pub struct Settings {
-    /// The options themselves.
+    /// The raw options.
     pub parsed: Parsed,
     /// Settings of the consumer.
     pub consumer: BTreeMap<String, String>,
-    /// What becomes of records.
+    /// The acknowledgement type for printed records.
     pub acknowledge: AcknowledgeType,
     /// How long to wait for a record.
     pub timeout_ms: Option<u64>,
-    /// What prints.
+    /// The message formatter.
     pub formatter: Formatter,
 }
 
-fn check(parsed: &Parsed) -> Result<(), Refusal> {
-    let usage = Refusal::Usage;
+fn check(parsed: &Parsed) -> Result<(), EarlyExit> {
+    let usage = EarlyExit::Usage;
     if !parsed.has("topic") {
         return Err(usage("--topic is a required argument".to_owned()));
     }
@@ -71,7 +70,7 @@ fn check(parsed: &Parsed) -> Result<(), Refusal> {
     }
 }
 
-fn consumer_settings(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<BTreeMap<String, String>, Refusal> {
+fn consumer_settings(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<BTreeMap<String, String>, EarlyExit> {
     let (mut settings, group) = settings(tool, parsed, "consumer-config")?;
     settings.entry("client.id".to_owned()).or_insert_with(|| "console-share-consumer".to_owned());
     settings.insert("group.id".to_owned(), group.unwrap_or_else(|| DEFAULT_GROUP.to_owned()));
@@ -80,7 +79,7 @@ fn consumer_settings(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<BTreeMa
 }
 
 /// Reads the command line.
-pub fn read(tool: &mut Tool<'_, '_>) -> Result<Settings, Refusal> {
+pub fn read(tool: &mut Tool<'_, '_>) -> Result<Settings, EarlyExit> {
     let about = "This tool helps to read data from Kafka topics using share groups and outputs it to standard output.";
     let parsed = parse(tool, TABLE, about)?;
     check(&parsed)?;

@@ -1,11 +1,10 @@
-//! What kafka-console-share-consumer reads from: a share consumer that acknowledges. Serves the shell; invariant: each record handed out is
-//! acknowledged at once, as the options say.
+//! The share consumer behind `kafka-console-share-consumer`. It acknowledges each record explicitly.
 
 use super::options::{Settings, TABLE, read};
 use crate::tools::{
     console_consumer::{
-        common::Refusal,
-        reading::{ConsoleReader, Reading, Source, unknown_error},
+        common::EarlyExit,
+        reading::{ConsoleReader, PollLoop, Source, unknown_error},
     },
     tool::{Clients, Tool},
 };
@@ -15,28 +14,28 @@ use ottla_world::{Context, Input, Time};
 /// kafka-console-share-consumer.
 pub type ConsoleShareConsumer = ConsoleReader<Acknowledging>;
 
-/// A share consumer, and what becomes of records.
+/// A share consumer and the acknowledgement type for printed records.
 #[derive(Clone, Debug)]
 pub struct Acknowledging {
     consumer: ShareConsumer,
-    how: AcknowledgeType,
+    acknowledge_type: AcknowledgeType,
 }
 
 impl Source for Acknowledging {
     const CLASS: &'static str = "ConsoleShareConsumer";
     const LOGGER: &'static str = "org.apache.kafka.tools.consumer.ConsoleShareConsumer";
-    const PASSING: &'static str = "rejecting";
+    const ERROR_ACTION: &'static str = "rejecting";
 
-    fn start(tool: &mut Tool<'_, '_>) -> Option<Reading<Acknowledging>> {
+    fn start(tool: &mut Tool<'_, '_>) -> Option<PollLoop<Acknowledging>> {
         let settings = match read(tool) {
             Ok(settings) => settings,
-            // Numbers are read where the tool already runs.
-            Err(Refusal::Thrown(error)) if error.class.starts_with("joptsimple.") => {
+            // Kafka converts numeric options after startup, so these errors are logged like consumer errors.
+            Err(EarlyExit::Thrown(error)) if error.class.starts_with("joptsimple.") => {
                 unknown_error(tool, &error, Self::LOGGER);
                 return None;
             }
             Err(refusal) => {
-                refusal.tell(tool, TABLE);
+                refusal.report(tool, TABLE);
                 return None;
             }
         };
@@ -45,8 +44,8 @@ impl Source for Acknowledging {
             Ok(mut consumer) => {
                 let topic = parsed.value("topic").ok().flatten().unwrap_or_default().to_owned();
                 consumer.subscribe(&[topic]);
-                let source = Acknowledging { consumer, how: acknowledge };
-                Some(Reading::new(tool, source, &parsed, formatter, timeout_ms))
+                let source = Acknowledging { consumer, acknowledge_type: acknowledge };
+                Some(PollLoop::new(tool, source, &parsed, formatter, timeout_ms))
             }
             Err(error) => {
                 tool.log_of(&error);
@@ -69,11 +68,11 @@ impl Source for Acknowledging {
     }
 
     fn settle(&mut self, record: &ConsumerRecord, printed: bool) -> Result<(), JavaError> {
-        self.consumer.acknowledge(record, if printed { self.how } else { AcknowledgeType::Reject })
+        self.consumer.acknowledge(record, if printed { self.acknowledge_type } else { AcknowledgeType::Reject })
     }
 
-    fn give_back(&mut self, _records: &[ConsumerRecord]) {
-        // Closing gives back what was not acknowledged.
+    fn return_unprocessed(&mut self, _records: &[ConsumerRecord]) {
+        // Closing releases the unacknowledged records.
     }
 
     fn take_log(&mut self) -> Vec<LogLine> {

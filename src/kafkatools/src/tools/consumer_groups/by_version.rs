@@ -1,5 +1,4 @@
-//! What kafka-consumer-groups said otherwise in older versions. Serves its views; invariant: each difference stands here, with the version that had
-//! it.
+//! The output of `kafka-consumer-groups` in Kafka 2.8 and 3.9.
 
 use super::{
     describe::{by_topic, member_table},
@@ -11,17 +10,17 @@ use ottla_client::GroupDescription;
 use ottla_wire::KafkaVersion;
 use std::collections::BTreeMap;
 
-/// What a reset without `--execute` is told.
+/// The warning for a reset without `--execute`.
 const NO_EXECUTE: &str = "WARN: No action will be performed as the --execute option is missing.In a future major release, the default behavior of this command will be to prompt the user before executing the reset rather than doing a dry run. You should add the --dry-run option explicitly if you are scripting this command and want to keep the current default behavior without prompting.";
 
-/// A notice as a version has it.
+/// A warning in the wording of `version`.
 pub fn notice(version: KafkaVersion, notice: &'static str) -> &'static str {
     let is_it = notice.starts_with("WARN: No action will be performed as the --execute option is missing.");
     if is_it && version < KafkaVersion::V4_3 { NO_EXECUTE } else { notice }
 }
 
-/// The class that warns of offsets outside a log.
-pub const fn warner(version: KafkaVersion) -> &'static str {
+/// The logger name for out-of-range offset warnings.
+pub const fn reset_logger(version: KafkaVersion) -> &'static str {
     match version {
         KafkaVersion::V2_8 => "kafka.admin.ConsumerGroupCommand$",
         KafkaVersion::V3_9 => "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand",
@@ -29,7 +28,7 @@ pub const fn warner(version: KafkaVersion) -> &'static str {
     }
 }
 
-/// What follows a row: 3.9 forgot the line's end.
+/// The `--reset-offsets` table. Kafka 3.9 omits the newlines between rows.
 pub fn new_offsets(version: KafkaVersion, done: &BTreeMap<String, OffsetsByPartition>) -> String {
     let end = if version == KafkaVersion::V3_9 { "" } else { "\n" };
     let row = |group: &str, topic: &str, partition: &str, offset: &str| {
@@ -41,7 +40,7 @@ pub fn new_offsets(version: KafkaVersion, done: &BTreeMap<String, OffsetsByParti
     format!("\n{}{}", row("GROUP", "TOPIC", "PARTITION", "NEW-OFFSET"), rows.collect::<String>())
 }
 
-/// The members view; 2.8 shows none without members.
+/// The members view. Kafka 2.8 prints nothing for an empty group.
 pub fn members(version: KafkaVersion, group: &GroupDescription, verbose: bool) -> Vec<String> {
     let (mut columns, mut rows) = member_table(group);
     if version == KafkaVersion::V2_8 && rows.is_empty() {
@@ -51,7 +50,7 @@ pub fn members(version: KafkaVersion, group: &GroupDescription, verbose: bool) -
         return lines(&columns, &rows, " ");
     }
     columns.push(fixed("ASSIGNMENT", 0));
-    // 3.9 forgot the topics' names.
+    // Kafka 3.9 omits the topic names.
     let text = |topic: &str, list: &str| format!("{}({list})", if version == KafkaVersion::V3_9 { "" } else { topic });
     for (cells, member) in rows.iter_mut().zip(&group.members) {
         cells.push(by_topic(&member.assignment, &text, ", "));
@@ -75,7 +74,7 @@ pub fn state(version: KafkaVersion, group: &GroupDescription) -> Vec<String> {
     lines(&columns, &[cells.map(String::clone).into()], "")
 }
 
-/// What became of offsets that were to go: 3.9 forgot the lines' ends.
+/// The `--delete-offsets` table. Kafka 3.9 omits the newlines between rows.
 pub fn deleted_offsets(version: KafkaVersion, rows: &[Vec<String>]) -> String {
     let lines = lines(&[fixed("TOPIC", 30), fixed("PARTITION", 15), fixed("STATUS", 15)], rows, "");
     match version {

@@ -1,5 +1,5 @@
-//! The file of `--from-file` (Kafka's `CsvUtils`, read by Jackson). Serves resets; invariant: each line is read by itself, what is missing is 0,
-//! and a line without a group is tried first, whoever else is asked for.
+//! Parses the CSV file for `--from-file` like Kafka's `CsvUtils` and Jackson. Lines are parsed separately, missing numbers are
+//! 0, and the format without a group column is always tried first.
 
 use super::{
     failure::runtime,
@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 
 const PACKAGE: &str = "org.apache.kafka.tools.consumer.group.CsvUtils$";
 
-/// A kind of lines: its class and the names of its cells.
+/// A row format: its Java class and column names.
 #[derive(Clone, Copy, Debug)]
 struct Schema {
     class: &'static str,
@@ -21,7 +21,7 @@ struct Schema {
 const WITHOUT_GROUP: Schema = Schema { class: "CsvRecordNoGroup", names: &["topic", "partition", "offset"] };
 const WITH_GROUP: Schema = Schema { class: "CsvRecordWithGroup", names: &["group", "topic", "partition", "offset"] };
 
-/// What a line says.
+/// A parsed row.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Row {
     group: String,
@@ -30,7 +30,7 @@ struct Row {
     offset: i64,
 }
 
-/// Where a cell begins, counted from 1, and what it holds. An old Macintosh's line end ends the line for Jackson, though not for the tool.
+/// Splits a line into cells, each with its 1-based start column. Jackson ends a line at a lone CR, although the tool does not.
 fn cells(line: &str) -> Vec<(usize, String)> {
     let (mut cells, mut text, mut start, mut quoted) = (Vec::new(), String::new(), 1, false);
     for (at, letter) in line.chars().enumerate() {
@@ -48,7 +48,7 @@ fn cells(line: &str) -> Vec<(usize, String)> {
     cells
 }
 
-/// A number as Java reads it, which takes the digits of other scripts too.
+/// Converts digits of other scripts to ASCII, because Java accepts them in numbers.
 fn digits(text: &str) -> String {
     const ZEROS: [char; 4] = ['\u{660}', '\u{6f0}', '\u{966}', '\u{ff10}'];
     let digit = |c: char| {
@@ -91,7 +91,7 @@ impl Schema {
         let cells = cells(line);
         for (index, cell) in cells.iter().enumerate() {
             match self.names.get(index) {
-                // A comma may stand behind the last one.
+                // A trailing comma is allowed.
                 None if index == self.names.len() && index + 1 == cells.len() && cell.1.is_empty() => {}
                 Some(&"group") => row.group.clone_from(&cell.1),
                 Some(&"topic") => row.topic.clone_from(&cell.1),
@@ -113,20 +113,20 @@ impl Schema {
     }
 }
 
-/// What a file says, and the exceptions that the tool tells on its way.
+/// The result of parsing a file.
 #[derive(Clone, Debug)]
-pub struct Reading {
-    /// Offsets by group, or why they can't be had.
+pub struct ParsedCsv {
+    /// The offsets by group, or the parse error.
     pub plan: Result<FilePlan, JavaError>,
-    /// Told in any case.
-    pub complaints: Vec<JavaError>,
+    /// Exceptions that are printed even if parsing succeeds.
+    pub logged_errors: Vec<JavaError>,
 }
 
 /// Reads a file for these options.
-pub fn read(text: &str, parsed: &Parsed) -> Reading {
+pub fn read(text: &str, parsed: &Parsed) -> ParsedCsv {
     let lines: Vec<&str> = text.trim_end_matches('\n').split('\n').collect();
-    let complaint = lines.first().and_then(|line| WITHOUT_GROUP.read(line).err());
-    let only = parsed.values("group").first().filter(|_| parsed.values("group").len() == 1 && complaint.is_none());
+    let format_error = lines.first().and_then(|line| WITHOUT_GROUP.read(line).err());
+    let only = parsed.values("group").first().filter(|_| parsed.values("group").len() == 1 && format_error.is_none());
     let mut groups: BTreeMap<String, OffsetsByPartition> = BTreeMap::new();
     let mut take = |line: &&str| {
         let row = if only.is_some() { WITHOUT_GROUP.read(line)? } else { WITH_GROUP.read(line)? };
@@ -135,9 +135,12 @@ pub fn read(text: &str, parsed: &Parsed) -> Reading {
         Ok(())
     };
     let read = lines.iter().try_for_each(&mut take).map_err(runtime);
-    // The tool reads the file once to see whether there is a plan, and once to have it.
+    // Kafka's tool parses a valid file twice, so it prints the exception twice.
     let times = if read.is_ok() { 2 } else { 1 };
-    Reading { plan: read.map(|()| FilePlan(groups)), complaints: complaint.into_iter().cycle().take(times).collect() }
+    ParsedCsv {
+        plan: read.map(|()| FilePlan(groups)),
+        logged_errors: format_error.into_iter().cycle().take(times).collect(),
+    }
 }
 
 #[cfg(test)]

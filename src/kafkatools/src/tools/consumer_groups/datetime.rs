@@ -1,5 +1,4 @@
-//! Times as Java reads them: `--to-datetime` (`Utils.getDateTime`) and `--by-duration` (`Duration.parse`). Serves resets; invariant:
-//! a time without a zone is in UTC.
+//! Parses `--to-datetime` (`Utils.getDateTime`) and `--by-duration` (`Duration.parse`). The default time zone is UTC.
 
 use super::failure::runtime;
 use ottla_client::JavaError;
@@ -10,7 +9,7 @@ const DATE: &str = r"^(\d+)-(\d+)-(\d+)T(\d+):(\d+):(\d+)\.(\d+)(?:Z|([+-])(\d\d
 const DURATION: &str =
     r"(?i)^([-+]?)P(?:([-+]?\d+)D)?(T(?:([-+]?\d+)H)?(?:([-+]?\d+)M)?(?:([-+]?\d+)(?:[.,](\d{0,9}))?S)?)?$";
 
-/// Milliseconds since 1970 of a time.
+/// Parses a date and time into epoch milliseconds.
 ///
 /// # Errors
 /// `java.text.ParseException` in a `RuntimeException`.
@@ -43,14 +42,14 @@ fn millis(text: &str) -> Option<i64> {
         && moment.minute < 60
         && moment.second < 60
         && moment.millisecond < 1000;
-    // A day that the month does not have comes back as another one.
+    // An invalid day of the month does not survive the round trip.
     let ms = in_range.then(|| moment.to_millis()).filter(|ms| DateTime::from_millis(*ms).day == moment.day)?;
     let ahead_minutes = i64::from(number(9)? * 60 + number(10)?);
     let west = found.get(8).is_some_and(|sign| sign.as_str() == "-");
     Some(ms - ahead_minutes * 60_000 * if west { -1 } else { 1 })
 }
 
-/// Milliseconds of a duration such as `PT1H`.
+/// Parses a duration such as `PT1H` into milliseconds.
 ///
 /// # Errors
 /// `java.time.format.DateTimeParseException`.

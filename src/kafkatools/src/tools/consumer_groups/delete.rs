@@ -1,4 +1,4 @@
-//! What `--delete` and `--delete-offsets` print. Serves kafka-consumer-groups; invariant: what failed is told beside what worked.
+//! The output of `--delete` and `--delete-offsets`.
 
 use super::{
     by_version,
@@ -10,7 +10,7 @@ use ottla_client::{JavaError, TopicPartition};
 use ottla_wire::{ErrorCode, java::unsized_hash_map_order};
 use std::collections::BTreeMap;
 
-/// Tells what became of groups.
+/// Prints the result for each group.
 pub fn groups_deleted(io: &mut AdminTool<'_, '_, '_>, each: &BTreeMap<String, Result<(), JavaError>>) {
     let order = unsized_hash_map_order(each.keys().map(String::as_str));
     let deleted = order.iter().filter(|group| each[**group].is_ok()).map(|group| format!("'{group}'"));
@@ -29,7 +29,7 @@ pub fn groups_deleted(io: &mut AdminTool<'_, '_, '_>, each: &BTreeMap<String, Re
     }
 }
 
-/// Tells what became of offsets; -1 is a topic whose partitions are not known.
+/// Prints the result for each partition. Partition -1 marks a topic that could not be described.
 pub fn offsets_deleted(
     io: &mut AdminTool<'_, '_, '_>,
     (group, topics): (&str, &[String]),

@@ -1,4 +1,4 @@
-//! The views of `--describe`. Serves kafka-consumer-groups; invariant: columns and order of rows as the real tool prints them.
+//! The tables of `--describe`, with the same columns and row order as in Kafka.
 
 use super::table::{Column, fixed, growing, lines};
 use ottla_client::{GroupDescription, ListedOffset, MemberDescription, OffsetAndMetadata, TopicPartition};
@@ -6,16 +6,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 const NONE: &str = "-";
 
-/// What is told about a state before its table.
+/// A message about the group's state, printed before its table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Notice {
-    /// On standard error.
+    /// A warning on standard error.
     Warning(String),
-    /// As an error, and there is no table of offsets.
+    /// An error for a dead group, which has no offsets table.
     Gone(String),
 }
 
-/// What the state of a group makes the tool say.
+/// The message for a group's state, if any.
 pub fn notice(group: &GroupDescription) -> Option<Notice> {
     let id = &group.group_id;
     match group.state.as_str() {
@@ -30,12 +30,12 @@ fn or_none(value: Option<impl ToString>) -> String {
     value.map_or(NONE.to_owned(), |value| value.to_string())
 }
 
-/// What a group has committed, and where the logs end.
+/// A group's committed offsets and the log end offsets.
 #[derive(Clone, Debug, Default)]
 pub struct Offsets {
-    /// Committed, by partition.
+    /// Committed offsets by partition.
     pub committed: BTreeMap<TopicPartition, OffsetAndMetadata>,
-    /// Ends of logs, by partition.
+    /// Log end offsets by partition.
     pub ends: BTreeMap<TopicPartition, ListedOffset>,
 }
 
@@ -88,7 +88,7 @@ fn assignment_text(partitions: &BTreeSet<TopicPartition>) -> String {
     by_topic(partitions, &|topic, list| format!("{topic}:{list}"), ";")
 }
 
-/// Partitions topic by topic: `text` is given the name and the numbers.
+/// Formats partitions grouped by topic. `text` receives the topic name and its partition list.
 pub fn by_topic(partitions: &BTreeSet<TopicPartition>, text: &dyn Fn(&str, &str) -> String, between: &str) -> String {
     if partitions.is_empty() {
         return NONE.to_owned();

@@ -1,5 +1,5 @@
-//! How kafka-consumer-groups and kafka-share-groups fail. Serves their actions; invariant: a usage error ends with 1, anything else is told with its stack
-//! trace and ends with 0.
+//! Error reporting for the group tools. As in Kafka, a usage error exits with code 1, while any other exception prints a stack
+//! trace and exits with code 0.
 
 use super::options::TABLE;
 use crate::{
@@ -24,13 +24,13 @@ impl From<JavaError> for Failure {
 }
 
 impl Failure {
-    /// Tells it, and ends the tool.
-    pub fn tell(&self, io: &mut AdminTool<'_, '_, '_>) -> Step {
-        self.tell_of(io, "consumer", TABLE)
+    /// Prints the failure and exits.
+    pub fn report(&self, io: &mut AdminTool<'_, '_, '_>) -> Step {
+        self.report_for(io, "consumer", TABLE)
     }
 
-    /// Tells it for the tool of this kind of groups, with these options.
-    pub fn tell_of(&self, io: &mut AdminTool<'_, '_, '_>, kind: &str, table: &[OptionSpec]) -> Step {
+    /// Prints the failure and exits, for the tool with this group type and option table.
+    pub fn report_for(&self, io: &mut AdminTool<'_, '_, '_>, kind: &str, table: &[OptionSpec]) -> Step {
         match self {
             Failure::Usage(message) => {
                 io.tool.usage(message, table);
@@ -46,17 +46,17 @@ impl Failure {
     }
 }
 
-/// Tells an error that is no exception.
+/// Prints an error message without a stack trace.
 pub fn print_error(io: &mut AdminTool<'_, '_, '_>, message: &str) {
     io.tool.println(format!("\nError: {message}"));
 }
 
-/// What `Future.get` makes of an error.
+/// Wraps an error in an `ExecutionException`, like `Future.get`.
 pub fn execution(error: JavaError) -> JavaError {
     JavaError::new("java.util.concurrent.ExecutionException", error.to_string()).caused_by(error)
 }
 
-/// An exception inside a `RuntimeException`.
+/// Wraps an error in a `RuntimeException`.
 pub fn runtime(error: JavaError) -> JavaError {
     JavaError::new("java.lang.RuntimeException", error.to_string()).caused_by(error)
 }

@@ -1,4 +1,4 @@
-//! `--list`. Serves kafka-consumer-groups; invariant: names of states and types are read in any case, and filters run on the brokers.
+//! `--list`. State and type filters are case-insensitive and are applied by the brokers.
 
 use super::failure::Failure;
 use crate::java::Parsed;
@@ -10,12 +10,12 @@ const STATES: [&str; 7] =
     ["Reconciling", "Empty", "Dead", "PreparingRebalance", "Stable", "Assigning", "CompletingRebalance"];
 const TYPES: [&str; 2] = ["Consumer", "Classic"];
 
-/// The question for all groups of consumers.
+/// The request that lists all consumer groups.
 pub fn all(version: KafkaVersion) -> AdminRequest {
     AdminRequest::ListGroups { states: vec![], types: types(version), protocol_types: texts(&["", "consumer"]) }
 }
 
-/// All types there are; brokers of 2.8 know of none.
+/// The default type filter. Kafka 2.8 has no group types.
 fn types(version: KafkaVersion) -> Vec<String> {
     if version == KafkaVersion::V2_8 { vec![] } else { texts(&TYPES) }
 }
@@ -24,7 +24,7 @@ fn texts(words: &[&str]) -> Vec<String> {
     words.iter().map(|word| (*word).to_owned()).collect()
 }
 
-/// The words of a list, spelled as brokers do.
+/// Parses a comma-separated list of states or types into their canonical names.
 fn words(list: &str, known: &[&'static str], what: &str) -> Result<Vec<String>, Failure> {
     let find = |word: &str| known.iter().find(|k| k.eq_ignore_ascii_case(word.trim()));
     let found: Option<Vec<String>> = list.split(',').map(|word| find(word).map(|k| (*k).to_owned())).collect();
@@ -34,10 +34,10 @@ fn words(list: &str, known: &[&'static str], what: &str) -> Result<Vec<String>, 
     })
 }
 
-/// The question the options ask.
+/// Builds the ListGroups request.
 ///
 /// # Errors
-/// For a state or type there is none of.
+/// A state or type is unknown.
 pub fn request(parsed: &Parsed, version: KafkaVersion) -> Result<AdminRequest, Failure> {
     let types = match parsed.value("type")? {
         Some(list) if !list.is_empty() => words(list, &TYPES, "types")?,

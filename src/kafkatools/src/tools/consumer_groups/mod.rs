@@ -1,5 +1,5 @@
-//! kafka-consumer-groups (Kafka's `ConsumerGroupCommand`). Serves the shell; invariant: what a group refuses is told on standard output
-//! with exit code 0, and only wrong arguments end with 1.
+//! `kafka-consumer-groups` (`ConsumerGroupCommand`). As in Kafka, failed operations are reported on standard output with exit
+//! code 0; only invalid arguments exit with code 1.
 
 mod by_version;
 mod csv;

@@ -1,17 +1,16 @@
-//! The options of kafka-consumer-groups and the rules between them (`ConsumerGroupCommandOptions`). Serves the tool; invariant:
-//! checks run in the real tool's order.
+//! The options of `kafka-consumer-groups` (`ConsumerGroupCommandOptions`), validated in the same order as in Kafka.
 
 use crate::{
     java::{Kind, OptionSpec, Parsed, flag, invalid_with, optional, required, required_arg},
     messages::msg,
 };
 
-/// Ways to say where to reset to, in the order the real tool names them.
+/// The reset scenarios, in the order that Kafka lists them.
 pub const SCENARIOS: [&str; 8] =
     ["from-file", "to-datetime", "by-duration", "to-latest", "to-current", "to-earliest", "to-offset", "shift-by"];
-/// What the tool can do.
+/// The mutually exclusive actions.
 const ACTIONS: [&str; 6] = ["list", "describe", "delete", "reset-offsets", "delete-offsets", "validate-regex"];
-/// The notice of a reset that says neither --execute nor --dry-run.
+/// The warning for a reset with neither `--execute` nor `--dry-run`.
 const NO_EXECUTE: &str = "WARN: No action will be performed as the --execute option is missing. In version 5.0, this command will require either --dry-run or --execute to be specified. You should add the --dry-run option explicitly if you are scripting this command and want to keep the current default behavior without prompting.";
 
 /// The options.
@@ -49,7 +48,7 @@ pub const TABLE: &[OptionSpec] = &[
     flag("version", msg!(option_version)),
 ];
 
-/// Checks how options stand together; a notice goes to `notice`.
+/// Validates the options, and stores any warning in `notice`.
 ///
 /// # Errors
 /// The message of the usage error.

@@ -1,5 +1,5 @@
-//! What a reset of one group comes to (Kafka's `OffsetsUtils`). Serves `--reset-offsets`; invariant: pure; from what is known so far
-//! follows the next question, the plan or the failure.
+//! Computes one group's new offsets for `--reset-offsets` (`OffsetsUtils`). It does no I/O: given the data fetched so far, it
+//! returns the next lookup, the plan or an error.
 
 use super::{
     csv,
@@ -14,54 +14,54 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Offsets by partition.
 pub type OffsetsByPartition = BTreeMap<TopicPartition, i64>;
 
-/// What is known of the cluster.
+/// The data fetched from the cluster so far.
 #[derive(Clone, Debug, Default)]
-pub struct Facts {
-    /// What the group has committed.
+pub struct ResetInputs {
+    /// The group's committed offsets.
     pub committed: Option<BTreeMap<TopicPartition, OffsetAndMetadata>>,
-    /// The topics that are meant.
+    /// Descriptions of the selected topics.
     pub topics: Option<BTreeMap<String, TopicDescription>>,
-    /// Where logs begin.
+    /// Log start offsets.
     pub starts: Option<OffsetsByPartition>,
-    /// Where logs end.
+    /// Log end offsets.
     pub ends: Option<OffsetsByPartition>,
-    /// Where a time begins; -1 if there is nothing as late.
+    /// The first offset at or after the target timestamp; -1 if there is none.
     pub at_time: Option<OffsetsByPartition>,
 }
 
-/// A question, and what its answer will be known as.
+/// A lookup that fills one field of [`ResetInputs`].
 #[derive(Clone, Debug)]
-pub enum Question {
-    /// [`Facts::committed`].
+pub enum Lookup {
+    /// [`ResetInputs::committed`].
     Committed,
-    /// [`Facts::topics`].
+    /// [`ResetInputs::topics`].
     Topics(Vec<String>),
-    /// [`Facts::starts`].
+    /// [`ResetInputs::starts`].
     Starts(Vec<TopicPartition>),
-    /// [`Facts::ends`].
+    /// [`ResetInputs::ends`].
     Ends(Vec<TopicPartition>),
-    /// [`Facts::at_time`].
+    /// [`ResetInputs::at_time`].
     AtTime(Vec<TopicPartition>, i64),
 }
 
-impl Question {
-    /// As the admin client takes it.
+impl Lookup {
+    /// The admin request for this lookup.
     pub fn request(&self, group: &str) -> AdminRequest {
         let offsets = |partitions: &[TopicPartition], spec: OffsetSpec| AdminRequest::ListOffsets {
             partitions: partitions.iter().map(|partition| (partition.clone(), spec)).collect(),
             read_committed: false,
         };
         match self {
-            Question::Committed => committed_request(group),
-            Question::Topics(topics) => AdminRequest::DescribeTopics { topics: topics.clone() },
-            Question::Starts(partitions) => offsets(partitions, OffsetSpec::Earliest),
-            Question::Ends(partitions) => offsets(partitions, OffsetSpec::Latest),
-            Question::AtTime(partitions, ms) => offsets(partitions, OffsetSpec::Timestamp(*ms)),
+            Lookup::Committed => committed_request(group),
+            Lookup::Topics(topics) => AdminRequest::DescribeTopics { topics: topics.clone() },
+            Lookup::Starts(partitions) => offsets(partitions, OffsetSpec::Earliest),
+            Lookup::Ends(partitions) => offsets(partitions, OffsetSpec::Latest),
+            Lookup::AtTime(partitions, ms) => offsets(partitions, OffsetSpec::Timestamp(*ms)),
         }
     }
 }
 
-/// The question for all that a group has committed.
+/// The request for all of a group's committed offsets.
 pub fn committed_request(group: &str) -> AdminRequest {
     AdminRequest::ListConsumerGroupOffsets { group: group.to_owned(), partitions: None, require_stable: false }
 }
@@ -71,26 +71,26 @@ pub fn committed_request(group: &str) -> AdminRequest {
 pub struct Plan {
     /// The offsets.
     pub offsets: OffsetsByPartition,
-    /// What is told on standard output before.
+    /// Messages to print on standard output first.
     pub notices: Vec<String>,
-    /// What is logged before.
+    /// Warnings to log first.
     pub warnings: Vec<String>,
 }
 
-/// What follows from the facts.
+/// The result of a planning step.
 #[derive(Clone, Debug)]
 pub enum Decision {
-    /// Something must be known first.
-    Ask(Question),
-    /// Done.
+    /// More data is needed.
+    Ask(Lookup),
+    /// The plan is complete.
     Plan(Plan),
 }
 
-/// Offsets from a file: by group, or of the only group there is.
+/// The offsets in a `--from-file` file, by group.
 #[derive(Clone, Debug)]
 pub struct FilePlan(pub BTreeMap<String, OffsetsByPartition>);
 
-/// The options of a reset, and the surroundings they are read in.
+/// The parameters of one group's reset.
 #[derive(Clone, Copy, Debug)]
 pub struct Reset<'a> {
     /// The options.
@@ -103,10 +103,10 @@ pub struct Reset<'a> {
     pub file: Option<&'a str>,
 }
 
-/// Topics with partitions, as in `orders:0,1`; others have none.
+/// Parses `orders` or `orders:0,1` into a topic and optional partitions.
 ///
 /// # Errors
-/// A usage error for what is neither.
+/// A usage error for any other form.
 pub fn parse_topic(word: &str) -> Result<(&str, Option<Vec<i32>>), Failure> {
     if !word.contains(':') {
         return Ok((word, None));
@@ -126,26 +126,26 @@ impl Reset<'_> {
     /// The next step.
     ///
     /// # Errors
-    /// What the options or the cluster refuse.
-    pub fn decide(&self, facts: &Facts) -> Result<Decision, Failure> {
-        let partitions = match self.partitions(facts)? {
+    /// The options are invalid, or a partition is missing or has no leader.
+    pub fn decide(&self, inputs: &ResetInputs) -> Result<Decision, Failure> {
+        let partitions = match self.partitions(inputs)? {
             Ok(partitions) => partitions,
-            Err(question) => return Ok(Decision::Ask(question)),
+            Err(lookup) => return Ok(Decision::Ask(lookup)),
         };
-        match self.scenario(facts, partitions)? {
+        match self.scenario(inputs, partitions)? {
             Ok(plan) => Ok(Decision::Plan(plan)),
-            Err(question) => Ok(Decision::Ask(question)),
+            Err(lookup) => Ok(Decision::Ask(lookup)),
         }
     }
 
-    /// The partitions that are meant, all of them there and with a leader.
-    fn partitions(&self, facts: &Facts) -> Result<Result<Vec<TopicPartition>, Question>, Failure> {
+    /// Resolves the selected partitions and checks that each exists and has a leader.
+    fn partitions(&self, inputs: &ResetInputs) -> Result<Result<Vec<TopicPartition>, Lookup>, Failure> {
         let mut named: Vec<TopicPartition> = Vec::new();
         let mut whole: Vec<String> = Vec::new();
         if self.parsed.has("all-topics") {
-            match &facts.committed {
+            match &inputs.committed {
                 Some(committed) => named.extend(committed.keys().cloned()),
-                None => return Ok(Err(Question::Committed)),
+                None => return Ok(Err(Lookup::Committed)),
             }
         } else if self.parsed.has("topic") {
             for word in self.parsed.values("topic") {
@@ -162,8 +162,8 @@ impl Reset<'_> {
         if topics.is_empty() {
             return Ok(Ok(named));
         }
-        let Some(known) = &facts.topics else {
-            return Ok(Err(Question::Topics(topics.into_iter().collect())));
+        let Some(known) = &inputs.topics else {
+            return Ok(Err(Lookup::Topics(topics.into_iter().collect())));
         };
         for topic in &whole {
             let all = known.get(topic).map(|topic| topic.partitions.as_slice()).unwrap_or_default();
@@ -173,7 +173,7 @@ impl Reset<'_> {
         Ok(Ok(named))
     }
 
-    fn scenario(&self, facts: &Facts, partitions: Vec<TopicPartition>) -> Result<Result<Plan, Question>, Failure> {
+    fn scenario(&self, inputs: &ResetInputs, partitions: Vec<TopicPartition>) -> Result<Result<Plan, Lookup>, Failure> {
         let all = |offset: i64| partitions.iter().map(|p| (p.clone(), offset)).collect::<OffsetsByPartition>();
         let plain = |offsets: &OffsetsByPartition| Plan { offsets: offsets.clone(), ..Plan::default() };
         let Some(scenario) = SCENARIOS.into_iter().find(|scenario| self.parsed.has(scenario)) else {
@@ -184,23 +184,23 @@ impl Reset<'_> {
             )));
         };
         match scenario {
-            "to-offset" => Ok(in_range(facts, all(self.parsed.long("to-offset")?.unwrap_or(0)))),
-            "to-earliest" => Ok(facts.starts.as_ref().map(plain).ok_or(Question::Starts(partitions))),
-            "to-latest" => Ok(facts.ends.as_ref().map(plain).ok_or(Question::Ends(partitions))),
-            "shift-by" => self.shift(facts, &partitions),
+            "to-offset" => Ok(in_range(inputs, all(self.parsed.long("to-offset")?.unwrap_or(0)))),
+            "to-earliest" => Ok(inputs.starts.as_ref().map(plain).ok_or(Lookup::Starts(partitions))),
+            "to-latest" => Ok(inputs.ends.as_ref().map(plain).ok_or(Lookup::Ends(partitions))),
+            "shift-by" => self.shift(inputs, &partitions),
             "to-datetime" => {
                 let ms = parse_datetime(self.parsed.value("to-datetime")?.unwrap_or_default())?;
-                Ok(at_time(facts, partitions, ms))
+                Ok(at_time(inputs, partitions, ms))
             }
             "by-duration" => {
                 let ms = parse_duration(self.parsed.value("by-duration")?.unwrap_or_default())?;
-                Ok(at_time(facts, partitions, self.now_ms.saturating_sub(ms)))
+                Ok(at_time(inputs, partitions, self.now_ms.saturating_sub(ms)))
             }
-            "to-current" => Ok(current(facts, partitions)),
+            "to-current" => Ok(current(inputs, partitions)),
             _ => {
                 let FilePlan(mut groups) = self.read_file()?;
                 match groups.remove(self.group) {
-                    Some(offsets) => Ok(in_range(facts, offsets)),
+                    Some(offsets) => Ok(in_range(inputs, offsets)),
                     None => {
                         let notice = format!("\nError: No reset plan for group {} found", self.group);
                         Ok(Ok(Plan { notices: vec![notice], ..Plan::default() }))
@@ -210,8 +210,8 @@ impl Reset<'_> {
         }
     }
 
-    fn shift(&self, facts: &Facts, partitions: &[TopicPartition]) -> Result<Result<Plan, Question>, Failure> {
-        let Some(committed) = &facts.committed else { return Ok(Err(Question::Committed)) };
+    fn shift(&self, inputs: &ResetInputs, partitions: &[TopicPartition]) -> Result<Result<Plan, Lookup>, Failure> {
+        let Some(committed) = &inputs.committed else { return Ok(Err(Lookup::Committed)) };
         let mut wanted = OffsetsByPartition::new();
         for partition in partitions {
             let by = self.parsed.long("shift-by")?.unwrap_or(0);
@@ -222,7 +222,7 @@ impl Reset<'_> {
             })?;
             wanted.insert(partition.clone(), offset.offset.saturating_add(by));
         }
-        Ok(in_range(facts, wanted))
+        Ok(in_range(inputs, wanted))
     }
 
     fn read_file(&self) -> Result<FilePlan, Failure> {
@@ -243,22 +243,22 @@ fn check_valid(partitions: &[TopicPartition], topics: &BTreeMap<String, TopicDes
         let text = format!("The partitions \"{}\" do not exist", names(missing));
         return Err(JavaError::kafka("UnknownTopicOrPartitionException", text));
     }
-    let headless =
+    let leaderless =
         partitions.iter().filter(|p| find(p).is_some_and(|known| known.leader.is_none())).collect::<Vec<_>>();
-    match headless.is_empty() {
+    match leaderless.is_empty() {
         true => Ok(()),
         false => {
-            let text = format!("The partitions \"{}\" have no leader", names(headless));
+            let text = format!("The partitions \"{}\" have no leader", names(leaderless));
             Err(JavaError::kafka("LeaderNotAvailableException", text))
         }
     }
 }
 
-/// Offsets moved into their logs.
-fn in_range(facts: &Facts, wanted: OffsetsByPartition) -> Result<Plan, Question> {
+/// Clamps offsets to each log's start and end.
+fn in_range(inputs: &ResetInputs, wanted: OffsetsByPartition) -> Result<Plan, Lookup> {
     let partitions = || wanted.keys().cloned().collect::<Vec<_>>();
-    let starts = facts.starts.as_ref().ok_or_else(|| Question::Starts(partitions()))?;
-    let ends = facts.ends.as_ref().ok_or_else(|| Question::Ends(partitions()))?;
+    let starts = inputs.starts.as_ref().ok_or_else(|| Lookup::Starts(partitions()))?;
+    let ends = inputs.ends.as_ref().ok_or_else(|| Lookup::Ends(partitions()))?;
     let mut plan = Plan::default();
     for (partition, offset) in hash_set_order(wanted.into_iter().collect(), |(partition, _)| partition_hash(partition))
     {
@@ -278,15 +278,15 @@ fn in_range(facts: &Facts, wanted: OffsetsByPartition) -> Result<Plan, Question>
     Ok(plan)
 }
 
-fn at_time(facts: &Facts, partitions: Vec<TopicPartition>, ms: i64) -> Result<Plan, Question> {
-    let found = facts.at_time.as_ref().ok_or(Question::AtTime(partitions, ms))?;
+fn at_time(inputs: &ResetInputs, partitions: Vec<TopicPartition>, ms: i64) -> Result<Plan, Lookup> {
+    let found = inputs.at_time.as_ref().ok_or(Lookup::AtTime(partitions, ms))?;
     let nothing: Vec<TopicPartition> =
         found.iter().filter(|(_, offset)| **offset < 0).map(|(p, _)| p.clone()).collect();
     let mut plan = Plan { offsets: found.clone(), ..Plan::default() };
     if nothing.is_empty() {
         return Ok(plan);
     }
-    let Some(ends) = &facts.ends else { return Err(Question::Ends(nothing)) };
+    let Some(ends) = &inputs.ends else { return Err(Lookup::Ends(nothing)) };
     for partition in hash_set_order(nothing, partition_hash) {
         plan.notices.push(format!(
             "\nWarn: Partition {} from topic {} is empty. Falling back to latest known offset.",
@@ -298,13 +298,13 @@ fn at_time(facts: &Facts, partitions: Vec<TopicPartition>, ms: i64) -> Result<Pl
     Ok(plan)
 }
 
-fn current(facts: &Facts, partitions: Vec<TopicPartition>) -> Result<Plan, Question> {
-    let committed = facts.committed.as_ref().ok_or(Question::Committed)?;
+fn current(inputs: &ResetInputs, partitions: Vec<TopicPartition>) -> Result<Plan, Lookup> {
+    let committed = inputs.committed.as_ref().ok_or(Lookup::Committed)?;
     let without: Vec<TopicPartition> = partitions.iter().filter(|p| !committed.contains_key(p)).cloned().collect();
-    let ends = match (&facts.ends, without.is_empty()) {
+    let ends = match (&inputs.ends, without.is_empty()) {
         (Some(ends), _) => ends.clone(),
         (None, true) => OffsetsByPartition::new(),
-        (None, false) => return Err(Question::Ends(without)),
+        (None, false) => return Err(Lookup::Ends(without)),
     };
     let offset = |p: &TopicPartition| committed.get(p).map(|c| c.offset).or(ends.get(p).copied());
     let offsets = partitions.iter().filter_map(|p| Some((p.clone(), offset(p)?))).collect();

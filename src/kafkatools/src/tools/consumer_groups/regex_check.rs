@@ -1,33 +1,32 @@
-//! `--validate-regex`: whether brokers understand an expression. Serves kafka-consumer-groups; invariant: errors are named as RE2/J
-//! names them, whose syntax is the one understood here.
+//! `--validate-regex`: checks a subscription pattern and reports errors like RE2/J.
 
 use ottla_wire::java;
 use regex::Regex;
 
-/// Words of the brokers, and those of the tool's RE2/J, which is another version.
+/// Maps the broker's error messages to those of the tool's different RE2/J version.
 const WORDS: &[(&str, &str)] =
     &[("unexpected )", "regexp/syntax: internal error"), ("invalid repetition count", "invalid repeat count")];
-/// The most that `{n}` may ask for.
+/// The maximum count in `{n}`.
 const MAX_REPEATS: u32 = 1000;
 
-/// The line that tells it.
+/// Validates an expression and returns the message to print.
 pub fn validate(expression: &str) -> String {
-    let complaint = match Regex::new(expression) {
-        Ok(_) => repetition_complaint(expression),
+    let problem = match Regex::new(expression) {
+        Ok(_) => repetition_error(expression),
         Err(error) if error.to_string().contains("unrecognized flag") => Some("invalid or unsupported Perl syntax"),
         Err(error) => {
             let words = java::regex_complaint(&error.to_string());
             Some(WORDS.iter().find(|(known, _)| *known == words).map_or(words, |(_, ours)| ours))
         }
     };
-    match complaint {
+    match problem {
         None => format!("The regular expression `{expression}` is valid."),
         Some(words) => format!("The regular expression `{expression}` is invalid: {words}."),
     }
 }
 
-/// What RE2/J says of repetitions that our library takes: one of another, or too many.
-fn repetition_complaint(expression: &str) -> Option<&'static str> {
+/// Finds nested or oversized repetitions, which RE2/J rejects but the `regex` crate accepts.
+fn repetition_error(expression: &str) -> Option<&'static str> {
     let (mut rest, mut in_class, mut repeated) = (expression, false, false);
     while let Some(letter) = rest.chars().next() {
         rest = &rest[letter.len_utf8()..];
@@ -49,7 +48,7 @@ fn repetition_complaint(expression: &str) -> Option<&'static str> {
             '\\' => rest = rest.get(rest.chars().next().map_or(0, char::len_utf8)..).unwrap_or_default(),
             '[' => in_class = true,
             ']' => in_class = false,
-            // As few as possible: no repetition of its own.
+            // A `?` here makes the repetition lazy and is not a nested operator.
             _ if repeats => rest = rest.strip_prefix('?').unwrap_or(rest),
             _ => {}
         }

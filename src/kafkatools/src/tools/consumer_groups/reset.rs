@@ -1,10 +1,9 @@
-//! `--reset-offsets`, one group after the other. Serves kafka-consumer-groups and kafka-share-groups; invariant: a group with members keeps its offsets, and
-//! the others are reset all the same.
+//! Runs `--reset-offsets` for consumer and share groups, one group at a time. An active group is skipped with an error.
 
 use super::{
     by_version, csv,
     failure::{Failure, execution, print_error, runtime},
-    plan::{Decision, Facts, OffsetsByPartition, Question, Reset},
+    plan::{Decision, Lookup, OffsetsByPartition, Reset, ResetInputs},
     table::{fixed, growing, lines},
 };
 use crate::{
@@ -18,7 +17,7 @@ use ottla_client::{
 use ottla_wire::{KafkaVersion, java::string_hash};
 use std::collections::BTreeMap;
 
-/// Whose offsets are reset.
+/// The group type.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum Kind {
     #[default]
@@ -26,15 +25,15 @@ enum Kind {
     Share,
 }
 
-/// A reset under way.
+/// A reset in progress.
 #[derive(Clone, Debug, Default)]
 pub struct Resetting {
     kind: Kind,
-    /// Groups to come, the next one last, with their states.
+    /// The remaining groups and their states, in reverse order.
     groups: Vec<(String, String)>,
     group: String,
-    facts: Facts,
-    question: Option<Question>,
+    inputs: ResetInputs,
+    lookup: Option<Lookup>,
     plan: OffsetsByPartition,
     done: BTreeMap<String, OffsetsByPartition>,
 }
@@ -42,23 +41,23 @@ pub struct Resetting {
 /// What a reset does next.
 #[derive(Clone, Debug)]
 pub enum Next {
-    /// Asks.
+    /// Send this request.
     Ask(AdminRequest),
-    /// It is finished.
+    /// The reset is complete.
     Done,
 }
 
-/// What Kafka's clients throw is told as it is; anything else in a `RuntimeException`.
+/// Passes Kafka exceptions through and wraps others in a `RuntimeException`.
 fn unwrapped(error: JavaError) -> Failure {
     let known = error.class.starts_with("org.apache.kafka.");
     Failure::Thrown(if known { error } else { runtime(error) })
 }
 
 impl Resetting {
-    /// Begins with what is known of the groups; one that is not there counts as dead.
+    /// Starts a reset of the described groups. A missing group is treated as `Dead`.
     ///
     /// # Errors
-    /// What the cluster refused.
+    /// A group could not be described.
     pub fn new(each: BTreeMap<String, Result<GroupDescription, JavaError>>) -> Result<Resetting, Failure> {
         let order = hash_set_order(each.keys().cloned().collect(), |group: &String| string_hash(group));
         let mut groups = Vec::new();
@@ -73,21 +72,21 @@ impl Resetting {
         Ok(Resetting { groups, ..Resetting::default() })
     }
 
-    /// Begins with a share group without members, which may not be there yet.
+    /// Starts a reset of an empty share group, which need not exist yet.
     pub fn of_share_group(group: &str) -> Resetting {
         let groups = vec![(group.to_owned(), "Empty".to_owned())];
         Resetting { kind: Kind::Share, groups, ..Resetting::default() }
     }
 
-    /// Takes up the next group.
+    /// Moves on to the next group.
     ///
     /// # Errors
-    /// What the options or the cluster refuse.
+    /// The reset cannot be planned.
     pub fn next_group(&mut self, io: &mut AdminTool<'_, '_, '_>, parsed: &Parsed) -> Result<Next, Failure> {
         while let Some((group, state)) = self.groups.pop() {
             if state == "Empty" || state == "Dead" {
-                (self.group, self.facts) = (group, Facts::default());
-                return self.go_on(io, parsed);
+                (self.group, self.inputs) = (group, ResetInputs::default());
+                return self.advance(io, parsed);
             }
             print_error(
                 io,
@@ -101,31 +100,31 @@ impl Resetting {
         Ok(Next::Done)
     }
 
-    fn go_on(&mut self, io: &mut AdminTool<'_, '_, '_>, parsed: &Parsed) -> Result<Next, Failure> {
+    fn advance(&mut self, io: &mut AdminTool<'_, '_, '_>, parsed: &Parsed) -> Result<Next, Failure> {
         let path = parsed.value("from-file")?;
         let file = path.and_then(|path| io.tool.read_file(path));
-        if let Some(text) = file.as_deref().filter(|_| self.facts.starts.is_none()) {
-            csv::read(text, parsed).complaints.iter().for_each(|error| io.tool.eprint_trace(error));
+        if let Some(text) = file.as_deref().filter(|_| self.inputs.starts.is_none()) {
+            csv::read(text, parsed).logged_errors.iter().for_each(|error| io.tool.eprint_trace(error));
         }
         let group = self.group.clone();
         let reset = Reset { parsed, group: &group, now_ms: io.tool.cx.wall_ms(), file: file.as_deref() };
-        let mut decision = reset.decide(&self.facts)?;
-        while let Decision::Ask(question) = decision {
-            if !is_empty(&question) {
-                let request = match (&question, self.kind) {
-                    (Question::Committed, Kind::Share) => AdminRequest::ListShareGroupOffsets { group },
-                    _ => question.request(&group),
+        let mut decision = reset.decide(&self.inputs)?;
+        while let Decision::Ask(lookup) = decision {
+            if !is_empty(&lookup) {
+                let request = match (&lookup, self.kind) {
+                    (Lookup::Committed, Kind::Share) => AdminRequest::ListShareGroupOffsets { group },
+                    _ => lookup.request(&group),
                 };
-                self.question = Some(question);
+                self.lookup = Some(lookup);
                 return Ok(Next::Ask(request));
             }
-            // Nothing to ask about.
-            self.know(&question, OffsetsByPartition::new());
-            decision = reset.decide(&self.facts)?;
+            // There are no partitions to look up.
+            self.store_offsets(&lookup, OffsetsByPartition::new());
+            decision = reset.decide(&self.inputs)?;
         }
         let Decision::Plan(plan) = decision else { return Ok(Next::Done) };
         plan.notices.iter().for_each(|notice| io.tool.println(notice));
-        let logger = by_version::warner(io.tool.version());
+        let logger = by_version::reset_logger(io.tool.version());
         for text in plan.warnings {
             io.tool.log(&LogLine { level: Level::Warn, text, logger });
         }
@@ -133,7 +132,7 @@ impl Resetting {
         if parsed.has("dry-run") || !parsed.has("execute") || self.plan.is_empty() {
             return self.finish_group(io, parsed);
         }
-        self.question = None;
+        self.lookup = None;
         let group = self.group.clone();
         if self.kind == Kind::Share {
             return Ok(Next::Ask(AdminRequest::AlterShareGroupOffsets { group, offsets: self.plan.clone() }));
@@ -147,27 +146,27 @@ impl Resetting {
         self.next_group(io, parsed)
     }
 
-    fn know(&mut self, question: &Question, offsets: OffsetsByPartition) {
-        match question {
-            Question::Starts(_) => self.facts.starts = Some(offsets),
-            Question::Ends(_) => self.facts.ends = Some(offsets),
-            Question::AtTime(..) => self.facts.at_time = Some(offsets),
-            Question::Committed | Question::Topics(_) => {}
+    fn store_offsets(&mut self, lookup: &Lookup, offsets: OffsetsByPartition) {
+        match lookup {
+            Lookup::Starts(_) => self.inputs.starts = Some(offsets),
+            Lookup::Ends(_) => self.inputs.ends = Some(offsets),
+            Lookup::AtTime(..) => self.inputs.at_time = Some(offsets),
+            Lookup::Committed | Lookup::Topics(_) => {}
         }
     }
 
-    /// Goes on with an answer.
+    /// Handles an admin response.
     ///
     /// # Errors
-    /// What the options or the cluster refuse.
+    /// The call failed, or the reset cannot be planned.
     pub fn answer(
         &mut self,
         io: &mut AdminTool<'_, '_, '_>,
         parsed: &Parsed,
         answer: Result<AdminResponse, JavaError>,
     ) -> Result<Next, Failure> {
-        // Topics and the change itself are asked for where the tool catches what comes of it.
-        let is_caught = matches!(self.question, None | Some(Question::Topics(_)));
+        // Kafka unwraps exceptions only when describing topics and altering offsets.
+        let is_caught = matches!(self.lookup, None | Some(Lookup::Topics(_)));
         let version = io.tool.version();
         let thrown = |error| match version {
             KafkaVersion::V2_8 => execution(error).into(),
@@ -176,23 +175,24 @@ impl Resetting {
         };
         match answer.map_err(thrown)? {
             AdminResponse::GroupOffsets(offsets) => {
-                self.facts.committed = Some(offsets.into_iter().filter_map(|(p, offset)| Some((p, offset?))).collect());
+                self.inputs.committed =
+                    Some(offsets.into_iter().filter_map(|(p, offset)| Some((p, offset?))).collect());
             }
             AdminResponse::SharePositions(positions) => {
                 let position = |position: Option<SharePosition>| position.map_or(0, |known| known.start_offset);
                 let offsets = positions.into_iter().map(|(p, known)| (p, OffsetAndMetadata::new(position(known))));
-                self.facts.committed = Some(offsets.collect());
+                self.inputs.committed = Some(offsets.collect());
             }
             AdminResponse::TopicDescriptions(each) => {
                 let topics: Result<BTreeMap<_, _>, Failure> =
                     each.into_iter().map(|(name, topic)| Ok((name, topic.map_err(thrown)?))).collect();
-                self.facts.topics = Some(topics?);
+                self.inputs.topics = Some(topics?);
             }
             AdminResponse::Offsets(each) => {
                 let offsets: Result<OffsetsByPartition, Failure> =
                     each.into_iter().map(|(p, found)| Ok((p, found.map_err(thrown)?.offset))).collect();
-                if let Some(question) = self.question.take() {
-                    self.know(&question, offsets?);
+                if let Some(lookup) = self.lookup.take() {
+                    self.store_offsets(&lookup, offsets?);
                 }
             }
             AdminResponse::GroupOffsetsAltered(each) => {
@@ -201,7 +201,7 @@ impl Resetting {
             }
             _ => {}
         }
-        self.go_on(io, parsed)
+        self.advance(io, parsed)
     }
 
     fn print(&self, io: &mut AdminTool<'_, '_, '_>, parsed: &Parsed) {
@@ -221,7 +221,7 @@ impl Resetting {
     }
 }
 
-/// Groups with their offsets, in the order in which Java keeps them.
+/// The new offsets of all groups, in Java's hash map order.
 pub(super) fn in_order(done: &BTreeMap<String, OffsetsByPartition>) -> Vec<(String, TopicPartition, i64)> {
     let mut rows = Vec::new();
     for group in hash_set_order(done.keys().collect(), |group: &&String| string_hash(group)) {
@@ -247,11 +247,11 @@ pub fn new_offsets(done: &BTreeMap<String, OffsetsByPartition>) -> Vec<String> {
     lines(&columns, &rows, "")
 }
 
-/// Whether the question is about no partition at all.
-fn is_empty(question: &Question) -> bool {
-    match question {
-        Question::Starts(list) | Question::Ends(list) | Question::AtTime(list, _) => list.is_empty(),
-        Question::Committed | Question::Topics(_) => false,
+/// Whether an offset lookup has no partitions.
+fn is_empty(lookup: &Lookup) -> bool {
+    match lookup {
+        Lookup::Starts(list) | Lookup::Ends(list) | Lookup::AtTime(list, _) => list.is_empty(),
+        Lookup::Committed | Lookup::Topics(_) => false,
     }
 }
 

@@ -1,5 +1,4 @@
-//! The steps of kafka-consumer-groups, one a question to the cluster. Serves the shell; invariant: each state knows what its answer is
-//! for.
+//! The state machine of `kafka-consumer-groups`. Each state waits for one admin call.
 
 use super::{
     by_version,
@@ -36,10 +35,10 @@ enum State {
     #[default]
     Starting,
     Listing,
-    /// All groups, to do with them what the options say.
+    /// Listing groups for `--all-groups`.
     FindingGroups,
     Describing,
-    ReadingOffsets(Box<Reading>),
+    ReadingOffsets(Box<OffsetsView>),
     Deleting,
     FindingTopics {
         partitions: Vec<TopicPartition>,
@@ -52,10 +51,10 @@ enum State {
     Resetting(Box<Resetting>),
 }
 
-/// The offsets view under way: nothing is printed before all is known.
+/// Data for the offsets view, which is printed once all groups have been read.
 #[derive(Clone, Debug, Default)]
-struct Reading {
-    /// Groups to come, the next one last.
+struct OffsetsView {
+    /// The remaining groups, in reverse order.
     groups: Vec<GroupDescription>,
     group: Option<GroupDescription>,
     offsets: Offsets,
@@ -77,10 +76,10 @@ impl AdminCommand for ConsumerGroups {
             && !self.parsed.has("bootstrap-server")
             && !self.parsed.has("version")
         {
-            return Failure::Usage("Missing required argument \"[bootstrap-server]\"".to_owned()).tell(io);
+            return Failure::Usage("Missing required argument \"[bootstrap-server]\"".to_owned()).report(io);
         }
         if self.parsed.is_empty || self.parsed.has("help") {
-            return Failure::Usage(USAGE.to_owned()).tell(io);
+            return Failure::Usage(USAGE.to_owned()).report(io);
         }
         if self.parsed.has("version") {
             io.tool.print_version();
@@ -93,14 +92,14 @@ impl AdminCommand for ConsumerGroups {
         }
         match checked.map_err(Failure::Usage).and_then(|()| self.begin(io)) {
             Ok(step) => step,
-            Err(failure) => failure.tell(io),
+            Err(failure) => failure.report(io),
         }
     }
 
     fn answer(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step {
-        match self.go_on(io, answer) {
+        match self.advance(io, answer) {
             Ok(step) => step,
-            Err(failure) => failure.tell(io),
+            Err(failure) => failure.report(io),
         }
     }
 }
@@ -126,13 +125,13 @@ impl ConsumerGroups {
         self.timeout_ms = timeout.and_then(|ms| u64::try_from(ms).ok()).unwrap_or(DEFAULT_TIMEOUT_MS);
         if self.parsed.has("list") {
             let request = list::request(&self.parsed, io.tool.version())?;
-            return Ok(self.ask(State::Listing, request));
+            return Ok(self.send(State::Listing, request));
         }
         if self.parsed.has("delete-offsets") {
             return self.find_topics();
         }
         match self.parsed.has("all-groups") {
-            true => Ok(self.ask(State::FindingGroups, list::all(io.tool.version()))),
+            true => Ok(self.send(State::FindingGroups, list::all(io.tool.version()))),
             false => {
                 let mut groups: Vec<String> = Vec::new();
                 for group in self.parsed.values("group") {
@@ -145,7 +144,7 @@ impl ConsumerGroups {
         }
     }
 
-    fn ask(&mut self, state: State, request: AdminRequest) -> Step {
+    fn send(&mut self, state: State, request: AdminRequest) -> Step {
         self.state = state;
         Step::AskWithin(request, self.timeout_ms)
     }
@@ -156,7 +155,7 @@ impl ConsumerGroups {
                 groups_deleted(io, &BTreeMap::new());
                 return Ok(Step::Exit(0));
             }
-            return Ok(self.ask(State::Deleting, AdminRequest::DeleteConsumerGroups { groups }));
+            return Ok(self.send(State::Deleting, AdminRequest::DeleteConsumerGroups { groups }));
         }
         let resets = self.parsed.has("reset-offsets");
         if groups.is_empty() {
@@ -166,10 +165,10 @@ impl ConsumerGroups {
             };
         }
         let state = if resets { State::DescribingForReset } else { State::Describing };
-        Ok(self.ask(state, AdminRequest::DescribeConsumerGroups { groups }))
+        Ok(self.send(state, AdminRequest::DescribeConsumerGroups { groups }))
     }
 
-    fn go_on(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Result<Step, Failure> {
+    fn advance(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Result<Step, Failure> {
         match (std::mem::take(&mut self.state), answer) {
             (State::Listing, answer) => {
                 let bare = !self.parsed.has("state") && !self.parsed.has("type");
@@ -184,7 +183,7 @@ impl ConsumerGroups {
             }
             (State::Describing, Ok(AdminResponse::GroupDescriptions(each))) => self.describe(io, each),
             (State::Describing, Err(error)) => Err(execution(error).into()),
-            (State::ReadingOffsets(reading), answer) => self.read_on(io, *reading, answer),
+            (State::ReadingOffsets(reading), answer) => self.on_offsets_response(io, *reading, answer),
             (State::Deleting, Ok(AdminResponse::GroupsDeleted(each))) => {
                 groups_deleted(io, &each);
                 Ok(Step::Exit(0))
@@ -218,7 +217,7 @@ impl ConsumerGroups {
 
     fn after_reset(&mut self, resetting: Resetting, next: Next) -> Step {
         match next {
-            Next::Ask(request) => self.ask(State::Resetting(Box::new(resetting)), request),
+            Next::Ask(request) => self.send(State::Resetting(Box::new(resetting)), request),
             Next::Done => Step::Exit(0),
         }
     }
@@ -239,10 +238,10 @@ impl ConsumerGroups {
         let (verbose, version) = (self.parsed.has("verbose"), io.tool.version());
         if !self.parsed.has("members") && !self.parsed.has("state") {
             let groups = groups.into_values().rev().collect();
-            return self.read(io, Reading { groups, ..Reading::default() });
+            return self.read(io, OffsetsView { groups, ..OffsetsView::default() });
         }
         for group in groups.values() {
-            let shown = tell(io, group);
+            let shown = print_notice(io, group);
             let lines = match self.parsed.has("members") {
                 true if version.has_zookeeper() => by_version::members(version, group, verbose),
                 true => describe::members(group, verbose),
@@ -255,22 +254,22 @@ impl ConsumerGroups {
         Ok(Step::Exit(0))
     }
 
-    /// Takes up the next group of the offsets view; prints when there is none left.
-    fn read(&mut self, io: &mut AdminTool<'_, '_, '_>, mut reading: Reading) -> Result<Step, Failure> {
+    /// Requests the next group's offsets, or prints the view if no groups remain.
+    fn read(&mut self, io: &mut AdminTool<'_, '_, '_>, mut reading: OffsetsView) -> Result<Step, Failure> {
         if let Some(group) = reading.group.take() {
             reading.done.push((group, std::mem::take(&mut reading.offsets)));
         }
         if let Some(group) = reading.groups.pop() {
             let request = committed_request(&group.group_id);
             reading.group = Some(group);
-            return Ok(self.ask(State::ReadingOffsets(Box::new(reading)), request));
+            return Ok(self.send(State::ReadingOffsets(Box::new(reading)), request));
         }
         for (group, offsets) in &reading.done {
-            if tell(io, group) {
+            if print_notice(io, group) {
                 let lines =
                     describe::offsets(group, offsets, self.parsed.has("verbose") && !io.tool.version().has_zookeeper());
                 match io.tool.version() {
-                    // The last line has no end there.
+                    // Kafka 3.9 omits the final newline.
                     KafkaVersion::V3_9 => io.tool.print(lines.join("\n").as_bytes()),
                     _ => lines.iter().for_each(|line| io.tool.println(line)),
                 }
@@ -279,10 +278,10 @@ impl ConsumerGroups {
         Ok(Step::Exit(0))
     }
 
-    fn read_on(
+    fn on_offsets_response(
         &mut self,
         io: &mut AdminTool<'_, '_, '_>,
-        mut reading: Reading,
+        mut reading: OffsetsView,
         answer: Answer,
     ) -> Result<Step, Failure> {
         match answer.map_err(|error| runtime(execution(error)))? {
@@ -296,23 +295,23 @@ impl ConsumerGroups {
                 }
                 let topics: BTreeSet<String> = partitions.into_iter().map(|partition| partition.topic).collect();
                 let request = AdminRequest::DescribeTopics { topics: topics.into_iter().collect() };
-                Ok(self.ask(State::ReadingOffsets(Box::new(reading)), request))
+                Ok(self.send(State::ReadingOffsets(Box::new(reading)), request))
             }
             AdminResponse::TopicDescriptions(each) => {
                 let group = reading.group.as_ref().ok_or_else(unexpected)?;
                 let mut partitions = describe::partitions(group, &reading.offsets);
                 for (name, topic) in each {
-                    // Nobody could tell the end of a partition without a leader.
+                    // The log end offset of a leaderless partition cannot be fetched.
                     let topic = topic.map_err(|error| runtime(execution(error)))?;
-                    let headless = topic.partitions.iter().filter(|known| known.leader.is_none());
-                    headless.for_each(|p| _ = partitions.remove(&TopicPartition::new(name.as_str(), p.partition)));
+                    let leaderless = topic.partitions.iter().filter(|known| known.leader.is_none());
+                    leaderless.for_each(|p| _ = partitions.remove(&TopicPartition::new(name.as_str(), p.partition)));
                 }
                 if partitions.is_empty() {
                     return self.read(io, reading);
                 }
                 let partitions = partitions.into_iter().map(|partition| (partition, OffsetSpec::Latest)).collect();
                 let request = AdminRequest::ListOffsets { partitions, read_committed: false };
-                Ok(self.ask(State::ReadingOffsets(Box::new(reading)), request))
+                Ok(self.send(State::ReadingOffsets(Box::new(reading)), request))
             }
             AdminResponse::Offsets(each) => {
                 for (partition, end) in each {
@@ -337,7 +336,7 @@ impl ConsumerGroups {
         }
         match topics.is_empty() {
             true => Ok(self.delete_offsets(partitions, BTreeMap::new())),
-            false => Ok(self.ask(State::FindingTopics { partitions }, AdminRequest::DescribeTopics { topics })),
+            false => Ok(self.send(State::FindingTopics { partitions }, AdminRequest::DescribeTopics { topics })),
         }
     }
 
@@ -371,7 +370,7 @@ impl ConsumerGroups {
     ) -> Step {
         let group = self.parsed.values("group").first().cloned().unwrap_or_default();
         let request = AdminRequest::DeleteConsumerGroupOffsets { group, partitions: partitions.clone() };
-        self.ask(State::DeletingOffsets { partitions, unknown }, request)
+        self.send(State::DeletingOffsets { partitions, unknown }, request)
     }
 
     fn deleted_offsets(
@@ -409,8 +408,8 @@ fn groups_of(answer: Answer) -> Result<Vec<ottla_client::GroupListing>, JavaErro
     }
 }
 
-/// Tells what a group's state makes worth telling; whether there is a table.
-fn tell(io: &mut AdminTool<'_, '_, '_>, group: &GroupDescription) -> bool {
+/// Prints any message about the group's state. Returns whether to print its table.
+fn print_notice(io: &mut AdminTool<'_, '_, '_>, group: &GroupDescription) -> bool {
     match describe::notice(group) {
         Some(Notice::Gone(text)) => {
             print_error(io, &text);

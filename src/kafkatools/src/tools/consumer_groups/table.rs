@@ -1,14 +1,13 @@
-//! Columns of text. Serves the views of kafka-consumer-groups; invariant: a column is as wide as its widest cell, and at least as wide
-//! as the real tool makes it.
+//! Text tables for the group tools, with Kafka's minimum column widths.
 
 use ottla_command::pad;
 
-/// A column: its header, and its width at least; 0 leaves it without padding.
+/// A table column.
 #[derive(Clone, Copy, Debug)]
 pub struct Column {
     /// The header.
     pub header: &'static str,
-    /// At least so wide.
+    /// The minimum width; 0 means no padding.
     pub min_width: usize,
     /// Whether longer cells make it wider.
     pub grows: bool,
@@ -19,7 +18,7 @@ pub const fn growing(header: &'static str, min_width: usize) -> Column {
     Column { header, min_width, grows: true }
 }
 
-/// A column of one width.
+/// A fixed-width column.
 pub const fn fixed(header: &'static str, min_width: usize) -> Column {
     Column { header, min_width, grows: false }
 }

@@ -1,7 +1,6 @@
-//! The batches of a `.log` or `.checkpoint` file and their records. Serves kafka-dump-log; invariant: batches are read one after the
-//! other as the log's own readers do, and what is no batch any more is counted, not guessed at.
+//! Dumps the batches and records of a `.log` or `.checkpoint` file, and counts any invalid trailing bytes.
 
-use super::{Dump, Named, read};
+use super::{Dump, FileName, read};
 use crate::tools::tool::Tool;
 use ottla_client::JavaError;
 use ottla_records::{Batch, Batches, ControlType, EndTransactionMarker, Limits, Record, TimestampType};
@@ -9,7 +8,7 @@ use ottla_wire::KafkaVersion;
 use ottla_wire::schema::{Cursor, SNAPSHOT_FOOTER, SNAPSHOT_HEADER, Schema, to_json};
 
 impl Dump {
-    pub(super) fn log(&mut self, tool: &mut Tool<'_, '_>, named: Named<'_>) -> Result<(), JavaError> {
+    pub(super) fn log(&mut self, tool: &mut Tool<'_, '_>, named: FileName<'_>) -> Result<(), JavaError> {
         if named.last.ends_with(".log") {
             let words = if tool.version() == KafkaVersion::V2_8 { "Starting" } else { "Log starting" };
             tool.println(format!("{words} offset: {}", named.base_offset()?));
@@ -41,7 +40,7 @@ impl Dump {
     fn records(
         &mut self,
         tool: &mut Tool<'_, '_>,
-        named: Named<'_>,
+        named: FileName<'_>,
         (batch, position): (&Batch, u64),
         last: &mut Option<i64>,
     ) -> Result<(), JavaError> {
@@ -61,13 +60,13 @@ impl Dump {
             }
             if self.print_data && !batch.header.is_control() {
                 let (key, value) = self.decoder.parse(&record).inspect_err(|_| {
-                    // The line is left without its end.
+                    // Print the partial line without a newline.
                     tool.print(line(&parts).as_bytes());
                 })?;
                 parts.extend(key.map(|key| format!("key: {key}")));
                 parts.extend(value.map(|value| format!("payload: {value}")));
             }
-            // What records hold is not the tool's to word.
+            // Print raw bytes, so that record data is not rewritten for older versions.
             tool.print((line(&parts) + "\n").as_bytes());
         }
         Ok(())
@@ -82,7 +81,7 @@ fn no_value() -> JavaError {
     JavaError::new("java.util.NoSuchElementException", "No value present")
 }
 
-/// Offset and epoch in the name of a snapshot of the metadata log.
+/// Parses the offset and epoch from a metadata snapshot's file name.
 fn snapshot_id(name: &str) -> Option<(i64, i32)> {
     let (offset, epoch) = name.strip_suffix(".checkpoint")?.split_once('-')?;
     Some((offset.parse().ok()?, epoch.parse().ok()?))
@@ -95,7 +94,7 @@ fn timestamp_type(batch: &Batch) -> &'static str {
     }
 }
 
-/// A batch's codec; 2.8 has it in capitals.
+/// A batch's codec name, in upper case for Kafka 2.8.
 fn codec(version: KafkaVersion, batch: &Batch) -> String {
     let name = batch.header.compression().name();
     if version == KafkaVersion::V2_8 { name.to_ascii_uppercase() } else { name.to_owned() }
@@ -162,7 +161,7 @@ fn metadata(version: KafkaVersion, (batch, position): (&Batch, u64), record: &Re
     if header.is_control() { text + &control(record) } else { text }
 }
 
-/// What a control record says.
+/// Formats a control record.
 fn control(record: &Record) -> String {
     let json = |schema: &Schema| {
         let mut cursor = Cursor { rest: record.value.as_deref().unwrap_or_default() };

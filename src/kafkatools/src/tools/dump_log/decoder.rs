@@ -1,12 +1,12 @@
-//! Keys and values of records as text (Kafka's `DumpLogSegments.MessageParser`s). Serves kafka-dump-log; invariant: what can't be
-//! decoded is a line that says so, except a key that is missing altogether.
+//! Decodes record keys and values (`DumpLogSegments.MessageParser`). Undecodable internal records are reported and skipped, but
+//! a coordinator record without a key is fatal.
 
 use crate::java::Parsed;
 use ottla_client::JavaError;
 use ottla_records::Record;
 use ottla_wire::schema::{CoordinatorLog, coordinator_key, coordinator_value, metadata_record};
 
-/// A class that makes text of bytes.
+/// A key or value decoder class.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Class {
     /// `StringDecoder`.
@@ -17,21 +17,21 @@ pub enum Class {
     Long,
 }
 
-/// How records are read.
+/// The record decoder.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Decoder {
-    /// Key and value by classes.
+    /// Separate decoder classes for keys and values.
     Plain {
         /// For keys.
         key: Class,
         /// For values.
         value: Class,
     },
-    /// `__consumer_offsets` or `__transaction_state`.
+    /// `__consumer_offsets`, `__transaction_state` or `__share_group_state`.
     Coordinator(CoordinatorLog),
     /// `__cluster_metadata`.
     Metadata,
-    /// A kind of record that this lab has none of.
+    /// Remote log metadata, which is not supported.
     Unknown,
 }
 
@@ -43,7 +43,7 @@ const FLAGS: [&str; 5] = [
     "share-group-state-decoder",
 ];
 
-/// The complaint about a class that is not there.
+/// The error message for an unknown decoder class.
 pub const NO_CLASS: &str = "Failed to load decoder class";
 
 impl Class {
@@ -68,7 +68,7 @@ impl Class {
 }
 
 impl Decoder {
-    /// The decoder that the options choose; of several flags the first counts.
+    /// Selects the decoder. If several flags are given, the first in `FLAGS` wins.
     ///
     /// # Errors
     /// `ClassNotFoundException`, or an option given twice.
@@ -86,16 +86,16 @@ impl Decoder {
         })
     }
 
-    /// Whether the options chose it, so that it is to be used.
+    /// Whether a decoder was requested explicitly.
     pub fn is_chosen(self, parsed: &Parsed) -> bool {
         let classes = ["key-decoder-class", "value-decoder-class"];
         !matches!(self, Decoder::Plain { .. }) || classes.iter().any(|name| parsed.has(name))
     }
 
-    /// Key and value of a record.
+    /// Decodes a record's key and value.
     ///
     /// # Errors
-    /// A record without a key where the decoder needs one.
+    /// A coordinator record has no key, or a number is too short.
     pub fn parse(self, record: &Record) -> Result<(Option<String>, Option<String>), JavaError> {
         match self {
             Decoder::Plain { key, value } => {
@@ -109,7 +109,7 @@ impl Decoder {
             }
             Decoder::Unknown => Ok((None, Some(format!("Error at offset {}, skipping. null", record.offset)))),
             Decoder::Coordinator(log) => match &record.key {
-                Some(key) => Ok(coordinated(log, record, key)),
+                Some(key) => Ok(decode_coordinator_record(log, record, key)),
                 None => {
                     let offset = record.offset;
                     let text = format!(
@@ -122,7 +122,7 @@ impl Decoder {
     }
 }
 
-fn coordinated(log: CoordinatorLog, record: &Record, key: &[u8]) -> (Option<String>, Option<String>) {
+fn decode_coordinator_record(log: CoordinatorLog, record: &Record, key: &[u8]) -> (Option<String>, Option<String>) {
     let wrong = |error| (Some(format!("Error at offset {}, skipping. {error}", record.offset)), None);
     let (kind, json) = match coordinator_key(log, key) {
         Ok((kind, Some(json))) => (kind, json),

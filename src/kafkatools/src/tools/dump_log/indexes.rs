@@ -1,7 +1,7 @@
-//! The files beside a log: offset, time and transaction index, producer snapshot. Serves kafka-dump-log; invariant: entries are read
-//! from the bytes, and compared with the log that stands beside them.
+//! Dumps offset, time and transaction indexes and producer snapshots. Offset and time index entries are verified against the
+//! log segment.
 
-use super::{Dump, Named, read};
+use super::{Dump, FileName, read};
 use crate::tools::tool::Tool;
 use bytes::{Buf, Bytes};
 use ottla_client::JavaError;
@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 const OFFSET_ENTRY: usize = 8;
 const TIME_ENTRY: usize = 12;
 
-/// What a time index and its log do not agree on (Kafka: `TimeIndexDumpErrors`).
+/// Mismatches between a time index and its log (`TimeIndexDumpErrors`).
 #[derive(Clone, Debug, Default)]
 pub struct TimeErrors {
     mismatches: BTreeMap<String, Vec<(i64, i64)>>,
@@ -43,9 +43,9 @@ impl TimeErrors {
     }
 }
 
-/// The bytes of an index. Kafka preallocates the indexes of a segment that is appended to, and dumps see the zeros; the lab's
-/// disks keep only what was written, so one entry of zeros stands for them.
-fn index(tool: &Tool<'_, '_>, named: Named<'_>, entry: usize) -> Result<Bytes, JavaError> {
+/// Reads an index file. Kafka preallocates the active segment's indexes with zeros. Simulated disks do not, so an empty active
+/// index is read as one zeroed entry.
+fn index(tool: &Tool<'_, '_>, named: FileName<'_>, entry: usize) -> Result<Bytes, JavaError> {
     let bytes = read(tool, named.typed)?;
     match bytes.is_empty() && is_active(tool, named) {
         true => Ok(vec![0; entry].into()),
@@ -53,8 +53,8 @@ fn index(tool: &Tool<'_, '_>, named: Named<'_>, entry: usize) -> Result<Bytes, J
     }
 }
 
-/// Whether the segment is the newest of a log that is in use.
-fn is_active(tool: &Tool<'_, '_>, named: Named<'_>) -> bool {
+/// Whether this is the active segment of an open log.
+fn is_active(tool: &Tool<'_, '_>, named: FileName<'_>) -> bool {
     let path = resolve(&tool.invocation.cwd, named.typed);
     let files = Files::new(tool.cx);
     let Some((directory, _)) = path.rsplit_once('/') else { return false };
@@ -70,9 +70,9 @@ fn batches(log: &Bytes, position: i32) -> Batches {
 }
 
 impl Dump {
-    pub(super) fn offset_index(&mut self, tool: &mut Tool<'_, '_>, named: Named<'_>) -> Result<(), JavaError> {
+    pub(super) fn offset_index(&mut self, tool: &mut Tool<'_, '_>, named: FileName<'_>) -> Result<(), JavaError> {
         let base = named.base_offset()?;
-        let log = read(tool, &named.beside(".log"))?;
+        let log = read(tool, &named.with_extension(".log"))?;
         let mut rest = index(tool, named, OFFSET_ENTRY)?;
         if rest.len() < OFFSET_ENTRY {
             tool.println(format!("{} is empty.", named.typed));
@@ -104,7 +104,7 @@ impl Dump {
     fn sanity(
         &self,
         tool: &mut Tool<'_, '_>,
-        named: Named<'_>,
+        named: FileName<'_>,
         length: usize,
         entry: usize,
         kind: &str,
@@ -120,10 +120,10 @@ impl Dump {
         Ok(())
     }
 
-    pub(super) fn time_index(&mut self, tool: &mut Tool<'_, '_>, named: Named<'_>) -> Result<(), JavaError> {
+    pub(super) fn time_index(&mut self, tool: &mut Tool<'_, '_>, named: FileName<'_>) -> Result<(), JavaError> {
         let base = named.base_offset()?;
-        let log = read(tool, &named.beside(".log"))?;
-        let offsets = read(tool, &named.beside(".index"))?;
+        let log = read(tool, &named.with_extension(".log"))?;
+        let offsets = read(tool, &named.with_extension(".index"))?;
         let mut rest = index(tool, named, TIME_ENTRY)?;
         if self.sanity_only {
             return self.sanity(tool, named, rest.len(), TIME_ENTRY, "Time index");
@@ -166,7 +166,7 @@ impl Dump {
     }
 }
 
-/// Where to begin to look for an offset: the position of the last entry at or before it.
+/// The file position of the last index entry at or before `offset`.
 fn position_of(offsets: &Bytes, base: i64, offset: i64) -> i32 {
     let mut rest = offsets.clone();
     let mut position = 0;
@@ -181,7 +181,7 @@ fn position_of(offsets: &Bytes, base: i64, offset: i64) -> i32 {
 }
 
 /// A `.snapshot` file: the producers of a partition (Kafka: `ProducerStateManager.readSnapshot`).
-pub fn producer_snapshot(tool: &mut Tool<'_, '_>, named: Named<'_>) -> Result<(), JavaError> {
+pub fn producer_snapshot(tool: &mut Tool<'_, '_>, named: FileName<'_>) -> Result<(), JavaError> {
     const ENTRY: usize = 8 + 2 + 4 + 8 + 4 + 8 + 4 + 8;
     let mut rest = read(tool, named.typed)?;
     if rest.len() < 10 || rest.get_i16() != 1 {
@@ -219,7 +219,7 @@ pub fn producer_snapshot(tool: &mut Tool<'_, '_>, named: Named<'_>) -> Result<()
 }
 
 /// A `.txnindex` file: the aborted transactions of a segment.
-pub fn transaction_index(tool: &mut Tool<'_, '_>, named: Named<'_>) -> Result<(), JavaError> {
+pub fn transaction_index(tool: &mut Tool<'_, '_>, named: FileName<'_>) -> Result<(), JavaError> {
     const ENTRY: usize = 2 + 4 * 8;
     let mut rest = read(tool, named.typed)?;
     while rest.len() >= ENTRY {

@@ -1,5 +1,4 @@
-//! kafka-dump-log (Kafka's `DumpLogSegments`): what stands in a log's files. Serves the shell; invariant: it prints the bytes of the
-//! files, wherever they came from, and changes nothing.
+//! `kafka-dump-log` (`DumpLogSegments`): prints the contents of log files without modifying them.
 
 mod batches;
 mod decoder;
@@ -42,7 +41,7 @@ impl Main for DumpLog {
     }
 }
 
-/// What to print, and what was found wrong on the way.
+/// The dump options and the inconsistencies found so far.
 #[derive(Debug)]
 struct Dump {
     print_data: bool,
@@ -59,7 +58,7 @@ struct Dump {
 
 fn run(tool: &mut Tool<'_, '_>) -> Result<(), JavaError> {
     let parsed = tool.parse(TABLE)?;
-    if let Some(reason) = options::complaint(&parsed) {
+    if let Some(reason) = options::usage_error(&parsed) {
         tool.usage(reason, TABLE);
         return Ok(());
     }
@@ -69,7 +68,7 @@ fn run(tool: &mut Tool<'_, '_>) -> Result<(), JavaError> {
     }
     let files = parsed.value("files")?.unwrap_or_default();
     let mut dump = options::dump(&parsed).inspect_err(|error| {
-        // Decoders are loaded when the first file is begun.
+        // Kafka loads decoders only after announcing the first file.
         if error.text() == decoder::NO_CLASS {
             tool.println(format!("Dumping {}", files.split(',').next().unwrap_or_default()));
         }
@@ -81,15 +80,15 @@ fn run(tool: &mut Tool<'_, '_>) -> Result<(), JavaError> {
     Ok(())
 }
 
-/// A file as typed, where it is, and its name without the directories.
+/// A path as typed, and its last component.
 #[derive(Clone, Copy, Debug)]
-struct Named<'a> {
+struct FileName<'a> {
     typed: &'a str,
     last: &'a str,
 }
 
-impl Named<'_> {
-    /// The path as Java makes it absolute: nothing is resolved.
+impl FileName<'_> {
+    /// The absolute path. As in Java, it is not normalised.
     fn absolute(self, tool: &Tool<'_, '_>) -> String {
         match (self.typed.starts_with('/'), tool.invocation.cwd.is_empty()) {
             (true, _) => self.typed.to_owned(),
@@ -98,15 +97,15 @@ impl Named<'_> {
         }
     }
 
-    /// The offset in the name.
+    /// The base offset in the file name.
     fn base_offset(self) -> Result<i64, JavaError> {
         let digits = self.last.split('.').next().unwrap_or_default();
         let number = format!("For input string: \"{digits}\"");
         digits.parse().map_err(|_| JavaError::new("java.lang.NumberFormatException", number))
     }
 
-    /// The name of the file beside it with another ending.
-    fn beside(self, ending: &str) -> String {
+    /// The path of the same segment's file with another extension.
+    fn with_extension(self, ending: &str) -> String {
         let directory = &self.typed[..self.typed.len() - self.last.len()];
         format!("{directory}{}{ending}", self.last.split('.').next().unwrap_or_default())
     }
@@ -119,7 +118,7 @@ fn read(tool: &Tool<'_, '_>, name: &str) -> Result<Bytes, JavaError> {
 
 impl Dump {
     fn file(&mut self, tool: &mut Tool<'_, '_>, typed: &str) -> Result<(), JavaError> {
-        let named = Named { typed, last: typed.rsplit('/').next().unwrap_or(typed) };
+        let named = FileName { typed, last: typed.rsplit('/').next().unwrap_or(typed) };
         tool.println(format!("Dumping {typed}"));
         match named.last.rfind('.').map(|at| &named.last[at..]) {
             Some(".log" | ".checkpoint") => self.log(tool, named),

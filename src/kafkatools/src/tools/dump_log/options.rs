@@ -1,4 +1,4 @@
-//! The options of kafka-dump-log. Serves its start; invariant: a decoder implies the records' contents, and those imply the records.
+//! The options of `kafka-dump-log`. A decoder implies `--print-data-log`, which implies `--deep-iteration`.
 
 use super::{Decoder, Dump};
 use crate::{
@@ -31,8 +31,8 @@ pub const TABLE: &[OptionSpec] = &[
     flag("version", msg!(option_version)),
 ];
 
-/// Why there is nothing to do.
-pub fn complaint(parsed: &Parsed) -> Option<&'static str> {
+/// The usage message, if help was requested or `--files` is missing.
+pub fn usage_error(parsed: &Parsed) -> Option<&'static str> {
     if parsed.is_empty || parsed.has("help") {
         return Some(
             "This tool helps to parse a log file and dump its contents to the console, useful for debugging a \
@@ -42,10 +42,10 @@ pub fn complaint(parsed: &Parsed) -> Option<&'static str> {
     (!parsed.has("files") && !parsed.has("version")).then_some("Missing required argument \"[files]\"")
 }
 
-/// What the options ask for.
+/// Builds the dump settings from the options.
 ///
 /// # Errors
-/// An option twice, a number that is none, a decoder that is not there.
+/// An option is repeated, a number is invalid, or a decoder is unknown.
 pub fn dump(parsed: &Parsed) -> Result<Dump, JavaError> {
     let decoder = Decoder::from_options(parsed)?;
     let print_data = parsed.has("print-data-log") || decoder.is_chosen(parsed);

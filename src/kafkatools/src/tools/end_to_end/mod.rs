@@ -1,4 +1,4 @@
-//! kafka-e2e-latency: how long a record takes from its producer to a consumer. Serves the shell; invariant: one record travels at a time.
+//! `kafka-e2e-latency`: measures latency from producer to consumer, with one record in flight at a time.
 
 mod options;
 mod run;

@@ -1,12 +1,12 @@
-//! The options of kafka-e2e-latency, old and new (`EndToEndLatencyCommandOptions`). Serves the tool; invariant: checks run in the real tool's
-//! order.
+//! The named and positional arguments of `kafka-e2e-latency` (`EndToEndLatencyCommandOptions`), validated in the same order as
+//! in Kafka.
 
 use crate::{
     java::{Kind, OptionSpec, Parsed, flag, optional, required, required_arg},
     messages::msg,
 };
 
-/// An option that may have a number.
+/// An option with an optional integer value that defaults to 0.
 const fn number(name: &'static str, shown: &'static str, description: &'static str) -> OptionSpec {
     OptionSpec { kind: Kind::Integer, ..optional(name, shown, description) }.or("0")
 }
@@ -28,34 +28,34 @@ pub const TABLE: &[OptionSpec] = &[
 ];
 
 const NEEDED: [&str; 5] = ["bootstrap-server", "topic", "num-records", "producer-acks", "record-size"];
-/// Sizes above this are no records, in bytes; and no more headers than this.
+/// Sizes and counts are clamped to this value.
 const MAX_SIZE: i32 = 100_000_000;
 
-/// What is measured.
+/// The validated options.
 #[derive(Clone, Debug, Default)]
 pub struct Options {
-    /// Brokers.
+    /// The bootstrap servers.
     pub servers: String,
     /// The topic.
     pub topic: String,
-    /// How many records.
+    /// The number of records to send.
     pub records: u64,
     /// `1` or `all`.
     pub acks: String,
-    /// Bytes of a value.
+    /// The value size.
     pub value_bytes: usize,
-    /// Bytes of a key.
+    /// The key size.
     pub key_bytes: usize,
-    /// How many headers, bytes of the key of each, and of its value.
+    /// The header count, key size and value size (`None` for null values).
     pub headers: (usize, usize, Option<usize>),
-    /// A file with settings.
+    /// The client config file.
     pub config: Option<String>,
 }
 
-/// The command line as options: until 4.1 all had places instead of names. The flag tells whether it was an old one.
+/// Converts the positional arguments used until Kafka 4.1 to named options. Also returns whether they were positional.
 ///
 /// # Errors
-/// The message for too few or too many words.
+/// The number of positional arguments is wrong.
 pub fn with_names(args: &[String]) -> Result<(Vec<String>, bool), String> {
     let named = |arg: &String| arg.strip_prefix("--").is_some_and(|name| NEEDED.contains(&name));
     if args.is_empty() || args.iter().any(named) {
@@ -118,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn places_and_names() {
+    fn positional_and_named_arguments() {
         let old = read("localhost:9092 t 10 all 100").unwrap();
         assert_eq!((old.topic.as_str(), old.records, old.value_bytes, old.headers), ("t", 10, 100, (0, 0, Some(0))));
         assert!(read("localhost:9092 t 10").unwrap_err().starts_with("Invalid number of arguments."));

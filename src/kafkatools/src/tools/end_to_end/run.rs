@@ -1,4 +1,4 @@
-//! The measurement (Kafka's `EndToEndLatency`). Serves kafka-e2e-latency; invariant: the next record is sent when the last one was read.
+//! The measurement loop (`EndToEndLatency`). Each record is sent after the previous one is consumed.
 
 use super::options::{Options, TABLE, options, with_names};
 use crate::{
@@ -14,9 +14,9 @@ use ottla_world::{Input, Signal, Time};
 use std::collections::BTreeMap;
 
 const ABOUT: &str = "This tool measures end-to-end latency in Kafka by sending messages and timing their reception.";
-/// How long a record may take, in milliseconds.
+/// The timeout for consuming a record.
 const TIMEOUT_MS: u64 = 60_000;
-/// Every so many records one is told.
+/// The number of records between progress lines.
 const REPORT_INTERVAL: u64 = 1000;
 
 /// kafka-e2e-latency.
@@ -38,13 +38,13 @@ struct Running {
 
 #[derive(Clone, Debug)]
 enum Stage {
-    /// Is the topic there, and which partitions has it?
+    /// Finding or creating the topic.
     Topic,
-    /// The consumer looks for the ends of the partitions.
+    /// Seeking to the end of these partitions.
     Ends(Vec<TopicPartition>),
-    /// A record travels since then; the flag tells that it is acknowledged.
-    Travelling { since: Time, value: Bytes, acknowledged: bool },
-    /// The last position is being committed; then this is the end.
+    /// A record has been sent but not yet consumed.
+    InFlight { since: Time, value: Bytes, acknowledged: bool },
+    /// Committing the final position before exiting with this result.
     Committing(Result<(), JavaError>),
 }
 
@@ -73,7 +73,7 @@ impl Main for EndToEnd {
     fn next_wakeup(&self) -> Option<Time> {
         let running = self.running.as_ref()?;
         let late = match running.stage {
-            Stage::Travelling { since, .. } => Some(since.plus_millis(TIMEOUT_MS)),
+            Stage::InFlight { since, .. } => Some(since.plus_millis(TIMEOUT_MS)),
             _ => None,
         };
         let clients = [running.admin.next_wakeup(), running.producer.next_wakeup(), running.consumer.next_wakeup()];
@@ -168,7 +168,7 @@ impl Running {
             match event {
                 ProducerEvent::Failed { error, .. } => return Err(error),
                 ProducerEvent::Delivered { .. } => {
-                    if let Stage::Travelling { acknowledged, .. } = &mut self.stage {
+                    if let Stage::InFlight { acknowledged, .. } = &mut self.stage {
                         *acknowledged = true;
                     }
                 }
@@ -192,7 +192,7 @@ impl Running {
         Ok(())
     }
 
-    /// What the brokers say of the topic.
+    /// Handles the responses for listing, creating and describing the topic.
     fn on_admin_response(&mut self, tool: &mut Tool<'_, '_>, response: AdminResponse) -> Result<(), JavaError> {
         let name = self.options.topic.clone();
         let describe = || AdminRequest::DescribeTopics { topics: vec![name.clone()] };
@@ -231,7 +231,7 @@ impl Running {
     }
 
     fn send(&mut self, tool: &mut Tool<'_, '_>) {
-        // Each text is one letter, again and again.
+        // Each field is one random letter, repeated.
         let mut text = |bytes: usize| Bytes::from(vec![b'A' + self.random.below(26) as u8; bytes]);
         let (key, value) = (text(self.options.key_bytes), text(self.options.value_bytes));
         let (count, key_bytes, value_bytes) = self.options.headers;
@@ -242,12 +242,12 @@ impl Running {
             ProducerRecord { topic, key: Some(key), value: Some(value.clone()), headers, ..Default::default() };
         self.producer.send(tool.cx, record);
         self.producer.poll(tool.cx);
-        self.stage = Stage::Travelling { since: tool.cx.now(), value, acknowledged: false };
+        self.stage = Stage::InFlight { since: tool.cx.now(), value, acknowledged: false };
     }
 
-    /// Looks for the record that travels.
+    /// Polls for the in-flight record and validates it.
     fn read(&mut self, tool: &mut Tool<'_, '_>) -> Result<(), JavaError> {
-        let Stage::Travelling { since, value, acknowledged: true } = &self.stage else { return Ok(()) };
+        let Stage::InFlight { since, value, acknowledged: true } = &self.stage else { return Ok(()) };
         let (since, value, now) = (*since, value.clone(), tool.cx.now());
         let records = self.consumer.poll_records(tool.cx);
         let text = |bytes: &Bytes| String::from_utf8_lossy(bytes).into_owned();

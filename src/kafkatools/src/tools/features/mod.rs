@@ -1,5 +1,4 @@
-//! kafka-features (Kafka's `FeatureCommand`). Serves the shell; invariant: updates of one command line are one request, answered in the
-//! order of the features' names.
+//! `kafka-features` (`FeatureCommand`). All updates are sent in one request, and results are printed in feature name order.
 
 pub mod versions;
 
@@ -9,7 +8,7 @@ use super::{
     admin::{AdminCommand, AdminTool, Answer, Step},
     sub_commands::{admin_config, refuse},
 };
-use crate::java::argparse::{Arguments, Refusal, parse};
+use crate::java::argparse::{Arguments, EarlyExit, parse};
 pub use options::TOOL;
 use ottla_client::{AdminRequest, AdminResponse, FeatureMetadata, JavaError};
 use std::collections::BTreeMap;
@@ -32,8 +31,8 @@ impl AdminCommand for Features {
     fn start(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Step {
         self.arguments = match parse(&TOOL, &io.tool.invocation.args) {
             Ok(arguments) => arguments,
-            Err(Refusal::Error { message, .. }) => return wrong(io, &message),
-            Err(refusal) => return Step::Exit(refuse(io.tool, refusal, 0)),
+            Err(EarlyExit::Error { message, .. }) => return usage_error(io, &message),
+            Err(early_exit) => return Step::Exit(refuse(io.tool, early_exit, 0)),
         };
         let without_cluster = match self.arguments.command {
             "version-mapping" => Some(mapping(&self.arguments)),
@@ -52,13 +51,15 @@ impl AdminCommand for Features {
         let file = self.arguments.text("command-config");
         let config = match admin_config(io.tool, &self.arguments, file) {
             Ok(config) => config,
-            Err(error) if error.class.ends_with("InitializeBootstrapException") => return wrong(io, error.text()),
+            Err(error) if error.class.ends_with("InitializeBootstrapException") => {
+                return usage_error(io, error.text());
+            }
             Err(error) => return fail(io, error.text()),
         };
         if let Err(error) = io.open(&config) {
             return fail(io, error.text());
         }
-        self.ask(io).unwrap_or_else(|message| fail(io, &message))
+        self.first_request(io).unwrap_or_else(|message| fail(io, &message))
     }
 
     fn answer(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step {
@@ -74,8 +75,8 @@ impl AdminCommand for Features {
     }
 }
 
-/// A complaint about the command line.
-fn wrong(io: &mut AdminTool<'_, '_, '_>, message: &str) -> Step {
+/// Prints a command-line error and exits with code 1.
+fn usage_error(io: &mut AdminTool<'_, '_, '_>, message: &str) -> Step {
     let text = format!("Command line error: {message}. Type --help for help.");
     io.tool.report(ottla_world::Fd::Stderr, &text, None, crate::Cause::default());
     Step::Exit(1)
@@ -87,8 +88,8 @@ fn fail(io: &mut AdminTool<'_, '_, '_>, message: &str) -> Step {
 }
 
 impl Features {
-    /// The question to the cluster; an error is a message on standard error.
-    fn ask(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Result<Step, String> {
+    /// Builds the admin request, or returns an error message.
+    fn first_request(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Result<Step, String> {
         let (arguments, command) = (&self.arguments, self.arguments.command);
         if command == "describe" {
             return match arguments.number::<i32>("node-id") {

@@ -1,7 +1,6 @@
-//! Feature levels of Kafka's releases (Kafka: `MetadataVersion`, `Feature`). Serves kafka-features and kafka-storage; invariant: levels
-//! of `metadata.version` are counted from 1 without a gap.
+//! The feature levels of Kafka's releases (`MetadataVersion`, `Feature`). Levels of `metadata.version` are consecutive from 1.
 
-/// The feature that stands for the metadata log's format.
+/// The feature that versions the metadata log's format.
 pub const METADATA_VERSION: &str = "metadata.version";
 
 /// Names of the levels of `metadata.version`, from level 1 on.
@@ -17,7 +16,7 @@ const OLDEST: i16 = 7;
 /// The level of Kafka 4.3.
 pub const NEWEST: i16 = 30;
 
-/// The other features: name, and from which level of `metadata.version` on which level is the default.
+/// The other features, each with pairs of a minimum `metadata.version` and the default level from that version on.
 const FEATURES: &[(&str, &[(i16, i16)])] = &[
     ("kraft.version", &[(21, 1)]),
     ("transaction.version", &[(24, 2)]),
@@ -32,10 +31,10 @@ pub fn metadata_name(level: i16) -> Option<&'static str> {
     METADATA_VERSIONS.get(usize::try_from(level.checked_sub(1)?).ok()?).copied()
 }
 
-/// The level of a release (`4.0`) or of a version (`4.0-IV2`); a complaint names all up to `shown`.
+/// The level of a release (`4.0`) or version (`4.0-IV2`). The error message lists levels up to `shown`.
 ///
 /// # Errors
-/// Kafka's complaint about a version that is not known or not released.
+/// The version is unknown or unreleased.
 pub fn metadata_level(name: &str, shown: i16) -> Result<i16, String> {
     let known = |level: &i16| metadata_name(*level);
     let fits = |level: &i16| {
@@ -47,7 +46,7 @@ pub fn metadata_level(name: &str, shown: i16) -> Result<i16, String> {
     })
 }
 
-/// The features beside `metadata.version`, with the levels that belong to a level of it.
+/// The default levels of the other features at a given `metadata.version`.
 pub fn default_levels(metadata_level: i16) -> impl Iterator<Item = (&'static str, i16)> {
     FEATURES.iter().map(move |(name, steps)| {
         let level = steps.iter().rev().find(|(from, _)| *from <= metadata_level).map_or(0, |(_, level)| *level);
@@ -55,7 +54,7 @@ pub fn default_levels(metadata_level: i16) -> impl Iterator<Item = (&'static str
     })
 }
 
-/// Whether a feature has a level.
+/// Whether `level` is valid for the feature.
 pub fn is_level(feature: &str, level: i16) -> bool {
     match feature {
         METADATA_VERSION => metadata_name(level).is_some(),
@@ -64,7 +63,7 @@ pub fn is_level(feature: &str, level: i16) -> bool {
     }
 }
 
-/// What a level of a feature needs.
+/// The feature levels that this one depends on.
 pub fn dependencies(feature: &str, level: i16) -> &'static [(&'static str, i16)] {
     match (feature, level) {
         ("eligible.leader.replicas.version", 1) => &[(METADATA_VERSION, 23)],

@@ -1,11 +1,10 @@
-//! Which partitions are meant (Kafka's `TopicPartitionFilter`). Serves kafka-get-offsets; invariant: upper bounds of ranges are
-//! exclusive.
+//! Partition selection for `kafka-get-offsets` (`TopicPartitionFilter`). Upper bounds of ranges are exclusive.
 
 use crate::tools::topics::include::IncludeList;
 use ottla_client::JavaError;
 use std::ops::Range;
 
-/// Numbers of partitions.
+/// A set of partition numbers.
 #[derive(Clone, Debug)]
 enum Partitions {
     All,
@@ -23,16 +22,16 @@ impl Partitions {
     }
 }
 
-/// Topics with their partitions; a partition passes if one rule lets it.
+/// A list of rules. A partition is selected if any rule matches.
 #[derive(Clone, Debug, Default)]
 pub struct Filter(Vec<(IncludeList, Partitions)>);
 
-/// An error of the filter's text: what is told alone, and what has a stack trace.
+/// An invalid filter.
 #[derive(Clone, Debug)]
 pub enum FilterError {
-    /// Told alone.
+    /// Printed without a stack trace.
     Terse(String),
-    /// Told with its stack trace.
+    /// Printed with a stack trace.
     Thrown(JavaError),
 }
 
@@ -46,7 +45,7 @@ impl Filter {
     /// From `--topic` and `--partitions`.
     ///
     /// # Errors
-    /// For numbers that are none, or a bad expression.
+    /// A partition number or the regular expression is invalid.
     pub fn of_topic(topic: Option<&str>, partitions: Option<&str>) -> Result<Filter, FilterError> {
         let partitions = match partitions.filter(|text| !text.is_empty()) {
             None => Partitions::All,
@@ -64,18 +63,18 @@ impl Filter {
     /// From `--topic-partitions`.
     ///
     /// # Errors
-    /// For a rule that is none, or a bad expression.
+    /// A rule or its regular expression is invalid.
     pub fn of_rules(text: &str) -> Result<Filter, FilterError> {
         let rules: Result<Vec<_>, JavaError> = text.split(',').map(rule).collect();
         Ok(Filter(rules?))
     }
 
-    /// Whether some partition of the topic may pass.
+    /// Whether any rule matches the topic.
     pub fn allows_topic(&self, topic: &str) -> bool {
         self.0.iter().any(|(topics, _)| topics.allows(topic, false))
     }
 
-    /// Whether the partition passes.
+    /// Whether any rule matches the partition.
     pub fn allows(&self, topic: &str, partition: i32) -> bool {
         self.0.iter().any(|(topics, partitions)| topics.allows(topic, false) && partitions.allows(partition))
     }

@@ -1,5 +1,4 @@
-//! kafka-get-offsets (Kafka's `GetOffsetShell`). Serves the shell; invariant: a partition without an answer has no row, and never stops
-//! the others.
+//! `kafka-get-offsets` (`GetOffsetShell`). Partitions whose lookup fails or finds no offset are skipped.
 
 mod filter;
 mod options;

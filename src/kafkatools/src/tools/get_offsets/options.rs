@@ -1,4 +1,4 @@
-//! The options of kafka-get-offsets. Serves the tool; invariant: `--time` is read as the real tool reads it.
+//! The options of `kafka-get-offsets`.
 
 use crate::{
     java::{Kind, OptionSpec, flag, required_arg},
@@ -41,10 +41,10 @@ pub const TABLE: &[OptionSpec] = &[
     flag("version", msg!(option_version)),
 ];
 
-/// What `--time` means.
+/// Parses `--time`.
 ///
 /// # Errors
-/// The message for what is neither a word nor a number.
+/// The value is neither a keyword nor a number.
 pub fn offset_spec(text: &str, version: KafkaVersion) -> Result<OffsetSpec, String> {
     Ok(match text {
         "-1" | "latest" => OffsetSpec::Latest,

@@ -1,5 +1,5 @@
-//! The steps of kafka-get-offsets: the topics, their partitions, the offsets. Serves the shell; invariant: rows are ordered by the
-//! text `topic-partition`.
+//! The steps of `kafka-get-offsets`: list topics, describe them, then list offsets. Rows are sorted by the string
+//! `topic-partition`.
 
 use super::{
     filter::{Filter, FilterError},
@@ -20,9 +20,9 @@ const USAGE: &str = "An interactive shell for getting topic-partition offsets.";
 pub struct GetOffsets {
     filter: Filter,
     spec: Option<OffsetSpec>,
-    /// In the order the real tool goes through them.
+    /// The selected partitions, in Kafka's iteration order.
     partitions: Vec<TopicPartition>,
-    /// As it was called for.
+    /// The value of `--topic`.
     topic: String,
 }
 
@@ -37,7 +37,7 @@ fn thrown(io: &mut AdminTool<'_, '_, '_>, error: &JavaError) -> Step {
     Step::Exit(1)
 }
 
-/// What `Future.get` makes of an error.
+/// Wraps an error in an `ExecutionException`, like `Future.get`.
 fn execution(error: JavaError) -> JavaError {
     JavaError::new("java.util.concurrent.ExecutionException", error.to_string()).caused_by(error)
 }
@@ -77,7 +77,7 @@ impl AdminCommand for GetOffsets {
             Ok(AdminResponse::Topics(topics)) => {
                 let topics: Vec<String> = topics.into_keys().filter(|topic| self.filter.allows_topic(topic)).collect();
                 match topics.is_empty() {
-                    true => self.ask(io),
+                    true => self.list_offsets(io),
                     false => Step::Ask(AdminRequest::DescribeTopics { topics }),
                 }
             }
@@ -90,10 +90,10 @@ impl AdminCommand for GetOffsets {
                         Err(error) => return thrown(io, &execution(error.clone())),
                     };
                     let numbers = description.partitions.iter().map(|p| p.partition);
-                    let meant = numbers.filter(|p| self.filter.allows(&topic, *p));
-                    self.partitions.extend(meant.map(|p| TopicPartition::new(topic.clone(), p)));
+                    let selected = numbers.filter(|p| self.filter.allows(&topic, *p));
+                    self.partitions.extend(selected.map(|p| TopicPartition::new(topic.clone(), p)));
                 }
-                self.ask(io)
+                self.list_offsets(io)
             }
             Ok(AdminResponse::Offsets(mut each)) => {
                 let mut rows = BTreeMap::new();
@@ -149,7 +149,7 @@ impl GetOffsets {
         Ok(Step::Ask(AdminRequest::ListTopics { list_internal: !parsed.has("exclude-internal-topics") }))
     }
 
-    fn ask(&self, io: &mut AdminTool<'_, '_, '_>) -> Step {
+    fn list_offsets(&self, io: &mut AdminTool<'_, '_, '_>) -> Step {
         if self.partitions.is_empty() && io.tool.version() == KafkaVersion::V2_8 {
             io.tool.eprintln(format!("Topic {} does not exist", self.topic));
             return Step::Exit(1);

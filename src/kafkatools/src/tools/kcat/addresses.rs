@@ -1,14 +1,14 @@
-//! The addresses of `-b`. Serves kcat; invariant: librdkafka's rules (`rd_kafka_brokers_add0`), which are not those of Kafka's own tools: a
-//! host or a port may be missing, and what stands behind an address that can't be read is not looked at.
+//! Parses `-b` like librdkafka (`rd_kafka_brokers_add0`). Unlike in Kafka's tools, the host and port are optional, and parsing
+//! stops at the first invalid address.
 
 use std::fmt;
 
-/// The port where none is given.
+/// The default port.
 const PORT: u16 = 9092;
-/// How clients talk to brokers, by librdkafka's names.
+/// The values of `security.protocol`.
 const PROTOCOLS: [&str; 4] = ["plaintext", "ssl", "sasl_plaintext", "sasl_ssl"];
 
-/// A server to begin with.
+/// A bootstrap server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Server {
     /// Its host.
@@ -23,14 +23,14 @@ impl fmt::Display for Server {
     }
 }
 
-/// The servers of a list.
+/// A parsed bootstrap list.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Servers {
-    /// Those that could be read.
+    /// The valid addresses.
     pub all: Vec<Server>,
-    /// What is wrong with the one after them.
+    /// The error for the first invalid address.
     pub complaint: Option<String>,
-    /// Whether something was given at all.
+    /// Whether the input was non-empty.
     pub is_given: bool,
 }
 
@@ -76,7 +76,7 @@ fn server(name: &str, protocol: &str) -> Result<Server, String> {
             address.split('/').next().unwrap_or_default()
         }
     };
-    // More than one colon is an address of IPv6, whose port stands behind a bracket.
+    // Several colons indicate an IPv6 address, whose port follows a closing bracket.
     let (host, port) = match address.rsplit_once(':') {
         Some((host, port)) if !host.contains(':') || host.ends_with(']') => (host, leading(port) as u16),
         _ => (address, PORT),
@@ -84,7 +84,7 @@ fn server(name: &str, protocol: &str) -> Result<Server, String> {
     Ok(Server { host: if host.is_empty() { "localhost" } else { host }.to_owned(), port })
 }
 
-/// The number at the beginning of a text, as C's `atoi` reads it: 0 if there is none.
+/// Parses a leading integer like C's `atoi`, returning 0 if there is none.
 pub fn leading(text: &str) -> i64 {
     let text = text.trim_start();
     let (sign, digits) = match text.strip_prefix('-') {
@@ -122,7 +122,7 @@ mod tests {
     }
 
     #[test]
-    fn what_stands_behind_a_bad_address_does_not_count() {
+    fn parsing_stops_at_an_invalid_address() {
         for (list, read, why) in [
             ("a:1,http://b:2,c:3", "a:1", "\"http://b:2,c:3\" parse error: unsupported protocol \"HTTP\""),
             ("://a:1", "", "\"://a:1\" parse error: empty protocol name"),

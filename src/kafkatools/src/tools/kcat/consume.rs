@@ -1,4 +1,4 @@
-//! `-C` and `-G`: records to output. Serves kcat; invariant: the end of a partition is told each time it is reached.
+//! kcat's consumer modes, `-C` and `-G`. The end of a partition is reported each time it is reached.
 
 use super::{
     format::write,
@@ -14,45 +14,45 @@ use std::collections::{BTreeMap, BTreeSet};
 /// How often a group's offsets are committed, in milliseconds (`auto.commit.interval.ms`).
 const COMMIT_MS: u64 = 5000;
 
-/// First offset and end of a partition, and where a time begins, if one was asked for.
+/// A partition's start and end offsets, and the offset for `-o s@…`.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Bounds {
-    /// The log start.
+    /// The log start offset.
     pub start: i64,
-    /// The end.
+    /// The end offset.
     pub end: i64,
     /// The first record at or after the time; -1 if there is none.
     pub at_time: i64,
 }
 
-/// A consumer at work.
+/// A running consumer.
 #[derive(Clone, Debug)]
 pub struct Consuming {
     consumer: Consumer,
     group: Option<String>,
     /// Leaders, for `-J`.
     leaders: BTreeMap<TopicPartition, i32>,
-    /// The offset at which each partition's end was told last.
+    /// The last reported end offset of each partition.
     reported_ends: BTreeMap<TopicPartition, i64>,
-    /// Partitions whose end, or stop time, is reached for good.
+    /// Partitions that are finished because of `-e` or the stop timestamp.
     finished: BTreeSet<TopicPartition>,
     count: u64,
-    /// Positions behind what was printed, and not committed yet.
+    /// The offsets to commit for printed records.
     uncommitted: BTreeMap<TopicPartition, OffsetAndMetadata>,
     commit_at: Time,
     member_id: String,
-    /// Nothing is said of the group.
+    /// Suppresses rebalance messages.
     quiet: bool,
     code: Option<u8>,
     stdout: Stdout,
 }
 
-/// Topics, some of which are patterns, as one pattern.
+/// Combines topic names and `^` patterns into one regular expression.
 fn pattern(topics: &[String]) -> String {
     let one = |topic: &String| match topic.strip_prefix('^') {
         Some(pattern) => match pattern.strip_suffix('$') {
             Some(whole) => format!("(?:{whole})"),
-            // librdkafka does not care for what follows.
+            // librdkafka does not anchor patterns at the end.
             None => format!("(?:{pattern}).*"),
         },
         None => regex::escape(topic),
@@ -78,10 +78,10 @@ impl Consuming {
         }
     }
 
-    /// Reads these partitions, by leader and bounds.
+    /// Starts consuming these partitions, each given with its leader and bounds.
     ///
     /// # Errors
-    /// What the client refuses.
+    /// The configuration is invalid, or an offset is out of range with `auto.offset.reset=error`.
     pub fn partitions(
         tool: &mut Tool<'_, '_>,
         options: &Options,
@@ -102,9 +102,9 @@ impl Consuming {
                 StartOffset::Time(_) if bounds.at_time < 0 => bounds.end,
                 StartOffset::Time(_) => bounds.at_time,
             };
-            let is_there = (bounds.start..=bounds.end).contains(&wanted);
+            let is_in_range = (bounds.start..=bounds.end).contains(&wanted);
             let reset = options.settings.offset_reset();
-            if !is_there {
+            if !is_in_range {
                 let place = format!("{} [{}]", partition.topic, partition.partition);
                 let why =
                     "fetch failed due to requested offset not available on the broker: Broker: Offset out of range";
@@ -117,7 +117,7 @@ impl Consuming {
                 log(tool, 4, "OFFSET", "consumer", &text);
             }
             let instead = if reset == Some("smallest") { bounds.start } else { bounds.end };
-            consumer.seek(partition, if is_there { wanted } else { instead })?;
+            consumer.seek(partition, if is_in_range { wanted } else { instead })?;
         }
         let leaders = partitions.iter().map(|(partition, (leader, _))| (partition.clone(), *leader)).collect();
         Ok(Consuming { leaders, ..Consuming::with(consumer, None) })
@@ -126,7 +126,7 @@ impl Consuming {
     /// Reads topics as a member of a group.
     ///
     /// # Errors
-    /// What the client refuses.
+    /// The configuration or subscription is invalid.
     pub fn group(tool: &Tool<'_, '_>, options: &Options, group: &str) -> Result<Consuming, JavaError> {
         let defaults = [
             ("auto.offset.reset", "latest"),
@@ -144,12 +144,12 @@ impl Consuming {
         Ok(Consuming { quiet: options.quiet, ..Consuming::with(consumer, Some(group.to_owned())) })
     }
 
-    /// Its consumer, to look at.
+    /// The underlying consumer.
     pub fn consumer(&self) -> &Consumer {
         &self.consumer
     }
 
-    /// Ends with this code once the consumer is closed.
+    /// Commits and closes the consumer, then exits with `code`.
     pub fn close(&mut self, tool: &mut Tool<'_, '_>, code: u8) {
         if self.code.is_some() {
             return;
@@ -158,7 +158,7 @@ impl Consuming {
         self.commit(tool);
         if self.group.is_some() && !self.member_id.is_empty() {
             let assigned = self.consumer.assignment();
-            self.tell_group(tool, "revoked", &assigned);
+            self.report_rebalance(tool, "revoked", &assigned);
         }
         self.consumer.close(tool.cx);
     }
@@ -185,7 +185,7 @@ impl Consuming {
         self.commit_at = tool.cx.now().plus_millis(COMMIT_MS);
     }
 
-    fn tell_group(&mut self, tool: &mut Tool<'_, '_>, what: &str, partitions: &[TopicPartition]) {
+    fn report_rebalance(&mut self, tool: &mut Tool<'_, '_>, what: &str, partitions: &[TopicPartition]) {
         if self.quiet {
             return;
         }
@@ -197,7 +197,7 @@ impl Consuming {
         tool.eprintln(format!("% Group {group} rebalanced (memberid {member}): {what}: {}", names.join(", ")));
     }
 
-    /// Works on; the exit code once it is done.
+    /// Handles an input and polls. Returns the exit code when finished.
     pub fn advance(&mut self, tool: &mut Tool<'_, '_>, options: &Options, input: &Input) -> Option<u8> {
         self.consumer.handle(tool.cx, input);
         self.consumer.poll(tool.cx);
@@ -215,23 +215,23 @@ impl Consuming {
                 break;
             }
         }
-        // librdkafka has its own log.
+        // Discard the Java-style log lines, which librdkafka would not print.
         self.consumer.take_log();
         for event in self.consumer.take_events() {
             match event {
                 _ if self.code.is_some() => {}
                 ConsumerEvent::Assigned { partitions } if self.group.is_some() => {
-                    self.tell_group(tool, "assigned", &partitions);
+                    self.report_rebalance(tool, "assigned", &partitions);
                     self.seek_assigned(tool, options, &partitions);
                 }
                 ConsumerEvent::Revoked { partitions } | ConsumerEvent::Lost { partitions } if self.group.is_some() => {
                     self.commit(tool);
                     partitions.iter().for_each(|partition| _ = self.reported_ends.remove(partition));
-                    self.tell_group(tool, "revoked", &partitions);
+                    self.report_rebalance(tool, "revoked", &partitions);
                 }
                 ConsumerEvent::Failed { error } => {
                     tool.error_line(format!("% ERROR: {}", error.text()));
-                    if !options.goes_on {
+                    if !options.continues_on_error {
                         self.close(tool, 1);
                     }
                 }
@@ -239,7 +239,7 @@ impl Consuming {
             }
         }
         if self.code.is_none() {
-            self.tell_ends(tool, options);
+            self.report_partition_ends(tool, options);
         }
         if self.code.is_none() && !self.uncommitted.is_empty() && tool.cx.now() >= self.commit_at {
             self.commit(tool);
@@ -265,9 +265,9 @@ impl Consuming {
             }
             if let Err(why) = written {
                 let place = format!("{} [{}] at offset {}", record.topic, record.partition, record.offset);
-                let end = if options.goes_on { "" } else { ": terminating" };
+                let end = if options.continues_on_error { "" } else { ": terminating" };
                 tool.error_line(format!("% ERROR: Failed to format message in {place}: {why}{end}"));
-                if !options.goes_on {
+                if !options.continues_on_error {
                     return self.close(tool, 1);
                 }
             }
@@ -292,8 +292,8 @@ impl Consuming {
         tool.exit(1);
     }
 
-    /// Tells which partitions have no more records now.
-    fn tell_ends(&mut self, tool: &mut Tool<'_, '_>, options: &Options) {
+    /// Reports partitions that have newly reached their end.
+    fn report_partition_ends(&mut self, tool: &mut Tool<'_, '_>, options: &Options) {
         for partition in self.consumer.assignment() {
             let Some(offset) = self.consumer.position(&partition) else { continue };
             let is_end = self.consumer.current_lag(&partition) == Some(0);
@@ -304,7 +304,7 @@ impl Consuming {
         }
     }
 
-    /// A partition's end is reached, or its stop time: with `-e`, or at the stop time, for good.
+    /// Reports a partition's end or stop timestamp. With `-e` or `-o e@…`, exits once all partitions are finished.
     fn finish(
         &mut self,
         tool: &mut Tool<'_, '_>,
@@ -327,7 +327,7 @@ impl Consuming {
         }
     }
 
-    /// When it wants to be woken.
+    /// The next wakeup time.
     pub fn next_wakeup(&self) -> Option<Time> {
         let commit = (!self.uncommitted.is_empty() && self.group.is_some()).then_some(self.commit_at);
         [self.consumer.next_poll(), commit].into_iter().flatten().min()

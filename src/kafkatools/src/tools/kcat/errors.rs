@@ -1,9 +1,9 @@
-//! librdkafka's words for errors (`rd_kafka_err2str`). Serves kcat; invariant: what the table does not have is called by Kafka's name.
+//! librdkafka's error strings (`rd_kafka_err2str`). Codes outside the table use Kafka's error name.
 
 use ottla_client::JavaError;
 use ottla_wire::ErrorCode;
 
-/// What librdkafka says of a broker's error, by its code from 1 on.
+/// Broker error strings, starting at code 1.
 const BROKER: [&str; 55] = [
     "Offset out of range",
     "Invalid message",
@@ -62,13 +62,13 @@ const BROKER: [&str; 55] = [
     "Operation not attempted",
 ];
 
-/// The words for a broker's error.
+/// The message for a broker error code.
 pub fn broker_error(code: i16) -> String {
     let known = usize::try_from(code).ok().and_then(|code| BROKER.get(code.checked_sub(1)?));
     format!("Broker: {}", known.copied().unwrap_or_else(|| ErrorCode::from_code(code).name()))
 }
 
-/// The words for what this client says of a record that was not delivered.
+/// librdkafka's message for a failed delivery.
 pub fn delivery_error(error: &JavaError) -> String {
     let name = error.simple_name();
     if name == "TimeoutException" {
@@ -83,7 +83,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn words_stand_at_their_codes() {
+    fn messages_match_error_codes() {
         for (code, words) in [
             (ErrorCode::UnknownTopicOrPartition, "Broker: Unknown topic or partition"),
             (ErrorCode::InvalidTopicException, "Broker: Invalid topic"),

@@ -1,19 +1,18 @@
-//! How kcat prints a record (`format.c`, `json.c`). Serves its consumers; invariant: without a format the payload and the delimiter are all
-//! there is.
+//! kcat's record formatting (`format.c`, `json.c`). The default is the payload followed by the delimiter.
 
 use super::{options::Options, unpack::unpack};
 use bytes::Bytes;
 use ottla_client::{ConsumerRecord, RecordTimestampType};
 use ottla_wire::schema::quoted;
 
-/// The letters behind `%`.
+/// The valid `%` tokens.
 const TOKENS: &str = "sSRkKThtpo%";
 
 fn length(bytes: Option<&bytes::Bytes>) -> i64 {
     bytes.map_or(-1, |bytes| i64::try_from(bytes.len()).unwrap_or(i64::MAX))
 }
 
-/// Writes a key or a value: as it is, or as `-s` reads it.
+/// Writes a key or value, raw or unpacked with `-s`.
 fn write_bytes(
     bytes: Option<&Bytes>,
     field: &str,
@@ -30,7 +29,7 @@ fn write_bytes(
     Ok(())
 }
 
-/// Writes what `%` and a letter stand for.
+/// Expands one `%` token.
 fn write_token(letter: char, record: &ConsumerRecord, options: &Options, out: &mut Vec<u8>) -> Result<(), String> {
     let (key, value) = (record.key.as_ref(), record.value.as_ref());
     let packs = &options.unpacking;
@@ -57,10 +56,10 @@ fn write_token(letter: char, record: &ConsumerRecord, options: &Options, out: &m
     Ok(())
 }
 
-/// Whether kcat knows all that a format asks for.
+/// Validates a `-f` format string.
 ///
 /// # Errors
-/// kcat's line.
+/// kcat's error message.
 pub fn check(format: &str) -> Result<(), String> {
     let mut rest = format;
     while let Some((_, after)) = rest.split_once('%') {
@@ -73,7 +72,7 @@ pub fn check(format: &str) -> Result<(), String> {
     Ok(())
 }
 
-/// What stands between fields. It has other escapes than a delimiter, loses the mark of those that are none, and ends at a zero.
+/// Unescapes literal text in a format. Unlike in a delimiter, an unknown escape loses its backslash, and a NUL ends the text.
 fn literal(text: &str) -> Vec<u8> {
     let mut bytes = Vec::new();
     let mut rest = text.as_bytes();
@@ -97,7 +96,7 @@ fn literal(text: &str) -> Vec<u8> {
     bytes
 }
 
-/// The byte of a number, or the first byte if there is none.
+/// Parses a numeric escape, or takes the first byte if it is not a digit.
 fn number(text: &[u8], radix: u32) -> (u8, &[u8]) {
     match text {
         [b'0'..=b'9', ..] => {
@@ -118,10 +117,10 @@ fn headers(record: &ConsumerRecord) -> String {
     record.headers.iter().map(header).collect::<Vec<_>>().join(",")
 }
 
-/// Writes a record to `out`; what stands before a field that `-s` can't read is written all the same.
+/// Writes a record to `out`. On error, the earlier fields have already been written.
 ///
 /// # Errors
-/// What does not fit the packs of `-s`.
+/// A key or value does not match its `-s` pack string.
 pub fn write(record: &ConsumerRecord, options: &Options, broker: i32, out: &mut Vec<u8>) -> Result<(), String> {
     if options.json {
         out.extend(json(record, broker).into_bytes());

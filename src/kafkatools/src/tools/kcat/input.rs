@@ -1,77 +1,77 @@
-//! Standard input as kcat's producer reads it. Serves `-P`; invariant: C's `fread` gives whole pieces of 1024 bytes, or what there is when the
-//! input ends, so that what is typed stays here until a person sends it with Ctrl-D.
+//! Input buffering for `kcat -P`. C's `fread` returns only after 1024 bytes or at end of file, so short typed input is held
+//! until Ctrl-D.
 
 use std::collections::VecDeque;
 
-/// kcat asks for so many bytes at once.
+/// The size of each `fread`.
 pub const PIECE_BYTES: usize = 1024;
 
-/// What becomes one record.
+/// The input for one record.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Piece {
     /// Its bytes.
     pub bytes: Vec<u8>,
-    /// Whether it is a whole file, which has no key in it.
+    /// Whether this is a whole file, which is not split into key and value.
     pub is_file: bool,
 }
 
-/// What was read, and what waits for more.
+/// Buffered input.
 #[derive(Clone, Debug, Default)]
-pub struct Reading {
+pub struct InputBuffer {
     /// Whole files, the next one first.
     files: VecDeque<Vec<u8>>,
     waiting: Vec<u8>,
-    /// The bytes that kcat has and has not made records of.
+    /// Bytes returned by `fread` but not yet split into records.
     read: Vec<u8>,
     is_terminal: bool,
-    /// Ctrl-D was typed once: from then on each line comes at once, as the stream remembers its end.
+    /// Set after the first Ctrl-D. Later lines arrive immediately, because the stream's EOF flag stays set.
     saw_end: bool,
-    /// There will be nothing more.
+    /// Whether the input has ended.
     pub has_ended: bool,
 }
 
-impl Reading {
-    /// Nothing yet, from a terminal or from anything else.
-    pub fn new(is_terminal: bool) -> Reading {
-        Reading { is_terminal, ..Reading::default() }
+impl InputBuffer {
+    /// An empty buffer for standard input.
+    pub fn new(is_terminal: bool) -> InputBuffer {
+        InputBuffer { is_terminal, ..InputBuffer::default() }
     }
 
     /// The lines of a file.
-    pub fn lines(read: Vec<u8>) -> Reading {
-        Reading { read, has_ended: true, ..Reading::default() }
+    pub fn lines(read: Vec<u8>) -> InputBuffer {
+        InputBuffer { read, has_ended: true, ..InputBuffer::default() }
     }
 
-    /// Files, each a record of its own; empty ones are none.
-    pub fn files(files: impl IntoIterator<Item = Vec<u8>>) -> Reading {
+    /// One record per file. Empty files are skipped.
+    pub fn files(files: impl IntoIterator<Item = Vec<u8>>) -> InputBuffer {
         let files = files.into_iter().filter(|file| !file.is_empty()).collect();
-        Reading { files, has_ended: true, ..Reading::default() }
+        InputBuffer { files, has_ended: true, ..InputBuffer::default() }
     }
 
-    /// Takes what came.
+    /// Appends input.
     pub fn take(&mut self, data: &[u8]) {
         self.waiting.extend_from_slice(data);
         let whole = if self.saw_end { self.waiting.len() } else { self.waiting.len() / PIECE_BYTES * PIECE_BYTES };
         self.read.extend(self.waiting.drain(..whole));
     }
 
-    /// The end, or Ctrl-D: the first one only sends what was typed.
+    /// Handles end of file. On a terminal, Ctrl-D with pending input only flushes that input.
     pub fn end(&mut self) {
         self.has_ended = !self.is_terminal || self.waiting.is_empty();
         self.saw_end = true;
         self.read.append(&mut self.waiting);
     }
 
-    /// Whether kcat has heard anything of its input.
+    /// Whether kcat has data to process or has reached end of file.
     pub fn has_begun(&self) -> bool {
         self.has_ended || !self.read.is_empty()
     }
 
-    /// How much was read and not made into records.
+    /// The number of bytes read but not yet split into records.
     pub fn held_bytes(&self) -> usize {
         self.read.len()
     }
 
-    /// The first piece of what came after so many bytes that are held.
+    /// If more than `held_bytes` are buffered, discards those and returns the next record's input.
     pub fn piece_behind(&mut self, held_bytes: usize, delimiter: &[u8]) -> Option<Piece> {
         if self.read.len() <= held_bytes {
             return None;
@@ -80,12 +80,12 @@ impl Reading {
         self.piece(delimiter)
     }
 
-    /// Whether all is read and made into records.
+    /// Whether all input has been consumed.
     pub fn is_empty(&self) -> bool {
         self.has_ended && self.read.is_empty() && self.files.is_empty()
     }
 
-    /// The next file, or the bytes before the next delimiter; pieces without any are passed over.
+    /// The next file, or the bytes up to the next delimiter. Empty pieces are skipped.
     pub fn piece(&mut self, delimiter: &[u8]) -> Option<Piece> {
         if let Some(bytes) = self.files.pop_front() {
             return Some(Piece { bytes, is_file: true });
@@ -113,14 +113,14 @@ impl Reading {
 mod tests {
     use super::*;
 
-    fn pieces(reading: &mut Reading) -> Vec<String> {
+    fn pieces(reading: &mut InputBuffer) -> Vec<String> {
         let next = || reading.piece(b"\n").map(|piece| String::from_utf8(piece.bytes).unwrap());
         std::iter::from_fn(next).collect()
     }
 
     #[test]
     fn lines_stay_until_ctrl_d_and_then_come_at_once() {
-        let mut typed = Reading::new(true);
+        let mut typed = InputBuffer::new(true);
         typed.take(b"one\n");
         assert_eq!((pieces(&mut typed).len(), typed.has_begun()), (0, false));
         typed.end();
@@ -133,7 +133,7 @@ mod tests {
 
     #[test]
     fn a_pipe_gives_whole_pieces_and_the_rest_at_its_end() {
-        let mut piped = Reading::new(false);
+        let mut piped = InputBuffer::new(false);
         piped.take("123\n".repeat(300).as_bytes());
         assert_eq!(pieces(&mut piped).len(), 256);
         piped.take(b"last");

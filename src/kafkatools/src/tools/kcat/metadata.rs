@@ -1,4 +1,4 @@
-//! `-L`: brokers, topics, partitions. Serves kcat; invariant: all lists stand in the order of the broker's answer.
+//! `kcat -L`: lists brokers, topics and partitions in the order of the Metadata response.
 
 use super::{errors::broker_error, metadata_request::Answer};
 use ottla_wire::{
@@ -12,7 +12,7 @@ fn partition_error(code: i16) -> String {
     broker_error(if code == ListenerNotFound.code() { LeaderNotAvailable.code() } else { code })
 }
 
-/// Id and name of the server that answered. A bootstrap server is known as a broker if the cluster calls it by the same address.
+/// The ID and name of the responding server. It has a broker ID only if a broker advertises the same address.
 fn origin(answer: &Answer) -> (i32, String) {
     let mut brokers = answer.metadata.brokers.iter();
     match brokers.find(|broker| format!("{}:{}", &*broker.host, broker.port) == answer.server) {
@@ -58,7 +58,7 @@ pub fn lines(answer: &Answer, topic: Option<&str>) -> Vec<String> {
     lines
 }
 
-/// The same as JSON, in one line without an end.
+/// The output of `-L -J`, without a trailing newline.
 pub fn json(answer: &Answer, topic: Option<&str>) -> String {
     let metadata = &answer.metadata;
     let (id, name) = origin(answer);
@@ -101,7 +101,7 @@ pub fn json(answer: &Answer, topic: Option<&str>) -> String {
     )
 }
 
-/// The error of a topic, by its code.
+/// A topic's error code.
 pub fn error(metadata: &MetadataResponse, topic: &str) -> i16 {
     let named = |name: Option<&ottla_wire::TopicName>| name.is_some_and(|name| ***name == *topic);
     let found = metadata.topics.iter().find(|found| named(found.name.as_ref()));
@@ -111,7 +111,7 @@ pub fn error(metadata: &MetadataResponse, topic: &str) -> i16 {
 /// The partitions of a topic with their leaders.
 ///
 /// # Errors
-/// librdkafka's words for what is wrong with it.
+/// librdkafka's message for the topic's error.
 pub fn partitions(metadata: &MetadataResponse, topic: &str) -> Result<Vec<(i32, i32)>, String> {
     let named = |name: Option<&ottla_wire::TopicName>| name.is_some_and(|name| ***name == *topic);
     let found = metadata.topics.iter().find(|found| named(found.name.as_ref()));

@@ -1,5 +1,4 @@
-//! One question to the servers of `-b`: the metadata, which kcat wants before anything else. Serves its modes; invariant: it ends with an
-//! answer or with its time.
+//! kcat's initial Metadata request. It tries the `-b` servers in turn until one responds or the timeout expires.
 
 use super::{addresses::Server, options::Options};
 use crate::tools::tool::Tool;
@@ -11,19 +10,19 @@ use ottla_wire::{
 use ottla_world::{ConnectError, ConnectionId, Input, Time};
 use std::net::IpAddr;
 
-/// The version of the request: one that old brokers know, too.
+/// A request version that old brokers also support.
 const VERSION: i16 = 11;
 /// Pause before the next server is tried, in milliseconds.
 const RETRY_MS: u64 = 1000;
 
-/// The question under way.
+/// A metadata lookup in progress.
 #[derive(Clone, Debug)]
 pub struct MetadataLookup {
-    /// The servers, each with how often it could not be reached.
+    /// The bootstrap servers and their failure counts.
     servers: Vec<(Server, u32)>,
     topic: Option<String>,
     creates: bool,
-    /// How log lines call this client: `producer` or `consumer`.
+    /// The client type in log lines: `producer` or `consumer`.
     role: &'static str,
     current: usize,
     connection: Option<ConnectionId>,
@@ -33,7 +32,7 @@ pub struct MetadataLookup {
     quiet: bool,
 }
 
-/// What the server said, and which one.
+/// A Metadata response and the server that sent it.
 #[derive(Clone, Debug)]
 pub struct Answer {
     /// The metadata.
@@ -42,19 +41,19 @@ pub struct Answer {
     pub server: String,
 }
 
-/// Where it stands.
+/// The status of a lookup.
 #[derive(Clone, Debug)]
 pub enum Outcome {
-    /// Nothing yet.
+    /// No response yet.
     Waiting,
-    /// An answer.
+    /// A server responded.
     Answered(Box<Answer>),
     /// No server answered in time.
     TimedOut,
 }
 
 impl MetadataLookup {
-    /// Asks for a topic, or for all of them. `creates`: a topic that is not there may be made.
+    /// Looks up one topic or all topics. `creates` allows automatic topic creation.
     pub fn new(
         tool: &Tool<'_, '_>,
         options: &Options,
@@ -76,7 +75,7 @@ impl MetadataLookup {
         }
     }
 
-    /// Takes an input and goes on.
+    /// Handles an input and reconnects if a retry is due.
     pub fn advance(&mut self, tool: &mut Tool<'_, '_>, input: &Input) -> Outcome {
         match input {
             Input::Connected { connection } if self.connection == Some(*connection) => self.send(tool, *connection),
@@ -92,7 +91,7 @@ impl MetadataLookup {
                     let server = self.servers[self.current].0.to_string();
                     return Outcome::Answered(Box::new(Answer { metadata, server }));
                 }
-                self.later(tool);
+                self.schedule_retry(tool);
             }
             _ => {}
         }
@@ -110,7 +109,7 @@ impl MetadataLookup {
         Outcome::Waiting
     }
 
-    /// When it wants to be woken.
+    /// The time of the next retry or the deadline.
     pub fn next_wakeup(&self) -> Option<Time> {
         Some(self.retry_at.map_or(self.deadline, |at| at.min(self.deadline)))
     }
@@ -125,7 +124,7 @@ impl MetadataLookup {
         }
     }
 
-    fn later(&mut self, tool: &Tool<'_, '_>) {
+    fn schedule_retry(&mut self, tool: &Tool<'_, '_>) {
         self.connection = None;
         self.current = (self.current + 1) % self.servers.len();
         self.retry_at = Some(tool.cx.now().plus_millis(RETRY_MS));
@@ -159,21 +158,21 @@ impl MetadataLookup {
         if again.is_empty() {
             self.errors.push(format!("Local: {kind}: {text}"));
         }
-        self.later(tool);
+        self.schedule_retry(tool);
     }
 
-    /// Why servers could not be reached, since the last call.
+    /// Drains the connection errors.
     pub fn take_errors(&mut self) -> Vec<String> {
         std::mem::take(&mut self.errors)
     }
 
-    /// Whether no server is left that was not tried in vain.
+    /// Whether every server has failed at least once.
     pub fn is_cut_off(&self) -> bool {
         self.servers.iter().all(|(_, failures)| *failures > 0)
     }
 }
 
-/// The kind of a failed connection, and librdkafka's words for it.
+/// librdkafka's error name and message for a failed connection.
 pub fn connect_failure(server: &Server, error: ConnectError) -> (&'static str, String) {
     let Server { host, port } = server;
     let connect =
@@ -182,7 +181,7 @@ pub fn connect_failure(server: &Server, error: ConnectError) -> (&'static str, S
         (ConnectError::Refused, _) => connect("127.0.0.1", "Connection refused"),
         (ConnectError::UnknownHost, Ok(ip)) => connect(&ip.to_string(), "Network is unreachable"),
         (ConnectError::UnknownHost, Err(_)) => {
-            // A name that nobody can have is not looked up.
+            // An invalid host name fails without a DNS lookup.
             let may_exist = host.chars().all(|c| c.is_ascii_alphanumeric() || "-._".contains(c));
             let why = if may_exist { "Temporary failure in name resolution" } else { "Name or service not known" };
             ("Host resolution failure", format!("Failed to resolve '{server}': {why}"))
@@ -190,7 +189,7 @@ pub fn connect_failure(server: &Server, error: ConnectError) -> (&'static str, S
     }
 }
 
-/// A line of librdkafka's log.
+/// Prints a librdkafka log line.
 pub fn log(tool: &mut Tool<'_, '_>, level: u8, fact: &str, role: &str, text: &str) {
     let ms = tool.cx.wall_ms();
     let line = format!("%{level}|{}.{:03}|{fact}|rdkafka#{role}-1| {text}", ms / 1000, ms % 1000);

@@ -1,40 +1,40 @@
-//! Records for a topic that is not there. Serves `-P`; invariant: none waits for ever: a topic may take a while to be made, a name that no
-//! topic can have none at all.
+//! Fails `kcat -P` records whose topic does not exist: after `topic.metadata.propagation.max.ms` or `message.timeout.ms`, or
+//! without delay if the name is invalid.
 
-use super::{errors::broker_error, input::Reading, options::Options};
+use super::{errors::broker_error, input::InputBuffer, options::Options};
 use crate::tools::tool::Tool;
 use ottla_wire::ErrorCode;
 use ottla_world::Time;
 
-/// What brokers say of the topic, and what became of the records for it.
+/// The topic's error and the timers for queued records.
 #[derive(Clone, Debug, Default)]
 pub struct MissingTopic {
-    /// The error of the topic in the last answer; 0 before there is one.
+    /// The topic's error code in the last Metadata response; initially 0.
     pub error: i16,
     started: Time,
-    /// When the records that wait will have waited for too long.
-    late_at: Option<Time>,
-    /// The same as long as it is to come.
+    /// The time at which queued records expire.
+    expires_at: Option<Time>,
+    /// The expiry time, while it is in the future.
     pub wakes_at: Option<Time>,
     /// How much of the input came before the topic was known to be missing.
     held_bytes: usize,
 }
 
 impl MissingTopic {
-    /// Nothing is known yet.
+    /// Starts the propagation timer.
     pub fn new(now: Time) -> MissingTopic {
         MissingTopic { started: now, ..MissingTopic::default() }
     }
 
-    /// Lets the records fail that have waited for too long; the exit code if that was all there was to do.
-    pub fn look(&mut self, tool: &mut Tool<'_, '_>, options: &Options, input: &mut Reading) -> Option<u8> {
+    /// Fails expired records. Returns the exit code if kcat is finished.
+    pub fn fail_expired(&mut self, tool: &mut Tool<'_, '_>, options: &Options, input: &mut InputBuffer) -> Option<u8> {
         if !input.has_begun() {
-            (self.late_at, self.wakes_at) = (None, None);
+            (self.expires_at, self.wakes_at) = (None, None);
             return None;
         }
         let now = tool.cx.now();
-        let late_at = *self.late_at.get_or_insert(now.plus_millis(options.settings.message_timeout_ms()));
-        self.wakes_at = Some(late_at).filter(|at| *at > now);
+        let expires_at = *self.expires_at.get_or_insert(now.plus_millis(options.settings.message_timeout_ms()));
+        self.wakes_at = Some(expires_at).filter(|at| *at > now);
         let timeout_ms = match ErrorCode::from_code(self.error) {
             ErrorCode::None => u64::MAX,
             ErrorCode::InvalidTopicException => 0,
@@ -48,12 +48,12 @@ impl MissingTopic {
             tool.error_line(format!("% ERROR: Failed to produce message ({bytes} bytes): Local: Unknown topic"));
             return Some(1);
         }
-        // While kcat reads it hears of no failure.
+        // kcat handles no delivery reports while it reads input.
         if !input.has_ended {
             return None;
         }
         let mut sent = 0;
-        while (is_missing || now >= late_at)
+        while (is_missing || now >= expires_at)
             && options.count.is_none_or(|count| sent < count)
             && input.piece(&options.delimiter).is_some()
         {
@@ -63,7 +63,7 @@ impl MissingTopic {
                 tool.error_line(format!("% Delivery failed for message: {why}"));
             }
         }
-        // A transaction is begun and ended even if there is nothing in it.
+        // A transaction is started and committed even if it is empty.
         let is_done = sent > 0 || (input.is_empty() && !options.settings.is_transactional());
         is_done.then_some(u8::from(sent > 0))
     }

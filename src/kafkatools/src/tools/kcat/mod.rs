@@ -1,5 +1,4 @@
-//! kcat, called kafkacat before 1.7: the other tool, on librdkafka's rules. Serves the shell; invariant: it prints what kcat 1.7.1 prints,
-//! and places keys as librdkafka does.
+//! kcat (kafkacat before 1.7). Output matches kcat 1.7.1, and keys are partitioned as in librdkafka.
 
 pub mod addresses;
 mod consume;

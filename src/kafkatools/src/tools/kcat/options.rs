@@ -1,5 +1,4 @@
-//! kcat's command line. Serves its modes; invariant: options count in the order in which they stand, and what is missing is said in the order
-//! in which kcat looks for it.
+//! kcat's command line. Options are applied left to right and validated in the same order as in kcat.
 
 use super::{
     addresses::{Servers, leading},
@@ -13,7 +12,7 @@ use ottla_client::TopicPartition;
 use ottla_command::getopt::Args;
 use std::collections::BTreeMap;
 
-/// What kcat does.
+/// The operating mode.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Mode {
     /// `-P`.
@@ -35,11 +34,11 @@ pub enum StartOffset {
     Beginning,
     /// At the end.
     End,
-    /// Where a group left off.
+    /// At the group's committed offset.
     Stored,
     /// At this offset.
     At(i64),
-    /// So many records before the end.
+    /// This many records before the end.
     Back(i64),
     /// At the first record at or after this time, in milliseconds since 1970.
     Time(i64),
@@ -48,13 +47,13 @@ pub enum StartOffset {
 /// The options.
 #[derive(Clone, Debug)]
 pub struct Options {
-    /// What to do.
+    /// The operating mode.
     pub mode: Mode,
-    /// The brokers to begin with.
+    /// The bootstrap servers.
     pub servers: Servers,
     /// `-t`.
     pub topic: Option<String>,
-    /// `-t` behind `-Q`, each.
+    /// Each `-t` after `-Q`.
     pub queries: Vec<(TopicPartition, i64)>,
     /// `-p`.
     pub partition: Option<i32>,
@@ -82,7 +81,7 @@ pub struct Options {
     pub key_delimiter: Option<Vec<u8>>,
     /// `-k`.
     pub key: Option<Vec<u8>>,
-    /// `-H`, each.
+    /// The headers from `-H`.
     pub headers: Vec<(String, Option<Vec<u8>>)>,
     /// `-Z`.
     pub nulls: bool,
@@ -92,38 +91,38 @@ pub struct Options {
     pub by_lines: bool,
     /// `-m`, in milliseconds.
     pub timeout_ms: u64,
-    /// `-X` and `-F`, each.
+    /// The properties from `-X` and `-F`.
     pub settings: Settings,
     /// `-s`.
     pub unpacking: Unpacking,
     /// `-E`.
-    pub goes_on: bool,
-    /// How much it tells: 1, less with `-q` and more with each `-v`.
+    pub continues_on_error: bool,
+    /// Starts at 1. `-q` sets it to 0, and each `-v` adds 1.
     pub verbosity: u32,
     /// Files, or a group's topics.
     pub operands: Vec<String>,
 }
 
-/// Why it ends before it begins.
+/// A reason to exit during option parsing.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Refusal {
-    /// The message and the usage.
+pub enum EarlyExit {
+    /// An error printed with the usage text.
     Usage(&'static str),
-    /// One line.
+    /// An error message.
     Line(String),
     /// `-V`.
     Version,
     /// `-h`.
     Help,
-    /// What `-X list` and `-X dump` print.
+    /// The output of `-X list` or `-X dump`.
     Shown(String),
-    /// `-U`: kcat's own tests went well.
+    /// `-U`: kcat's unit tests, which always pass here.
     Tested,
 }
 
 const TIMEOUT_S: u64 = 5;
 
-/// What `-V` says.
+/// The output of `-V`.
 pub const VERSION: &str = "\
 kcat - Apache Kafka producer and consumer tool
 https://github.com/edenhill/kcat
@@ -131,7 +130,7 @@ Copyright (c) 2014-2021, Magnus Edenhill
 Version 1.7.1 (JSON, Transactions, IncrementalAssign, librdkafka 2.0.2 builtin.features=gzip,snappy,ssl,sasl,regex,lz4,sasl_gssapi,sasl_plain,sasl_scram,plugins,zstd,sasl_oauthbearer)
 ";
 
-/// What `-h` says.
+/// The output of `-h`.
 pub fn usage() -> String {
     format!("Usage: kcat <options> [file1 file2 .. | topic1 topic2 ..]]\n{VERSION}\n{OPTIONS}")
 }
@@ -144,10 +143,10 @@ Producer: -K <delimiter> -k <key> -H <name=value> -D <delimiter> -Z (empty is nu
 Consumer: -o beginning|end|<offset>|-<count>|s@<ms>|e@<ms> -c <count> -e (exit at the end) -f <format> -J (JSON) -K <delimiter> -Z
 Format: %s payload, %S its length, %k key, %K its length, %T timestamp, %h headers, %t topic, %p partition, %o offset, \\n \\r \\t \\xNN";
 
-/// Bytes of a delimiter: line ends, tabs and numbers may be written as in C.
+/// Expands `\n`, `\t` and `\xNN` in a delimiter.
 ///
 /// # Errors
-/// kcat's line for a number that is none.
+/// A `\x` has no hexadecimal digits.
 pub fn unescape(text: &str) -> Result<Vec<u8>, String> {
     let mut bytes = Vec::new();
     let mut rest = text.as_bytes();
@@ -169,38 +168,38 @@ pub fn unescape(text: &str) -> Result<Vec<u8>, String> {
     Ok(bytes)
 }
 
-/// A header of `-H`.
-fn header(text: &str) -> Result<(String, Option<Vec<u8>>), Refusal> {
+/// Parses a `-H` header.
+fn header(text: &str) -> Result<(String, Option<Vec<u8>>), EarlyExit> {
     match text.split_once('=') {
         None if !text.is_empty() => Ok((text.to_owned(), None)),
         Some((name, value)) if !name.is_empty() => Ok((name.to_owned(), Some(value.as_bytes().to_vec()))),
-        _ => Err(Refusal::Line("% ERROR: Expected -H \"name=value..\" or -H \"name\"".to_owned())),
+        _ => Err(EarlyExit::Line("% ERROR: Expected -H \"name=value..\" or -H \"name\"".to_owned())),
     }
 }
 
-/// A partition and a time.
-fn query(text: &str) -> Result<(TopicPartition, i64), Refusal> {
+/// Parses `topic:partition:timestamp`.
+fn query(text: &str) -> Result<(TopicPartition, i64), EarlyExit> {
     let mut parts = text.splitn(3, ':');
     let (topic, partition, time) = (parts.next(), parts.next().and_then(long), parts.next().and_then(long));
     let found = topic.zip(partition).zip(time);
-    let expected = || Refusal::Line("% ERROR: -t: expected \"topic:partition:offset_or_timestamp\"".to_owned());
+    let expected = || EarlyExit::Line("% ERROR: -t: expected \"topic:partition:offset_or_timestamp\"".to_owned());
     let ((topic, partition), time) = found.ok_or_else(expected)?;
     Ok((TopicPartition::new(topic, partition as i32), time))
 }
 
-/// What kcat finds where it is started.
+/// The environment in which kcat starts.
 pub struct StartupContext<'a> {
-    /// Whether a person types the input.
+    /// Whether standard input is a terminal.
     pub is_terminal: bool,
-    /// The variables it can see.
+    /// The environment variables.
     pub variables: &'a BTreeMap<String, String>,
     /// Reads a file.
     pub file: &'a mut dyn FnMut(&str) -> Option<String>,
-    /// What is told before anything else.
+    /// Messages to print at startup.
     pub notices: Vec<String>,
 }
 
-/// The options as far as they are read.
+/// The options parsed so far.
 #[derive(Debug)]
 struct PartialOptions {
     mode: Option<Mode>,
@@ -214,8 +213,8 @@ struct PartialOptions {
     unpacking: Unpacking,
     verbosity: u32,
     dumps: bool,
-    /// Whether a file of settings was named, or none wanted.
-    knows_file: bool,
+    /// Whether `-F` was given, which disables the default config files.
+    has_config_option: bool,
 }
 
 impl PartialOptions {
@@ -232,53 +231,53 @@ impl PartialOptions {
             unpacking: Unpacking::default(),
             verbosity: 1,
             dumps: false,
-            knows_file: false,
+            has_config_option: false,
         }
     }
 
-    /// Takes the next option; those that only the last one of counts are left to [`Options::read`].
-    fn take(&mut self, letter: char, value: &str, around: &mut StartupContext<'_>) -> Result<(), Refusal> {
+    /// Applies one option. Simple options whose last value wins are handled in [`Options::read`].
+    fn take(&mut self, letter: char, value: &str, startup: &mut StartupContext<'_>) -> Result<(), EarlyExit> {
         match letter {
             'P' => self.mode = Some(Mode::Produce),
             'C' => self.mode = Some(Mode::Consume),
             'L' => self.mode = Some(Mode::List),
             'Q' => self.mode = Some(Mode::Query),
             'G' => {
-                self.settings.set("group.id", value).map_err(Refusal::Line)?;
+                self.settings.set("group.id", value).map_err(EarlyExit::Line)?;
                 self.mode = Some(Mode::Group(value.to_owned()));
             }
             't' if self.mode == Some(Mode::Query) => self.queries.push(query(value)?),
             't' => self.topic = Some(value.to_owned()),
-            'o' => self.place(value),
+            'o' => self.parse_offset(value),
             'q' => self.verbosity = 0,
             'v' => self.verbosity += 1,
             'H' => self.headers.push(header(value)?),
-            's' => self.unpacking.add(value).map_err(Refusal::Line)?,
-            'z' => self.settings.set("compression.codec", value).map_err(Refusal::Line)?,
-            'd' => self.settings.set("debug", value).map_err(Refusal::Line)?,
+            's' => self.unpacking.add(value).map_err(EarlyExit::Line)?,
+            'z' => self.settings.set("compression.codec", value).map_err(EarlyExit::Line)?,
+            'd' => self.settings.set("debug", value).map_err(EarlyExit::Line)?,
             'F' => {
-                self.knows_file = true;
+                self.has_config_option = true;
                 if !["-", "none"].contains(&value) {
-                    self.read_file(value, around)?;
+                    self.read_file(value, startup)?;
                 }
             }
-            'X' if ["list", "help"].contains(&value) => return Err(Refusal::Shown(Settings::names())),
+            'X' if ["list", "help"].contains(&value) => return Err(EarlyExit::Shown(Settings::names())),
             'X' if value == "dump" => self.dumps = true,
-            'X' => self.settings.read(value).map_err(Refusal::Line)?,
-            'V' => return Err(Refusal::Version),
-            'h' => return Err(Refusal::Help),
-            'U' => return Err(Refusal::Tested),
+            'X' => self.settings.read(value).map_err(EarlyExit::Line)?,
+            'V' => return Err(EarlyExit::Version),
+            'h' => return Err(EarlyExit::Help),
+            'U' => return Err(EarlyExit::Tested),
             'r' => {
                 let text = "% ERROR: This build of kcat lacks Avro/Schema-Registry support";
-                return Err(Refusal::Line(text.to_owned()));
+                return Err(EarlyExit::Line(text.to_owned()));
             }
             _ => {}
         }
         Ok(())
     }
 
-    /// `-o`: where to begin, or when to end.
-    fn place(&mut self, text: &str) {
+    /// Parses `-o`: a start position or a stop timestamp.
+    fn parse_offset(&mut self, text: &str) {
         let time = |text: &str| Some(leading(text)).filter(|ms| *ms != 0);
         match text {
             "beginning" => self.from = StartOffset::Beginning,
@@ -295,26 +294,26 @@ impl PartialOptions {
         }
     }
 
-    /// Reads a file of settings, and says so.
-    fn read_file(&mut self, path: &str, around: &mut StartupContext<'_>) -> Result<(), Refusal> {
-        let missing = || Refusal::Line(format!("% ERROR: Failed to open {path}: No such file or directory"));
-        let text = (around.file)(path).ok_or_else(missing)?;
+    /// Reads a config file and adds a startup notice.
+    fn read_file(&mut self, path: &str, startup: &mut StartupContext<'_>) -> Result<(), EarlyExit> {
+        let missing = || EarlyExit::Line(format!("% ERROR: Failed to open {path}: No such file or directory"));
+        let text = (startup.file)(path).ok_or_else(missing)?;
         if self.verbosity > 0 {
-            around.notices.push(format!("% Reading configuration from file {path}"));
+            startup.notices.push(format!("% Reading configuration from file {path}"));
         }
         self.read_lines(path, &text)
     }
 
-    fn read_lines(&mut self, path: &str, text: &str) -> Result<(), Refusal> {
+    fn read_lines(&mut self, path: &str, text: &str) -> Result<(), EarlyExit> {
         for (number, line) in text.split('\n').map(str::trim).enumerate() {
             let refused = |why: &str| {
                 let why = why.trim_start_matches("% ERROR: ").trim_end();
-                Refusal::Line(format!("% ERROR: {path}:{}: {why}\n", number + 1))
+                EarlyExit::Line(format!("% ERROR: {path}:{}: {why}\n", number + 1))
             };
             if line.is_empty() || line.starts_with('#') {
                 continue;
             }
-            // Java's files write these two so.
+            // Java properties files escape `:` and `=`.
             let line = line.replace("\\:", ":").replace("\\=", "=");
             if line.find('=').is_none_or(|at| at == 0) {
                 return Err(refused("expected property=value"));
@@ -326,42 +325,44 @@ impl PartialOptions {
         Ok(())
     }
 
-    /// The files of settings that are read though no option names them.
-    fn read_usual_files(&mut self, around: &mut StartupContext<'_>) -> Result<(), Refusal> {
-        let named = |name: &str| around.variables.get(name).filter(|path| !path.is_empty()).cloned();
-        if self.knows_file {
+    /// Reads `$KCAT_CONFIG` or `~/.config/kcat.conf`, unless `-F` was given.
+    fn read_default_config(&mut self, startup: &mut StartupContext<'_>) -> Result<(), EarlyExit> {
+        let named = |name: &str| startup.variables.get(name).filter(|path| !path.is_empty()).cloned();
+        if self.has_config_option {
             return Ok(());
         }
         if let Some(path) = named("KCAT_CONFIG") {
-            return self.read_file(&path, around);
+            return self.read_file(&path, startup);
         }
         let Some(home) = named("HOME") else { return Ok(()) };
         let path = format!("{home}/.config/kcat.conf");
-        (around.file)(&path).map_or(Ok(()), |text| self.read_lines(&path, &text))
+        (startup.file)(&path).map_or(Ok(()), |text| self.read_lines(&path, &text))
     }
 
-    /// The mode that was asked for, or the one that the input is for.
-    fn mode(&self, around: &mut StartupContext<'_>) -> Mode {
+    /// The requested mode. The default is to consume if standard input is a terminal, and to produce otherwise.
+    fn mode(&self, startup: &mut StartupContext<'_>) -> Mode {
         self.mode.clone().unwrap_or_else(|| {
-            let (mode, name) = match around.is_terminal {
+            let (mode, name) = match startup.is_terminal {
                 true => (Mode::Consume, "Consumer"),
                 false => (Mode::Produce, "Producer"),
             };
             if self.verbosity > 0 {
-                around.notices.push(format!("% Auto-selecting {name} mode (use -P or -C to override)"));
+                startup.notices.push(format!("% Auto-selecting {name} mode (use -P or -C to override)"));
             }
             mode
         })
     }
 
-    /// What does not fit to the mode.
-    fn check(&self, mode: &Mode, args: &Args) -> Result<(), Refusal> {
+    /// Validates the options for the mode.
+    fn check(&self, mode: &Mode, args: &Args) -> Result<(), EarlyExit> {
         let consumes = matches!(mode, Mode::Consume | Mode::Group(_));
-        let line = |text: &str| Err(Refusal::Line(format!("% ERROR: {text}")));
+        let line = |text: &str| Err(EarlyExit::Line(format!("% ERROR: {text}")));
         match mode {
-            Mode::Produce | Mode::Consume if self.topic.is_none() => return Err(Refusal::Usage("-t <topic> missing")),
+            Mode::Produce | Mode::Consume if self.topic.is_none() => {
+                return Err(EarlyExit::Usage("-t <topic> missing"));
+            }
             Mode::Query if self.queries.is_empty() => {
-                return Err(Refusal::Usage("-t <topic>:<partition>:<offset_or_timestamp> missing"));
+                return Err(EarlyExit::Usage("-t <topic>:<partition>:<offset_or_timestamp> missing"));
             }
             _ => {}
         }
@@ -369,14 +370,14 @@ impl PartialOptions {
             return line("-s serdes only available in the consumer");
         }
         if let Some(format) = args.value('f').filter(|_| consumes) {
-            check(format).map_err(Refusal::Line)?;
+            check(format).map_err(EarlyExit::Line)?;
         }
         if *mode == Mode::Produce && args.value('D') == Some("") {
             return line("Message delimiter -D must not be empty when producing");
         }
         if !args.operands.is_empty() && !matches!(mode, Mode::Produce | Mode::Group(_)) {
             let text = "file/topic list only allowed in producer(-P)/kafkaconsumer(-G) mode";
-            return Err(Refusal::Usage(text));
+            return Err(EarlyExit::Usage(text));
         }
         if matches!(mode, Mode::Group(_)) && (self.start_ms.is_some() || self.until_ms.is_some()) {
             return line("-o ..@ timestamps can't be used with -G mode\n");
@@ -386,12 +387,12 @@ impl PartialOptions {
 }
 
 impl Options {
-    /// How log lines call this client.
+    /// The client type in log lines.
     pub fn role(&self) -> &'static str {
         if self.consumes() { "consumer" } else { "producer" }
     }
 
-    /// Whether it reads records.
+    /// Whether this is a consumer mode.
     pub fn consumes(&self) -> bool {
         matches!(self.mode, Mode::Consume | Mode::Group(_))
     }
@@ -399,27 +400,27 @@ impl Options {
     /// Reads the command line.
     ///
     /// # Errors
-    /// What kcat refuses.
-    pub fn read(args: &[String], around: &mut StartupContext<'_>) -> Result<Options, Refusal> {
-        // Images that start kcat by themselves are given its name once more.
+    /// An option is invalid or requests an immediate exit.
+    pub fn read(args: &[String], startup: &mut StartupContext<'_>) -> Result<Options, EarlyExit> {
+        // Users of container images with a kcat entry point often repeat the program name.
         let args = match args {
             [first, rest @ ..] if ["kcat", "kafkacat"].contains(&first.as_str()) => rest,
             args => args,
         };
         let args = Args::by_letters("kcat", args, &letters(false), &letters(true))
-            .map_err(|_| Refusal::Usage("unknown argument"))?;
+            .map_err(|_| EarlyExit::Usage("unknown argument"))?;
         let mut given = PartialOptions::new();
-        args.given().try_for_each(|(letter, value)| given.take(letter, value, around))?;
-        given.read_usual_files(around)?;
+        args.given().try_for_each(|(letter, value)| given.take(letter, value, startup))?;
+        given.read_default_config(startup)?;
         if given.dumps {
-            return Err(Refusal::Shown(given.settings.dump()));
+            return Err(EarlyExit::Shown(given.settings.dump()));
         }
         let brokers = args.value('b').map(str::to_owned).or_else(|| given.settings.brokers());
-        let brokers = brokers.ok_or(Refusal::Usage("-b <broker,..> missing"))?;
-        let mode = given.mode(around);
+        let brokers = brokers.ok_or(EarlyExit::Usage("-b <broker,..> missing"))?;
+        let mode = given.mode(startup);
         given.check(&mode, &args)?;
         let number = |flag| args.value(flag).map(leading).and_then(|number| u64::try_from(number).ok());
-        let bytes = |flag| args.value(flag).map(unescape).transpose().map_err(Refusal::Line);
+        let bytes = |flag| args.value(flag).map(unescape).transpose().map_err(EarlyExit::Line);
         Ok(Options {
             mode,
             servers: Servers::read(&brokers, given.settings.protocol()),
@@ -445,7 +446,7 @@ impl Options {
             timeout_ms: number('m').unwrap_or(TIMEOUT_S).saturating_mul(1000),
             settings: given.settings,
             unpacking: given.unpacking,
-            goes_on: args.has('E'),
+            continues_on_error: args.has('E'),
             verbosity: given.verbosity,
             operands: args.operands,
         })
@@ -456,7 +457,7 @@ impl Options {
 mod tests {
     use super::*;
 
-    fn read(line: &str) -> Result<Options, Refusal> {
+    fn read(line: &str) -> Result<Options, EarlyExit> {
         let args: Vec<String> = line.split_whitespace().map(str::to_owned).collect();
         let variables = BTreeMap::from([("HOME".to_owned(), "/home".to_owned())]);
         let text = |path: &str| match path {
@@ -464,20 +465,20 @@ mod tests {
             "bad" => Some("# c\n\n  group.id = a\n".to_owned()),
             _ => None,
         };
-        let mut around =
+        let mut startup =
             StartupContext { is_terminal: false, variables: &variables, file: &mut { text }, notices: Vec::new() };
-        Options::read(&args, &mut around)
+        Options::read(&args, &mut startup)
     }
 
     #[test]
-    fn what_is_missing_is_said() {
+    fn missing_options_are_reported() {
         let refused = |line: &str| read(line).map(|_| ()).unwrap_err();
-        assert_eq!(refused("-C -t x"), Refusal::Usage("-b <broker,..> missing"));
-        assert_eq!(refused("-b h:1"), Refusal::Usage("-t <topic> missing"));
-        assert_eq!(refused("-b h:1 -Y"), Refusal::Usage("unknown argument"));
+        assert_eq!(refused("-C -t x"), EarlyExit::Usage("-b <broker,..> missing"));
+        assert_eq!(refused("-b h:1"), EarlyExit::Usage("-t <topic> missing"));
+        assert_eq!(refused("-b h:1 -Y"), EarlyExit::Usage("unknown argument"));
         assert_eq!(
             refused("-b h:1 -X nosuch=1"),
-            Refusal::Line("% ERROR: No such configuration property: \"nosuch\"".into())
+            EarlyExit::Line("% ERROR: No such configuration property: \"nosuch\"".into())
         );
     }
 
@@ -499,20 +500,20 @@ mod tests {
     }
 
     #[test]
-    fn options_count_in_their_order() {
+    fn options_apply_in_order() {
         let query = read("kcat -b h:1 -Q -t x:0x1:-1 -t x:2:7z").unwrap();
         assert_eq!(query.queries, [(TopicPartition::new("x", 1), -1), (TopicPartition::new("x", 2), 7)]);
         let refused = |line: &str| read(line).map(|_| ()).unwrap_err();
         assert_eq!(
             refused("-b h:1 -t x:0:1 -Q"),
-            Refusal::Usage("-t <topic>:<partition>:<offset_or_timestamp> missing")
+            EarlyExit::Usage("-t <topic>:<partition>:<offset_or_timestamp> missing")
         );
         let expected = "% ERROR: -t: expected \"topic:partition:offset_or_timestamp\"";
-        assert_eq!(refused("-Q -t x -V"), Refusal::Line(expected.into()));
-        assert_eq!(refused("-V -Q -t x"), Refusal::Version);
+        assert_eq!(refused("-Q -t x -V"), EarlyExit::Line(expected.into()));
+        assert_eq!(refused("-V -Q -t x"), EarlyExit::Version);
         assert!(read("-b h:1 -L").unwrap().settings.dump().contains("client.id = mine\n"), "the file at home");
         assert!(read("-b h:1 -L -F none").unwrap().settings.dump().contains("client.id = rdkafka\n"));
         let unknown = "% ERROR: bad:3: No such configuration property: \"group.id \"\n";
-        assert_eq!(refused("-b h:1 -L -F bad"), Refusal::Line(unknown.into()));
+        assert_eq!(refused("-b h:1 -L -F bad"), EarlyExit::Line(unknown.into()));
     }
 }

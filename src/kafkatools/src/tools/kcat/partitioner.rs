@@ -1,5 +1,5 @@
-//! How librdkafka places keys (`rdkafka_msg.c`). Serves kcat's producer; invariant: the default is CRC32, not Java's murmur2, so the same
-//! key may lie in another partition.
+//! librdkafka's partitioners (`rdkafka_msg.c`). The default uses CRC32 instead of Java's murmur2, so the same key may go to a
+//! different partition.
 
 use ottla_records::crc32;
 use ottla_records::murmur2;
@@ -7,20 +7,20 @@ use ottla_records::murmur2;
 /// A partitioner.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Partitioner {
-    /// Any partition.
+    /// A random partition.
     Random,
-    /// CRC32 of the key; without a key that of nothing.
+    /// CRC32 of the key. A null key is hashed as empty.
     Consistent,
-    /// CRC32 of the key; any partition without one.
+    /// CRC32 of the key; random for a null or empty key.
     #[default]
     ConsistentRandom,
-    /// As Java's producer; without a key that of nothing.
+    /// Java-compatible murmur2. A null key is hashed as empty.
     Murmur2,
-    /// As Java's producer; any partition without a key.
+    /// Java-compatible murmur2; random for a null key.
     Murmur2Random,
-    /// FNV-1a of the key; without a key that of nothing.
+    /// FNV-1a of the key. A null key is hashed as empty.
     Fnv1a,
-    /// FNV-1a of the key; any partition without one.
+    /// FNV-1a of the key; random for a null key.
     Fnv1aRandom,
 }
 
@@ -31,7 +31,7 @@ fn fnv1a(bytes: &[u8]) -> u32 {
 }
 
 impl Partitioner {
-    /// By its name in librdkafka.
+    /// Looks up a partitioner by its librdkafka name.
     pub fn named(name: &str) -> Option<Partitioner> {
         Some(match name {
             "random" => Partitioner::Random,
@@ -45,7 +45,7 @@ impl Partitioner {
         })
     }
 
-    /// The partition of a key; `None`: any.
+    /// The key's partition, or `None` if the caller should choose one at random.
     pub fn partition(self, key: Option<&[u8]>, partitions: u32) -> Option<u32> {
         let bytes = key.unwrap_or_default();
         let hash = match self {
@@ -65,8 +65,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn keys_lie_where_librdkafka_puts_them() {
-        // As kcat 1.7.1 placed them in a topic with three partitions.
+    fn partitions_match_librdkafka() {
+        // Recorded from kcat 1.7.1 with three partitions.
         let rows = [("7", 0), ("2", 1), ("0", 2), ("alice", 2), ("key", 1), ("Zürich", 0), ("😀", 1)];
         for (key, partition) in rows {
             let found = Partitioner::default().partition(Some(key.as_bytes()), 3);

@@ -1,8 +1,8 @@
-//! `-P`: input to records. Serves kcat; invariant: each piece of input is one record, and nothing is sent after a failure that ends it.
+//! kcat's producer mode, `-P`. Each file or delimited piece of input becomes one record.
 
 use super::{
     errors::delivery_error,
-    input::{PIECE_BYTES, Piece, Reading},
+    input::{InputBuffer, PIECE_BYTES, Piece},
     options::Options,
 };
 use crate::tools::tool::Tool;
@@ -10,17 +10,17 @@ use bytes::Bytes;
 use ottla_client::{JavaError, Producer, ProducerEvent, ProducerRecord, TransactionCall};
 use ottla_world::{Input, Time};
 
-/// Keyless records go to one partition for so long, in milliseconds (`sticky.partitioning.linger.ms`).
+/// How long keyless records stick to one partition (`sticky.partitioning.linger.ms`).
 const STICKY_MS: u64 = 10;
 
-/// A producer at work.
+/// A running producer.
 #[derive(Clone, Debug)]
 pub struct Producing {
     producer: Producer,
-    /// The partitions and who leads them.
+    /// Pairs of partition and leader ID.
     leaders: Vec<(i32, i32)>,
     partitions: u32,
-    /// Where keyless records go, and until when.
+    /// The sticky partition and its expiry time.
     sticky: Option<(u32, Time)>,
     sent: u64,
     failed: bool,
@@ -29,22 +29,22 @@ pub struct Producing {
     closing: bool,
 }
 
-/// Key and value of a piece.
+/// Splits input into key and value.
 fn split(piece: Piece, options: &Options) -> (Option<Vec<u8>>, Option<Vec<u8>>) {
     let Piece { bytes, is_file } = piece;
     let delimiter = options.key_delimiter.as_deref().filter(|delimiter| !delimiter.is_empty() && !is_file);
     let at = delimiter.and_then(|d| Some((d, bytes.windows(d.len()).position(|window| window == d)?)));
     let Some((delimiter, at)) = at else { return (options.key.clone(), Some(bytes)) };
     let (key, value) = (bytes[..at].to_vec(), bytes[at + delimiter.len()..].to_vec());
-    let is_there = |part: &Vec<u8>| !options.nulls || !part.is_empty();
-    (Some(key).filter(is_there).or_else(|| options.key.clone()), Some(value).filter(is_there))
+    let is_non_null = |part: &Vec<u8>| !options.nulls || !part.is_empty();
+    (Some(key).filter(is_non_null).or_else(|| options.key.clone()), Some(value).filter(is_non_null))
 }
 
 impl Producing {
     /// A producer for a topic with these partitions, each with its leader.
     ///
     /// # Errors
-    /// What the client refuses.
+    /// The configuration is invalid.
     pub fn new(tool: &mut Tool<'_, '_>, options: &Options, leaders: Vec<(i32, i32)>) -> Result<Producing, JavaError> {
         let defaults = [("acks", "all"), ("enable.idempotence", "false"), ("linger.ms", "5")];
         let mut settings = options.settings.client(&options.servers.to_string(), &defaults);
@@ -76,17 +76,17 @@ impl Producing {
         })
     }
 
-    /// Its producer, to look at.
+    /// The underlying producer.
     pub fn producer(&self) -> &Producer {
         &self.producer
     }
 
-    /// Sends what the input holds; who was told to end by then gives up.
+    /// Sends the buffered input. After a signal, fails at the next record instead.
     pub fn take_input(
         &mut self,
         tool: &mut Tool<'_, '_>,
         options: &Options,
-        input: &mut Reading,
+        input: &mut InputBuffer,
         is_interrupted: bool,
     ) {
         while !self.ending
@@ -95,18 +95,18 @@ impl Producing {
         {
             let max = options.settings.message_max_bytes();
             let is_over = |bytes: usize| i64::try_from(bytes).is_ok_and(|bytes| bytes > max);
-            // kcat wants room for the next piece behind what it has read of a line.
+            // kcat's buffer must hold the line plus one more read.
             if !piece.is_file && is_over(piece.bytes.len() + PIECE_BYTES) {
-                return self.give_up(tool, &format!("Input is too large, maximum size is {}", max + 1));
+                return self.fail(tool, &format!("Input is too large, maximum size is {}", max + 1));
             }
             let (shown, (key, value)) = (piece.bytes.clone(), split(piece.clone(), options));
             let bytes = value.as_ref().map_or(0, Vec::len);
             if is_interrupted {
-                return self.give_up(tool, &format!("Program terminated while producing message of {bytes} bytes"));
+                return self.fail(tool, &format!("Program terminated while producing message of {bytes} bytes"));
             }
             if is_over(bytes + key.as_ref().map_or(0, Vec::len)) {
                 let why = "Broker: Message size too large";
-                return self.give_up(tool, &format!("Failed to produce message ({bytes} bytes): {why}"));
+                return self.fail(tool, &format!("Failed to produce message ({bytes} bytes): {why}"));
             }
             self.send(tool, options, key, value);
             if options.tee && !piece.is_file {
@@ -115,8 +115,8 @@ impl Producing {
         }
     }
 
-    /// Ends at once, with an error.
-    fn give_up(&mut self, tool: &mut Tool<'_, '_>, why: &str) {
+    /// Prints a fatal error and closes the producer.
+    fn fail(&mut self, tool: &mut Tool<'_, '_>, why: &str) {
         tool.error_line(format!("% ERROR: {why}"));
         (self.failed, self.ending, self.closing) = (true, true, true);
         self.producer.close(tool.cx);
@@ -170,12 +170,12 @@ impl Producing {
         }
     }
 
-    /// The exit code if it ended now.
+    /// The exit code so far.
     pub fn code(&self) -> u8 {
         u8::from(self.failed)
     }
 
-    /// Nothing more is sent; what was sent is delivered first.
+    /// Stops sending, then flushes or ends the transaction.
     pub fn end(&mut self, tool: &mut Tool<'_, '_>, is_interrupted: bool) {
         if self.ending {
             return;
@@ -194,7 +194,7 @@ impl Producing {
         }
     }
 
-    /// Works on; the exit code once it is done.
+    /// Handles an input and polls. Returns the exit code when finished.
     pub fn advance(&mut self, tool: &mut Tool<'_, '_>, options: &Options, input: &Input) -> Option<u8> {
         self.producer.handle(tool.cx, input);
         self.producer.poll(tool.cx);
@@ -223,17 +223,17 @@ impl Producing {
                 self.producer.close(tool.cx);
             }
         }
-        // What still waits for metadata would fail if it were closed now.
+        // Closing earlier would fail records that are still waiting for metadata.
         if self.ending && !self.transactional && !self.closing && self.producer.pending() == 0 {
             self.closing = true;
             self.producer.close(tool.cx);
         }
-        // librdkafka has its own log.
+        // Discard the Java-style log lines, which librdkafka would not print.
         self.producer.take_log();
         self.producer.is_closed().then_some(self.code())
     }
 
-    /// When it wants to be woken.
+    /// The next wakeup time.
     pub fn next_wakeup(&self) -> Option<Time> {
         self.producer.next_wakeup()
     }

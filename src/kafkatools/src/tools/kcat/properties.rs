@@ -1,36 +1,35 @@
-//! The settings librdkafka 2.0.2 has: names, ranges and defaults, and what it says of a value that does not fit. Serves kcat's `-X`; invariant:
-//! a value kept here is one that librdkafka takes, in the form in which it tells it.
+//! librdkafka 2.0.2's configuration properties: names, ranges, defaults and validation errors.
 
 use Side::{Both, Consumer, Producer};
 
-/// Whose setting it is.
+/// The client types that a property applies to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Side {
-    /// Of all clients.
+    /// All clients.
     Both,
-    /// Of consumers only.
+    /// Consumers only.
     Consumer,
-    /// Of producers only.
+    /// Producers only.
     Producer,
 }
 
-/// What a value may be.
+/// A property's type.
 #[derive(Clone, Copy, Debug)]
 enum Kind {
-    /// Another name of this setting.
+    /// An alias for the named property.
     Alias(&'static str),
-    /// A whole number from, to.
+    /// An integer in an inclusive range.
     Number(i64, i64),
-    /// Any number from, to.
+    /// A float in an inclusive range.
     Float(i64, i64),
     Truth,
     Word(&'static [&'static str]),
-    /// Words with commas between.
+    /// A comma-separated list of flags.
     Flags(&'static [&'static str]),
     Text,
-    /// Programs set it by a call.
+    /// Settable only through a dedicated C function.
     Call,
-    /// Nobody sets it.
+    /// Not settable.
     Internal,
 }
 
@@ -39,10 +38,10 @@ enum Kind {
 pub struct Property {
     /// Its name.
     pub name: &'static str,
-    /// Whose it is.
+    /// The client types that it applies to.
     pub side: Side,
     kind: Kind,
-    /// Its value unless it is set; `None` if it has none.
+    /// The default value, if any.
     pub default: Option<&'static str>,
 }
 
@@ -62,7 +61,7 @@ const fn float(name: &'static str, side: Side, from: i64, to: i64, default: &'st
     property(name, side, Kind::Float(from, to), Some(default))
 }
 
-const fn truth(name: &'static str, side: Side, default: &'static str) -> Property {
+const fn boolean(name: &'static str, side: Side, default: &'static str) -> Property {
     property(name, side, Kind::Truth, Some(default))
 }
 
@@ -126,7 +125,7 @@ pub const GLOBAL: &[Property] = &[
     number("metadata.max.age.ms", Both, 1, 86_400_000, "900000"),
     number("topic.metadata.refresh.fast.interval.ms", Both, 1, 60_000, "250"),
     number("topic.metadata.refresh.fast.cnt", Both, 0, 1000, "10"),
-    truth("topic.metadata.refresh.sparse", Both, "true"),
+    boolean("topic.metadata.refresh.sparse", Both, "true"),
     number("topic.metadata.propagation.max.ms", Both, 0, 3_600_000, "30000"),
     unset("topic.blacklist", Both),
     flags(
@@ -159,14 +158,14 @@ pub const GLOBAL: &[Property] = &[
     number("socket.blocking.max.ms", Both, 1, 60_000, "1000"),
     number("socket.send.buffer.bytes", Both, 0, 100_000_000, "0"),
     number("socket.receive.buffer.bytes", Both, 0, 100_000_000, "0"),
-    truth("socket.keepalive.enable", Both, "false"),
-    truth("socket.nagle.disable", Both, "false"),
+    boolean("socket.keepalive.enable", Both, "false"),
+    boolean("socket.nagle.disable", Both, "false"),
     number("socket.max.fails", Both, 0, 1_000_000, "1"),
     number("broker.address.ttl", Both, 0, 86_400_000, "1000"),
     word("broker.address.family", Both, &["any", "v4", "v6"], "any"),
     number("socket.connection.setup.timeout.ms", Both, 1000, 2_147_483_647, "30000"),
     number("connections.max.idle.ms", Both, 0, 2_147_483_647, "0"),
-    truth("enable.sparse.connections", Both, "true"),
+    boolean("enable.sparse.connections", Both, "true"),
     number("reconnect.backoff.jitter.ms", Both, 0, 3_600_000, "0"),
     number("reconnect.backoff.ms", Both, 0, 3_600_000, "100"),
     number("reconnect.backoff.max.ms", Both, 0, 3_600_000, "10000"),
@@ -177,10 +176,10 @@ pub const GLOBAL: &[Property] = &[
     call("stats_cb", Both),
     call("log_cb", Both),
     number("log_level", Both, 0, 7, "6"),
-    truth("log.queue", Both, "false"),
-    truth("log.thread.name", Both, "true"),
-    truth("enable.random.seed", Both, "true"),
-    truth("log.connection.close", Both, "true"),
+    boolean("log.queue", Both, "false"),
+    boolean("log.thread.name", Both, "true"),
+    boolean("enable.random.seed", Both, "true"),
+    boolean("log.connection.close", Both, "true"),
     call("background_event_cb", Both),
     call("socket_cb", Both),
     call("connect_cb", Both),
@@ -190,11 +189,11 @@ pub const GLOBAL: &[Property] = &[
     call("opaque", Both),
     call("default_topic_conf", Both),
     number("internal.termination.signal", Both, 0, 128, "0"),
-    truth("api.version.request", Both, "true"),
+    boolean("api.version.request", Both, "true"),
     number("api.version.request.timeout.ms", Both, 1, 300_000, "10000"),
     number("api.version.fallback.ms", Both, 0, 604_800_000, "0"),
     text("broker.version.fallback", Both, "0.10.0"),
-    truth("allow.auto.create.topics", Both, "false"),
+    boolean("allow.auto.create.topics", Both, "false"),
     word("security.protocol", Both, &["plaintext", "ssl", "sasl_plaintext", "sasl_ssl"], "plaintext"),
     unset("ssl.cipher.suites", Both),
     unset("ssl.curves.list", Both),
@@ -217,7 +216,7 @@ pub const GLOBAL: &[Property] = &[
     unset("ssl.engine.location", Both),
     text("ssl.engine.id", Both, "dynamic"),
     call("ssl_engine_callback_data", Both),
-    truth("enable.ssl.certificate.verification", Both, "true"),
+    boolean("enable.ssl.certificate.verification", Both, "true"),
     word("ssl.endpoint.identification.algorithm", Both, &["none", "https"], "https"),
     call("ssl.certificate.verify_cb", Both),
     text("sasl.mechanisms", Both, "GSSAPI"),
@@ -234,9 +233,9 @@ pub const GLOBAL: &[Property] = &[
     unset("sasl.username", Both),
     unset("sasl.password", Both),
     unset("sasl.oauthbearer.config", Both),
-    truth("enable.sasl.oauthbearer.unsecure.jwt", Both, "false"),
+    boolean("enable.sasl.oauthbearer.unsecure.jwt", Both, "false"),
     call("oauthbearer_token_refresh_cb", Both),
-    truth("enable_sasl_queue", Both, "false"),
+    boolean("enable_sasl_queue", Both, "false"),
     word("sasl.oauthbearer.method", Both, &["default", "oidc"], "default"),
     unset("sasl.oauthbearer.client.id", Both),
     unset("sasl.oauthbearer.client.secret", Both),
@@ -255,9 +254,9 @@ pub const GLOBAL: &[Property] = &[
     text("group.protocol.type", Consumer, "consumer"),
     number("coordinator.query.interval.ms", Consumer, 1, 3_600_000, "600000"),
     number("max.poll.interval.ms", Consumer, 1, 86_400_000, "300000"),
-    truth("enable.auto.commit", Consumer, "true"),
+    boolean("enable.auto.commit", Consumer, "true"),
     number("auto.commit.interval.ms", Consumer, 0, 86_400_000, "5000"),
-    truth("enable.auto.offset.store", Consumer, "true"),
+    boolean("enable.auto.offset.store", Consumer, "true"),
     number("queued.min.messages", Consumer, 1, 10_000_000, "100000"),
     number("queued.max.messages.kbytes", Consumer, 1, 2_097_151, "65536"),
     number("fetch.wait.max.ms", Consumer, 0, 300_000, "500"),
@@ -271,13 +270,13 @@ pub const GLOBAL: &[Property] = &[
     call("consume_cb", Consumer),
     call("rebalance_cb", Consumer),
     call("offset_commit_cb", Consumer),
-    truth("enable.partition.eof", Consumer, "false"),
-    truth("check.crcs", Consumer, "false"),
+    boolean("enable.partition.eof", Consumer, "false"),
+    boolean("check.crcs", Consumer, "false"),
     text("client.rack", Both, ""),
     unset("transactional.id", Producer),
     number("transaction.timeout.ms", Producer, 1000, 2_147_483_647, "60000"),
-    truth("enable.idempotence", Producer, "false"),
-    truth("enable.gapless.guarantee", Producer, "false"),
+    boolean("enable.idempotence", Producer, "false"),
+    boolean("enable.gapless.guarantee", Producer, "false"),
     number("queue.buffering.max.messages", Producer, 0, 2_147_483_647, "100000"),
     number("queue.buffering.max.kbytes", Producer, 1, 2_147_483_647, "1048576"),
     float("queue.buffering.max.ms", Producer, 0, 900_000, "5"),
@@ -290,7 +289,7 @@ pub const GLOBAL: &[Property] = &[
     alias("compression.type", "compression.codec"),
     number("batch.num.messages", Producer, 1, 1_000_000, "10000"),
     number("batch.size", Producer, 1, 2_147_483_647, "1000000"),
-    truth("delivery.report.only.error", Producer, "false"),
+    boolean("delivery.report.only.error", Producer, "false"),
     call("dr_cb", Producer),
     call("dr_msg_cb", Producer),
     number("sticky.partitioning.linger.ms", Producer, 0, 900_000, "10"),
@@ -304,7 +303,7 @@ pub const TOPIC: &[Property] = &[
     number("message.timeout.ms", Producer, 0, 2_147_483_647, "300000"),
     alias("delivery.timeout.ms", "message.timeout.ms"),
     word("queuing.strategy", Producer, &["fifo", "lifo"], "fifo"),
-    truth("produce.offset.report", Producer, "false"),
+    boolean("produce.offset.report", Producer, "false"),
     text("partitioner", Producer, "consistent_random"),
     call("partitioner_cb", Producer),
     call("msg_order_cmp", Producer),
@@ -312,7 +311,7 @@ pub const TOPIC: &[Property] = &[
     word("compression.codec", Producer, &["none", "gzip", "snappy", "lz4", "zstd", "inherit"], "inherit"),
     alias("compression.type", "compression.codec"),
     number("compression.level", Producer, -1, 12, "-1"),
-    truth("auto.commit.enable", Consumer, "true"),
+    boolean("auto.commit.enable", Consumer, "true"),
     alias("enable.auto.commit", "auto.commit.enable"),
     number("auto.commit.interval.ms", Consumer, 10, 86_400_000, "60000"),
     word(
@@ -343,7 +342,7 @@ pub const NEWER: &[Property] = &[
         &["use_all_dns_ips", "resolve_canonical_bootstrap_servers_only"],
         "use_all_dns_ips",
     ),
-    truth("enable.metrics.push", Both, "true"),
+    boolean("enable.metrics.push", Both, "true"),
     unset("client.software.version", Both),
     unset("https.ca.location", Both),
     unset("https.ca.pem", Both),
@@ -364,7 +363,7 @@ pub const NEWER: &[Property] = &[
     unset("sasl.oauthbearer.assertion.claim.aud", Both),
     number("sasl.oauthbearer.assertion.claim.exp.seconds", Both, 1, 2_147_483_647, "300"),
     unset("sasl.oauthbearer.assertion.claim.iss", Both),
-    truth("sasl.oauthbearer.assertion.claim.jti.include", Both, "false"),
+    boolean("sasl.oauthbearer.assertion.claim.jti.include", Both, "false"),
     number("sasl.oauthbearer.assertion.claim.nbf.seconds", Both, 0, 2_147_483_647, "60"),
     unset("sasl.oauthbearer.assertion.claim.sub", Both),
     unset("sasl.oauthbearer.assertion.jwt.template.file", Both),
@@ -372,7 +371,7 @@ pub const NEWER: &[Property] = &[
     text("share.acknowledgement.mode", Consumer, "implicit"),
 ];
 
-/// The setting of this name, by its first name.
+/// Finds a property by name, resolving aliases.
 pub fn find(table: &'static [Property], name: &str) -> Option<&'static Property> {
     let found = table.iter().find(|property| property.name == name)?;
     match found.kind {
@@ -381,12 +380,12 @@ pub fn find(table: &'static [Property], name: &str) -> Option<&'static Property>
     }
 }
 
-/// A number of 32 bits as C reads it.
-fn whole(text: &str) -> Option<i32> {
+/// Parses an integer and truncates it to 32 bits, as C does.
+fn parse_int(text: &str) -> Option<i32> {
     long(text).map(|number| number as i32)
 }
 
-/// A number as C reads it: blanks, a sign, `0x` or `0` before digits, and whatever follows.
+/// Parses like `strtol` with base 0: accepts whitespace, a sign and a `0x` or `0` prefix, and ignores trailing text.
 pub fn long(text: &str) -> Option<i64> {
     let text = text.trim_start();
     let (is_negative, text) = match text.strip_prefix('-') {
@@ -406,14 +405,14 @@ pub fn long(text: &str) -> Option<i64> {
     Some(if is_negative { -sum } else { sum })
 }
 
-/// A number with a point, and whatever follows.
-fn broken(text: &str) -> Option<f64> {
+/// Parses a leading decimal number and ignores trailing text.
+fn parse_float(text: &str) -> Option<f64> {
     let text = text.trim_start();
     let end = text.char_indices().find(|(at, c)| !(c.is_ascii_digit() || *c == '.' || (*at == 0 && "+-".contains(*c))));
     text[..end.map_or(text.len(), |(at, _)| at)].parse().ok()
 }
 
-/// `%g` of C, for the few numbers that are told.
+/// Approximates C's `%g` for error messages.
 fn format_float(number: f64) -> String {
     let (text, size) = (format!("{number:.5e}"), number.abs());
     match text.split_once('e') {
@@ -425,21 +424,21 @@ fn format_float(number: f64) -> String {
     }
 }
 
-/// One of these words, whatever its case.
-fn among(words: &[&'static str], text: &str) -> Option<&'static str> {
+/// Finds `text` in `words`, ignoring case.
+fn find_ignoring_case(words: &[&'static str], text: &str) -> Option<&'static str> {
     words.iter().copied().find(|word| word.eq_ignore_ascii_case(text))
 }
 
 impl Property {
-    /// Whether it has a value of its own: other names and calls have none.
+    /// Whether it stores a value. Aliases, callbacks and internal properties do not.
     pub fn has_value(&self) -> bool {
         !matches!(self.kind, Kind::Alias(_) | Kind::Call | Kind::Internal)
     }
 
-    /// The value as librdkafka keeps it.
+    /// Validates a value and returns its canonical form.
     ///
     /// # Errors
-    /// Its words about one that does not fit.
+    /// librdkafka's error message.
     pub fn take(&self, value: &str) -> Result<String, String> {
         let name = self.name;
         let empty = |kind: &str| Err(format!("{kind} property \"{name}\" cannot be set to empty value"));
@@ -457,11 +456,11 @@ impl Property {
             Kind::Number(..) if name == "request.required.acks" && value.eq_ignore_ascii_case("all") => {
                 Ok("-1".to_owned())
             }
-            Kind::Number(from, to) => match whole(value).ok_or_else(invalid)? {
+            Kind::Number(from, to) => match parse_int(value).ok_or_else(invalid)? {
                 number if (from..=to).contains(&i64::from(number)) => Ok(number.to_string()),
                 number => out_of_range(number.to_string(), from, to),
             },
-            Kind::Float(from, to) => match broken(value).ok_or_else(invalid)? {
+            Kind::Float(from, to) => match parse_float(value).ok_or_else(invalid)? {
                 number if (from as f64..=to as f64).contains(&number) => Ok(number.to_string()),
                 number => out_of_range(format_float(number), from, to),
             },
@@ -470,10 +469,10 @@ impl Property {
                 "false" | "f" | "0" => Ok("false".to_owned()),
                 _ => Err(format!("Expected bool value for \"{name}\": true or false")),
             },
-            Kind::Word(words) => among(words, value).map(str::to_owned).ok_or_else(|| unknown(value)),
+            Kind::Word(words) => find_ignoring_case(words, value).map(str::to_owned).ok_or_else(|| unknown(value)),
             Kind::Flags(words) => {
                 let parts = value.split(',').map(str::trim).filter(|part| !part.is_empty());
-                let given = parts.map(|part| among(words, part).ok_or_else(|| unknown(part)));
+                let given = parts.map(|part| find_ignoring_case(words, part).ok_or_else(|| unknown(part)));
                 let given: Vec<&str> = given.collect::<Result<_, _>>()?;
                 let is_on = |word: &&&str| given.contains(*word) || given.contains(&"all");
                 Ok(words.iter().filter(is_on).copied().collect::<Vec<_>>().join(","))
@@ -490,7 +489,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn values_are_taken_and_refused_in_librdkafkas_words() {
+    fn validation_matches_librdkafka() {
         let take = |name: &str, value: &str| find(GLOBAL, name).or_else(|| find(TOPIC, name)).unwrap().take(value);
         let rows = [
             ("acks", "ALL", "-1"),

@@ -1,5 +1,4 @@
-//! Offsets of partitions, asked of their leaders. Serves `-Q` and consumers that have to know where to begin; invariant: each question is
-//! answered for all its partitions, or it fails.
+//! ListOffsets lookups for `-Q` and for a consumer's starting position. A lookup fails if any of its partitions fails.
 
 use super::{
     consume::Bounds,
@@ -17,7 +16,7 @@ const REPEAT_MS: u64 = 2_000;
 /// Offsets by partition.
 type Offsets = BTreeMap<TopicPartition, i64>;
 
-/// Questions under way, one after the other.
+/// A sequence of ListOffsets requests in progress.
 #[derive(Clone, Debug)]
 pub struct Query {
     admin: Admin,
@@ -25,11 +24,11 @@ pub struct Query {
     answers: Vec<Offsets>,
     /// The first call for the request at the front of `open`, and the time of the latest.
     pending: Option<(CallId, Time)>,
-    /// Logs end where the first open transaction begins.
+    /// Whether the latest offset is the last stable offset.
     read_committed: bool,
 }
 
-/// What a time in `-Q` stands for.
+/// Converts a `-Q` timestamp to an offset spec.
 pub fn spec(time: i64) -> OffsetSpec {
     match time {
         -1 => OffsetSpec::Latest,
@@ -39,10 +38,10 @@ pub fn spec(time: i64) -> OffsetSpec {
 }
 
 impl Query {
-    /// Asks these questions.
+    /// Queues these lookups.
     ///
     /// # Errors
-    /// What the client refuses.
+    /// The configuration is invalid.
     pub fn new(
         tool: &Tool<'_, '_>,
         options: &Options,
@@ -53,10 +52,10 @@ impl Query {
         Ok(Query { admin, open: open.into(), answers: Vec::new(), pending: None, read_committed: false })
     }
 
-    /// Asks where partitions begin and end, and where the time of `-o s@…` begins.
+    /// Looks up the start and end offsets, and the offsets for `-o s@…`.
     ///
     /// # Errors
-    /// What the client refuses.
+    /// The configuration is invalid.
     pub fn bounds(tool: &Tool<'_, '_>, options: &Options, partitions: &[TopicPartition]) -> Result<Query, JavaError> {
         let all = |spec: OffsetSpec| partitions.iter().map(|partition| (partition.clone(), spec)).collect();
         let mut open = vec![all(OffsetSpec::Earliest), all(OffsetSpec::Latest)];
@@ -67,10 +66,10 @@ impl Query {
         Query::new(tool, options, open).map(|query| Query { read_committed, ..query })
     }
 
-    /// Works on; the answers once all are there.
+    /// Handles an input. Returns the results once all lookups are complete.
     ///
     /// # Errors
-    /// What a leader refused.
+    /// A lookup failed.
     pub fn advance(&mut self, tool: &mut Tool<'_, '_>, input: &Input) -> Option<Result<Vec<Offsets>, JavaError>> {
         self.admin.handle(tool.cx, input);
         loop {
@@ -97,7 +96,7 @@ impl Query {
         }
     }
 
-    /// When it wants to be woken.
+    /// The next wakeup time.
     pub fn next_wakeup(&self) -> Option<Time> {
         self.admin.next_wakeup()
     }
@@ -108,7 +107,7 @@ fn offsets(answer: Result<AdminResponse, JavaError>) -> Result<Offsets, JavaErro
     each.into_iter().map(|(partition, found)| Ok((partition, found?.offset))).collect()
 }
 
-/// The answers to [`Query::bounds`], by partition.
+/// Groups the results of [`Query::bounds`] by partition.
 pub fn bounds_of(answers: &[Offsets]) -> BTreeMap<TopicPartition, Bounds> {
     let of = |index: usize, partition: &TopicPartition, default: i64| {
         answers.get(index).and_then(|offsets| offsets.get(partition)).copied().unwrap_or(default)

@@ -1,5 +1,5 @@
-//! librdkafka's settings as given with `-X`. Serves kcat; invariant: a setting that librdkafka does not have is an error, and one that makes no
-//! difference here is taken and passed over.
+//! librdkafka configuration, and its translation for Ottla's Java-style clients. Unknown properties are errors; valid ones
+//! without an equivalent are ignored.
 
 use super::{
     partitioner::Partitioner,
@@ -7,8 +7,8 @@ use super::{
 };
 use std::collections::BTreeMap;
 
-/// Settings that have the same meaning in this client, with its names.
-const OWN: &[(&str, &str)] = &[
+/// librdkafka properties and their Java equivalents.
+const JAVA_NAMES: &[(&str, &str)] = &[
     ("request.required.acks", "acks"),
     ("auto.offset.reset", "auto.offset.reset"),
     ("batch.size", "batch.size"),
@@ -36,45 +36,45 @@ const OWN: &[(&str, &str)] = &[
     ("transactional.id", "transactional.id"),
 ];
 
-/// Words of one meaning, and the one that is told.
+/// Synonyms for `auto.offset.reset` values, with their canonical forms.
 const SYNONYMS: &[(&str, &str)] =
     &[("earliest", "smallest"), ("beginning", "smallest"), ("latest", "largest"), ("end", "largest")];
 
-/// librdkafka's assignors, and this client's.
+/// librdkafka's assignor names and the equivalent Java classes.
 const ASSIGNORS: &[(&str, &str)] = &[
     ("range", "org.apache.kafka.clients.consumer.RangeAssignor"),
     ("roundrobin", "org.apache.kafka.clients.consumer.RoundRobinAssignor"),
     ("cooperative-sticky", "org.apache.kafka.clients.consumer.CooperativeStickyAssignor"),
 ];
 
-/// What was set.
+/// The explicitly set properties.
 #[derive(Clone, Debug, Default)]
 pub struct Settings {
-    /// Of the client, by first names.
+    /// Global properties, by canonical name.
     global: BTreeMap<&'static str, String>,
-    /// Of its topics.
+    /// Topic properties, by canonical name.
     topic: BTreeMap<&'static str, String>,
-    /// How keys find their partitions.
+    /// The configured partitioner.
     pub partitioner: Partitioner,
 }
 
 impl Settings {
-    /// Takes a setting of the client.
+    /// Sets a global property.
     ///
     /// # Errors
-    /// kcat's line.
+    /// kcat's error message.
     pub fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
         let unknown = || format!("% ERROR: No such configuration property: \"{name}\"");
         let property = find(GLOBAL, name).ok_or_else(unknown)?;
-        let kept = property.take(value).map_err(|why| format!("% ERROR: {why}"))?;
-        self.global.insert(property.name, kept);
+        let canonical = property.take(value).map_err(|why| format!("% ERROR: {why}"))?;
+        self.global.insert(property.name, canonical);
         Ok(())
     }
 
-    /// Takes a `name=value`: a setting of topics, or else of the client.
+    /// Parses `name=value` as a topic property, or else as a global one.
     ///
     /// # Errors
-    /// kcat's line.
+    /// kcat's error message.
     pub fn read(&mut self, word: &str) -> Result<(), String> {
         let Some((name, value)) = word.split_once('=') else {
             let help = "use -X list to display available properties";
@@ -90,20 +90,20 @@ impl Settings {
                 None => Err(format!("% ERROR: No such configuration property: \"{bare}\"")),
             };
         };
-        let mut kept = property.take(value).map_err(|why| format!("% ERROR: {why}"))?;
+        let mut canonical = property.take(value).map_err(|why| format!("% ERROR: {why}"))?;
         if property.name == "partitioner" {
             let shown = if value.is_empty() { "(null)" } else { value };
             let invalid = || format!("% ERROR: Invalid value for configuration property \"partitioner\": {shown}");
             self.partitioner = Partitioner::named(value).ok_or_else(invalid)?;
         }
-        if let Some((_, first)) = SYNONYMS.iter().find(|(word, _)| *word == kept) {
-            kept = (*first).to_owned();
+        if let Some((_, first)) = SYNONYMS.iter().find(|(word, _)| *word == canonical) {
+            canonical = (*first).to_owned();
         }
-        self.topic.insert(property.name, kept);
+        self.topic.insert(property.name, canonical);
         Ok(())
     }
 
-    /// The settings there are, a line each.
+    /// The output of `-X list`.
     pub fn names() -> String {
         let lines =
             |table: &[Property]| table.iter().map(|property| format!("{}\n", property.name)).collect::<String>();
@@ -114,7 +114,7 @@ impl Settings {
         )
     }
 
-    /// All of them with their values.
+    /// The output of `-X dump`.
     pub fn dump(&self) -> String {
         let lines = |table: &[Property], set: &BTreeMap<&'static str, String>| {
             let shown = table.iter().filter(|property| property.has_value());
@@ -127,33 +127,33 @@ impl Settings {
         format!("# Global config\n{}\n# Topic config\n{}\n", lines(GLOBAL, &self.global), lines(TOPIC, &self.topic))
     }
 
-    /// The value that was set, by the property's first name.
+    /// An explicitly set value, by canonical name.
     pub fn value(&self, name: &str) -> Option<&str> {
-        let kept = self.topic.get(name).filter(|value| *value != "inherit").or_else(|| self.global.get(name))?;
-        Some(kept).filter(|value| !value.is_empty()).map(String::as_str)
+        let canonical = self.topic.get(name).filter(|value| *value != "inherit").or_else(|| self.global.get(name))?;
+        Some(canonical).filter(|value| !value.is_empty()).map(String::as_str)
     }
 
     fn number(&self, name: &str) -> Option<i64> {
-        // What has a point is cut: this client knows whole milliseconds only.
+        // Drop the fraction, because the clients use whole milliseconds.
         self.value(name)?.split('.').next()?.parse().ok()
     }
 
-    /// The group whose offsets count, if one was set.
+    /// `group.id`, if set.
     pub fn group(&self) -> Option<&str> {
         self.value("group.id")
     }
 
-    /// Where a consumer goes on if its offset is not there: `smallest`, `largest` or `error`.
+    /// `auto.offset.reset`, if set: `smallest`, `largest` or `error`.
     pub fn offset_reset(&self) -> Option<&str> {
         self.value("auto.offset.reset")
     }
 
-    /// How large a record may be.
+    /// The maximum record size.
     pub fn message_max_bytes(&self) -> i64 {
         self.number("message.max.bytes").unwrap_or(1_000_000)
     }
 
-    /// Whether a consumer waits for the end of transactions, as librdkafka's do unless told otherwise.
+    /// Whether `isolation.level` is `read_committed`, librdkafka's default.
     pub fn reads_committed(&self) -> bool {
         self.value("isolation.level") != Some("read_uncommitted")
     }
@@ -163,28 +163,28 @@ impl Settings {
         self.value("metadata.broker.list").map(str::to_owned)
     }
 
-    /// Whether its records belong to a transaction.
+    /// Whether `transactional.id` is set.
     pub fn is_transactional(&self) -> bool {
         self.value("transactional.id").is_some()
     }
 
-    /// How it talks to brokers (`security.protocol`).
+    /// The value of `security.protocol`.
     pub fn protocol(&self) -> &str {
         self.value("security.protocol").unwrap_or("plaintext")
     }
 
-    /// For how long a topic that is not there may be one that was just made, in milliseconds.
+    /// How long to wait for a new topic to appear in metadata.
     pub fn propagation_ms(&self) -> u64 {
         self.number("topic.metadata.propagation.max.ms").and_then(|ms| u64::try_from(ms).ok()).unwrap_or(30_000)
     }
 
-    /// How long a record may take, in milliseconds; for ever if it is 0.
+    /// The delivery timeout. A configured value of 0 means unlimited.
     pub fn message_timeout_ms(&self) -> u64 {
         let timeout_ms = self.number("message.timeout.ms").and_then(|ms| u64::try_from(ms).ok()).unwrap_or(300_000);
         if timeout_ms == 0 { u64::from(u32::MAX) } else { timeout_ms }
     }
 
-    /// Settings of the other kind of client, which make no difference: each gives a warning.
+    /// Warnings for properties that apply only to the other client type.
     pub fn ignored(&self, is_consumer: bool, with_topics: bool) -> Vec<String> {
         let (other, theirs, ours) = match is_consumer {
             true => (Side::Producer, "producer", "consumer"),
@@ -201,7 +201,7 @@ impl Settings {
         of(GLOBAL, &self.global).into_iter().chain(of_topics).map(text).collect()
     }
 
-    /// Why no client can be made with these settings together.
+    /// The error that prevents creating a client with this configuration, if any.
     pub fn refusal(&self, is_consumer: bool) -> Option<String> {
         let strategies = self.value("partition.assignment.strategy").unwrap_or_default().split(',').map(str::trim);
         let is_known = |name: &str| name.is_empty() || ASSIGNORS.iter().any(|(known, _)| *known == name);
@@ -209,7 +209,7 @@ impl Settings {
             return Some(format!("Unsupported partition.assignment.strategy: {unknown}"));
         }
         if self.value("security.protocol").is_some_and(|protocol| protocol.starts_with("sasl_"))
-            && let Some(why) = self.sasl_refusal()
+            && let Some(why) = self.sasl_error()
         {
             return Some(why);
         }
@@ -245,7 +245,7 @@ impl Settings {
         rules.iter().find(|(applies, _)| *applies).map(|(_, why)| (*why).to_owned())
     }
 
-    fn sasl_refusal(&self) -> Option<String> {
+    fn sasl_error(&self) -> Option<String> {
         let has = |name: &str| self.value(name).is_some();
         match self.value("sasl.mechanisms").unwrap_or("GSSAPI") {
             "GSSAPI" if has("sasl.kerberos.keytab") => None,
@@ -266,7 +266,7 @@ impl Settings {
         self.value("enable.idempotence") == Some("true") || self.value("transactional.id").is_some()
     }
 
-    /// Why a producer can't have a topic with these settings together.
+    /// The error for a producer's conflicting topic properties, if any.
     pub fn topic_refusal(&self) -> Option<&'static str> {
         let linger_ms = self.number("queue.buffering.max.ms").unwrap_or(5);
         let timeout_ms = self.number("message.timeout.ms").filter(|ms| *ms > 0);
@@ -276,19 +276,20 @@ impl Settings {
         timeout_ms.is_some_and(|ms| ms <= linger_ms).then_some("`message.timeout.ms` must be greater than `linger.ms`")
     }
 
-    /// All that a client here needs: what was set beats `defaults`.
+    /// Builds the Java-style client config. Explicit properties override `defaults`.
     pub fn client(&self, brokers: &str, defaults: &[(&str, &str)]) -> BTreeMap<String, String> {
         let pair = |(name, value): &(&str, &str)| ((*name).to_owned(), (*value).to_owned());
         let mut all: BTreeMap<String, String> = defaults.iter().map(pair).collect();
         all.insert("client.id".to_owned(), "rdkafka".to_owned());
-        let set = OWN.iter().filter_map(|(name, own)| Some(((*own).to_owned(), translated(own, self.value(name)?))));
+        let set =
+            JAVA_NAMES.iter().filter_map(|(name, own)| Some(((*own).to_owned(), translated(own, self.value(name)?))));
         all.extend(set);
         all.insert("bootstrap.servers".to_owned(), brokers.to_owned());
         self.reconcile(&mut all);
         all
     }
 
-    /// Java's client wants some settings to fit one another that librdkafka takes as they are.
+    /// Adjusts timeouts to satisfy constraints that Java's clients enforce and librdkafka does not.
     fn reconcile(&self, all: &mut BTreeMap<String, String>) {
         if let Some(session_ms) = self.number("session.timeout.ms") {
             let beat_ms = self.number("heartbeat.interval.ms").unwrap_or(3000);
@@ -304,12 +305,12 @@ impl Settings {
     }
 }
 
-/// A value as this client takes it.
+/// Translates a value to its Java equivalent.
 fn translated(name: &str, value: &str) -> String {
     match (name, value) {
         ("acks", "-1") => "all".to_owned(),
         ("acks", "0") => "0".to_owned(),
-        // More than one is what brokers have not known since 0.9.
+        // Brokers have not supported `acks` above 1 since Kafka 0.9.
         ("acks", _) => "1".to_owned(),
         ("auto.offset.reset", "smallest") => "earliest".to_owned(),
         ("auto.offset.reset", "largest") => "latest".to_owned(),
@@ -333,7 +334,7 @@ mod tests {
     }
 
     #[test]
-    fn settings_of_topics_come_before_those_of_clients() {
+    fn topic_properties_take_precedence() {
         let both = settings(&["auto.offset.reset=beginning", "linger.ms=2.5", "topic.acks=all"]).unwrap();
         let dump = both.dump();
         ["auto.offset.reset = smallest\n", "queue.buffering.max.ms = 2.5\n", "request.required.acks = -1\n"]
@@ -346,7 +347,7 @@ mod tests {
     }
 
     #[test]
-    fn what_does_not_fit_together_is_refused() {
+    fn conflicting_properties_are_rejected() {
         let refusal = |words: &[&str], is_consumer| settings(words).unwrap().refusal(is_consumer);
         assert!(refusal(&["enable.idempotence=true", "max.in.flight=6"], false).unwrap().contains("<= 5"));
         assert_eq!(refusal(&["enable.idempotence=true", "max.in.flight=6"], true), None);

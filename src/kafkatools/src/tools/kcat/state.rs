@@ -1,12 +1,12 @@
-//! kcat from start to exit. Serves the shell; invariant: every mode but `-G` begins with the metadata.
+//! kcat's top-level state machine. Every mode starts by fetching metadata.
 
 use super::{
     consume::Consuming,
-    input::Reading,
+    input::InputBuffer,
     metadata,
     metadata_request::{Answer, MetadataLookup, Outcome, log},
     missing_topic::MissingTopic,
-    options::{Mode, Options, Refusal, StartOffset, StartupContext, VERSION, usage},
+    options::{EarlyExit, Mode, Options, StartOffset, StartupContext, VERSION, usage},
     produce::Producing,
     query::{Query, bounds_of, spec},
 };
@@ -16,9 +16,9 @@ use ottla_wire::schema::quoted;
 use ottla_world::{Input, Signal, Source, Time};
 use std::collections::BTreeMap;
 
-/// Pause before a topic that is being made is looked for again, in milliseconds.
+/// The delay between metadata requests while a topic is being auto-created.
 const CREATING_MS: u64 = 100;
-/// How long who does not ask for an answer in time waits for one, in milliseconds.
+/// The metadata timeout for `-P` and `-G`, which ignore `-m`.
 const UNLIMITED_TIMEOUT_MS: u64 = 86_400_000;
 
 /// kcat.
@@ -26,11 +26,11 @@ const UNLIMITED_TIMEOUT_MS: u64 = 86_400_000;
 pub struct Kcat {
     options: Option<Options>,
     phase: Phase,
-    input: Reading,
-    /// It was told to end while it read its input, and will when there is some.
+    input: InputBuffer,
+    /// A signal arrived while reading input. kcat exits when the read returns.
     interrupted: bool,
-    unmade: MissingTopic,
-    /// It was told that no broker can be reached.
+    absent_topic: MissingTopic,
+    /// Whether "All broker connections are down" has been reported.
     is_cut_off: bool,
 }
 
@@ -38,10 +38,10 @@ pub struct Kcat {
 enum Phase {
     #[default]
     Starting,
-    Asking(MetadataLookup),
-    /// A topic is being made: it is looked for again then.
+    FetchingMetadata(MetadataLookup),
+    /// Waiting for topic auto-creation. Metadata is requested again at this time.
     Creating(Time),
-    /// `-Q`: the partitions in the order in which they were named.
+    /// `-Q`, with the partitions in output order.
     Querying(Box<Query>, Vec<TopicPartition>),
     /// `-C`: leaders of the partitions to read.
     Locating(Box<Query>, BTreeMap<TopicPartition, i32>),
@@ -69,7 +69,9 @@ impl Main for Kcat {
 
     fn next_wakeup(&self) -> Option<Time> {
         match &self.phase {
-            Phase::Asking(ask) => [ask.next_wakeup(), self.unmade.wakes_at].into_iter().flatten().min(),
+            Phase::FetchingMetadata(lookup) => {
+                [lookup.next_wakeup(), self.absent_topic.wakes_at].into_iter().flatten().min()
+            }
             Phase::Creating(at) => Some(*at),
             Phase::Querying(query, _) | Phase::Locating(query, _) => query.next_wakeup(),
             Phase::Producing(producing) => producing.next_wakeup(),
@@ -93,7 +95,7 @@ impl Main for Kcat {
     }
 }
 
-/// The answer of `-Q`.
+/// Prints the result of `-Q`.
 fn print_offsets(
     tool: &mut Tool<'_, '_>,
     json: bool,
@@ -121,8 +123,8 @@ fn print_offsets(
     }
 }
 
-/// Troubles that do not end it.
-fn tell(tool: &mut Tool<'_, '_>, options: &Options, errors: &[String]) {
+/// Prints non-fatal errors.
+fn print_errors(tool: &mut Tool<'_, '_>, options: &Options, errors: &[String]) {
     let shown = errors.iter().filter(|_| !options.quiet);
     shown.for_each(|failure| tool.error_line(format!("% ERROR: {failure}")));
 }
@@ -131,39 +133,39 @@ impl Kcat {
     fn start(&mut self, tool: &mut Tool<'_, '_>) {
         let args = tool.invocation.args.clone();
         let is_terminal = matches!(tool.cx.stdio().stdin, Source::Terminal(_));
-        self.input = Reading::new(is_terminal);
-        self.unmade = MissingTopic::new(tool.cx.now());
+        self.input = InputBuffer::new(is_terminal);
+        self.absent_topic = MissingTopic::new(tool.cx.now());
         let variables = tool.invocation.env.variables.clone();
-        let mut around = StartupContext {
+        let mut startup = StartupContext {
             is_terminal,
             variables: &variables,
             file: &mut |path: &str| tool.read_file(path),
             notices: Vec::new(),
         };
-        let read = Options::read(&args, &mut around);
-        let notices = around.notices;
+        let read = Options::read(&args, &mut startup);
+        let notices = startup.notices;
         notices.iter().for_each(|notice| tool.eprintln(notice));
         match read {
             Ok(options) => self.options = Some(options),
-            Err(Refusal::Usage(message)) => {
+            Err(EarlyExit::Usage(message)) => {
                 tool.error_line(format!("Error: {message}"));
                 tool.eprintln(format!("\n{}", usage()));
                 tool.exit(1);
             }
-            Err(Refusal::Line(line)) => {
+            Err(EarlyExit::Line(line)) => {
                 tool.eprintln(line);
                 tool.exit(1);
             }
-            Err(Refusal::Version) => {
+            Err(EarlyExit::Version) => {
                 tool.println(VERSION);
                 tool.exit(0);
             }
-            Err(Refusal::Shown(text)) => {
+            Err(EarlyExit::Shown(text)) => {
                 tool.print(text.as_bytes());
                 tool.exit(0);
             }
-            Err(Refusal::Tested) => tool.exit(0),
-            Err(Refusal::Help) => {
+            Err(EarlyExit::Tested) => tool.exit(0),
+            Err(EarlyExit::Help) => {
                 tool.println(usage());
                 tool.exit(0);
             }
@@ -174,7 +176,7 @@ impl Kcat {
         let produces = self.options.as_ref().is_some_and(|options| options.mode == Mode::Produce);
         match &mut self.phase {
             Phase::Consuming(consuming) => consuming.close(tool, 0),
-            // Reading goes on after a signal, and only then kcat looks whether it is to end.
+            // A signal does not interrupt the read, and kcat checks for it only afterwards.
             _ if produces && !self.input.has_ended => self.interrupted = true,
             Phase::Producing(producing) => {
                 let code = producing.code();
@@ -195,7 +197,7 @@ impl Kcat {
         self.stop(tool, 1);
     }
 
-    /// Ends if no client can be made of the settings, and tells of those that do nothing.
+    /// Validates the configuration, warns about ignored properties and opens input files. Returns true if kcat has exited.
     fn is_refused(&mut self, tool: &mut Tool<'_, '_>, options: &Options) -> bool {
         let role = options.role();
         if let Some(why) = options.settings.refusal(options.consumes()) {
@@ -227,7 +229,7 @@ impl Kcat {
         !options.operands.is_empty() && !self.open_files(tool, options)
     }
 
-    /// Takes the files as input; false if it is over.
+    /// Loads the input files. Returns false if kcat has exited.
     fn open_files(&mut self, tool: &mut Tool<'_, '_>, options: &Options) -> bool {
         let missing = "No such file or directory";
         if options.by_lines {
@@ -236,7 +238,7 @@ impl Kcat {
                 _ => Err("Only one file allowed for line mode (-l)".to_owned()),
             };
             match read {
-                Ok(text) => self.input = Reading::lines(text.into_bytes()),
+                Ok(text) => self.input = InputBuffer::lines(text.into_bytes()),
                 Err(why) => self.fail(tool, &why),
             }
             return !matches!(self.phase, Phase::Done);
@@ -256,22 +258,23 @@ impl Kcat {
         if files.len() < count && !options.quiet {
             tool.error_line(format!("% Failed to produce from {}/{count} files", count - files.len()));
         }
-        self.input = Reading::files(files);
+        self.input = InputBuffer::files(files);
         true
     }
 
-    fn ask(tool: &Tool<'_, '_>, options: &Options) -> Phase {
+    fn lookup(tool: &Tool<'_, '_>, options: &Options) -> Phase {
         let topic = options.topic.as_deref().filter(|_| !matches!(options.mode, Mode::Query | Mode::Group(_)));
         let creates = matches!(options.mode, Mode::Produce | Mode::List);
         let waits_forever = matches!(options.mode, Mode::Produce | Mode::Group(_));
         let timeout_ms = if waits_forever { UNLIMITED_TIMEOUT_MS } else { options.timeout_ms };
-        Phase::Asking(MetadataLookup::new(tool, options, topic, creates, timeout_ms))
+        Phase::FetchingMetadata(MetadataLookup::new(tool, options, topic, creates, timeout_ms))
     }
 
-    /// A producer that has no partitions yet looks at what waits for them; true if that was its end.
+    /// Expires queued records while the producer waits for metadata. Returns true if kcat has exited.
     fn is_over(&mut self, tool: &mut Tool<'_, '_>, options: &Options) -> bool {
-        let waits = options.mode == Mode::Produce && matches!(self.phase, Phase::Asking(_) | Phase::Creating(_));
-        let code = if waits { self.unmade.look(tool, options, &mut self.input) } else { None };
+        let waits =
+            options.mode == Mode::Produce && matches!(self.phase, Phase::FetchingMetadata(_) | Phase::Creating(_));
+        let code = if waits { self.absent_topic.fail_expired(tool, options, &mut self.input) } else { None };
         code.is_some_and(|code| {
             self.stop(tool, code);
             true
@@ -292,22 +295,22 @@ impl Kcat {
                     if matches!(mode, Mode::Group(_)) && !options.quiet {
                         tool.eprintln("% Waiting for group rebalance");
                     }
-                    self.phase = Kcat::ask(tool, options);
+                    self.phase = Kcat::lookup(tool, options);
                     self.work(tool, options, &Input::Wake);
                 }
             },
-            Phase::Asking(mut ask) => match ask.advance(tool, input) {
-                Outcome::Waiting => self.keep_asking(tool, options, ask),
+            Phase::FetchingMetadata(mut lookup) => match lookup.advance(tool, input) {
+                Outcome::Waiting => self.await_metadata(tool, options, lookup),
                 Outcome::Answered(answer) => {
                     if !matches!(options.mode, Mode::List | Mode::Query) {
-                        tell(tool, options, &ask.take_errors());
+                        print_errors(tool, options, &lookup.take_errors());
                     }
-                    self.answered(tool, options, &answer);
+                    self.on_metadata(tool, options, &answer);
                 }
                 Outcome::TimedOut => self.no_metadata(tool, options),
             },
             Phase::Creating(at) if at <= tool.cx.now() => {
-                self.phase = Kcat::ask(tool, options);
+                self.phase = Kcat::lookup(tool, options);
                 self.work(tool, options, &Input::Wake);
             }
             Phase::Querying(mut query, partitions) => match query.advance(tool, input) {
@@ -338,7 +341,7 @@ impl Kcat {
         }
     }
 
-    /// Where partitions begin and end is known: it reads them.
+    /// Starts consuming once the partitions' offsets are known.
     fn located(
         &mut self,
         tool: &mut Tool<'_, '_>,
@@ -359,32 +362,32 @@ impl Kcat {
         }
     }
 
-    /// A producer or a group's member that can't reach anybody gives up at once. librdkafka tells its troubles when it is asked, which
-    /// a producer does with its first record.
-    fn keep_asking(&mut self, tool: &mut Tool<'_, '_>, options: &Options, mut ask: MetadataLookup) {
+    /// Keeps waiting for metadata, but a producer or group member exits when all brokers are down, unless `-E` is set.
+    /// librdkafka reports errors only when polled, which a producer first does with its first record.
+    fn await_metadata(&mut self, tool: &mut Tool<'_, '_>, options: &Options, mut lookup: MetadataLookup) {
         let listens = match options.mode {
             Mode::Produce => self.input.has_begun(),
             Mode::Group(_) => true,
             _ => false,
         };
         let is_new =
-            !self.is_cut_off && ask.is_cut_off() && (options.servers.is_given || !options.servers.all.is_empty());
+            !self.is_cut_off && lookup.is_cut_off() && (options.servers.is_given || !options.servers.all.is_empty());
         if listens && is_new {
             self.is_cut_off = true;
-            tell(tool, options, &ask.take_errors());
+            print_errors(tool, options, &lookup.take_errors());
             let text = match options.servers.all.len() {
                 0 => "No brokers configured".to_owned(),
                 count => format!("{count}/{count} brokers are down"),
             };
             let text = format!("Local: All broker connections are down: {text}");
-            if !options.goes_on {
+            if !options.continues_on_error {
                 return self.fail(tool, &format!("{text}: terminating"));
             }
             tool.error_line(format!("% ERROR: {text}"));
         } else if listens {
-            tell(tool, options, &ask.take_errors());
+            print_errors(tool, options, &lookup.take_errors());
         }
-        self.phase = Phase::Asking(ask);
+        self.phase = Phase::FetchingMetadata(lookup);
     }
 
     fn no_metadata(&mut self, tool: &mut Tool<'_, '_>, options: &Options) {
@@ -398,7 +401,7 @@ impl Kcat {
         self.fail(tool, &text);
     }
 
-    fn answered(&mut self, tool: &mut Tool<'_, '_>, options: &Options, answer: &Answer) {
+    fn on_metadata(&mut self, tool: &mut Tool<'_, '_>, options: &Options, answer: &Answer) {
         let topic = options.topic.as_deref();
         let begun = match options.mode {
             Mode::List => {
@@ -412,18 +415,18 @@ impl Kcat {
             Mode::Produce => match metadata::partitions(&answer.metadata, topic.unwrap_or_default()) {
                 Ok(partitions) if !partitions.is_empty() => Producing::new(tool, options, partitions)
                     .map(|producing| self.phase = Phase::Producing(Box::new(producing))),
-                // The question itself has it made, if it can be.
+                // The Metadata request itself triggers auto-creation, if enabled.
                 _ => {
-                    self.unmade.error = metadata::error(&answer.metadata, topic.unwrap_or_default());
+                    self.absent_topic.error = metadata::error(&answer.metadata, topic.unwrap_or_default());
                     self.phase = Phase::Creating(tool.cx.now().plus_millis(CREATING_MS));
                     return;
                 }
             },
             Mode::Consume => self.locate(tool, options, answer),
             Mode::Group(ref group) => {
-                let is_there = |topic: &String| metadata::partitions(&answer.metadata, topic).is_ok();
+                let exists = |topic: &String| metadata::partitions(&answer.metadata, topic).is_ok();
                 let named = options.operands.iter().filter(|topic| !topic.starts_with('^'));
-                if let Some(missing) = named.into_iter().find(|topic| !is_there(topic)) {
+                if let Some(missing) = named.into_iter().find(|topic| !exists(topic)) {
                     let why = "Broker: Unknown topic or partition";
                     let text = format!("Subscribed topic not available: {missing}: {why}");
                     return self.fail(tool, &format!("Topic {missing} [0] error: {text}"));
@@ -439,13 +442,13 @@ impl Kcat {
         }
     }
 
-    /// `-Q`: where times begin.
+    /// `-Q`: looks up offsets by timestamp.
     fn query(&mut self, tool: &mut Tool<'_, '_>, options: &Options, answer: &Answer) -> Result<(), JavaError> {
-        let is_there = |place: &TopicPartition| {
+        let exists = |place: &TopicPartition| {
             let known = metadata::partitions(&answer.metadata, &place.topic).unwrap_or_default();
             known.iter().any(|(number, _)| *number == place.partition)
         };
-        if !options.queries.iter().all(|(place, _)| is_there(place)) {
+        if !options.queries.iter().all(|(place, _)| exists(place)) {
             self.fail(tool, "offsets_for_times failed: Local: Unknown partition");
             return Ok(());
         }
@@ -456,7 +459,7 @@ impl Kcat {
         Ok(())
     }
 
-    /// `-C`: finds out where to begin.
+    /// `-C`: looks up the starting offsets.
     fn locate(&mut self, tool: &mut Tool<'_, '_>, options: &Options, answer: &Answer) -> Result<(), JavaError> {
         let topic = options.topic.clone().unwrap_or_default();
         let mut partitions = match metadata::partitions(&answer.metadata, &topic) {

@@ -1,5 +1,4 @@
-//! The options of kcat 1.7.1, built without mock clusters and Avro as Linux distributions have it. Serves its command line, completion and
-//! reference; invariant: a letter that is not here is refused.
+//! The options of kcat 1.7.1 as built by Linux distributions, without mock clusters or Avro.
 
 use crate::{
     java::{Kind, OptionSpec, flag, required_arg},
@@ -53,7 +52,7 @@ pub const TABLE: &[OptionSpec] = &[
     letter("u", msg!(kcat_u)),
 ];
 
-/// The letters with a value, or those without.
+/// The option letters that take a value, or those that do not.
 pub fn letters(with_value: bool) -> String {
     let takes = |option: &&OptionSpec| (option.argument != crate::java::Argument::None) == with_value;
     TABLE.iter().filter(takes).map(|option| option.letter).collect()

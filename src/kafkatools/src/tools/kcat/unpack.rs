@@ -1,22 +1,21 @@
-//! Keys and values that are numbers (`-s`): what kcat's pack strings say of bytes. Serves its consumer; invariant: what does not fit is an
-//! error, never a wrong number.
+//! Decodes binary keys and values with kcat's `-s` pack strings.
 
-/// How keys and values are read.
+/// The pack strings for keys and values.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Unpacking {
-    /// The key's.
+    /// The key's pack string.
     pub key: Option<String>,
-    /// The value's.
+    /// The value's pack string.
     pub value: Option<String>,
 }
 
 const LETTERS: &str = " <>bBhHiIqQcs$";
 
 impl Unpacking {
-    /// Takes one `-s`.
+    /// Parses one `-s` argument.
     ///
     /// # Errors
-    /// kcat's line.
+    /// kcat's error message.
     pub fn add(&mut self, text: &str) -> Result<(), String> {
         let (fields, pack) = match text.split_once('=') {
             Some(("key", pack)) => (&["key"][..], pack),
@@ -42,7 +41,7 @@ impl Unpacking {
     }
 }
 
-/// Writes bytes as text; what was written before something does not fit stays. `field` is what they are called.
+/// Decodes bytes to text, keeping partial output on error. `field` names the key or value in error messages.
 ///
 /// # Errors
 /// Too few bytes, or too many before `$`.

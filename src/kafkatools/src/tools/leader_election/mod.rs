@@ -1,5 +1,5 @@
-//! kafka-leader-election (Kafka's `LeaderElectionCommand`). Serves the shell; invariant: partitions are named in the order of Java's
-//! hash sets, and what failed makes the exit code 1.
+//! `kafka-leader-election` (`LeaderElectionCommand`). Partitions are listed in Java's hash set order, and any failure gives
+//! exit code 1.
 
 mod options;
 mod state;

@@ -1,5 +1,4 @@
-//! The options of kafka-leader-election, the rules between them and the file of partitions. Serves the tool; invariant: checks run in
-//! the real tool's order.
+//! The options and JSON file of `kafka-leader-election`, validated in the same order as in Kafka.
 
 use crate::{
     java::{Kind, OptionSpec, Parsed, flag, hash_set_order, json, partition_hash, required_arg},
@@ -30,7 +29,7 @@ fn operation(message: impl Into<String>) -> JavaError {
     JavaError::new("org.apache.kafka.tools.AdminOperationException", message)
 }
 
-/// Checks how options stand together.
+/// Checks for required and conflicting options.
 ///
 /// # Errors
 /// `AdminCommandFailedException`.
@@ -51,15 +50,15 @@ pub fn check(parsed: &Parsed) -> Result<(), JavaError> {
     }
 }
 
-/// An exception inside a `RuntimeException`.
+/// Wraps an error in a `RuntimeException`.
 pub fn runtime(error: JavaError) -> JavaError {
     JavaError::new("java.lang.RuntimeException", error.to_string()).caused_by(error)
 }
 
-/// The partitions a file names.
+/// Parses the partitions in a JSON file.
 ///
 /// # Errors
-/// `AdminOperationException`, or a `JsonMappingException` inside.
+/// `AdminOperationException`, or a wrapped `JsonMappingException`.
 pub fn parse_partitions(text: &str) -> Result<Vec<TopicPartition>, JavaError> {
     let value: Value = json::parse(text).ok_or_else(|| operation("Replica election data is empty"))?;
     let missing = || operation("Replica election data is missing \"partitions\" field");

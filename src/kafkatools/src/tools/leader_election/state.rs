@@ -1,5 +1,4 @@
-//! kafka-leader-election asks once and tells what came of it. Serves the shell; invariant: rows are in the order elected, nothing to
-//! do, failed.
+//! Sends the ElectLeaders request, then prints the elected, unchanged and failed partitions, in that order.
 
 use super::options::{TABLE, check, parse_partitions, runtime};
 use crate::{

@@ -1,5 +1,4 @@
-//! kafka-consumer-perf-test (Kafka's `ConsumerPerformance`). Serves the shell; invariant: whole polls are counted, so the count may go
-//! beyond what was asked for.
+//! `kafka-consumer-perf-test` (`ConsumerPerformance`). Whole polls are counted, so the total may exceed `--num-records`.
 
 use super::metrics::{Client, Report};
 use crate::{
@@ -58,7 +57,7 @@ struct Running {
     consumer: Consumer,
     wanted: u64,
     timeout_ms: u64,
-    /// Rows in between, so often.
+    /// The reporting interval, with `--show-detailed-stats`.
     detailed_ms: Option<u64>,
     started: Time,
     start_ms: i64,
@@ -116,7 +115,7 @@ fn check(parsed: &Parsed) -> Result<(), String> {
     invalid_with(parsed, "consumer.config", &["command-config"])
 }
 
-/// What is looked at before the header: how rows are written, and how often.
+/// Validates the reporting interval and date format before the header is printed.
 fn check_rows(parsed: &Parsed) -> Result<(), JavaError> {
     if parsed.long("reporting-interval")?.is_some_and(|interval| interval <= 0) {
         let text = "Reporting interval must be greater than 0.";
@@ -223,7 +222,7 @@ impl Running {
         })
     }
 
-    /// When waiting for more ends: Java looks once more after more than the time has passed.
+    /// The idle deadline. Java stops only once the elapsed time exceeds the timeout.
     fn deadline(&self) -> Time {
         self.last.plus_millis(self.timeout_ms.saturating_add(1))
     }
@@ -291,7 +290,7 @@ impl Running {
         }
     }
 
-    /// A row in between, if one is due.
+    /// Prints an interval report if one is due.
     fn report(&mut self, tool: &mut Tool<'_, '_>) {
         let now = tool.cx.now();
         let (last, bytes, records) = self.reported;
@@ -325,11 +324,11 @@ impl Running {
     }
 
     fn time(&self, wall_ms: i64) -> String {
-        // The pattern was tried at the start.
+        // The pattern was validated at startup.
         format_date(&self.date_format, wall_ms).unwrap_or_default()
     }
 
-    /// The numbers of a row: of this time the group took some to get together, the rest was fetching.
+    /// Formats a row's statistics. Fetch time is the elapsed time minus rebalance time.
     fn row(&self, elapsed_ms: u64, bytes: u64, records: u64) -> String {
         let join_ms = self.join_ms.min(elapsed_ms);
         let fetch_ms = elapsed_ms - join_ms;

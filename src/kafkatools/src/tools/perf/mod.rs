@@ -1,5 +1,4 @@
-//! kafka-producer-perf-test and kafka-consumer-perf-test: how fast records go in and come out. Serves the shell; invariant: what is
-//! measured is virtual time, between a send and its answer, between polls.
+//! `kafka-producer-perf-test` and `kafka-consumer-perf-test`. Throughput and latency are measured in virtual time.
 
 mod consumer;
 pub(crate) mod metrics;

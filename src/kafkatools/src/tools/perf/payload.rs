@@ -1,4 +1,4 @@
-//! What kafka-producer-perf-test sends. Serves its loop; invariant: a file's records are those that Java's `Scanner` finds in it.
+//! Record values for `kafka-producer-perf-test`. A payload file is split like Java's `Scanner` does.
 
 use crate::{
     java::{SplittableRandom, argparse::Arguments, throwable},
@@ -8,17 +8,17 @@ use bytes::Bytes;
 use ottla_client::JavaError;
 use ottla_command::files::resolve;
 
-/// The longest value, in bytes: no broker takes longer ones.
+/// The maximum generated value size, equal to the default `socket.request.max.bytes`.
 const MAX_RECORD_BYTES: u64 = 104_857_600;
 
 /// The values of the records.
 #[derive(Clone, Debug)]
 pub enum Payload {
-    /// Random capital letters, so many.
+    /// This many random upper-case letters.
     Random(u64),
     /// The record's number.
     Monotonic,
-    /// One of these, by chance.
+    /// A random choice among these values.
     Of(Vec<Bytes>),
 }
 
@@ -27,7 +27,7 @@ fn illegal(text: &str) -> JavaError {
 }
 
 impl Payload {
-    /// What the options ask for; a file is read, and told about.
+    /// Creates the payload source, reading and reporting on `--payload-file` if given.
     ///
     /// # Errors
     /// `IllegalArgumentException` for a file that is missing or empty.
@@ -65,7 +65,7 @@ impl Payload {
     }
 }
 
-/// The tokens of a text: one delimiter before each is skipped, and one at the end has no token after it.
+/// Splits text like `Scanner`, ignoring one leading and one trailing delimiter.
 fn tokens(text: &str, delimiter: &str) -> Vec<Bytes> {
     let text = text.strip_prefix(delimiter).unwrap_or(text);
     if text.is_empty() {
@@ -83,7 +83,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_scanner_skips_one_delimiter_a_token() {
+    fn splits_like_scanner() {
         for (text, expected) in [
             ("a\nb\n", vec!["a", "b"]),
             ("a\n\nb", vec!["a", "", "b"]),

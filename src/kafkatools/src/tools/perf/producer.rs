@@ -1,5 +1,4 @@
-//! kafka-producer-perf-test (Kafka's `ProducerPerformance`). Serves the shell; invariant: never more records a second than asked for,
-//! and never more than a program could make.
+//! `kafka-producer-perf-test` (`ProducerPerformance`). The send rate is limited by `--throughput` and by a simulated CPU cost.
 
 use super::{
     metrics::{Client, Report},
@@ -11,7 +10,7 @@ use super::{
 use crate::{
     java::{
         SplittableRandom,
-        argparse::{Arguments, complaint, help},
+        argparse::{Arguments, help, usage_error},
         parse_key_values,
     },
     tools::{
@@ -24,9 +23,9 @@ use ottla_wire::KafkaVersion;
 use ottla_world::{Input, Signal, Time};
 use std::collections::BTreeMap;
 
-/// Records made at one moment, at most; the next ones come a little later.
+/// The maximum number of records sent at one virtual instant.
 const BURST: u64 = 500;
-/// How long making them takes, in milliseconds.
+/// The virtual time that a full burst takes.
 const BURST_MS: u64 = 5;
 
 /// kafka-producer-perf-test.
@@ -42,21 +41,21 @@ struct Running {
     payload: Payload,
     random: SplittableRandom,
     wanted: u64,
-    /// The first records, which the second summary leaves out.
+    /// The number of warm-up records, which the steady-state summary excludes.
     warmup: u64,
     interval_ms: u64,
     throttler: Throttler,
     sent: u64,
-    /// When the next records may be made, or the end may come.
+    /// The earliest time for the next send or the final flush.
     next: Time,
-    /// All is sent and the last wait is over.
+    /// Whether the final flush has started.
     ending: bool,
-    /// Transactions, if it was asked for them.
+    /// The transaction state, if transactions are enabled.
     transactions: Option<Transactions>,
-    /// Sends without an answer.
-    open: BTreeMap<SendId, Sent>,
+    /// In-flight records.
+    in_flight: BTreeMap<SendId, Sent>,
     stats: Stats,
-    /// The same without the records that warmed up.
+    /// Statistics without the warm-up records.
     steady: Option<Stats>,
     /// Present with `--print-metrics`.
     report: Option<Report>,
@@ -72,11 +71,11 @@ struct Sent {
     steady: bool,
 }
 
-/// Commits after a while, and begins the next transaction with the next record.
+/// Each transaction is committed after `duration_ms`, and the next record starts a new one.
 #[derive(Clone, Debug)]
 struct Transactions {
     duration_ms: u64,
-    /// When the open one began.
+    /// The start time of the open transaction.
     since: Option<Time>,
 }
 
@@ -124,7 +123,7 @@ impl ProducerPerf {
             Err(code) => return tool.exit(code),
         };
         if let Err(message) = check(&arguments) {
-            let code = refuse(tool, complaint(&TOOL, None, message), 1);
+            let code = refuse(tool, usage_error(&TOOL, None, message), 1);
             return tool.exit(code);
         }
         match Running::new(tool, &arguments) {
@@ -134,7 +133,7 @@ impl ProducerPerf {
     }
 }
 
-/// Whether there are to be transactions, how long they last, and the id they need (`ConfigPostProcessor`).
+/// Configures transactions, generating a `transactional.id` if needed (`ConfigPostProcessor`).
 fn transactions(
     tool: &mut Tool<'_, '_>,
     arguments: &Arguments,
@@ -189,7 +188,7 @@ impl Running {
         if transactions.is_some() {
             producer.init_transactions(tool.cx);
         }
-        // What is below zero counts as none.
+        // Negative values are treated as 0.
         let number = |name: &str| arguments.number::<u64>(name).unwrap_or(0);
         let (wanted, warmup) = (number("num-records"), number("warmup-records"));
         if warmup > 0 {
@@ -213,7 +212,7 @@ impl Running {
             next: now,
             ending: false,
             transactions,
-            open: BTreeMap::new(),
+            in_flight: BTreeMap::new(),
             stats: Stats::new(wanted, interval_ms, false, now.as_millis()),
             steady: None,
             report,
@@ -228,8 +227,8 @@ impl Running {
         self.send_due(tool);
         self.end_when_due(tool);
         self.producer.poll(tool.cx);
-        self.answers(tool);
-        if self.ending && self.open.is_empty() && self.code.is_none() && !self.producer.is_blocked() {
+        self.handle_send_results(tool);
+        if self.ending && self.in_flight.is_empty() && self.code.is_none() && !self.producer.is_blocked() {
             let now_ms = tool.cx.now().as_millis();
             [Some(&self.stats), self.steady.as_ref()].into_iter().flatten().for_each(|s| tool.println(s.total(now_ms)));
             self.record_blocked_time(Sensor::FlushNs, tool.cx.now());
@@ -274,11 +273,11 @@ impl Running {
         }
         let record = ProducerRecord { topic: self.topic.clone(), value: Some(value), ..ProducerRecord::default() };
         let id = self.producer.send(tool.cx, record);
-        self.open.insert(id, Sent { at: now, bytes, steady: self.steady.is_some() });
+        self.in_flight.insert(id, Sent { at: now, bytes, steady: self.steady.is_some() });
         self.commit(tool, |duration_ms, since| now.millis_since(since) >= duration_ms);
     }
 
-    /// After the last record and its wait the open transaction is committed, and nothing lingers any more.
+    /// After the last record and its throttle delay, commits any open transaction and flushes.
     fn end_when_due(&mut self, tool: &mut Tool<'_, '_>) {
         if !self.ending && self.sent >= self.wanted && tool.cx.now() >= self.next && !self.producer.is_blocked() {
             self.ending = true;
@@ -313,14 +312,14 @@ impl Running {
         }
     }
 
-    fn answers(&mut self, tool: &mut Tool<'_, '_>) {
+    fn handle_send_results(&mut self, tool: &mut Tool<'_, '_>) {
         let now = tool.cx.now();
         self.transaction_results(tool);
         if tool.has_exited() {
             return;
         }
         for event in self.producer.take_events() {
-            let Some(sent) = self.open.remove(&event.send()) else { continue };
+            let Some(sent) = self.in_flight.remove(&event.send()) else { continue };
             match event {
                 ProducerEvent::Delivered { .. } => {
                     let steady = self.steady.as_mut().filter(|_| sent.steady);

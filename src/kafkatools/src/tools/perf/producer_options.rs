@@ -1,5 +1,4 @@
-//! The options of kafka-producer-perf-test and the rules between them (`ConfigPostProcessor`). Serves the tool; invariant: complaints come
-//! in the real tool's order.
+//! The options of `kafka-producer-perf-test` (`ConfigPostProcessor`).
 
 use crate::{
     java::{
@@ -48,10 +47,10 @@ pub const TOOL: CommandSpec = command(
 )
 .groups(&[exactly_one(&["record-size", "payload-file", "payload-monotonic"])]);
 
-/// What can't be, in the order in which it is told.
+/// Validates the options in the same order as Kafka.
 ///
 /// # Errors
-/// The complaint.
+/// The message of the first failed check.
 pub fn check(arguments: &Arguments) -> Result<(), &'static str> {
     let number = |name: &str| arguments.number::<i64>(name);
     let both = |one: &str, other: &str| arguments.has(one) && arguments.has(other);

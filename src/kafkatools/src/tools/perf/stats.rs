@@ -1,7 +1,7 @@
-//! What a performance test of a producer counts (Kafka: `ProducerPerformance.Stats`). Serves kafka-producer-perf-test; invariant: each
-//! answered record is counted once, in the whole and in its window; latencies are kept of a sample of bounded size.
+//! Producer throughput and latency statistics (`ProducerPerformance.Stats`), overall and per reporting window. Percentiles use
+//! a bounded sample.
 
-/// Latencies kept, about.
+/// The approximate limit on latency samples.
 const SAMPLES: u64 = 500_000;
 const MIB: f64 = 1024.0 * 1024.0;
 
@@ -10,11 +10,11 @@ const MIB: f64 = 1024.0 * 1024.0;
 pub struct Stats {
     start_ms: u64,
     interval_ms: u64,
-    /// Of how many records the latency of one is kept.
+    /// One latency is sampled per this many records.
     sampling: u64,
-    /// Without the records that warmed up.
+    /// Whether these are steady-state statistics, which exclude the warm-up.
     steady: bool,
-    /// Windows are not told any more.
+    /// Suppresses the per-window reports.
     pub silent: bool,
     latencies_ms: Vec<u64>,
     whole: Counts,
@@ -38,7 +38,7 @@ impl Counts {
         self.max_ms = self.max_ms.max(latency_ms);
     }
 
-    /// Records and mebibytes a second, and the average latency.
+    /// Records per second, MiB per second and average latency.
     fn rates(&self, elapsed_ms: u64) -> (f64, f64, f64) {
         let seconds = elapsed_ms as f64 / 1000.0;
         let records = self.records as f64;
@@ -47,7 +47,7 @@ impl Counts {
 }
 
 impl Stats {
-    /// Counts from `now_ms` on for so many records.
+    /// Starts statistics for the expected number of records.
     pub fn new(records: u64, interval_ms: u64, steady: bool, now_ms: u64) -> Stats {
         let sampling = records.max(1) / records.clamp(1, SAMPLES);
         Stats {
@@ -63,7 +63,7 @@ impl Stats {
         }
     }
 
-    /// Counts an answered record; what is to be printed if that ends a window.
+    /// Counts an acknowledged record. Returns the report if a window has ended.
     pub fn record(&mut self, latency_ms: u64, bytes: u64, now_ms: u64) -> Option<String> {
         if self.whole.records.is_multiple_of(self.sampling) {
             self.latencies_ms.push(latency_ms);
@@ -88,7 +88,7 @@ impl Stats {
         Some(text)
     }
 
-    /// The last line.
+    /// The final summary line.
     pub fn total(&self, now_ms: u64) -> String {
         let mut sorted = self.latencies_ms.clone();
         sorted.sort_unstable();

@@ -1,20 +1,19 @@
-//! Keeps sending at an average rate (Kafka's `ThroughputThrottler`). Serves kafka-producer-perf-test; invariant: it is asked after a
-//! record was sent, so two may go at once before the first wait.
+//! Limits the average send rate (`ThroughputThrottler`). It runs after each send, so the first two records go out together.
 
 use ottla_world::Time;
 
-/// Waits shorter than this are saved up, in microseconds.
+/// Shorter delays are accumulated until they reach this length.
 const MIN_WAIT_US: u64 = 2000;
-/// No wait is longer, in microseconds: a year, so that times stay in range.
+/// Delays are capped at a year to avoid overflow.
 const LONGEST_WAIT_US: f64 = 365.0 * 86_400.0 * 1e6;
 
 /// The throttler.
 #[derive(Clone, Debug)]
 pub struct Throttler {
-    /// Records a second; below zero for no limit, and zero never lets a second one go.
+    /// Records per second. A negative rate is unlimited, and zero blocks after the first two records.
     rate: f64,
     started: Time,
-    /// What was not waited yet.
+    /// The accumulated delay.
     deficit_us: u64,
 }
 
@@ -24,9 +23,9 @@ impl Throttler {
         Throttler { rate, started, deficit_us: 0 }
     }
 
-    /// When the next record may go, after the one with this number was sent.
+    /// The earliest time for the next send, after sending record `number`.
     pub fn after(&mut self, number: u64, now: Time) -> Time {
-        // Records are made at one moment here; a real program needs some of the first millisecond.
+        // Sending takes no virtual time, so assume that at least a millisecond has passed.
         let elapsed_ms = now.millis_since(self.started).max(1);
         if self.rate < 0.0 || number as f64 * 1000.0 / elapsed_ms as f64 <= self.rate {
             return now;
@@ -43,8 +42,8 @@ impl Throttler {
 mod tests {
     use super::*;
 
-    /// When each record goes, in milliseconds.
-    fn moments(rate: f64, count: u64) -> Vec<u64> {
+    /// The send time of each record, in milliseconds.
+    fn send_times(rate: f64, count: u64) -> Vec<u64> {
         let mut throttler = Throttler::new(rate, Time::ZERO);
         let mut now = Time::ZERO;
         let send = |number| {
@@ -57,10 +56,10 @@ mod tests {
 
     #[test]
     fn two_at_once_then_one_at_a_time() {
-        assert_eq!(moments(1.0, 4), [0, 0, 1000, 2000]);
-        assert_eq!(moments(-1.0, 3), [0, 0, 0]);
-        let fast = moments(1000.0, 1001);
+        assert_eq!(send_times(1.0, 4), [0, 0, 1000, 2000]);
+        assert_eq!(send_times(-1.0, 3), [0, 0, 0]);
+        let fast = send_times(1000.0, 1001);
         assert!((900..=1100).contains(fast.last().unwrap()), "{:?}", fast.last());
-        assert!(moments(0.0, 3)[2] > 1_000_000_000);
+        assert!(send_times(0.0, 3)[2] > 1_000_000_000);
     }
 }

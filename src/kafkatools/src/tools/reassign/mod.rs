@@ -1,5 +1,4 @@
-//! kafka-reassign-partitions (Kafka's `ReassignPartitionsCommand`). Serves the shell; invariant: a plan is checked as a whole before
-//! anything of it is carried out.
+//! `kafka-reassign-partitions` (`ReassignPartitionsCommand`). A plan is validated in full before it is executed.
 
 mod moves;
 mod options;

@@ -1,51 +1,50 @@
-//! Moves of replicas to directories that a plan names. Serves kafka-reassign-partitions; invariant: brokers are asked in rounds, and what
-//! a round began is told once it is over.
+//! Moves replicas to the log directories in a plan. Each round sends AlterReplicaLogDirs to every broker with pending moves.
 
 use super::plan::{execution, failed};
 use ottla_client::{AdminRequest, JavaError, ResultMap, TopicPartition};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A replica: its broker and its partition. Listed in this order.
+/// A replica, as broker ID and partition, which is also the sort order.
 pub type Replica = (i32, TopicPartition);
 /// Directories by replica.
 pub type Dirs = BTreeMap<Replica, String>;
 
-/// What is still to be begun.
+/// The log directory moves that have not started yet.
 #[derive(Clone, Debug, Default)]
 pub struct Moves {
-    /// The directories that replicas are to have.
+    /// The target directory of each replica.
     pub wanted: Dirs,
     /// The brokers still to ask in this round.
     round: BTreeSet<i32>,
     begun: BTreeSet<Replica>,
-    asked: i32,
+    current_broker: i32,
 }
 
 impl Moves {
-    /// The next question; none at the end of a round.
-    pub fn ask(&mut self) -> Option<AdminRequest> {
-        self.asked = self.round.pop_first()?;
-        let of_broker = self.wanted.iter().filter(|((broker, _), _)| *broker == self.asked);
+    /// The next request, or `None` at the end of a round.
+    pub fn next_request(&mut self) -> Option<AdminRequest> {
+        self.current_broker = self.round.pop_first()?;
+        let of_broker = self.wanted.iter().filter(|((broker, _), _)| *broker == self.current_broker);
         let dirs = of_broker.map(|((_, partition), dir)| (partition.clone(), dir.clone())).collect();
-        Some(AdminRequest::AlterReplicaLogDirs { broker: self.asked, dirs })
+        Some(AdminRequest::AlterReplicaLogDirs { broker: self.current_broker, dirs })
     }
 
-    /// Begins a round with all that is left.
+    /// Starts a round with the remaining moves.
     pub fn begin_round(&mut self) {
         self.round = self.wanted.keys().map(|(broker, _)| *broker).collect();
     }
 
-    /// Takes a broker's answer. A replica that is not there yet has to wait.
+    /// Handles a broker's response. Replicas that do not exist yet are retried in the next round.
     ///
     /// # Errors
-    /// What the broker refuses for another reason.
-    pub fn answered(&mut self, each: ResultMap<TopicPartition, ()>) -> Result<(), JavaError> {
+    /// Any error other than `ReplicaNotAvailableException`.
+    pub fn on_response(&mut self, each: ResultMap<TopicPartition, ()>) -> Result<(), JavaError> {
         for (partition, result) in each {
             match result {
-                Ok(()) => drop(self.begun.insert((self.asked, partition))),
+                Ok(()) => drop(self.begun.insert((self.current_broker, partition))),
                 Err(error) if error.is("ReplicaNotAvailableException") => {}
                 Err(error) => {
-                    let message = format!("Failed to alter dir for {partition}-{}", self.asked);
+                    let message = format!("Failed to alter dir for {partition}-{}", self.current_broker);
                     return Err(failed(message).caused_by(execution(error)));
                 }
             }
@@ -53,7 +52,7 @@ impl Moves {
         Ok(())
     }
 
-    /// The lines about what a round began, which is left out of the next.
+    /// Removes the moves that this round started, and returns a line for each.
     pub fn end_round(&mut self) -> Vec<String> {
         let begun = std::mem::take(&mut self.begun);
         let row = |replica: Replica| {
@@ -66,8 +65,8 @@ impl Moves {
         begun.into_iter().filter_map(row).collect()
     }
 
-    /// The complaint about what could not be begun in time.
-    pub fn too_late(&self) -> String {
+    /// The error message for moves that did not start in time.
+    pub fn timeout_message(&self) -> String {
         let plural = if self.wanted.len() == 1 { "" } else { "s" };
         let names: Vec<String> =
             self.wanted.keys().map(|(broker, partition)| format!("{partition}-{broker}")).collect();
@@ -75,7 +74,7 @@ impl Moves {
     }
 }
 
-/// How moves stand, given where the replicas are.
+/// The `--verify` status of each move, given the current directories.
 pub fn states(wanted: &Dirs, found: &Dirs) -> Vec<String> {
     let row = |(replica, target): (&Replica, &String)| {
         let (broker, partition) = replica;

@@ -1,4 +1,4 @@
-//! The options of kafka-reassign-partitions. Serves the tool; invariant: each action has its own list of options it needs and may have.
+//! The options of `kafka-reassign-partitions`. Each action has its own required and permitted options.
 
 use crate::{
     java::{Kind, OptionSpec, Parsed, flag, optional, required_arg},
@@ -45,18 +45,18 @@ pub const TABLE: &[OptionSpec] = &[
     flag("version", msg!(option_version)),
 ];
 
-/// What is to be done.
+/// The requested action.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Action {
-    /// Propose.
+    /// Propose a plan.
     Generate,
-    /// Carry out.
+    /// Execute a plan.
     Execute,
-    /// See how far it is.
+    /// Check a plan's progress.
     Verify,
-    /// Cancel.
+    /// Cancel a plan's reassignments.
     Cancel,
-    /// List.
+    /// List active reassignments.
     #[default]
     List,
 }
@@ -75,7 +75,7 @@ const ACTIONS: [(&str, Action, &[&str], &[&str]); 5] = [
 ];
 const ALWAYS: [&str; 3] = ["bootstrap-server", "bootstrap-controller", "command-config"];
 
-/// The action and whether its options are right.
+/// Determines the action and validates its options.
 pub fn action(parsed: &Parsed) -> Result<Action, String> {
     let mut asked = ACTIONS.into_iter().filter(|(name, ..)| parsed.has(name));
     let (Some((name, action, needed, allowed)), None) = (asked.next(), asked.next()) else {

@@ -1,5 +1,4 @@
-//! Plans as JSON: read, checked, written. Serves kafka-reassign-partitions; invariant: a plan that was read names each partition once
-//! and no broker twice for it.
+//! Parses, validates and formats reassignment plans as JSON.
 
 use super::moves::Dirs;
 use crate::java::json::{array, check_version, field, int, optional_field, parse, text as string, try_parse};
@@ -8,17 +7,17 @@ use ottla_wire::KafkaVersion;
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-/// Partitions with their replicas as a file has them.
+/// Partitions and their replicas, in file order.
 pub type Rows = Vec<(TopicPartition, Vec<i32>)>;
 /// Replicas by partition.
 pub type Plan = BTreeMap<TopicPartition, Vec<i32>>;
 
-/// What a future throws.
+/// Wraps an error in an `ExecutionException`, like `Future.get`.
 pub fn execution(error: JavaError) -> JavaError {
     JavaError::new("java.util.concurrent.ExecutionException", error.to_string()).caused_by(error)
 }
 
-/// An exception of the tool itself.
+/// Creates an `AdminCommandFailedException`.
 pub fn failed(message: impl Into<String>) -> JavaError {
     JavaError::new("org.apache.kafka.tools.AdminCommandFailedException", message)
 }
@@ -33,7 +32,7 @@ fn repeated<T: PartialEq + Clone>(list: &[T]) -> Vec<T> {
     found
 }
 
-/// Reads a plan: replicas, and the directories that some of them are to have.
+/// Parses a plan into replica assignments and target log directories.
 pub fn read(version: KafkaVersion, text: &str) -> Result<(Rows, Dirs), JavaError> {
     let value = try_parse(version, text).map_err(|cause| {
         JavaError::new("org.apache.kafka.tools.AdminOperationException", cause.text().to_owned()).caused_by(cause)
@@ -60,7 +59,7 @@ pub fn read(version: KafkaVersion, text: &str) -> Result<(Rows, Dirs), JavaError
     Ok((rows, wanted))
 }
 
-/// Checks a plan that is to be carried out.
+/// Validates a plan for execution: no empty lists, duplicate partitions or duplicate replicas.
 pub fn check(list: &Rows) -> Result<(), JavaError> {
     if list.is_empty() {
         return Err(failed("Partition reassignment list cannot be empty"));
@@ -138,7 +137,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn there_and_back_and_refused() {
+    fn round_trip_and_invalid_plans() {
         let text =
             r#"{"version":1,"partitions":[{"topic":"t","partition":0,"replicas":[1,2],"log_dirs":["any","any"]}]}"#;
         let plan = |text: &str| {

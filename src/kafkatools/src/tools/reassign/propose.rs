@@ -1,11 +1,11 @@
-//! A proposal (Kafka's `AdminUtils.assignReplicasToBrokers`, without racks). Serves `--generate`; invariant: the replicas of a partition
-//! are on different brokers, and leaders go around.
+//! Replica placement for `--generate` (`AdminUtils.assignReplicasToBrokers`, without racks). Leaders are assigned round-robin,
+//! and a partition's replicas are on distinct brokers.
 
 use super::plan::Plan;
 use ottla_client::{JavaError, TopicPartition};
 use ottla_world::Rng;
 
-/// New replicas for all partitions of a topic, as many as before.
+/// Adds a new assignment for each of a topic's partitions to `plan`.
 pub fn propose(
     plan: &mut Plan,
     topic: &str,

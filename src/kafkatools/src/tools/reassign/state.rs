@@ -1,5 +1,5 @@
-//! The steps of kafka-reassign-partitions. Serves the shell; invariant: facts are gathered first (moves, brokers, topics, directories),
-//! and only then something is changed.
+//! The state machine of `kafka-reassign-partitions`. Before executing a plan, it reads the active reassignments, brokers,
+//! topics and log directories.
 
 use super::{
     moves::{Dirs, Moves, states},
@@ -32,11 +32,11 @@ pub struct Reassign {
     current: Plan,
     dirs: Dirs,
     moves: Moves,
-    /// Until when replicas may wait to be moved to their directories.
+    /// The deadline for starting log directory moves.
     deadline: Time,
 }
 
-/// How the tool ends on an exception: all of it on standard output.
+/// Prints an exception on standard output and exits with code 1.
 fn fail(io: &mut AdminTool<'_, '_, '_>, error: &JavaError) -> Step {
     io.tool.println(format!("Error: {}", error.text()));
     io.tool.println_trace(error);
@@ -84,7 +84,7 @@ impl AdminCommand for Reassign {
     }
 
     fn answer(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step {
-        match answer.map_err(execution).and_then(|response| self.go_on(io, response)) {
+        match answer.map_err(execution).and_then(|response| self.advance(io, response)) {
             Ok(step) => step,
             Err(error) => fail(io, &error),
         }
@@ -144,7 +144,7 @@ impl Reassign {
         Ok(())
     }
 
-    fn go_on(&mut self, io: &mut AdminTool<'_, '_, '_>, response: AdminResponse) -> Result<Step, JavaError> {
+    fn advance(&mut self, io: &mut AdminTool<'_, '_, '_>, response: AdminResponse) -> Result<Step, JavaError> {
         match response {
             AdminResponse::Reassignments(moving) => {
                 self.moving = moving;
@@ -174,15 +174,15 @@ impl Reassign {
                     Action::Execute => {
                         let rate = self.parsed.long("throttle")?.unwrap_or(-1);
                         io.tool.println(format!("The inter-broker throttle limit was set to {rate} B/s"));
-                        self.tell_dirs_throttle(io)?;
-                        Ok(self.carry_out())
+                        self.print_dirs_throttle(io)?;
+                        Ok(self.execute())
                     }
                     _ => Ok(Step::Exit(0)),
                 }
             }
             AdminResponse::ReassignmentsAltered(each) => self.altered(io, each),
             AdminResponse::ReplicaLogDirsAltered(each) => {
-                self.moves.answered(each)?;
+                self.moves.on_response(each)?;
                 Ok(self.move_dirs(io))
             }
             _ => Err(JavaError::new("java.lang.IllegalStateException", "unexpected answer")),
@@ -228,7 +228,7 @@ impl Reassign {
 
     fn end_of_cancel(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Step {
         io.tool.print(b"None of the specified partition moves are active.");
-        // The line's end was lost later.
+        // Only Kafka 2.8 prints a newline here.
         if io.tool.version() == KafkaVersion::V2_8 {
             io.tool.println("");
         }
@@ -291,7 +291,7 @@ impl Reassign {
             }
             Action::Cancel => Ok(self.clear_throttles(io)),
             _ => {
-                // A broker that is down can't be asked, and need not be.
+                // Skip brokers that are down.
                 let is_up = |id: &i32| self.brokers.is_empty() || self.brokers.contains(id);
                 let brokers: BTreeSet<i32> = self.current.values().flatten().copied().filter(is_up).collect();
                 Ok(Step::Ask(AdminRequest::DescribeLogDirs { brokers: brokers.into_iter().collect() }))
@@ -338,9 +338,9 @@ impl Reassign {
         if self.action == Action::Verify {
             return Ok(self.verify(io));
         }
-        let says_dirs = !io.tool.version().has_zookeeper();
+        let shows_dirs = !io.tool.version().has_zookeeper();
         let dir = |partition: &TopicPartition, broker: i32| {
-            let dir = self.dirs.get(&(broker, partition.clone())).filter(|_| says_dirs);
+            let dir = self.dirs.get(&(broker, partition.clone())).filter(|_| shows_dirs);
             dir.cloned().unwrap_or_else(|| "any".to_owned())
         };
         let current = write(&self.current, &dir);
@@ -360,19 +360,19 @@ impl Reassign {
         }
         let rate = self.parsed.long("throttle")?.unwrap_or(-1);
         if rate < 0 && self.parsed.long("replica-alter-log-dirs-throttle")?.unwrap_or(-1) < 0 {
-            return Ok(self.carry_out());
+            return Ok(self.execute());
         }
         io.tool.println("Warning: You must run --verify periodically, until the reassignment completes, to ensure the throttle is removed.");
         if rate < 0 {
-            self.tell_dirs_throttle(io)?;
-            return Ok(self.carry_out());
+            self.print_dirs_throttle(io)?;
+            return Ok(self.execute());
         }
         let adding = self.moving.iter().map(|(partition, moving)| (partition.clone(), moving.adding.clone())).collect();
         let changes = throttle::set(&self.plan, &self.current, &adding, rate);
         Ok(Step::Ask(AdminRequest::IncrementalAlterConfigs { changes, validate_only: false }))
     }
 
-    /// Proposes other replicas for all partitions of the topics.
+    /// Prints the current and a proposed assignment.
     fn generate(&self, io: &mut AdminTool<'_, '_, '_>, current: &str) -> Result<Step, JavaError> {
         let mut proposed = Plan::new();
         for topic in &self.topics {
@@ -387,23 +387,22 @@ impl Reassign {
         Ok(Step::Exit(0))
     }
 
-    /// Asks the next broker to move its replicas to the directories of the plan; a replica that is still on its way there has to
-    /// arrive first.
+    /// Sends the next AlterReplicaLogDirs request. Replicas that do not exist yet are retried until the deadline.
     fn move_dirs(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Step {
-        if let Some(request) = self.moves.ask() {
+        if let Some(request) = self.moves.next_request() {
             return Step::Ask(request);
         }
         self.moves.end_round().into_iter().for_each(|row| io.tool.println(row));
         if !self.moves.wanted.is_empty() && io.tool.cx.now() >= self.deadline {
-            io.tool.println(self.moves.too_late());
+            io.tool.println(self.moves.timeout_message());
             return Step::Exit(1);
         }
         self.moves.begin_round();
-        self.moves.ask().map_or(Step::Exit(0), Step::Ask)
+        self.moves.next_request().map_or(Step::Exit(0), Step::Ask)
     }
 
-    /// The limit between directories of a broker: a plan moves nothing between them, so no broker needs to know.
-    fn tell_dirs_throttle(&self, io: &mut AdminTool<'_, '_, '_>) -> Result<(), JavaError> {
+    /// Prints the log directory throttle. It is not configured on the brokers.
+    fn print_dirs_throttle(&self, io: &mut AdminTool<'_, '_, '_>) -> Result<(), JavaError> {
         let rate = self.parsed.long("replica-alter-log-dirs-throttle")?.unwrap_or(-1);
         if rate >= 0 {
             io.tool.println(format!("The replica-alter-dir throttle limit was set to {rate} B/s"));
@@ -411,7 +410,7 @@ impl Reassign {
         Ok(())
     }
 
-    fn carry_out(&mut self) -> Step {
+    fn execute(&mut self) -> Step {
         let wanted = |(partition, replicas): (&TopicPartition, &Vec<i32>)| (partition.clone(), Some(replicas.clone()));
         Step::Ask(AdminRequest::AlterPartitionReassignments { reassignments: self.plan.iter().map(wanted).collect() })
     }

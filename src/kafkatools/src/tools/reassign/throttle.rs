@@ -1,5 +1,4 @@
-//! Throttles of a reassignment: settings of brokers and topics. Serves kafka-reassign-partitions; invariant: clearing takes away exactly
-//! the settings that throttling sets.
+//! The broker and topic configs that throttle a reassignment.
 
 use super::plan::Plan;
 use ottla_client::{AlterConfigOp, ConfigResource, TopicPartition};
@@ -9,10 +8,10 @@ const RATES: [&str; 2] = ["leader.replication.throttled.rate", "follower.replica
 const DIRS_RATE: &str = "replica.alter.log.dirs.io.max.bytes.per.second";
 const REPLICAS: [&str; 2] = ["leader.replication.throttled.replicas", "follower.replication.throttled.replicas"];
 
-/// Changes of settings.
+/// Config changes by resource.
 pub type Changes = Vec<(ConfigResource, Vec<AlterConfigOp>)>;
 
-/// What to set so that a plan's moves take no more than a rate.
+/// The changes that limit a plan's replication to `rate` bytes per second.
 pub fn set(plan: &Plan, current: &Plan, adding: &BTreeMap<TopicPartition, Vec<i32>>, rate: i64) -> Changes {
     let mut topics: BTreeMap<&str, [Vec<String>; 2]> = BTreeMap::new();
     let mut brokers = BTreeSet::new();
@@ -38,7 +37,7 @@ pub fn set(plan: &Plan, current: &Plan, adding: &BTreeMap<TopicPartition, Vec<i3
     topics.into_iter().map(of_topic).chain(brokers.into_iter().map(of_broker)).collect()
 }
 
-/// What to take back from all brokers and from these topics.
+/// The changes that remove the throttles from these brokers and topics.
 pub fn clear(brokers: &[i32], topics: &BTreeSet<&str>) -> Changes {
     let delete = |names: &[&str]| names.iter().map(|name| AlterConfigOp::Delete((*name).to_owned())).collect();
     let of_broker = |id: &i32| (ConfigResource::broker(id.to_string()), delete(&[RATES[0], RATES[1], DIRS_RATE]));

@@ -1,4 +1,4 @@
-//! The views of kafka-share-groups. Serves its steps; invariant: columns and order of rows as the real tool prints them.
+//! The tables of `kafka-share-groups`, with the same columns and row order as in Kafka.
 
 use crate::tools::consumer_groups::table::{fixed, growing, lines};
 use ottla_client::{GroupDescription, GroupListing, JavaError, MemberDescription, SharePosition, TopicPartition};
@@ -8,7 +8,7 @@ fn or_none(value: Option<impl ToString>) -> String {
     value.map_or("-".to_owned(), |value| value.to_string())
 }
 
-/// Where a group stands.
+/// The offsets view: each partition's start offset and lag.
 pub fn offsets(group: &str, positions: &BTreeMap<TopicPartition, Option<SharePosition>>, verbose: bool) -> Vec<String> {
     if positions.is_empty() {
         return vec![format!("\nShare group '{group}' has no offset information.")];
@@ -81,13 +81,13 @@ pub fn members(group: &GroupDescription, verbose: bool) -> Vec<String> {
     lines(&columns, &rows, "")
 }
 
-/// The list with states.
+/// The output of `--list --state`.
 pub fn states(groups: &[GroupListing]) -> Vec<String> {
     let rows: Vec<Vec<String>> = groups.iter().map(|group| vec![group.group_id.clone(), group.state.clone()]).collect();
     lines(&[growing("GROUP", 15), fixed("STATE", 0)], &rows, "").split_off(1)
 }
 
-/// What became of topics whose offsets were to be deleted.
+/// The result of `--delete-offsets` for each topic.
 pub fn deleted(topics: &BTreeMap<String, Result<(), JavaError>>) -> Vec<String> {
     if topics.is_empty() {
         return vec![String::new()];

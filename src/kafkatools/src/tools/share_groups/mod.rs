@@ -1,5 +1,5 @@
-//! kafka-share-groups (Kafka's `ShareGroupCommand`). Serves the shell; invariant: what a group refuses is told on standard output with exit
-//! code 0, and only wrong arguments end with 1.
+//! `kafka-share-groups` (`ShareGroupCommand`). As in Kafka, most failed operations exit with code 0. Invalid arguments and a
+//! group that cannot be reset give code 1.
 
 mod describe;
 mod options;

@@ -1,14 +1,13 @@
-//! The options of kafka-share-groups and the rules between them (`ShareGroupCommandOptions`). Serves the tool; invariant: checks run in the
-//! real tool's order.
+//! The options of `kafka-share-groups` (`ShareGroupCommandOptions`), validated in the same order as in Kafka.
 
 use crate::{
     java::{Kind, OptionSpec, Parsed, flag, invalid_with, optional, required, required_arg},
     messages::msg,
 };
 
-/// What the tool can do.
+/// The mutually exclusive actions.
 const ACTIONS: [&str; 5] = ["list", "describe", "delete", "reset-offsets", "delete-offsets"];
-/// Ways to say where to reset to.
+/// The reset scenarios.
 const SCENARIOS: [&str; 3] = ["to-datetime", "to-earliest", "to-latest"];
 
 /// The options.
@@ -38,7 +37,7 @@ pub const TABLE: &[OptionSpec] = &[
     flag("version", msg!(option_version)),
 ];
 
-/// Checks how options stand together.
+/// Checks for required and conflicting options.
 ///
 /// # Errors
 /// The message of the usage error.

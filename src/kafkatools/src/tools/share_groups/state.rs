@@ -1,4 +1,4 @@
-//! The steps of kafka-share-groups, one a question to the cluster. Serves the shell; invariant: each state knows what its answer is for.
+//! The state machine of `kafka-share-groups`. Each state waits for one admin call.
 
 use super::{
     describe,
@@ -24,7 +24,7 @@ const USAGE: &str = "This tool helps to list, describe, reset and delete share g
 const DEFAULT_TIMEOUT_MS: u64 = 30_000;
 const STATES: [&str; 3] = ["Stable", "Empty", "Dead"];
 
-type Each = BTreeMap<String, Result<(), JavaError>>;
+type GroupResults = BTreeMap<String, Result<(), JavaError>>;
 
 /// kafka-share-groups.
 #[derive(Clone, Debug, Default)]
@@ -39,23 +39,23 @@ enum State {
     #[default]
     Starting,
     Listing,
-    /// All groups, to describe them.
+    /// Listing groups for `--describe --all-groups`.
     FindingGroups,
     Describing,
-    ReadingOffsets(Reading),
-    /// All groups with their states, to delete some.
+    ReadingOffsets(OffsetsView),
+    /// Listing group states before `--delete`.
     CheckingStates,
-    /// With what was refused before the cluster was asked.
-    Deleting(Each),
+    /// Deleting groups. Holds the errors for groups that were rejected locally.
+    Deleting(GroupResults),
     DeletingOffsets,
     DescribingForReset,
     Resetting(Box<Resetting>),
 }
 
-/// The offsets view under way: nothing is printed before all is known.
+/// Data for the offsets view, which is printed once all groups have been read.
 #[derive(Clone, Debug, Default)]
-struct Reading {
-    /// Groups to come, the next one last.
+struct OffsetsView {
+    /// The remaining groups, in reverse order.
     groups: Vec<String>,
     group: String,
     done: BTreeMap<String, BTreeMap<TopicPartition, Option<SharePosition>>>,
@@ -80,11 +80,11 @@ impl AdminCommand for ShareGroups {
             true => Err(Failure::Usage(USAGE.to_owned())),
             false => check(&self.parsed).map_err(Failure::Usage).and_then(|()| self.begin(io)),
         };
-        started.unwrap_or_else(|failure| failure.tell_of(io, "share", TABLE))
+        started.unwrap_or_else(|failure| failure.report_for(io, "share", TABLE))
     }
 
     fn answer(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step {
-        self.go_on(io, answer).unwrap_or_else(|failure| failure.tell_of(io, "share", TABLE))
+        self.advance(io, answer).unwrap_or_else(|failure| failure.report_for(io, "share", TABLE))
     }
 }
 
@@ -92,7 +92,7 @@ fn unexpected() -> Failure {
     JavaError::new("java.lang.IllegalStateException", "unexpected answer").into()
 }
 
-/// The question for share groups, in these states or in all.
+/// The request that lists share groups. An empty `states` matches all.
 fn list(states: Vec<String>) -> AdminRequest {
     AdminRequest::ListGroups { states, types: vec!["Share".to_owned()], protocol_types: vec![] }
 }
@@ -120,26 +120,26 @@ impl ShareGroups {
                 Some(list) => states(list)?,
                 None => Vec::new(),
             };
-            return Ok(self.ask(State::Listing, list(states)));
+            return Ok(self.send(State::Listing, list(states)));
         }
         if self.parsed.has("delete") {
-            return Ok(self.ask(State::CheckingStates, list(Vec::new())));
+            return Ok(self.send(State::CheckingStates, list(Vec::new())));
         }
         if self.parsed.has("describe") {
             return match self.parsed.has("all-groups") {
-                true => Ok(self.ask(State::FindingGroups, list(Vec::new()))),
+                true => Ok(self.send(State::FindingGroups, list(Vec::new()))),
                 false => Ok(self.describe_groups(self.parsed.values("group").to_vec())),
             };
         }
         let group = self.parsed.value("group")?.unwrap_or_default().to_owned();
         if self.parsed.has("delete-offsets") {
             let topics = self.parsed.values("topic").to_vec();
-            return Ok(self.ask(State::DeletingOffsets, AdminRequest::DeleteShareGroupOffsets { group, topics }));
+            return Ok(self.send(State::DeletingOffsets, AdminRequest::DeleteShareGroupOffsets { group, topics }));
         }
-        Ok(self.ask(State::DescribingForReset, AdminRequest::DescribeShareGroups { groups: vec![group] }))
+        Ok(self.send(State::DescribingForReset, AdminRequest::DescribeShareGroups { groups: vec![group] }))
     }
 
-    fn ask(&mut self, state: State, request: AdminRequest) -> Step {
+    fn send(&mut self, state: State, request: AdminRequest) -> Step {
         self.state = state;
         Step::AskWithin(request, self.timeout_ms)
     }
@@ -149,11 +149,11 @@ impl ShareGroups {
         groups.dedup();
         match groups.is_empty() {
             true => Step::Exit(0),
-            false => self.ask(State::Describing, AdminRequest::DescribeShareGroups { groups }),
+            false => self.send(State::Describing, AdminRequest::DescribeShareGroups { groups }),
         }
     }
 
-    fn go_on(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Result<Step, Failure> {
+    fn advance(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Result<Step, Failure> {
         match (std::mem::take(&mut self.state), answer) {
             (State::Listing, answer) => {
                 let with_state = self.parsed.has("state");
@@ -183,7 +183,7 @@ impl ShareGroups {
             }
             (State::Deleting(mut each), answer) => {
                 self.deleted(&mut each, answer);
-                tell_deleted(io, &each);
+                print_deleted(io, &each);
                 Ok(Step::Exit(0))
             }
             (State::DeletingOffsets, answer) => self.deleted_offsets(io, answer),
@@ -212,7 +212,7 @@ impl ShareGroups {
         let verbose = self.parsed.has("verbose");
         if !self.parsed.has("members") && !self.parsed.has("state") {
             let groups = order.into_iter().rev().collect();
-            return Ok(self.read(io, Reading { groups, ..Reading::default() }));
+            return Ok(self.read(io, OffsetsView { groups, ..OffsetsView::default() }));
         }
         for group in groups.values() {
             match group.state.as_str() {
@@ -229,11 +229,11 @@ impl ShareGroups {
         Ok(Step::Exit(0))
     }
 
-    /// Takes up the next group of the offsets view; prints when there is none left.
-    fn read(&mut self, io: &mut AdminTool<'_, '_, '_>, mut reading: Reading) -> Step {
+    /// Requests the next group's offsets, or prints the view if no groups remain.
+    fn read(&mut self, io: &mut AdminTool<'_, '_, '_>, mut reading: OffsetsView) -> Step {
         if let Some(group) = reading.groups.pop() {
             reading.group.clone_from(&group);
-            return self.ask(State::ReadingOffsets(reading), AdminRequest::ListShareGroupOffsets { group });
+            return self.send(State::ReadingOffsets(reading), AdminRequest::ListShareGroupOffsets { group });
         }
         for (group, positions) in &reading.done {
             let lines = describe::offsets(group, positions, self.parsed.has("verbose"));
@@ -242,13 +242,13 @@ impl ShareGroups {
         Step::Exit(0)
     }
 
-    /// What can't be deleted is known before the cluster is asked.
+    /// Deletes the selected groups that are empty, and rejects the others locally.
     fn delete(&mut self, io: &mut AdminTool<'_, '_, '_>, known: &[GroupListing]) -> Step {
         let wanted: Vec<String> = match self.parsed.has("all-groups") {
             true => known.iter().map(|group| group.group_id.clone()).collect(),
             false => self.parsed.values("group").to_vec(),
         };
-        let (mut refused, mut groups) = (Each::new(), Vec::new());
+        let (mut refused, mut groups) = (GroupResults::new(), Vec::new());
         for id in wanted {
             let error = match known.iter().find(|group| group.group_id == id).map(|group| group.state.as_str()) {
                 None => {
@@ -269,13 +269,13 @@ impl ShareGroups {
             refused.insert(id, Err(error));
         }
         if groups.is_empty() {
-            tell_deleted(io, &refused);
+            print_deleted(io, &refused);
             return Step::Exit(0);
         }
-        self.ask(State::Deleting(refused), AdminRequest::DeleteShareGroups { groups })
+        self.send(State::Deleting(refused), AdminRequest::DeleteShareGroups { groups })
     }
 
-    fn deleted(&self, each: &mut Each, answer: Answer) {
+    fn deleted(&self, each: &mut GroupResults, answer: Answer) {
         match answer {
             Ok(AdminResponse::GroupsDeleted(deleted)) => each.extend(deleted),
             Ok(_) => {}
@@ -304,7 +304,7 @@ impl ShareGroups {
         Ok(Step::Exit(0))
     }
 
-    /// A group that is not there can be reset, too: it begins where it is told.
+    /// Starts a reset. The group need not exist yet, which allows setting its initial offsets.
     fn reset(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Result<Step, Failure> {
         let group = self.parsed.value("group")?.unwrap_or_default().to_owned();
         let described = match answer {
@@ -330,7 +330,7 @@ impl ShareGroups {
 
     fn after_reset(&mut self, resetting: Resetting, next: Next) -> Step {
         match next {
-            Next::Ask(request) => self.ask(State::Resetting(Box::new(resetting)), request),
+            Next::Ask(request) => self.send(State::Resetting(Box::new(resetting)), request),
             Next::Done => Step::Exit(0),
         }
     }
@@ -343,7 +343,7 @@ fn groups_of(answer: Answer) -> Result<Vec<GroupListing>, JavaError> {
     }
 }
 
-fn tell_deleted(io: &mut AdminTool<'_, '_, '_>, each: &Each) {
+fn print_deleted(io: &mut AdminTool<'_, '_, '_>, each: &GroupResults) {
     let order = unsized_hash_map_order(each.keys().map(String::as_str));
     let deleted: Vec<&str> = order.iter().copied().filter(|group| each[*group].is_ok()).collect();
     let names = format!("'{}'", deleted.join("', '"));

@@ -1,7 +1,7 @@
-//! The files that kafka-storage leaves in a log directory, in Kafka's bytes. Serves the tool; invariant: a server can begin with them.
+//! The files that `kafka-storage format` writes to a log directory, in Kafka's formats.
 
 use super::{Voter, versions};
-use crate::tools::scram::FirstUser;
+use crate::tools::scram::BootstrapUser;
 use bytes::Bytes;
 use ottla_records::{BatchBuilder, Compression, ControlType, TimestampType, varint::put_unsigned_varint};
 use ottla_wire::{Uuid, java::uuid_text, scram::ScramKeys};
@@ -12,27 +12,27 @@ pub(super) fn meta_text(cluster_id: &str, directory_id: Uuid, node_id: &str) -> 
     Bytes::from(format!("#\nnode.id={node_id}\ndirectory.id={id}\nversion=1\ncluster.id={cluster_id}\n"))
 }
 
-/// What a new cluster's metadata begin with.
-pub(super) struct FirstRecords {
+/// A new cluster's bootstrap metadata records.
+pub(super) struct BootstrapRecords {
     pub(super) metadata_level: i16,
     /// The other features by name.
     pub(super) levels: BTreeMap<String, i16>,
-    pub(super) users: Vec<FirstUser>,
+    pub(super) users: Vec<BootstrapUser>,
 }
 
-impl FirstRecords {
+impl BootstrapRecords {
     /// The levels in the order in which they are written: `metadata.version` first.
     fn levels(&self) -> impl Iterator<Item = (&str, i16)> {
         let others = self.levels.iter().map(|(name, level)| (name.as_str(), *level));
         std::iter::once((versions::METADATA_VERSION, self.metadata_level)).chain(others)
     }
 
-    /// As Java prints them.
+    /// Formats the records like Java's `toString`.
     pub(super) fn text(&self) -> String {
         let level = |(name, level): (&str, i16)| format!("FeatureLevelRecord(name='{name}', featureLevel={level})");
         let signed =
             |bytes: &[u8]| bytes.iter().map(|byte| byte.cast_signed().to_string()).collect::<Vec<_>>().join(", ");
-        let user = |user: &FirstUser| {
+        let user = |user: &BootstrapUser| {
             let ScramKeys { stored, server } = user.credential.mechanism.keys(&user.credential.salted_password);
             format!(
                 "UserScramCredentialRecord(name='{}', mechanism={}, salt=[{}], storedKey=[{}], serverKey=[{}], iterations={})",
@@ -48,7 +48,7 @@ impl FirstRecords {
         records.map(|record| format!("ApiMessageAndVersion({record} at version 0)")).collect::<Vec<_>>().join(", ")
     }
 
-    /// The snapshot that a new cluster's first controller begins with.
+    /// The contents of `bootstrap.checkpoint`.
     pub(super) fn snapshot(&self, timestamp: i64) -> Bytes {
         let mut batch = BatchBuilder::new(Compression::None, None, TimestampType::CreateTime);
         let records: Vec<Vec<u8>> = self.levels().map(level_record).chain(self.users.iter().map(user_record)).collect();
@@ -67,7 +67,7 @@ fn level_record((name, level): (&str, i16)) -> Vec<u8> {
 }
 
 /// Frame version 1, UserScramCredentialRecord (11) in version 0.
-fn user_record(user: &FirstUser) -> Vec<u8> {
+fn user_record(user: &BootstrapUser) -> Vec<u8> {
     let credential = &user.credential;
     let ScramKeys { stored, server } = credential.mechanism.keys(&credential.salted_password);
     let mut record = vec![1, 11, 0];
@@ -79,7 +79,7 @@ fn user_record(user: &FirstUser) -> Vec<u8> {
     record
 }
 
-/// Text or bytes as flexible versions have them.
+/// Writes a compact string or byte array.
 fn compact(out: &mut Vec<u8>, bytes: &[u8]) {
     put_unsigned_varint(out, bytes.len() as u32 + 1);
     out.extend_from_slice(bytes);
@@ -92,16 +92,16 @@ fn control(timestamp: i64, offset: i64, kind: ControlType, value: &[u8]) -> Byte
     batch.build(offset, 0)
 }
 
-/// A snapshot: its header, what it holds, its footer.
+/// Wraps batches in a snapshot header and footer.
 fn snapshot(timestamp: i64, inside: Vec<Bytes>, records: i64) -> Bytes {
-    // Version 0, no time of a last record in the log, no tagged fields.
+    // Version 0, a zero `lastContainedLogTimestamp` and no tagged fields.
     let mut all = control(timestamp, 0, ControlType::SnapshotHeader, &[0; 11]).to_vec();
     inside.iter().for_each(|batch| all.extend_from_slice(batch));
     all.extend_from_slice(&control(timestamp, records + 1, ControlType::SnapshotFooter, &[0, 0, 0]));
     all.into()
 }
 
-/// The snapshot that says who votes (KIP-853).
+/// The snapshot with the initial voter set (KIP-853).
 pub(super) fn quorum(timestamp: i64, voters: &[Voter]) -> Bytes {
     let version = control(timestamp, 1, ControlType::KRaftVersion, &[0, 0, 0, 1, 0]);
     let mut value = vec![0, 0, u8::try_from(voters.len() + 1).unwrap_or(u8::MAX)];
@@ -112,7 +112,8 @@ pub(super) fn quorum(timestamp: i64, voters: &[Voter]) -> Bytes {
         compact(&mut value, b"CONTROLLER");
         compact(&mut value, voter.host.as_bytes());
         value.extend_from_slice(&voter.port.to_be_bytes());
-        // Ends of the endpoint, the versions 0 to 1, the voter.
+        // The endpoint's empty tagged fields, the `kraft.version` range 0 to 1, then empty tagged fields for the range and the
+        // voter.
         value.extend_from_slice(&[0, 0, 0, 0, 1, 0, 0]);
     }
     value.push(0);

@@ -1,11 +1,10 @@
-//! kafka-storage (Kafka's `StorageTool`): formats the directories of a server that is yet to be started. Serves the shell; invariant: a
-//! directory that is formatted stays as it is.
+//! `kafka-storage` (`StorageTool`): formats a server's log directories. Already formatted directories are never modified.
 
 mod bootstrap;
 
 use super::{
     features::{mapping, needs, versions},
-    scram::first_user,
+    scram::parse_bootstrap_user,
     sub_commands::read,
     tool::{Main, Tool},
 };
@@ -17,7 +16,7 @@ use crate::{
     },
     messages::msg,
 };
-use bootstrap::{FirstRecords, meta_text, quorum};
+use bootstrap::{BootstrapRecords, meta_text, quorum};
 use ottla_client::JavaError;
 use ottla_command::files::{Files, resolve};
 use ottla_wire::{
@@ -63,17 +62,17 @@ const FORMAT: CommandSpec = command(
 #[derive(Clone, Debug, Default)]
 pub struct Storage;
 
-/// Why it ends with 1.
-enum Refusal {
+/// An error that causes exit code 1.
+enum CommandError {
     /// A message on standard error.
     Line(String),
-    /// An exception that nobody catches.
+    /// An uncaught exception.
     Thrown(JavaError),
 }
 
-impl From<String> for Refusal {
-    fn from(message: String) -> Refusal {
-        Refusal::Line(message)
+impl From<String> for CommandError {
+    fn from(message: String) -> CommandError {
+        CommandError::Line(message)
     }
 }
 
@@ -89,8 +88,8 @@ impl Main for Storage {
         }
         match run(tool) {
             Ok(code) => tool.exit(code),
-            Err(Refusal::Thrown(error)) => tool.uncaught(&error),
-            Err(Refusal::Line(message)) => {
+            Err(CommandError::Thrown(error)) => tool.uncaught(&error),
+            Err(CommandError::Line(message)) => {
                 tool.eprint(message);
                 tool.exit(1);
             }
@@ -102,11 +101,11 @@ impl Main for Storage {
     }
 }
 
-fn line<T>(message: impl Into<String>) -> Result<T, Refusal> {
-    Err(Refusal::Line(message.into() + "\n"))
+fn line<T>(message: impl Into<String>) -> Result<T, CommandError> {
+    Err(CommandError::Line(message.into() + "\n"))
 }
 
-fn run(tool: &mut Tool<'_, '_>) -> Result<u8, Refusal> {
+fn run(tool: &mut Tool<'_, '_>) -> Result<u8, CommandError> {
     let arguments = match read(tool, &TOOL, 0) {
         Ok(arguments) => arguments,
         Err(code) => return Ok(code),
@@ -125,20 +124,20 @@ fn run(tool: &mut Tool<'_, '_>) -> Result<u8, Refusal> {
 }
 
 /// Tutorials begin by formatting storage. At a terminal, explains why that fails for a node of a running cluster.
-fn with_hint(tool: &mut Tool<'_, '_>, arguments: &Arguments, refusal: Refusal) -> Refusal {
+fn with_hint(tool: &mut Tool<'_, '_>, arguments: &Arguments, refusal: CommandError) -> CommandError {
     let Ok(properties) = server_properties(tool, arguments.text("config").unwrap_or_default()) else { return refusal };
     let directory = resolve(&tool.invocation.cwd, &Directories::from_properties(&properties).metadata);
     if !matches!(tool.cx.stdio().stderr, Sink::Terminal(_)) || !Files::new(tool.cx).is_foreign(&directory) {
         return refusal;
     }
     match refusal {
-        Refusal::Line(message) => tool.eprint(message),
-        Refusal::Thrown(error) => tool.uncaught(&error),
+        CommandError::Line(message) => tool.eprint(message),
+        CommandError::Thrown(error) => tool.uncaught(&error),
     }
-    Refusal::Line(format!("{}\n", msg!(hint_already_formatted)))
+    CommandError::Line(format!("{}\n", msg!(hint_already_formatted)))
 }
 
-fn rows(tool: &mut Tool<'_, '_>, rows: Result<Vec<String>, String>) -> Result<u8, Refusal> {
+fn rows(tool: &mut Tool<'_, '_>, rows: Result<Vec<String>, String>) -> Result<u8, CommandError> {
     match rows {
         Ok(rows) => {
             rows.into_iter().for_each(|row| tool.println(row));
@@ -148,18 +147,18 @@ fn rows(tool: &mut Tool<'_, '_>, rows: Result<Vec<String>, String>) -> Result<u8
     }
 }
 
-/// Reads a server's properties, which have to say what it is.
-fn server_properties(tool: &mut Tool<'_, '_>, file: &str) -> Result<BTreeMap<String, String>, Refusal> {
-    let properties = tool.load_properties(file).map_err(Refusal::Thrown)?;
+/// Loads and validates a server's properties, which must include `process.roles`.
+fn server_properties(tool: &mut Tool<'_, '_>, file: &str) -> Result<BTreeMap<String, String>, CommandError> {
+    let properties = tool.load_properties(file).map_err(CommandError::Thrown)?;
     if properties.contains_key("process.roles") {
-        super::server_config::validate_server(tool.version(), &properties).map_err(Refusal::Thrown)?;
+        super::server_config::validate_server(tool.version(), &properties).map_err(CommandError::Thrown)?;
         return Ok(properties);
     }
     let text = "Missing required configuration \"process.roles\" which has no default value.";
-    Err(Refusal::Thrown(JavaError::config(text)))
+    Err(CommandError::Thrown(JavaError::config(text)))
 }
 
-/// The directories that a server's properties name, and which of them is for the metadata.
+/// A server's log directories and its metadata directory.
 struct Directories {
     all: Vec<String>,
     metadata: String,
@@ -180,7 +179,7 @@ impl Directories {
     }
 }
 
-/// What stands in a directory's `meta.properties`; `None` if it is not formatted.
+/// A directory's `meta.properties`, or `None` if it is not formatted.
 fn meta(tool: &Tool<'_, '_>, directory: &str) -> Option<BTreeMap<String, String>> {
     let path = resolve(&tool.invocation.cwd, &format!("{directory}/meta.properties"));
     let text = Files::new(tool.cx).read_all(&path)?;
@@ -195,7 +194,7 @@ fn list(tool: &mut Tool<'_, '_>, one: &str, many: &str, items: &[String]) {
     }
 }
 
-fn info(tool: &mut Tool<'_, '_>, arguments: &Arguments) -> Result<u8, Refusal> {
+fn info(tool: &mut Tool<'_, '_>, arguments: &Arguments) -> Result<u8, CommandError> {
     let file = arguments.text("config").unwrap_or_default();
     let directories = Directories::from_properties(&server_properties(tool, file)?);
     let (mut found, mut problems, mut first) = (Vec::new(), Vec::new(), None);
@@ -220,8 +219,8 @@ fn info(tool: &mut Tool<'_, '_>, arguments: &Arguments) -> Result<u8, Refusal> {
     Ok(u8::from(!problems.is_empty()))
 }
 
-/// The levels of the features that a new cluster begins with: `metadata.version` and the others by name.
-fn levels(arguments: &Arguments) -> Result<(i16, BTreeMap<String, i16>), Refusal> {
+/// The initial `metadata.version` and other feature levels.
+fn levels(arguments: &Arguments) -> Result<(i16, BTreeMap<String, i16>), CommandError> {
     let metadata = match arguments.text("release-version") {
         Some(release) => versions::metadata_level(release, versions::NEWEST).map_err(|message| message + "\n")?,
         None => versions::NEWEST,
@@ -234,7 +233,7 @@ fn levels(arguments: &Arguments) -> Result<(i16, BTreeMap<String, i16>), Refusal
         let parsed = feature.split_once('=').and_then(|(name, level)| Some((name, level.parse::<i16>().ok()?)));
         let (name, level) = parsed.ok_or_else(|| {
             let text = format!("Can't parse feature=level string {feature}: equals sign not found.");
-            Refusal::Thrown(JavaError::new("java.lang.RuntimeException", text))
+            CommandError::Thrown(JavaError::new("java.lang.RuntimeException", text))
         })?;
         let mut known: Vec<&str> = versions::default_levels(metadata).map(|(known, _)| known).collect();
         known.sort_unstable();
@@ -252,7 +251,7 @@ fn unformatted(
     arguments: &Arguments,
     directories: &Directories,
     cluster_id: &str,
-) -> Result<Vec<String>, Refusal> {
+) -> Result<Vec<String>, CommandError> {
     let mut empty = Vec::new();
     for directory in &directories.all {
         match meta(tool, directory).map(|meta| meta.get("cluster.id").cloned().unwrap_or_default()) {
@@ -261,7 +260,7 @@ fn unformatted(
                 let text = format!(
                     "Invalid cluster.id in: {directory}/meta.properties. Expected {cluster_id}, but read {other}"
                 );
-                return Err(Refusal::Thrown(JavaError::new("java.lang.RuntimeException", text)));
+                return Err(CommandError::Thrown(JavaError::new("java.lang.RuntimeException", text)));
             }
             Some(_) if arguments.has("ignore-formatted") => {}
             Some(_) => {
@@ -281,34 +280,35 @@ const VOTERS_TWICE: &str = "You cannot specify controller.quorum.voters and form
      --standalone. If you want to use dynamic quorum, please remove controller.quorum.voters and specify \
      controller.quorum.bootstrap.servers instead.";
 
-fn format(tool: &mut Tool<'_, '_>, arguments: &Arguments) -> Result<u8, Refusal> {
+fn format(tool: &mut Tool<'_, '_>, arguments: &Arguments) -> Result<u8, CommandError> {
     let text = |name: &str| arguments.text(name).unwrap_or_default();
     let cluster_id = text("cluster-id");
     let properties = server_properties(tool, text("config"))?;
     let get = |name: &str| properties.get(name).map(String::as_str).unwrap_or_default();
     let standalone = arguments.has("standalone");
-    let begins = standalone || arguments.has("initial-controllers");
+    let sets_voters = standalone || arguments.has("initial-controllers");
     let has_voters = !get("controller.quorum.voters").is_empty();
-    if get("process.roles").contains("controller") && !(has_voters || begins || arguments.has("no-initial-controllers"))
+    if get("process.roles").contains("controller")
+        && !(has_voters || sets_voters || arguments.has("no-initial-controllers"))
     {
         return line(VOTERS_MISSING);
     }
-    if has_voters && begins {
+    if has_voters && sets_voters {
         return line(VOTERS_TWICE);
     }
     let (metadata_level, levels) = levels(arguments)?;
     let mut users = Vec::new();
     for argument in arguments.all("add-scram") {
-        users.push(first_user(argument, tool.cx.rng()).map_err(|message| message + "\n")?);
+        users.push(parse_bootstrap_user(argument, tool.cx.rng()).map_err(|message| message + "\n")?);
     }
-    let begins_with = FirstRecords { metadata_level, levels, users };
+    let bootstrap_records = BootstrapRecords { metadata_level, levels, users };
     let directories = Directories::from_properties(&properties);
     let empty = unformatted(tool, arguments, &directories, cluster_id)?;
     if empty.is_empty() {
         tool.println("All of the log directories are already formatted.");
         return Ok(0);
     }
-    let records = begins_with.text();
+    let records = bootstrap_records.text();
     tool.println(format!(
         "Bootstrap metadata: BootstrapMetadata(records=[{records}], metadataVersionLevel={metadata_level}, \
          source=format command)"
@@ -335,7 +335,7 @@ fn format(tool: &mut Tool<'_, '_>, arguments: &Arguments) -> Result<u8, Refusal>
         };
         let mut files = vec![
             ("meta.properties", meta_text(cluster_id, directory_id, get("node.id"))),
-            ("bootstrap.checkpoint", begins_with.snapshot(tool.cx.wall_ms())),
+            ("bootstrap.checkpoint", bootstrap_records.snapshot(tool.cx.wall_ms())),
         ];
         if is_metadata && own.is_some() {
             let snapshot = quorum(tool.cx.wall_ms(), &voters);
@@ -344,13 +344,13 @@ fn format(tool: &mut Tool<'_, '_>, arguments: &Arguments) -> Result<u8, Refusal>
         for (name, content) in files {
             let path = resolve(&tool.invocation.cwd, &format!("{directory}/{name}"));
             let written = tool.cx.disk().replace(&path, &content);
-            written.map_err(|error| Refusal::Thrown(JavaError::new("java.io.IOException", error.to_string())))?;
+            written.map_err(|error| CommandError::Thrown(JavaError::new("java.io.IOException", error.to_string())))?;
         }
     }
     Ok(0)
 }
 
-/// A controller that votes from the beginning.
+/// An initial voter of the quorum.
 struct Voter {
     id: i32,
     host: String,
@@ -359,7 +359,7 @@ struct Voter {
 }
 
 impl Voter {
-    /// The only one, where its own listener is.
+    /// The single voter for `--standalone`, at its `CONTROLLER` listener.
     fn alone(tool: &mut Tool<'_, '_>, id: i32, listeners: &str) -> Voter {
         let address = listeners.split(',').find_map(|listener| listener.trim().strip_prefix("CONTROLLER://"));
         let (host, port) = address.and_then(|address| address.rsplit_once(':')).unwrap_or(("localhost", "9093"));
@@ -369,8 +369,8 @@ impl Voter {
     }
 
     /// Reads `id@host:port:directory` (`DynamicVoter.parse`).
-    fn parse(text: &str) -> Result<Voter, Refusal> {
-        let refused = |text: &str| Refusal::Thrown(JavaError::new("java.lang.IllegalArgumentException", text));
+    fn parse(text: &str) -> Result<Voter, CommandError> {
+        let refused = |text: &str| CommandError::Thrown(JavaError::new("java.lang.IllegalArgumentException", text));
         let (id, place) = text.split_once('@').ok_or_else(|| refused("No @ found in dynamic voter string."))?;
         let id = id.parse().map_err(|_| refused("Failed to parse node id in dynamic voter string."))?;
         let (host, rest) =

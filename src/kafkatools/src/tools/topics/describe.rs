@@ -1,4 +1,4 @@
-//! The rows of `--describe`. Serves kafka-topics; invariant: columns, order and empty lists as the real tool prints them.
+//! The output of `kafka-topics --describe`, in Kafka's format and order.
 
 use crate::java::Parsed;
 use ottla_client::{
@@ -7,16 +7,16 @@ use ottla_client::{
 use ottla_wire::{KafkaVersion, config::described_place, java::uuid_text};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// All that is known for the rows.
+/// The data fetched for `--describe`.
 #[derive(Clone, Debug, Default)]
-pub struct Facts {
+pub struct DescribeData {
     /// The topics, in the order they are printed.
     pub topics: Vec<TopicDescription>,
     /// Settings by topic.
     pub configs: BTreeMap<String, Vec<ConfigEntry>>,
-    /// Brokers that live.
+    /// The IDs of live brokers.
     pub live: BTreeSet<i32>,
-    /// Partitions on the move.
+    /// Active reassignments.
     pub moving: BTreeMap<TopicPartition, PartitionReassignment>,
 }
 
@@ -34,7 +34,7 @@ fn replication_factor(partition: &PartitionDescription, moving: Option<&Partitio
     }
 }
 
-impl Facts {
+impl DescribeData {
     fn moving(&self, topic: &str, partition: i32) -> Option<&PartitionReassignment> {
         self.moving.get(&TopicPartition::new(topic, partition))
     }
@@ -54,7 +54,7 @@ impl Facts {
             let empty = Vec::new();
             let configs = self.configs.get(&topic.name).unwrap_or(&empty);
             let mut changed: Vec<&ConfigEntry> = configs.iter().filter(|c| c.source != ConfigSource::Default).collect();
-            // Java keeps them in a hash map, whose order is always the same.
+            // Match Java's hash map order.
             changed.sort_by_key(|c| described_place(version, &c.name));
             if whole && (!overridden || !changed.is_empty()) {
                 rows.push(self.header(topic, &changed));

@@ -1,18 +1,17 @@
-//! Which topics a `--topic` means (Kafka's `TopicFilter.IncludeList`). Serves kafka-topics and kafka-get-offsets; invariant: the
-//! expression must match the whole name, and commas part alternatives.
+//! The `--topic` filter (`TopicFilter.IncludeList`). The pattern must match the whole name, and commas separate alternatives.
 
 use ottla_client::JavaError;
 use regex::Regex;
 
-/// Topics Kafka uses for itself.
+/// Kafka's internal topics.
 const INTERNAL: [&str; 3] = ["__consumer_offsets", "__transaction_state", "__share_group_state"];
 
-/// Whether Kafka uses the topic for itself.
+/// Whether the topic is internal.
 pub fn is_internal(topic: &str) -> bool {
     INTERNAL.contains(&topic)
 }
 
-/// Names that match a list of expressions.
+/// A topic name filter.
 #[derive(Clone, Debug)]
 pub struct IncludeList(Regex);
 
@@ -20,7 +19,7 @@ impl IncludeList {
     /// A filter from the text on the command line.
     ///
     /// # Errors
-    /// `RuntimeException` for what is no expression.
+    /// `RuntimeException` for an invalid regular expression.
     pub fn new(raw: &str) -> Result<IncludeList, JavaError> {
         let text = raw.trim().replace(',', "|").replace(' ', "");
         let text = text.trim_matches(['"', '\'']);
@@ -28,7 +27,7 @@ impl IncludeList {
         Regex::new(&format!("^(?:{text})$")).map(IncludeList).map_err(invalid)
     }
 
-    /// Whether the topic is meant.
+    /// Whether the filter selects the topic.
     pub fn allows(&self, topic: &str, exclude_internal: bool) -> bool {
         self.0.is_match(topic) && !(exclude_internal && is_internal(topic))
     }

@@ -1,5 +1,5 @@
-//! kafka-topics (Kafka's `TopicCommand`). Serves the shell; invariant: values are read when the real tool reads them, so that an error
-//! comes at the same moment, before or after the connection.
+//! `kafka-topics` (`TopicCommand`). Option values are converted at the same points as in Kafka, so errors appear in the same
+//! order.
 
 mod describe;
 pub mod include;

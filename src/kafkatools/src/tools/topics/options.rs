@@ -1,5 +1,4 @@
-//! The options of kafka-topics and the rules between them (`TopicCommandOptions`). Serves the tool; invariant: checks run in the real
-//! tool's order.
+//! The options of `kafka-topics` (`TopicCommandOptions`), validated in the same order as in Kafka.
 
 use crate::{
     java::{Kind, OptionSpec, Parsed, flag, invalid_with, required, required_arg},
@@ -49,7 +48,7 @@ pub const TABLE: &[OptionSpec] = &[
     flag("version", msg!(option_version)),
 ];
 
-/// Checks how options stand together; notices go to `notice`.
+/// Checks for required and conflicting options.
 ///
 /// # Errors
 /// The message of the usage error.

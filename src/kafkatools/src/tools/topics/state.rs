@@ -1,7 +1,7 @@
-//! The steps of kafka-topics, one a question to the cluster. Serves the shell; invariant: each state knows what its answer is for.
+//! The state machine of `kafka-topics`. Each state waits for one admin call.
 
 use super::{
-    describe::Facts,
+    describe::DescribeData,
     include::{IncludeList, is_internal},
     options::{TABLE, actions, check},
 };
@@ -25,7 +25,7 @@ const ILLEGAL_ARGUMENT: &str = "java.lang.IllegalArgumentException";
 pub struct Topics {
     parsed: Parsed,
     state: State,
-    facts: Facts,
+    described: DescribeData,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -49,7 +49,7 @@ enum State {
     FindingMoves,
 }
 
-/// What the list of topics is for.
+/// The action to run once the topics are listed.
 #[derive(Clone, Debug)]
 enum Action {
     List,
@@ -70,7 +70,7 @@ fn config_error(error: &ConfigError) -> JavaError {
     }
 }
 
-/// The first error among many answers, in Java's order of no importance here: by name.
+/// Collects the results, or returns the first error in key order.
 fn first_error<K: Ord, V>(each: BTreeMap<K, Result<V, JavaError>>) -> Result<Vec<V>, JavaError> {
     each.into_values().collect()
 }
@@ -100,14 +100,14 @@ impl AdminCommand for Topics {
             (State::FindingMoves, Err(error)) => Err(wrapped(error)),
             (_, answer) => answer,
         };
-        match answer.and_then(|response| self.go_on(io, response)) {
+        match answer.and_then(|response| self.advance(io, response)) {
             Ok(step) => step,
             Err(error) => fail(io, &error),
         }
     }
 }
 
-/// The real tool wraps what this one question throws twice.
+/// Wraps a ListPartitionReassignments error twice, as Kafka does.
 fn wrapped(error: JavaError) -> JavaError {
     let execution = JavaError::new("java.util.concurrent.ExecutionException", error.to_string()).caused_by(error);
     JavaError::new("java.lang.RuntimeException", execution.to_string()).caused_by(execution)
@@ -118,7 +118,7 @@ fn die(io: &mut AdminTool<'_, '_, '_>, error: &JavaError) -> Step {
     Step::Exit(1)
 }
 
-/// What the tool prints for an exception while it works.
+/// Prints an execution error and exits with code 1.
 fn fail(io: &mut AdminTool<'_, '_, '_>, error: &JavaError) -> Step {
     io.tool.println(format!("Error while executing topic command : {}", error.message.as_deref().unwrap_or("null")));
     io.tool.log_trace(error, LOGGER);
@@ -126,7 +126,7 @@ fn fail(io: &mut AdminTool<'_, '_, '_>, error: &JavaError) -> Step {
 }
 
 impl Topics {
-    /// Usage errors and what ends the tool before it connects.
+    /// Handles help, version and usage errors before connecting.
     fn check(&self, io: &mut AdminTool<'_, '_, '_>) -> Option<Step> {
         let parsed = &self.parsed;
         let version = io.tool.version();
@@ -197,13 +197,13 @@ impl Topics {
                 None => Action::Describe,
             },
         };
-        // The expression is read before the cluster is asked.
+        // A repeated `--topic` must fail before any request is sent.
         self.parsed.value("topic")?;
         self.state = State::Listing(action);
         Ok(Step::Ask(AdminRequest::ListTopics { list_internal: !self.parsed.has("exclude-internal") }))
     }
 
-    /// What the options say of one topic (`CommandTopicPartition`).
+    /// The topic specification from the options (`CommandTopicPartition`).
     fn topic_spec(&self, version: KafkaVersion) -> Result<NewTopic, JavaError> {
         let name = self.parsed.value("topic")?.unwrap_or_default().to_owned();
         let partitions = self.parsed.integer("partitions")?;
@@ -216,7 +216,7 @@ impl Topics {
         let replication_factor = match replication_factor {
             Some(factor) => match i16::try_from(factor) {
                 Ok(factor) => Some(factor),
-                // Told when the topic is created, as zero is.
+                // Map an out-of-range factor to 0, which `create` rejects.
                 Err(_) => Some(0),
             },
             None => None,
@@ -237,7 +237,7 @@ impl Topics {
             return Err(illegal("The partitions must be greater than 0"));
         }
         if topic.name.is_empty() {
-            // The client refuses it before it asks anybody.
+            // Java's admin client rejects this without sending a request.
             let message = "The given topic name '' cannot be represented in a request.";
             return Err(JavaError::kafka("InvalidTopicException", message));
         }
@@ -245,7 +245,7 @@ impl Topics {
         Ok(Step::Ask(AdminRequest::CreateTopics { topics: vec![topic], validate_only: false }))
     }
 
-    fn go_on(&mut self, io: &mut AdminTool<'_, '_, '_>, response: AdminResponse) -> Result<Step, JavaError> {
+    fn advance(&mut self, io: &mut AdminTool<'_, '_, '_>, response: AdminResponse) -> Result<Step, JavaError> {
         match (std::mem::take(&mut self.state), response) {
             (State::Creating { name }, AdminResponse::TopicsCreated(each)) => match first_error(each) {
                 Ok(_) => {
@@ -283,12 +283,12 @@ impl Topics {
             }
             (State::Altering, AdminResponse::PartitionsCreated(each)) => first_error(each).map(|_| Step::Exit(0)),
             (State::Deleting, AdminResponse::TopicsDeleted(each)) => first_error(each).map(|_| Step::Exit(0)),
-            (state, response) => self.go_on_describing(io, state, response),
+            (state, response) => self.continue_describe(io, state, response),
         }
     }
 
-    /// The answers that make up a description.
-    fn go_on_describing(
+    /// Handles the responses for `--describe`.
+    fn continue_describe(
         &mut self,
         io: &mut AdminTool<'_, '_, '_>,
         state: State,
@@ -302,23 +302,23 @@ impl Topics {
                 }
                 let names: Vec<String> =
                     hash_map_order(found.keys().map(String::as_str)).into_iter().map(str::to_owned).collect();
-                self.facts.topics = names.iter().filter_map(|name| found.remove(name)).collect();
+                self.described.topics = names.iter().filter_map(|name| found.remove(name)).collect();
                 self.read_configs()
             }
             (State::Describing, AdminResponse::TopicDescriptionsById(each)) => {
-                self.facts.topics = first_error(each)?;
+                self.described.topics = first_error(each)?;
                 self.read_configs()
             }
             (State::ReadingConfigs, AdminResponse::Configs(each)) => {
                 for (resource, entries) in each {
-                    self.facts.configs.insert(resource.name, entries?);
+                    self.described.configs.insert(resource.name, entries?);
                 }
                 self.state = State::FindingBrokers;
                 Ok(Step::Ask(AdminRequest::DescribeCluster { include_fenced_brokers: false }))
             }
             (State::FindingBrokers, AdminResponse::Cluster(cluster)) => {
-                self.facts.live = cluster.nodes.iter().map(|node| node.id).collect();
-                let all = self.facts.topics.iter().flat_map(|topic| {
+                self.described.live = cluster.nodes.iter().map(|node| node.id).collect();
+                let all = self.described.topics.iter().flat_map(|topic| {
                     topic.partitions.iter().map(|p| TopicPartition::new(topic.name.clone(), p.partition))
                 });
                 let partitions = Some(all.collect());
@@ -326,8 +326,8 @@ impl Topics {
                 Ok(Step::Ask(AdminRequest::ListPartitionReassignments { partitions }))
             }
             (State::FindingMoves, AdminResponse::Reassignments(moving)) => {
-                self.facts.moving = moving;
-                self.facts.rows(&self.parsed, io.tool.version()).into_iter().for_each(|row| io.tool.println(row));
+                self.described.moving = moving;
+                self.described.rows(&self.parsed, io.tool.version()).into_iter().for_each(|row| io.tool.println(row));
                 Ok(Step::Exit(0))
             }
             (state, _) => {
@@ -336,7 +336,7 @@ impl Topics {
         }
     }
 
-    /// The topics the options mean, sorted.
+    /// The selected topics, sorted.
     fn selected(&self, all: Vec<String>) -> Result<Vec<String>, JavaError> {
         let exclude_internal = self.parsed.has("exclude-internal");
         match self.parsed.value("topic")? {
@@ -391,11 +391,11 @@ impl Topics {
     }
 
     fn read_configs(&mut self) -> Result<Step, JavaError> {
-        if self.facts.topics.is_empty() {
+        if self.described.topics.is_empty() {
             return Ok(Step::Exit(0));
         }
         self.state = State::ReadingConfigs;
-        let resources = self.facts.topics.iter().map(|topic| ConfigResource::topic(topic.name.clone())).collect();
+        let resources = self.described.topics.iter().map(|topic| ConfigResource::topic(topic.name.clone())).collect();
         Ok(Step::Ask(AdminRequest::DescribeConfigs {
             resources,
             include_synonyms: false,
@@ -404,10 +404,10 @@ impl Topics {
     }
 }
 
-/// The brokers of each partition, as `--replica-assignment` has them.
+/// Parses `--replica-assignment` into replicas by partition.
 ///
 /// # Errors
-/// No numbers, one twice, or lists of different lengths.
+/// A broker ID is invalid or repeated, or the replica lists differ in length.
 pub fn parse_assignment(text: &str) -> Result<BTreeMap<i32, Vec<i32>>, JavaError> {
     let mut assignment: BTreeMap<i32, Vec<i32>> = BTreeMap::new();
     for (partition, list) in (0..).zip(text.split(',')) {
@@ -436,10 +436,10 @@ pub fn parse_assignment(text: &str) -> Result<BTreeMap<i32, Vec<i32>>, JavaError
     Ok(assignment)
 }
 
-/// Settings as `--config` has them.
+/// Parses and validates the `--config` values.
 ///
 /// # Errors
-/// No setting, or one that can't be.
+/// A value is not `key=value`, or is not a valid topic config.
 pub fn parse_configs(version: KafkaVersion, words: &[String]) -> Result<BTreeMap<String, String>, JavaError> {
     let mut configs = BTreeMap::new();
     for word in words {

@@ -1,30 +1,30 @@
-//! `kafka-transactions.sh find-hanging`: transactions that are open in a partition longer than any may be, and that their coordinator does
-//! not know of (`FindHangingTransactionsCommand`). Serves the tool; invariant: one question after the other, each with what the last told.
+//! `kafka-transactions.sh find-hanging` (`FindHangingTransactionsCommand`): finds transactions that are open on a partition,
+//! idle for longer than the maximum timeout, and unknown to their coordinator.
 
 use super::{Failure, failure, texts};
 use crate::java::argparse::Arguments;
 use ottla_client::{AdminRequest, AdminResponse, JavaError, ProducerState, TopicPartition};
 use std::collections::BTreeMap;
 
-/// How far the search is.
+/// The state of the search.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Search {
     broker: Option<i32>,
     longest_ms: i64,
-    /// Open for too long.
+    /// Producers whose open transaction has been idle for too long.
     candidates: Vec<(TopicPartition, ProducerState)>,
     /// Transactional ids by producer id.
     ids: BTreeMap<i64, String>,
 }
 
-/// What follows.
+/// The search's next step.
 pub(super) enum Next {
     Ask(AdminRequest),
     Print(Vec<Vec<String>>),
 }
 
 impl Search {
-    /// The first question, if the command line limits the search.
+    /// Builds the first request. Requires `--topic` or `--broker-id`.
     pub(super) fn start(&mut self, arguments: &Arguments, broker: Option<i32>) -> Result<AdminRequest, Failure> {
         let topic = arguments.text("topic");
         let partition = arguments.number("partition");
@@ -45,7 +45,11 @@ impl Search {
         }
     }
 
-    pub(super) fn answered(&mut self, now_ms: i64, answer: Result<AdminResponse, JavaError>) -> Result<Next, Failure> {
+    pub(super) fn on_response(
+        &mut self,
+        now_ms: i64,
+        answer: Result<AdminResponse, JavaError>,
+    ) -> Result<Next, Failure> {
         match answer.map_err(|error| failure("Failed to search", &error))? {
             AdminResponse::Topics(topics) => {
                 Ok(Next::Ask(AdminRequest::DescribeTopics { topics: topics.into_keys().collect() }))
@@ -108,7 +112,7 @@ impl Search {
         }
     }
 
-    /// The candidates that no coordinator has in a transaction; `known` has the partitions by transactional id.
+    /// Lists the candidates that no coordinator tracks. `known` maps transactional IDs to their partitions.
     fn found(&self, known: &BTreeMap<String, std::collections::BTreeSet<TopicPartition>>, now_ms: i64) -> Next {
         let is_known = |partition: &TopicPartition, producer: &ProducerState| {
             let id = self.ids.get(&producer.producer_id);

@@ -1,5 +1,5 @@
-//! kafka-transactions (Kafka's `TransactionsCommand`, KIP-664). Serves the shell; invariant: what it prints is what coordinators and leaders
-//! answer; it knows nothing of its own.
+//! `kafka-transactions` (`TransactionsCommand`, KIP-664): inspects and aborts transactions through coordinators and partition
+//! leaders.
 
 mod hanging;
 mod options;
@@ -23,14 +23,14 @@ const MISSING_START: &str = "The transaction to abort must be identified either 
 pub struct Transactions {
     arguments: Arguments,
     search: Search,
-    /// What the marker that ends a transaction says, for the text of an error.
+    /// A description of the abort marker, for error messages.
     marker: String,
 }
 
-/// What ends the tool: a complaint on standard error.
+/// A fatal error message for standard error.
 type Failure = String;
 
-/// As Kafka's tool puts the cause behind what it was about to do.
+/// Formats a failed operation and its cause, as Kafka does.
 fn failure(what: &str, error: &JavaError) -> Failure {
     format!("{what}: {}. Enable debug logging for additional detail.", error.text())
 }
@@ -45,24 +45,26 @@ impl AdminCommand for Transactions {
         };
         let config = match admin_config(io.tool, &self.arguments, self.arguments.text("command-config")) {
             Ok(config) => config,
-            Err(error) => return self.go(io, Err(failure("Failed to load admin client properties", &error))),
+            Err(error) => {
+                return self.exit_on_error(io, Err(failure("Failed to load admin client properties", &error)));
+            }
         };
         if let Err(error) = io.open(&config) {
             io.tool.uncaught(&error);
             return Step::Exit(1);
         }
         let first = self.first();
-        self.go(io, first)
+        self.exit_on_error(io, first)
     }
 
     fn answer(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step {
         let next = self.next(io, answer);
-        self.go(io, next)
+        self.exit_on_error(io, next)
     }
 }
 
 impl Transactions {
-    fn go(&self, io: &mut AdminTool<'_, '_, '_>, next: Result<Step, Failure>) -> Step {
+    fn exit_on_error(&self, io: &mut AdminTool<'_, '_, '_>, next: Result<Step, Failure>) -> Step {
         next.unwrap_or_else(|message| {
             io.tool.eprintln(message);
             Step::Exit(1)
@@ -78,7 +80,7 @@ impl Transactions {
         self.arguments.number("broker-id")
     }
 
-    /// The first question of a command.
+    /// Builds the subcommand's first request.
     fn first(&mut self) -> Result<Step, Failure> {
         let arguments = &self.arguments;
         let request = match arguments.command {
@@ -97,7 +99,7 @@ impl Transactions {
             "find-hanging" => return self.search.start(arguments, self.broker()).map(Step::Ask),
             _ => AdminRequest::FenceProducers {
                 ids: arguments.text("transactionalId").map(str::to_owned).into_iter().collect(),
-                // As long as a request may take (`FenceProducersHandler`).
+                // The default request timeout (`FenceProducersHandler`).
                 timeout_ms: 30_000,
             },
         };
@@ -134,7 +136,7 @@ impl Transactions {
     fn next(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Result<Step, Failure> {
         let now_ms = io.tool.cx.wall_ms();
         if self.arguments.command == "find-hanging" {
-            return match self.search.answered(now_ms, answer)? {
+            return match self.search.on_response(now_ms, answer)? {
                 hanging::Next::Ask(request) => Ok(Step::Ask(request)),
                 hanging::Next::Print(rows) => Ok(print(io, &rows)),
             };
@@ -178,7 +180,7 @@ impl Transactions {
         }
     }
 
-    /// Of `describe-producers`: prints them. Of `abort`: finds the transaction that begins there.
+    /// Handles the DescribeProducers response: prints it, or for `abort`, aborts the transaction at `--start-offset`.
     fn producers(
         &mut self,
         io: &mut AdminTool<'_, '_, '_>,

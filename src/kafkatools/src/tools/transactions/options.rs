@@ -1,4 +1,4 @@
-//! The options of kafka-transactions. Serves the tool, its help and completion; invariant: the same commands and options as Kafka's.
+//! The subcommands and options of `kafka-transactions`.
 
 use crate::{
     java::{

@@ -1,7 +1,7 @@
-//! kafka-verifiable-consumer (Kafka's `VerifiableConsumer`): reads, commits and tells both. Serves the shell; invariant: nothing is read
-//! while a commit is on its way.
+//! `kafka-verifiable-consumer` (`VerifiableConsumer`): reports consumed records and commits as JSON. It takes no records while
+//! a manual commit is in flight.
 
-use super::{Refusal, end, event, read, settings, text};
+use super::{CommandError, end, event, read, settings, text};
 use crate::{
     java::{
         Kind,
@@ -75,10 +75,10 @@ struct Running {
     consumer: Consumer,
     verbose: bool,
     auto_commit: bool,
-    /// Records that are still wanted; none for no limit.
+    /// The number of records left to consume; `None` if unlimited.
     left: Option<u64>,
     committing: bool,
-    /// The exit code once it is closed, and whether a signal asked for it.
+    /// While closing, the exit code and whether a signal caused the shutdown.
     closing: Option<(u8, bool)>,
 }
 
@@ -120,7 +120,7 @@ impl Main for VerifiableConsumer {
     }
 }
 
-fn start(tool: &mut Tool<'_, '_>) -> Result<Option<Running>, Refusal> {
+fn start(tool: &mut Tool<'_, '_>) -> Result<Option<Running>, CommandError> {
     let arguments = match read(tool, &TOOL) {
         Ok(arguments) => arguments,
         Err(code) => {
@@ -157,7 +157,7 @@ fn start(tool: &mut Tool<'_, '_>) -> Result<Option<Running>, Refusal> {
             config.insert(setting.to_owned(), value.to_owned());
         }
     }
-    // The default needs no saying, and 2.8 would warn of it.
+    // Omit the default, because Kafka 2.8 would warn about an unknown config.
     if !new_protocol && tool.version().has_zookeeper() {
         config.remove("group.protocol");
     }
@@ -203,7 +203,7 @@ impl Running {
             self.events(tool);
             event(tool, "shutdown_complete", "");
             if !requested {
-                // The hook at the program's end tells it whoever ended it.
+                // Java's shutdown hook prints this on a normal exit too.
                 event(tool, "shutdown_requested", "");
             }
             tool.exit(code);
@@ -211,7 +211,7 @@ impl Running {
     }
 
     fn take(&mut self, tool: &mut Tool<'_, '_>, mut records: Vec<ConsumerRecord>) {
-        // What came counts, wanted or not.
+        // The reported count includes records beyond `--max-messages`.
         let count = records.len();
         if let Some(left) = &mut self.left {
             records.truncate(usize::try_from(*left).unwrap_or(usize::MAX));

@@ -1,5 +1,5 @@
-//! kafka-verifiable-producer and kafka-verifiable-consumer: clients that tell each thing they do as a line of JSON. Serves the shell;
-//! invariant: every line has its time and its name first.
+//! `kafka-verifiable-producer` and `kafka-verifiable-consumer`. They print each event as a JSON line that starts with its
+//! timestamp and name.
 
 mod consumer;
 mod producer;
@@ -11,28 +11,28 @@ use super::{
     sub_commands::{self, refuse},
     tool::Tool,
 };
-use crate::java::argparse::{Arguments, CommandSpec, complaint, help};
+use crate::java::argparse::{Arguments, CommandSpec, help, usage_error};
 use ottla_client::JavaError;
 use std::collections::BTreeMap;
 
-/// Why the tool does not begin.
-enum Refusal {
-    /// What stands on the command line can't be.
+/// A startup error.
+enum CommandError {
+    /// The arguments are invalid.
     Command(String),
-    /// An exception that nobody catches.
+    /// An uncaught exception.
     Thrown(JavaError),
 }
 
-impl From<JavaError> for Refusal {
-    fn from(error: JavaError) -> Refusal {
-        Refusal::Thrown(error)
+impl From<JavaError> for CommandError {
+    fn from(error: JavaError) -> CommandError {
+        CommandError::Thrown(error)
     }
 }
 
-/// Reads the command line; without one there is the help, and all is well.
+/// Parses the command line. Without arguments, prints the help and exits with code 0.
 ///
 /// # Errors
-/// The code with which the tool ends.
+/// The exit code.
 fn read(tool: &mut Tool<'_, '_>, spec: &'static CommandSpec) -> Result<Arguments, u8> {
     if tool.invocation.args.is_empty() {
         tool.print(help(spec, None).as_bytes());
@@ -41,26 +41,26 @@ fn read(tool: &mut Tool<'_, '_>, spec: &'static CommandSpec) -> Result<Arguments
     sub_commands::read(tool, spec, 1)
 }
 
-/// Tells why the tool does not begin, and ends it.
-fn end(tool: &mut Tool<'_, '_>, spec: &'static CommandSpec, refusal: Refusal) {
+/// Prints a startup error and exits.
+fn end(tool: &mut Tool<'_, '_>, spec: &'static CommandSpec, refusal: CommandError) {
     match refusal {
-        Refusal::Thrown(error) => tool.uncaught(&error),
-        Refusal::Command(message) => {
-            let code = refuse(tool, complaint(spec, None, &message), 1);
+        CommandError::Thrown(error) => tool.uncaught(&error),
+        CommandError::Command(message) => {
+            let code = refuse(tool, usage_error(spec, None, &message), 1);
             tool.exit(code);
         }
     }
 }
 
-/// The settings in the file that one of two options names, the old one or the new one.
+/// Loads the file named by `--command-config` or its deprecated equivalent `old`.
 fn settings(
     tool: &mut Tool<'_, '_>,
     arguments: &Arguments,
     old: &str,
     both: &'static str,
-) -> Result<BTreeMap<String, String>, Refusal> {
+) -> Result<BTreeMap<String, String>, CommandError> {
     if arguments.has(old) && arguments.has("command-config") {
-        return Err(Refusal::Command(both.to_owned()));
+        return Err(CommandError::Command(both.to_owned()));
     }
     if arguments.has(old) {
         tool.println(format!(
@@ -68,19 +68,19 @@ fn settings(
         ));
     }
     match arguments.text(old).or(arguments.text("command-config")) {
-        Some(path) => tool.load_properties(path).map_err(|_| Refusal::Command(path.to_owned())),
+        Some(path) => tool.load_properties(path).map_err(|_| CommandError::Command(path.to_owned())),
         None => Ok(BTreeMap::new()),
     }
 }
 
-/// Writes a line: an event with what it says, as JSON without the outer braces.
+/// Prints an event. `more` holds additional JSON fields, without braces.
 fn event(tool: &mut Tool<'_, '_>, name: &str, more: &str) {
     let comma = if more.is_empty() { "" } else { "," };
     let now = tool.cx.wall_ms();
     tool.println(format!("{{\"timestamp\":{now},\"name\":\"{name}\"{comma}{more}}}"));
 }
 
-/// A text of a record in JSON, or null.
+/// A key or value as a JSON string or null.
 fn text(bytes: Option<&bytes::Bytes>) -> String {
     bytes.map_or_else(|| "null".to_owned(), |b| ottla_wire::schema::quoted(&String::from_utf8_lossy(b)))
 }

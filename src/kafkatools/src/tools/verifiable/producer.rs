@@ -1,7 +1,6 @@
-//! kafka-verifiable-producer (Kafka's `VerifiableProducer`): sends numbers and tells what became of each. Serves the shell; invariant:
-//! each send has one line.
+//! `kafka-verifiable-producer` (`VerifiableProducer`): produces increasing integers and prints one JSON line per result.
 
-use super::{Refusal, end, event, read, settings, text};
+use super::{CommandError, end, event, read, settings, text};
 use crate::{
     java::{
         Kind,
@@ -42,7 +41,7 @@ pub const TOOL: CommandSpec = command(
     ],
 )
 .groups(&[GroupSpec { title: "Connection Group", options: &["bootstrap-server"], rule: Rule::ExactlyOne }]);
-/// Records made at one moment, at most, and how long that takes in milliseconds.
+/// The maximum number of records per burst, and a burst's duration in milliseconds.
 const BURST: (i64, u64) = (100, 10);
 
 /// kafka-verifiable-producer.
@@ -55,15 +54,15 @@ pub struct VerifiableProducer {
 struct Running {
     producer: Producer,
     arguments: Arguments,
-    /// Below zero: without end.
+    /// The number of records to send; negative if unlimited.
     wanted: i64,
-    /// Records a second; zero or less for no limit.
+    /// Records per second; zero or negative if unlimited.
     throughput: i64,
     started: Time,
     next: Time,
     sent: i64,
     acked: i64,
-    open: BTreeMap<SendId, (Option<Bytes>, Bytes)>,
+    in_flight: BTreeMap<SendId, (Option<Bytes>, Bytes)>,
     code: Option<u8>,
 }
 
@@ -103,7 +102,7 @@ impl Main for VerifiableProducer {
     }
 }
 
-fn start(tool: &mut Tool<'_, '_>) -> Result<Option<Running>, Refusal> {
+fn start(tool: &mut Tool<'_, '_>) -> Result<Option<Running>, CommandError> {
     let arguments = match read(tool, &TOOL) {
         Ok(arguments) => arguments,
         Err(code) => {
@@ -117,7 +116,7 @@ fn start(tool: &mut Tool<'_, '_>) -> Result<Option<Running>, Refusal> {
     let mut config = BTreeMap::from([
         ("bootstrap.servers".to_owned(), text("bootstrap-server")),
         ("acks".to_owned(), text("acks")),
-        // It has to see failures, so nothing is repeated.
+        // Disable retries so that every failure is reported.
         ("retries".to_owned(), "0".to_owned()),
     ]);
     config.extend(from_file);
@@ -126,7 +125,7 @@ fn start(tool: &mut Tool<'_, '_>) -> Result<Option<Running>, Refusal> {
     let (wanted, throughput) = (number("max-messages"), number("throughput"));
     event(tool, "startup_complete", "");
     let now = tool.cx.now();
-    let (open, code) = (BTreeMap::new(), None);
+    let (in_flight, code) = (BTreeMap::new(), None);
     Ok(Some(Running {
         producer,
         arguments,
@@ -136,7 +135,7 @@ fn start(tool: &mut Tool<'_, '_>) -> Result<Option<Running>, Refusal> {
         next: now,
         sent: 0,
         acked: 0,
-        open,
+        in_flight,
         code,
     }))
 }
@@ -150,7 +149,7 @@ impl Running {
         self.code.is_none() && (self.wanted < 0 || self.sent < self.wanted)
     }
 
-    /// The time of a record: from the first one's on, as time passes.
+    /// The record timestamp: `--message-create-time` plus the elapsed time.
     fn create_time_ms(&self, now: Time) -> Option<i64> {
         let first = self.arguments.number("message-create-time").filter(|ms: &i64| *ms != -1)?;
         Some(first.saturating_add(now.millis_since(self.started) as i64))
@@ -182,14 +181,14 @@ impl Running {
                 let (k, v) = (key.clone(), Some(value.clone()));
                 let record = ProducerRecord { topic, timestamp_ms, key: k, value: v, ..ProducerRecord::default() };
                 let id = self.producer.send(tool.cx, record);
-                self.open.insert(id, (key, value));
+                self.in_flight.insert(id, (key, value));
                 self.sent += 1;
             }
             let wait_ms = if self.throughput > 0 { (1000 / self.throughput).max(1).unsigned_abs() } else { BURST.1 };
             self.next = now.plus_millis(wait_ms);
             self.producer.poll(tool.cx);
         }
-        self.answers(tool);
+        self.handle_send_results(tool);
         if !self.wants_more() && !self.producer.is_blocked() {
             self.close(tool, 0);
         }
@@ -197,7 +196,7 @@ impl Running {
         if let Some(code) = self.code
             && self.producer.is_closed()
         {
-            self.answers(tool);
+            self.handle_send_results(tool);
             self.summary(tool);
             tool.exit(code);
         }
@@ -210,9 +209,9 @@ impl Running {
         }
     }
 
-    fn answers(&mut self, tool: &mut Tool<'_, '_>) {
+    fn handle_send_results(&mut self, tool: &mut Tool<'_, '_>) {
         for answer in self.producer.take_events() {
-            let Some((key, value)) = self.open.remove(&answer.send()) else { continue };
+            let Some((key, value)) = self.in_flight.remove(&answer.send()) else { continue };
             let pair = format!("\"key\":{},\"value\":{}", text(key.as_ref()), text(Some(&value)));
             match answer {
                 ProducerEvent::Delivered { topic, partition, offset, .. } => {
