@@ -17,7 +17,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     println!("cargo::rerun-if-env-changed={SITE}");
     let mut list = String::new();
     if let Some(folder) = env::var_os(SITE).filter(|folder| !folder.is_empty()) {
-        // A relative path is seen from the checkout's root: that is where people stand.
+        // A relative path is resolved from the repository root, where cargo is normally run.
         let folder = Path::new(&env::var("CARGO_MANIFEST_DIR")?).join("../..").join(folder);
         let folder = folder.canonicalize().map_err(|error| format!("{SITE}: {}: {error}", folder.display()))?;
         if !folder.join("index.html").exists() {

@@ -1,27 +1,27 @@
-//! What a checkpoint costs: cloning a world whose logs hold a million records, and the same of the whole lab. Serves those who
-//! change the engine; invariant: nothing is asserted about wall time, the figures are printed.
+//! Measures the cost of a checkpoint: the time to clone a world, and a whole lab, with up to a million records. The timings are
+//! printed, not asserted.
 #![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "a bench measures itself")]
 
 use ottla_lab::{Lab, LabConfig, load::Load, protocol::LabInput};
 use std::{collections::BTreeMap, time::Instant};
 
-/// The binary's own.
+/// The same allocator as the `ottla` binary.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
-/// Clones timed; the median is printed.
+/// The number of clones that are timed. The median is printed.
 const CLONES: usize = 31;
 
 fn main() {
     for records in [10_000, 100_000, 1_000_000] {
-        let lab = filled(records);
+        let lab = lab_with_records(records);
         let (world, whole) = (median(|| lab.world().clone()), median(|| lab.clone()));
         println!("{records} records, three replicas: world cloned in {world} us, lab in {whole} us");
     }
 }
 
-/// A lab in which somebody wrote so many records.
-fn filled(records: u64) -> Lab {
+/// Creates a lab and produces at least `records` records.
+fn lab_with_records(records: u64) -> Lab {
     let mut lab = Lab::new(LabConfig::default()).expect("the default lab is within bounds");
     assert!(lab.settle(), "the cluster comes up");
     let create =
@@ -39,7 +39,7 @@ fn filled(records: u64) -> Lab {
         assert!(lab.now().as_micros() < until_us, "the records are written in time");
         lab.run_for_ms(200);
     }
-    // Its own list of answers is not what a checkpoint is about.
+    // Kill the producer, so that its list of acknowledgements is not part of the measurement.
     let pids: Vec<u32> = lab.view().clients.iter().map(|client| client.pid).collect();
     for pid in pids {
         lab.apply(&LabInput::KillClient { pid });

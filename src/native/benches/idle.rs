@@ -1,11 +1,10 @@
-//! How fast virtual time runs while nobody does anything. Serves those who change the engine; invariant: nothing is asserted about
-//! wall time, the figures are printed.
+//! Measures how fast virtual time runs in an idle cluster. The timings are printed, not asserted.
 #![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "a bench measures itself")]
 
 use ottla_lab::{Lab, LabConfig};
 use std::time::Instant;
 
-/// The binary's own.
+/// The same allocator as the `ottla` binary.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 

@@ -1,5 +1,6 @@
-//! `ottla export`: a kept lab as a folder for a real Kafka cluster. Serves whoever goes on with Docker or a cluster of their own;
-//! invariant: nothing of the lab's own files changes, and no file is written over but those of an earlier export.
+//! `ottla export`: writes a folder that recreates a saved lab on a real Kafka cluster.
+//!
+//! The lab's own files are not modified, and only the files of an earlier export are overwritten.
 
 use crate::{files, messages::msg, serve};
 use ottla_lab::{ExportedFile, Lab, LabJournal};
@@ -9,8 +10,8 @@ use std::{
     process::ExitCode,
 };
 
-/// After so many milliseconds of virtual time brokers that were just started know their groups and how far records are replicated.
-const AWAKE_MS: u64 = 5_000;
+/// The virtual time that restarted brokers need to load their groups and advance their high watermarks.
+const WARM_UP_MS: u64 = 5_000;
 
 /// A kept lab for a real cluster.
 ///
@@ -39,36 +40,36 @@ pub fn main(options: &Options) -> ExitCode {
 
 fn run(from: &Path, folder: &Path) -> Result<(), String> {
     check(folder)?;
-    let lab = if from.is_dir() { open_data_dir(from)? } else { played(from)? };
+    let lab = if from.is_dir() { open_data_dir(from)? } else { replay_journal(from)? };
     let exported = lab.export().map_err(|e| e.to_string())?;
     write(folder, &exported).map_err(|e| format!("{}: {e}", folder.display()))
 }
 
-/// What `ottla serve` keeps, started as it would start it.
+/// Starts the cluster that is stored in a data directory of `ottla serve`.
 fn open_data_dir(dir: &Path) -> Result<Lab, String> {
     let mut lab = serve::reopen(dir)?;
     if !lab.settle() {
         return Err(msg!(cli_export_not_started, directory = dir.display()));
     }
-    lab.run_for_ms(AWAKE_MS);
+    lab.run_for_ms(WARM_UP_MS);
     Ok(lab)
 }
 
-fn played(journal: &Path) -> Result<Lab, String> {
+fn replay_journal(journal: &Path) -> Result<Lab, String> {
     let describe = |error: &dyn std::fmt::Display| format!("{}: {error}", journal.display());
     let text = files::read(journal).map_err(|e| describe(&e))?;
     Lab::replay(&LabJournal::parse(&text).map_err(|e| describe(&e))?).map_err(|e| describe(&e))
 }
 
-/// Whether the folder is new, empty, or holds an earlier export.
+/// Checks that the folder is new, is empty, or holds an earlier export.
 fn check(folder: &Path) -> Result<(), String> {
     let is_empty = match fs::read_dir(folder) {
         Ok(mut entries) => entries.next().is_none(),
         Err(error) if error.kind() == io::ErrorKind::NotFound => true,
         Err(error) => return Err(format!("{}: {error}", folder.display())),
     };
-    let is_ours = || ["load.sh", "records.tsv"].iter().all(|name| folder.join(name).is_file());
-    if is_empty || is_ours() { Ok(()) } else { Err(msg!(cli_export_not_empty, folder = folder.display())) }
+    let is_export = || ["load.sh", "records.tsv"].iter().all(|name| folder.join(name).is_file());
+    if is_empty || is_export() { Ok(()) } else { Err(msg!(cli_export_not_empty, folder = folder.display())) }
 }
 
 fn write(folder: &Path, exported: &[ExportedFile]) -> io::Result<()> {

@@ -1,5 +1,5 @@
-//! The files named on a command line: found below folders, worked on by all processors, told in order. Serves the commands that
-//! check many of them; invariant: what is printed does not depend on which file is done first.
+//! Finds the files named on a command line and processes them in parallel. Results are reported in file order, so the output is
+//! deterministic.
 
 use ottla_world::text_of;
 use std::{
@@ -13,18 +13,18 @@ use std::{
     thread,
 };
 
-/// The text of a file, however it was saved.
+/// Reads a text file, detecting its encoding.
 ///
 /// # Errors
-/// It can't be read, or is no text.
+/// The file cannot be read or is not text.
 pub fn read(path: &Path) -> io::Result<String> {
     text_of(&fs::read(path)?).map_err(|error| io::Error::new(io::ErrorKind::InvalidData, error))
 }
 
-/// Every file with this extension, in capitals or not, at or below the paths, in order of their names.
+/// Recursively finds the files with this extension, ignoring case, and sorts them by path.
 ///
 /// # Errors
-/// A path that can't be read.
+/// A directory cannot be read.
 pub fn find(paths: &[PathBuf], extension: &str) -> io::Result<Vec<PathBuf>> {
     let mut found = Vec::new();
     for path in paths {
@@ -39,22 +39,22 @@ pub fn find(paths: &[PathBuf], extension: &str) -> io::Result<Vec<PathBuf>> {
     Ok(found)
 }
 
-/// How many files can be worked on at once here.
+/// The number of available CPUs.
 pub fn processors() -> usize {
     thread::available_parallelism().map_or(1, usize::from)
 }
 
-/// Works on so many files at once, and tells each result as soon as those of all files before it are told.
+/// Runs `work` on each file, on up to `threads` threads. Each result is reported as soon as all earlier ones have been.
 pub fn each<T: Send>(
     files: &[PathBuf],
-    at_once: usize,
+    threads: usize,
     work: impl Fn(&Path) -> T + Sync,
-    mut tell: impl FnMut(&Path, T),
+    mut report: impl FnMut(&Path, T),
 ) {
     let next = AtomicUsize::new(0);
     let (done, results) = mpsc::channel();
     thread::scope(|scope| {
-        for _ in 0..at_once.min(files.len()) {
+        for _ in 0..threads.min(files.len()) {
             let (done, next, work) = (done.clone(), &next, &work);
             scope.spawn(move || {
                 let take = || {
@@ -71,7 +71,7 @@ pub fn each<T: Send>(
         for (at, result) in results {
             early.insert(at, result);
             while let Some(result) = early.remove(&reported) {
-                tell(&files[reported], result);
+                report(&files[reported], result);
                 reported += 1;
             }
         }
@@ -83,9 +83,9 @@ mod tests {
     use super::*;
     use std::sync::Barrier;
 
-    /// The first file ends only when the last has begun, which is after the second was done.
+    /// The barrier holds the first file until the last has started, so the second finishes first.
     #[test]
-    fn what_is_done_early_is_told_in_its_turn() {
+    fn results_are_reported_in_file_order() {
         let files: Vec<PathBuf> = ["first", "second", "last"].map(PathBuf::from).into();
         let last_begun = Barrier::new(2);
         let work = |file: &Path| {

@@ -103,7 +103,7 @@ fn main() -> ExitCode {
         Command::Lesson(Lesson::Test(options)) => lesson_test::main(&options),
         Command::Lesson(Lesson::Try(options)) => lesson_try::main(&options),
         Command::Simulate(options) => simulate::main(options),
-        Command::FuzzLines(order) => fuzz::main(order),
+        Command::FuzzLines(options) => fuzz::main(options),
         Command::Replay(options) => replay::main(&options),
         Command::Outcome(options) => outcome::main(&options),
     }
@@ -121,7 +121,7 @@ mod tests {
 
     /// Also runs clap's own checks of the option definitions.
     #[test]
-    fn documented_lines_are_understood() {
+    fn documented_command_lines_parse() {
         Ottla::command().debug_assert();
         for line in [
             "sh --brokers 1 --controllers 1 --seed 7",
@@ -153,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn what_makes_no_sense_is_refused_with_a_reason() {
+    fn invalid_arguments_are_rejected_with_a_reason() {
         for (line, reason) in [
             ("simulate --runs 0", "a number of at least 1"),
             ("simulate --mutaton all", "'--mutation'"),

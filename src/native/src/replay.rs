@@ -32,18 +32,18 @@ pub fn main(options: &Options) -> ExitCode {
     }
 }
 
-/// The run in an address such as `https://example.org/#/run/1.…`.
-fn in_address(text: &str) -> Option<&str> {
+/// Extracts the encoded run from a URL such as `https://example.org/#/run/1.…`.
+fn link_from_url(text: &str) -> Option<&str> {
     text.split_once("#/run/").map(|(_, link)| link)
 }
 
-/// False if a guarantee is broken.
+/// Replays the run. Returns `false` if it violates a guarantee.
 fn run(path: &Path) -> Result<bool, String> {
-    let journal = match path.to_str().and_then(in_address) {
+    let journal = match path.to_str().and_then(link_from_url) {
         Some(link) => Link::parse(link).map_err(|e| e.to_string())?.journal,
         None => {
             let text = files::read(path).map_err(|e| e.to_string())?;
-            match in_address(text.trim()) {
+            match link_from_url(text.trim()) {
                 Some(link) => Link::parse(link).map_err(|e| e.to_string())?.journal,
                 None => LabJournal::parse(&text).map_err(|e| e.to_string())?,
             }

@@ -1,5 +1,6 @@
-//! `ottla sh`: a lab's terminals on standard input and output. Serves scripts and the curious; invariant: after each line
-//! virtual time runs until the lab has been silent for a while, so a script's output does not depend on the machine.
+//! `ottla sh`: connects a lab's terminals to standard input and output.
+//!
+//! After each line, virtual time runs until the output goes quiet, so a script's output does not depend on the machine's speed.
 
 use crate::messages::msg;
 use ottla_lab::{
@@ -13,15 +14,15 @@ use std::{
     process::ExitCode,
 };
 
-/// Silence after which the next line is read, and the longest wait, in milliseconds of virtual time.
+/// The next line is read after this much virtual time without output, or after `LIMIT_MS` at the latest.
 const QUIET_MS: u64 = 2500;
 const LIMIT_MS: u64 = 60_000;
 
-/// How lines are written.
-const LINES: &str = msg!(cli_sh_input);
+/// The help text on the input syntax.
+const INPUT_HELP: &str = msg!(cli_sh_input);
 
 #[derive(Debug, clap::Args)]
-#[command(after_help = LINES)]
+#[command(after_help = INPUT_HELP)]
 pub struct Options {
     #[arg(long, value_name = "V", default_value_t, help = msg!(cli_version))]
     version: KafkaVersion,
@@ -45,14 +46,14 @@ pub fn main(options: &Options) -> ExitCode {
 
 fn run(options: &Options) -> Result<(), String> {
     let Options { version, brokers, controllers, seed } = *options;
-    let usual = LabConfig::for_version(version);
-    let config = LabConfig { brokers, controllers: controllers.unwrap_or(usual.controllers), seed, ..usual };
+    let defaults = LabConfig::for_version(version);
+    let config = LabConfig { brokers, controllers: controllers.unwrap_or(defaults.controllers), seed, ..defaults };
     let mut lab = Lab::new(config).map_err(|e| e.to_string())?;
     lab.settle();
     let mut terminals = 0;
-    let mut shown = Shown::default();
+    let mut state = OutputState::default();
     open(&mut lab, &mut terminals, 1);
-    wait(&mut lab, &mut shown)?;
+    wait(&mut lab, &mut state)?;
     for line in io::stdin().lock().lines() {
         let line = line.map_err(|e| e.to_string())?;
         let digit = |rest: &str| rest.starts_with(|c: char| c.is_ascii_digit());
@@ -65,7 +66,7 @@ fn run(options: &Options) -> Result<(), String> {
             open(&mut lab, &mut terminals, n + 1);
         }
         step.take(&mut lab);
-        wait(&mut lab, &mut shown)?;
+        wait(&mut lab, &mut state)?;
     }
     Ok(())
 }
@@ -78,12 +79,12 @@ fn open(lab: &mut Lab, terminals: &mut u32, wanted: u32) {
 }
 
 #[derive(Default)]
-struct Shown {
+struct OutputState {
     terminal: u32,
     line_open: bool,
 }
 
-fn wait(lab: &mut Lab, shown: &mut Shown) -> Result<(), String> {
+fn wait(lab: &mut Lab, state: &mut OutputState) -> Result<(), String> {
     let limit = lab.now().plus_millis(LIMIT_MS);
     let mut silent_until = lab.now().plus_millis(QUIET_MS);
     loop {
@@ -94,7 +95,7 @@ fn wait(lab: &mut Lab, shown: &mut Shown) -> Result<(), String> {
         }
         let chunks = lab.take_chunks();
         for chunk in &chunks {
-            print(shown, chunk.terminal, chunk.stream, &chunk.text).map_err(|e| e.to_string())?;
+            print(state, chunk.terminal, chunk.stream, &chunk.text).map_err(|e| e.to_string())?;
         }
         if !chunks.is_empty() {
             silent_until = lab.now().plus_millis(QUIET_MS);
@@ -106,15 +107,15 @@ fn wait(lab: &mut Lab, shown: &mut Shown) -> Result<(), String> {
     }
 }
 
-/// Prints a chunk; where another terminal speaks, its number stands first.
-fn print(shown: &mut Shown, terminal: u32, stream: TerminalStream, text: &str) -> io::Result<()> {
+/// Prints a chunk, with a header line if it comes from a different terminal than the previous one.
+fn print(state: &mut OutputState, terminal: u32, stream: TerminalStream, text: &str) -> io::Result<()> {
     let mut out = io::stdout().lock();
-    if terminal != shown.terminal {
-        if shown.line_open {
+    if terminal != state.terminal {
+        if state.line_open {
             writeln!(out)?;
         }
         writeln!(out, "--- terminal {}", terminal + 1)?;
-        (shown.terminal, shown.line_open) = (terminal, false);
+        (state.terminal, state.line_open) = (terminal, false);
     }
     if stream == TerminalStream::Stderr {
         out.flush()?;
@@ -122,6 +123,6 @@ fn print(shown: &mut Shown, terminal: u32, stream: TerminalStream, text: &str) -
     } else {
         out.write_all(text.as_bytes())?;
     }
-    shown.line_open = !text.ends_with('\n');
+    state.line_open = !text.ends_with('\n');
     out.flush()
 }

@@ -1,4 +1,4 @@
-//! All suites of this folder as one program, which is linked once; each runs alone by its own name: `--test export`.
+//! Links all integration tests into one binary. A suite can still run alone, as with `--test export`.
 
 #[path = "course.rs"]
 mod course;

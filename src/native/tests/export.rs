@@ -1,5 +1,5 @@
-//! The folder of `Lab::export`, run by a real bash with stand-ins for Kafka's tools: each gets the lab's names and values letter by
-//! letter, and nothing that somebody named runs as a command.
+//! Runs the script from `Lab::export` in real bash, with stubs for Kafka's tools. Names and values must reach the tools
+//! unchanged, and must never be executed.
 #![cfg(unix)]
 #![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "a real shell in a real folder")]
 
@@ -12,8 +12,8 @@ use std::{
     process::{Command, Stdio},
 };
 
-/// Writes its arguments, and the file that it is given, into `$CALLS`; says what the script wants to hear.
-const STAND_IN: &str = r#"#!/usr/bin/env bash
+/// A stub tool that answers the script's queries, and logs the arguments and input files of other calls to `$CALLS`.
+const STUB_TOOL: &str = r#"#!/usr/bin/env bash
 name=$(basename "$0" .sh)
 [ "$name" != kafka-broker-api-versions ] || { for id in $IDS; do echo "localhost:$id (id: $id rack: null isFenced: false) -> ("; done; exit; }
 [ "$*" != "--bootstrap-server $SERVER --list" ] || { echo "$THERE"; exit; }
@@ -24,10 +24,10 @@ name=$(basename "$0" .sh)
 "#;
 const B: &str = "--bootstrap-server localhost:9092";
 
-/// A lab in which these scripts ran.
+/// Creates a lab and runs the scripts in it.
 fn lab(scripts: &[&str]) -> Lab {
     let settings = [("log.retention.hours", "48")].map(|(key, value)| (key.to_owned(), value.to_owned())).into();
-    // 2020: long ago for every machine that runs this.
+    // Start in 2020, so that the records are always older than the default retention.
     let config =
         LabConfig { brokers: 2, controllers: 1, settings, start_ms: 1_577_836_800_000, ..LabConfig::default() };
     let mut lab = Lab::new(config).unwrap();
@@ -55,25 +55,26 @@ impl Folder {
         }
         for tool in ["broker-api-versions", "configs", "consumer-groups", "run-class", "topics"] {
             let path = folder.join(format!("bin/kafka-{tool}.sh"));
-            fs::write(&path, STAND_IN).unwrap();
+            fs::write(&path, STUB_TOOL).unwrap();
             fs::set_permissions(path, fs::Permissions::from_mode(0o755)).unwrap();
         }
         Folder(folder)
     }
 
-    /// Runs the script against a cluster of these brokers, with a topic that is there; what the tools got, and what went wrong.
-    fn runs(&self, ids: &str, there: &str) -> (String, String) {
-        self.runs_with("kept", ids, there)
+    /// Runs `load.sh` against a stub cluster with these broker IDs and an existing topic. Returns the logged calls and standard
+    /// error.
+    fn load(&self, ids: &str, existing_topic: &str) -> (String, String) {
+        self.load_with_times("kept", ids, existing_topic)
     }
 
-    /// The same with this said of time stamps.
-    fn runs_with(&self, times: &str, ids: &str, there: &str) -> (String, String) {
+    /// Like `load`, with a value for `TIMES`, which controls record timestamps.
+    fn load_with_times(&self, times: &str, ids: &str, existing_topic: &str) -> (String, String) {
         let (path, calls) = (std::env::var("PATH").unwrap(), self.0.join("calls"));
         fs::write(&calls, "").unwrap();
         let mut bash = Command::new("bash");
         bash.arg(self.0.join("load.sh")).arg("server:1").env("PATH", format!("{}/bin:{path}", self.0.display()));
         bash.env("TMPDIR", self.0.join("tmp")).env("CALLS", &calls);
-        bash.env("IDS", ids).env("THERE", there).env("SERVER", "server:1").env("TIMES", times);
+        bash.env("IDS", ids).env("THERE", existing_topic).env("SERVER", "server:1").env("TIMES", times);
         let out = bash.stdin(Stdio::null()).output().unwrap();
         assert!(!self.0.join("ran").exists());
         (fs::read_to_string(&calls).unwrap(), String::from_utf8(out.stderr).unwrap())
@@ -87,7 +88,7 @@ impl Drop for Folder {
 }
 
 #[test]
-fn a_small_lab_has_this_folder() {
+fn export_matches_the_golden_file() {
     let lab = lab(&[
         "kafka-topics.sh @B --create --topic orders --replica-assignment 1:2,2:1 --config segment.bytes=1048576 --config retention.ms=-1",
         "kafka-topics.sh @B --create --topic x --partitions 1 --replication-factor 1",
@@ -98,7 +99,7 @@ fn a_small_lab_has_this_folder() {
     let mut all = String::new();
     for file in lab.export().unwrap().iter().filter(|file| !file.name.starts_with("Load.")) {
         let text = std::str::from_utf8(&file.data).unwrap();
-        // The functions of the script are a file of their own.
+        // Skip the script's functions, which come from a static file.
         let text = text.find("\nmeet 1").map_or(text, |at| &text[at + 1..]);
         all.push_str(&format!("==> {} <==\n{text}\n", file.name));
     }
@@ -112,7 +113,7 @@ fn a_small_lab_has_this_folder() {
 }
 
 #[test]
-fn an_old_lab_becomes_a_cluster_of_today() {
+fn zookeeper_lab_is_exported_as_kraft() {
     let mut lab = Lab::new(LabConfig { brokers: 2, ..LabConfig::for_version(KafkaVersion::V2_8) }).unwrap();
     assert!(lab.settle());
     let files = lab.export().unwrap();
@@ -127,7 +128,7 @@ fn an_old_lab_becomes_a_cluster_of_today() {
 }
 
 #[test]
-fn names_and_values_are_data() {
+fn names_and_values_are_not_executed() {
     let name = r#"it's a "group" $(touch ran) `touch ran` \ ;touch ran"#;
     let script = format!(
         "kafka-console-consumer.sh @B --topic t --from-beginning --max-messages 1 --group '{}'",
@@ -140,31 +141,31 @@ fn names_and_values_are_data() {
         r"kafka-console-consumer.sh @B --topic t --from-beginning --max-messages 1 --group $'two\nTHE END\ntouch ran'",
     ]);
     let folder = Folder::new("names", &lab);
-    let (calls, errors) = folder.runs("1 2", "another");
+    let (calls, errors) = folder.load("1 2", "another");
     assert_eq!(errors, "");
     assert!(calls.contains(&format!("<--group> <{name}>")), "{calls}");
     assert!(calls.contains("<--group> <two\nTHE END\ntouch ran>"), "{calls}");
     assert!(calls.contains("<--replica-assignment> <2:1,1:2>"), "{calls}");
     assert!(calls.contains("kafka-run-class <Load> <server:1> <0> <records.tsv>\n"), "{calls}");
-    // The lab's first day is long ago: Kafka would delete such records at once.
-    let (calls, _) = folder.runs_with("", "1 2", "another");
+    // By default the timestamps are shifted, because retention would delete such old records immediately.
+    let (calls, _) = folder.load_with_times("", "1 2", "another");
     let later = calls.split("<Load> <server:1> <").nth(1).and_then(|rest| rest.split('>').next()).unwrap();
     assert!(later.parse::<u64>().unwrap() > 7 * 86_400_000, "{calls}");
 }
 
 #[test]
-fn other_clusters_get_replicas_where_they_have_brokers() {
+fn replicas_are_mapped_to_the_target_brokers() {
     let lab = lab(&[
         "kafka-topics.sh @B --create --topic t --replica-assignment 2:1,1:2",
         "kafka-configs.sh @B --alter --entity-type brokers --entity-name 2 --add-config log.cleaner.threads=2",
     ]);
     let folder = Folder::new("others", &lab);
     for (ids, placement) in [("5 101 102", "101:5,5:101"), ("7 8", "8:7,7:8"), ("4", "4,4")] {
-        let (calls, errors) = folder.runs(ids, "");
+        let (calls, errors) = folder.load(ids, "");
         assert_eq!(errors, "");
         assert!(calls.contains(&format!("<--replica-assignment> <{placement}>")), "{calls}");
         assert!(!calls.contains("log.cleaner.threads"), "{calls}");
     }
-    let (calls, errors) = folder.runs("1 2", "t");
+    let (calls, errors) = folder.load("1 2", "t");
     assert_eq!((calls.as_str(), errors.as_str()), ("", "topic t already exists: nothing was changed\n"));
 }

@@ -1,7 +1,8 @@
-//! Every option of every Kafka tool does what it says: `tests/options` has a command line for each, and what must be seen.
+//! Checks that every option of every Kafka tool has an effect. `tests/options` has a command line and the expected output for
+//! each.
 //!
-//! A line is run a second time without its option and must fail then, so an option that is taken and does nothing is found. `TOOL=kafka-topics`
-//! runs the file of one tool.
+//! Each line is rerun without its option and must then fail the check, which catches options that are accepted but ignored.
+//! `TOOL=kafka-topics` tests one tool.
 
 use ottla_lab::{Lab, LabConfig, manual};
 use serde::Deserialize;
@@ -30,7 +31,7 @@ struct Case {
     code: i32,
     without: Option<String>,
     quiet: Option<String>,
-    /// Why it does not do so yet.
+    /// The reason, if the option is not implemented yet.
     missing: Option<String>,
 }
 
@@ -68,7 +69,7 @@ fn read(name: &str) -> String {
     fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
-/// `$WORD`s, the longest first.
+/// The `$WORD` abbreviations and their expansions, longest name first.
 struct Words(Vec<(String, String)>);
 
 impl Words {
@@ -79,10 +80,10 @@ impl Words {
         Words(words)
     }
 
-    /// A command line of a tool in full.
+    /// Expands the abbreviations in a command line.
     fn line(&self, tool: &str, text: &str) -> String {
         let mut line = text.to_owned();
-        // Words may stand in words.
+        // An expansion may contain further abbreviations.
         for _ in 0..4 {
             for (word, meaning) in &self.0 {
                 line = line.replace(&format!("${word}"), meaning);
@@ -113,7 +114,7 @@ fn finish(lab: &mut Lab, line: &str) -> Outcome {
     Outcome { code, stdout, stderr }
 }
 
-/// The lab that every command line gets a copy of.
+/// Prepares the lab that is cloned for each command line.
 fn prepared(words: &Words) -> Lab {
     let settings = [("offsets.topic.num.partitions", "3"), ("transaction.state.log.num.partitions", "3")];
     let settings = settings.iter().chain(&[("share.coordinator.state.topic.num.partitions", "3")]);
@@ -128,8 +129,8 @@ fn prepared(words: &Words) -> Lab {
     lab
 }
 
-/// Why an outcome is not what the case says; `None` if it is.
-fn complaint(case: &Case, outcome: &Outcome) -> Option<String> {
+/// Describes how an outcome differs from the expected one, if it does.
+fn mismatch(case: &Case, outcome: &Outcome) -> Option<String> {
     let text = format!("\n{}{}", outcome.stdout, outcome.stderr);
     if outcome.code != Some(case.code) {
         return Some(format!("exit code {:?}, not {}", outcome.code, case.code));
@@ -149,7 +150,7 @@ fn without(line: &str, flag: &str, has_value: bool) -> String {
         out.push_str(before);
         rest = after;
         if !after.is_empty() && !after.starts_with([' ', ';', '=']) {
-            // A longer option that begins so.
+            // This is a longer option with the same prefix.
             out.push_str(&format!(" {flag}"));
             continue;
         }
@@ -175,7 +176,7 @@ fn tail(outcome: &Outcome) -> String {
 fn check_case(lab: &Lab, words: &Words, tool: &str, name: &str, case: &Case, has_value: bool) -> Result<(), String> {
     let line = words.line(tool, &case.run);
     let outcome = run(lab, &line);
-    if let Some(why) = complaint(case, &outcome) {
+    if let Some(why) = mismatch(case, &outcome) {
         return Err(format!("{why}\n      {}\n      {}", case.run, tail(&outcome)));
     }
     if case.quiet.is_some() {
@@ -183,7 +184,7 @@ fn check_case(lab: &Lab, words: &Words, tool: &str, name: &str, case: &Case, has
     }
     let flag = name.rsplit(' ').next().unwrap_or(name);
     let line = case.without.as_ref().map_or_else(|| without(&line, flag, has_value), |text| words.line(tool, text));
-    match complaint(case, &run(lab, &line)) {
+    match mismatch(case, &run(lab, &line)) {
         Some(_) => Ok(()),
         None => Err(format!("the same comes without it\n      {line}")),
     }
@@ -225,7 +226,7 @@ fn check_tool(lab: &Lab, words: &Words, page: &manual::Page) -> Vec<String> {
 }
 
 #[test]
-fn every_option_does_what_it_says() {
+fn every_option_has_an_effect() {
     let words = Words::new();
     let lab = prepared(&words);
     let wanted = std::env::var("TOOL").ok();
@@ -246,7 +247,7 @@ fn examples_of_the_reference_run() {
     for page in manual::pages() {
         for example in page.examples {
             let outcome = run(&lab, example.line);
-            // Brokers of a lab have no authorizer.
+            // The lab's brokers have no authorizer.
             let refused = page.name == "kafka-acls";
             assert!(outcome.code == Some(0) || refused, "{}\n{}", example.line, tail(&outcome));
         }

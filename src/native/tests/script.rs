@@ -1,5 +1,5 @@
-//! "Copy as bash", run by a real bash with stand-ins for Kafka's tools: each gets what was typed, letter by letter, and nothing that was
-//! typed for a program, into a file or beside the point runs as a command.
+//! Runs the output of "Copy as bash" in real bash, with stubs for Kafka's tools. The tools must receive exactly what was typed.
+//! Program input, file contents and invalid lines must never be executed.
 #![cfg(unix)]
 #![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "a real shell in a real folder")]
 
@@ -11,13 +11,13 @@ use std::{
     process::{Command, Stdio},
 };
 
-/// Writes its arguments and what it reads into a new file of the folder `calls`.
-const STAND_IN: &str = r#"#!/usr/bin/env bash
+/// A stub tool that writes its arguments and standard input to a new file in `calls`.
+const STUB_TOOL: &str = r#"#!/usr/bin/env bash
 n=$(ls calls | wc -l)
 { printf '<%s>' "$@"; printf '\n'; cat; } > "calls/$n"
 "#;
 const B: &str = "--bootstrap-server localhost:9092";
-/// What would leave a trace if it ran.
+/// A command that creates a file if it is executed by mistake.
 const TRAP: &str = "touch ran";
 
 struct Session(Lab);
@@ -30,27 +30,27 @@ impl Session {
         Session(lab)
     }
 
-    fn types(&mut self, text: &str) {
+    fn type_line(&mut self, text: &str) {
         self.0.apply(&LabInput::Type { terminal: 0, text: text.to_owned() });
         self.0.run_for_ms(4_000);
     }
 
     /// Saves a file in the editor.
-    fn edits(&mut self, file: &str, text: &str) {
-        self.types(&format!("nano {file}"));
+    fn edit(&mut self, file: &str, text: &str) {
+        self.type_line(&format!("nano {file}"));
         let pid = self.0.take_editing().pop().expect("an editor").pid;
         self.0.apply(&LabInput::Edited { pid, text: Some(text.to_owned()) });
         self.0.run_for_ms(1_000);
     }
 
-    /// Runs its script in a new folder; what each stand-in got.
-    fn runs_in(&self, name: &str) -> (PathBuf, Vec<String>) {
+    /// Runs the session's script in a new folder. Returns the folder and the stubs' logged calls.
+    fn run_script(&self, name: &str) -> (PathBuf, Vec<String>) {
         let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("{name}-{}", std::process::id()));
         fs::create_dir_all(folder.join("calls")).unwrap();
         fs::create_dir_all(folder.join("bin")).unwrap();
         for tool in ["kafka-topics.sh", "kafka-console-producer.sh", "kafka-console-consumer.sh"] {
             let path = folder.join("bin").join(tool);
-            fs::write(&path, STAND_IN).unwrap();
+            fs::write(&path, STUB_TOOL).unwrap();
             fs::set_permissions(path, fs::Permissions::from_mode(0o755)).unwrap();
         }
         let (script, path) = (self.0.script(Some(0)), std::env::var("PATH").unwrap());
@@ -82,12 +82,12 @@ fn records_are_read_as_they_were_typed() {
         "EOF",
     ];
     let mut session = Session::new();
-    session.types(&format!("kafka-console-producer.sh {B} --topic t"));
-    records.iter().for_each(|record| session.types(record));
+    session.type_line(&format!("kafka-console-producer.sh {B} --topic t"));
+    records.iter().for_each(|record| session.type_line(record));
     session.0.apply(&LabInput::EndOfInput { terminal: 0 });
     session.0.run_for_ms(4_000);
-    session.types("kafka-topics.sh --list");
-    let (folder, calls) = session.runs_in("records");
+    session.type_line("kafka-topics.sh --list");
+    let (folder, calls) = session.run_script("records");
     let expected = format!("<--bootstrap-server><localhost:9092><--topic><t>\n{}\n", records.join("\n"));
     assert_eq!(calls, [expected, "<--list>\n".to_owned()]);
     fs::remove_dir_all(folder).unwrap();
@@ -96,20 +96,23 @@ fn records_are_read_as_they_were_typed() {
 #[test]
 fn arguments_files_and_comments_hold_what_was_typed() {
     let mut session = Session::new();
-    session.types(r#"kafka-topics.sh --topic 'a$(touch ran)`touch ran`' "b \"'\" localhost:9092" $'it\'s' -- '#' a\ "#);
-    session.types(&format!("echo )\n{TRAP}"));
-    session.types(&format!("fault nonsense\n{TRAP}"));
-    session.types(&format!("(kafka-console-consumer.sh {B} --topic t)"));
+    session.type_line(
+        r#"kafka-topics.sh --topic 'a$(touch ran)`touch ran`' "b \"'\" localhost:9092" $'it\'s' -- '#' a\ "#,
+    );
+    session.type_line(&format!("echo )\n{TRAP}"));
+    session.type_line(&format!("fault nonsense\n{TRAP}"));
+    session.type_line(&format!("(kafka-console-consumer.sh {B} --topic t)"));
     session.0.apply(&LabInput::Interrupt { terminal: 0 });
     session.0.run_for_ms(1_000);
     let files = [("ends", "a=$(touch ran)\nEND0\ntouch ran\n\n"), ("open", "no 'line' end\\"), ("empty", "")];
-    files.iter().for_each(|(name, text)| session.edits(name, text));
+    files.iter().for_each(|(name, text)| session.edit(name, text));
     for line in ["kafka-console-producer.sh --topic t <<X", "bootstrap.servers=localhost:9092 it's", "X"] {
-        session.types(line);
+        session.type_line(line);
     }
-    session
-        .types("B=localhost:9092; kafka-topics.sh --bootstrap-server $B \"--bootstrap-server=localhost:9092\" # it's");
-    let (folder, calls) = session.runs_in("arguments");
+    session.type_line(
+        "B=localhost:9092; kafka-topics.sh --bootstrap-server $B \"--bootstrap-server=localhost:9092\" # it's",
+    );
+    let (folder, calls) = session.run_script("arguments");
     let expected = [
         "<--topic><a$(touch ran)`touch ran`><b \"'\" localhost:9092><it's><--><#><a >\n",
         "<--bootstrap-server><localhost:9092><--topic><t>\n",

@@ -1,4 +1,4 @@
-//! `ottla serve` as a program: strangers' bytes, a restart from its directory, and directories that are not its own.
+//! End-to-end tests of `ottla serve`: ports, malformed input, restarts and invalid data directories.
 
 #![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "a real server on real sockets")]
 
@@ -46,7 +46,7 @@ fn interrupt(child: &Child) {
 }
 
 fn free_port() -> u16 {
-    // Half of what the system gives, so that the controller's port above it is no one's either.
+    // Halve an ephemeral port to leave that range, so that the controller's port above it is probably free too.
     TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port() / 2
 }
 
@@ -77,7 +77,7 @@ impl Server {
         TcpStream::connect(("127.0.0.1", self.port)).unwrap()
     }
 
-    fn ask(&self, version: i16, body: impl Into<RequestKind>) -> ResponseKind {
+    fn request(&self, version: i16, body: impl Into<RequestKind>) -> ResponseKind {
         let (mut stream, body) = (self.connect(), body.into());
         stream.write_all(&length_prefixed(&encode_request(version, 5, None, &body).unwrap())).unwrap();
         let mut size = [0; 4];
@@ -87,14 +87,14 @@ impl Server {
         decode_response(request_api_key(&body), version, &frame.into()).unwrap().1
     }
 
-    /// Ctrl-C; whether it says that all went well.
+    /// Sends SIGINT, and returns whether the server exited successfully.
     fn stop(mut self) -> bool {
         interrupt(&self.child);
         self.child.wait().unwrap().success()
     }
 }
 
-/// A directory that is gone afterwards.
+/// A temporary directory, removed on drop.
 struct Folder(PathBuf);
 
 impl Folder {
@@ -144,14 +144,14 @@ fn a_port_in_use_at_a_restart_stops_only_that_broker() {
     drop(other_program);
     server.fault("start 1");
     server.wait_for(&format!("localhost:{port} is node 1"));
-    assert!(matches!(server.ask(0, ApiVersionsRequest::default()), ResponseKind::ApiVersions(_)));
+    assert!(matches!(server.request(0, ApiVersionsRequest::default()), ResponseKind::ApiVersions(_)));
     assert!(server.stop());
 }
 
 #[test]
-fn strangers_bytes_close_their_connection_and_nothing_else() {
+fn malformed_input_closes_only_its_connection() {
     let server = Server::start(None);
-    // Half a length, half a frame: they end with their sender.
+    // The client disconnects after a partial length prefix or a partial frame.
     for part in [&[0, 0][..], &[0, 0, 0, 9, 0, 18]] {
         server.connect().write_all(part).unwrap();
     }
@@ -162,32 +162,32 @@ fn strangers_bytes_close_their_connection_and_nothing_else() {
     {
         let mut stream = server.connect();
         stream.write_all(bytes).unwrap();
-        // Closed, or broken off where it did not read all.
+        // The connection is closed, or reset if the server left data unread.
         assert_eq!(stream.read(&mut [0; 9]).unwrap_or(0), 0, "{bytes:?}");
     }
-    let ResponseKind::ApiVersions(answer) = server.ask(0, ApiVersionsRequest::default()) else {
+    let ResponseKind::ApiVersions(response) = server.request(0, ApiVersionsRequest::default()) else {
         panic!("another answer")
     };
-    assert_eq!(answer.error_code, 0);
+    assert_eq!(response.error_code, 0);
     if TcpListener::bind("[::1]:0").is_ok() {
-        // What some clients take `localhost` for.
+        // Some clients resolve `localhost` to `::1`.
         TcpStream::connect(("::1", server.port)).unwrap();
     }
     assert!(server.stop());
 }
 
 #[test]
-fn a_restart_goes_on_from_its_directory() {
+fn restart_restores_topics_from_the_data_directory() {
     let folder = Folder::new("restart");
     let server = Server::start(Some(&folder.0));
     let topic =
         CreatableTopic::default().with_name(topic_name("orders")).with_num_partitions(2).with_replication_factor(1);
-    server.ask(7, CreateTopicsRequest::default().with_topics(vec![topic]).with_timeout_ms(60_000));
+    server.request(7, CreateTopicsRequest::default().with_topics(vec![topic]).with_timeout_ms(60_000));
     let second = command(free_port(), Some(&folder.0)).output().unwrap();
     assert!(String::from_utf8_lossy(&second.stderr).contains("in use by another server"), "{second:?}");
     assert!(server.stop());
     let server = Server::start(Some(&folder.0));
-    let ResponseKind::Metadata(found) = server.ask(4, MetadataRequest::default().with_topics(None)) else {
+    let ResponseKind::Metadata(found) = server.request(4, MetadataRequest::default().with_topics(None)) else {
         panic!("another answer")
     };
     let topics: Vec<_> =
@@ -196,30 +196,30 @@ fn a_restart_goes_on_from_its_directory() {
     assert!(server.stop());
 }
 
-/// What a ZooKeeper server says to bytes, until it closes.
-fn zookeeper_says(server: &Server, bytes: &[u8]) -> String {
+/// Sends bytes to ZooKeeper, and reads the response until the connection closes.
+fn query_zookeeper(server: &Server, bytes: &[u8]) -> String {
     let mut stream = TcpStream::connect(("127.0.0.1", server.port + 110)).unwrap();
     stream.write_all(bytes).unwrap();
-    let mut said = Vec::new();
-    stream.read_to_end(&mut said).ok();
-    String::from_utf8(said).unwrap()
+    let mut reply = Vec::new();
+    stream.read_to_end(&mut reply).ok();
+    String::from_utf8(reply).unwrap()
 }
 
 #[test]
-fn zookeeper_is_asked_in_plain_text_and_keeps_its_cluster() {
+fn zookeeper_answers_four_letter_words_and_survives_a_restart() {
     let folder = Folder::new("zookeeper");
     let server = Server::start_as(&["--version", "2.8"], Some(&folder.0));
-    assert_eq!(zookeeper_says(&server, b"ruok"), "imok");
-    assert!(zookeeper_says(&server, b"srvr\n").contains("\nMode: standalone\n"));
+    assert_eq!(query_zookeeper(&server, b"ruok"), "imok");
+    assert!(query_zookeeper(&server, b"srvr\n").contains("\nMode: standalone\n"));
     for strange in [&b"okru"[..], b"GET / HTTP/1.1\r\n\r\n", &[0, 0, 0, 3, 1, 2, 3], &[0xff; 9]] {
-        assert_eq!(zookeeper_says(&server, strange), "", "{strange:?}");
+        assert_eq!(query_zookeeper(&server, strange), "", "{strange:?}");
     }
     let topic =
         CreatableTopic::default().with_name(topic_name("orders")).with_num_partitions(2).with_replication_factor(1);
-    server.ask(7, CreateTopicsRequest::default().with_topics(vec![topic]).with_timeout_ms(60_000));
+    server.request(7, CreateTopicsRequest::default().with_topics(vec![topic]).with_timeout_ms(60_000));
     assert!(server.stop());
     let server = Server::start_as(&["--version", "2.8"], Some(&folder.0));
-    let ResponseKind::Metadata(found) = server.ask(4, MetadataRequest::default().with_topics(None)) else {
+    let ResponseKind::Metadata(found) = server.request(4, MetadataRequest::default().with_topics(None)) else {
         panic!("another answer")
     };
     assert_eq!(found.topics.len(), 1);
@@ -233,7 +233,9 @@ fn each_listener_answers_with_its_own_advertised_address() {
     let main = server.port;
     for (port, host) in [(main, "localhost"), (external, "kafka.example")] {
         server.port = port;
-        let ResponseKind::Metadata(found) = server.ask(4, MetadataRequest::default()) else { panic!("another answer") };
+        let ResponseKind::Metadata(found) = server.request(4, MetadataRequest::default()) else {
+            panic!("another answer")
+        };
         let addresses: Vec<_> = found.brokers.iter().map(|broker| (broker.host.as_str(), broker.port)).collect();
         assert_eq!(addresses, [(host, i32::from(port))]);
     }
@@ -241,7 +243,7 @@ fn each_listener_answers_with_its_own_advertised_address() {
 }
 
 #[test]
-fn strange_directories_are_refused_and_left_alone() {
+fn invalid_data_directories_are_rejected_and_unchanged() {
     let folder = Folder::new("strange");
     let refusal = |args: &[&str]| {
         let out = command(free_port(), Some(&folder.0)).args(args).output().unwrap();

@@ -1,15 +1,14 @@
-//! Every setting does something, has nothing to act on, or is refused: `tests/settings` says which, and this holds it to that.
+//! Checks the tables in `tests/settings`, which classify each setting as effective, not applicable, or rejected.
 //!
-//! A setting that acts either has a test of its own, which is named, or a value with which a small cluster's life (`settings/life.rs`) goes
-//! another way.
-//! `SETTING=linger.ms` looks at one alone.
+//! An effective setting has either a named test, or a value that changes the trace of a small cluster (`settings/life.rs`).
+//! `SETTING=linger.ms` checks the trace for one setting.
 
 #[path = "settings/life.rs"]
 mod life;
 #[path = "settings/versions.rs"]
 mod versions;
 
-use life::{CALM, Story, TROUBLES};
+use life::{NO_FAULTS, Scenario, WITH_FAULTS};
 use ottla_client::{Admin, Consumer, JavaError, Producer};
 use ottla_controller::{ControllerConfig, MetadataImage, controller::Controller};
 use ottla_wire::{
@@ -36,23 +35,23 @@ use std::{
 
 type Names = Vec<String>;
 
-/// What a file says of a kind of settings.
+/// One table of `tests/settings`.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Sheet {
-    /// By the test that shows it: `path::name`, or a recording.
+    /// Effective settings, keyed by the test that covers them: `path::name`, or a recording.
     #[serde(default)]
     acts: BTreeMap<String, Names>,
-    /// By the value with which things go another way.
+    /// Effective settings, each with a value that changes the trace without faults.
     #[serde(default)]
     changes: BTreeMap<String, String>,
-    /// The same while nodes die.
+    /// Effective settings, each with a value that changes the trace under faults.
     #[serde(default)]
     troubles: BTreeMap<String, String>,
-    /// By the reason.
+    /// Settings that do not apply to a lab, keyed by the reason.
     #[serde(default)]
     idle: BTreeMap<String, Names>,
-    /// By the sentence.
+    /// Rejected settings, keyed by the error message.
     #[serde(default)]
     refused: BTreeMap<String, Names>,
 }
@@ -68,14 +67,14 @@ impl Sheet {
         toml::from_str(&text).unwrap_or_else(|error| panic!("{name}: {error}"))
     }
 
-    /// All names, each as often as it stands there.
+    /// All setting names in the table, including duplicates.
     fn names(&self) -> impl Iterator<Item = &str> {
         let lists = self.acts.values().chain(self.idle.values()).chain(self.refused.values()).flatten();
         lists.chain(self.changes.keys()).chain(self.troubles.keys()).map(String::as_str)
     }
 
-    /// What is missing, unknown, there twice, or shown by a test that is not there.
-    fn complaints(&self, known: &BTreeSet<String>) -> Vec<String> {
+    /// Reports missing, unknown and duplicate settings, and references to tests that do not exist.
+    fn problems(&self, known: &BTreeSet<String>) -> Vec<String> {
         let mut seen = BTreeSet::new();
         let twice =
             self.names().filter(|name| !seen.insert(name.to_string())).map(|name| format!("{name}: there twice"));
@@ -96,8 +95,8 @@ fn is_test(name: &str) -> bool {
     }
 }
 
-/// A value that is right and not the default.
-fn another(key: &ConfigKey) -> String {
+/// Returns a valid value other than the default.
+fn non_default_value(key: &ConfigKey) -> String {
     let default = key.default.unwrap_or_default();
     let number = default.parse::<i64>().unwrap_or(0);
     let near = [number.saturating_add(1), number.saturating_sub(1), number / 2].map(|number| number.to_string());
@@ -122,8 +121,8 @@ fn another(key: &ConfigKey) -> String {
 const CLIENTS: [(&str, ConfigKind); 3] =
     [("producer", ConfigKind::Producer), ("consumer", ConfigKind::Consumer), ("admin", ConfigKind::Admin)];
 
-/// What a client of this kind says to a setting.
-fn client_says(kind: ConfigKind, name: &str, value: &str) -> Option<String> {
+/// The error from creating a client with this setting, if any.
+fn client_error(kind: ConfigKind, name: &str, value: &str) -> Option<String> {
     let mut config = BTreeMap::from([("bootstrap.servers".to_owned(), "localhost:9092".to_owned())]);
     config.insert(name.to_owned(), value.to_owned());
     let error: Option<JavaError> = match kind {
@@ -140,12 +139,12 @@ fn every_setting_of_clients_is_in_the_table() {
     for (file, kind) in CLIENTS {
         let sheet = Sheet::read(file);
         let known = config_keys(kind).iter().map(|key| key.name.to_owned()).collect();
-        report.extend(sheet.complaints(&known));
+        report.extend(sheet.problems(&known));
         for (sentence, names) in &sheet.refused {
             for key in config_keys(kind).iter().filter(|key| names.iter().any(|name| name == key.name)) {
-                let said = client_says(kind, key.name, &another(key)).unwrap_or_default();
-                if !said.contains(sentence) {
-                    report.push(format!("{file} {}: {said:?}, not {sentence:?}", key.name));
+                let message = client_error(kind, key.name, &non_default_value(key)).unwrap_or_default();
+                if !message.contains(sentence) {
+                    report.push(format!("{file} {}: {message:?}, not {sentence:?}", key.name));
                 }
             }
         }
@@ -153,8 +152,8 @@ fn every_setting_of_clients_is_in_the_table() {
     assert!(report.is_empty(), "\n{}", report.join("\n"));
 }
 
-/// What the active controller says to a change of a setting.
-fn controller_says(resource_type: i8, name: &str, value: &str) -> String {
+/// The controller's error message for an IncrementalAlterConfigs request with this setting.
+fn controller_error(resource_type: i8, name: &str, value: &str) -> String {
     let (node_id, cluster_id, log_dir) = (11, "MkU3OEVBNTcwNTJENDM2Qk".to_owned(), "node-11".to_owned());
     let config = ControllerConfig { node_id, cluster_id, voters: vec![(11, 9192)], log_dir, settings: BTreeMap::new() };
     let controller = Controller::new(&config, MetadataImage::default().into(), Time::ZERO);
@@ -170,32 +169,36 @@ fn controller_says(resource_type: i8, name: &str, value: &str) -> String {
 fn every_setting_of_servers_topics_and_groups_is_in_the_table() {
     let (servers, topics, groups) = (Sheet::read("server"), Sheet::read("topic"), Sheet::read("group"));
     let names = |kind| config_keys(kind).iter().map(|key| key.name.to_owned()).collect();
-    let mut report = servers.complaints(&names(ConfigKind::Broker));
-    report.extend(topics.complaints(&names(ConfigKind::Topic)));
-    report.extend(groups.complaints(&group_configs().iter().map(|config| config.key.name.to_owned()).collect()));
+    let mut report = servers.problems(&names(ConfigKind::Broker));
+    report.extend(topics.problems(&names(ConfigKind::Topic)));
+    report.extend(groups.problems(&group_configs().iter().map(|config| config.key.name.to_owned()).collect()));
     let refused = |sheet: &Sheet, name: &str| {
         sheet.refused.iter().find(|(_, names)| names.iter().any(|other| other == name)).map(|(why, _)| why.clone())
     };
     for key in config_keys(ConfigKind::Broker) {
-        let (value, said) = (another(key), refused(&servers, key.name));
-        let expected = said.map(|why| format!("[ottla] {}: {why}", key.name));
-        // While servers run, and on the command line.
-        let changed = controller_says(4, key.name, &value);
+        let (value, message) = (non_default_value(key), refused(&servers, key.name));
+        let expected = message.map(|why| format!("[ottla] {}: {why}", key.name));
+        // Check both dynamic and static configuration.
+        let changed = controller_error(4, key.name, &value);
         let reported = absence(ConfigKind::Broker, key.name, &value);
         if reported != expected || expected.as_ref().is_some_and(|expected| changed != *expected) {
             report.push(format!("{}={value}: {reported:?} and {changed:?}, not {expected:?}", key.name));
         }
     }
     for (sentence, names) in &topics.refused {
-        let said = names.iter().map(|name| (name, controller_says(2, name, "true")));
-        report.extend(said.filter(|(_, said)| !said.contains(sentence)).map(|(name, said)| format!("{name}: {said}")));
+        let message = names.iter().map(|name| (name, controller_error(2, name, "true")));
+        report.extend(
+            message
+                .filter(|(_, message)| !message.contains(sentence))
+                .map(|(name, message)| format!("{name}: {message}")),
+        );
     }
     for config in group_configs() {
-        let value = another(&config.key);
+        let value = non_default_value(&config.key);
         let expected = refused(&groups, config.key.name).map(|why| format!("[ottla] {}: {why}", config.key.name));
         let reported = group_absence(config.key.name, &value);
         if reported != expected
-            || expected.is_some_and(|expected| controller_says(32, config.key.name, &value) != expected)
+            || expected.is_some_and(|expected| controller_error(32, config.key.name, &value) != expected)
         {
             report.push(format!("{}={value}: {reported:?}", config.key.name));
         }
@@ -204,18 +207,18 @@ fn every_setting_of_servers_topics_and_groups_is_in_the_table() {
 }
 
 #[test]
-fn serve_refuses_what_servers_do_not_have() {
+fn serve_rejects_unsupported_settings() {
     for (sentence, names) in Sheet::read("server").refused {
-        // One for each reason; the table above holds the others to the same words.
+        // One setting per message is enough, because the previous test covers the rest.
         let key = config_keys(ConfigKind::Broker).iter().find(|key| names.iter().any(|name| name == key.name)).unwrap();
-        let setting = format!("{}={}", key.name, another(key));
-        // Without brokers nothing would start, whatever is said.
+        let setting = format!("{}={}", key.name, non_default_value(key));
+        // `--brokers 0` keeps the server from starting even if the setting is accepted.
         let line = ["serve", "--brokers", "0", "--config", &setting];
         let output = Command::new(env!("CARGO_BIN_EXE_ottla")).args(line).output().unwrap();
-        let said = String::from_utf8_lossy(&output.stderr);
+        let message = String::from_utf8_lossy(&output.stderr);
         assert!(
-            !output.status.success() && said.contains(&format!("[ottla] {}: {sentence}", key.name)),
-            "{setting}: {said}"
+            !output.status.success() && message.contains(&format!("[ottla] {}: {sentence}", key.name)),
+            "{setting}: {message}"
         );
     }
 }
@@ -224,33 +227,33 @@ fn serve_refuses_what_servers_do_not_have() {
 fn every_request_is_in_the_table() {
     for (file, role) in [("requests-broker", Role::Broker), ("requests-controller", Role::Controller)] {
         let row = |(key, min, max): (i16, i16, i16)| format!("{} {min}-{max}", api_name(key));
-        let report = Sheet::read(file).complaints(&advertised(role).map(row).collect());
+        let report = Sheet::read(file).problems(&advertised(role).map(row).collect());
         assert!(report.is_empty(), "{file}\n{}", report.join("\n"));
     }
 }
 
 #[test]
-fn settings_that_act_change_what_happens() {
+fn effective_settings_change_the_trace() {
     let wanted = std::env::var("SETTING").ok();
-    let mut cases: Vec<(Option<ConfigKind>, &Story, String, String)> = Vec::new();
+    let mut cases: Vec<(Option<ConfigKind>, &Scenario, String, String)> = Vec::new();
     let files = CLIENTS.iter().map(|(file, kind)| (*file, Some(*kind)));
     for (file, kind) in files.chain([("server", None)]) {
         let sheet = Sheet::read(file);
-        for (story, changes) in [(&CALM, sheet.changes), (&TROUBLES, sheet.troubles)] {
-            cases.extend(changes.into_iter().map(|(name, value)| (kind, story, name, value)));
+        for (scenario, changes) in [(&NO_FAULTS, sheet.changes), (&WITH_FAULTS, sheet.troubles)] {
+            cases.extend(changes.into_iter().map(|(name, value)| (kind, scenario, name, value)));
         }
     }
     cases.retain(|(_, _, name, _)| wanted.as_ref().is_none_or(|wanted| wanted == name));
-    let usual = [&CALM, &TROUBLES].map(|story| story.life(None, None));
-    assert_eq!(usual[0], CALM.life(None, None), "the same twice");
+    let baseline = [&NO_FAULTS, &WITH_FAULTS].map(|scenario| scenario.trace_hash(None, None));
+    assert_eq!(baseline[0], NO_FAULTS.trace_hash(None, None), "the same twice");
     let (open, idle) = (Mutex::new(cases), Mutex::new(Vec::new()));
     let work = || {
-        while let Some((kind, story, name, value)) = { open.lock().unwrap().pop() } {
+        while let Some((kind, scenario, name, value)) = { open.lock().unwrap().pop() } {
             let other = match kind {
-                None => story.life(Some((&name, &value)), None),
-                Some(kind) => story.life(None, Some((kind, &name, &value))),
+                None => scenario.trace_hash(Some((&name, &value)), None),
+                Some(kind) => scenario.trace_hash(None, Some((kind, &name, &value))),
             };
-            if usual.contains(&other) {
+            if baseline.contains(&other) {
                 idle.lock().unwrap().push(format!("{kind:?} {name}={value}"));
             }
         }

@@ -1,23 +1,23 @@
-//! Makes command lines: mostly well formed, with real commands and options, then bent. Serves `fuzz-lines`; invariant: the same seed and
-//! number give the same line on every machine.
+//! Generates command lines from real commands and options, and corrupts some of them. The same seed and case number give the
+//! same line on every machine.
 
-use super::words::{LANGUAGES, SIGNS, VALUES};
+use super::words::{LANGUAGES, SHELL_TOKENS, VALUES};
 use ottla_shell::complete::option_names;
 use ottla_world::Rng;
 
-/// Constructs inside constructs, at most.
+/// The maximum nesting depth of shell constructs.
 const MAX_DEPTH: u32 = 4;
 
-/// One thing to try.
+/// A fuzz case.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Case {
-    /// `bash -c` in a world with nothing but a laptop, with this standard input.
+    /// A script for `bash -c` and its standard input. It runs without a cluster.
     Script(String, &'static str),
-    /// Lines and keys at a terminal of a whole lab.
+    /// Input for a terminal in a full lab.
     Typed(Vec<Key>),
 }
 
-/// What somebody does at a terminal.
+/// A user's action at a terminal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the names say it")]
 pub enum Key {
@@ -25,26 +25,26 @@ pub enum Key {
     Interrupt,
     Suspend,
     EndOfInput,
-    /// So many milliseconds pass.
+    /// Waits for this many milliseconds.
     Wait(u64),
 }
 
 const INPUTS: &[&str] =
     &["", "a\nb\n", "1 2\n3 4\nx", "{\"a\":{\"b\":[1,2]}}\n[1,2.5,null]\n", "é\u{0}\n\n\n", "k:v\nk2:v2\n"];
 
-/// The case of a number.
+/// Generates the case with the given number.
 pub fn case(seed: u64, number: u64, typed: bool) -> Case {
-    let mut maker = Generator { rng: Rng::stream(seed, "fuzz-lines", number), depth: 0 };
+    let mut generator = Generator { rng: Rng::stream(seed, "fuzz-lines", number), depth: 0 };
     if !typed {
-        let script = maker.bent();
-        return Case::Script(script, maker.pick(INPUTS));
+        let script = generator.mutated_line();
+        return Case::Script(script, generator.pick(INPUTS));
     }
     let mut keys = Vec::new();
-    for _ in 0..maker.rng.between(1, 4) {
-        keys.extend(maker.bent().split('\n').map(|line| Key::Line(line.to_owned())));
-        let wait = maker.rng.between(0, 2000);
+    for _ in 0..generator.rng.between(1, 4) {
+        keys.extend(generator.mutated_line().split('\n').map(|line| Key::Line(line.to_owned())));
+        let wait = generator.rng.between(0, 2000);
         keys.push(Key::Wait(wait));
-        match maker.rng.below(8) {
+        match generator.rng.below(8) {
             0 => keys.push(Key::Interrupt),
             1 => keys.push(Key::Suspend),
             2 => keys.push(Key::EndOfInput),
@@ -70,8 +70,8 @@ impl Generator {
         self.rng.chance(1, n)
     }
 
-    /// A line, one in four of them damaged.
-    fn bent(&mut self) -> String {
+    /// Generates a line, and corrupts it with a probability of one in four.
+    fn mutated_line(&mut self) -> String {
         let mut line = if self.one_in(12) { self.noise() } else { self.list() };
         while self.one_in(4) {
             let cuts: Vec<usize> = line.char_indices().map(|(at, _)| at).chain([line.len()]).collect();
@@ -81,7 +81,7 @@ impl Generator {
             let piece = match self.rng.below(3) {
                 0 => String::new(),
                 1 => line[from..to].repeat(3),
-                _ => self.pick(SIGNS).to_owned(),
+                _ => self.pick(SHELL_TOKENS).to_owned(),
             };
             line.replace_range(from..to, &piece);
         }
@@ -90,7 +90,7 @@ impl Generator {
 
     fn noise(&mut self) -> String {
         let count = self.rng.between(1, 30);
-        (0..count).map(|_| if self.one_in(4) { self.pick(VALUES) } else { self.pick(SIGNS) }).collect()
+        (0..count).map(|_| if self.one_in(4) { self.pick(VALUES) } else { self.pick(SHELL_TOKENS) }).collect()
     }
 
     fn list(&mut self) -> String {
@@ -123,7 +123,7 @@ impl Generator {
             5 => format!("f() {{ {}; }}; f {}", self.list(), self.words(3)),
             6 => format!("({})", self.list()),
             7 => format!("[[ {} {} {} ]]", self.word(), self.pick(&["==", "=~", "<", "-gt", "&&", "-f"]), self.word()),
-            8 => format!("(({}))", self.sum()),
+            8 => format!("(({}))", self.arithmetic()),
             9 => format!("cat <<E\n{}\nE\n", self.words(5)),
             _ => self.simple(),
         };
@@ -163,7 +163,7 @@ impl Generator {
         line
     }
 
-    /// A program in one of the small languages, as its command takes it.
+    /// Generates a program or arguments for a command with its own syntax, such as awk or sed.
     fn program(&mut self, name: &str, pieces: &[&str]) -> String {
         let count = self.rng.between(0, 12);
         let text: String = (0..count).map(|_| self.pick(pieces)).collect();
@@ -177,7 +177,7 @@ impl Generator {
     fn arguments(&mut self, name: &str) -> String {
         let options = option_names(name);
         let mut line = String::new();
-        // Most tools say something of interest only once they know where the cluster is.
+        // Most tools exit early without `--bootstrap-server`.
         if name.starts_with("kafka-") && !self.one_in(4) {
             line += "--bootstrap-server localhost:9092 ";
         }
@@ -206,7 +206,7 @@ impl Generator {
         (0..count).map(|_| self.word() + " ").collect()
     }
 
-    fn sum(&mut self) -> String {
+    fn arithmetic(&mut self) -> String {
         let count = self.rng.between(1, 8);
         let pieces = [
             "1",
@@ -247,7 +247,7 @@ impl Generator {
             1 => format!("$'{value}'"),
             2 if self.depth <= MAX_DEPTH => format!("$({})", self.list()),
             3 if self.depth <= MAX_DEPTH => format!("\"$({})\"", self.command()),
-            4 => format!("$(({}))", self.sum()),
+            4 => format!("$(({}))", self.arithmetic()),
             5 => format!(
                 "${{x{}{value}}}",
                 self.pick(&[":-", "%", "%%", "#", "##", "/", "//", ":", "^^", ":=", ":?", "[", "!"])

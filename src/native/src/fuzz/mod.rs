@@ -1,5 +1,6 @@
-//! `ottla fuzz-lines`: random command lines against the shell and every tool. Serves those who change a parser; invariant: a line is made
-//! from the seed and its number alone, so that one that does harm can be run again by itself.
+//! `ottla fuzz-lines`: runs random command lines against the shell and every tool.
+//!
+//! A line depends only on the seed and its number, so a failing line can be rerun alone.
 
 mod lines;
 mod run;
@@ -17,14 +18,14 @@ use std::{
     time::Duration,
 };
 
-/// The stack that lines are run on: about what a browser's worker has.
+/// The stack size of the fuzzing thread. In release builds it is close to that of a web worker.
 const STACK_BYTES: usize = if cfg!(debug_assertions) { 8 << 20 } else { 1 << 20 };
-/// A line for which a processor works longer has no end. How long that takes is no matter: the machine may have other things to do.
-const LONGEST: Duration = Duration::from_secs(30);
-/// Letters of a harmful line that are printed; `--verbose` prints all.
+/// A line that uses more CPU time than this counts as hung. Wall time would be unreliable on a busy machine.
+const MAX_CPU_TIME: Duration = Duration::from_secs(30);
+/// How much of a failing line is printed. `--verbose` prints all of it.
 const MAX_SHOWN_CHARS: usize = 1500;
-/// Lines after which a sign of life is printed.
-const SIGN_EVERY: u64 = 100_000;
+/// The number of lines between progress messages.
+const PROGRESS_INTERVAL: u64 = 100_000;
 
 /// What was asked for.
 #[derive(Clone, Copy, Debug, clap::Args)]
@@ -41,80 +42,80 @@ pub struct Options {
     pub verbose: bool,
 }
 
-pub fn main(order: Options) -> ExitCode {
+pub fn main(options: Options) -> ExitCode {
     #[allow(
         clippy::disallowed_methods,
         clippy::disallowed_types,
         reason = "a tool for developers may look at the clock"
     )]
     let start = std::time::Instant::now();
-    let harm = on_a_stack_of_its_own(order);
-    println!("{} lines, seed {}, {} s: {harm} failed", order.runs, order.seed, start.elapsed().as_secs());
-    if harm == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+    let failures = run_with_watchdog(options);
+    println!("{} lines, seed {}, {} s: {failures} failed", options.runs, options.seed, start.elapsed().as_secs());
+    if failures == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
 /// Runs the lines and returns how many failed.
-fn on_a_stack_of_its_own(order: Options) -> u64 {
-    let at = Arc::new(AtomicU64::new(order.from));
+fn run_with_watchdog(options: Options) -> u64 {
+    let at = Arc::new(AtomicU64::new(options.from));
     let seen = at.clone();
     #[allow(clippy::disallowed_methods, reason = "somebody must notice a line that never ends")]
     std::thread::spawn(move || {
         loop {
-            let (before, worked) = (seen.load(Ordering::Relaxed), worked());
+            let (before, cpu_time) = (seen.load(Ordering::Relaxed), cpu_time());
             let is_same = || seen.load(Ordering::Relaxed) == before;
-            std::thread::sleep(LONGEST);
+            std::thread::sleep(MAX_CPU_TIME);
             while is_same()
-                && self::worked().is_some_and(|now| now.saturating_sub(worked.unwrap_or_default()) < LONGEST)
+                && self::cpu_time().is_some_and(|now| now.saturating_sub(cpu_time.unwrap_or_default()) < MAX_CPU_TIME)
             {
-                std::thread::sleep(LONGEST / 10);
+                std::thread::sleep(MAX_CPU_TIME / 10);
             }
             if is_same() {
                 eprintln!(
                     "line {before} never ends: ottla fuzz-lines --seed {} --from {before} --runs 1 --verbose",
-                    order.seed
+                    options.seed
                 );
                 std::process::exit(3);
             }
         }
     });
-    let worker = std::thread::Builder::new().stack_size(STACK_BYTES).spawn(move || run(order, &at));
+    let worker = std::thread::Builder::new().stack_size(STACK_BYTES).spawn(move || run(options, &at));
     worker.ok().and_then(|worker| worker.join().ok()).unwrap_or(u64::MAX)
 }
 
-/// How long processors have worked for this program, where the system tells it.
-fn worked() -> Option<Duration> {
+/// The CPU time that this process has used, if `/proc` is available.
+fn cpu_time() -> Option<Duration> {
     let stat = std::fs::read_to_string("/proc/self/stat").ok()?;
     let fields: Vec<&str> = stat.rsplit_once(')')?.1.split_whitespace().collect();
     let hundredths = [11, 12].iter().map(|at| fields.get(*at)?.parse::<u64>().ok()).sum::<Option<u64>>()?;
     Some(Duration::from_millis(hundredths * 10))
 }
 
-fn run(order: Options, at: &AtomicU64) -> u64 {
+fn run(options: Options, at: &AtomicU64) -> u64 {
     let mut bench = Bench::new();
-    let mut harm = 0;
-    for number in order.from..order.from.saturating_add(order.runs) {
+    let mut failures = 0;
+    for number in options.from..options.from.saturating_add(options.runs) {
         at.store(number, Ordering::Relaxed);
-        let case = lines::case(order.seed, number, number % order.lab_every.max(1) == 0);
-        if order.verbose {
+        let case = lines::case(options.seed, number, number % options.lab_every.max(1) == 0);
+        if options.verbose {
             eprintln!("line {number}: {case:?}");
         }
-        let outcome = catch_unwind(AssertUnwindSafe(|| bench.run(&case, order.verbose)));
+        let outcome = catch_unwind(AssertUnwindSafe(|| bench.run(&case, options.verbose)));
         let problem = match outcome {
             Ok(Ok(())) => None,
             Ok(Err(problem)) => Some(problem),
             Err(_) => Some("it panicked".to_owned()),
         };
         if let Some(problem) = problem {
-            harm += 1;
+            failures += 1;
             let text: String = format!("{case:?}").chars().take(MAX_SHOWN_CHARS).collect();
             eprintln!("line {number}: {problem}\n  {text}");
             bench = Bench::new();
         }
-        if (number + 1) % SIGN_EVERY == 0 {
+        if (number + 1) % PROGRESS_INTERVAL == 0 {
             eprintln!("{} lines", number + 1);
         }
     }
-    harm
+    failures
 }
 
 #[cfg(test)]
@@ -122,8 +123,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lines_do_no_harm() {
-        let order = Options { seed: 7, from: 0, runs: 3000, lab_every: 150, verbose: false };
-        assert_eq!(on_a_stack_of_its_own(order), 0);
+    fn random_lines_do_not_panic_or_hang() {
+        let options = Options { seed: 7, from: 0, runs: 3000, lab_every: 150, verbose: false };
+        assert_eq!(run_with_watchdog(options), 0);
     }
 }

@@ -1,5 +1,5 @@
-//! Runs a case and looks what it did. Serves `fuzz-lines`; invariant: every case starts from the same world, and virtual time and events are
-//! bounded.
+//! Runs a fuzz case and checks that it does not hang. Every case starts from a clone of the same state, with limits on virtual
+//! time and events.
 
 use super::lines::{Case, Key};
 use ottla_lab::{
@@ -11,15 +11,15 @@ use ottla_world::{HostId, ProcessState, Sink, Source, SpawnSpec, Stdio, Time, Wo
 
 /// How long a script may run, in virtual time.
 const SCRIPT_MS: u64 = 100_000;
-/// Events that a script may cause, at most: what goes on for ever is no harm while time passes.
+/// A script is stopped after this many events. An endless loop is not a failure as long as virtual time advances.
 const MAX_EVENTS: u64 = 1500;
-/// Bytes that a script may print, about: a loop that prints for ever is no harm either.
+/// A script is stopped after about this many bytes of output. Endless output is not a failure either.
 const MAX_PRINTED: usize = 8 << 20;
-/// Events at one moment: so many mean that time stands.
-const MAX_AT_ONCE: u64 = 10_000;
-/// What is printed at the end, to see whether the shell is still there.
-const SIGN: &str = "still-here";
-/// Shells within shells that are left, at most, before a terminal counts as dead.
+/// More events than this at one instant mean that virtual time is stuck.
+const MAX_EVENTS_PER_INSTANT: u64 = 10_000;
+/// The text that is echoed after a case, to check that the shell still responds.
+const MARKER: &str = "still-here";
+/// How many nested shells are exited before the terminal counts as unresponsive.
 const MAX_NESTED_SHELLS: usize = 4;
 
 /// The worlds that cases start from.
@@ -30,7 +30,7 @@ pub struct Bench {
 }
 
 impl Bench {
-    /// A laptop with some files; the lab is made when it is wanted.
+    /// Creates a laptop with sample files. The lab is created lazily.
     pub fn new() -> Bench {
         let mut world = World::new(WorldConfig::default());
         let laptop = world.add_host("laptop");
@@ -49,7 +49,7 @@ impl Bench {
     /// Runs a case.
     ///
     /// # Errors
-    /// What harm it did.
+    /// Virtual time is stuck, or the terminal no longer responds.
     pub fn run(&mut self, case: &Case, verbose: bool) -> Result<(), String> {
         match case {
             Case::Script(script, stdin) => self.script(script, stdin, verbose),
@@ -58,7 +58,7 @@ impl Bench {
     }
 
     fn script(&self, script: &str, stdin: &'static str, verbose: bool) -> Result<(), String> {
-        // The words of `fault` are read by the lab, which is not there.
+        // The lab parses the arguments of `fault`. There is no lab here, so call the parser directly.
         if script.contains("fault") {
             let words: Vec<&str> = script.split_whitespace().skip_while(|word| *word != "fault").skip(1).collect();
             drop(FaultCommand::parse(&words));
@@ -85,7 +85,7 @@ impl Bench {
             }
             at_once = if world.now() == at { at_once + 1 } else { 0 };
             at = world.now();
-            if at_once > MAX_AT_ONCE {
+            if at_once > MAX_EVENTS_PER_INSTANT {
                 return Err("virtual time does not advance".to_owned());
             }
         }
@@ -93,53 +93,53 @@ impl Bench {
     }
 
     fn typed(&mut self, keys: &[Key], verbose: bool) -> Result<(), String> {
-        let mut lab = self.lab.get_or_insert_with(settled).clone();
+        let mut lab = self.lab.get_or_insert_with(small_lab).clone();
         for key in keys {
             match key {
                 Key::Line(text) => drop(lab.apply(&LabInput::Type { terminal: 0, text: text.clone() })),
                 Key::Interrupt => drop(lab.apply(&LabInput::Interrupt { terminal: 0 })),
                 Key::Suspend => drop(lab.apply(&LabInput::Suspend { terminal: 0 })),
                 Key::EndOfInput => drop(lab.apply(&LabInput::EndOfInput { terminal: 0 })),
-                Key::Wait(ms) => pass(&mut lab, *ms)?,
+                Key::Wait(ms) => advance(&mut lab, *ms)?,
             }
         }
         for _ in 0..3 {
             lab.apply(&LabInput::Interrupt { terminal: 0 });
-            pass(&mut lab, 50)?;
+            advance(&mut lab, 50)?;
         }
-        let mut shown = answer(&mut lab)?;
-        // A shell in the shell may print elsewhere: Ctrl-D leaves it.
+        let mut shown = probe_shell(&mut lab)?;
+        // A nested shell's output may be redirected. Ctrl-D exits that shell.
         for _ in 0..MAX_NESTED_SHELLS {
-            if !shown.contains(SIGN) {
+            if !shown.contains(MARKER) {
                 lab.apply(&LabInput::EndOfInput { terminal: 0 });
-                pass(&mut lab, 50)?;
-                shown = answer(&mut lab)?;
+                advance(&mut lab, 50)?;
+                shown = probe_shell(&mut lab)?;
             }
         }
         if verbose {
             eprintln!("{shown}");
         }
         let text = format!("{keys:?}");
-        // What somebody did to the shell on purpose: its output led away, its own process stopped, `echo` made another.
+        // A case may legitimately silence the shell by redirecting its output, stopping it, or redefining `echo`.
         let on_purpose = ["exec", "$$", "STOP", "TSTP", "-19", "-20", "echo()"].iter().any(|word| text.contains(word));
         let stopped = lab.world().processes().any(|info| info.name == "bash" && info.state == ProcessState::Stopped);
-        match shown.contains(SIGN) || on_purpose || stopped {
+        match shown.contains(MARKER) || on_purpose || stopped {
             true => Ok(()),
             false => Err(format!("the terminal is dead; it shows {shown:?}; {}", running(&lab))),
         }
     }
 }
 
-/// What the terminal shows after it was asked for a sign.
-fn answer(lab: &mut Lab) -> Result<String, String> {
+/// Echoes the marker and returns the terminal's output.
+fn probe_shell(lab: &mut Lab) -> Result<String, String> {
     lab.take_chunks();
-    lab.apply(&LabInput::Type { terminal: 0, text: format!("echo {SIGN}") });
-    pass(lab, 50)?;
+    lab.apply(&LabInput::Type { terminal: 0, text: format!("echo {MARKER}") });
+    advance(lab, 50)?;
     let chunks = lab.take_chunks();
     Ok(chunks.iter().filter(|chunk| chunk.stream != TerminalStream::Typed).map(|chunk| chunk.text.as_str()).collect())
 }
 
-/// What runs beside the cluster.
+/// Lists the running processes, for an error message.
 fn running(lab: &Lab) -> String {
     let rows = lab
         .world()
@@ -148,13 +148,13 @@ fn running(lab: &Lab) -> String {
     format!("running: {}", rows.collect::<Vec<_>>().join("; "))
 }
 
-fn pass(lab: &mut Lab, ms: u64) -> Result<(), String> {
+fn advance(lab: &mut Lab, ms: u64) -> Result<(), String> {
     let end = lab.now().plus_millis(ms);
     let (mut at, mut at_once) = (lab.now(), 0);
     while lab.step(end) {
         at_once = if lab.now() == at { at_once + 1 } else { 0 };
         at = lab.now();
-        if at_once > 10 * MAX_AT_ONCE {
+        if at_once > 10 * MAX_EVENTS_PER_INSTANT {
             return Err(format!("virtual time does not advance; {}", running(lab)));
         }
     }
@@ -163,7 +163,7 @@ fn pass(lab: &mut Lab, ms: u64) -> Result<(), String> {
 }
 
 /// A small cluster with a topic, and a terminal.
-fn settled() -> Lab {
+fn small_lab() -> Lab {
     let config = LabConfig { brokers: 1, controllers: 1, ..LabConfig::default() };
     let mut lab = Lab::new(config).expect("a small lab is within its bounds");
     lab.settle();

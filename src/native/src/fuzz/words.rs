@@ -1,6 +1,6 @@
-//! The words that lines are made of. Serves the generator; invariant: names of commands and options are those of the tools' own tables.
+//! Word lists for the line generator. The full lists of commands and options come from the tools' own tables.
 
-/// Words that somebody could give as a value, and those that nobody should.
+/// Argument values, both valid and invalid.
 pub const VALUES: &[&str] = &[
     "",
     "0",
@@ -109,7 +109,7 @@ pub const VALUES: &[&str] = &[
     "leader",
 ];
 
-/// Pieces of the small languages, by the command that reads them.
+/// Syntax fragments for each command that has its own language or argument syntax.
 pub const LANGUAGES: &[(&str, &[&str])] = &[
     (
         "awk",
@@ -464,8 +464,8 @@ pub const LANGUAGES: &[(&str, &[&str])] = &[
     ),
 ];
 
-/// What binds commands, opens and closes.
-pub const SIGNS: &[&str] = &[
+/// Shell operators, delimiters and keywords.
+pub const SHELL_TOKENS: &[&str] = &[
     "|",
     "||",
     "&&",

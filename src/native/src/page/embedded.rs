@@ -31,12 +31,12 @@ mod tests {
     use super::*;
     use crate::page::http::Response;
 
-    /// `plain`, by gzip.
-    const PACKED: &[u8] =
+    /// The text `plain`, compressed with gzip.
+    const GZIPPED: &[u8] =
         &[0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 2, 3, 0x2b, 0xc8, 0x49, 0xcc, 0xcc, 3, 0, 0xcf, 0x62, 0x20, 0x19, 5, 0, 0, 0];
-    const FILES: &[File] = &[("index.html", false, b"page"), ("styles/all-0123456789abcdef.css", true, PACKED)];
+    const FILES: &[File] = &[("index.html", false, b"page"), ("styles/all-0123456789abcdef.css", true, GZIPPED)];
 
-    fn ask(lines: &[&str]) -> (&'static str, String, Vec<u8>) {
+    fn send(lines: &[&str]) -> (&'static str, String, Vec<u8>) {
         let request = Request::read((lines.join("\r\n") + "\r\n\r\n").as_bytes()).unwrap();
         let Response { status, headers, body } = FILES.respond(&request);
         let headers: Vec<String> = headers.iter().map(|(name, value)| format!("{name}: {value}")).collect();
@@ -44,34 +44,34 @@ mod tests {
     }
 
     #[test]
-    fn the_page_is_asked_for_again_and_hashed_files_never() {
+    fn index_is_revalidated_and_hashed_files_are_immutable() {
         for target in ["/", "/?lesson=acks", "/index.html"] {
-            let (status, headers, body) = ask(&[&format!("GET {target} HTTP/1.1")]);
+            let (status, headers, body) = send(&[&format!("GET {target} HTTP/1.1")]);
             assert_eq!((status, body.as_slice()), ("200 OK", &b"page"[..]), "{target}");
             assert!(headers.contains("text/html") && headers.contains("no-cache"), "{headers}");
         }
-        assert!(ask(&["GET /styles/all-0123456789abcdef.css HTTP/1.1"]).1.contains("immutable"));
+        assert!(send(&["GET /styles/all-0123456789abcdef.css HTTP/1.1"]).1.contains("immutable"));
     }
 
     #[test]
-    fn who_takes_gzip_gets_it_and_all_others_the_file() {
+    fn gzip_is_sent_only_if_accepted() {
         let line = "GET /styles/all-0123456789abcdef.css HTTP/1.1";
         for taken in ["Accept-Encoding: gzip, deflate, br", "accept-encoding:br,gzip;q=0.5"] {
-            let (_, headers, body) = ask(&[line, taken]);
-            assert!(headers.contains("Content-Encoding: gzip") && body == PACKED, "{taken}");
+            let (_, headers, body) = send(&[line, taken]);
+            assert!(headers.contains("Content-Encoding: gzip") && body == GZIPPED, "{taken}");
         }
         for refused in ["Accept-Encoding: gzip;q=0, br", "Accept: gzip"] {
-            let (_, headers, body) = ask(&[line, refused]);
+            let (_, headers, body) = send(&[line, refused]);
             assert!(!headers.contains("Content-Encoding") && body == b"plain", "{refused}");
         }
     }
 
     #[test]
-    fn nothing_else_is_there() {
+    fn unknown_paths_and_methods_are_rejected() {
         for line in ["GET /../Cargo.toml HTTP/1.1", "GET /styles HTTP/1.1"] {
-            assert_eq!(ask(&[line]).0, "404 Not Found", "{line}");
+            assert_eq!(send(&[line]).0, "404 Not Found", "{line}");
         }
-        assert_eq!(ask(&["POST / HTTP/1.1"]).0, "405 Method Not Allowed");
-        assert_eq!(ask(&[]).0, "405 Method Not Allowed");
+        assert_eq!(send(&["POST / HTTP/1.1"]).0, "405 Method Not Allowed");
+        assert_eq!(send(&[]).0, "405 Method Not Allowed");
     }
 }

@@ -74,7 +74,7 @@ pub struct Response {
     pub status: &'static str,
     /// Names and values.
     pub headers: Vec<(&'static str, Cow<'static, str>)>,
-    /// The content; a request for the headers alone gets only its length.
+    /// The body. A HEAD request gets only its length.
     pub body: Cow<'static, [u8]>,
 }
 
@@ -135,7 +135,7 @@ fn content_type(path: &str) -> &'static str {
         Some("html") => "text/html; charset=utf-8",
         Some("js" | "mjs") => "text/javascript; charset=utf-8",
         Some("css") => "text/css; charset=utf-8",
-        Some("wasm") => "application/wasm", // else no streaming compilation
+        Some("wasm") => "application/wasm", // Required for streaming compilation.
         Some("json") => "application/json",
         Some("webmanifest") => "application/manifest+json",
         Some("svg") => "image/svg+xml",
@@ -153,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn only_files_inside_the_folder_are_named() {
+    fn paths_outside_the_site_are_rejected() {
         let cases = [
             ("/", Some("index.html")),
             ("/index.html?x=1#y", Some("index.html")),
@@ -169,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn a_compression_is_taken_unless_it_is_refused() {
+    fn parses_accept_encoding() {
         for taken in ["Accept-Encoding: gzip, deflate, br", "accept-encoding:br,gzip;q=0.5"] {
             assert!(request(&format!("GET / HTTP/1.1\r\n{taken}\r\n\r\n")).accepts("gzip"), "{taken}");
         }
@@ -179,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn a_request_for_the_headers_alone_gets_the_length() {
+    fn head_response_has_a_content_length_but_no_body() {
         for (method, has_body) in [("GET", true), ("HEAD", false)] {
             let request = request(&format!("{method} / HTTP/1.1\r\n\r\n"));
             let mut written = Vec::new();

@@ -14,12 +14,12 @@ use std::{
     process::ExitCode,
 };
 
-/// What `build.rs` found.
+/// The files that `build.rs` embedded.
 const FILES: &[File] = include!(concat!(env!("OUT_DIR"), "/site.rs"));
-/// The port that is tried first: browsers keep labs by address.
+/// The default port. It is fixed because browsers store labs per origin.
 const PORT: u16 = 8092;
 
-const WITHOUT: &str = msg!(cli_page_missing);
+const SITE_MISSING: &str = msg!(cli_page_missing);
 
 #[derive(Debug, clap::Args)]
 pub struct Options {
@@ -39,7 +39,7 @@ pub fn main(options: &Options) -> ExitCode {
 
 fn serve(options: &Options, files: &'static [File]) -> Result<(), String> {
     if files.is_empty() {
-        return Err(WITHOUT.to_owned());
+        return Err(SITE_MISSING.to_owned());
     }
     let listener = listen(options.port)?;
     println!("{}", msg!(cli_page_listening, address = listener.local_addr().map_err(|e| e.to_string())?));
@@ -47,17 +47,17 @@ fn serve(options: &Options, files: &'static [File]) -> Result<(), String> {
     Ok(())
 }
 
-/// Takes the port that is asked for, or a free one.
+/// Binds the given port. Without one, tries the default port and then any free port.
 ///
 /// # Errors
-/// It can't be had.
+/// The port cannot be bound.
 fn listen(port: Option<u16>) -> Result<TcpListener, String> {
-    let take = |port| TcpListener::bind((Ipv4Addr::LOCALHOST, port));
-    let taken = match port {
-        Some(port) => take(port),
-        None => take(PORT).or_else(|_| take(0)),
+    let try_bind = |port| TcpListener::bind((Ipv4Addr::LOCALHOST, port));
+    let bound = match port {
+        Some(port) => try_bind(port),
+        None => try_bind(PORT).or_else(|_| try_bind(0)),
     };
-    taken.map_err(|error| match (port, error.kind()) {
+    bound.map_err(|error| match (port, error.kind()) {
         (Some(port), ErrorKind::AddrInUse) => {
             msg!(cli_page_port_in_use, port)
         }
@@ -70,7 +70,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_port_in_use_is_told_and_a_free_one_found() {
+    fn port_in_use_is_an_error_only_if_it_was_requested() {
         let first = listen(Some(0)).unwrap();
         let port = first.local_addr().unwrap().port();
         assert!(listen(Some(port)).unwrap_err().contains("in use by another program"));
@@ -78,7 +78,7 @@ mod tests {
     }
 
     #[test]
-    fn a_program_without_the_page_says_how_to_get_one() {
+    fn missing_site_error_has_build_instructions() {
         let reason = serve(&Options { port: None }, &[]).unwrap_err();
         assert!(reason.contains("cargo xtask build") && reason.contains("cargo install"), "{reason}");
     }

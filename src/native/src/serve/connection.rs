@@ -1,6 +1,7 @@
-//! One TCP connection of a client. Serves the server; invariant: of one connection only so much is in memory as its broker
-//! has not read and its client has not taken, within bounds: then nothing more is read from the socket. A ZooKeeper server can be asked in
-//! plain text as well: a word of four letters without a length, and an answer without one.
+//! A client's TCP connection.
+//!
+//! Unread requests and unsent responses are bounded: at either limit, the server stops reading from the socket. ZooKeeper ports
+//! also accept four-letter commands, whose requests and responses have no length prefix.
 
 use bytes::{Bytes, BytesMut};
 use ottla_wire::{FrameSplitter, length_prefixed};
@@ -19,124 +20,125 @@ use tokio::{
     task::JoinHandle,
 };
 
-/// What happens on a connection.
+/// An event that a connection reports to the server.
 #[derive(Debug)]
 pub enum ConnectionEvent {
-    /// A frame came.
+    /// A frame arrived.
     Frame(Bytes),
-    /// The client took enough of what was sent to it.
+    /// The unsent responses fell below `MAX_UNSENT_BYTES`.
     Drained,
-    /// The client closed, broke off or sent what is no frame.
-    Gone,
+    /// The client disconnected or sent an invalid frame.
+    Disconnected,
 }
 
-/// Frames that may wait for their broker.
+/// The maximum number of request frames that wait for the broker.
 const MAX_UNREAD_FRAMES: usize = 4;
-/// Bytes that may wait for their client before it has to read, to be heard again.
+/// Reading pauses while this many response bytes are unsent.
 const MAX_UNSENT_BYTES: usize = 1 << 20;
 
-/// What a port takes.
+/// The framing rules of a port.
 #[derive(Clone, Copy, Debug)]
 pub struct Port {
-    /// A frame that says it is larger ends its connection.
+    /// A larger length prefix closes the connection.
     pub max_bytes: i32,
-    /// Whether a connection may begin with a word in place of a frame.
-    pub takes_words: bool,
+    /// Whether a connection may start with a ZooKeeper four-letter command instead of a frame.
+    pub allows_four_letter_words: bool,
 }
 
 /// The server's end of a connection.
 #[derive(Debug)]
 pub struct ClientConnection {
-    answers: UnboundedSender<Bytes>,
+    responses: UnboundedSender<Bytes>,
     unsent_bytes: Arc<AtomicUsize>,
-    /// Frames that the reader may still hand over.
-    room: Arc<Semaphore>,
-    /// Frames that were handed over and for which no room was given back.
-    taken: usize,
+    /// One permit for each frame that the reader task may still forward.
+    permits: Arc<Semaphore>,
+    /// The number of forwarded frames whose permits have not been released.
+    forwarded: usize,
     reader: JoinHandle<()>,
 }
 
 impl ClientConnection {
-    /// Starts to read and write a connection; all that happens on it goes to `tell`.
+    /// Spawns the reader and writer tasks. Their events are converted with `wrap_event` and sent to `events`.
     pub fn new<T: Send + 'static>(
         stream: TcpStream,
         connection: ConnectionId,
         port: Port,
         events: UnboundedSender<T>,
-        tell: fn(ConnectionId, ConnectionEvent) -> T,
+        wrap_event: fn(ConnectionId, ConnectionEvent) -> T,
     ) -> ClientConnection {
-        // Requests are small and waited for.
+        // Disable Nagle's algorithm: frames are small, and the client waits for them.
         stream.set_nodelay(true).ok();
         let (input, output) = stream.into_split();
-        let (answers, waiting) = unbounded_channel();
-        let (room, unsent_bytes) = (Arc::new(Semaphore::new(MAX_UNREAD_FRAMES)), Arc::<AtomicUsize>::default());
+        let (responses, waiting) = unbounded_channel();
+        let (permits, unsent_bytes) = (Arc::new(Semaphore::new(MAX_UNREAD_FRAMES)), Arc::<AtomicUsize>::default());
         let (unsent, to_server) = (unsent_bytes.clone(), events.clone());
         let is_plain = Arc::<AtomicBool>::default();
-        let answers_plainly = is_plain.clone();
+        let writer_is_plain = is_plain.clone();
         tokio::spawn(async move {
-            let drained = || to_server.send(tell(connection, ConnectionEvent::Drained)).is_ok();
-            // Who does not read any more closes soon, which the reader sees.
-            write(output, waiting, &unsent, &answers_plainly, drained).await.ok();
+            let drained = || to_server.send(wrap_event(connection, ConnectionEvent::Drained)).is_ok();
+            // Write errors are ignored, because the reader task detects the disconnect.
+            write(output, waiting, &unsent, &writer_is_plain, drained).await.ok();
         });
-        let doorway = room.clone();
+        let reader_permits = permits.clone();
         let reader = tokio::spawn(async move {
-            read(input, port, &is_plain, &doorway, |frame| {
-                drop(events.send(tell(connection, ConnectionEvent::Frame(frame))))
+            read(input, port, &is_plain, &reader_permits, |frame| {
+                drop(events.send(wrap_event(connection, ConnectionEvent::Frame(frame))))
             })
             .await;
-            drop(events.send(tell(connection, ConnectionEvent::Gone)));
+            drop(events.send(wrap_event(connection, ConnectionEvent::Disconnected)));
         });
-        ClientConnection { answers, unsent_bytes, room, taken: 0, reader }
+        ClientConnection { responses, unsent_bytes, permits, forwarded: 0, reader }
     }
 
     /// Sends a frame.
     pub fn send(&self, frame: Bytes) {
         self.unsent_bytes.fetch_add(frame.len(), Ordering::Relaxed);
         // An error means that the client is gone.
-        self.answers.send(frame).ok();
+        self.responses.send(frame).ok();
     }
 
-    /// A frame was handed over.
-    pub fn took_one(&mut self) {
-        self.taken += 1;
+    /// Records that a frame was forwarded to the lab.
+    pub fn record_forwarded(&mut self) {
+        self.forwarded += 1;
     }
 
-    /// Whether somebody should ask how many frames are unread.
+    /// Whether any forwarded frame still holds a permit.
     pub fn has_unread(&self) -> bool {
-        self.taken > 0
+        self.forwarded > 0
     }
 
-    /// Makes room for as many frames as were read meanwhile, unless the client itself does not read.
-    pub fn make_room(&mut self, unread: usize) {
-        if self.taken > unread && self.unsent_bytes.load(Ordering::Relaxed) < MAX_UNSENT_BYTES {
-            self.room.add_permits(self.taken - unread);
-            self.taken = unread;
+    /// Releases the permits of frames that the broker has read, unless too many response bytes are unsent.
+    pub fn release_permits(&mut self, unread: usize) {
+        if self.forwarded > unread && self.unsent_bytes.load(Ordering::Relaxed) < MAX_UNSENT_BYTES {
+            self.permits.add_permits(self.forwarded - unread);
+            self.forwarded = unread;
         }
     }
 }
 
-/// Closes the connection after what was sent on it.
+/// Closes the connection once the queued responses are written.
 impl Drop for ClientConnection {
     fn drop(&mut self) {
         self.reader.abort();
     }
 }
 
-/// Reads frames until there are no more. `is_plain` is set before a word is handed over.
+/// Reads frames until the connection ends. Sets `is_plain` before it forwards a four-letter command.
 async fn read(
     mut input: OwnedReadHalf,
     port: Port,
     is_plain: &AtomicBool,
-    room: &Semaphore,
-    mut take: impl FnMut(Bytes),
+    permits: &Semaphore,
+    mut on_frame: impl FnMut(Bytes),
 ) {
-    let (mut splitter, mut takes_words) = (FrameSplitter::with_limit(port.max_bytes), port.takes_words);
+    let (mut splitter, mut allows_four_letter_words) =
+        (FrameSplitter::with_limit(port.max_bytes), port.allows_four_letter_words);
     let mut buffer = BytesMut::with_capacity(64 * 1024);
     loop {
-        let Ok(place) = room.acquire().await else { return };
-        place.forget();
+        let Ok(permit) = permits.acquire().await else { return };
+        permit.forget();
         let frame = loop {
-            if takes_words && let Some(word) = splitter.take_word() {
+            if allows_four_letter_words && let Some(word) = splitter.take_word() {
                 is_plain.store(true, Ordering::Relaxed);
                 break word;
             }
@@ -151,8 +153,8 @@ async fn read(
                 _ => return,
             }
         };
-        takes_words = false;
-        take(frame);
+        allows_four_letter_words = false;
+        on_frame(frame);
     }
 }
 

@@ -14,9 +14,9 @@ use std::{
 };
 use thiserror::Error;
 
-/// The file that makes a directory one of ours.
+/// The file that marks a data directory and holds the cluster's configuration.
 const CLUSTER_FILE: &str = "ottla-cluster.json";
-/// The end of the names of files that are not whole yet. No file of Kafka's is called so.
+/// The suffix of temporary files. Kafka uses it for none of its own.
 const UNFINISHED: &str = ".ottla-unfinished";
 /// The stored name of the file `.`, with which the shell marks a directory.
 pub(super) const DIRECTORY_MARKER: &str = ".ottla-directory";
@@ -24,27 +24,27 @@ pub(super) const DIRECTORY_MARKER: &str = ".ottla-directory";
 /// Why a directory can't be used.
 #[derive(Debug, Error)]
 pub enum DataError {
-    /// The machine's complaint.
+    /// An I/O error.
     #[error("{0}: {1}")]
     Io(PathBuf, io::Error),
     /// A write failed while the server was running.
     #[error("{}", msg!(cli_serve_write_failed, file = _0.display(), error = _1))]
     Write(PathBuf, io::Error),
-    /// Something else is in there.
+    /// The directory is not empty and has no cluster file.
     #[error(
         "{}", msg!(cli_data_foreign, directory = _0.display(), file = CLUSTER_FILE)
     )]
     Foreign(PathBuf),
-    /// The description can't be read.
+    /// The cluster file is corrupt.
     #[error("{}", msg!(cli_data_damaged, file = _0.display(), reason = _1))]
     Damaged(PathBuf, String),
-    /// The description is whole, but not one of ours.
+    /// The cluster file is valid JSON in an unsupported format.
     #[error("{}", msg!(cli_data_other_version, file = _0.display(), reason = _1))]
     OtherVersion(PathBuf, String),
-    /// What is asked for does not go with what is there.
+    /// The options are invalid or conflict with the stored configuration.
     #[error("{0}: {1}")]
     Mismatch(PathBuf, String),
-    /// Two servers must not write the same files.
+    /// Another server has locked the directory.
     #[error("{}", msg!(cli_data_in_use, directory = _0.display()))]
     InUse(PathBuf),
 }
@@ -53,19 +53,19 @@ pub enum DataError {
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct StoredCluster {
-    /// 1.
+    /// The format version, currently 1.
     format: u32,
     cluster: LabConfig,
 }
 
-/// A directory that is ours until this is dropped.
+/// A data directory, which is locked until this value is dropped.
 #[derive(Debug)]
 pub struct DataDir {
     mirror: Mirror,
     _lock: File,
 }
 
-fn at<T>(path: &Path, result: io::Result<T>) -> Result<T, DataError> {
+fn with_path<T>(path: &Path, result: io::Result<T>) -> Result<T, DataError> {
     result.map_err(|error| DataError::Io(path.to_owned(), error))
 }
 
@@ -80,7 +80,7 @@ impl DataDir {
     ) -> Result<(DataDir, LabConfig, DiskContents), DataError> {
         let file = dir.join(CLUSTER_FILE);
         let stored = match files::read(&file) {
-            Ok(text) => Some(described(&file, &text)?),
+            Ok(text) => Some(parse_cluster_file(&file, &text)?),
             Err(error) if error.kind() == io::ErrorKind::NotFound => None,
             Err(error) => return Err(DataError::Io(file, error)),
         };
@@ -88,10 +88,10 @@ impl DataDir {
         let config = configure(stored).map_err(|reason| DataError::Mismatch(dir.to_owned(), reason))?;
         let lock = if is_new { create(dir, &config)? } else { lock(dir, &file)? };
         let mut disks = DiskContents::new();
-        for entry in at(dir, fs::read_dir(dir))? {
-            let entry = at(dir, entry)?;
+        for entry in with_path(dir, fs::read_dir(dir))? {
+            let entry = with_path(dir, entry)?;
             if let (Ok(host), true) = (entry.file_name().into_string(), entry.path().is_dir()) {
-                read_below(&entry.path(), "", disks.entry(host).or_default())?;
+                read_tree(&entry.path(), "", disks.entry(host).or_default())?;
             }
         }
         Ok((DataDir { mirror: Mirror::new(dir), _lock: lock }, config, disks))
@@ -103,7 +103,7 @@ impl DataDir {
     /// See [`DataError`].
     pub fn open_existing(dir: &Path) -> Result<(DataDir, LabConfig, DiskContents), DataError> {
         let file = dir.join(CLUSTER_FILE);
-        at(&file, fs::metadata(&file))?;
+        with_path(&file, fs::metadata(&file))?;
         DataDir::open(dir, |stored| stored.ok_or_else(|| io::ErrorKind::NotFound.to_string()))
     }
 
@@ -130,8 +130,8 @@ impl DataDir {
 fn create(dir: &Path, config: &LabConfig) -> Result<File, DataError> {
     let file = dir.join(CLUSTER_FILE);
     let temporary = unfinished(&file);
-    at(dir, fs::create_dir_all(dir))?;
-    if at(dir, fs::read_dir(dir))?.flatten().any(|entry| entry.path() != temporary) && !file.exists() {
+    with_path(dir, fs::create_dir_all(dir))?;
+    if with_path(dir, fs::read_dir(dir))?.flatten().any(|entry| entry.path() != temporary) && !file.exists() {
         return Err(DataError::Foreign(dir.to_owned()));
     }
     // The lock follows the file to its final name, so only one of two servers that start together gets past this.
@@ -142,23 +142,23 @@ fn create(dir: &Path, config: &LabConfig) -> Result<File, DataError> {
     }
     let stored = StoredCluster { format: 1, cluster: config.clone() };
     let text = serde_json::to_string_pretty(&stored).expect("settings have string keys only");
-    at(&file, replace_durably(&new, &file, text.as_bytes(), File::sync_all))?;
+    with_path(&file, replace_durably(&new, &file, text.as_bytes(), File::sync_all))?;
     Ok(new)
 }
 
 fn lock(dir: &Path, path: &Path) -> Result<File, DataError> {
     // Network file systems lock only what is open for writing.
-    let file = at(path, File::options().read(true).write(true).create(true).truncate(false).open(path))?;
+    let file = with_path(path, File::options().read(true).write(true).create(true).truncate(false).open(path))?;
     if let Some(warning) = warning(dir, file.try_lock())? {
         eprintln!("ottla serve: {warning}");
     }
     Ok(file)
 }
 
-/// What to say of a lock: a file system that knows none does not mean that another server is there.
+/// Interprets the result of `try_lock`. A file system without lock support causes only a warning.
 ///
 /// # Errors
-/// There is one.
+/// Another server holds the lock.
 fn warning(dir: &Path, locked: Result<(), TryLockError>) -> Result<Option<String>, DataError> {
     match locked {
         Ok(()) => Ok(None),
@@ -170,10 +170,10 @@ fn warning(dir: &Path, locked: Result<(), TryLockError>) -> Result<Option<String
     }
 }
 
-fn described(file: &Path, text: &str) -> Result<LabConfig, DataError> {
+fn parse_cluster_file(file: &Path, text: &str) -> Result<LabConfig, DataError> {
     let damaged = |reason: String| DataError::Damaged(file.to_owned(), reason);
     let stored: StoredCluster = serde_json::from_str(text).map_err(|e| match e.is_data() {
-        // Whole, and says something else than this version does.
+        // Valid JSON with a different schema.
         true => DataError::OtherVersion(file.to_owned(), e.to_string()),
         false => damaged(e.to_string()),
     })?;
@@ -184,15 +184,15 @@ fn described(file: &Path, text: &str) -> Result<LabConfig, DataError> {
     Ok(stored.cluster)
 }
 
-fn read_below(dir: &Path, prefix: &str, files: &mut BTreeMap<Arc<str>, Content>) -> Result<(), DataError> {
-    for entry in at(dir, fs::read_dir(dir))? {
-        let path = at(dir, entry)?.path();
+fn read_tree(dir: &Path, prefix: &str, files: &mut BTreeMap<Arc<str>, Content>) -> Result<(), DataError> {
+    for entry in with_path(dir, fs::read_dir(dir))? {
+        let path = with_path(dir, entry)?.path();
         let Some(name) = path.file_name().and_then(|name| name.to_str()) else { continue };
         if path.is_dir() {
-            read_below(&path, &format!("{prefix}{name}/"), files)?;
+            read_tree(&path, &format!("{prefix}{name}/"), files)?;
         } else if !name.ends_with(UNFINISHED) {
             let name = if name == DIRECTORY_MARKER { "." } else { name };
-            files.insert(format!("{prefix}{name}").into(), at(&path, read_content(&path))?);
+            files.insert(format!("{prefix}{name}").into(), with_path(&path, read_content(&path))?);
         }
     }
     Ok(())
@@ -253,7 +253,7 @@ mod tests {
     }
 
     #[test]
-    fn only_another_server_is_another_server() {
+    fn unsupported_locking_is_only_a_warning() {
         let dir = Path::new("kept");
         assert!(matches!(warning(dir, Ok(())), Ok(None)));
         assert!(matches!(warning(dir, Err(TryLockError::WouldBlock)), Err(DataError::InUse(_))));
@@ -263,7 +263,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_is_on_the_disk_before_its_name_and_its_name_before_it_counts() {
+    fn replace_syncs_the_file_then_renames_then_syncs_the_directory() {
         let dir = std::env::temp_dir().join(format!("ottla-data-{}", std::process::id()));
         fs::create_dir_all(&dir).unwrap();
         let (file, seen) = (dir.join("file"), RefCell::new(Vec::new()));

@@ -80,7 +80,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn localhost_is_both_addresses_where_there_are_two() {
+    fn binds_ipv4_and_ipv6_if_available() {
         let taken = || Err(io::ErrorKind::AddrInUse.into());
         let none = || Err(io::ErrorKind::AddrNotAvailable.into());
         let unknown = || Err(io::Error::other("address family not supported"));

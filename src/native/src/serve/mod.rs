@@ -62,10 +62,10 @@ pub fn main(options: &Options) -> ExitCode {
     }
 }
 
-/// The lab that a directory holds, started and not served. Nothing is kept of what it does then.
+/// Starts the lab in a data directory without serving it. Later changes are not saved.
 ///
 /// # Errors
-/// There is none, or a server uses it.
+/// The directory holds no valid cluster, or a server has locked it.
 pub fn reopen(dir: &Path) -> Result<Lab, String> {
     let (_in_use, config, disks) = DataDir::open_existing(dir).map_err(|e| e.to_string())?;
     let start = clock::since_ms(config.start_ms);
@@ -81,8 +81,8 @@ fn run(options: &Options) -> Result<(), ServeError> {
     let mut reservation = Reservation::default();
     let mut configure = |stored| {
         let mut config = match stored {
-            Some(stored) => options.again(stored)?,
-            None => options.fresh(clock::random_seed(), clock::wall_ms())?,
+            Some(stored) => options.restored_config(stored)?,
+            None => options.new_config(clock::random_seed(), clock::wall_ms())?,
         };
         if options.base_port == Some(0) {
             reservation = Reservation::choose(&mut config).map_err(|error| msg!(cli_serve_no_free_ports, error))?;

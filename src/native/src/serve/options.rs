@@ -1,4 +1,4 @@
-//! The command line of `ottla serve`. Serves its start; invariant: what is wrong is said with what is allowed.
+//! The command-line options of `ottla serve` and their validation.
 
 use super::startup::TopicSpec;
 use crate::messages::msg;
@@ -10,12 +10,12 @@ use ottla_wire::{
 };
 use std::path::PathBuf;
 
-/// What standard input and keys do.
-const LINES: &str = msg!(cli_serve_input);
+/// The help text on standard input and keys.
+const INPUT_HELP: &str = msg!(cli_serve_input);
 
 /// What was asked for; what was not keeps the value of an earlier run, or the lab's default.
 #[derive(Clone, Debug, Default, PartialEq, Eq, clap::Args)]
-#[command(after_help = LINES)]
+#[command(after_help = INPUT_HELP)]
 pub struct Options {
     #[arg(long, value_name = "V", help = help_with_default(msg!(cli_version), KafkaVersion::default()))]
     pub version: Option<KafkaVersion>,
@@ -52,19 +52,19 @@ fn help_with_default(what: &str, default: impl std::fmt::Display) -> String {
 }
 
 impl Options {
-    /// The lab of a first start.
+    /// Builds the configuration of a new cluster.
     ///
     /// # Errors
-    /// Out of bounds.
-    pub fn fresh(&self, seed: u64, start_ms: i64) -> Result<LabConfig, String> {
+    /// An option is invalid or out of range.
+    pub fn new_config(&self, seed: u64, start_ms: i64) -> Result<LabConfig, String> {
         self.apply(LabConfig { seed, start_ms, ..LabConfig::for_version(self.version.unwrap_or_default()) })
     }
 
-    /// An earlier run's lab, with what is asked for now.
+    /// Applies the options to a stored configuration.
     ///
     /// # Errors
-    /// Out of bounds, another version, or another number of nodes than there was.
-    pub fn again(&self, stored: LabConfig) -> Result<LabConfig, String> {
+    /// An option is invalid, or changes the Kafka version or the number of nodes.
+    pub fn restored_config(&self, stored: LabConfig) -> Result<LabConfig, String> {
         let (version, brokers, controllers) = (stored.version, stored.brokers, stored.controllers);
         if self.version.is_some_and(|wanted| wanted != version) {
             return Err(msg!(cli_serve_other_version, version));
@@ -96,12 +96,13 @@ fn memory_size(text: &str) -> Result<ByteSize, &'static str> {
     text.parse().ok().filter(|size| *size >= ByteSize::mib(1)).ok_or(msg!(cli_serve_bad_memory))
 }
 
-/// A setting that one of the versions takes: which one it is for may stand in `--data`.
+/// Parses a `--config` value that is valid in at least one Kafka version. The version is not known yet, because it may come
+/// from `--data`.
 fn setting(text: &str) -> Result<(String, String), String> {
     let (key, value) = text.split_once('=').ok_or_else(|| msg!(cli_serve_bad_property, text))?;
-    let mut having = KafkaVersion::ALL.into_iter().filter(|v| config_key_in(*v, ConfigKind::Broker, key).is_some());
-    let newest = having.next_back().unwrap_or_default();
-    if having.all(|older| check(older, key, value).is_err()) {
+    let mut versions = KafkaVersion::ALL.into_iter().filter(|v| config_key_in(*v, ConfigKind::Broker, key).is_some());
+    let newest = versions.next_back().unwrap_or_default();
+    if versions.all(|older| check(older, key, value).is_err()) {
         check(newest, key, value)?;
     }
     Ok((key.to_owned(), value.to_owned()))
@@ -133,12 +134,12 @@ mod tests {
     }
 
     #[test]
-    fn options_are_read_and_mistakes_are_told() {
+    fn parses_options_and_reports_invalid_ones() {
         let options = parse(&["--brokers", "2", "--config", "num.partitions=4", "--base-port", "19092"]).unwrap();
-        let config = options.fresh(7, 0).unwrap();
+        let config = options.new_config(7, 0).unwrap();
         assert_eq!((config.brokers, config.controllers, config.base_port), (2, 3, 19092));
         assert_eq!(config.settings["num.partitions"], "4");
-        let old = parse(&["--version", "2.8"]).unwrap().fresh(7, 0).unwrap();
+        let old = parse(&["--version", "2.8"]).unwrap().new_config(7, 0).unwrap();
         assert_eq!((old.version, old.controllers), (KafkaVersion::V2_8, 1));
         for (args, word) in [
             (&["--broker", "1"][..], "--brokers"),
@@ -165,10 +166,10 @@ mod tests {
 
     #[test]
     fn the_external_listener_is_checked_and_saved() {
-        let config = |args: &[&str]| parse(args).and_then(|options| options.fresh(7, 0));
+        let config = |args: &[&str]| parse(args).and_then(|options| options.new_config(7, 0));
         let saved = config(&["--external-listener", "host.docker.internal:29092"]).unwrap();
         assert_eq!(
-            Options::default().again(saved).unwrap().broker_settings(2)["advertised.listeners"],
+            Options::default().restored_config(saved).unwrap().broker_settings(2)["advertised.listeners"],
             "PLAINTEXT://localhost:9093,EXTERNAL://host.docker.internal:29093"
         );
         for (address, word) in [
@@ -189,26 +190,28 @@ mod tests {
     }
 
     #[test]
-    fn settings_are_those_of_the_version() {
-        for (setting, takers) in [
+    fn settings_are_validated_per_version() {
+        for (setting, expected) in [
             ("zookeeper.session.timeout.ms=6000", &["2.8", "3.9"][..]),
             ("log.segment.bytes=1000", &["2.8", "3.9"]),
             ("inter.broker.protocol.version=2.8", &["2.8"]),
             ("zookeeper.set.acl=true", &[]),
             ("port=9999", &[]),
         ] {
-            let takes = |version: &&str| {
-                parse(&["--version", version, "--config", setting]).and_then(|options| options.fresh(7, 0)).is_ok()
+            let accepts = |version: &&str| {
+                parse(&["--version", version, "--config", setting]).and_then(|options| options.new_config(7, 0)).is_ok()
             };
-            assert_eq!(["2.8", "3.9", "4.3"].into_iter().filter(takes).collect::<Vec<_>>(), takers, "{setting}");
+            assert_eq!(["2.8", "3.9", "4.3"].into_iter().filter(accepts).collect::<Vec<_>>(), expected, "{setting}");
         }
     }
 
     #[test]
-    fn an_earlier_cluster_keeps_its_size() {
-        let stored = Options::default().fresh(7, 0).unwrap();
-        assert_eq!(Options::default().again(stored.clone()).unwrap(), stored);
-        assert!(parse(&["--brokers", "5"]).unwrap().again(stored.clone()).unwrap_err().contains("3 brokers"));
-        assert!(parse(&["--version", "3.9"]).unwrap().again(stored).unwrap_err().contains("a Kafka 4.3 cluster"));
+    fn stored_cluster_keeps_its_size_and_version() {
+        let stored = Options::default().new_config(7, 0).unwrap();
+        assert_eq!(Options::default().restored_config(stored.clone()).unwrap(), stored);
+        assert!(parse(&["--brokers", "5"]).unwrap().restored_config(stored.clone()).unwrap_err().contains("3 brokers"));
+        assert!(
+            parse(&["--version", "3.9"]).unwrap().restored_config(stored).unwrap_err().contains("a Kafka 4.3 cluster")
+        );
     }
 }

@@ -181,7 +181,7 @@ impl Server {
             }
         }
         for (connection, client) in self.connections.iter_mut().filter(|(_, client)| client.has_unread()) {
-            client.make_room(self.lab.unread_outside(*connection));
+            client.release_permits(self.lab.unread_outside(*connection));
         }
         Ok(())
     }
@@ -232,21 +232,23 @@ impl Server {
     fn handle(&mut self, event: Event) {
         match event {
             Event::Connected(port, stream) => {
-                let limits =
-                    Port { max_bytes: self.lab.largest_request_at(port), takes_words: self.lab.takes_words_at(port) };
+                let limits = Port {
+                    max_bytes: self.lab.largest_request_at(port),
+                    allows_four_letter_words: self.lab.takes_words_at(port),
+                };
                 let connection = self.lab.connect_outside(port);
                 let client = ClientConnection::new(stream, connection, limits, self.sender.clone(), Event::Connection);
                 self.connections.insert(connection, client);
             }
             Event::Connection(connection, ConnectionEvent::Frame(frame)) => {
                 if let Some(client) = self.connections.get_mut(&connection) {
-                    client.took_one();
+                    client.record_forwarded();
                     self.lab.send_outside(connection, frame);
                 }
             }
             // The next `advance` resumes reading.
             Event::Connection(_, ConnectionEvent::Drained) => {}
-            Event::Connection(connection, ConnectionEvent::Gone) => {
+            Event::Connection(connection, ConnectionEvent::Disconnected) => {
                 self.connections.remove(&connection);
                 self.lab.close_outside(connection);
             }

@@ -1,5 +1,5 @@
-//! What an administrator does meanwhile, with Kafka's own tools. Serves the run; invariant: what is drawn depends on the seed and
-//! on the metadata of the moment only.
+//! Random admin operations, run with Kafka's tools during the fault phase. The choice depends only on the seed and the current
+//! metadata.
 
 use super::{
     inspect::{self, COPIES, TOPIC},
@@ -9,7 +9,7 @@ use super::{
 use ottla_lab::{Lab, NodeKind, protocol::LabInput};
 use ottla_world::{Rng, Time};
 
-/// The commands of a run.
+/// Schedules a run's admin operations.
 #[derive(Debug)]
 pub(super) struct Actions {
     rng: Rng,
@@ -18,9 +18,9 @@ pub(super) struct Actions {
     created: u64,
 }
 
-/// Most topics beside the one that records go to.
+/// The maximum number of topics besides the test topic.
 const MAX_TOPICS: u64 = 3;
-/// Most partitions of the topic that records go to.
+/// The maximum partition count of the test topic.
 const MAX_PARTITIONS: i32 = 5;
 
 impl Actions {
@@ -31,12 +31,12 @@ impl Actions {
         Actions { rng, next_at, created: 0 }
     }
 
-    /// When something is to be done next.
+    /// The time of the next operation.
     pub(super) fn next_at(&self) -> Time {
         self.next_at
     }
 
-    /// What is to be done now.
+    /// Returns the next operation if it is due.
     pub(super) fn due(&mut self, lab: &Lab, knobs: &Knobs) -> Option<LabInput> {
         if self.next_at > lab.now() {
             return None;
@@ -109,7 +109,7 @@ fn tool(name: &str, arguments: &str) -> String {
     format!("kafka-{name}.sh --bootstrap-server {} {arguments}", bootstrap(3))
 }
 
-/// The brokers' addresses.
+/// The value of `bootstrap.servers`.
 pub(super) fn bootstrap(brokers: u32) -> String {
     (0..brokers).map(|n| format!("localhost:{}", 9092 + n)).collect::<Vec<_>>().join(",")
 }
@@ -118,7 +118,7 @@ fn run(script: String) -> LabInput {
     LabInput::Run { script, stdin: None }
 }
 
-/// Creates the topic that records go to.
+/// Creates the test topic.
 pub(super) fn create_topic(knobs: &Knobs) -> LabInput {
     let configs: String = knobs.topic.iter().map(|(name, value)| format!(" --config {name}={value}")).collect();
     let arguments =
@@ -126,7 +126,7 @@ pub(super) fn create_topic(knobs: &Knobs) -> LabInput {
     run(tool("topics", &arguments))
 }
 
-/// Creates the topic that it is copied to.
+/// Creates the copiers' output topic.
 pub(super) fn create_copies(knobs: &Knobs) -> LabInput {
     let min_isr = format!("min.insync.replicas={}", knobs.min_isr().min(2));
     let arguments = format!("--create --topic {COPIES} --partitions 2 --replication-factor 3 --config {min_isr}");

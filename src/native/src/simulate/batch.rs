@@ -1,10 +1,10 @@
-//! Many runs at once. Serves the command; invariant: what a batch finds does not depend on the order in which its threads finish.
+//! Runs a range of seeds in parallel. The summary does not depend on the order in which the threads finish.
 
 use super::{
     class,
     harness::Tail,
     knobs::Knobs,
-    run::{Run, Tally},
+    run::{Run, RunStats},
     transactions,
     violation::Violation,
 };
@@ -22,37 +22,37 @@ use std::{
     thread,
 };
 
-/// After so many runs a line on standard error says how far it is.
+/// The number of runs between progress messages.
 const PROGRESS_RUNS: u64 = 5000;
 /// A batch fails if a larger share of its runs cannot be judged.
 pub(super) const MAX_UNJUDGED_PERCENT: u64 = 2;
 
-/// What to run.
+/// A range of seeds and the options for running them.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Batch {
     pub(super) first: u64,
     pub(super) runs: u64,
-    /// No new run begins after so many minutes.
+    /// A time limit, after which no new run starts.
     pub(super) minutes: Option<u64>,
     pub(super) verbose: bool,
-    /// A rule that is wrong in all runs; the first failure ends the batch.
+    /// A deliberate bug that is enabled in all runs. With one, the batch stops at the first failure.
     pub(super) mutation: Option<Mutation>,
 }
 
-/// What all runs did together.
+/// The combined results of a batch.
 #[derive(Debug, Default)]
 pub(super) struct Summary {
     pub(super) passed: u64,
     /// The seeds of runs that cannot be judged. They count neither as passed nor as failed.
     pub(super) unjudged: Vec<u64>,
-    /// Failed seeds, and what is broken.
+    /// The failed seeds and their violations.
     pub(super) failed: Vec<(u64, Violation)>,
-    pub(super) all: Tally,
+    pub(super) all: RunStats,
     pub(super) slowest_heal: (u64, u64),
     pub(super) millis: u64,
 }
 
-/// A clock of the host.
+/// Measures elapsed real time.
 #[derive(Clone, Copy)]
 #[allow(clippy::disallowed_types, reason = "a host may measure itself")]
 struct Clock(std::time::Instant);
@@ -70,25 +70,25 @@ impl Clock {
 }
 
 impl Batch {
-    /// Runs all, on as many threads as there are processors.
+    /// Runs the batch with one thread per CPU.
     pub(super) fn run(self) -> Summary {
         let clock = Clock::start();
         let (next, stop) = (AtomicU64::new(0), AtomicBool::new(false));
-        let sum = Mutex::new(Summary::default());
+        let summary = Mutex::new(Summary::default());
         let threads = thread::available_parallelism().map_or(1, |n| n.get() as u64).min(self.runs.max(1));
         thread::scope(|scope| {
             for _ in 0..threads {
-                scope.spawn(|| self.work(clock, &next, &stop, &sum));
+                scope.spawn(|| self.work(clock, &next, &stop, &summary));
             }
         });
-        let mut sum = sum.into_inner().unwrap_or_default();
-        sum.millis = clock.millis();
-        sum.unjudged.sort_unstable();
-        sum.failed.sort_by_key(|(seed, _)| *seed);
-        sum
+        let mut summary = summary.into_inner().unwrap_or_default();
+        summary.millis = clock.millis();
+        summary.unjudged.sort_unstable();
+        summary.failed.sort_by_key(|(seed, _)| *seed);
+        summary
     }
 
-    fn work(self, clock: Clock, next: &AtomicU64, stop: &AtomicBool, sum: &Mutex<Summary>) {
+    fn work(self, clock: Clock, next: &AtomicU64, stop: &AtomicBool, summary: &Mutex<Summary>) {
         mutation::set(self.mutation);
         class::forget();
         loop {
@@ -98,26 +98,26 @@ impl Batch {
                 return;
             }
             let seed = self.first.wrapping_add(n);
-            let (outcome, _) = one(seed, self.verbose);
-            let Ok(mut sum) = sum.lock() else { return };
+            let (outcome, _) = run_seed(seed, self.verbose);
+            let Ok(mut summary) = summary.lock() else { return };
             match outcome {
-                Ok(tally) => sum.add(seed, &tally),
+                Ok(stats) => summary.add(seed, &stats),
                 Err(broken) => {
                     if self.mutation.is_some() {
                         stop.store(true, Ordering::Relaxed);
                     } else {
                         print_failure(seed, &broken, "");
                     }
-                    sum.failed.push((seed, broken));
+                    summary.failed.push((seed, broken));
                 }
             }
-            let done = sum.runs();
+            let done = summary.runs();
             if done.is_multiple_of(PROGRESS_RUNS) && self.mutation.is_none() {
                 eprintln!(
                     "{done} of {} runs after {} s, {} failed",
                     self.runs,
                     clock.millis() / 1000,
-                    sum.failed.len()
+                    summary.failed.len()
                 );
             }
         }
@@ -125,33 +125,33 @@ impl Batch {
 }
 
 thread_local! {
-    /// What the last panic of this thread said.
+    /// The message of this thread's last panic.
     static PANIC: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
-/// Panics are kept instead of printed.
+/// Installs a panic hook that stores the message instead of printing it.
 pub(super) fn capture_panics() {
     panic::set_hook(Box::new(|info| PANIC.with_borrow_mut(|text| *text = info.to_string())));
 }
 
-/// Runs one seed; with the journal if something is broken.
-pub(super) fn one(seed: u64, verbose: bool) -> (Result<Tally, Violation>, Option<LabJournal>) {
+/// Runs one seed. Also returns the journal if a check fails.
+pub(super) fn run_seed(seed: u64, verbose: bool) -> (Result<RunStats, Violation>, Option<LabJournal>) {
     let tail = RefCell::new(Tail { verbose: true, ..Tail::default() });
-    guarded(|| Run::whole(Knobs::draw(seed), verbose.then_some(&tail)))
+    catch_panic(|| Run::execute(Knobs::draw(seed), verbose.then_some(&tail)))
 }
 
-fn guarded(
-    run: impl FnOnce() -> (Result<Tally, Violation>, Option<LabJournal>),
-) -> (Result<Tally, Violation>, Option<LabJournal>) {
+fn catch_panic(
+    run: impl FnOnce() -> (Result<RunStats, Violation>, Option<LabJournal>),
+) -> (Result<RunStats, Violation>, Option<LabJournal>) {
     panic::catch_unwind(AssertUnwindSafe(run))
         .unwrap_or_else(|_: Box<dyn Any + Send>| (Err(Violation::Panic(PANIC.with_borrow(Clone::clone))), None))
 }
 
-/// Says what is broken and what led to it; `options` are those that the run needs besides its seed.
+/// Prints a violation and the events that led to it. `options` are the extra flags needed to reproduce it.
 fn print_failure(seed: u64, broken: &Violation, options: &str) {
-    // Once more, with an event log.
+    // Rerun the seed with the event log enabled.
     let tail = RefCell::new(Tail::default());
-    let again = guarded(|| Run::whole(Knobs::draw(seed), Some(&tail))).0;
+    let again = catch_panic(|| Run::execute(Knobs::draw(seed), Some(&tail))).0;
     println!("seed {seed}: {broken}\n{}\n  the last lines of the event log:", Knobs::draw(seed));
     for line in &tail.borrow().lines {
         println!("    {line}");
@@ -163,7 +163,7 @@ fn print_failure(seed: u64, broken: &Violation, options: &str) {
     if again.err().as_ref() != Some(broken) {
         println!("  (with an event log it came out differently: looking at a run must not change it)");
     }
-    let plain = if transactions::are_left_out() { " --plain" } else { "" };
+    let plain = if transactions::are_disabled() { " --plain" } else { "" };
     let version = match class::version() {
         KafkaVersion::V4_3 => String::new(),
         other => format!(" --version {other}"),
@@ -172,7 +172,7 @@ fn print_failure(seed: u64, broken: &Violation, options: &str) {
     println!("  to shorten it: ottla simulate{plain}{version}{options} --shrink {seed} --out FILE\n");
 }
 
-/// The same for a run with a rule that is wrong on purpose.
+/// Prints a failure that occurred with a mutation enabled.
 pub(super) fn explain(seed: u64, broken: &Violation, (name, mutation): (&str, Mutation)) {
     mutation::set(Some(mutation));
     class::forget();
@@ -191,22 +191,22 @@ impl Summary {
         self.unjudged.len() as u64 > allowed
     }
 
-    fn add(&mut self, seed: u64, tally: &Tally) {
-        if tally.is_unjudged {
+    fn add(&mut self, seed: u64, stats: &RunStats) {
+        if stats.is_unjudged {
             self.unjudged.push(seed);
         } else {
             self.passed += 1;
         }
         let all = &mut self.all;
-        all.virtual_ms += tally.virtual_ms;
-        all.events += tally.events;
-        all.faults += tally.faults;
-        all.sent += tally.sent;
-        all.acknowledged += tally.acknowledged;
-        all.written += tally.written;
-        all.delivered += tally.delivered;
-        all.hash ^= tally.hash;
-        self.slowest_heal = self.slowest_heal.max((tally.healed_ms, seed));
+        all.virtual_ms += stats.virtual_ms;
+        all.events += stats.events;
+        all.faults += stats.faults;
+        all.sent += stats.sent;
+        all.acknowledged += stats.acknowledged;
+        all.written += stats.written;
+        all.delivered += stats.delivered;
+        all.hash ^= stats.hash;
+        self.slowest_heal = self.slowest_heal.max((stats.healed_ms, seed));
     }
 }
 
@@ -218,9 +218,13 @@ mod tests {
     fn unjudged_runs_do_not_pass_and_are_limited() {
         let table = [(1, 0, false), (1, 1, true), (20, 1, false), (20, 2, true), (1000, 20, false), (1000, 21, true)];
         for (runs, unjudged, fails) in table {
-            let mut sum = Summary::default();
-            (0..runs).for_each(|seed| sum.add(seed, &Tally { is_unjudged: seed < unjudged, ..Tally::default() }));
-            assert_eq!((sum.runs(), sum.passed, sum.has_too_many_unjudged()), (runs, runs - unjudged, fails));
+            let mut summary = Summary::default();
+            (0..runs)
+                .for_each(|seed| summary.add(seed, &RunStats { is_unjudged: seed < unjudged, ..RunStats::default() }));
+            assert_eq!(
+                (summary.runs(), summary.passed, summary.has_too_many_unjudged()),
+                (runs, runs - unjudged, fails)
+            );
         }
     }
 }

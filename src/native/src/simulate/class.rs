@@ -1,5 +1,6 @@
-//! Kinds of clusters. Serves the runs; invariant: a cluster of a kind comes up once a thread, and each run goes on from a
-//! copy of it with random streams of its own.
+//! Cluster classes: the fixed set of cluster configurations that runs choose from.
+//!
+//! Each class is booted once per thread. A run clones the booted cluster and reseeds its random streams.
 
 use super::{inspect, violation::Violation};
 use ottla_lab::{Lab, LabConfig};
@@ -7,21 +8,21 @@ use ottla_wire::KafkaVersion;
 use ottla_world::Rng;
 use std::{cell::RefCell, collections::BTreeMap, sync::OnceLock};
 
-/// How many kinds there are.
+/// The number of classes.
 const CLASSES: u64 = 48;
-/// The longest a cluster may take to come up, in milliseconds.
+/// The timeout for booting a cluster.
 const BOOT_LIMIT_MS: u64 = 60_000;
 
 thread_local! {
     static BOOTED: RefCell<BTreeMap<u64, Lab>> = const { RefCell::new(BTreeMap::new()) };
 }
 
-/// Which Kafka all runs of this process have.
+/// The Kafka version of all runs in this process.
 static VERSION: OnceLock<KafkaVersion> = OnceLock::new();
 
-/// Has all runs of this process be of a version (`--version`).
-pub(super) fn beside(version: KafkaVersion) {
-    // Only the first word counts, and there is one.
+/// Sets the Kafka version for all runs (`--version`).
+pub(super) fn set_version(version: KafkaVersion) {
+    // Only the first call has an effect.
     VERSION.get_or_init(|| version);
 }
 
@@ -30,25 +31,25 @@ pub(super) fn version() -> KafkaVersion {
     VERSION.get().copied().unwrap_or_default()
 }
 
-/// The kind of a seed's cluster.
+/// Picks a random class.
 pub(super) fn choose(rng: &mut Rng) -> u64 {
     rng.below(CLASSES)
 }
 
-/// What a cluster of this kind is made of.
+/// The cluster configuration of a class.
 pub(super) fn config(class: u64) -> LabConfig {
     let rng = &mut Rng::stream(class, "simulate-class", 0);
     let controllers = *pick(rng, &[1, 3, 3, 3]);
     let brokers = *pick(rng, &[3, 3, 3, 4]);
     let mut settings = settings(rng);
     if version().has_zookeeper() {
-        // The shortest that ZooKeeper grants.
+        // ZooKeeper's minimum session timeout.
         settings.insert("zookeeper.session.timeout.ms".to_owned(), "6000".to_owned());
     }
     LabConfig { brokers, controllers, seed: class, settings, ..LabConfig::for_version(version()) }
 }
 
-/// Time-outs short enough for elections and fencing within seconds.
+/// Picks node settings, with timeouts short enough for elections and fencing to happen within seconds.
 fn settings(rng: &mut Rng) -> BTreeMap<String, String> {
     let choices: [(&str, &[&str]); 27] = [
         ("broker.heartbeat.interval.ms", &["100", "200"]),
@@ -82,12 +83,12 @@ fn settings(rng: &mut Rng) -> BTreeMap<String, String> {
     choices.iter().map(|(name, values)| ((*name).to_owned(), pick(rng, values).to_string())).collect()
 }
 
-/// One of the choices.
+/// Picks a random element.
 pub(super) fn pick<'a, T>(rng: &mut Rng, choices: &'a [T]) -> &'a T {
     &choices[rng.below(choices.len() as u64) as usize]
 }
 
-/// A copy of a cluster that has come up.
+/// Returns a clone of the class's cluster, which is booted on first use.
 pub(super) fn booted(class: u64) -> Result<Lab, Violation> {
     if let Some(lab) = BOOTED.with_borrow(|all| all.get(&class).cloned()) {
         return Ok(lab);
@@ -104,7 +105,7 @@ pub(super) fn booted(class: u64) -> Result<Lab, Violation> {
     Ok(lab)
 }
 
-/// Forgets the clusters of this thread: they came up under other rules.
+/// Clears this thread's booted clusters. Needed when the mutation changes.
 pub(super) fn forget() {
     BOOTED.with_borrow_mut(BTreeMap::clear);
 }

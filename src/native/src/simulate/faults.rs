@@ -1,11 +1,12 @@
-//! Causes faults and ends them again. Serves the run; invariant: what is drawn depends on the seed and on virtual time only,
-//! and unless the run is reckless never asks more of Kafka than it promises to bear (`risk.rs`).
+//! Injects random faults and heals them later. The schedule is determined by the seed.
+//!
+//! Unless the run is `reckless`, faults that Kafka's guarantees do not cover are skipped (see `risk.rs`).
 
 use super::{
     inspect,
     kinds::{self, FaultKind},
     knobs::{Knobs, SpanMs},
-    risk::Dirty,
+    risk::PowerLosses,
 };
 use ottla_lab::{
     Lab, NodeKind,
@@ -15,113 +16,113 @@ use ottla_lab::{
 use ottla_world::{Pid, Rng, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How a fault ends.
+/// The action that heals a fault.
 #[derive(Clone, Debug)]
-enum Ending {
+enum Recovery {
     Start(i32),
     Resume(i32),
     Disk(i32),
     Clock(i32),
     Links(Vec<(i32, i32)>),
     Client(u32),
-    /// A program that was killed, or taken for dead, is started again.
-    Again(Box<Load>),
-    /// A program that was replaced is found out and killed.
+    /// Starts a new instance of a client that was killed or presumed dead.
+    RestartClient(Box<Load>),
+    /// Kills a zombie client that has been replaced.
     Kill(u32),
 }
 
-/// The faults of a run.
+/// Schedules a run's faults.
 #[derive(Debug)]
 pub(super) struct Faults {
     rng: Rng,
     next_at: Time,
-    endings: BTreeMap<(Time, u64), Ending>,
-    /// Nodes that something was done to and not yet undone.
+    recoveries: BTreeMap<(Time, u64), Recovery>,
+    /// Nodes with an active fault.
     busy: BTreeSet<i32>,
-    /// Links that something was done to and not yet undone.
+    /// Links with an active fault.
     links: BTreeSet<(i32, i32)>,
-    /// Programs that were replaced while they lived.
+    /// Clients that were replaced while still alive.
     replaced: BTreeSet<u32>,
-    /// How many were caused.
+    /// Incremented for each injected fault and each scheduled recovery.
     pub(super) count: u64,
 }
 
-/// How long a program goes on beside the one that replaced it, in milliseconds.
-const TWICE_MS: u64 = 700;
-/// How long after the end of a controlled shutdown is looked for again, in milliseconds.
-const LOOK_AGAIN_MS: u64 = 200;
+/// How long a resumed zombie runs alongside its replacement.
+const ZOMBIE_OVERLAP_MS: u64 = 700;
+/// The interval between checks for the end of a controlled shutdown.
+const SHUTDOWN_POLL_MS: u64 = 200;
 
 impl Faults {
     pub(super) fn new(knobs: &Knobs, now: Time) -> Faults {
         let mut rng = Rng::stream(knobs.seed, "simulate-faults", 0);
         let next_at = now.plus_millis(rng.between(knobs.gap_ms.0, knobs.gap_ms.1));
-        let (endings, busy, links) = (BTreeMap::new(), BTreeSet::new(), BTreeSet::new());
-        Faults { rng, next_at, endings, busy, links, replaced: BTreeSet::new(), count: 0 }
+        let (recoveries, busy, links) = (BTreeMap::new(), BTreeSet::new(), BTreeSet::new());
+        Faults { rng, next_at, recoveries, busy, links, replaced: BTreeSet::new(), count: 0 }
     }
 
-    /// When something is to be done next.
+    /// The time of the next fault or recovery.
     pub(super) fn next_at(&self) -> Time {
-        self.endings.keys().next().map_or(self.next_at, |(at, _)| self.next_at.min(*at))
+        self.recoveries.keys().next().map_or(self.next_at, |(at, _)| self.next_at.min(*at))
     }
 
-    /// What is to be done now: the ends of what is over, and the next fault if it is time.
-    pub(super) fn due(&mut self, lab: &Lab, knobs: &Knobs, dirty: &Dirty) -> Vec<LabInput> {
+    /// Returns the inputs that are due: recoveries first, then the next fault.
+    pub(super) fn due(&mut self, lab: &Lab, knobs: &Knobs, power_losses: &PowerLosses) -> Vec<LabInput> {
         let now = lab.now();
         let mut inputs = Vec::new();
-        while let Some((&(at, n), _)) = self.endings.first_key_value()
+        while let Some((&(at, n), _)) = self.recoveries.first_key_value()
             && at <= now
         {
-            let ending = self.endings.remove(&(at, n)).expect("the key was just read");
-            self.end(lab, knobs, ending, &mut inputs);
+            let recovery = self.recoveries.remove(&(at, n)).expect("the key was just read");
+            self.end(lab, knobs, recovery, &mut inputs);
         }
         if self.next_at <= now {
             self.next_at = now.plus_millis(self.rng.between(knobs.gap_ms.0, knobs.gap_ms.1));
             if let Some(kind) = kinds::draw(&mut self.rng, &knobs.faults) {
-                let caused = self.cause(lab, knobs, kind, dirty);
-                self.count += u64::from(!caused.is_empty());
-                inputs.extend(caused);
+                let injected = self.inject(lab, knobs, kind, power_losses);
+                self.count += u64::from(!injected.is_empty());
+                inputs.extend(injected);
             }
         }
         inputs
     }
 
-    /// What lets the clients go on that are paused still, and starts those that are to come back.
+    /// Drains the pending recoveries, and returns those that resume, restart or kill clients.
     pub(super) fn resume_clients(&mut self) -> Vec<LabInput> {
-        let endings = std::mem::take(&mut self.endings).into_values();
-        let resume = |ending| match ending {
-            Ending::Client(pid) => Some(signal_client("CONT", pid)),
-            Ending::Again(load) => Some(LabInput::Load(*load)),
-            Ending::Kill(pid) => Some(LabInput::KillClient { pid }),
+        let recoveries = std::mem::take(&mut self.recoveries).into_values();
+        let resume = |recovery| match recovery {
+            Recovery::Client(pid) => Some(signal_client("CONT", pid)),
+            Recovery::RestartClient(load) => Some(LabInput::Load(*load)),
+            Recovery::Kill(pid) => Some(LabInput::KillClient { pid }),
             _ => None,
         };
-        endings.filter_map(resume).collect()
+        recoveries.filter_map(resume).collect()
     }
 
-    fn end(&mut self, lab: &Lab, knobs: &Knobs, ending: Ending, inputs: &mut Vec<LabInput>) {
-        match ending {
-            Ending::Start(id) => {
+    fn end(&mut self, lab: &Lab, knobs: &Knobs, recovery: Recovery, inputs: &mut Vec<LabInput>) {
+        match recovery {
+            Recovery::Start(id) => {
                 if lab.cluster().state(lab.world(), id) == NodeState::Stopping {
-                    return self.later(lab, LOOK_AGAIN_MS, ending);
+                    return self.schedule(lab, SHUTDOWN_POLL_MS, recovery);
                 }
                 inputs.push(node(id, NodeAction::Start));
                 self.busy.remove(&id);
             }
-            Ending::Resume(id) => {
+            Recovery::Resume(id) => {
                 inputs.push(node(id, NodeAction::Resume));
                 self.busy.remove(&id);
             }
-            Ending::Disk(id) => {
+            Recovery::Disk(id) => {
                 inputs.extend([node(id, NodeAction::HealDisk), node(id, NodeAction::Start)]);
                 self.busy.remove(&id);
             }
-            Ending::Clock(id) => {
+            Recovery::Clock(id) => {
                 inputs.push(node(id, NodeAction::SkewClock(0)));
                 self.busy.remove(&id);
             }
-            Ending::Client(pid) => inputs.push(signal_client("CONT", pid)),
-            Ending::Again(load) => inputs.push(LabInput::Load(*load)),
-            Ending::Kill(pid) => inputs.push(LabInput::KillClient { pid }),
-            Ending::Links(links) => {
+            Recovery::Client(pid) => inputs.push(signal_client("CONT", pid)),
+            Recovery::RestartClient(load) => inputs.push(LabInput::Load(*load)),
+            Recovery::Kill(pid) => inputs.push(LabInput::KillClient { pid }),
+            Recovery::Links(links) => {
                 for (from, to) in links {
                     self.links.remove(&(from, to));
                     inputs.push(link(from, to, LinkAction::Heal));
@@ -131,19 +132,19 @@ impl Faults {
         }
     }
 
-    fn later(&mut self, lab: &Lab, ms: u64, ending: Ending) {
+    fn schedule(&mut self, lab: &Lab, ms: u64, recovery: Recovery) {
         self.count += 1;
-        self.endings.insert((lab.now().plus_millis(ms), self.count << 32), ending);
+        self.recoveries.insert((lab.now().plus_millis(ms), self.count << 32), recovery);
     }
 
-    fn cause(&mut self, lab: &Lab, knobs: &Knobs, kind: FaultKind, dirty: &Dirty) -> Vec<LabInput> {
+    fn inject(&mut self, lab: &Lab, knobs: &Knobs, kind: FaultKind, power_losses: &PowerLosses) -> Vec<LabInput> {
         use FaultKind as K;
         let span = span_ms(knobs, kind);
         let ms = self.rng.between(span.0, span.1);
         let (which, other) = (self.rng.next_u64(), self.rng.next_u64());
         let extra_ms = self.rng.between(knobs.slow_ms.0, knobs.slow_ms.1);
         let (broker, controller) = (Some(NodeKind::Broker), Some(inspect::metadata_node_kind(lab)));
-        let (of, action) = match kind {
+        let (node_kind, action) = match kind {
             K::KillBroker => (broker, NodeAction::Kill),
             K::StopBroker => (broker, NodeAction::Stop),
             K::PauseBroker => (broker, NodeAction::Pause),
@@ -159,7 +160,7 @@ impl Faults {
                 let skew = i64::try_from(extra_ms).unwrap_or(0) * if other & 1 == 0 { 10 } else { -10 };
                 (None, NodeAction::SkewClock(skew))
             }
-            K::KillClient | K::PauseClient => return self.hit_client(lab, kind, ms, (which, other)),
+            K::KillClient | K::PauseClient => return self.inject_client_fault(lab, kind, ms, (which, other)),
             K::CutOneWay | K::CutBothWays | K::Isolate | K::SlowLink | K::LossyLink => {
                 let links = self.choose_links(lab, kind, which, other);
                 let action = match kind {
@@ -168,77 +169,84 @@ impl Faults {
                     _ => LinkAction::Cut,
                 };
                 let inputs: Vec<LabInput> = links.iter().map(|(from, to)| link(*from, *to, action)).collect();
-                if inputs.is_empty() || !allowed(lab, knobs, dirty, &inputs) {
+                if inputs.is_empty() || !allowed(lab, knobs, power_losses, &inputs) {
                     return Vec::new();
                 }
                 self.links.extend(links.iter().copied());
-                self.later(lab, ms, Ending::Links(links));
+                self.schedule(lab, ms, Recovery::Links(links));
                 return inputs;
             }
         };
-        self.hit(lab, knobs, dirty, (of, which), action, ms)
+        self.inject_node_fault(lab, knobs, power_losses, (node_kind, which), action, ms)
     }
 
-    /// Kills or pauses a client. What has transactions comes back.
-    fn hit_client(&mut self, lab: &Lab, kind: FaultKind, ms: u64, (which, other): (u64, u64)) -> Vec<LabInput> {
+    /// Kills or pauses a client. Transactional clients are usually restarted after a kill.
+    fn inject_client_fault(
+        &mut self,
+        lab: &Lab,
+        kind: FaultKind,
+        ms: u64,
+        (which, other): (u64, u64),
+    ) -> Vec<LabInput> {
         let Some(pid) = client(lab, which) else { return Vec::new() };
-        let again = self.again(lab, pid).map(Box::new);
+        let restart = self.restart_load(lab, pid).map(Box::new);
         if kind == FaultKind::KillClient {
-            // A writer may stay away, with its transaction open.
-            let stays_away = other & 3 == 0 && lab.world().process::<LoadTransactor>(Pid(pid)).is_some();
-            if let Some(load) = again.filter(|_| !stays_away) {
-                self.later(lab, ms, Ending::Again(load));
+            // Sometimes a producer is not restarted, which leaves its transaction open.
+            let skips_restart = other & 3 == 0 && lab.world().process::<LoadTransactor>(Pid(pid)).is_some();
+            if let Some(load) = restart.filter(|_| !skips_restart) {
+                self.schedule(lab, ms, Recovery::RestartClient(load));
             }
             return vec![LabInput::KillClient { pid }];
         }
-        self.later(lab, ms, Ending::Client(pid));
-        if let Some(load) = again.filter(|_| other & 1 == 0) {
-            // It is taken for dead. When it wakes up, both work for a while.
+        self.schedule(lab, ms, Recovery::Client(pid));
+        if let Some(load) = restart.filter(|_| other & 1 == 0) {
+            // Start a replacement. When the paused client resumes, it runs as a zombie for a while.
             self.replaced.insert(pid);
-            self.later(lab, ms / 2, Ending::Again(load));
-            self.later(lab, ms + TWICE_MS, Ending::Kill(pid));
+            self.schedule(lab, ms / 2, Recovery::RestartClient(load));
+            self.schedule(lab, ms + ZOMBIE_OVERLAP_MS, Recovery::Kill(pid));
         }
         vec![signal_client("STOP", pid)]
     }
 
-    /// How a program with transactions is started again: with the same ids, as a service would be, and another name for its records.
-    fn again(&self, lab: &Lab, pid: u32) -> Option<Load> {
+    /// The load that restarts a transactional client. It keeps its IDs, as a real service would, but labels its records with a
+    /// new name.
+    fn restart_load(&self, lab: &Lab, pid: u32) -> Option<Load> {
         if self.replaced.contains(&pid) {
             return None;
         }
-        let writer = || lab.world().process::<LoadTransactor>(Pid(pid)).map(LoadTransactor::again);
-        lab.world().process::<LoadCopier>(Pid(pid)).map(LoadCopier::again).or_else(writer)
+        let producer = || lab.world().process::<LoadTransactor>(Pid(pid)).map(LoadTransactor::again);
+        lab.world().process::<LoadCopier>(Pid(pid)).map(LoadCopier::again).or_else(producer)
     }
 
-    fn hit(
+    fn inject_node_fault(
         &mut self,
         lab: &Lab,
         knobs: &Knobs,
-        dirty: &Dirty,
-        (of, which): (Option<NodeKind>, u64),
+        power_losses: &PowerLosses,
+        (node_kind, which): (Option<NodeKind>, u64),
         action: NodeAction,
         ms: u64,
     ) -> Vec<LabInput> {
-        let all = of.map_or_else(|| inspect::nodes(lab), |kind| lab.cluster().ids(kind).collect());
+        let all = node_kind.map_or_else(|| inspect::nodes(lab), |kind| lab.cluster().ids(kind).collect());
         let idle = |id: &i32| lab.cluster().state(lab.world(), *id) == NodeState::Running;
         let ids: Vec<i32> = all.into_iter().filter(|id| !self.busy.contains(id)).filter(idle).collect();
         let Some(id) = ids.get((which % ids.len().max(1) as u64) as usize).copied() else { return Vec::new() };
         let inputs = vec![node(id, action)];
-        if !allowed(lab, knobs, dirty, &inputs) {
+        if !allowed(lab, knobs, power_losses, &inputs) {
             return Vec::new();
         }
         self.busy.insert(id);
-        let ending = match action {
-            NodeAction::Pause => Ending::Resume(id),
-            NodeAction::SlowDisk(_) | NodeAction::FullDisk | NodeAction::FailDisk => Ending::Disk(id),
-            NodeAction::SkewClock(_) => Ending::Clock(id),
-            _ => Ending::Start(id),
+        let recovery = match action {
+            NodeAction::Pause => Recovery::Resume(id),
+            NodeAction::SlowDisk(_) | NodeAction::FullDisk | NodeAction::FailDisk => Recovery::Disk(id),
+            NodeAction::SkewClock(_) => Recovery::Clock(id),
+            _ => Recovery::Start(id),
         };
-        self.later(lab, ms, ending);
+        self.schedule(lab, ms, recovery);
         inputs
     }
 
-    /// The links a fault is about; 0 is the laptop.
+    /// Picks the links that a fault affects. Node 0 is the laptop.
     fn choose_links(&self, lab: &Lab, kind: FaultKind, which: u64, other: u64) -> Vec<(i32, i32)> {
         let mut ids = inspect::nodes(lab);
         let one = ids.remove((which % ids.len() as u64) as usize);
@@ -254,18 +262,18 @@ impl Faults {
     }
 }
 
-/// Whether these inputs ask no more than this run may.
-fn allowed(lab: &Lab, knobs: &Knobs, dirty: &Dirty, inputs: &[LabInput]) -> bool {
-    knobs.reckless || !inputs.iter().any(|input| dirty.is_risky(lab, input))
+/// Whether this run may inject these faults.
+fn allowed(lab: &Lab, knobs: &Knobs, power_losses: &PowerLosses, inputs: &[LabInput]) -> bool {
+    knobs.reckless || !inputs.iter().any(|input| power_losses.is_risky(lab, input))
 }
 
-/// The bounds of how long a fault lasts.
+/// The range of a fault's duration.
 fn span_ms(knobs: &Knobs, kind: FaultKind) -> SpanMs {
     use FaultKind as K;
     match kind {
         K::PauseBroker | K::PauseController | K::PauseClient => knobs.pause_ms,
-        K::CutOneWay | K::CutBothWays | K::Isolate | K::SlowLink | K::LossyLink => knobs.ill_ms,
-        K::SlowDisk | K::FullDisk | K::FailDisk | K::SkewClock => knobs.ill_ms,
+        K::CutOneWay | K::CutBothWays | K::Isolate | K::SlowLink | K::LossyLink => knobs.degraded_ms,
+        K::SlowDisk | K::FullDisk | K::FailDisk | K::SkewClock => knobs.degraded_ms,
         _ => knobs.down_ms,
     }
 }
@@ -280,7 +288,7 @@ pub(super) fn signal_client(signal: &str, pid: u32) -> LabInput {
     LabInput::Run { script: format!("kill -{signal} {pid}"), stdin: None }
 }
 
-/// Makes every link slower by the run's latency.
+/// Adds the run's base latency to every link.
 pub(super) fn slow_all(lab: &Lab, knobs: &Knobs) -> Vec<LabInput> {
     if knobs.latency_ms == 0 {
         return Vec::new();

@@ -39,10 +39,10 @@ pub(super) fn pause_next_commit(harness: &mut Harness<'_>) -> Result<(), Violati
     Ok(())
 }
 
-/// The final checks report a log that cannot be read.
+/// Whether `__consumer_offsets` has an open transaction. Unreadable logs are skipped; the final checks report them.
 fn has_pending_offsets(lab: &Lab) -> bool {
     let Some(topic) = inspect::metadata(lab).and_then(|image| image.topic(OFFSETS)) else { return false };
     let logs =
         topic.partitions.iter().flat_map(|(index, state)| replicas::records(lab, state.leader, (OFFSETS, *index)));
-    logs.flatten().any(|entry| entry.fate == TransactionOutcome::Open)
+    logs.flatten().any(|entry| entry.txn_outcome == TransactionOutcome::Open)
 }

@@ -1,5 +1,4 @@
-//! A lab that is watched. Serves runs and replays; invariant: every event is looked at, and what is done to the lab goes through
-//! its journal.
+//! Drives a lab and checks the invariants after every event. All inputs go through the lab's journal, so runs can be replayed.
 
 use super::{violation::Violation, watch::Watch};
 use ottla_lab::{
@@ -9,25 +8,25 @@ use ottla_lab::{
 use ottla_world::Time;
 use std::{cell::RefCell, collections::VecDeque};
 
-/// The last lines of the event log; all of them go to standard error if it is verbose.
+/// The last lines of the event log. In verbose mode, every line is also printed to standard error.
 #[derive(Debug, Default)]
 pub(super) struct Tail {
     pub(super) lines: VecDeque<String>,
-    /// The causes of what went wrong with records and partitions.
+    /// The causal chains that explain problems with records and partitions.
     pub(super) causes: Vec<String>,
     pub(super) verbose: bool,
 }
 
-/// How much of the event log is kept.
+/// The number of event log lines to retain.
 const TAIL_LINES: usize = 40;
-/// So many troubles are explained.
+/// The maximum number of symptoms to explain.
 const MAX_SYMPTOMS: usize = 4;
-/// How often it is looked whether something has come about, in milliseconds.
-const LOOK_MS: u64 = 40;
-/// What goes on, but slowly, may take so many times as long as what stands still.
+/// The polling interval of `wait`.
+const POLL_INTERVAL_MS: u64 = 40;
+/// A wait that keeps making progress may last this multiple of its timeout.
 const MAX_TIMEOUT_FACTOR: u64 = 10;
 
-/// A lab with its watch.
+/// A lab and its invariant checker.
 pub(super) struct Harness<'a> {
     pub(super) lab: Lab,
     pub(super) watch: Watch,
@@ -36,7 +35,7 @@ pub(super) struct Harness<'a> {
 }
 
 impl<'a> Harness<'a> {
-    /// A stage; with a tail the event log is kept, which makes it slower.
+    /// Creates a harness. A `tail` enables the event log, which slows the run.
     pub(super) fn new(mut lab: Lab, tail: Option<&'a RefCell<Tail>>) -> Harness<'a> {
         if tail.is_some() {
             lab.be_loud();
@@ -44,9 +43,9 @@ impl<'a> Harness<'a> {
         Harness { lab, watch: Watch::default(), events: 0, tail }
     }
 
-    /// Does something to the lab.
+    /// Applies an input and checks the invariants.
     pub(super) fn apply(&mut self, input: LabInput) -> Result<(), Violation> {
-        // What the last input at this moment has led to comes first, and has to be seen: who was woken may do nothing later.
+        // First run and check the events of earlier inputs at this instant. A process that they woke may never run again.
         self.advance(self.lab.now())?;
         if let Some(tail) = self.tail {
             let line = format!("{:>11.6} > {input:?}", self.lab.now().as_micros() as f64 / 1e6);
@@ -54,11 +53,11 @@ impl<'a> Harness<'a> {
         }
         self.watch.input(&self.lab, &input);
         self.lab.apply(&input);
-        // A process that goes on takes at once what it was sent meanwhile.
+        // A resumed process handles its queued input immediately.
         self.watch.after_event(&self.lab)
     }
 
-    /// Lets everything happen up to `until`, watching.
+    /// Runs and checks all events up to `until`.
     pub(super) fn advance(&mut self, until: Time) -> Result<(), Violation> {
         while self.step(until)? {}
         self.lab.run_until(until);
@@ -75,13 +74,13 @@ impl<'a> Harness<'a> {
         self.watch.after_event(&self.lab).map(|()| true)
     }
 
-    /// Notes why records and partitions are in trouble, if the event log is kept.
+    /// Records the causes of the current symptoms, if the event log is enabled.
     pub(super) fn explain(&self) {
         let Some(tail) = self.tail else { return };
         let mut reported = Vec::new();
         for symptom in self.lab.symptoms() {
             let Some(why) = self.lab.why(&symptom) else { continue };
-            // Partitions whose copies stand on the same brokers have the same troubles.
+            // Partitions with replicas on the same brokers share a root cause, so report it only once.
             let root = why.chain.last().map(|cause| cause.event.id);
             if reported.len() == MAX_SYMPTOMS || reported.contains(&root) {
                 continue;
@@ -100,8 +99,8 @@ impl<'a> Harness<'a> {
         }
     }
 
-    /// Advances until `why_not` gives nothing more to wait for; a reason that stays too long breaks progress, and so do reasons without
-    /// end.
+    /// Advances until `why_not` returns `None`, and returns the elapsed milliseconds. It is a liveness violation if the reason
+    /// stays the same for `limit_ms`, or if the whole wait takes `MAX_TIMEOUT_FACTOR` times as long.
     pub(super) fn wait(
         &mut self,
         limit_ms: u64,
@@ -118,7 +117,7 @@ impl<'a> Harness<'a> {
             if waited_ms >= limit_ms || now.millis_since(start) >= limit_ms * MAX_TIMEOUT_FACTOR {
                 return Err(Violation::Liveness(format!("after {waited_ms} ms {last}")));
             }
-            self.advance(self.lab.now().plus_millis(LOOK_MS))?;
+            self.advance(self.lab.now().plus_millis(POLL_INTERVAL_MS))?;
         }
         Ok(self.lab.now().millis_since(start))
     }
@@ -150,9 +149,9 @@ mod tests {
     };
 
     #[test]
-    fn what_an_input_leads_to_is_seen_before_the_next_one_at_the_same_moment() {
-        let mut stage = Harness::new(Lab::new(LabConfig::default()).unwrap(), None);
-        let until = stage.lab.now().plus_millis(100);
+    fn effects_are_checked_between_inputs_at_the_same_instant() {
+        let mut harness = Harness::new(Lab::new(LabConfig::default()).unwrap(), None);
+        let until = harness.lab.now().plus_millis(100);
         let settings = [("bootstrap.servers", "localhost:9092"), ("acks", "0")];
         let load = Load::Produce {
             name: "p".to_owned(),
@@ -162,17 +161,17 @@ mod tests {
             interval_us: 10_000,
             until_us: until.as_micros(),
         };
-        stage.apply(LabInput::Load(load)).unwrap();
-        stage.advance(stage.lab.now().plus_millis(50)).unwrap();
-        let (pid, seen) = stage.watch.clients().producers.iter().next().map(|(pid, seen)| (*pid, seen.sent)).unwrap();
+        harness.apply(LabInput::Load(load)).unwrap();
+        harness.advance(harness.lab.now().plus_millis(50)).unwrap();
+        let (pid, seen) = harness.watch.clients().producers.iter().next().map(|(pid, seen)| (*pid, seen.sent)).unwrap();
         let signal = |name: &str| LabInput::Run { script: format!("kill -{name} {}", pid.0), stdin: None };
-        stage.apply(signal("STOP")).unwrap();
-        stage.advance(until.plus_millis(50)).unwrap();
-        // It sends what it had not the time for, and nothing wakes it afterwards.
-        stage.apply(signal("CONT")).unwrap();
-        stage.apply(LabInput::HealAll).unwrap();
-        let sent = stage.lab.world().process::<LoadProducer>(pid).unwrap().sent();
+        harness.apply(signal("STOP")).unwrap();
+        harness.advance(until.plus_millis(50)).unwrap();
+        // The producer sends its overdue records on resume, and nothing wakes it afterwards.
+        harness.apply(signal("CONT")).unwrap();
+        harness.apply(LabInput::HealAll).unwrap();
+        let sent = harness.lab.world().process::<LoadProducer>(pid).unwrap().sent();
         assert!(sent > seen, "{sent} and {seen}");
-        assert_eq!(stage.watch.clients().producers[&pid].sent, sent);
+        assert_eq!(harness.watch.clients().producers[&pid].sent, sent);
     }
 }

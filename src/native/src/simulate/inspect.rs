@@ -1,4 +1,4 @@
-//! Looks at the cluster from outside. Serves faults and checks; invariant: reading only, and nothing is copied.
+//! Read-only queries of the cluster's state, for fault injection and checks.
 
 use ottla_broker::{BrokerStateName, ReplicaMarks};
 use ottla_controller::{ControllerNode, MetadataImage, image::PartitionState, raft::Role};
@@ -9,23 +9,23 @@ use std::{collections::BTreeSet, sync::Arc};
 /// Partitions, by topic id and number.
 pub(super) type Partitions = BTreeSet<(Uuid, i32)>;
 
-/// The topic that records go to.
+/// The test topic, which all producers write to.
 pub(super) const TOPIC: &str = "orders";
 
-/// The topic that it is copied to.
+/// The output topic of the copiers, which are consume-transform-produce clients.
 pub(super) const COPIES: &str = "copies";
-/// Where coordinators of transactions keep their decisions.
+/// The topic of the transaction coordinators.
 pub(super) const TRANSACTIONS: &str = "__transaction_state";
 /// The topic of the group coordinators.
 pub(super) const OFFSETS: &str = "__consumer_offsets";
 
-/// The controllers that have a process.
+/// The controllers whose process is alive.
 pub(super) fn controllers(lab: &Lab) -> impl Iterator<Item = (i32, &ControllerNode)> {
     let ids = lab.cluster().ids(NodeKind::Controller);
     ids.filter_map(|id| Some((id, lab.cluster().controller(lab.world(), id)?)))
 }
 
-/// The nodes beside the brokers that the metadata need.
+/// The kind of node that stores the metadata: ZooKeeper servers or KRaft controllers.
 pub(super) fn metadata_node_kind(lab: &Lab) -> NodeKind {
     if lab.cluster().version().has_zookeeper() { NodeKind::ZooKeeper } else { NodeKind::Controller }
 }
@@ -35,7 +35,8 @@ pub(super) fn nodes(lab: &Lab) -> Vec<i32> {
     lab.cluster().ids(NodeKind::Broker).chain(lab.cluster().ids(metadata_node_kind(lab))).collect()
 }
 
-/// The newest committed metadata that any running controller has replayed; beside ZooKeeper, what the newest controller has decided.
+/// The newest committed metadata image of any running controller. In ZooKeeper mode, the image of the controller with the
+/// highest epoch.
 pub(super) fn metadata(lab: &Lab) -> Option<&Arc<MetadataImage>> {
     if lab.cluster().version().has_zookeeper() {
         let brokers = lab.cluster().ids(NodeKind::Broker).filter_map(|id| lab.cluster().broker(lab.world(), id));
@@ -44,7 +45,7 @@ pub(super) fn metadata(lab: &Lab) -> Option<&Arc<MetadataImage>> {
     controllers(lab).filter_map(|(_, node)| node.committed()).max_by_key(|image| image.offset())
 }
 
-/// Whether some controller leads.
+/// Whether there is an active controller.
 fn has_active_controller(lab: &Lab) -> bool {
     if lab.cluster().version().has_zookeeper() {
         return metadata(lab).is_some();
@@ -52,7 +53,7 @@ fn has_active_controller(lab: &Lab) -> bool {
     controllers(lab).any(|(_, node)| node.raft().is_some_and(|raft| matches!(raft.role(), Role::Leader(_))))
 }
 
-/// The first reason why not all nodes run, or not all replicas of all partitions are in sync.
+/// Returns `None` if all nodes are running and all replicas are in sync, and otherwise the first problem.
 pub(super) fn why_not_in_sync(lab: &Lab) -> Option<String> {
     why_not_in_sync_except(lab, &Partitions::new())
 }
@@ -70,8 +71,8 @@ pub(super) fn why_not_in_sync_except(lab: &Lab, exempt: &Partitions) -> Option<S
     })
 }
 
-/// The first reason why the nodes that run can't serve: a broker that is not up, a partition without a leader. If only the broker
-/// that is kept down may lead a partition, that one has to wait for it, as in Kafka. The `exempt` partitions only need a leader.
+/// Returns why the running nodes cannot serve requests, if they cannot. As in Kafka, a partition may stay offline if its only
+/// eligible leader is the broker `down`. The `exempt` partitions only need a leader.
 pub(super) fn why_not_serving(lab: &Lab, min_isr: usize, down: Option<i32>, exempt: &Partitions) -> Option<String> {
     let waits = |state: &PartitionState| {
         let eligible = if state.isr.is_empty() && state.elr.is_empty() { &state.last_known_elr } else { &state.elr };
@@ -82,16 +83,16 @@ pub(super) fn why_not_serving(lab: &Lab, min_isr: usize, down: Option<i32>, exem
     nodes(lab).into_iter().filter(up).find_map(|id| why_not_running(lab, id)).or_else(|| {
         let image = metadata(lab).filter(|_| has_active_controller(lab));
         let Some(image) = image else { return Some("there is no active controller".to_owned()) };
-        // A topic that is to go waits for all who have it, and is no more till then.
+        // Skip topics that are pending deletion: they stay offline until all their replicas are back.
         let brokers = || lab.cluster().ids(NodeKind::Broker).filter_map(|id| lab.cluster().broker(lab.world(), id));
-        let goes = |topic: &Uuid| brokers().any(|broker| broker.is_pending_deletion(topic));
-        why_not(image, exempt, goes, |state| (state.has_leader() && state.isr.len() >= min_isr) || waits(state))
+        let is_deleting = |topic: &Uuid| brokers().any(|broker| broker.is_pending_deletion(topic));
+        why_not(image, exempt, is_deleting, |state| (state.has_leader() && state.isr.len() >= min_isr) || waits(state))
     })
 }
 
-/// Whether a broker has heard of a later epoch of the quorum than any running controller: from a candidate that is down now. It
-/// takes no word of the others until that one is back (`KafkaRaftClient.maybeHandleCommonResponse`: an answer of an older epoch is
-/// passed over), so that the others can't serve alone.
+/// Whether a broker knows a higher quorum epoch than every running controller, learned from a candidate that is now down. The
+/// broker ignores responses with an older epoch (`KafkaRaftClient.maybeHandleCommonResponse`), so the cluster cannot recover
+/// until that candidate returns.
 pub(super) fn is_ahead_of_quorum(lab: &Lab) -> bool {
     let newest = controllers(lab).filter_map(|(_, node)| node.raft()).map(|raft| raft.epoch()).max();
     let brokers = lab.cluster().ids(NodeKind::Broker).filter_map(|id| lab.cluster().broker(lab.world(), id));
@@ -99,7 +100,7 @@ pub(super) fn is_ahead_of_quorum(lab: &Lab) -> bool {
     newest.is_some() && known > newest
 }
 
-/// Why a node does not do its work, if it does not.
+/// Returns why a node is not fully running, if it is not.
 pub(super) fn why_not_running(lab: &Lab, id: i32) -> Option<String> {
     let state = lab.cluster().state(lab.world(), id);
     if state != NodeState::Running {
@@ -115,30 +116,31 @@ pub(super) fn why_not_running(lab: &Lab, id: i32) -> Option<String> {
 fn why_not(
     image: &MetadataImage,
     exempt: &Partitions,
-    goes: impl Fn(&Uuid) -> bool,
-    well: impl Fn(&PartitionState) -> bool,
+    is_deleting: impl Fn(&Uuid) -> bool,
+    is_healthy: impl Fn(&PartitionState) -> bool,
 ) -> Option<String> {
-    let topics = image.topics_by_name().filter(|topic| !goes(&topic.id));
+    let topics = image.topics_by_name().filter(|topic| !is_deleting(&topic.id));
     let all = topics.flat_map(|topic| topic.partitions.iter().map(move |(n, state)| (topic, n, state)));
     let mut checked = all.filter(|(topic, n, state)| !(state.has_leader() && exempt.contains(&(topic.id, **n))));
-    let (topic, n, state) = checked.find(|(.., state)| !well(state))?;
+    let (topic, n, state) = checked.find(|(.., state)| !is_healthy(state))?;
     Some(format!("{}-{n}: leader {}, ISR {:?}", topic.name, state.leader, state.isr))
 }
 
-/// How many partitions the topic has.
+/// The partition count of the test topic.
 pub(super) fn partitions(lab: &Lab) -> i32 {
     metadata(lab).and_then(|image| image.topic(TOPIC)).map_or(0, |topic| topic.partitions.len() as i32)
 }
 
-/// Leader, leader's high watermark and log end of the topic's partitions, if each has exactly one leader.
+/// The leader, high watermark and log end offset of each partition of the test topic. `None` if any has no leader.
 pub(super) fn ends(lab: &Lab) -> Option<Vec<(i32, i64, i64)>> {
     let topic = metadata(lab)?.topic(TOPIC)?;
-    let of = |(partition, state): (&i32, &PartitionState)| {
+    let leader_offsets = |(partition, state): (&i32, &PartitionState)| {
         let broker = lab.cluster().broker(lab.world(), state.leader)?;
-        let mine = |m: &ReplicaMarks<'_>| m.topic_id == topic.id && m.partition == *partition && m.is_leader;
-        broker.marks().find(mine).map(|m| (state.leader, m.high_watermark, m.log_end_offset))
+        let is_leader_replica =
+            |m: &ReplicaMarks<'_>| m.topic_id == topic.id && m.partition == *partition && m.is_leader;
+        broker.marks().find(is_leader_replica).map(|m| (state.leader, m.high_watermark, m.log_end_offset))
     };
-    topic.partitions.iter().map(of).collect()
+    topic.partitions.iter().map(leader_offsets).collect()
 }
 
 #[cfg(test)]

@@ -1,53 +1,52 @@
-//! The kinds of faults and of commands. Serves knobs and what causes them; invariant: a kind that is drawn with its weight
-//! is drawn as often as that says.
+//! The kinds of faults and admin operations, and weighted random selection among them.
 
 use ottla_world::Rng;
 
 /// A kind of fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum FaultKind {
-    /// SIGKILL to a broker, started again later.
+    /// Sends SIGKILL to a broker and restarts it later.
     KillBroker,
-    /// SIGTERM to a broker, started again later.
+    /// Sends SIGTERM to a broker and restarts it later.
     StopBroker,
-    /// SIGSTOP to a broker for a while.
+    /// Pauses a broker with SIGSTOP.
     PauseBroker,
     /// A broker's host loses power for a while.
     PowerCutBroker,
-    /// SIGKILL to a controller, started again later.
+    /// Sends SIGKILL to a controller and restarts it later.
     KillController,
-    /// SIGTERM to a controller, started again later.
+    /// Sends SIGTERM to a controller and restarts it later.
     StopController,
-    /// SIGSTOP to a controller for a while.
+    /// Pauses a controller with SIGSTOP.
     PauseController,
     /// A controller's host loses power for a while.
     PowerCutController,
-    /// Nothing gets from one node to another for a while.
+    /// Cuts a link in one direction.
     CutOneWay,
-    /// Nothing gets through between two nodes for a while.
+    /// Cuts a link in both directions.
     CutBothWays,
-    /// Nothing gets to and from one node for a while.
+    /// Cuts all links of one node.
     Isolate,
-    /// Frames between two nodes take longer for a while.
+    /// Adds latency to a link.
     SlowLink,
-    /// Some segments between two nodes are lost for a while.
+    /// Adds packet loss to a link.
     LossyLink,
     /// A node's disk flushes slowly for a while.
     SlowDisk,
-    /// A node's disk is full for a while; the node goes, and starts again later.
+    /// Fills a node's disk. The node exits and is restarted later.
     FullDisk,
-    /// A node's disk refuses everything for a while; the node goes, and starts again later.
+    /// Makes all I/O on a node's disk fail. The node exits and is restarted later.
     FailDisk,
-    /// A node's clock is wrong for a while.
+    /// Skews a node's clock.
     SkewClock,
     /// A client is killed.
     KillClient,
-    /// SIGSTOP to a client for a while.
+    /// Pauses a client with SIGSTOP.
     PauseClient,
 }
 
 impl FaultKind {
-    /// All of them.
+    /// Every variant.
     pub(super) const ALL: [FaultKind; 19] = [
         FaultKind::KillBroker,
         FaultKind::StopBroker,
@@ -71,12 +70,12 @@ impl FaultKind {
     ];
 }
 
-/// A kind of command that an administrator gives.
+/// A kind of admin operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum ActionKind {
-    /// Creates another topic.
+    /// Creates a spare topic.
     CreateTopic,
-    /// Deletes one of the others.
+    /// Deletes a spare topic.
     DeleteTopic,
     /// Adds a partition.
     AddPartition,
@@ -88,12 +87,12 @@ pub(super) enum ActionKind {
     TopicConfig,
     /// Changes a setting of the brokers.
     BrokerConfig,
-    /// Looks at things.
+    /// Describes the topics.
     Describe,
 }
 
 impl ActionKind {
-    /// All of them.
+    /// Every variant.
     pub(super) const ALL: [ActionKind; 8] = [
         ActionKind::CreateTopic,
         ActionKind::DeleteTopic,
@@ -106,7 +105,7 @@ impl ActionKind {
     ];
 }
 
-/// Each kind with an even chance, and a weight.
+/// Enables each kind with a probability of one half, and gives it a random weight.
 pub(super) fn weights<K: Copy>(rng: &mut Rng, kinds: &[K]) -> Vec<(K, u64)> {
     let mut all = Vec::new();
     for kind in kinds {
@@ -118,7 +117,7 @@ pub(super) fn weights<K: Copy>(rng: &mut Rng, kinds: &[K]) -> Vec<(K, u64)> {
     all
 }
 
-/// A kind to cause next; `None` if none is on.
+/// Picks a kind in proportion to its weight. Returns `None` if no kind is enabled.
 pub(super) fn draw<K: Copy>(rng: &mut Rng, weights: &[(K, u64)]) -> Option<K> {
     let sum: u64 = weights.iter().map(|(_, weight)| weight).sum();
     let mut at = rng.below(sum);

@@ -1,5 +1,6 @@
-//! What differs from run to run. Serves the simulation; invariant: all of it is drawn from the run's seed, and each knob has
-//! a good chance of being off, so that runs differ in kind and not only in amount (swarm testing).
+//! A run's random parameters, called knobs, which are all derived from its seed.
+//!
+//! Each feature is disabled in many runs, so that runs exercise different combinations of features (swarm testing).
 
 use super::{
     class::{self, pick},
@@ -10,7 +11,7 @@ use super::{
 use ottla_world::Rng;
 use std::{collections::BTreeMap, fmt};
 
-/// Low and high bound of a span, in milliseconds.
+/// The minimum and maximum of a duration, in milliseconds.
 pub(super) type SpanMs = (u64, u64);
 /// Settings by name.
 pub(super) type Settings = BTreeMap<String, String>;
@@ -18,9 +19,9 @@ pub(super) type Settings = BTreeMap<String, String>;
 /// A producer's knobs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct ProducerKnobs {
-    /// Different keys; 0 for records without a key.
+    /// The number of distinct keys, or 0 for null keys.
     pub(super) keys: u64,
-    /// Records a second.
+    /// Records per second.
     pub(super) rate: u64,
     pub(super) settings: Settings,
 }
@@ -29,7 +30,7 @@ pub(super) struct ProducerKnobs {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Knobs {
     pub(super) seed: u64,
-    /// Which cluster.
+    /// The cluster class.
     pub(super) class: u64,
     pub(super) partitions: i32,
     /// Settings of the topic.
@@ -38,34 +39,34 @@ pub(super) struct Knobs {
     pub(super) consumers: Vec<Settings>,
     pub(super) work: Work,
     pub(super) transactions: Transactions,
-    /// How long faults happen, in milliseconds.
-    pub(super) safety_ms: u64,
-    /// Pause between two faults.
+    /// The duration of the fault phase.
+    pub(super) fault_phase_ms: u64,
+    /// The interval between faults.
     pub(super) gap_ms: SpanMs,
-    /// How likely each fault is, against the sum of all.
+    /// The enabled faults and their weights.
     pub(super) faults: Vec<(FaultKind, u64)>,
-    /// How likely each command is, against the sum of all.
+    /// The enabled admin operations and their weights.
     pub(super) actions: Vec<(ActionKind, u64)>,
-    /// Pause between two commands.
+    /// The interval between admin operations.
     pub(super) action_gap_ms: SpanMs,
     /// How long a node stays down.
     pub(super) down_ms: SpanMs,
     /// How long a process is paused.
     pub(super) pause_ms: SpanMs,
-    /// How long a link is cut, slow or lossy, a disk slow or full, a clock wrong.
-    pub(super) ill_ms: SpanMs,
-    /// How much slower a slow link or disk is.
+    /// The duration of link, disk and clock faults.
+    pub(super) degraded_ms: SpanMs,
+    /// The extra delay of a slow link or disk.
     pub(super) slow_ms: SpanMs,
-    /// What every link takes more than the least, in milliseconds.
+    /// The latency that is added to every link.
     pub(super) latency_ms: u64,
-    /// Power cuts and more whenever they are drawn: acknowledged records may be lost, the rest must hold.
+    /// Allows faults that may lose acknowledged records, such as overlapping power cuts. The other guarantees must still hold.
     pub(super) reckless: bool,
-    /// Before everything heals only a core does.
+    /// Heals only a majority of the nodes at first, which must then serve requests alone.
     pub(super) core: bool,
 }
 
 impl Knobs {
-    /// The knobs of a seed.
+    /// Derives the knobs from a seed.
     pub(super) fn draw(seed: u64) -> Knobs {
         let rng = &mut Rng::stream(seed, "simulate-knobs", 0);
         let long = rng.chance(1, 40);
@@ -80,14 +81,14 @@ impl Knobs {
             topic,
             producers: (0..*pick(rng, &[1, 1, 2, 3])).map(|_| producer(rng, compacted)).collect(),
             consumers: (0..*pick(rng, &[0, 1, 1, 2])).map(|_| consumer(rng, group.as_ref())).collect(),
-            safety_ms: if long { rng.between(15_000, 60_000) } else { rng.between(1500, 8000) },
+            fault_phase_ms: if long { rng.between(15_000, 60_000) } else { rng.between(1500, 8000) },
             gap_ms: *pick(rng, &[(20, 300), (100, 1000), (500, 3000)]),
             faults: weights(rng, &FaultKind::ALL),
             actions: if rng.chance(1, 2) { weights(rng, &ActionKind::ALL) } else { Vec::new() },
             action_gap_ms: *pick(rng, &[(50, 500), (500, 3000)]),
             down_ms: *pick(rng, &[(0, 300), (0, 2000), (1000, 5000)]),
             pause_ms: *pick(rng, &[(10, 300), (100, 2000), (1000, 6000)]),
-            ill_ms: *pick(rng, &[(10, 300), (100, 2000), (1000, 6000)]),
+            degraded_ms: *pick(rng, &[(10, 300), (100, 2000), (1000, 6000)]),
             slow_ms: *pick(rng, &[(1, 20), (20, 200), (200, 1500)]),
             latency_ms: *pick(rng, &[0, 0, 0, 1, 5]),
             reckless: rng.chance(1, 12),
@@ -98,7 +99,8 @@ impl Knobs {
         .with_protocols()
     }
 
-    /// How consumers read, and which protocol their group speaks: from a stream of its own, as these came later.
+    /// Picks the consumers' processing time, isolation level and group protocol. Separate random streams keep the seed's other
+    /// knobs unchanged.
     fn with_protocols(mut self) -> Knobs {
         let rng = &mut Rng::stream(self.seed, "simulate-protocols", 0);
         let is_new = rng.chance(1, 2) && !class::version().has_zookeeper();
@@ -108,7 +110,7 @@ impl Knobs {
                 all.insert("isolation.level".to_owned(), "read_committed".to_owned());
             }
             if is_new && all.contains_key("group.id") {
-                // The broker says these to members of the consumer protocol (KIP-848).
+                // With the consumer protocol (KIP-848), the broker controls these settings.
                 all.retain(|name, _| !["session.timeout.ms", "heartbeat.interval.ms"].contains(&name.as_str()));
                 all.insert("group.protocol".to_owned(), "consumer".to_owned());
             }
@@ -122,7 +124,7 @@ impl Knobs {
         self
     }
 
-    /// Whether the topic takes no records without a key.
+    /// Whether the topic is compacted, and so rejects null keys.
     pub(super) fn is_compacted(&self) -> bool {
         self.topic.contains_key("cleanup.policy")
     }
@@ -133,8 +135,8 @@ impl Knobs {
     }
 }
 
-/// Brokers beside ZooKeeper speak no consumer protocol: a member of it would end as soon as it begins. The session is as long as brokers allow
-/// members of that protocol at the most.
+/// Switches a member to the classic protocol, because ZooKeeper-mode brokers do not support the consumer protocol. The session
+/// timeout matches the longest `group.consumer.session.timeout.ms` in use.
 fn use_classic_protocol(member: &mut Settings) {
     if member.remove("group.protocol").is_some() {
         member.insert("session.timeout.ms".to_owned(), "3000".to_owned());
@@ -142,8 +144,8 @@ fn use_classic_protocol(member: &mut Settings) {
     }
 }
 
-/// Sets some of the settings, each with an even chance.
-fn some(rng: &mut Rng, choices: &[(&str, &[&str])]) -> Settings {
+/// Includes each setting with a probability of one half, with a random value.
+fn random_settings(rng: &mut Rng, choices: &[(&str, &[&str])]) -> Settings {
     let mut all = Settings::new();
     for (name, values) in choices {
         let value = *pick(rng, values);
@@ -155,22 +157,22 @@ fn some(rng: &mut Rng, choices: &[(&str, &[&str])]) -> Settings {
 }
 
 fn topic(rng: &mut Rng) -> Settings {
-    let mut all = some(rng, &[("message.timestamp.type", &["CreateTime", "LogAppendTime"])]);
+    let mut all = random_settings(rng, &[("message.timestamp.type", &["CreateTime", "LogAppendTime"])]);
     all.insert("min.insync.replicas".to_owned(), pick(rng, &["1", "2", "2", "2", "3"]).to_string());
     if rng.chance(1, 12) {
         all.insert("unclean.leader.election.enable".to_owned(), "true".to_owned());
     }
-    let life: &[(&str, &str)] = match rng.below(16) {
+    let cleanup: &[(&str, &str)] = match rng.below(16) {
         0 => &[("retention.ms", "1000"), ("segment.ms", "200")],
         1 => &[("cleanup.policy", "compact"), ("segment.ms", "200"), ("min.cleanable.dirty.ratio", "0.01")],
         _ => &[],
     };
-    all.extend(life.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())));
+    all.extend(cleanup.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())));
     all
 }
 
 fn producer(rng: &mut Rng, compacted: bool) -> ProducerKnobs {
-    let mut settings = some(
+    let mut settings = random_settings(
         rng,
         &[
             ("linger.ms", &["0", "20", "100"]),
@@ -190,14 +192,14 @@ fn producer(rng: &mut Rng, compacted: bool) -> ProducerKnobs {
         2 => drop(settings.insert("enable.idempotence".to_owned(), "false".to_owned())),
         _ => {}
     }
-    // A compacted topic takes no records without a key.
+    // A compacted topic rejects null keys.
     let keys = if !compacted && rng.chance(1, 2) { 0 } else { rng.between(1, 20) };
     ProducerKnobs { keys, rate: *pick(rng, &[3, 10, 25, 60]), settings }
 }
 
-/// A member whose JoinGroup nobody answers, as when the coordinator's host lost power and is back, asks again only after
-/// `max.poll.interval.ms` and five seconds (`AbstractCoordinator.sendJoinGroupRequest`), and sends no heartbeat meanwhile. By
-/// default that is longer than a run waits.
+/// If a JoinGroup request gets no response, for example after the coordinator lost power, the member retries only after
+/// `max.poll.interval.ms` plus five seconds (`AbstractCoordinator.sendJoinGroupRequest`), and sends no heartbeats meanwhile.
+/// The default would exceed the run's timeouts.
 const MAX_POLL_INTERVAL_MS: &str = "5000";
 
 fn consumer_group(rng: &mut Rng) -> Settings {
@@ -215,7 +217,7 @@ fn consumer_group(rng: &mut Rng) -> Settings {
 }
 
 fn consumer(rng: &mut Rng, group: Option<&Settings>) -> Settings {
-    let mut all = some(
+    let mut all = random_settings(
         rng,
         &[
             ("fetch.max.wait.ms", &["20", "100", "500"]),
@@ -227,7 +229,7 @@ fn consumer(rng: &mut Rng, group: Option<&Settings>) -> Settings {
     );
     all.insert("request.timeout.ms".to_owned(), pick(rng, &["1000", "2000"]).to_string());
     all.extend(group.cloned().unwrap_or_default());
-    // New partitions are to be found within the run.
+    // Consumers must discover new partitions before the run ends.
     all.entry("metadata.max.age.ms".to_owned()).or_insert_with(|| "3000".to_owned());
     all
 }
@@ -251,11 +253,11 @@ impl fmt::Display for Knobs {
             f,
             "  faults for {} ms, each {:?} ms after the last; down {:?} ms, paused {:?} ms, ill {:?} ms, slower by {:?} ms; \
              latency {} ms{}{}",
-            self.safety_ms,
+            self.fault_phase_ms,
             self.gap_ms,
             self.down_ms,
             self.pause_ms,
-            self.ill_ms,
+            self.degraded_ms,
             self.slow_ms,
             self.latency_ms,
             if self.reckless { "; reckless" } else { "" },
@@ -270,7 +272,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn knobs_are_the_seeds() {
+    fn knobs_are_determined_by_the_seed() {
         assert_eq!(Knobs::draw(5), Knobs::draw(5));
         assert_ne!(Knobs::draw(5), Knobs::draw(6));
     }

@@ -1,5 +1,6 @@
-//! `ottla simulate`: random clusters under random faults, by the thousand. Serves CI and those who mend the engine;
-//! invariant: a run is a function of its seed, so what it finds can be repeated by that number alone.
+//! `ottla simulate`: runs random clusters under random faults and checks Kafka's guarantees.
+//!
+//! A run is determined by its seed, so the seed is enough to reproduce a failure.
 
 mod actions;
 mod batch;
@@ -35,9 +36,9 @@ use std::{
     process::ExitCode,
 };
 
-/// The most runs that are tried to make a journal short.
+/// The maximum number of replays when shrinking a journal.
 const MAX_TRIES: u64 = 3000;
-/// Runs if no number is given.
+/// The default of `--runs`.
 const RUNS: u64 = 100;
 
 #[derive(Debug, clap::Args)]
@@ -77,9 +78,9 @@ pub fn main(options: Options) -> ExitCode {
 fn simulate(options: Options) -> Result<bool, String> {
     let Options { runs, seed: first, minutes, verbose, .. } = options;
     if options.plain {
-        transactions::leave_out();
+        transactions::disable();
     }
-    class::beside(options.version);
+    class::set_version(options.version);
     if let (Some(seed), Some(out)) = (options.shrink, &options.out) {
         if options.mutation.as_ref().is_some_and(|MutationSet(rules)| rules.len() > 1) {
             return Err("--shrink needs a single mutation, not --mutation all".to_owned());
@@ -89,23 +90,23 @@ fn simulate(options: Options) -> Result<bool, String> {
     }
     let batch = Batch { first, runs, minutes, verbose, mutation: None };
     if let Some(MutationSet(rules)) = &options.mutation {
-        return Ok(table(batch, rules));
+        return Ok(test_mutations(batch, rules));
     }
     if batch.verbose && batch.runs == 1 {
         println!("{}", knobs::Knobs::draw(batch.first));
     }
-    let sum = batch.run();
-    report(&sum);
-    Ok(sum.failed.is_empty() && !sum.has_too_many_unjudged())
+    let summary = batch.run();
+    report(&summary);
+    Ok(summary.failed.is_empty() && !summary.has_too_many_unjudged())
 }
 
 /// Runs each mutation until a check fails, and prints which check detected it in which run.
-fn table(batch: Batch, mutations: &[(&str, Mutation)]) -> bool {
+fn test_mutations(batch: Batch, mutations: &[(&str, Mutation)]) -> bool {
     let mut missed = 0;
     println!("| mutation | detected by | in run |\n|---|---|---|");
     for (name, mutation) in mutations {
-        let sum = Batch { mutation: Some(*mutation), ..batch }.run();
-        match sum.failed.first() {
+        let summary = Batch { mutation: Some(*mutation), ..batch }.run();
+        match summary.failed.first() {
             Some((seed, broken)) => {
                 println!("| {name} | {} | {} |", broken.name(), seed.wrapping_sub(batch.first) + 1);
                 if let [rule] = mutations {
@@ -117,7 +118,7 @@ fn table(batch: Batch, mutations: &[(&str, Mutation)]) -> bool {
             }
             None => {
                 missed += 1;
-                println!("| {name} | not detected | more than {} |", sum.runs());
+                println!("| {name} | not detected | more than {} |", summary.runs());
             }
         }
     }
@@ -125,7 +126,7 @@ fn table(batch: Batch, mutations: &[(&str, Mutation)]) -> bool {
 }
 
 fn shrink_seed(seed: u64, out: &Path) -> Result<bool, String> {
-    let (outcome, journal) = batch::one(seed, false);
+    let (outcome, journal) = batch::run_seed(seed, false);
     let (Err(broken), Some(journal)) = (outcome, journal) else {
         return Err(format!("seed {seed} passes, or panics outside of its journal"));
     };
@@ -142,8 +143,8 @@ fn length(journal: &ottla_lab::LabJournal) -> String {
     format!("{ms} ms of virtual time")
 }
 
-fn report(sum: &Summary) {
-    let all = &sum.all;
+fn report(summary: &Summary) {
+    let all = &summary.all;
     println!(
         "{} s of virtual time, {} events, {} faults; records: {} sent, {} acknowledged, {} written, {} delivered",
         all.virtual_ms / 1000,
@@ -154,32 +155,35 @@ fn report(sum: &Summary) {
         all.written,
         all.delivered,
     );
-    println!("slowest to heal: {} ms (seed {}); hash {:016x}", sum.slowest_heal.0, sum.slowest_heal.1, all.hash);
-    if !sum.unjudged.is_empty() {
-        println!("{}", msg!(simulate_unjudged, seeds = format!("{:?}", sum.unjudged)));
+    println!(
+        "slowest to heal: {} ms (seed {}); hash {:016x}",
+        summary.slowest_heal.0, summary.slowest_heal.1, all.hash
+    );
+    if !summary.unjudged.is_empty() {
+        println!("{}", msg!(simulate_unjudged, seeds = format!("{:?}", summary.unjudged)));
     }
-    if sum.has_too_many_unjudged() {
+    if summary.has_too_many_unjudged() {
         println!("{}", msg!(simulate_too_many_unjudged, percent = batch::MAX_UNJUDGED_PERCENT));
     }
-    let runs = sum.runs();
-    let per_second = runs * 100_000 / sum.millis.max(1);
+    let runs = summary.runs();
+    let per_second = runs * 100_000 / summary.millis.max(1);
     println!(
         "{runs} runs in {}.{} s: {}.{:02} runs a second",
-        sum.millis / 1000,
-        sum.millis % 1000 / 100,
+        summary.millis / 1000,
+        summary.millis % 1000 / 100,
         per_second / 100,
         per_second % 100
     );
-    if !sum.failed.is_empty() {
+    if !summary.failed.is_empty() {
         let mut kinds: std::collections::BTreeMap<&str, Vec<u64>> = std::collections::BTreeMap::new();
-        for (seed, broken) in &sum.failed {
+        for (seed, broken) in &summary.failed {
             kinds.entry(broken.name()).or_default().push(*seed);
         }
         for (name, seeds) in kinds {
             println!("failed, {name}: seeds {seeds:?}");
         }
     }
-    println!("{} passed, {} failed, {} not judged", sum.passed, sum.failed.len(), sum.unjudged.len());
+    println!("{} passed, {} failed, {} not judged", summary.passed, summary.failed.len(), summary.unjudged.len());
 }
 
 #[cfg(test)]
@@ -189,14 +193,14 @@ mod tests {
 
     #[test]
     fn a_run_is_a_function_of_its_seed() {
-        let run = || batch::one(1, false).0.map_err(|broken| broken.to_string());
+        let run = || batch::run_seed(1, false).0.map_err(|broken| broken.to_string());
         assert_eq!(run(), run());
     }
 
     #[test]
-    fn a_wrong_rule_is_seen_and_shrinks_to_a_journal_that_shows_it() {
+    fn mutation_is_detected_and_its_journal_shrinks() {
         mutation::set(Some(Mutation::AcksAllAfterLeaderAppend));
-        let found = (1..50).find_map(|seed| match batch::one(seed, false) {
+        let found = (1..50).find_map(|seed| match batch::run_seed(seed, false) {
             (Err(broken), Some(journal)) => Some((broken, journal)),
             _ => None,
         });
@@ -213,7 +217,7 @@ mod tests {
         for rule in [Mutation::NoFlushBeforeFetch, Mutation::NoFlushBeforeVote] {
             mutation::set(Some(rule));
             class::forget();
-            let is_detected = |seed| matches!(batch::one(seed, false).0, Err(violation::Violation::Unflushed(_)));
+            let is_detected = |seed| matches!(batch::run_seed(seed, false).0, Err(violation::Violation::Unflushed(_)));
             assert!((1..20).any(is_detected), "{rule:?}");
         }
         mutation::set(None);
@@ -229,14 +233,14 @@ mod tests {
         ];
         for (rule, first_seed, guarantee) in cases {
             mutation::set(Some(rule));
-            let is_detected = |seed| batch::one(seed, false).0.is_err_and(|broken| broken.name() == guarantee);
+            let is_detected = |seed| batch::run_seed(seed, false).0.is_err_and(|broken| broken.name() == guarantee);
             assert!((first_seed..first_seed + 300).any(is_detected), "{rule:?}");
         }
         mutation::set(None);
     }
 
     #[test]
-    fn what_was_once_found_holds() {
+    fn regression_journals_pass() {
         let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/violations");
         let files: Vec<_> = std::fs::read_dir(directory).expect("tests/violations exists").collect();
         assert!(!files.is_empty(), "tests/violations has no journals");

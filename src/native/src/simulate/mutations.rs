@@ -1,23 +1,23 @@
-//! Rules that are wrong on purpose, as command lines name them. Serves `simulate` and `replay`; invariant: a name that is none is
-//! refused, with those that are.
+//! Parses `--mutation` for `simulate` and `replay`. A mutation is a deliberate bug that the simulator must detect. An unknown
+//! name is rejected with the list of valid ones.
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use ottla_world::mutation::{MUTATIONS, Mutation};
 
-/// All of them.
+/// The name that selects every mutation.
 const ALL: &str = "all";
 
-/// What one name stands for.
+/// The mutations that a `--mutation` value selects.
 #[derive(Clone, Debug)]
 pub(crate) struct MutationSet(pub(super) Vec<(&'static str, Mutation)>);
 
 impl MutationSet {
-    /// Reads the name of one.
+    /// A parser for the name of one mutation.
     pub(crate) fn one() -> impl TypedValueParser<Value = Self> {
         PossibleValuesParser::new(names()).map(|name| Self::named(&name))
     }
 
-    /// Reads the name of one, or `all`.
+    /// A parser for the name of one mutation, or `all`.
     pub(crate) fn all() -> impl TypedValueParser<Value = Self> {
         PossibleValuesParser::new([ALL].into_iter().chain(names())).map(|name| Self::named(&name))
     }
@@ -26,7 +26,7 @@ impl MutationSet {
         Self(MUTATIONS.into_iter().filter(|(name, _)| [ALL, name].contains(&wanted)).collect())
     }
 
-    /// The one that is meant where there can be only one.
+    /// The first mutation, for commands that accept only one.
     pub(crate) fn first(&self) -> Option<Mutation> {
         self.0.first().map(|(_, mutation)| *mutation)
     }

@@ -1,4 +1,4 @@
-//! Whether a cluster and its clients have come to rest. Serves runs and replays; invariant: reading only.
+//! Waits for quiescence: all replicas are in sync, producers have their responses, and consumers have caught up.
 
 use super::{harness::Harness, inspect, risk, violation::Violation};
 use ottla_lab::{
@@ -8,9 +8,9 @@ use ottla_lab::{
 };
 use std::collections::BTreeMap;
 
-/// How long it has to stay at rest, in milliseconds: longer than a follower's fetch waits.
-const REST_MS: u64 = 600;
-/// How often it may turn out not to stay so.
+/// How long quiescence must last. This is longer than `replica.fetch.wait.max.ms`.
+const CONFIRM_MS: u64 = 600;
+/// How many times quiescence may be lost before the run fails.
 const MAX_SETTLE_ATTEMPTS: u32 = 10;
 
 fn loads<'a, T: 'static>(lab: &'a Lab, name: &'static str) -> impl Iterator<Item = &'a T> {
@@ -18,7 +18,7 @@ fn loads<'a, T: 'static>(lab: &'a Lab, name: &'static str) -> impl Iterator<Item
     all.filter_map(|info| lab.world().process::<T>(info.pid))
 }
 
-/// A producer that waits for answers.
+/// Describes a producer that has outstanding records or an open transaction, if there is one.
 pub(super) fn why_not_drained(lab: &Lab) -> Option<String> {
     let busy = loads::<LoadProducer>(lab, "LoadProducer").find(|producer| !producer.is_drained(lab.now()));
     let open = loads::<LoadTransactor>(lab, "LoadTransactor").find(|program| !program.is_drained(lab.now()));
@@ -26,9 +26,11 @@ pub(super) fn why_not_drained(lab: &Lab) -> Option<String> {
         .or_else(|| open.map(|program| format!("{} has not ended its transaction", program.load_name())))
 }
 
-/// A leader whose high watermark, or a consumer that is not at the end; where records were lost a consumer may wait beyond it. If
-/// `doubtful`, some need not come there.
-pub(super) fn why_not_caught_up(lab: &Lab, lossy: bool, doubtful: bool) -> Option<String> {
+/// Describes a high watermark or a consumer that has not reached the log end offset, if there is one.
+///
+/// With `lossy`, a position may be beyond the end. With `may_be_stuck`, copiers, `read_committed` consumers and members that
+/// lost their group are exempt.
+pub(super) fn why_not_caught_up(lab: &Lab, lossy: bool, may_be_stuck: bool) -> Option<String> {
     let Some(ends) = inspect::ends(lab) else { return Some("a partition has no leader".into()) };
     if let Some((leader, high_watermark, end)) = ends.iter().find(|(_, hw, end)| hw != end) {
         return Some(format!("leader {leader} has high watermark {high_watermark} and log end {end}"));
@@ -37,13 +39,13 @@ pub(super) fn why_not_caught_up(lab: &Lab, lossy: bool, doubtful: bool) -> Optio
     let mut grouped = false;
     for consumer in loads::<LoadConsumer>(lab, "LoadConsumer") {
         let name = consumer.load_name();
-        if doubtful && risk::has_lost_its_group(consumer) {
+        if may_be_stuck && risk::has_lost_its_group(consumer) {
             continue;
         }
         if let Some(error) = consumer.failed() {
             return Some(format!("consumer {name} failed with {error}"));
         }
-        if risk::may_stay_behind(doubtful, consumer.reads_committed()) {
+        if risk::may_stay_behind(may_be_stuck, consumer.reads_committed()) {
             continue;
         }
         if consumer.is_grouped() {
@@ -54,11 +56,11 @@ pub(super) fn why_not_caught_up(lab: &Lab, lossy: bool, doubtful: bool) -> Optio
         }
     }
     let late = if grouped { lag(&group, &ends, lossy, true) } else { None };
-    let copies = || if doubtful { None } else { why_not_copied(lab, &ends) };
+    let copies = || if may_be_stuck { None } else { why_not_copied(lab, &ends) };
     late.map(|text| format!("the group {text}")).or_else(copies)
 }
 
-/// Programs that copy and have not copied everything.
+/// Returns why the copiers have not finished, if they have not.
 fn why_not_copied(lab: &Lab, ends: &[(i32, i64, i64)]) -> Option<String> {
     let mut positions = BTreeMap::new();
     for copier in loads::<LoadCopier>(lab, "LoadCopier") {
@@ -75,43 +77,44 @@ fn why_not_copied(lab: &Lab, ends: &[(i32, i64, i64)]) -> Option<String> {
 fn lag(positions: &BTreeMap<i32, Option<i64>>, ends: &[(i32, i64, i64)], lossy: bool, all: bool) -> Option<String> {
     let reaches = |at: Option<i64>, end: i64| at == Some(end) || (lossy && at.is_some_and(|at| at >= end));
     let mut rows = (0..).zip(ends).filter(|(partition, _)| all || positions.contains_key(partition));
-    let of = |partition: i32| positions.get(&partition).copied().flatten();
-    let (partition, (_, _, end)) = rows.find(|(partition, (_, _, end))| !reaches(of(*partition), *end))?;
-    Some(format!("is at {:?} of partition {partition}, which ends at {end}", of(partition)))
+    let position = |partition: i32| positions.get(&partition).copied().flatten();
+    let (partition, (_, _, end)) = rows.find(|(partition, (_, _, end))| !reaches(position(*partition), *end))?;
+    Some(format!("is at {:?} of partition {partition}, which ends at {end}", position(partition)))
 }
 
-/// Waits until everything is in sync, answered and read, and still is after a while: elections may follow a restart late, and
-/// followers learn of the last high watermark with one more fetch.
-pub(super) fn wait_for_quiescence(stage: &mut Harness<'_>, limit_ms: u64) -> Result<(), Violation> {
-    let why_not = |stage: &Harness<'_>| {
-        let (lossy, doubtful) = (stage.watch.may_lose(), stage.watch.may_hang());
-        let lab = &stage.lab;
+/// Waits for quiescence, and confirms it after a delay. An election can come late after a restart, and followers need one more
+/// fetch to learn the final high watermark.
+pub(super) fn wait_for_quiescence(harness: &mut Harness<'_>, limit_ms: u64) -> Result<(), Violation> {
+    let why_not = |harness: &Harness<'_>| {
+        let (lossy, may_be_stuck) = (harness.watch.may_lose(), harness.watch.may_hang());
+        let lab = &harness.lab;
         inspect::why_not_in_sync(lab)
             .or_else(|| why_not_drained(lab))
-            .or_else(|| why_not_caught_up(lab, lossy, doubtful))
+            .or_else(|| why_not_caught_up(lab, lossy, may_be_stuck))
     };
     for _ in 0..MAX_SETTLE_ATTEMPTS {
-        stage.wait(limit_ms, |stage| Ok(why_not(stage)))?;
-        stage.advance(stage.lab.now().plus_millis(REST_MS))?;
-        if why_not(stage).is_none() {
+        harness.wait(limit_ms, |harness| Ok(why_not(harness)))?;
+        harness.advance(harness.lab.now().plus_millis(CONFIRM_MS))?;
+        if why_not(harness).is_none() {
             return Ok(());
         }
     }
     Err(Violation::Liveness("it does not stay at rest".to_owned()))
 }
 
-/// Keeps these nodes down and starts all others that went down meanwhile: a node that was stopping only now is gone.
-pub(super) fn keep_down(stage: &mut Harness<'_>, nodes: &[Option<i32>]) -> Result<Option<String>, Violation> {
-    for node in inspect::nodes(&stage.lab) {
+/// Keeps `nodes` down, and restarts any other node that is down, such as one whose shutdown has just finished.
+pub(super) fn keep_down(harness: &mut Harness<'_>, nodes: &[Option<i32>]) -> Result<Option<String>, Violation> {
+    for node in inspect::nodes(&harness.lab) {
         let wanted = nodes.contains(&Some(node));
-        let down = matches!(stage.lab.cluster().state(stage.lab.world(), node), NodeState::Down | NodeState::NoPower);
+        let down =
+            matches!(harness.lab.cluster().state(harness.lab.world(), node), NodeState::Down | NodeState::NoPower);
         if wanted && !down {
-            stage.apply(LabInput::Node { node, action: NodeAction::Kill })?;
+            harness.apply(LabInput::Node { node, action: NodeAction::Kill })?;
             return Ok(Some(format!("node {node} is up")));
         }
         if !wanted && down {
-            stage.apply(LabInput::Node { node, action: NodeAction::HealDisk })?;
-            stage.apply(LabInput::Node { node, action: NodeAction::Start })?;
+            harness.apply(LabInput::Node { node, action: NodeAction::HealDisk })?;
+            harness.apply(LabInput::Node { node, action: NodeAction::Start })?;
         }
     }
     Ok(None)

@@ -1,5 +1,6 @@
-//! One run: a cluster works under faults, heals, comes to rest, and is judged. Serves the simulation; invariant: the run is a
-//! function of its seed, and all that is done to the cluster stands in the lab's journal.
+//! One simulation run: applies load and faults, heals the cluster, waits for quiescence, and runs the final checks.
+//!
+//! The run is determined by its seed, and every input is recorded in the lab's journal.
 
 use super::{
     actions::{self, Actions},
@@ -21,9 +22,9 @@ use ottla_lab::{
 use ottla_world::Time;
 use std::cell::RefCell;
 
-/// What a run did.
+/// A run's statistics.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Tally {
+pub(super) struct RunStats {
     pub(super) virtual_ms: u64,
     pub(super) events: u64,
     pub(super) faults: u64,
@@ -38,44 +39,44 @@ pub(super) struct Tally {
     pub(super) hash: u64,
 }
 
-/// How long a healed cluster may take until all replicas are in sync, in milliseconds.
+/// The timeout for all replicas to get in sync after the faults are healed.
 const HEAL_LIMIT_MS: u64 = 60_000;
-/// How long producers may take from then on to get an answer for each record.
+/// The timeout for producers to get a result for every record after that.
 const DRAIN_LIMIT_MS: u64 = 30_000;
-/// How long consumers may take from then on to reach the ends of the logs, in milliseconds.
+/// The timeout for consumers to reach the log end offsets after that.
 const READ_LIMIT_MS: u64 = 60_000;
-/// What the producer that comes last writes, at so many records a second.
+/// The record count and the records per second of the probe producer, which runs after healing.
 const PROBE: (u64, u64) = (5, 50);
 
-/// A world with its programs.
+/// The state of a run.
 pub(super) struct Run<'a> {
-    stage: Harness<'a>,
+    harness: Harness<'a>,
     knobs: Knobs,
     faults: Faults,
     actions: Actions,
 }
 
 impl<'a> Run<'a> {
-    /// Runs the world of these knobs to its end, or to what is broken; with the journal of what was done to it.
-    pub(super) fn whole(
+    /// Runs all phases, stopping at the first violation. On failure, also returns the journal.
+    pub(super) fn execute(
         knobs: Knobs,
         tail: Option<&'a RefCell<Tail>>,
-    ) -> (Result<Tally, Violation>, Option<LabJournal>) {
+    ) -> (Result<RunStats, Violation>, Option<LabJournal>) {
         let lab = match class::booted(knobs.class) {
             Ok(lab) => lab,
             Err(broken) => return (Err(broken), None),
         };
         let (faults, actions) = (Faults::new(&knobs, Time::MAX), Actions::new(&knobs, lab.now()));
-        let mut run = Run { stage: Harness::new(lab, tail), knobs, faults, actions };
+        let mut run = Run { harness: Harness::new(lab, tail), knobs, faults, actions };
         let result = run.phases();
         if result.is_err() {
-            run.stage.explain();
+            run.harness.explain();
         }
-        let journal = result.is_err().then(|| run.stage.lab.journal());
+        let journal = result.is_err().then(|| run.harness.lab.journal());
         (result, journal)
     }
 
-    fn phases(&mut self) -> Result<Tally, Violation> {
+    fn phases(&mut self) -> Result<RunStats, Violation> {
         self.begin()?;
         self.under_faults()?;
         let Some(healed_ms) = self.heal()? else { return Ok(self.unjudged(0)) };
@@ -83,24 +84,24 @@ impl<'a> Run<'a> {
         self.work()?;
         self.catch_up()?;
         self.hand_over()?;
-        let written = match verdict::judge(&self.stage) {
+        let written = match verdict::judge(&self.harness) {
             Err(Violation::Replicas(_)) if self.only_exempt_logs_differ() => return Ok(self.unjudged(healed_ms)),
             written => written?,
         };
-        Ok(self.tally(healed_ms, written))
+        Ok(self.stats(healed_ms, written))
     }
 
-    /// The topic, the clients.
+    /// Creates the topic and starts the clients.
     fn begin(&mut self) -> Result<(), Violation> {
-        self.stage.apply(LabInput::Reseed { seed: self.knobs.seed })?;
-        for input in faults::slow_all(&self.stage.lab, &self.knobs) {
-            self.stage.apply(input)?;
+        self.harness.apply(LabInput::Reseed { seed: self.knobs.seed })?;
+        for input in faults::slow_all(&self.harness.lab, &self.knobs) {
+            self.harness.apply(input)?;
         }
-        self.stage.apply(actions::create_topic(&self.knobs))?;
-        self.stage.wait(HEAL_LIMIT_MS, |stage| {
-            Ok(inspect::ends(&stage.lab).is_none().then(|| "the topic has no leaders".to_owned()))
+        self.harness.apply(actions::create_topic(&self.knobs))?;
+        self.harness.wait(HEAL_LIMIT_MS, |harness| {
+            Ok(inspect::ends(&harness.lab).is_none().then(|| "the topic has no leaders".to_owned()))
         })?;
-        let stop_at = self.stage.lab.now().plus_millis(self.knobs.safety_ms);
+        let stop_at = self.harness.lab.now().plus_millis(self.knobs.fault_phase_ms);
         for (n, producer) in (1..).zip(self.knobs.producers.clone()) {
             self.start_producer(&format!("p{n}"), &producer, stop_at)?;
         }
@@ -114,24 +115,27 @@ impl<'a> Run<'a> {
     fn begin_transactions(&mut self, stop_at: Time) -> Result<(), Violation> {
         let transactions = self.knobs.transactions.clone();
         if transactions.copies() {
-            self.stage.apply(actions::create_copies(&self.knobs))?;
-            self.stage.wait(HEAL_LIMIT_MS, |stage| {
-                let topic = inspect::metadata(&stage.lab).and_then(|image| image.topic(COPIES));
+            self.harness.apply(actions::create_copies(&self.knobs))?;
+            self.harness.wait(HEAL_LIMIT_MS, |harness| {
+                let topic = inspect::metadata(&harness.lab).and_then(|image| image.topic(COPIES));
                 Ok(topic.is_none().then(|| format!("there is no topic {COPIES}")))
             })?;
         }
-        let bootstrap = actions::bootstrap(self.stage.lab.config().brokers);
-        transactions.loads(&bootstrap, stop_at).into_iter().try_for_each(|load| self.stage.apply(LabInput::Load(load)))
+        let bootstrap = actions::bootstrap(self.harness.lab.config().brokers);
+        transactions
+            .loads(&bootstrap, stop_at)
+            .into_iter()
+            .try_for_each(|load| self.harness.apply(LabInput::Load(load)))
     }
 
     fn bootstrap(&self, mut settings: super::knobs::Settings) -> super::knobs::Settings {
-        let brokers = self.stage.lab.config().brokers;
+        let brokers = self.harness.lab.config().brokers;
         settings.insert("bootstrap.servers".to_owned(), actions::bootstrap(brokers));
         settings
     }
 
     fn start_producer(&mut self, name: &str, producer: &ProducerKnobs, until: Time) -> Result<(), Violation> {
-        self.stage.apply(LabInput::Load(Load::Produce {
+        self.harness.apply(LabInput::Load(Load::Produce {
             name: name.to_owned(),
             settings: self.bootstrap(producer.settings.clone()),
             topic: TOPIC.to_owned(),
@@ -141,75 +145,78 @@ impl<'a> Run<'a> {
         }))
     }
 
-    /// Starts a consumer that works for so many milliseconds on the records of each poll, until a moment.
+    /// Starts a consumer that spends `work_ms` processing each poll's records, up to the time `until`.
     fn start_consumer(
         &mut self,
         name: &str,
         settings: super::knobs::Settings,
         (work_ms, until): (u64, Time),
     ) -> Result<(), Violation> {
-        self.stage.apply(LabInput::Load(Load::Consume {
+        self.harness.apply(LabInput::Load(Load::Consume {
             name: name.to_owned(),
             settings: self.bootstrap(settings),
             topic: TOPIC.to_owned(),
-            partitions: inspect::partitions(&self.stage.lab),
+            partitions: inspect::partitions(&self.harness.lab),
             work_us: work_ms * 1000,
             until_us: until.as_micros(),
         }))
     }
 
     fn under_faults(&mut self) -> Result<(), Violation> {
-        let end = self.stage.lab.now().plus_millis(self.knobs.safety_ms);
-        self.faults = Faults::new(&self.knobs, self.stage.lab.now());
-        self.actions = Actions::new(&self.knobs, self.stage.lab.now());
+        let end = self.harness.lab.now().plus_millis(self.knobs.fault_phase_ms);
+        self.faults = Faults::new(&self.knobs, self.harness.lab.now());
+        self.actions = Actions::new(&self.knobs, self.harness.lab.now());
         loop {
             let until = self.faults.next_at().min(self.actions.next_at()).min(end);
-            self.stage.advance(until)?;
+            self.harness.advance(until)?;
             if until >= end {
                 return Ok(());
             }
-            for input in self.faults.due(&self.stage.lab, &self.knobs, self.stage.watch.dirty()) {
-                self.stage.apply(input)?;
+            for input in self.faults.due(&self.harness.lab, &self.knobs, self.harness.watch.power_losses()) {
+                self.harness.apply(input)?;
             }
-            if let Some(input) = self.actions.due(&self.stage.lab, &self.knobs) {
-                self.stage.apply(input)?;
+            if let Some(input) = self.actions.due(&self.harness.lab, &self.knobs) {
+                self.harness.apply(input)?;
             }
         }
     }
 
-    /// Ends all faults and waits until the cluster is whole. If a core heals first, that one has to serve alone.
-    /// Returns `None` if only partitions that may diverge fail to recover.
+    /// Heals all faults, and returns how long the replicas took to get in sync. With the `core` knob, a majority of the nodes
+    /// must first serve alone. Returns `None` if only partitions that may diverge fail to recover.
     fn heal(&mut self) -> Result<Option<u64>, Violation> {
         for input in self.faults.resume_clients() {
-            self.stage.apply(input)?;
+            self.harness.apply(input)?;
         }
         let core = if self.knobs.core { self.core() } else { None };
         if let Some((broker, controller)) = core {
-            self.stage.apply(LabInput::HealAll)?;
+            self.harness.apply(LabInput::HealAll)?;
             for node in broker.into_iter().chain(controller) {
-                self.stage.apply(LabInput::Node { node, action: NodeAction::Kill })?;
+                self.harness.apply(LabInput::Node { node, action: NodeAction::Kill })?;
             }
             let min_isr = self.knobs.min_isr().min(2);
-            let served = self.stage.wait(HEAL_LIMIT_MS, |stage| {
-                let others_up = quiescence::keep_down(stage, &[broker, controller])?;
-                Ok(others_up.or_else(|| inspect::why_not_serving(&stage.lab, min_isr, broker, &Partitions::new())))
+            let served = self.harness.wait(HEAL_LIMIT_MS, |harness| {
+                let others_up = quiescence::keep_down(harness, &[broker, controller])?;
+                Ok(others_up.or_else(|| inspect::why_not_serving(&harness.lab, min_isr, broker, &Partitions::new())))
             });
-            let why_not = |exempt: &Partitions| inspect::why_not_serving(&self.stage.lab, min_isr, broker, exempt);
+            let why_not = |exempt: &Partitions| inspect::why_not_serving(&self.harness.lab, min_isr, broker, exempt);
             match served {
-                Err(Violation::Liveness(_)) if inspect::is_ahead_of_quorum(&self.stage.lab) => {}
+                Err(Violation::Liveness(_)) if inspect::is_ahead_of_quorum(&self.harness.lab) => {}
                 Err(Violation::Liveness(_)) if self.only_exempt_partitions_fail(why_not) => return Ok(None),
                 other => _ = other?,
             }
         }
-        self.stage.apply(LabInput::HealAll)?;
-        let healed = self.stage.wait(HEAL_LIMIT_MS, |stage| {
-            if inspect::nodes(&stage.lab).iter().any(|id| is_down(stage.lab.cluster().state(stage.lab.world(), *id))) {
-                // A node that was stopping, or gave up, only now is down.
-                stage.apply(LabInput::HealAll)?;
+        self.harness.apply(LabInput::HealAll)?;
+        let healed = self.harness.wait(HEAL_LIMIT_MS, |harness| {
+            if inspect::nodes(&harness.lab)
+                .iter()
+                .any(|id| is_down(harness.lab.cluster().state(harness.lab.world(), *id)))
+            {
+                // A node may have exited since the last `HealAll`.
+                harness.apply(LabInput::HealAll)?;
             }
-            Ok(inspect::why_not_in_sync(&stage.lab))
+            Ok(inspect::why_not_in_sync(&harness.lab))
         });
-        let why_not = |exempt: &Partitions| inspect::why_not_in_sync_except(&self.stage.lab, exempt);
+        let why_not = |exempt: &Partitions| inspect::why_not_in_sync_except(&self.harness.lab, exempt);
         match healed {
             Err(Violation::Liveness(_)) if self.only_exempt_partitions_fail(why_not) => Ok(None),
             other => other.map(Some),
@@ -218,12 +225,12 @@ impl<'a> Run<'a> {
 
     /// Whether a check fails, but passes once the partitions that may diverge are exempt.
     fn only_exempt_partitions_fail(&self, why_not: impl Fn(&Partitions) -> Option<String>) -> bool {
-        why_not(&Partitions::new()).is_some() && why_not(self.stage.watch.may_diverge()).is_none()
+        why_not(&Partitions::new()).is_some() && why_not(self.harness.watch.may_diverge()).is_none()
     }
 
     /// Whether replicas differ only in partitions that may diverge.
     fn only_exempt_logs_differ(&self) -> bool {
-        let lab = &self.stage.lab;
+        let lab = &self.harness.lab;
         let Some(topic) = inspect::metadata(lab).and_then(|image| image.topic(TOPIC)) else { return false };
         self.only_exempt_partitions_fail(|exempt| {
             let mut checked =
@@ -232,17 +239,17 @@ impl<'a> Run<'a> {
         })
     }
 
-    /// A broker and a controller that the others can do without: a minority each, and no replica that is needed.
+    /// Picks a broker and a controller that can stay down without losing the quorum or a partition's last in-sync replica.
     fn core(&self) -> Option<(Option<i32>, Option<i32>)> {
-        let lab = &self.stage.lab;
+        let lab = &self.harness.lab;
         if self.knobs.reckless
-            || self.stage.watch.may_lose()
+            || self.harness.watch.may_lose()
             || self.knobs.min_isr() > 2
-            || !self.stage.watch.dirty().is_empty()
+            || !self.harness.watch.power_losses().is_empty()
         {
             return None;
         }
-        let image = self.stage.watch.image()?;
+        let image = self.harness.watch.image()?;
         let spare = |id: &i32| {
             let mut states = image.topics().flat_map(|topic| topic.partitions.values());
             let runs = |other: &i32| inspect::why_not_running(lab, *other).is_none();
@@ -254,10 +261,10 @@ impl<'a> Run<'a> {
         Some((broker, controller))
     }
 
-    /// Waits until every record has its answer; those of one more producer must all be acknowledged.
+    /// Starts the probe producer and waits until every record has a result. All probe records must be acknowledged.
     fn drain(&mut self) -> Result<(), Violation> {
         let (records, rate) = PROBE;
-        let until = self.stage.lab.now().plus_millis(1000 * records / rate);
+        let until = self.harness.lab.now().plus_millis(1000 * records / rate);
         let settings = [("request.timeout.ms", "2000"), ("delivery.timeout.ms", "20000")];
         let settings = settings.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect();
         self.start_producer(
@@ -265,63 +272,64 @@ impl<'a> Run<'a> {
             &ProducerKnobs { keys: u64::from(self.knobs.is_compacted()), rate, settings },
             until,
         )?;
-        self.stage.wait(DRAIN_LIMIT_MS, |stage| Ok(quiescence::why_not_drained(&stage.lab)))?;
-        let probe = self.stage.watch.clients().producers.values().find(|producer| producer.name == "probe");
+        self.harness.wait(DRAIN_LIMIT_MS, |harness| Ok(quiescence::why_not_drained(&harness.lab)))?;
+        let probe = self.harness.watch.clients().producers.values().find(|producer| producer.name == "probe");
         match probe.and_then(|producer| producer.failed.first()) {
             Some((n, error)) => Err(Violation::Liveness(format!("probe:{n} failed in a whole cluster: {error}"))),
             None => Ok(()),
         }
     }
 
-    /// Has members work for longer than their sessions last. Nothing is wrong, so the watch wants them to stay in their group.
+    /// Runs members whose processing takes longer than their session timeout. There are no faults, so they must stay in their
+    /// group.
     fn work(&mut self) -> Result<(), Violation> {
         let workers = self.knobs.work.workers.clone();
         if workers.is_empty() {
             return Ok(());
         }
-        let until = self.stage.lab.now().plus_millis(work::WORK_MS);
+        let until = self.harness.lab.now().plus_millis(work::WORK_MS);
         for (n, worker) in (1..).zip(workers) {
             self.start_consumer(&format!("w{n}"), worker.settings, (worker.work_ms, until))?;
         }
-        self.stage.advance(until)?;
-        let world = self.stage.lab.world();
+        self.harness.advance(until)?;
+        let world = self.harness.lab.world();
         let is_worker = |pid| world.process::<LoadConsumer>(pid).is_some_and(|c| c.load_name().starts_with('w'));
         let workers: Vec<u32> =
             world.processes().map(|info| info.pid).filter(|pid| is_worker(*pid)).map(|pid| pid.0).collect();
-        workers.into_iter().try_for_each(|pid| self.stage.apply(LabInput::KillClient { pid }))
+        workers.into_iter().try_for_each(|pid| self.harness.apply(LabInput::KillClient { pid }))
     }
 
-    /// Waits until high watermarks, consumers and one fresh consumer are at the ends of the logs.
+    /// Starts the final consumers, and waits until all high watermarks and consumers reach the log end offsets.
     fn catch_up(&mut self) -> Result<(), Violation> {
-        let [last, committed] = verdict::LAST;
+        let [last, committed] = verdict::FINAL_CONSUMERS;
         self.start_consumer(last, super::knobs::Settings::new(), (0, Time::ZERO))?;
         if !self.knobs.transactions.is_empty() {
             let settings = [("isolation.level".to_owned(), "read_committed".to_owned())];
             self.start_consumer(committed, settings.into(), (0, Time::ZERO))?;
         }
-        quiescence::wait_for_quiescence(&mut self.stage, READ_LIMIT_MS)
+        quiescence::wait_for_quiescence(&mut self.harness, READ_LIMIT_MS)
     }
 
     /// Produces one more record, and pauses the copier that commits it; see [`handover`].
     fn hand_over(&mut self) -> Result<(), Violation> {
-        if !handover::is_possible(&self.stage) {
+        if !handover::is_possible(&self.harness) {
             return Ok(());
         }
         let producer = ProducerKnobs { keys: 0, rate: 1, settings: super::knobs::Settings::new() };
-        self.start_producer("handover", &producer, self.stage.lab.now().plus_millis(500))?;
-        handover::pause_next_commit(&mut self.stage)?;
-        quiescence::wait_for_quiescence(&mut self.stage, READ_LIMIT_MS)
+        self.start_producer("handover", &producer, self.harness.lab.now().plus_millis(500))?;
+        handover::pause_next_commit(&mut self.harness)?;
+        quiescence::wait_for_quiescence(&mut self.harness, READ_LIMIT_MS)
     }
 
-    fn unjudged(&self, healed_ms: u64) -> Tally {
-        Tally { is_unjudged: true, ..self.tally(healed_ms, 0) }
+    fn unjudged(&self, healed_ms: u64) -> RunStats {
+        RunStats { is_unjudged: true, ..self.stats(healed_ms, 0) }
     }
 
-    fn tally(&self, healed_ms: u64, written: u64) -> Tally {
-        let clients = self.stage.watch.clients();
-        Tally {
-            virtual_ms: self.stage.lab.now().as_millis(),
-            events: self.stage.events,
+    fn stats(&self, healed_ms: u64, written: u64) -> RunStats {
+        let clients = self.harness.watch.clients();
+        RunStats {
+            virtual_ms: self.harness.lab.now().as_millis(),
+            events: self.harness.events,
             faults: self.faults.count,
             sent: clients.producers.values().map(|producer| producer.sent).sum(),
             acknowledged: clients.producers.values().map(|producer| producer.acked.len() as u64).sum(),
@@ -329,7 +337,7 @@ impl<'a> Run<'a> {
             delivered: clients.consumers.values().map(|consumer| consumer.received.len() as u64).sum(),
             healed_ms,
             is_unjudged: false,
-            hash: self.stage.lab.world().history_hash(),
+            hash: self.harness.lab.world().history_hash(),
         }
     }
 }

@@ -1,5 +1,4 @@
-//! Makes a failing run short. Serves those who mend the engine; invariant: what comes out breaks the same guarantee, and is a
-//! lab's journal like any other.
+//! Shrinks a failing run to a shorter journal that violates the same guarantee.
 
 use super::{check::check, violation::Violation};
 use ottla_lab::{LabJournal, load::Load, protocol::LabInput};
@@ -7,19 +6,19 @@ use ottla_world::{JournalEntry, Time};
 
 type Entries = Vec<JournalEntry<LabInput>>;
 
-/// A run that is made shorter.
+/// The state of the search.
 struct Shrinker {
     journal: LabJournal,
     name: &'static str,
-    /// How many more runs may be tried.
+    /// The number of replays left.
     tries: u64,
 }
 
-/// Drops inputs and shortens times as long as the same guarantee breaks, in so many tries; none if the journal does not break
-/// it.
+/// Removes inputs and shortens delays while the violation still reproduces, using at most `tries` attempts. Returns `None` if
+/// the original journal does not reproduce it.
 pub(super) fn shrink(journal: &LabJournal, broken: &Violation, tries: u64) -> Option<(LabJournal, Violation)> {
     let mut shrinker = Shrinker { journal: journal.clone(), name: broken.name(), tries };
-    let entries = shrinker.cut(journal.entries.clone())?;
+    let entries = shrinker.truncate(journal.entries.clone())?;
     let mut entries = shrinker.drop_inputs(entries);
     for _ in 0..3 {
         let before = size(&entries);
@@ -40,11 +39,11 @@ fn size(entries: &Entries) -> (usize, Time) {
 }
 
 impl Shrinker {
-    /// When the guarantee breaks with these inputs, if it does.
-    fn breaks(&mut self, entries: &Entries) -> Option<Time> {
+    /// Replays the entries, and returns the time of the violation if it reproduces.
+    fn reproduce(&mut self, entries: &Entries) -> Option<Time> {
         self.tries = self.tries.checked_sub(1)?;
         let journal = LabJournal { entries: entries.clone(), ..self.journal.clone() };
-        // An engine that panics in a try that asks the impossible is another failure.
+        // A shrunk journal may be invalid and make the engine panic. That counts as a separate kind of violation.
         let found = std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| check(&journal)));
         let found = found.unwrap_or_else(|_| {
             let broken = Violation::Panic(String::new());
@@ -53,16 +52,16 @@ impl Shrinker {
         found.ok()?.filter(|found| found.broken.name() == self.name).map(|found| found.at)
     }
 
-    /// What comes after the moment when it breaks goes; a mark stays, so that a replay comes to that moment.
-    fn cut(&mut self, entries: Entries) -> Option<Entries> {
-        let at = self.breaks(&entries)?;
+    /// Removes the inputs after the violation, and adds a mark so that a replay reaches it.
+    fn truncate(&mut self, entries: Entries) -> Option<Entries> {
+        let at = self.reproduce(&entries)?;
         let mut kept: Entries = entries.into_iter().filter(|entry| entry.at <= at).collect();
         kept.retain(|entry| !matches!(entry.input, LabInput::Mark | LabInput::End { .. }));
         kept.push(JournalEntry { at, input: LabInput::Mark });
-        if self.breaks(&kept).is_some() { Some(kept) } else { None }
+        if self.reproduce(&kept).is_some() { Some(kept) } else { None }
     }
 
-    /// Drops ever smaller pieces (ddmin).
+    /// Removes chunks of inputs of decreasing size (ddmin).
     fn drop_inputs(&mut self, mut entries: Entries) -> Entries {
         let mut pieces = 2;
         while entries.len() > 1 {
@@ -75,12 +74,12 @@ impl Shrinker {
             };
             let mut starts = (0..entries.len()).step_by(length);
             let smaller = starts.find_map(|from| {
-                let tried = without(from);
-                (tried.len() < entries.len() && self.breaks(&tried).is_some()).then_some(tried)
+                let candidate = without(from);
+                (candidate.len() < entries.len() && self.reproduce(&candidate).is_some()).then_some(candidate)
             });
             match smaller {
                 Some(smaller) => {
-                    entries = self.cut(smaller.clone()).unwrap_or(smaller);
+                    entries = self.truncate(smaller.clone()).unwrap_or(smaller);
                     pieces = (pieces - 1).max(2);
                 }
                 None if length == 1 => break,
@@ -90,14 +89,14 @@ impl Shrinker {
         entries
     }
 
-    /// Lets what comes after a pause come earlier.
+    /// Shortens the delays between inputs.
     fn close_gaps(&mut self, mut entries: Entries) -> Entries {
         let mut n = 1;
         while n < entries.len() {
             let gap = entries[n].at.since(entries[n - 1].at);
             let shorter = [gap, gap / 2, gap / 4].into_iter().filter(|by| *by > 1000).find_map(|by| {
-                let mut tried = entries.clone();
-                for entry in &mut tried[n..] {
+                let mut candidate = entries.clone();
+                for entry in &mut candidate[n..] {
                     entry.at = Time::from_micros(entry.at.as_micros() - by);
                     if let LabInput::Load(Load::Produce { until_us, .. } | Load::Transact { until_us, .. }) =
                         &mut entry.input
@@ -105,17 +104,17 @@ impl Shrinker {
                         *until_us = until_us.saturating_sub(by);
                     }
                 }
-                self.breaks(&tried).is_some().then_some(tried)
+                self.reproduce(&candidate).is_some().then_some(candidate)
             });
             match shorter {
-                Some(shorter) => entries = self.cut(shorter.clone()).unwrap_or(shorter),
+                Some(shorter) => entries = self.truncate(shorter.clone()).unwrap_or(shorter),
                 None => n += 1,
             }
         }
         entries
     }
 
-    /// Producers stop earlier, clients have no settings but the address.
+    /// Tries to stop producers earlier and to remove optional client settings.
     fn simplify(&mut self, mut entries: Entries) -> Entries {
         for n in 0..entries.len() {
             let LabInput::Load(load) = entries[n].input.clone() else { continue };
@@ -143,10 +142,10 @@ impl Shrinker {
             }
             others.push(plain);
             for other in others {
-                let mut tried = entries.clone();
-                tried[n].input = LabInput::Load(other);
-                if tried != entries && self.breaks(&tried).is_some() {
-                    entries = tried;
+                let mut candidate = entries.clone();
+                candidate[n].input = LabInput::Load(other);
+                if candidate != entries && self.reproduce(&candidate).is_some() {
+                    entries = candidate;
                     break;
                 }
             }

@@ -1,54 +1,53 @@
-//! Which programs with transactions a run has. Serves the knobs; invariant: they are drawn from a stream of their own, so that the
-//! rest of a seed's knobs does not depend on them.
+//! Picks a run's transactional clients. They use a separate random stream, so they do not affect the seed's other knobs.
 
 use super::{class::pick, inspect::COPIES, inspect::TOPIC, knobs::Settings};
 use ottla_lab::load::Load;
 use ottla_world::{Rng, Time};
 use std::sync::atomic::{AtomicBool, Ordering};
 
-/// Set once, before the first run: no run has such programs.
-static LEFT_OUT: AtomicBool = AtomicBool::new(false);
+/// Whether transactional clients are disabled. Set before the first run.
+static DISABLED: AtomicBool = AtomicBool::new(false);
 
-/// Leaves them out of all runs of this process, which then take less than half the time (`--plain`).
-pub(super) fn leave_out() {
-    LEFT_OUT.store(true, Ordering::Relaxed);
+/// Disables transactional clients in all runs (`--plain`), which more than halves the running time.
+pub(super) fn disable() {
+    DISABLED.store(true, Ordering::Relaxed);
 }
 
-/// Whether they are left out.
-pub(super) fn are_left_out() -> bool {
-    LEFT_OUT.load(Ordering::Relaxed)
+/// Whether transactional clients are disabled.
+pub(super) fn are_disabled() -> bool {
+    DISABLED.load(Ordering::Relaxed)
 }
 
-/// A program that writes transactions.
+/// The parameters of a transactional producer.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Writer {
-    /// Records a second.
+struct TransactionalProducer {
+    /// Records per second.
     rate: u64,
-    /// Records of a transaction.
+    /// Records per transaction.
     size: u64,
-    /// Each so-many-th transaction is aborted; 0 for none.
+    /// Aborts every nth transaction, or none if 0.
     abort_every: u64,
     settings: Settings,
 }
 
-/// The programs of a run, and how its consumers read.
+/// A run's transactional clients and its consumers' isolation level.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Transactions {
-    writers: Vec<Writer>,
-    /// How the programs read and write that copy the topic in transactions.
+    producers: Vec<TransactionalProducer>,
+    /// The consumer and producer settings of each copier, a consume-transform-produce client.
     pub(super) copiers: Vec<(Settings, Settings)>,
-    /// Consumers read committed records only.
+    /// Whether consumers use `read_committed`.
     pub(super) committed: bool,
 }
 
-/// Half of the runs whose topic keeps its records have some.
-pub(super) fn draw(seed: u64, keeps: bool) -> Transactions {
+/// Picks the clients. Half of the runs without compaction or short retention have some.
+pub(super) fn draw(seed: u64, retains_records: bool) -> Transactions {
     let rng = &mut Rng::stream(seed, "simulate-transactions", 0);
-    if !keeps || rng.chance(1, 2) || LEFT_OUT.load(Ordering::Relaxed) {
+    if !retains_records || rng.chance(1, 2) || DISABLED.load(Ordering::Relaxed) {
         return Transactions::default();
     }
     let copiers = *pick(rng, &[0, 1, 1, 2]);
-    let writers = if copiers == 0 { rng.between(1, 2) } else { rng.between(0, 2) };
+    let producers = if copiers == 0 { rng.between(1, 2) } else { rng.between(0, 2) };
     let group = match rng.chance(1, 2) {
         true => settings(rng, &[("group.protocol", &["consumer"])]),
         false => {
@@ -57,7 +56,7 @@ pub(super) fn draw(seed: u64, keeps: bool) -> Transactions {
         }
     };
     Transactions {
-        writers: (0..writers).map(|_| writer(rng)).collect(),
+        producers: (0..producers).map(|_| producer(rng)).collect(),
         copiers: (0..copiers).map(|_| (reading(rng, &group), writing(rng))).collect(),
         committed: rng.chance(1, 2),
     }
@@ -67,9 +66,9 @@ fn settings(rng: &mut Rng, choices: &[(&str, &[&str])]) -> Settings {
     choices.iter().map(|(name, values)| ((*name).to_owned(), pick(rng, values).to_string())).collect()
 }
 
-fn writer(rng: &mut Rng) -> Writer {
+fn producer(rng: &mut Rng) -> TransactionalProducer {
     let (rate, size) = (*pick(rng, &[3, 10, 25, 60]), *pick(rng, &[1, 2, 5, 12]));
-    Writer { rate, size, abort_every: *pick(rng, &[0, 2, 3, 5]), settings: writing(rng) }
+    TransactionalProducer { rate, size, abort_every: *pick(rng, &[0, 2, 3, 5]), settings: writing(rng) }
 }
 
 fn writing(rng: &mut Rng) -> Settings {
@@ -100,32 +99,32 @@ fn reading(rng: &mut Rng, group: &Settings) -> Settings {
 }
 
 impl Transactions {
-    /// Whether there are any.
+    /// Whether the run has no transactional clients.
     pub(super) fn is_empty(&self) -> bool {
-        self.writers.is_empty() && self.copiers.is_empty()
+        self.producers.is_empty() && self.copiers.is_empty()
     }
 
-    /// Whether the topic is copied.
+    /// Whether the run has a copier.
     pub(super) fn copies(&self) -> bool {
         !self.copiers.is_empty()
     }
 
-    /// The programs. Writers begin no transaction after `until`.
+    /// The loads that start the clients. Producers begin no transaction after `until`.
     pub(super) fn loads(&self, bootstrap: &str, until: Time) -> Vec<Load> {
         let with = |settings: &Settings, more: &[(&str, &str)]| {
             let more = more.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
             settings.clone().into_iter().chain(more).collect::<Settings>()
         };
-        let writers = (1..).zip(&self.writers).map(|(n, writer)| {
+        let producers = (1..).zip(&self.producers).map(|(n, producer)| {
             let name = format!("t{n}");
             Load::Transact {
-                settings: with(&writer.settings, &[("bootstrap.servers", bootstrap), ("transactional.id", &name)]),
+                settings: with(&producer.settings, &[("bootstrap.servers", bootstrap), ("transactional.id", &name)]),
                 name,
                 topic: TOPIC.to_owned(),
-                interval_us: 1_000_000 / writer.rate.max(1),
+                interval_us: 1_000_000 / producer.rate.max(1),
                 until_us: until.as_micros(),
-                size: writer.size,
-                abort_every: writer.abort_every,
+                size: producer.size,
+                abort_every: producer.abort_every,
             }
         });
         let copiers = (1..).zip(&self.copiers).map(|(n, (reading, writing))| {
@@ -138,6 +137,6 @@ impl Transactions {
                 to: COPIES.to_owned(),
             }
         });
-        writers.chain(copiers).collect()
+        producers.chain(copiers).collect()
     }
 }

@@ -52,7 +52,7 @@ pub(crate) enum Violation {
 }
 
 impl Violation {
-    /// The guarantee's name, for tables and for telling whether two runs found the same.
+    /// The guarantee's name, used in reports and to compare the failures of two runs.
     pub(crate) fn name(&self) -> &'static str {
         match self {
             Violation::Lost(_) => "record durability",

@@ -1,40 +1,40 @@
-//! How long readers work on what they read. Serves the knobs and the run; invariant: it is drawn from a stream of its own, so that the
-//! rest of a seed's knobs does not depend on it, and nobody works for as long as a poll may take.
+//! Picks the consumers' processing times, which are always below `max.poll.interval.ms`. They use a separate random stream, so
+//! they do not affect the seed's other knobs.
 
 use super::{class::pick, knobs::Settings};
 use ottla_world::Rng;
 
-/// A member that works.
+/// A group member that processes records slowly.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Worker {
     pub(super) settings: Settings,
-    /// On the one record of each poll, in milliseconds: longer than its session lasts.
+    /// The processing time per record, which exceeds the session timeout.
     pub(super) work_ms: u64,
 }
 
-/// What readers do between two polls.
+/// The time that consumers spend between polls.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Work {
-    /// For each consumer of the run: how long it works on the records of a poll while faults happen, in milliseconds.
+    /// Each consumer's processing time per poll during the fault phase.
     pub(super) consumers_ms: Vec<u64>,
-    /// Members of a group of their own, at work when all is well again.
+    /// Slow members of a separate group, which run after the faults are healed.
     pub(super) workers: Vec<Worker>,
 }
 
-/// How long these work together, in milliseconds: long enough to get together, to be given up if they were silent, and to hear of it.
+/// How long the workers run: enough to join the group, be removed if their heartbeats stopped, and notice the removal.
 pub(super) const WORK_MS: u64 = 9000;
-/// `max.poll.interval.ms` of those who work.
+/// The workers' `max.poll.interval.ms`.
 const MAX_POLL_INTERVAL_MS: &str = "5000";
 
-/// What decides how long a session is, and how long somebody works who is silent for longer. Members of the consumer protocol hear it
-/// from the brokers: three seconds at the most.
+/// Session settings, each with a processing time that exceeds the session timeout. With the consumer protocol, the brokers set
+/// that timeout to at most three seconds.
 const SESSIONS: [(&[(&str, &str)], u64); 3] = [
     (&[("session.timeout.ms", "600"), ("heartbeat.interval.ms", "200")], 900),
     (&[("session.timeout.ms", "3000"), ("heartbeat.interval.ms", "200")], 3500),
     (&[("group.protocol", "consumer")], 3500),
 ];
 
-/// The work of a seed's consumers; a quarter of the runs has workers, too.
+/// Picks the processing times for a seed. A quarter of the runs also have workers.
 pub(super) fn draw(seed: u64, consumers: usize) -> Work {
     let rng = &mut Rng::stream(seed, "simulate-work", 0);
     let consumers_ms = (0..consumers).map(|_| *pick(rng, &[0, 0, 20, 300, 2000])).collect();

@@ -1,30 +1,30 @@
-//! Compares what a step printed with what was recorded. Serves the runner; invariant: order, stream, spelling and exit
-//! code count, unless the step's flags say otherwise.
+//! Compares a step's output with the recording. Text, line order, stream and exit code must match, unless the step's flags
+//! relax that.
 
 use super::{
     Masks,
     colours::without_colours,
-    help::without_sentences,
+    help::strip_descriptions,
     script::{Flags, Step},
 };
 
-/// `None` if alike, else a readable diff.
+/// Returns a diff, or `None` if the output matches.
 pub fn compare(step: &Step, actual: &[String], masks: &Masks) -> Option<String> {
     if step.flags.skip {
         return None;
     }
-    let (mut left, masked_left) = normal(&without_sentences(&step.expected), masks);
-    let (mut right, masked_right) = normal(&without_sentences(actual), masks);
+    let (mut left, masked_left) = normalize(&strip_descriptions(&step.expected), masks);
+    let (mut right, masked_right) = normalize(&strip_descriptions(actual), masks);
     if masked_left || masked_right {
         left.iter_mut().chain(&mut right).for_each(|line| *line = squeeze(line));
     }
-    arrange(&mut left, &step.flags);
-    arrange(&mut right, &step.flags);
+    apply_flags(&mut left, &step.flags);
+    apply_flags(&mut right, &step.flags);
     (left != right).then(|| diff(step, &left, &right))
 }
 
-/// Splits the recording's prefix (`[name]| `) from the text, masks the text; whether a mask changed anything.
-fn normal(lines: &[String], masks: &Masks) -> (Vec<String>, bool) {
+/// Applies the masks to each line after its prefix (`[name]| `). Also returns whether any mask changed a line.
+fn normalize(lines: &[String], masks: &Masks) -> (Vec<String>, bool) {
     let mut changed = false;
     let mut out = Vec::new();
     for line in lines {
@@ -58,7 +58,7 @@ fn squeeze(line: &str) -> String {
     out.trim_end().to_owned()
 }
 
-fn arrange(lines: &mut Vec<String>, flags: &Flags) {
+fn apply_flags(lines: &mut Vec<String>, flags: &Flags) {
     if flags.partial {
         let mut seen: Vec<String> = Vec::new();
         lines.retain(|line| {
@@ -103,7 +103,7 @@ mod tests {
     }
 
     #[test]
-    fn what_counts_and_what_flags_forgive() {
+    fn comparison_is_exact_unless_flags_or_masks_apply() {
         assert!(verdict("", "| a\n! b\n? 0", &["| a", "! b", "? 0"]));
         assert!(!verdict("", "| a\n| b", &["| b", "| a"]));
         assert!(verdict("#~ unordered", "| a\n| b", &["| b", "| a"]));

@@ -1,11 +1,13 @@
-//! Help tables of Kafka's tools, as far as they say what a tool can do. Serves the comparison; invariant: of a table in jopt-simple's two columns
-//! options, arguments, defaults and what is required or deprecated count; only the sentences are forgiven, for ours are in our own words.
+//! Normalizes the jopt-simple help tables of Kafka's tools for comparison.
+//!
+//! Options, arguments, defaults, and the REQUIRED and DEPRECATED tags must match. Descriptions are ignored, because Ottla has
+//! its own wording.
 
-/// What stands below the head of the first column.
+/// The underline of the first column's header.
 const RULE: &str = "------";
 
-/// The lines with each help table as one line an option. A line begins with its stream, as in a recording.
-pub fn without_sentences(lines: &[String]) -> Vec<String> {
+/// Reduces each help table to one line per option. Lines start with their stream prefix, as in a transcript.
+pub fn strip_descriptions(lines: &[String]) -> Vec<String> {
     let mut out = Vec::new();
     let mut rest = lines;
     while let [line, after @ ..] = rest {
@@ -19,9 +21,9 @@ pub fn without_sentences(lines: &[String]) -> Vec<String> {
     out
 }
 
-/// Where a table stands: its lines are all of one width.
+/// The layout of a help table. All its lines have the same width.
 struct Table<'a> {
-    /// Stream and terminal, as before each line.
+    /// The terminal and stream prefix of each line.
     prefix: &'a str,
     width: usize,
     /// Where the second column begins.
@@ -29,7 +31,7 @@ struct Table<'a> {
 }
 
 impl<'a> Table<'a> {
-    /// The table whose head this line is, if the next one underlines it.
+    /// Detects a table from its header line and the underline that follows.
     fn at(head: &'a str, after: &[String]) -> Option<Table<'a>> {
         let start = head.find("Option ")?;
         let column = head.find("  Description")? + 2;
@@ -43,25 +45,25 @@ impl<'a> Table<'a> {
         line.starts_with(self.prefix) && line.chars().count() == self.width
     }
 
-    /// One line an option: its column, and the words about it that count.
+    /// Returns one line per option, with its argument, tags and default.
     fn options(&self, rows: &[String]) -> Vec<String> {
         let mut options: Vec<(String, String)> = Vec::new();
         for row in rows.iter().skip(1) {
             let cell = |from: usize, to: usize| row.chars().skip(from).take(to - from).collect::<String>();
-            let (option, about) = (cell(self.prefix.len(), self.column), cell(self.column, self.width));
+            let (option, description) = (cell(self.prefix.len(), self.column), cell(self.column, self.width));
             match options.last_mut() {
                 Some((before, sentences)) if option.starts_with(' ') => {
                     join(before, option.trim());
-                    join(sentences, about.trim());
+                    join(sentences, description.trim());
                 }
-                _ => options.push((option.trim().to_owned(), about.trim().to_owned())),
+                _ => options.push((option.trim().to_owned(), description.trim().to_owned())),
             }
         }
-        options.iter().map(|(option, about)| format!("{}{option}{}", self.prefix, facts(about))).collect()
+        options.iter().map(|(option, description)| format!("{}{option}{}", self.prefix, tags(description))).collect()
     }
 }
 
-/// Cells break after blanks, and within words after dashes and dots.
+/// Rejoins a wrapped cell. Cells wrap after spaces, hyphens and dots.
 fn join(text: &mut String, more: &str) {
     if !more.is_empty() && !text.is_empty() && !text.ends_with(['-', '.']) {
         text.push(' ');
@@ -69,20 +71,20 @@ fn join(text: &mut String, more: &str) {
     text.push_str(more);
 }
 
-/// What a description says beside its sentences.
-fn facts(about: &str) -> String {
-    let start: String = about.chars().take("(DEPRECATED".len()).collect();
-    let mut facts = String::new();
+/// Extracts the REQUIRED and DEPRECATED tags and the default value from a description.
+fn tags(description: &str) -> String {
+    let start: String = description.chars().take("(DEPRECATED".len()).collect();
+    let mut tags = String::new();
     for word in ["REQUIRED", "DEPRECATED"] {
         if start.to_uppercase().trim_start_matches(['(', '[']).starts_with(word) {
-            facts.push_str(&format!(" {word}"));
+            tags.push_str(&format!(" {word}"));
         }
     }
-    if let Some((_, default)) = about.rsplit_once("(default: ").filter(|_| about.ends_with(')')) {
-        // A value may break anywhere.
-        facts.push_str(&format!(" (default: {}", default.replace(' ', "")));
+    if let Some((_, default)) = description.rsplit_once("(default: ").filter(|_| description.ends_with(')')) {
+        // A value may be wrapped at any point.
+        tags.push_str(&format!(" (default: {}", default.replace(' ', "")));
     }
-    facts
+    tags
 }
 
 #[cfg(test)]
@@ -90,7 +92,7 @@ mod tests {
     use super::*;
 
     fn lines(text: &str) -> Vec<String> {
-        without_sentences(&text.lines().map(str::to_owned).collect::<Vec<_>>())
+        strip_descriptions(&text.lines().map(str::to_owned).collect::<Vec<_>>())
     }
 
     const OURS: &str = "\
@@ -104,7 +106,7 @@ mod tests {
 ? 1";
 
     #[test]
-    fn only_sentences_are_forgiven() {
+    fn only_descriptions_are_ignored() {
         let theirs = "\
 ! Missing
 ! Option                    Description               
@@ -139,7 +141,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_table_stays() {
+    fn other_text_is_unchanged() {
         let text = "| Option   Description\n| --a      b\n? 0";
         assert_eq!(lines(text).join("\n"), text);
     }

@@ -1,23 +1,23 @@
-//! `known-failures.txt`: files that are not supported yet. Serves the check; invariant: a file that is listed and passes
-//! is an error, so the list can only shrink on purpose.
+//! Parses `known-failures.txt`, the list of transcripts that are expected to fail. A listed transcript that passes is an error,
+//! which keeps the list current.
 
 use std::path::Path;
 
-/// The list: one path a line, relative to the folder of the list; `#` begins a comment, where the reason stands.
+/// The known failures. Each line has a path relative to the list's folder, then `#` and the reason.
 #[derive(Clone, Debug, Default)]
-pub struct Known(Vec<(String, String)>);
+pub struct KnownFailures(Vec<(String, String)>);
 
-impl Known {
-    /// Reads the list's text.
-    pub fn parse(text: &str) -> Known {
+impl KnownFailures {
+    /// Parses the list.
+    pub fn parse(text: &str) -> KnownFailures {
         let entry = |line: &str| {
             let (path, reason) = line.split_once('#').unwrap_or((line, ""));
             (!path.trim().is_empty()).then(|| (path.trim().to_owned(), reason.trim().to_owned()))
         };
-        Known(text.lines().filter_map(entry).collect())
+        KnownFailures(text.lines().filter_map(entry).collect())
     }
 
-    /// The reason a file is listed for, if it is.
+    /// The reason for a file's failure, if it is listed.
     pub fn reason(&self, path: &Path) -> Option<&str> {
         self.0.iter().find(|(known, _)| path.ends_with(known)).map(|(_, reason)| reason.as_str())
     }

@@ -1,22 +1,22 @@
-//! `masks.toml`: what can't be the same twice. Serves the comparison; invariant: masks apply in the order of the file, to
-//! both sides alike.
+//! The masks of `masks.toml`, which hide output that varies between runs. They are applied in file order, to both expected and
+//! actual output.
 
 use fancy_regex::Regex;
 use serde::Deserialize;
 use thiserror::Error;
 
-/// Why the masks can't be used.
+/// An error in `masks.toml`.
 #[derive(Debug, Error)]
 pub enum MaskError {
-    /// Not the TOML expected.
+    /// The TOML is invalid or has the wrong structure.
     #[error("{0}")]
     Toml(#[from] toml::de::Error),
-    /// Not a regular expression.
+    /// A regular expression is invalid.
     #[error("{regex}: {reason}")]
     Regex {
         /// The expression.
         regex: String,
-        /// What is wrong with it.
+        /// The parser's error message.
         reason: String,
     },
 }
@@ -44,23 +44,23 @@ struct Mask {
 pub struct Masks(Vec<Mask>);
 
 impl Masks {
-    /// Reads the file's text.
+    /// Parses `masks.toml`.
     ///
     /// # Errors
-    /// Not TOML, or an expression that is none.
+    /// The TOML or a regular expression is invalid.
     pub fn parse(text: &str) -> Result<Masks, MaskError> {
         let file: File = toml::from_str(text)?;
         let mask = |entry: Entry| {
             let regex = Regex::new(&entry.regex)
                 .map_err(|e| MaskError::Regex { regex: entry.regex.clone(), reason: e.to_string() })?;
-            // `$1T` would name a group `1T`: say `${1}T`.
+            // `$1T` would refer to a group named `1T`, so rewrite it as `${1}T`.
             let replace = braced(&entry.replace);
             Ok(Mask { regex, replace, drop_line_if_empty: entry.drop_line_if_empty })
         };
         file.mask.into_iter().map(mask).collect::<Result<_, _>>().map(Masks)
     }
 
-    /// A line as it is compared; `None` if it is dropped.
+    /// Applies the masks to a line. Returns `None` if a mask drops it.
     pub fn apply(&self, line: &str) -> Option<String> {
         let mut text = line.to_owned();
         for mask in &self.0 {

@@ -1,5 +1,6 @@
-//! `ottla transcript check`: recordings of real Kafka, run against the engine and compared. Serves CI and those who mend
-//! the engine; invariant: only `masks.toml` and a file's own flags forgive a difference.
+//! `ottla transcript check`: runs sessions recorded on real Kafka against the engine, and compares the output.
+//!
+//! `masks.toml` and each transcript's flags define which differences are allowed.
 
 mod colours;
 mod compare;
@@ -12,7 +13,7 @@ mod script;
 mod tools;
 
 use crate::{files, messages::msg};
-use known::Known;
+use known::KnownFailures;
 use masks::Masks;
 use script::{Flags, Script, ScriptError};
 use std::{
@@ -21,7 +22,7 @@ use std::{
     process::ExitCode,
 };
 
-/// Where the masks and the list of known failures stand, unless said otherwise.
+/// The folder that contains `masks.toml`.
 const FOLDER: &str = "tests/transcripts";
 
 #[derive(Debug, clap::Args)]
@@ -39,7 +40,7 @@ pub struct Options {
 }
 
 pub fn main(options: &Options) -> ExitCode {
-    let known = Known::parse(&fs::read_to_string(&options.known).unwrap_or_default());
+    let known = KnownFailures::parse(&fs::read_to_string(&options.known).unwrap_or_default());
     if options.list_known {
         known.entries().for_each(|(path, reason)| println!("{path}  # {reason}"));
         return ExitCode::SUCCESS;
@@ -54,10 +55,11 @@ pub fn main(options: &Options) -> ExitCode {
     }
 }
 
-/// Checks every file; how many have a verdict that is not the expected one. With real tools nothing is known to fail: our own
-/// tools' gaps are not theirs. When `strict`, flags
-/// forgive nothing: what still passes does not need them.
-fn check_all(paths: &[PathBuf], known: &Known, tools: Option<&Path>, strict: bool) -> Result<usize, String> {
+/// Checks every transcript and returns the number of unexpected results.
+///
+/// Known failures do not apply when Kafka's own tools are used. `strict` ignores the comparison flags, which shows where they
+/// are unnecessary.
+fn check_all(paths: &[PathBuf], known: &KnownFailures, tools: Option<&Path>, strict: bool) -> Result<usize, String> {
     let masks_path = Path::new(FOLDER).join("masks.toml");
     let masks = fs::read_to_string(&masks_path).map_err(|e| format!("{}: {e}", masks_path.display()))?;
     let masks = Masks::parse(&masks).map_err(|e| e.to_string())?;
@@ -66,10 +68,10 @@ fn check_all(paths: &[PathBuf], known: &Known, tools: Option<&Path>, strict: boo
     if files.is_empty() {
         return Err("no recording there".to_owned());
     }
-    // Real tools look at the clock.
-    let at_once = if tools.is_some() { 1 } else { files::processors() };
+    // Kafka's tools run in real time, so run one transcript at a time.
+    let threads = if tools.is_some() { 1 } else { files::processors() };
     let diff = |path: &Path| check(path, &masks, tools, strict).unwrap_or_else(|error| Some(format!("{error}\n")));
-    files::each(&files, at_once, diff, |path, diff| match (diff, known.reason(path).filter(|_| tools.is_none())) {
+    files::each(&files, threads, diff, |path, diff| match (diff, known.reason(path).filter(|_| tools.is_none())) {
         (None, None) => {
             passed += 1;
             println!("ok    {}", path.display());
@@ -92,10 +94,10 @@ fn check_all(paths: &[PathBuf], known: &Known, tools: Option<&Path>, strict: boo
     Ok(failed)
 }
 
-/// Runs one file, with Kafka's own tools if their folder is given; `Ok(None)` if it passes, else a readable diff.
+/// Runs one transcript, with Kafka's own tools if `tools` is given. Returns a diff, or `None` if it passes.
 ///
 /// # Errors
-/// The file can't be read or is no transcript.
+/// The file cannot be read or parsed.
 pub fn check(path: &Path, masks: &Masks, tools: Option<&Path>, strict: bool) -> Result<Option<String>, ScriptError> {
     let text = files::read(path).map_err(|e| ScriptError { line: 0, reason: e.to_string() })?;
     let mut script = Script::parse(&text)?;

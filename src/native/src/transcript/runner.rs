@@ -1,5 +1,5 @@
-//! Runs a transcript against a lab. Serves the check; invariant: time is virtual, and a terminal has settled when it has
-//! been silent for as long as the recording waited.
+//! Runs a transcript against a lab, in virtual time. A terminal's output counts as complete after the same quiet period as in
+//! the recording.
 
 use super::{
     Masks,
@@ -14,21 +14,21 @@ use ottla_lab::{
 };
 use ottla_wire::config::{ConfigKind, config_key_in, server_absences_in, validate};
 
-/// Silence after which a terminal has settled, and the least silence after a start, in milliseconds.
+/// The default quiet period, and its minimum after a command starts.
 pub(super) const QUIET_MS: u64 = 2500;
 pub(super) const QUIET_AFTER_START_MS: u64 = 4000;
-/// The longest wait for anything, in milliseconds.
+/// The timeouts for a terminal to settle, for a command to exit, and for `@ until`.
 pub(super) const LIMIT_MS: u64 = 60_000;
 pub(super) const RUN_LIMIT_MS: u64 = 120_000;
 pub(super) const UNTIL_LIMIT_MS: u64 = 90_000;
 
 struct Runner {
     lab: Lab,
-    /// In the order they were started: a look prints them in that order.
+    /// The terminals in start order, which is the order in which `@ look` prints them.
     terminals: IndexMap<String, Spawned>,
 }
 
-/// Runs all steps and tells every difference; a step that can't be run ends the run.
+/// Runs all steps and reports every difference. Stops early if a step cannot be run.
 pub fn run(script: &Script, masks: &Masks) -> Result<(), String> {
     check_settings(script)?;
     let config = LabConfig {
@@ -73,17 +73,17 @@ impl Runner {
                 self.take(terminal)
             }
             Action::Type { terminal, text } => {
-                self.known(terminal)?.type_line(&mut self.lab, text);
+                self.find_terminal(terminal)?.type_line(&mut self.lab, text);
                 self.settle(terminal, quiet);
                 self.take(terminal)
             }
             Action::EndOfInput { terminal } => {
-                self.known(terminal)?.end_of_input(&mut self.lab);
+                self.find_terminal(terminal)?.end_of_input(&mut self.lab);
                 self.wait_for_end(terminal);
                 self.take(terminal)
             }
             Action::Interrupt { terminal } => {
-                self.known(terminal)?.interrupt(&mut self.lab);
+                self.find_terminal(terminal)?.interrupt(&mut self.lab);
                 self.wait_for_end(terminal);
                 self.take(terminal)
             }
@@ -108,7 +108,7 @@ impl Runner {
         })
     }
 
-    fn known(&self, terminal: &str) -> Result<Spawned, String> {
+    fn find_terminal(&self, terminal: &str) -> Result<Spawned, String> {
         self.terminals.get(terminal).cloned().ok_or_else(|| format!("terminal {terminal} has ended\n"))
     }
 
@@ -212,7 +212,7 @@ impl Finished {
     }
 }
 
-/// Text as recorded lines: an unfinished last line ends in a backslash.
+/// Formats output as transcript lines. A last line without a newline ends in a backslash.
 pub(super) fn lines(prefix: &str, text: &str) -> Vec<String> {
     let mut parts: Vec<&str> = text.split('\n').collect();
     let tail = parts.pop().unwrap_or("");

@@ -1,5 +1,4 @@
-//! A transcript file as steps. Serves the runner; invariant: what the README of the recordings allows parses, anything
-//! else is refused with its line.
+//! Parses a transcript into steps. The transcripts' README describes the format.
 
 use super::colours::without_colours;
 use ottla_wire::KafkaVersion;
@@ -7,22 +6,22 @@ use ottla_world::plain;
 use std::collections::BTreeMap;
 use thiserror::Error;
 
-/// Why a file is no transcript.
+/// An error in a transcript file.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("line {line}: {reason}")]
 pub struct ScriptError {
-    /// Counted from 1; 0 for the file as a whole.
+    /// The 1-based line number, or 0 for the whole file.
     pub line: usize,
-    /// What is wrong.
+    /// The error message.
     pub reason: String,
 }
 
-/// What a step does.
+/// The action of a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// Run to its end with this input.
+    /// Run a command to completion with this standard input.
     Run { command: String, stdin: Option<String> },
-    /// Start in a terminal.
+    /// Start a command in a terminal.
     Start { terminal: String, command: String },
     /// Type a line.
     Type { terminal: String, text: String },
@@ -30,13 +29,13 @@ pub enum Action {
     EndOfInput { terminal: String },
     /// Ctrl-C.
     Interrupt { terminal: String },
-    /// kill, stop, start, pause, resume nodes.
+    /// Kill, stop, start, pause or resume nodes.
     Nodes { verb: String, nodes: Vec<i32> },
-    /// Let time pass.
+    /// Wait for a fixed time.
     Sleep { ms: u64 },
     /// Repeat a command until its output matches.
     Until { regex: String, command: String },
-    /// See what the terminals printed.
+    /// Collect the new output of all terminals.
     Look,
 }
 
@@ -46,22 +45,22 @@ pub struct Flags {
     pub unordered: bool,
     pub partial: bool,
     pub skip: bool,
-    /// Silent milliseconds after which a terminal has settled.
+    /// The time without output after which a terminal's output counts as complete.
     pub quiet_ms: Option<u64>,
 }
 
-/// A step and what was recorded for it.
+/// A step and its recorded output.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
     pub line: usize,
     pub source: String,
     pub action: Action,
     pub flags: Flags,
-    /// The recorded lines as they stand in the file, from `|`, `!` or `?` on, with the terminal's `[name]`.
+    /// The recorded lines, including the `[name]` and `|`, `!` or `?` prefixes.
     pub expected: Vec<String>,
 }
 
-/// A file.
+/// A parsed transcript.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Script {
     pub version: KafkaVersion,
@@ -72,10 +71,10 @@ pub struct Script {
 }
 
 impl Script {
-    /// Reads a file.
+    /// Parses a transcript.
     ///
     /// # Errors
-    /// A line that is not of the format.
+    /// A line is malformed.
     pub fn parse(text: &str) -> Result<Script, ScriptError> {
         let version = KafkaVersion::default();
         let mut script = Script { version, brokers: 3, controllers: 1, settings: BTreeMap::new(), steps: Vec::new() };
@@ -117,7 +116,7 @@ impl Script {
         let text = rest[kind.len_utf8()..].strip_prefix(' ').unwrap_or(&rest[kind.len_utf8()..]);
         let action = match (kind, terminal) {
             ('|' | '!' | '?', _) => {
-                // Spaces behind what a tool printed are its own, behind an exit code an editor's.
+                // Trailing spaces are significant in output, but not after an exit code.
                 let line = if kind == '?' { line.trim_end() } else { line };
                 self.steps.last_mut()?.expected.push(line.to_owned());
                 return Some(());
@@ -161,7 +160,7 @@ impl Flags {
     }
 }
 
-/// Seconds with a fraction, as milliseconds.
+/// Parses decimal seconds into milliseconds.
 fn millis(seconds: &str) -> Option<u64> {
     let (whole, fraction) = seconds.split_once('.').unwrap_or((seconds, ""));
     let fraction = format!("{fraction:0<3}");
@@ -174,11 +173,11 @@ fn at_action(text: &str) -> Option<Action> {
         "sleep" => Action::Sleep { ms: millis(rest.trim())? },
         "look" => Action::Look,
         "until" => {
-            let mut words = quoted(rest).into_iter();
+            let mut words = split_words(rest).into_iter();
             Action::Until { regex: words.next()?, command: words.next()? }
         }
         "kill" | "stop" | "start" | "pause" | "resume" => {
-            // `zk` is node 0: such files are of versions that are not run yet.
+            // `zk` is parsed as node 0.
             let id = |word: &str| if word == "zk" { Some(0) } else { word.parse().ok() };
             let nodes = rest.split_whitespace().map(id).collect::<Option<_>>()?;
             Action::Nodes { verb: verb.to_owned(), nodes }
@@ -187,8 +186,8 @@ fn at_action(text: &str) -> Option<Action> {
     })
 }
 
-/// Words in single or double quotes, or bare.
-fn quoted(text: &str) -> Vec<String> {
+/// Splits text into words, honouring single and double quotes.
+fn split_words(text: &str) -> Vec<String> {
     let (mut words, mut word, mut quote, mut any) = (Vec::new(), String::new(), None, false);
     for c in text.chars() {
         match quote {
@@ -218,7 +217,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_file_becomes_steps() {
+    fn parses_headers_steps_and_flags() {
         let text = "# title: x\n# brokers: 1\n# config: a.b=c\n\n$ cat\n< one\n<\n| one\n? 0\n#~ quiet=0.5 partial\n\
                     [p]$ run me\n[p]| >\\\n@ until 'a b' \"c d\"\n@ kill 1 2\n";
         let script = Script::parse(text).unwrap();

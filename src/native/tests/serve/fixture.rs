@@ -83,7 +83,7 @@ fn at_the_memory_limit_only_produce_requests_fail() {
     assert!((30..=41).contains(&count) && error.to_string().contains("--max-memory"), "{count} {error}");
     drop(server);
 
-    // A directory above the limit opens whole.
+    // A directory that exceeds the limit is still loaded completely.
     let mut server = JsonServer::start("--max-memory 2MB", Some(&folder.0));
     let mut client = server.client();
     assert!(client.produce("more", 1, b"lamp", -1).is_err());

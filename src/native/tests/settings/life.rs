@@ -1,5 +1,5 @@
-//! The life of a small cluster as one number: every frame with its time, every note, every printed line. A setting that acts makes another
-//! number of it.
+//! Runs a scenario on a small cluster and hashes its trace: frames with their times, events and output. An effective setting
+//! changes the hash.
 
 use ottla_broker::{BrokerConfig, BrokerNode};
 use ottla_controller::{ControllerConfig, ControllerNode};
@@ -17,22 +17,23 @@ type Node = (i32, u16);
 
 const BROKERS: [Node; 2] = [(1, 9092), (2, 9093)];
 
-/// What becomes of a node.
+/// An action on a node.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum NodeEvent {
-    Tell(Signal),
+    Send(Signal),
     Start,
 }
 
-/// What happens in a life.
+/// A workload and its fault schedule.
 #[derive(Debug)]
-pub(crate) struct Story {
-    /// What is typed, in `tests/settings`. `$PRODUCER`, `$CONSUMER`, `$SHARE` and `$ADMIN` are options with the setting that is looked at.
+pub(crate) struct Scenario {
+    /// A script in `tests/settings`. `$PRODUCER`, `$CONSUMER`, `$SHARE` and `$ADMIN` expand to options with the setting under
+    /// test.
     script: &'static str,
     controllers: &'static [Node],
-    /// For everybody, unless the setting that is looked at says something else.
+    /// Settings of all nodes. The setting under test overrides them.
     settings: &'static [(&'static str, &'static str)],
-    /// What befalls which node at which millisecond.
+    /// The fault schedule: time in milliseconds, node ID and action.
     events: &'static [(u64, i32, NodeEvent)],
 }
 
@@ -45,11 +46,12 @@ const COORDINATORS: [(&str, &str); 6] = [
     ("share.coordinator.state.topic.replication.factor", "2"),
 ];
 
-/// Nothing breaks.
-pub(crate) const CALM: Story = Story { script: "story.sh", controllers: &[(11, 9192)], settings: &[], events: &[] };
+/// A scenario without faults.
+pub(crate) const NO_FAULTS: Scenario =
+    Scenario { script: "story.sh", controllers: &[(11, 9192)], settings: &[], events: &[] };
 
-/// Controllers sleep in turn, and each broker dies while the other is away.
-pub(crate) const TROUBLES: Story = Story {
+/// Pauses each controller in turn, then kills both brokers and restarts them.
+pub(crate) const WITH_FAULTS: Scenario = Scenario {
     script: "troubles.sh",
     controllers: &[(11, 9192), (12, 9193), (13, 9194)],
     settings: &[
@@ -60,17 +62,17 @@ pub(crate) const TROUBLES: Story = Story {
         ("transaction.remove.expired.transaction.cleanup.interval.ms", "5000"),
     ],
     events: &[
-        (8000, 11, NodeEvent::Tell(Signal::Stop)),
-        (11_500, 11, NodeEvent::Tell(Signal::Continue)),
-        (13_000, 12, NodeEvent::Tell(Signal::Stop)),
-        (16_500, 12, NodeEvent::Tell(Signal::Continue)),
-        (18_000, 13, NodeEvent::Tell(Signal::Stop)),
-        (21_500, 13, NodeEvent::Tell(Signal::Continue)),
-        // Too short for the other to go on without it.
-        (22_000, 1, NodeEvent::Tell(Signal::Stop)),
-        (23_900, 1, NodeEvent::Tell(Signal::Continue)),
-        (24_000, 2, NodeEvent::Tell(Signal::Kill)),
-        (32_000, 1, NodeEvent::Tell(Signal::Kill)),
+        (8000, 11, NodeEvent::Send(Signal::Stop)),
+        (11_500, 11, NodeEvent::Send(Signal::Continue)),
+        (13_000, 12, NodeEvent::Send(Signal::Stop)),
+        (16_500, 12, NodeEvent::Send(Signal::Continue)),
+        (18_000, 13, NodeEvent::Send(Signal::Stop)),
+        (21_500, 13, NodeEvent::Send(Signal::Continue)),
+        // This pause is shorter than the session timeout, so there is no failover.
+        (22_000, 1, NodeEvent::Send(Signal::Stop)),
+        (23_900, 1, NodeEvent::Send(Signal::Continue)),
+        (24_000, 2, NodeEvent::Send(Signal::Kill)),
+        (32_000, 1, NodeEvent::Send(Signal::Kill)),
         (36_000, 2, NodeEvent::Start),
         (50_000, 1, NodeEvent::Start),
     ],
@@ -81,7 +83,7 @@ fn start(world: &mut World, process: Box<dyn Process>, host: HostId, stdio: Stdi
     world.spawn(SpawnSpec { process, host, stdio, command, reads_stdin: false, delay_us: 1000 })
 }
 
-impl Story {
+impl Scenario {
     fn node(&self, (node_id, port): Node, settings: &BTreeMap<String, String>) -> Box<dyn Process> {
         let (cluster_id, log_dir) = ("MkU3OEVBNTcwNTJENDM2Qk".to_owned(), format!("node-{node_id}"));
         let (voters, settings) = (self.controllers.to_vec(), settings.clone());
@@ -121,8 +123,8 @@ impl Story {
         script
     }
 
-    /// A life with a setting of all servers, or of all clients of a kind.
-    pub(crate) fn life(&self, server: Option<(&str, &str)>, client: Option<(ConfigKind, &str, &str)>) -> u64 {
+    /// Runs the scenario with a setting on all servers, or on all clients of one kind, and returns the hash of its trace.
+    pub(crate) fn trace_hash(&self, server: Option<(&str, &str)>, client: Option<(ConfigKind, &str, &str)>) -> u64 {
         let settings = COORDINATORS.iter().chain(self.settings).copied().chain(server);
         let settings = settings.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
         let mut world = World::new(WorldConfig { seed: 5, ..WorldConfig::default() });
@@ -144,7 +146,7 @@ impl Story {
             world.run_until(begin.plus_millis(*at_ms));
             let (node, host, pid) = nodes[id];
             match event {
-                NodeEvent::Tell(signal) => world.signal(pid, *signal),
+                NodeEvent::Send(signal) => world.signal(pid, *signal),
                 NodeEvent::Start => {
                     let pid = start(&mut world, self.node(node, &settings), host, Stdio::null());
                     nodes.insert(*id, (node, host, pid));
@@ -164,7 +166,7 @@ fn digest(world: &mut World) -> u64 {
     let mut printed = String::new();
     for event in world.take_trace() {
         match &event {
-            // How something was called is no effect.
+            // Command lines contain the setting itself, so they must not affect the hash.
             TraceEvent::Started { .. } => {}
             TraceEvent::Printed { data, .. } => printed.push_str(&String::from_utf8_lossy(data)),
             _ => format!("{event:?}").hash(&mut hasher),

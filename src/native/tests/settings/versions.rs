@@ -1,6 +1,6 @@
-//! The settings of Kafka 2.8 and 3.9: they are those of the real ones, and those that Kafka 4 has no more are of no fourth kind either.
+//! Checks that the 2.8 and 3.9 settings and defaults match real Kafka, and that every setting removed in Kafka 4 is classified.
 
-use super::{Sheet, another, root};
+use super::{Sheet, non_default_value, root};
 use ottla_wire::{
     KafkaVersion,
     config::{ConfigKey, ConfigKind, absence_in, config_key, config_keys_in},
@@ -42,20 +42,20 @@ fn each_version_has_the_settings_and_defaults_of_the_real_one() {
 }
 
 #[test]
-fn every_setting_that_is_gone_is_in_the_table() {
-    let mut gone: Vec<(KafkaVersion, ConfigKind, &ConfigKey)> = Vec::new();
+fn every_removed_setting_is_in_the_table() {
+    let mut removed: Vec<(KafkaVersion, ConfigKind, &ConfigKey)> = Vec::new();
     for (version, (_, kind)) in OLDER.into_iter().flat_map(|version| KINDS.map(|kind| (version, kind))) {
         let keys = config_keys_in(version, kind).filter(|key| config_key(kind, key.name).is_none());
-        gone.extend(keys.map(|key| (version, kind, key)));
+        removed.extend(keys.map(|key| (version, kind, key)));
     }
     let sheet = Sheet::read("former");
-    let mut report = sheet.complaints(&gone.iter().map(|(.., key)| key.name.to_owned()).collect());
-    for (version, kind, key) in gone {
-        let said = absence_in(version, kind, key.name, &another(key));
+    let mut report = sheet.problems(&removed.iter().map(|(.., key)| key.name.to_owned()).collect());
+    for (version, kind, key) in removed {
+        let message = absence_in(version, kind, key.name, &non_default_value(key));
         let wanted = sheet.refused.iter().find(|(_, names)| names.iter().any(|name| name == key.name));
         let wanted = wanted.map(|(sentence, _)| format!("[ottla] {}: {sentence}", key.name));
-        if said != wanted {
-            report.push(format!("{version} {}: {said:?}, not {wanted:?}", key.name));
+        if message != wanted {
+            report.push(format!("{version} {}: {message:?}, not {wanted:?}", key.name));
         }
     }
     assert!(report.is_empty(), "{}", report.join("\n"));

@@ -1,9 +1,11 @@
-//! Transactions that were decided twice. Serves the verdict; invariant: only what Kafka's coordinator does in the same place is excused.
+//! Detects transactions that a coordinator decided both to commit and to abort. Kafka's coordinator can do this too, so such
+//! runs skip the transaction checks.
 //!
-//! A coordinator whose decision is not committed in time forgets it and may decide otherwise (`appendTransactionToLog` resets the
-//! pending state), with both records in its log. If a broker that was elected meanwhile had read the first one, it had acted on it:
-//! it loads up to the end of its log, committed or not. With an election from the ELR (KIP-966) the first log may win in the end, and
-//! the transaction has markers of both kinds. What the second broker found and then lost again is in no log: the watch has seen it.
+//! If a prepare record is not committed in time, the coordinator resets the pending state (`appendTransactionToLog`) and may
+//! then decide the other way, leaving both records in its log. A coordinator elected meanwhile acts on the first record,
+//! because it loads up to the log end offset. After an election from the ELR (KIP-966), the original log may win, and the
+//! transaction has both commit and abort markers. Decisions that were loaded and later truncated are in no log, so `Watch`
+//! tracks those.
 
 use crate::simulate::{
     inspect::{self, TRANSACTIONS},
@@ -24,13 +26,13 @@ struct Value {
     transaction_status: i8,
 }
 
-/// Whether a coordinator decided one way and, in the same epoch of its own, the other way.
-pub(super) fn were_taken_back(lab: &Lab) -> bool {
+/// Whether a coordinator reversed a decision within one leader epoch.
+pub(super) fn were_reversed(lab: &Lab) -> bool {
     let topic = inspect::metadata(lab).and_then(|image| image.topic(TRANSACTIONS));
     let partitions = topic.into_iter().flat_map(|topic| &topic.partitions);
     partitions.into_iter().any(|(partition, state)| {
         let records = replicas::records(lab, state.leader, (TRANSACTIONS, *partition)).unwrap_or_default();
-        had_two(records.iter().filter_map(|entry| {
+        has_reversal(records.iter().filter_map(|entry| {
             let key = entry.key.as_deref()?;
             let (_, value) = coordinator_value(CoordinatorLog::Transactions, 0, entry.value.as_deref()?).ok()?;
             Some((key, entry.leader_epoch, serde_json::from_str(&value).ok()?))
@@ -38,7 +40,7 @@ pub(super) fn were_taken_back(lab: &Lab) -> bool {
     })
 }
 
-fn had_two<'a>(records: impl Iterator<Item = (&'a [u8], i32, Value)>) -> bool {
+fn has_reversal<'a>(records: impl Iterator<Item = (&'a [u8], i32, Value)>) -> bool {
     let mut last: BTreeMap<&[u8], (i32, i16, i8)> = BTreeMap::new();
     let mut records = records;
     records.any(|(id, leader_epoch, value)| {
@@ -58,7 +60,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_a_decision_that_its_own_coordinator_took_back_counts() {
+    fn only_a_reversal_within_the_same_epochs_counts() {
         // Leader epochs, producer epochs and states of one transactional id's records.
         type Case = (&'static [(i32, i16, i8)], bool);
         let cases: [Case; 5] = [
@@ -69,14 +71,14 @@ mod tests {
             (&[(0, 3, 2), (0, 3, 2)], false),
         ];
         for (records, expected) in cases {
-            let of = |(epoch, producer_epoch, transaction_status): &(i32, i16, i8)| {
+            let to_record = |(epoch, producer_epoch, transaction_status): &(i32, i16, i8)| {
                 (
                     b"t".as_slice(),
                     *epoch,
                     Value { producer_epoch: *producer_epoch, transaction_status: *transaction_status },
                 )
             };
-            assert_eq!(had_two(records.iter().map(of)), expected, "{records:?}");
+            assert_eq!(has_reversal(records.iter().map(to_record)), expected, "{records:?}");
         }
     }
 }

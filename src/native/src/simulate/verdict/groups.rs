@@ -14,7 +14,7 @@ use ottla_wire::schema::{CoordinatorLog, coordinator_key, coordinator_value};
 use serde::Deserialize;
 use std::{collections::BTreeMap, error::Error};
 
-/// What is read of a key or a value; each has some of it.
+/// The fields that the checks use. Each key or value has only some of them.
 #[derive(Debug, Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 struct Fields {
@@ -25,7 +25,7 @@ struct Fields {
     offset: i64,
     generation: Option<i32>,
     member_id: String,
-    /// What a member of the consumer protocol has now. All groups read one topic.
+    /// The current assignment of a consumer protocol member. All groups consume one topic.
     assigned_partitions: Option<Vec<Owned>>,
 }
 
@@ -38,23 +38,23 @@ struct Owned {
 #[derive(Debug, Default)]
 struct Group {
     generation: i32,
-    /// Of each partition: the last committed one, and the last before this generation.
+    /// For each partition, the latest committed offset and the last one before this generation.
     offsets: BTreeMap<(String, i32), (i64, i64)>,
-    /// Who has a partition, in a group of the consumer protocol.
+    /// The member that owns each partition, with the consumer protocol.
     owners: BTreeMap<i32, String>,
 }
 
 impl Group {
-    /// What is committed of these partitions must not go back any more.
-    fn settle(&mut self, is_it: impl Fn(i32) -> bool) {
-        let offsets = self.offsets.iter_mut().filter(|((_, partition), _)| is_it(*partition));
+    /// Makes the current offsets of the selected partitions the lower bound for later commits.
+    fn set_lower_bound(&mut self, is_selected: impl Fn(i32) -> bool) {
+        let offsets = self.offsets.iter_mut().filter(|((_, partition), _)| is_selected(*partition));
         offsets.for_each(|(_, (last, before))| *before = *last);
     }
 
-    fn own(&mut self, member: &str, partitions: impl Iterator<Item = i32>) {
+    fn assign(&mut self, member: &str, partitions: impl Iterator<Item = i32>) {
         for partition in partitions {
             if self.owners.insert(partition, member.to_owned()).is_none_or(|before| before != member) {
-                self.settle(|other| other == partition);
+                self.set_lower_bound(|other| other == partition);
             }
         }
     }
@@ -62,20 +62,21 @@ impl Group {
 
 /// A decoded record of `__consumer_offsets`.
 struct Record {
-    /// Where it takes effect: at its transaction's marker, or at its own offset.
+    /// The offset at which the record takes effect: that of its transaction marker, or its own.
     decided_at: i64,
     key: Fields,
     value: Option<Fields>,
 }
 
-/// Each coordinator has the offsets of its log, and no committed offset went back unless a consumer had to reset its position.
-pub(super) fn keep_offsets(lab: &Lab, clients: &Clients) -> Result<(), Violation> {
+/// Checks that each coordinator's offsets match its log, and that no committed offset decreased unless a consumer reset its
+/// position.
+pub(super) fn check_offsets(lab: &Lab, clients: &Clients) -> Result<(), Violation> {
     let Some(topic) = inspect::metadata(lab).and_then(|image| image.topic(OFFSETS)) else { return Ok(()) };
     let was_reset = clients.consumers.values().any(|consumer| consumer.grouped && consumer.was_reset);
     for (partition, state) in &topic.partitions {
         let unreadable = |error| Violation::Unreadable(format!("{OFFSETS}-{partition} of {}: {error}", state.leader));
         let entries = replicas::records(lab, state.leader, (OFFSETS, *partition)).map_err(unreadable)?;
-        let visible = entries.iter().filter(|entry| entry.fate.is_visible());
+        let visible = entries.iter().filter(|entry| entry.txn_outcome.is_visible());
         let records: Result<Vec<_>, _> = visible.filter_map(|entry| decode(entry).transpose()).collect();
         let mut records = records.map_err(|error| unreadable(error.to_string()))?;
         check_coordinator(lab, state.leader, &records)?;
@@ -96,7 +97,7 @@ fn decode(entry: &Entry) -> Result<Option<Record>, Box<dyn Error>> {
     Ok(Some(Record { decided_at: entry.decided_at, key: serde_json::from_str(&key)?, value }))
 }
 
-/// The coordinator holds the last offset in its log for each group and partition, also if it had to load it after a failover.
+/// Checks that the coordinator has the last logged offset of each group and partition, even after a failover.
 fn check_coordinator(lab: &Lab, id: i32, records: &[Record]) -> Result<(), Violation> {
     let coordinator = lab.cluster().broker(lab.world(), id);
     let held: BTreeMap<_, _> = (coordinator.into_iter().flat_map(|broker| broker.committed_offsets()))
@@ -122,29 +123,29 @@ fn check_commits(records: Vec<Record>) -> Result<(), Violation> {
     let mut groups: BTreeMap<String, Group> = BTreeMap::new();
     for Record { key, value, .. } in records {
         let group = groups.entry(key.group.clone()).or_default();
-        let place = (key.topic.clone(), key.partition);
+        let topic_partition = (key.topic.clone(), key.partition);
         let Some(value) = value else {
-            group.offsets.remove(&place);
+            group.offsets.remove(&topic_partition);
             continue;
         };
         if let Some(generation) = value.generation {
             if generation != group.generation {
                 group.generation = generation;
-                group.settle(|_| true);
+                group.set_lower_bound(|_| true);
             }
             continue;
         }
         if let Some(assigned) = value.assigned_partitions {
-            group.own(&key.member_id, assigned.into_iter().flat_map(|topic| topic.partitions));
+            group.assign(&key.member_id, assigned.into_iter().flat_map(|topic| topic.partitions));
             continue;
         }
         if key.topic.is_empty() {
             continue;
         }
-        let (last, before) = group.offsets.entry(place.clone()).or_insert((value.offset, -1));
+        let (last, before) = group.offsets.entry(topic_partition.clone()).or_insert((value.offset, -1));
         *last = value.offset;
         if value.offset < *before {
-            let (topic, partition) = place;
+            let (topic, partition) = topic_partition;
             return Err(Violation::Offsets(format!(
                 "group {} was at {before} of {topic}-{partition} before generation {} or its new owner, and committed {} after",
                 key.group, group.generation, value.offset

@@ -1,14 +1,20 @@
-//! What must hold when a run has come to rest. Serves runs and replays; invariant: acknowledgements and deliveries as the clients
-//! were told them are held against the logs on the disks.
+//! The final checks of a run. They compare what the clients observed with the logs on disk.
 //!
-//! An acknowledged record is where its producer was told it is, if `acks=all` and nothing was asked of Kafka that it does not
-//! promise to bear (`risk.rs`). The records of an idempotent producer stand in order and once. Of one with several requests in
-//! flight they may stand again in its next epoch if a leader knew not all of its last batches, as after a start from a snapshot,
-//! which has one of each producer: what it has then it refuses as out of order, and the producer counts anew, as Kafka's does.
-//! So it is if a new leader had nothing of a producer at all and took its second batch for the first. And if a producer that had
-//! lost sight of the topic turned to a leader of old, which does not know its last batch either.
-//! Nothing stands there that nobody sent. A consumer without a group got every record of its partitions in order, and
-//! leaves none out; a group's members got every record between them. Who reads committed records got those that are, and no others.
+//! - A record acknowledged with `acks=all` is at its reported offset, unless the faults exceeded Kafka's guarantees
+//!   (`risk.rs`).
+//! - An idempotent producer's records appear once and in order.
+//! - Every record in the log was sent by a producer.
+//! - A consumer without a group received all records of its partitions in order. A group's members together received every
+//!   record.
+//! - A `read_committed` consumer received exactly the committed records.
+//!
+//! As in Kafka, a producer may write duplicates in its next epoch if a leader rejects a retry as out of order, because the
+//! producer then resets its sequence numbers. This is allowed in three cases, of which the first two need several requests in
+//! flight:
+//!
+//! - The leader loaded its producer state from a snapshot, which holds only each producer's last batch.
+//! - A new leader had no state for the producer and accepted its second batch first.
+//! - The producer lost the topic's metadata and sent to a stale leader, which did not have its last batch.
 
 mod decisions;
 mod groups;
@@ -31,32 +37,32 @@ struct Logs {
     values: Vec<BTreeMap<i64, bytes::Bytes>>,
     /// The producer of each record: id and epoch.
     producers: Vec<BTreeMap<i64, (i64, i16)>>,
-    /// Producers whose first batch of an epoch there was not the first they sent: a leader that knows nothing of a producer takes any
-    /// number (`ProducerAppendInfo.checkSequence`), so the batch before, on its way to the last leader, comes too late.
-    late_begun: Vec<BTreeSet<(i64, i16)>>,
-    /// What became of each record's transaction.
-    fates: Vec<BTreeMap<i64, TransactionOutcome>>,
-    life: Retention,
+    /// Producers whose first batch of an epoch has a sequence above 0. A leader with no state for a producer accepts any
+    /// sequence (`ProducerAppendInfo.checkSequence`), so a batch can overtake one that was sent to the previous leader.
+    started_mid_sequence: Vec<BTreeSet<(i64, i16)>>,
+    /// The outcome of each record's transaction.
+    txn_outcomes: Vec<BTreeMap<i64, TransactionOutcome>>,
+    retention: Retention,
 }
 
-/// The consumers that come when all is well: of all records, and of the committed ones.
-pub(super) const LAST: [&str; 2] = ["last", "last-committed"];
+/// The names of the two consumers that start after healing: `read_uncommitted` and `read_committed`.
+pub(super) const FINAL_CONSUMERS: [&str; 2] = ["last", "last-committed"];
 
-/// The records of one program in a partition, as they follow each other.
+/// Checks the order of one producer's records in a partition.
 #[derive(Debug, Default)]
 struct Order {
-    /// The greatest of the epochs before that must not come again, and where it is.
+    /// The number and offset of the highest record from earlier epochs that must not be repeated.
     settled: Option<(u64, i64)>,
-    /// The last one, where it is and who wrote it.
+    /// The previous record's number, offset, and producer ID and epoch.
     last: Option<(u64, i64, (i64, i16))>,
 }
 
 impl Order {
-    /// The next record is the program's `n`-th.
+    /// Checks the log's next record, which is the `n`th that the producer sent.
     ///
     /// # Errors
-    /// One that has to come after it stands before it: its number and offset.
-    fn takes(
+    /// Returns the number and offset of an earlier record whose number is `n` or higher.
+    fn check_next(
         &mut self,
         n: u64,
         offset: i64,
@@ -75,14 +81,14 @@ impl Order {
     }
 }
 
-/// What becomes of the topic's records in time.
+/// How the topic's records are cleaned up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Retention {
-    /// They stay for the whole run.
+    /// No record is deleted during the run.
     Forever,
-    /// Old segments go, on each replica for itself.
+    /// Each replica deletes old segments independently.
     Expiring,
-    /// Only the last record of a key is sure to stay.
+    /// Only the last record of each key is guaranteed to remain.
     Compacted,
 }
 
@@ -98,102 +104,105 @@ impl Retention {
     }
 }
 
-/// Judges a run at rest; the number of records there are.
+/// Runs the final checks on a quiescent cluster, and returns the number of records in the topic.
 ///
 /// # Errors
-/// What is broken.
-pub(super) fn judge(stage: &Harness<'_>) -> Result<u64, Violation> {
-    let clients = stage.watch.clients();
-    let lossy = stage.watch.may_lose();
-    let life = Retention::from_image(stage.watch.image());
-    let logs = Logs::read(&stage.lab, life)?;
+/// The first violation found.
+pub(super) fn judge(harness: &Harness<'_>) -> Result<u64, Violation> {
+    let clients = harness.watch.clients();
+    let lossy = harness.watch.may_lose();
+    let retention = Retention::from_image(harness.watch.image());
+    let logs = Logs::read(&harness.lab, retention)?;
     for producer in clients.producers.values() {
-        if !lossy && life != Retention::Compacted {
-            logs.hold_acknowledged(producer)?;
+        if !lossy && retention != Retention::Compacted {
+            logs.check_acknowledged(producer)?;
         }
-        failed_for_time(producer, lossy)?;
-        failed_for_cause(&producer.name, &producer.thrown)?;
+        check_send_errors(producer, lossy)?;
+        check_no_illegal_state(&producer.name, &producer.thrown)?;
     }
-    logs.are_sent_and_in_order(&stage.watch, lossy)?;
-    if !lossy && life == Retention::Forever {
-        let doubtful = stage.watch.may_hang();
+    logs.check_origin_and_order(&harness.watch, lossy)?;
+    if !lossy && retention == Retention::Forever {
+        let may_be_stuck = harness.watch.may_hang();
         for consumer in clients.consumers.values() {
-            logs.hold_delivered(consumer)?;
+            logs.check_delivered(consumer)?;
             if !consumer.grouped {
-                logs.were_read_in_order(consumer, !risk::may_stay_behind(doubtful, consumer.committed))?;
+                logs.check_consumed_in_order(consumer, !risk::may_stay_behind(may_be_stuck, consumer.committed))?;
             }
         }
-        let reads = |c: &ConsumerHistory| c.grouped && !c.gave_up && !risk::may_stay_behind(doubtful, c.committed);
-        let mut living = clients.consumers.iter().filter(|(pid, _)| stage.lab.world().is_alive(**pid));
+        let reads = |c: &ConsumerHistory| c.grouped && !c.gave_up && !risk::may_stay_behind(may_be_stuck, c.committed);
+        let mut living = clients.consumers.iter().filter(|(pid, _)| harness.lab.world().is_alive(**pid));
         if let Some((_, member)) = living.find(|(_, consumer)| reads(consumer)) {
-            logs.were_read_by(clients.consumers.values().filter(|consumer| consumer.group == member.group))?;
+            logs.check_group_consumed_all(
+                clients.consumers.values().filter(|consumer| consumer.group == member.group),
+            )?;
         }
     }
-    if !stage.watch.may_lose_anything() {
-        groups::keep_offsets(&stage.lab, clients)?;
-        let taken_back = stage.watch.took_decision_back() || decisions::were_taken_back(&stage.lab);
-        if life == Retention::Forever && !taken_back {
-            transactions::are_whole(&logs, clients)?;
-            transactions::are_copied_once(&stage.lab, &logs)?;
+    if !harness.watch.may_lose_anything() {
+        groups::check_offsets(&harness.lab, clients)?;
+        let reversed = harness.watch.has_reversed_decision() || decisions::were_reversed(&harness.lab);
+        if retention == Retention::Forever && !reversed {
+            transactions::check_atomicity(&logs, clients)?;
+            transactions::check_exactly_once(&harness.lab, &logs)?;
         }
     }
     Ok(logs.values.iter().map(|log| log.len() as u64).sum())
 }
 
 impl Logs {
-    /// Reads all replicas of all partitions; they must be the same.
-    fn read(lab: &Lab, life: Retention) -> Result<Logs, Violation> {
+    /// Reads each partition's log. Without retention or compaction, its replicas must be identical.
+    fn read(lab: &Lab, retention: Retention) -> Result<Logs, Violation> {
         if let Some(difference) = replicas::metadata_difference(lab) {
             return Err(Violation::Metadata(difference));
         }
-        let (mut values, mut producers, mut fates) = (Vec::new(), Vec::new(), Vec::new());
-        let mut late_begun = Vec::new();
+        let (mut values, mut producers, mut txn_outcomes) = (Vec::new(), Vec::new(), Vec::new());
+        let mut started_mid_sequence = Vec::new();
         for partition in 0..inspect::partitions(lab) {
-            let difference = if life == Retention::Forever { replicas::difference(lab, partition) } else { None };
+            let difference = if retention == Retention::Forever { replicas::difference(lab, partition) } else { None };
             if let Some(difference) = difference {
                 return Err(Violation::Replicas(difference));
             }
             let image = inspect::metadata(lab);
             let Some(state) = image.and_then(|image| image.partition(TOPIC, partition)) else { continue };
-            // They are all the same.
+            // One replica is enough.
             let Some(id) = state.replicas.first().copied() else { continue };
             let records = replicas::records(lab, id, (TOPIC, partition))
                 .map_err(|error| Violation::Unreadable(format!("{TOPIC}-{partition} of broker {id}: {error}")))?;
             let mut seen = BTreeSet::new();
             let begins = records.iter().filter(|entry| seen.insert(entry.producer));
-            late_begun.push(begins.filter(|entry| entry.sequence > 0).map(|entry| entry.producer).collect());
+            started_mid_sequence.push(begins.filter(|entry| entry.sequence > 0).map(|entry| entry.producer).collect());
             producers.push(records.iter().map(|entry| (entry.offset, entry.producer)).collect());
-            fates.push(records.iter().map(|entry| (entry.offset, entry.fate)).collect());
+            txn_outcomes.push(records.iter().map(|entry| (entry.offset, entry.txn_outcome)).collect());
             values.push(records.into_iter().map(|entry| (entry.offset, entry.value.unwrap_or_default())).collect());
         }
-        Ok(Logs { values, producers, late_begun, fates, life })
+        Ok(Logs { values, producers, started_mid_sequence, txn_outcomes, retention })
     }
 
     fn at(&self, partition: i32, offset: i64) -> Option<&bytes::Bytes> {
         self.values.get(usize::try_from(partition).ok()?)?.get(&offset)
     }
 
-    /// What became of a record's transaction.
-    fn fate(&self, partition: i32, offset: i64) -> TransactionOutcome {
-        let fates = usize::try_from(partition).ok().and_then(|n| self.fates.get(n));
-        fates.and_then(|fates| fates.get(&offset)).copied().unwrap_or(TransactionOutcome::Plain)
+    /// The outcome of a record's transaction.
+    fn txn_outcome(&self, partition: i32, offset: i64) -> TransactionOutcome {
+        let txn_outcomes = usize::try_from(partition).ok().and_then(|n| self.txn_outcomes.get(n));
+        txn_outcomes.and_then(|txn_outcomes| txn_outcomes.get(&offset)).copied().unwrap_or(TransactionOutcome::Plain)
     }
 
-    /// The records of a partition that a reader gets who wants committed ones only, or all.
+    /// The records of a partition that a consumer can see. `committed` selects `read_committed`.
     fn readable(&self, partition: i32, committed: bool) -> BTreeMap<i64, bytes::Bytes> {
         let log = usize::try_from(partition).ok().and_then(|n| self.values.get(n));
-        let is_for_him =
-            |(offset, _): &(&i64, &bytes::Bytes)| !committed || self.fate(partition, **offset).is_visible();
-        log.into_iter().flatten().filter(is_for_him).map(|(offset, value)| (*offset, value.clone())).collect()
+        let is_readable =
+            |(offset, _): &(&i64, &bytes::Bytes)| !committed || self.txn_outcome(partition, **offset).is_visible();
+        log.into_iter().flatten().filter(is_readable).map(|(offset, value)| (*offset, value.clone())).collect()
     }
 
-    /// Whether records up to there are gone with old segments; the newest segment always stays.
+    /// Whether retention has deleted this offset.
     fn is_expired(&self, partition: i32, offset: i64) -> bool {
         let log = usize::try_from(partition).ok().and_then(|n| self.values.get(n));
-        self.life == Retention::Expiring && log.and_then(|log| log.keys().next()).is_none_or(|first| offset < *first)
+        self.retention == Retention::Expiring
+            && log.and_then(|log| log.keys().next()).is_none_or(|first| offset < *first)
     }
 
-    fn hold_acknowledged(&self, producer: &ProducerHistory) -> Result<(), Violation> {
+    fn check_acknowledged(&self, producer: &ProducerHistory) -> Result<(), Violation> {
         for acked in producer.acked.iter().filter(|acked| producer.acks == -1 && acked.offset >= 0) {
             let value = format!("{}:{}", producer.name, acked.sequence);
             let found = self.at(acked.partition, acked.offset);
@@ -210,10 +219,12 @@ impl Logs {
         Ok(())
     }
 
-    fn are_sent_and_in_order(&self, watch: &Watch, lossy: bool) -> Result<(), Violation> {
+    fn check_origin_and_order(&self, watch: &Watch, lossy: bool) -> Result<(), Violation> {
         let producers = watch.clients().producers.values();
         let producers: BTreeMap<&str, &ProducerHistory> = producers.map(|p| (p.name.as_str(), p)).collect();
-        for (((partition, log), written), late) in (0..).zip(&self.values).zip(&self.producers).zip(&self.late_begun) {
+        for (((partition, log), written), late) in
+            (0..).zip(&self.values).zip(&self.producers).zip(&self.started_mid_sequence)
+        {
             let mut orders: BTreeMap<&str, Order> = BTreeMap::new();
             for (offset, value) in log {
                 let text = String::from_utf8_lossy(value);
@@ -230,7 +241,7 @@ impl Logs {
                     producer.went_back || pipelined
                 };
                 let by = written.get(offset).copied().unwrap_or((-1, -1));
-                let before = order.takes(n, *offset, by, forgotten).err();
+                let before = order.check_next(n, *offset, by, forgotten).err();
                 if let Some((earlier, at)) = before.filter(|_| producer.idempotent && !lossy) {
                     let name = &producer.name;
                     let text = format!("{TOPIC}-{partition} has {name}:{earlier} at {at} and {text} at {offset}");
@@ -241,8 +252,8 @@ impl Logs {
         Ok(())
     }
 
-    /// What was handed to a consumer is still there.
-    fn hold_delivered(&self, consumer: &ConsumerHistory) -> Result<(), Violation> {
+    /// Checks that every record that a consumer received is still in the log and visible at its isolation level.
+    fn check_delivered(&self, consumer: &ConsumerHistory) -> Result<(), Violation> {
         for received in &consumer.received {
             let (partition, offset) = (received.partition, received.offset);
             let found = self.at(partition, offset);
@@ -252,20 +263,22 @@ impl Logs {
                     "{name} got {value:?} at {TOPIC}-{partition}@{offset}, there is now {found:?}"
                 )));
             }
-            let fate = self.fate(partition, offset);
-            if consumer.committed && !fate.is_visible() {
+            let txn_outcome = self.txn_outcome(partition, offset);
+            if consumer.committed && !txn_outcome.is_visible() {
                 let (name, value) = (&consumer.name, &received.value);
-                let text = format!("{name} got {value:?} at {TOPIC}-{partition}@{offset}, which is {fate:?}");
+                let text = format!("{name} got {value:?} at {TOPIC}-{partition}@{offset}, which is {txn_outcome:?}");
                 return Err(Violation::Transaction(text));
             }
         }
         Ok(())
     }
 
-    /// Every record in the order of the offsets, as far as it came; the one that comes last comes to the end, if `all`. A consumer may begin
-    /// anew, as `auto.offset.reset` says, when a broker that has not heard of its fencing still calls itself the leader, with a
-    /// shorter log: a client that lost sight of the topic takes its old epoch for the first (`Metadata.updateLatestMetadata`).
-    fn were_read_in_order(&self, consumer: &ConsumerHistory, all: bool) -> Result<(), Violation> {
+    /// Checks that a consumer received records in offset order without gaps. With `all`, the final consumers must reach the
+    /// end.
+    ///
+    /// A consumer may restart from the beginning (`auto.offset.reset`) after fetching from a fenced leader with a shorter log.
+    /// A client that lost the topic's metadata accepts that leader's stale epoch (`Metadata.updateLatestMetadata`).
+    fn check_consumed_in_order(&self, consumer: &ConsumerHistory, all: bool) -> Result<(), Violation> {
         for partition in (0..).take(self.values.len()) {
             let log = self.readable(partition, consumer.committed);
             let log: Vec<(&i64, &bytes::Bytes)> = log.iter().collect();
@@ -285,7 +298,7 @@ impl Logs {
                     }
                 };
             }
-            if all && LAST.contains(&consumer.name.as_str()) && at > 0 && at < log.len() {
+            if all && FINAL_CONSUMERS.contains(&consumer.name.as_str()) && at > 0 && at < log.len() {
                 let (name, count) = (&consumer.name, log.len());
                 return Err(Violation::Skipped(format!("{name} got {at} of {count} records of {TOPIC}-{partition}")));
             }
@@ -293,8 +306,11 @@ impl Logs {
         Ok(())
     }
 
-    /// The members of a group got every record between them, some perhaps twice.
-    fn were_read_by<'a>(&self, members: impl Iterator<Item = &'a ConsumerHistory>) -> Result<(), Violation> {
+    /// Checks that a group's members together received every record at least once.
+    fn check_group_consumed_all<'a>(
+        &self,
+        members: impl Iterator<Item = &'a ConsumerHistory>,
+    ) -> Result<(), Violation> {
         let members: Vec<&ConsumerHistory> = members.collect();
         let committed = members.iter().any(|member| member.committed);
         let partitions = (0..).take(self.values.len());
@@ -314,21 +330,21 @@ impl Logs {
     }
 }
 
-/// Whether an acknowledgement may be another record's: after a batch that was refused as out of order, later ones take over its
-/// sequences (`adjustSequencesDueToFailedBatch`) and may be taken for what is there already. The program is told, and its transaction
-/// comes to nothing.
+/// Whether an acknowledgement may belong to another record. After a batch is rejected as out of order, later batches reuse its
+/// sequence numbers (`adjustSequencesDueToFailedBatch`) and may be mistaken for duplicates. The application gets the error, and
+/// its transaction is aborted.
 fn may_be_misnumbered(producer: &ProducerHistory, n: u64) -> bool {
-    let was_acknowledged = producer.thrown.iter().any(|error| error.is("OutOfOrderSequenceException"));
+    let had_sequence_error = producer.thrown.iter().any(|error| error.is("OutOfOrderSequenceException"));
     let mut all = producer.transactions.iter();
-    was_acknowledged
+    had_sequence_error
         && all.any(|transaction| {
             transaction.outcome == Outcome::Aborted && (transaction.first..transaction.next).contains(&n)
         })
 }
 
-/// Errors that a producer may give a record up with while a cluster is ill: those that it would try again after, had it the
-/// time (`RetriableException`).
-const MAY_FAIL: [&str; 9] = [
+/// The errors that a send may fail with during faults. Each is a `RetriableException`, reported when the producer runs out of
+/// time.
+const RETRIABLE_ERRORS: [&str; 9] = [
     "TimeoutException",
     "NetworkException",
     "DisconnectException",
@@ -340,9 +356,9 @@ const MAY_FAIL: [&str; 9] = [
     "KafkaStorageException",
 ];
 
-/// A producer gave records up only for want of time; where records were lost its sequence may have a gap.
-fn failed_for_time(producer: &ProducerHistory, lossy: bool) -> Result<(), Violation> {
-    let may = |name: &str| MAY_FAIL.contains(&name) || (lossy && name == "OutOfOrderSequenceException");
+/// Checks that sends failed only with retriable errors. If records may be lost, `OutOfOrderSequenceException` is allowed too.
+fn check_send_errors(producer: &ProducerHistory, lossy: bool) -> Result<(), Violation> {
+    let may = |name: &str| RETRIABLE_ERRORS.contains(&name) || (lossy && name == "OutOfOrderSequenceException");
     let fatal = |class: &str| !class.rsplit('.').next().is_some_and(may);
     match producer.failed.iter().find(|(_, error)| fatal(&error.class)) {
         Some((n, error)) => Err(Violation::Client(format!("{}:{n} failed with {error}", producer.name))),
@@ -350,10 +366,11 @@ fn failed_for_time(producer: &ProducerHistory, lossy: bool) -> Result<(), Violat
     }
 }
 
-/// What no program that calls in the right order may ever be told, whatever is wrong with the cluster.
-fn failed_for_cause(name: &str, thrown: &[ottla_client::JavaError]) -> Result<(), Violation> {
-    let is_it = |error: &&ottla_client::JavaError| error.is("IllegalStateException") && !risk::is_between_epochs(error);
-    match thrown.iter().find(is_it) {
+/// Checks that the producer threw no `IllegalStateException`. No fault may cause one when the API is used correctly.
+fn check_no_illegal_state(name: &str, thrown: &[ottla_client::JavaError]) -> Result<(), Violation> {
+    let is_unexpected =
+        |error: &&ottla_client::JavaError| error.is("IllegalStateException") && !risk::is_between_epochs(error);
+    match thrown.iter().find(is_unexpected) {
         Some(error) => Err(Violation::Client(format!("{name} was told {error}"))),
         None => Ok(()),
     }
@@ -364,8 +381,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn records_come_again_only_in_the_epoch_after_one_that_was_forgotten() {
-        // Numbers of records with their producer epochs, an epoch that a leader had forgotten, and what comes too late.
+    fn duplicates_are_allowed_only_after_lost_producer_state() {
+        // Record numbers with their producer epochs, the epoch whose state a leader lost, and the expected out-of-order record.
         type Case = (&'static [(u64, i16)], i16, Option<u64>);
         let cases: [Case; 7] = [
             (&[(0, 0), (1, 0), (2, 1), (4, 1)], -1, None),
@@ -379,7 +396,7 @@ mod tests {
         for (records, forgotten, late) in cases {
             let mut order = Order::default();
             let found = (0..).zip(records).find_map(|(offset, (n, epoch))| {
-                let taken = order.takes(*n, offset, (1000, *epoch), |by| by == (1000, forgotten));
+                let taken = order.check_next(*n, offset, (1000, *epoch), |by| by == (1000, forgotten));
                 taken.is_err().then_some(*n)
             });
             assert_eq!(found, late, "{records:?}");

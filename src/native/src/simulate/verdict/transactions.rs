@@ -1,5 +1,4 @@
-//! Whether transactions are whole and copies exact. Serves the verdict; invariant: what programs were told is held against the markers
-//! in the logs.
+//! Checks transaction atomicity and exactly-once processing, by comparing the clients' outcomes with the markers in the logs.
 
 use super::Logs;
 use crate::simulate::{
@@ -14,44 +13,44 @@ use ottla_lab::{
 };
 use std::collections::BTreeMap;
 
-/// A committed transaction is there with all its records, an aborted one with none, one whose program does not know with all or
-/// none; and none is open any more.
-pub(super) fn are_whole(logs: &Logs, clients: &Clients) -> Result<(), Violation> {
-    let mut fates: BTreeMap<(&str, u64), TransactionOutcome> = BTreeMap::new();
+/// Checks that no transaction is open, and that each has the right records visible: all if committed, none if aborted, and all
+/// or none if its producer does not know the outcome.
+pub(super) fn check_atomicity(logs: &Logs, clients: &Clients) -> Result<(), Violation> {
+    let mut txn_outcomes: BTreeMap<(&str, u64), TransactionOutcome> = BTreeMap::new();
     for (partition, log) in (0..).zip(&logs.values) {
         for (offset, value) in log {
             let text = std::str::from_utf8(value).ok().and_then(|text| text.split_once(':'));
             let Some((name, n)) = text.and_then(|(name, n)| Some((name, n.parse().ok()?))) else { continue };
-            let fate = logs.fate(partition, *offset);
-            if fate == TransactionOutcome::Open {
+            let txn_outcome = logs.txn_outcome(partition, *offset);
+            if txn_outcome == TransactionOutcome::Open {
                 let text = format!("{name}:{n} at {TOPIC}-{partition}@{offset} is neither committed nor aborted");
                 return Err(Violation::Liveness(text));
             }
-            fates.insert((name, n), fate);
+            txn_outcomes.insert((name, n), txn_outcome);
         }
     }
     for producer in clients.producers.values() {
         for transaction in &producer.transactions {
-            is_whole(producer, *transaction, |n| fates.get(&(producer.name.as_str(), n)).copied())?;
+            check_transaction(producer, *transaction, |n| txn_outcomes.get(&(producer.name.as_str(), n)).copied())?;
         }
     }
     Ok(())
 }
 
-fn is_whole(
+fn check_transaction(
     producer: &ProducerHistory,
     transaction: Transaction,
-    fate: impl Fn(u64) -> Option<TransactionOutcome>,
+    txn_outcome: impl Fn(u64) -> Option<TransactionOutcome>,
 ) -> Result<(), Violation> {
     let Transaction { first, next, outcome } = transaction;
-    let is_seen = |n: &u64| fate(*n) == Some(TransactionOutcome::Committed);
+    let is_seen = |n: &u64| txn_outcome(*n) == Some(TransactionOutcome::Committed);
     let seen = (first..next).filter(is_seen).count() as u64;
-    let fits = match outcome {
+    let is_valid = match outcome {
         Outcome::Committed => seen == next - first,
         Outcome::Aborted => seen == 0,
         Outcome::Unknown => seen == 0 || seen == next - first,
     };
-    if fits {
+    if is_valid {
         return Ok(());
     }
     let (name, all) = (&producer.name, next - first);
@@ -59,10 +58,10 @@ fn is_whole(
     Err(Violation::Transaction(text))
 }
 
-/// Each record that a reader of committed records gets was copied once, and nothing else was.
-pub(super) fn are_copied_once(lab: &Lab, logs: &Logs) -> Result<(), Violation> {
+/// Checks that each committed input record was copied exactly once, and that nothing else was copied.
+pub(super) fn check_exactly_once(lab: &Lab, logs: &Logs) -> Result<(), Violation> {
     let Some(copies) = inspect::metadata(lab).and_then(|image| image.topic(COPIES)) else { return Ok(()) };
-    // Each record, and where its copy is.
+    // Maps each input record to the location of its copy.
     let mut all: BTreeMap<String, Option<String>> = BTreeMap::new();
     for partition in (0..).take(logs.values.len()) {
         all.extend(logs.readable(partition, true).keys().map(|offset| (format!("{partition}@{offset}"), None)));
@@ -70,7 +69,7 @@ pub(super) fn are_copied_once(lab: &Lab, logs: &Logs) -> Result<(), Violation> {
     for (partition, state) in &copies.partitions {
         let broken = |error| Violation::Unreadable(format!("{COPIES}-{partition} of broker {}: {error}", state.leader));
         let records = replicas::records(lab, state.leader, (COPIES, *partition)).map_err(broken)?;
-        for entry in records.into_iter().filter(|entry| entry.fate.is_visible()) {
+        for entry in records.into_iter().filter(|entry| entry.txn_outcome.is_visible()) {
             let of = String::from_utf8_lossy(&entry.value.unwrap_or_default()).into_owned();
             let ((producer, epoch), marker) = (entry.producer, entry.decided_at);
             let copy = format!("{COPIES}-{partition}@{} ({producer}/{epoch}, marker at {marker})", entry.offset);
@@ -95,8 +94,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_transaction_is_there_or_not() {
-        // Its outcome as the program knows it, how many of its three records are committed, whether that may be.
+    fn transaction_must_be_all_or_nothing() {
+        // The outcome that the producer saw, how many of its three records are committed, and whether that is valid.
         let cases = [
             (Outcome::Committed, 3, true),
             (Outcome::Committed, 2, false),
@@ -106,12 +105,12 @@ mod tests {
             (Outcome::Unknown, 3, true),
             (Outcome::Unknown, 1, false),
         ];
-        for (outcome, committed, fits) in cases {
+        for (outcome, committed, is_valid) in cases {
             let transaction = Transaction { first: 4, next: 7, outcome };
-            let fate =
+            let txn_outcome =
                 |n| Some(if n < 4 + committed { TransactionOutcome::Committed } else { TransactionOutcome::Aborted });
-            let found = is_whole(&ProducerHistory::default(), transaction, fate);
-            assert_eq!(found.is_ok(), fits, "{outcome:?} with {committed}");
+            let found = check_transaction(&ProducerHistory::default(), transaction, txn_outcome);
+            assert_eq!(found.is_ok(), is_valid, "{outcome:?} with {committed}");
         }
     }
 }

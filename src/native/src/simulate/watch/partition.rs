@@ -1,5 +1,5 @@
-//! A partition as all its replicas together were seen. Serves the watch; invariant: what is committed is what any leader's high
-//! watermark has passed, batch by batch.
+//! Checks a partition's replication invariants across all its replicas. A batch counts as committed once any leader's high
+//! watermark has passed it.
 
 use super::{
     Key,
@@ -9,7 +9,7 @@ use crate::simulate::violation::Violation;
 use ottla_world::Pid;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Who led in an epoch, and how far its high watermark came.
+/// The leader of an epoch and its latest high watermark.
 #[derive(Clone, Copy, Debug)]
 struct LeaderTerm {
     broker: i32,
@@ -17,46 +17,47 @@ struct LeaderTerm {
     high_watermark: i64,
 }
 
-/// A partition.
+/// The observed history of a partition.
 #[derive(Debug)]
 pub(super) struct PartitionWatch {
     pub(super) topic: String,
     pub(super) partition: i32,
-    /// Producers, by id and epoch, of whose last batches a leader knew some only.
+    /// The IDs and epochs of producers for which a leader had incomplete state.
     pub(super) forgotten: BTreeSet<(i64, i16)>,
-    /// How far it is committed.
+    /// The offset up to which the partition is committed.
     pub(super) high_watermark: i64,
-    /// A leader ended in the midst of an event: how far it had committed then was not seen.
+    /// Whether a leader exited during an event, so that its last high watermark is unknown.
     pub(super) unseen: bool,
-    /// What the newest leader found in its log when it was elected, and that is not committed since.
-    found: BTreeMap<i64, BatchFingerprint>,
-    /// A leader lacks what the one before it had found: a coordinator, which goes by all that is in its log, acted on it.
-    pub(super) taken_back: bool,
-    /// Of the newest metadata.
+    /// The batches that the latest leader had at its election and that are still uncommitted.
+    inherited: BTreeMap<i64, BatchFingerprint>,
+    /// Whether a new leader lacked a batch that the previous leader had inherited. A coordinator may already have acted on that
+    /// batch.
+    pub(super) lost_inherited: bool,
+    /// The partition epoch in the latest metadata.
     pub(super) partition_epoch: i32,
-    /// What is committed may be lost: the topic allows unclean elections, or too much has gone wrong.
-    pub(super) lax: bool,
+    /// Whether committed records may be lost, through an unclean election or faults beyond Kafka's guarantees.
+    pub(super) allows_loss: bool,
     epochs: BTreeMap<i32, LeaderTerm>,
-    /// Leader epochs in which a leader went on after it had lost the end of its log: what it wrote there then is not what others have.
+    /// Leader epochs in which the leader continued after losing the tail of its log. Replicas may differ within them.
     resumed: BTreeSet<i32>,
     /// Committed batches by base offset.
     committed: BTreeMap<i64, BatchFingerprint>,
-    /// Check sums of the batches of each leader epoch.
+    /// Batch CRCs by leader epoch and base offset.
     matching: BTreeMap<(i32, i64), u32>,
 }
 
 impl PartitionWatch {
-    pub(super) fn new(topic: &str, partition: i32, lax: bool) -> PartitionWatch {
+    pub(super) fn new(topic: &str, partition: i32, allows_loss: bool) -> PartitionWatch {
         PartitionWatch {
             topic: topic.to_owned(),
             partition,
             forgotten: BTreeSet::new(),
             high_watermark: 0,
             unseen: false,
-            found: BTreeMap::new(),
-            taken_back: false,
+            inherited: BTreeMap::new(),
+            lost_inherited: false,
             partition_epoch: -1,
-            lax,
+            allows_loss,
             epochs: BTreeMap::new(),
             resumed: BTreeSet::new(),
             committed: BTreeMap::new(),
@@ -65,10 +66,10 @@ impl PartitionWatch {
     }
 
     pub(super) fn allow_data_loss(&mut self) {
-        self.lax = true;
+        self.allows_loss = true;
     }
 
-    /// A leader goes on in the epoch it had, and may have lost the end of its log.
+    /// Records that a leader continued in the same epoch after possibly losing the tail of its log.
     pub(super) fn resume(&mut self, epoch: i32) {
         self.resumed.insert(epoch);
     }
@@ -77,7 +78,7 @@ impl PartitionWatch {
         format!("{}-{}", self.topic, self.partition)
     }
 
-    /// A replica is not as it was; true if more is committed than before.
+    /// Checks a change to a replica. Returns `true` if the high watermark advanced.
     pub(super) fn replica_changed(
         &mut self,
         broker: i32,
@@ -86,39 +87,43 @@ impl PartitionWatch {
         brokers: &BTreeMap<i32, BrokerMemo>,
     ) -> Result<bool, Violation> {
         if !change.compacted {
-            self.matches(broker, change)?;
+            self.check_log_matching(broker, change)?;
         }
         let Some(epoch) = change.leads else { return Ok(false) };
         let Some(batches) = brokers.get(&broker).and_then(|memo| memo.batches_of(change.key)) else { return Ok(false) };
         let newest = self.epochs.last_key_value().is_none_or(|(newest, _)| epoch >= *newest);
-        let first = self.leads(broker, pid, epoch, change.high_watermark)?;
+        let first = self.check_leader(broker, pid, epoch, change.high_watermark)?;
         if first && newest {
-            self.taken_back |= self.found.iter().any(|(base, lain)| batches.get(base) != Some(lain));
-            let uncommitted = batches.iter().rev().take_while(|(_, lain)| lain.next > self.high_watermark);
-            self.found = uncommitted.map(|(base, lain)| (*base, *lain)).collect();
-            self.takes_over(broker, epoch, change, batches)?;
+            self.lost_inherited |=
+                self.inherited.iter().any(|(base, fingerprint)| batches.get(base) != Some(fingerprint));
+            let uncommitted =
+                batches.iter().rev().take_while(|(_, fingerprint)| fingerprint.next > self.high_watermark);
+            self.inherited = uncommitted.map(|(base, fingerprint)| (*base, *fingerprint)).collect();
+            self.check_new_leader(broker, epoch, change, batches)?;
         }
         if change.high_watermark <= self.high_watermark {
             return Ok(false);
         }
         let (from, to) = (self.high_watermark, change.high_watermark);
         self.high_watermark = to;
-        self.found.retain(|_, lain| lain.next > to);
-        let passed = batches.range(..to).rev().take_while(|(_, lain)| lain.next > from);
-        self.committed.extend(passed.map(|(base, lain)| (*base, *lain)));
-        // A compacted log lacks what a later record of the key has replaced.
+        self.inherited.retain(|_, fingerprint| fingerprint.next > to);
+        let passed = batches.range(..to).rev().take_while(|(_, fingerprint)| fingerprint.next > from);
+        self.committed.extend(passed.map(|(base, fingerprint)| (*base, *fingerprint)));
+        // Compaction may have removed committed records.
         if !newest && !change.compacted {
-            self.newest_has_it(change.key, brokers)?;
+            self.check_latest_leader(change.key, brokers)?;
         }
         Ok(true)
     }
 
-    /// What a leader appends in an epoch at an offset is the same in every log.
-    fn matches(&mut self, broker: i32, change: &Change) -> Result<(), Violation> {
-        for (base, lain) in change.appended.iter().filter(|(_, lain)| !self.resumed.contains(&lain.epoch)) {
-            let known = *self.matching.entry((lain.epoch, *base)).or_insert(lain.crc);
-            if known != lain.crc {
-                let (name, epoch, crc) = (self.name(), lain.epoch, lain.crc);
+    /// Checks log matching: batches with the same leader epoch and offset are identical on all replicas.
+    fn check_log_matching(&mut self, broker: i32, change: &Change) -> Result<(), Violation> {
+        for (base, fingerprint) in
+            change.appended.iter().filter(|(_, fingerprint)| !self.resumed.contains(&fingerprint.epoch))
+        {
+            let known = *self.matching.entry((fingerprint.epoch, *base)).or_insert(fingerprint.crc);
+            if known != fingerprint.crc {
+                let (name, epoch, crc) = (self.name(), fingerprint.epoch, fingerprint.crc);
                 return Err(Violation::LogMatching(format!(
                     "{name}@{base} in epoch {epoch}: broker {broker} has a batch with CRC {crc:08x}, another had {known:08x}"
                 )));
@@ -127,43 +132,44 @@ impl PartitionWatch {
         Ok(())
     }
 
-    /// Somebody leads; true if it was not seen to lead in this epoch before.
-    fn leads(&mut self, broker: i32, pid: Pid, epoch: i32, high_watermark: i64) -> Result<bool, Violation> {
+    /// Checks that an epoch has one leader and a monotonic high watermark. Returns `true` if the epoch is new.
+    fn check_leader(&mut self, broker: i32, pid: Pid, epoch: i32, high_watermark: i64) -> Result<bool, Violation> {
         let name = self.name();
         let mut first = false;
-        let led = self.epochs.entry(epoch).or_insert_with(|| {
+        let term = self.epochs.entry(epoch).or_insert_with(|| {
             first = true;
             LeaderTerm { broker, pid, high_watermark }
         });
-        if led.broker != broker {
-            let other = led.broker;
+        if term.broker != broker {
+            let other = term.broker;
             return Err(Violation::TwoLeaders(format!("brokers {other} and {broker} lead {name} in epoch {epoch}")));
         }
-        if led.pid != pid {
-            // Started again, before the controller knows of it: the high watermark is that of its last checkpoint.
-            *led = LeaderTerm { broker, pid, high_watermark };
+        if term.pid != pid {
+            // The broker restarted before the controller noticed, so its high watermark comes from its last checkpoint.
+            *term = LeaderTerm { broker, pid, high_watermark };
         }
-        if high_watermark < led.high_watermark {
-            let before = led.high_watermark;
+        if high_watermark < term.high_watermark {
+            let before = term.high_watermark;
             return Err(Violation::HighWatermark(format!(
                 "{name} in epoch {epoch}: from {before} to {high_watermark} on broker {broker}"
             )));
         }
-        led.high_watermark = high_watermark;
+        term.high_watermark = high_watermark;
         Ok(first)
     }
 
-    /// A new leader has everything that is committed; or, where records may be lost, that is what is committed now.
-    fn takes_over(
+    /// Checks that a new leader has all committed batches. If data loss is allowed, discards the committed batches that it
+    /// lacks instead.
+    fn check_new_leader(
         &mut self,
         broker: i32,
         epoch: i32,
         change: &Change,
         batches: &BTreeMap<i64, BatchFingerprint>,
     ) -> Result<(), Violation> {
-        if self.lax {
+        if self.allows_loss {
             self.high_watermark = self.high_watermark.min(change.end);
-            self.committed.retain(|base, lain| batches.get(base) == Some(lain));
+            self.committed.retain(|base, fingerprint| batches.get(base) == Some(fingerprint));
             return Ok(());
         }
         if change.end < self.high_watermark {
@@ -177,33 +183,33 @@ impl PartitionWatch {
         if change.compacted {
             return Ok(());
         }
-        self.has_committed(broker, change.start, batches)
+        self.check_has_committed(broker, change.start, batches)
     }
 
-    fn has_committed(
+    fn check_has_committed(
         &self,
         broker: i32,
         start: i64,
         batches: &BTreeMap<i64, BatchFingerprint>,
     ) -> Result<(), Violation> {
-        let lacks = |(base, lain): &(&i64, &BatchFingerprint)| batches.get(base) != Some(lain);
+        let lacks = |(base, fingerprint): &(&i64, &BatchFingerprint)| batches.get(base) != Some(fingerprint);
         match self.committed.range(start..).find(lacks) {
             None => Ok(()),
-            Some((base, lain)) => Err(Violation::Lost(format!(
-                "{}@{base}: committed is {lain:?}, leader {broker} has {:?}",
+            Some((base, fingerprint)) => Err(Violation::Lost(format!(
+                "{}@{base}: committed is {fingerprint:?}, leader {broker} has {:?}",
                 self.name(),
                 batches.range(..=base).next_back()
             ))),
         }
     }
 
-    /// A leader of old committed something: the newest leader has it too.
-    fn newest_has_it(&self, key: Key, brokers: &BTreeMap<i32, BrokerMemo>) -> Result<(), Violation> {
-        let Some((_, led)) = self.epochs.last_key_value().filter(|_| !self.lax) else { return Ok(()) };
-        let memo = brokers.get(&led.broker);
+    /// Checks that the latest leader has the batches that a stale leader has just committed.
+    fn check_latest_leader(&self, key: Key, brokers: &BTreeMap<i32, BrokerMemo>) -> Result<(), Violation> {
+        let Some((_, term)) = self.epochs.last_key_value().filter(|_| !self.allows_loss) else { return Ok(()) };
+        let memo = brokers.get(&term.broker);
         let Some(batches) = memo.and_then(|memo| memo.batches_of(key)) else { return Ok(()) };
         let start = batches.keys().next().copied().unwrap_or(0);
-        self.has_committed(led.broker, start, batches)
+        self.check_has_committed(term.broker, start, batches)
     }
 }
 
@@ -212,12 +218,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn logs_match_in_each_epoch_but_one_that_a_leader_resumed() {
+    fn log_matching_skips_resumed_epochs() {
         let key = (ottla_wire::Uuid::nil(), 0);
-        // Broker 1 has other bytes at the same place as broker 2.
-        let differs_in = |place: &mut PartitionWatch, epoch| {
+        // Brokers 1 and 2 have different batches at the same offset.
+        let differs_in = |watched: &mut PartitionWatch, epoch| {
             [1, 2].into_iter().any(|broker| {
-                let lain = BatchFingerprint { epoch, crc: broker, next: 11 };
+                let fingerprint = BatchFingerprint { epoch, crc: broker, next: 11 };
                 let change = Change {
                     key,
                     topic: "orders".to_owned(),
@@ -226,15 +232,15 @@ mod tests {
                     start: 0,
                     leads: None,
                     compacted: false,
-                    appended: vec![(10, lain)],
-                    forgot: Vec::new(),
+                    appended: vec![(10, fingerprint)],
+                    incomplete_producers: Vec::new(),
                 };
-                place.replica_changed(broker as i32, Pid(broker), &change, &BTreeMap::new()).is_err()
+                watched.replica_changed(broker as i32, Pid(broker), &change, &BTreeMap::new()).is_err()
             })
         };
-        let mut place = PartitionWatch::new("orders", 0, false);
-        place.resume(3);
-        assert!(!differs_in(&mut place, 3));
-        assert!(differs_in(&mut place, 4));
+        let mut watched = PartitionWatch::new("orders", 0, false);
+        watched.resume(3);
+        assert!(!differs_in(&mut watched, 3));
+        assert!(differs_in(&mut watched, 4));
     }
 }

@@ -1,5 +1,4 @@
-//! The metadata quorum as seen so far. Serves the watch; invariant: what any node holds as committed metadata is compared batch
-//! by batch with what the others did.
+//! Checks the KRaft quorum: each epoch has at most one leader, and all nodes agree on every committed metadata batch.
 
 use super::durability;
 use crate::simulate::violation::Violation;
@@ -9,7 +8,7 @@ use ottla_records::Batches;
 use ottla_world::{Disk, Pid};
 use std::collections::BTreeMap;
 
-/// A node after its last event.
+/// A node's state after its last event.
 #[derive(Clone, Copy, Debug, Default)]
 struct Memo {
     pid: Pid,
@@ -17,29 +16,36 @@ struct Memo {
     leads: Option<i32>,
 }
 
-/// The memory of the quorum.
+/// The observed history of the quorum.
 #[derive(Debug, Default)]
 pub(super) struct QuorumWatch {
     nodes: BTreeMap<i32, Memo>,
-    /// The active controller of each epoch; its process too: nobody leads an epoch twice.
+    /// The leader of each epoch. The PID is included because a restarted node must not lead the same epoch again.
     active: BTreeMap<i32, (i32, Pid)>,
-    /// Committed batches: epoch and check sum by base offset.
+    /// The epoch and CRC of each committed batch, by base offset.
     committed: BTreeMap<i64, (i32, u32)>,
 }
 
 impl QuorumWatch {
-    /// A node of the quorum after an event.
-    pub(super) fn look(&mut self, lab: &Lab, id: i32, pid: Pid, raft: &Raft, disk: &Disk) -> Result<(), Violation> {
+    /// Checks a voter or observer after an event.
+    pub(super) fn check_node(
+        &mut self,
+        lab: &Lab,
+        id: i32,
+        pid: Pid,
+        raft: &Raft,
+        disk: &Disk,
+    ) -> Result<(), Violation> {
         let leads = matches!(raft.role(), Role::Leader(_)).then(|| raft.epoch());
         let memo = self.nodes.entry(id).or_default();
         if memo.pid != pid {
             *memo = Memo { pid, ..Memo::default() };
         }
         let (from, to) = (memo.high_watermark, raft.high_watermark());
-        let news = leads.filter(|_| memo.leads != leads);
+        let new_epoch = leads.filter(|_| memo.leads != leads);
         (memo.high_watermark, memo.leads) = (to.max(from), leads);
-        if let Some(epoch) = news {
-            self.leads(id, pid, epoch, raft, disk)?;
+        if let Some(epoch) = new_epoch {
+            self.check_leader(id, pid, epoch, raft, disk)?;
             durability::check_votes(lab, raft)?;
         }
         if to > from && leads.is_some() {
@@ -48,14 +54,14 @@ impl QuorumWatch {
         if to > from { self.commits(id, raft, disk, from, to) } else { Ok(()) }
     }
 
-    fn leads(&mut self, id: i32, pid: Pid, epoch: i32, raft: &Raft, disk: &Disk) -> Result<(), Violation> {
+    fn check_leader(&mut self, id: i32, pid: Pid, epoch: i32, raft: &Raft, disk: &Disk) -> Result<(), Violation> {
         let first = *self.active.entry(epoch).or_insert((id, pid));
         if first != (id, pid) {
             let other = first.0;
             return Err(Violation::TwoLeaders(format!("controllers {other} and {id} in epoch {epoch}")));
         }
         if self.active.last_key_value().is_some_and(|(last, _)| *last > epoch) {
-            // The votes came late: others lead in a later epoch, and need not have asked it before they committed.
+            // This node won on delayed votes. The leader of a later epoch may have committed records without it.
             return Ok(());
         }
         let end = self.committed.last_key_value().map_or(0, |(base, _)| base + 1);
@@ -73,11 +79,12 @@ impl QuorumWatch {
         self.compare(id, raft, disk, from.max(0), to)
     }
 
-    /// What a node has in a range is what is known to be committed there; what is new there is committed from now on.
+    /// Compares a range of a node's log with the known committed batches. Records new ones if the range is below its high
+    /// watermark.
     fn compare(&mut self, id: i32, raft: &Raft, disk: &Disk, from: i64, to: i64) -> Result<(), Violation> {
-        // What stands before the log's start is in a snapshot.
+        // Offsets below the log start offset are in a snapshot.
         let mut at = from.max(raft.log().start().offset);
-        let takes_note = to <= raft.high_watermark();
+        let is_committed = to <= raft.high_watermark();
         while at < to.min(raft.log().end_offset()) {
             let before = at;
             for batch in Batches::new(raft.log().read(disk, at, 1 << 20)).map_while(Result::ok) {
@@ -90,7 +97,7 @@ impl QuorumWatch {
                 let base = header.base_offset;
                 let known = match self.committed.get(&base) {
                     Some(known) => *known,
-                    None if takes_note => *self.committed.entry(base).or_insert(here),
+                    None if is_committed => *self.committed.entry(base).or_insert(here),
                     None => continue,
                 };
                 if known != here {

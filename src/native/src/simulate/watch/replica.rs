@@ -1,5 +1,5 @@
-//! What a broker's replicas were like after its last event. Serves the watch; invariant: batches are read from the disk once,
-//! when they appear.
+//! Caches the state of each broker's replicas to detect what an event changed. A batch is read from disk only when it first
+//! appears.
 
 use super::Key;
 use ottla_broker::{BrokerNode, ReplicaMarks};
@@ -8,16 +8,16 @@ use ottla_records::Batches;
 use ottla_world::{Disk, Pid};
 use std::collections::BTreeMap;
 
-/// A batch as it lies in a log: enough to tell it from any other.
+/// The header fields that identify a batch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct BatchFingerprint {
     pub(super) epoch: i32,
     pub(super) crc: u32,
-    /// The offset behind it.
+    /// The offset after the batch's last record.
     pub(super) next: i64,
 }
 
-/// A replica after its broker's last event.
+/// A replica's state after its broker's last event.
 #[derive(Clone, Debug)]
 pub(super) struct ReplicaMemo {
     key: Key,
@@ -25,7 +25,7 @@ pub(super) struct ReplicaMemo {
     end: i64,
     start: i64,
     leads: Option<i32>,
-    /// By base offset.
+    /// The log's batches by base offset.
     pub(super) batches: BTreeMap<i64, BatchFingerprint>,
 }
 
@@ -35,16 +35,16 @@ impl ReplicaMemo {
     }
 }
 
-/// A broker after its last event.
+/// A broker's state after its last event.
 #[derive(Debug, Default)]
 pub(super) struct BrokerMemo {
     pid: Pid,
-    /// It ended in the midst of an event: what it wrote and said then was not seen.
+    /// Whether the broker exited during an event, so that its last changes were not observed.
     ended: bool,
     replicas: Vec<ReplicaMemo>,
 }
 
-/// What is new of a replica.
+/// A change to a replica.
 #[derive(Debug)]
 pub(super) struct Change {
     pub(super) key: Key,
@@ -52,27 +52,27 @@ pub(super) struct Change {
     pub(super) high_watermark: i64,
     pub(super) end: i64,
     pub(super) start: i64,
-    /// The epoch it leads in.
+    /// The leader epoch, if the replica is the leader.
     pub(super) leads: Option<i32>,
-    /// Batches are rewritten by compaction.
+    /// Whether the topic is compacted, so that batches may be rewritten.
     pub(super) compacted: bool,
-    /// Batches that were not there before, with their base offsets.
+    /// The new batches and their base offsets.
     pub(super) appended: Vec<(i64, BatchFingerprint)>,
-    /// It has just begun to lead and does not know all of the last batches of these producers: id and epoch.
-    pub(super) forgot: Vec<(i64, i16)>,
+    /// If the replica has just become leader, the IDs and epochs of producers for which its state is incomplete.
+    pub(super) incomplete_producers: Vec<(i64, i16)>,
 }
 
-/// How many batches of each producer a leader knows (`ProducerStateEntry.NUM_BATCHES_TO_RETAIN`).
+/// The number of batches that a leader caches per producer (`ProducerStateEntry.NUM_BATCHES_TO_RETAIN`).
 const BATCHES_TO_RETAIN: usize = 5;
 
-/// Producers of whose last batches a log knows some only: a snapshot has one of each.
-fn forgot(log: &PartitionLog) -> Vec<(i64, i16)> {
-    let part = |state: &&ProducerState| {
+/// The producers whose cached batches are incomplete. A producer snapshot holds only the last batch of each.
+fn incomplete_producers(log: &PartitionLog) -> Vec<(i64, i16)> {
+    let is_incomplete = |state: &&ProducerState| {
         let batches = state.batches();
         let from_the_start = batches.first().is_some_and(|batch| batch.first_sequence() == 0);
         !batches.is_empty() && batches.len() < BATCHES_TO_RETAIN && !from_the_start
     };
-    log.producers().producers().filter(part).map(|state| (state.producer_id, state.producer_epoch)).collect()
+    log.producers().producers().filter(is_incomplete).map(|state| (state.producer_id, state.producer_epoch)).collect()
 }
 
 fn leads(marks: &ReplicaMarks<'_>) -> Option<i32> {
@@ -80,7 +80,7 @@ fn leads(marks: &ReplicaMarks<'_>) -> Option<i32> {
 }
 
 impl BrokerMemo {
-    /// Whether any replica is not as it was.
+    /// Whether any replica differs from its cached state.
     pub(super) fn has_changed(&self, pid: Pid, node: &BrokerNode) -> bool {
         let mut known = self.replicas.iter();
         let same = node.marks().all(|marks| {
@@ -95,8 +95,8 @@ impl BrokerMemo {
         self.pid != pid || !same || known.next().is_some()
     }
 
-    /// Takes over what is new.
-    pub(super) fn take(&mut self, pid: Pid, node: &BrokerNode, disk: &Disk) -> Vec<Change> {
+    /// Updates the cache and returns the changes.
+    pub(super) fn update(&mut self, pid: Pid, node: &BrokerNode, disk: &Disk) -> Vec<Change> {
         if self.pid != pid {
             self.replicas.clear();
         }
@@ -104,26 +104,26 @@ impl BrokerMemo {
         let mut changes = Vec::new();
         let mut count = 0;
         for marks in node.marks() {
-            let fresh = self.settle(count, &marks);
-            changes.extend(renew(&mut self.replicas[count], fresh, &marks, disk));
+            let fresh = self.move_to(count, &marks);
+            changes.extend(update_replica(&mut self.replicas[count], fresh, &marks, disk));
             count += 1;
         }
         self.replicas.truncate(count);
         changes
     }
 
-    /// Brings a replica's memo to its place in the order of the marks. Whether there was none.
-    fn settle(&mut self, place: usize, marks: &ReplicaMarks<'_>) -> bool {
+    /// Moves a replica's entry to `index`, to match the order of `BrokerNode::marks`. Returns `true` if it had to be created.
+    fn move_to(&mut self, index: usize, marks: &ReplicaMarks<'_>) -> bool {
         let key = (marks.topic_id, marks.partition);
-        let known = self.replicas[place..].iter().position(|memo| memo.key == key);
+        let known = self.replicas[index..].iter().position(|memo| memo.key == key);
         match known {
-            Some(behind) => self.replicas.swap(place, place + behind),
-            None => self.replicas.insert(place, ReplicaMemo::new(key, marks.log.log_start_offset())),
+            Some(behind) => self.replicas.swap(index, index + behind),
+            None => self.replicas.insert(index, ReplicaMemo::new(key, marks.log.log_start_offset())),
         }
         known.is_none()
     }
 
-    /// This process of the broker ended in an event of its own; what it led when it was seen last.
+    /// Records that the broker's process exited during an event, and returns the partitions that it last led.
     pub(super) fn end(&mut self, pid: Pid) -> Vec<Key> {
         if self.pid != pid {
             return Vec::new();
@@ -136,7 +136,7 @@ impl BrokerMemo {
         self.replicas.iter().find(|memo| memo.key == key)
     }
 
-    /// Where a replica's log ends; none if it is not open, or nobody saw it.
+    /// A replica's log end offset, or `None` if its log is not open or the broker has exited.
     pub(super) fn end_of(&self, key: Key) -> Option<i64> {
         self.replica(key).filter(|_| !self.ended).map(|memo| memo.end)
     }
@@ -147,7 +147,7 @@ impl BrokerMemo {
     }
 }
 
-fn renew(memo: &mut ReplicaMemo, fresh: bool, marks: &ReplicaMarks<'_>, disk: &Disk) -> Option<Change> {
+fn update_replica(memo: &mut ReplicaMemo, fresh: bool, marks: &ReplicaMarks<'_>, disk: &Disk) -> Option<Change> {
     let start = marks.log.log_start_offset();
     let (end, high_watermark) = (marks.log_end_offset, marks.high_watermark);
     let same =
@@ -160,7 +160,7 @@ fn renew(memo: &mut ReplicaMemo, fresh: bool, marks: &ReplicaMarks<'_>, disk: &D
     }
     memo.batches.split_off(&end);
     let begins = marks.is_leader && (fresh || memo.leads != leads(marks));
-    let forgot = if begins { forgot(marks.log) } else { Vec::new() };
+    let incomplete_producers = if begins { incomplete_producers(marks.log) } else { Vec::new() };
     let from = memo.end.min(end).max(start);
     let appended = read(marks.log, disk, from, end);
     memo.batches.extend(appended.iter().copied());
@@ -174,7 +174,7 @@ fn renew(memo: &mut ReplicaMemo, fresh: bool, marks: &ReplicaMarks<'_>, disk: &D
         leads: leads(marks),
         compacted: marks.log.config().cleanup_policy.compact,
         appended,
-        forgot,
+        incomplete_producers,
     })
 }
 
@@ -186,10 +186,10 @@ fn read(log: &PartitionLog, disk: &Disk, mut from: i64, end: i64) -> Vec<(i64, B
         let before = from;
         for batch in Batches::new(bytes).map_while(Result::ok) {
             let header = &batch.header;
-            let lain =
+            let fingerprint =
                 BatchFingerprint { epoch: header.partition_leader_epoch, crc: header.crc, next: header.next_offset() };
-            from = from.max(lain.next);
-            all.push((header.base_offset, lain));
+            from = from.max(fingerprint.next);
+            all.push((header.base_offset, fingerprint));
         }
         if from == before {
             break;

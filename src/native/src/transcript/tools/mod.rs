@@ -1,5 +1,5 @@
-//! Runs a recording with Apache Kafka's own tools against `ottla serve`. Serves the proof that our brokers can't be told from
-//! Kafka's by them; invariant: nothing of ours answers for a tool, and real time passes as it did for the recording.
+//! Runs a transcript with Apache Kafka's own tools against `ottla serve`, in real time. This checks that the tools cannot tell
+//! Ottla's brokers from Kafka's.
 
 #![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "real programs live on real time")]
 
@@ -25,7 +25,7 @@ use std::{
 
 struct Runner {
     server: Server,
-    /// Whose `bin` holds the tools.
+    /// The directory that has the tools in its `bin`.
     tools: PathBuf,
     terminals: IndexMap<String, Program>,
 }

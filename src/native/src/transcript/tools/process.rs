@@ -1,4 +1,4 @@
-//! A real program with its streams on pipes or on a terminal. Invariant: it and all it started are gone when it is dropped.
+//! A child process attached to pipes or a pseudo-terminal. Dropping it kills its whole process group.
 
 use rustix::{
     fs::OFlags,
@@ -22,11 +22,11 @@ use std::{
     time::{Duration, Instant},
 };
 
-/// What standard input and output are.
+/// How standard input and output are connected.
 pub enum Streams {
     /// Pipes; standard input holds this text, if any.
     Pipes(Option<String>),
-    /// A terminal without echo; standard error is a pipe all the same.
+    /// A pseudo-terminal without echo. Standard error is still a pipe.
     Terminal,
 }
 
@@ -42,7 +42,7 @@ impl Reader {
         let sink = read.clone();
         let thread = thread::spawn(move || {
             let mut buffer = [0; 8192];
-            // A terminal whose program has ended gives an error.
+            // Reading a pseudo-terminal fails once its program has exited.
             while let Ok(count @ 1..) = source.read(&mut buffer) {
                 sink.lock().expect("readers do not panic").extend_from_slice(&buffer[..count]);
             }
@@ -68,12 +68,12 @@ pub struct Program {
 }
 
 impl Program {
-    /// Starts `bash -c command`, with the tools in `bin` on its path and in the folder `work` of `dir`.
+    /// Starts `bash -c command` in `dir/work`, with `bin` first on the `PATH`.
     pub fn start(command: &str, streams: Streams, bin: &Path, dir: &Path) -> io::Result<Program> {
         let path = std::env::var_os("PATH").unwrap_or_default();
         let bin = bin.canonicalize()?;
         let path = [bin].into_iter().chain(std::env::split_paths(&path));
-        // Whoever runs this in the background has Ctrl-C ignored, which programs inherit.
+        // A background job ignores SIGINT and its children inherit that, so restore the default.
         let mut bash = Command::new("env");
         bash.args(["--default-signal=INT", "bash", "-c", command]).current_dir(dir.join("work")).process_group(0);
         bash.env("PATH", std::env::join_paths(path).map_err(io::Error::other)?)
@@ -84,18 +84,18 @@ impl Program {
             Streams::Pipes(text) => {
                 let mut child = bash.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
                 let (mut stdin, text) = (child.stdin.take(), text.unwrap_or_default());
-                // Who ends without reading all breaks the pipe.
+                // Ignore the broken pipe if the child exits without reading all input.
                 thread::spawn(move || stdin.as_mut().map(|stdin| stdin.write_all(text.as_bytes())));
                 let stdout = Reader::new(child.stdout.take().expect("it is piped"));
                 Ok(Program::new(child, None, stdout))
             }
             Streams::Terminal => {
-                let (own, its) = terminal()?;
-                let child = bash.stdin(its.try_clone()?).stdout(its).spawn()?;
-                // The command keeps its ends open until it is gone.
+                let (master, slave) = terminal()?;
+                let child = bash.stdin(slave.try_clone()?).stdout(slave).spawn()?;
+                // `Command` holds the slave's descriptors open until it is dropped.
                 drop(bash);
-                let stdout = Reader::new(own.try_clone()?);
-                Ok(Program::new(child, Some(own), stdout))
+                let stdout = Reader::new(master.try_clone()?);
+                Ok(Program::new(child, Some(master), stdout))
             }
         }
     }
@@ -105,31 +105,31 @@ impl Program {
         Program { child, terminal, stdout, stderr }
     }
 
-    /// Types at its terminal.
+    /// Writes input to the program's terminal.
     pub fn write(&mut self, bytes: &[u8]) -> Result<(), String> {
         let terminal = self.terminal.as_mut().ok_or("it has no terminal\n")?;
         terminal.write_all(bytes).map_err(|error| format!("its terminal: {error}\n"))
     }
 
-    /// Ctrl-C.
+    /// Sends SIGINT, as Ctrl-C does.
     pub fn interrupt(&self) {
         self.signal(Signal::INT);
     }
 
     fn signal(&self, signal: Signal) {
         if let Some(group) = Pid::from_raw(self.child.id().cast_signed()) {
-            // An error means that nobody is left.
+            // An error means that the process group has already exited.
             kill_process_group(group, signal).ok();
         }
     }
 
-    /// Its exit code as a shell shows it, if it has ended.
+    /// The exit code, if the program has exited. As in a shell, a signal gives 128 plus its number.
     pub fn exit_code(&mut self) -> Option<i32> {
         let status = self.child.try_wait().ok()??;
         status.code().or_else(|| status.signal().map(|signal| 128 + signal))
     }
 
-    /// Waits until it has ended and all that it wrote is read; `None` if it does not.
+    /// Waits for the program to exit and its output to be read. On timeout, kills it and returns `None`.
     pub fn finish(&mut self, limit_ms: u64) -> Option<i32> {
         let end = Instant::now() + Duration::from_millis(limit_ms);
         while Instant::now() < end {
@@ -145,7 +145,7 @@ impl Program {
         None
     }
 
-    /// Waits until it has printed nothing for a while, or ended.
+    /// Waits until the program exits or prints nothing for `quiet_ms`, up to `limit_ms`.
     pub fn settle(&mut self, quiet_ms: u64, limit_ms: u64) {
         let (start, mut printed, mut since) = (Instant::now(), 0, Instant::now());
         let ms = |since: Instant| since.elapsed().as_millis() as u64;
@@ -162,7 +162,7 @@ impl Program {
         }
     }
 
-    /// What it wrote since the last call.
+    /// Returns standard output and standard error since the last call.
     pub fn take_output(&self) -> (String, String) {
         (self.stdout.take(), self.stderr.take())
     }
@@ -175,17 +175,17 @@ impl Drop for Program {
     }
 }
 
-/// A terminal as the recordings have it: no echo, line ends as they are. Our end and the program's.
+/// Opens a pseudo-terminal without echo or newline translation, as used for the recordings. Returns the master and the slave.
 fn terminal() -> io::Result<(File, File)> {
-    let own = openpt(OpenptFlags::RDWR | OpenptFlags::NOCTTY)?;
-    grantpt(&own)?;
-    unlockpt(&own)?;
-    let name = OsString::from_vec(ptsname(&own, Vec::new())?.into_bytes());
+    let master = openpt(OpenptFlags::RDWR | OpenptFlags::NOCTTY)?;
+    grantpt(&master)?;
+    unlockpt(&master)?;
+    let name = OsString::from_vec(ptsname(&master, Vec::new())?.into_bytes());
     let no_control = OFlags::NOCTTY.bits().cast_signed();
-    let its = File::options().read(true).write(true).custom_flags(no_control).open(name)?;
-    let mut modes = tcgetattr(&its)?;
+    let slave = File::options().read(true).write(true).custom_flags(no_control).open(name)?;
+    let mut modes = tcgetattr(&slave)?;
     modes.local_modes.remove(LocalModes::ECHO);
     modes.output_modes.remove(OutputModes::OPOST);
-    tcsetattr(&its, OptionalActions::Now, &modes)?;
-    Ok((File::from(own), its))
+    tcsetattr(&slave, OptionalActions::Now, &modes)?;
+    Ok((File::from(master), slave))
 }

@@ -1,4 +1,5 @@
-//! `ottla serve` for one recording, with a directory like the one it was made in. Invariant: both are gone when the recording ends.
+//! Runs `ottla serve` for one transcript, in a temporary directory with the recording rig's layout. Dropping the server kills
+//! it and removes the directory.
 
 use super::super::script::Script;
 use std::{
@@ -26,7 +27,7 @@ pub struct Server {
 impl Server {
     /// Starts the cluster that a recording's header describes, and waits until it is ready.
     pub fn start(script: &Script) -> io::Result<Server> {
-        // The masks know this name.
+        // `masks.toml` matches this name pattern.
         let dir = std::env::temp_dir().join(format!("rig-{:08x}", RandomState::new().hash_one(0) as u32));
         fs::create_dir_all(dir.join("work"))?;
         let data = dir.join("data");
@@ -52,7 +53,7 @@ impl Server {
         &self.dir
     }
 
-    /// kill, stop, start, pause or resume.
+    /// Kills, stops, starts, pauses or resumes a node.
     pub fn node(&mut self, verb: &str, node: i32) -> Result<(), String> {
         let stdin = self.child.stdin.as_mut().expect("it is piped");
         writeln!(stdin, "{verb} {node}").map_err(|error| format!("the server: {error}\n"))?;
@@ -71,7 +72,7 @@ impl Server {
 
 impl Drop for Server {
     fn drop(&mut self) {
-        // What can't be ended or removed is not there any more.
+        // Cleanup is best effort: the process or directory may already be gone.
         self.child.kill().ok();
         self.child.wait().ok();
         fs::remove_dir_all(&self.dir).ok();
