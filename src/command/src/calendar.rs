@@ -1,9 +1,10 @@
-//! Dates from milliseconds since 1970, in UTC. Serves log lines, `date`, `ps` and the tools' time arguments; invariant: pure
-//! arithmetic on whole numbers (the proleptic Gregorian calendar).
+//! UTC dates for log lines, `date`, `ps` and the tools' time arguments.
+//!
+//! Conversions use integer arithmetic on the proleptic Gregorian calendar.
 
 use ottla_text::date::{from_days, to_days};
 
-/// A moment, taken apart.
+/// A UTC date and time, split into calendar fields.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct DateTime {
     /// The year.
@@ -27,7 +28,7 @@ pub struct DateTime {
 const DAY_MS: i64 = 86_400_000;
 
 impl DateTime {
-    /// The moment `ms` milliseconds after 1970 began.
+    /// Converts milliseconds since the Unix epoch.
     pub fn from_millis(ms: i64) -> DateTime {
         let (days, rest) = (ms.div_euclid(DAY_MS), ms.rem_euclid(DAY_MS));
         let (year, month, day) = from_days(days);
@@ -43,7 +44,7 @@ impl DateTime {
         }
     }
 
-    /// When the day began.
+    /// The start of the same day.
     pub fn at_midnight(self) -> DateTime {
         DateTime { hour: 0, minute: 0, second: 0, millisecond: 0, ..self }
     }
@@ -55,7 +56,7 @@ impl DateTime {
         days * DAY_MS + seconds * 1000 + i64::from(self.millisecond)
     }
 
-    /// Seconds since 1970 of year, month, day, hour, minute and second; what is too much goes over into the next.
+    /// Converts calendar fields to seconds since the Unix epoch. Out-of-range values carry into the next larger field.
     pub fn seconds_of([year, month, day, hour, minute, second]: [i64; 6]) -> i64 {
         let months = year.saturating_mul(12).saturating_add(month - 1).clamp(-1_000_000, 1_000_000);
         let days = to_days(months.div_euclid(12), months.rem_euclid(12) as u32 + 1, 1);
@@ -63,7 +64,7 @@ impl DateTime {
         hours.saturating_mul(60).saturating_add(minute).saturating_mul(60).saturating_add(second)
     }
 
-    /// `2026-01-01 00:00:00,000`: how log4j writes it.
+    /// Formats the time as log4j does: `2026-01-01 00:00:00,000`.
     pub fn log4j(self) -> String {
         let DateTime { year, month, day, hour, minute, second, millisecond, .. } = self;
         format!("{year:04}-{month:02}-{day:02} {hour:02}:{minute:02}:{second:02},{millisecond:03}")
@@ -74,7 +75,7 @@ impl DateTime {
         to_days(self.year, self.month, self.day) - to_days(self.year, 1, 1) + 1
     }
 
-    /// The year and the number of the week, as ISO 8601 has them.
+    /// The ISO 8601 week-based year and week number.
     fn iso_week(self) -> (i64, i64) {
         let from_monday = i64::from((self.weekday + 6) % 7);
         // The week belongs to the year that has its Thursday.
@@ -82,7 +83,7 @@ impl DateTime {
         (thursday.year, (thursday.day_of_year() - 1) / 7 + 1)
     }
 
-    /// As `date +FORMAT` does it, with its flags: `%-d`, `%_H`, `%^a`, `%3N`.
+    /// Formats the time like `date +FORMAT`, including flags and widths: `%-d`, `%_H`, `%^a`, `%3N`.
     pub fn format(self, format: &str) -> String {
         let mut out = String::new();
         let mut rest = format;
@@ -94,7 +95,7 @@ impl DateTime {
             let Some(letter) = rest[1 + flags + digits..].chars().next() else { break };
             let end = 1 + flags + digits + letter.len_utf8();
             let width = rest[1 + flags..1 + flags + digits].parse::<usize>().ok();
-            match self.letter(letter, &rest[1..1 + flags], width.map(|width| width.min(MAX_WIDTH))) {
+            match self.expand(letter, &rest[1..1 + flags], width.map(|width| width.min(MAX_WIDTH))) {
                 Some(text) => out += &text,
                 None => out.push_str(&rest[..end]),
             }
@@ -103,8 +104,8 @@ impl DateTime {
         out + rest
     }
 
-    /// What a letter stands for; `None` if it is none.
-    fn letter(self, letter: char, flags: &str, width: Option<usize>) -> Option<String> {
+    /// Expands one conversion specifier. Returns `None` if it is unknown.
+    fn expand(self, letter: char, flags: &str, width: Option<usize>) -> Option<String> {
         let (number, min, pad) = match letter {
             'Y' => (self.year, 1, '0'),
             'G' => (self.iso_week().0, 1, '0'),
@@ -128,7 +129,7 @@ impl DateTime {
             'w' => (self.weekday.into(), 1, '0'),
             'q' => (self.month.div_ceil(3).into(), 1, '0'),
             's' => (self.to_millis().div_euclid(1000), 1, '0'),
-            _ => return self.words(letter, flags, width),
+            _ => return self.expand_text(letter, flags, width),
         };
         let pad = match flags.chars().rev().find(|c| "-_0".contains(*c)) {
             Some('-') => return Some(number.to_string()),
@@ -140,8 +141,8 @@ impl DateTime {
         Some(if pad == '0' { format!("{number:0>min$}") } else { format!("{number:>min$}") })
     }
 
-    /// Letters that stand for names, or for several others.
-    fn words(self, letter: char, flags: &str, width: Option<usize>) -> Option<String> {
+    /// Expands the textual and composite specifiers, and `%N`.
+    fn expand_text(self, letter: char, flags: &str, width: Option<usize>) -> Option<String> {
         let text = match letter {
             'a' => DAYS[self.weekday as usize][..3].to_owned(),
             'A' => DAYS[self.weekday as usize].to_owned(),
@@ -173,10 +174,10 @@ impl DateTime {
     }
 }
 
-/// The columns that one field of a format can be made to fill.
+/// The maximum field width in a format.
 pub const MAX_WIDTH: usize = 1000;
 
-/// Whether a format asks for more than that.
+/// Whether a format has a field wider than [`MAX_WIDTH`].
 pub fn is_too_wide(format: &str) -> bool {
     format.replace("%%", "").split('%').skip(1).any(|rest| {
         let rest = rest.trim_start_matches(['-', '_', '0', '^', '#', ':']);
@@ -208,7 +209,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn there_and_back() {
+    fn converts_and_formats_timestamps() {
         for (ms, text) in [
             (0, "1970-01-01 00:00:00,000"),
             (1_767_225_600_001, "2026-01-01 00:00:00,001"),

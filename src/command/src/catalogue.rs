@@ -1,5 +1,4 @@
-//! The catalogue of commands: what can be started, and what help, `man` and `jps` say of it. Serves the shell and the tools that start
-//! others; invariant: every name that it lists can be started.
+//! The catalogue of runnable commands, with their metadata for help, `man` and `jps`.
 
 use crate::program::{Invocation, Program};
 
@@ -8,44 +7,45 @@ use crate::program::{Invocation, Program};
 pub struct CommandInfo {
     /// Its name, as typed.
     pub name: &'static str,
-    /// What it is for, in one line.
+    /// A one-line description.
     pub summary: &'static str,
-    /// Where it comes from.
+    /// The command's category.
     pub kind: CommandKind,
 }
 
-/// Where a command comes from.
+/// The category of a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CommandKind {
-    /// The shell itself.
+    /// A shell builtin.
     Builtin,
-    /// One of the usual small tools.
+    /// A Unix utility.
     Small,
     /// One of Kafka's tools.
     Kafka,
-    /// An application, as a developer would write one.
+    /// A sample application.
     App,
 }
 
 impl CommandInfo {
-    /// Whether it is meant by a name as typed. Kafka's tools have two spellings: with `.sh` in Kafka's own package, without in others.
+    /// Whether `name` refers to this command. Kafka's tools match with `.sh`, as in Apache's distribution, or without, as in
+    /// others.
     pub fn is_called(&self, name: &str) -> bool {
         self.name == name || self.kind == CommandKind::Kafka && name.strip_suffix(".sh") == Some(self.name)
     }
 }
 
-/// Programs that one crate has, with what it says of them. All names are as typed, without directories.
+/// A group of programs from one crate. Names do not include a directory.
 #[derive(Clone, Copy, Debug)]
 pub struct Section {
     /// The programs.
     pub commands: &'static [CommandInfo],
-    /// The program of a name, for a call; `None` if the section has none.
+    /// Creates the named program for an invocation, or returns `None` if it is not in this section.
     pub program: fn(&str, &Invocation) -> Option<Program>,
-    /// What `man` prints about one.
+    /// Returns a program's manual page.
     pub page: fn(&str) -> Option<String>,
-    /// The whole name of the main class, of one that is written in Java.
+    /// Returns the fully qualified main class of a Java program.
     pub class: fn(&str) -> Option<String>,
-    /// The version whose tools they are, if it is not the newest: the tools behind them are then of that version, too.
+    /// The Kafka version of these tools, if it is not the latest. It also applies to the other tools in the catalogue.
     pub release: Option<&'static str>,
 }
 
@@ -67,29 +67,29 @@ impl Catalogue {
     /// Whether a program of this name can be started.
     pub fn has(self, name: &str) -> bool {
         let is_called = |info: &CommandInfo| info.is_called(base_name(name));
-        self.commands().any(|info| is_called(info) && (info.kind != CommandKind::Small || is_in_place(name)))
+        self.commands().any(|info| is_called(info) && (info.kind != CommandKind::Small || is_on_system_path(name)))
     }
 
-    /// The program that a call starts; `None` if there is none of that name.
+    /// Creates the program for an invocation, or returns `None` if the command is unknown.
     pub fn program(self, invocation: &Invocation) -> Option<Program> {
         let name = base_name(&invocation.name);
         let is_system = |section: &Section| section.commands.iter().any(|info| info.kind == CommandKind::Small);
-        let mut sections = self.0.iter().filter(|section| is_in_place(&invocation.name) || !is_system(section));
+        let mut sections = self.0.iter().filter(|section| is_on_system_path(&invocation.name) || !is_system(section));
         sections.find_map(|section| (section.program)(name, invocation))
     }
 
-    /// What `man` prints about a program; `None` if there is no page.
+    /// A program's manual page, if it has one.
     pub fn page(self, name: &str) -> Option<String> {
         self.0.iter().find_map(|section| (section.page)(name))
     }
 
-    /// The whole name of a program's main class; `None` if it is not one of Java's, or has no other name than its own.
+    /// The fully qualified main class of a Java program, if one is registered.
     pub fn class(self, name: &str) -> Option<String> {
         self.0.iter().find_map(|section| (section.class)(name))
     }
 }
 
-/// Where a program is, as `which` says it.
+/// The path that `which` prints for a program.
 pub fn path_of(name: &str) -> String {
     match name.starts_with("kafka-") || name.starts_with("zookeeper-") {
         true => format!("/opt/kafka/bin/{name}"),
@@ -97,11 +97,12 @@ pub fn path_of(name: &str) -> String {
     }
 }
 
-/// Where a system has its programs.
+/// The standard directories for executables.
 pub const DIRECTORIES: &[&str] = &["/bin", "/sbin", "/usr/bin", "/usr/sbin", "/usr/local/bin", "/usr/local/sbin"];
 
-/// Whether a name has no directory before it, or one where a system has its programs. Kafka may have been unpacked anywhere.
-fn is_in_place(name: &str) -> bool {
+/// Whether `name` is a bare name or a path in a standard directory. Kafka's tools are exempt, as Kafka can be installed
+/// anywhere.
+fn is_on_system_path(name: &str) -> bool {
     name.rsplit_once('/').is_none_or(|(directory, _)| DIRECTORIES.contains(&directory))
 }
 

@@ -1,15 +1,14 @@
-//! What the paths in `/dev` lead to. Serves whoever opens a file to write; invariant: a stream that is written to by its path is the
-//! process's own.
+//! Resolves special paths in `/dev`. Paths such as `/dev/stdout` refer to the calling process's own streams.
 
 use crate::files::resolve;
 use ottla_world::{Context, Disk, PipeId, Sink, Source};
 
-/// The name that `/dev/fd` has for a pipe, in the file that stands there.
+/// The prefix before the pipe ID in a `/dev/fd` file.
 const PIPE: &str = "pipe ";
-/// Where descriptors have names.
+/// The directory of named file descriptors.
 const DESCRIPTORS: &str = "dev/fd/";
 
-/// What a path leads to for one who writes.
+/// The sink for writing to a path.
 pub fn sink_of(cx: &Context<'_>, cwd: &str, path: &str) -> Sink {
     let stdio = cx.stdio();
     match path {
@@ -27,18 +26,18 @@ pub fn sink_of(cx: &Context<'_>, cwd: &str, path: &str) -> Sink {
     }
 }
 
-/// Lets a path lead to a pipe.
+/// Binds a path to a pipe. Returns false if the disk write fails.
 pub fn name_pipe(disk: &mut Disk, path: &str, pipe: PipeId) -> bool {
     disk.replace(&resolve("", path), format!("{PIPE}{}", pipe.0).as_bytes()).is_ok()
 }
 
-/// The pipe that a name leads to, if it was given one.
+/// The pipe that a `/dev/fd` path is bound to, if any.
 pub fn pipe_of(disk: &Disk, name: &str) -> Option<PipeId> {
     let text = disk.read_all(name).filter(|_| name.starts_with(DESCRIPTORS))?;
     std::str::from_utf8(&text).ok()?.strip_prefix(PIPE)?.parse().ok().map(PipeId)
 }
 
-/// Takes the names of pipes away.
+/// Removes the `/dev/fd` entries of these pipes.
 pub fn forget_pipes(disk: &mut Disk, pipes: &[PipeId]) {
     let names: Vec<String> = disk.list(DESCRIPTORS).map(str::to_owned).collect();
     for name in names {

@@ -1,20 +1,22 @@
-//! Paths and directories on a host's disk. Serves shell and tools; invariant: the disk knows only files, a directory is a prefix
-//! of their names (an empty one is kept by a marker), and no path leaves the root.
+//! Paths and directories on a host's disk.
+//!
+//! The disk stores only files. A directory is a common path prefix, and an empty one has a marker file. No path can escape the
+//! root.
 
 use bytes::Bytes;
 use ottla_world::{Context, Disk, HostId, OtherDisks, World};
 
-/// The file that keeps an empty directory. A directory of that name beside a file has the file's mode.
+/// The name of the marker file in an empty directory. A hidden directory with this name stores the modes of its sibling files.
 const MARKER: &str = ".";
 
-/// What a file's mode is unless `chmod` changed it.
+/// The default file mode.
 pub const PLAIN_MODE: u32 = 0o644;
 
-/// `/dev/null`: it is there and empty, whatever was written to it.
-const NOTHING: &str = "dev/null";
+/// `/dev/null`, which always exists and is always empty.
+const DEV_NULL: &str = "dev/null";
 
-/// What the nodes' directories begin with: the name of each is `node-` and the node's id.
-const NODE: &str = "node-";
+/// The prefix of a node's directory, which is named `node-ID`.
+const NODE_PREFIX: &str = "node-";
 
 /// The directory where Kafka is installed.
 pub const KAFKA_HOME: &str = "opt/kafka";
@@ -22,7 +24,7 @@ pub const KAFKA_HOME: &str = "opt/kafka";
 /// The directories of [`KAFKA_HOME`] that are links to the home directory, so that tutorials' relative paths work in both places.
 const LINKED: [&str; 2] = ["config", "logs"];
 
-/// The files one can read from a host: its own, and the nodes' directories on the other hosts' disks.
+/// The files readable from a host: its own, and the node directories on other hosts.
 #[derive(Clone, Copy, Debug)]
 pub struct Files<'a> {
     own: &'a Disk,
@@ -41,9 +43,9 @@ impl<'a> Files<'a> {
         Files { own, others }
     }
 
-    /// The disk a name is on: the host's own, unless another host has that node's directory.
+    /// The disk that stores a path. This is the local disk unless the path is in another host's node directory.
     pub fn disk(self, name: &str) -> &'a Disk {
-        if !name.starts_with(NODE) {
+        if !name.starts_with(NODE_PREFIX) {
             return self.own;
         }
         let first = name.split('/').next().unwrap_or_default();
@@ -53,13 +55,13 @@ impl<'a> Files<'a> {
 
     /// Whether there is a file of this name.
     pub fn exists(self, name: &str) -> bool {
-        name == NOTHING || self.disk(name).exists(name)
+        name == DEV_NULL || self.disk(name).exists(name)
     }
 
     /// The mode of a file, as `chmod` takes it.
     pub fn mode(self, name: &str) -> u32 {
-        let kept = self.disk(name).read_all(&mode_file(name));
-        kept.and_then(|text| u32::from_str_radix(std::str::from_utf8(&text).ok()?, 8).ok()).unwrap_or(PLAIN_MODE)
+        let stored = self.disk(name).read_all(&mode_file(name));
+        stored.and_then(|text| u32::from_str_radix(std::str::from_utf8(&text).ok()?, 8).ok()).unwrap_or(PLAIN_MODE)
     }
 
     /// Whether the name is a directory.
@@ -72,15 +74,15 @@ impl<'a> Files<'a> {
         self.disk(name).len(name)
     }
 
-    /// A whole file.
+    /// Reads a whole file.
     pub fn read_all(self, name: &str) -> Option<Bytes> {
         match name {
-            NOTHING => Some(Bytes::new()),
+            DEV_NULL => Some(Bytes::new()),
             _ => self.disk(name).read_all(name),
         }
     }
 
-    /// A file from an offset on.
+    /// Reads a file from `offset` to its end.
     pub fn read_from(self, name: &str, offset: u64) -> Option<Bytes> {
         self.disk(name).read(name, offset, u64::MAX)
     }
@@ -116,12 +118,12 @@ impl<'a> Files<'a> {
         found
     }
 
-    /// All files below a directory, by their paths from there, sorted; of the root only one's own.
+    /// Lists files recursively, as sorted paths relative to the directory. For the root, only local files are included.
     pub fn all_below(self, name: &str) -> Vec<String> {
         self.below(name).filter(|path| !is_marker(path)).map(str::to_owned).collect()
     }
 
-    /// All directories below one that hold nothing but what keeps them.
+    /// Lists the subdirectories that have a marker file, recursively. This includes all empty ones.
     pub fn empty_directories_below(self, name: &str) -> Vec<String> {
         self.below(name).filter_map(|path| path.strip_suffix("/.")).map(str::to_owned).collect()
     }
@@ -132,18 +134,18 @@ impl<'a> Files<'a> {
             "" => (!disk.is_preinstalled(path)).then_some(path),
             name => path.strip_prefix(name)?.strip_prefix('/'),
         };
-        // An empty prefix has every file.
+        // The empty prefix matches every file.
         disk.list("").filter_map(inside).collect::<Vec<_>>().into_iter()
     }
 
-    /// Whether a directory in the root is that of a node on another host.
+    /// Whether a top-level directory belongs to a node on another host.
     pub fn is_foreign(self, name: &str) -> bool {
-        name.starts_with(NODE) && self.foreign_directories().any(|(other, _)| other == name)
+        name.starts_with(NODE_PREFIX) && self.foreign_directories().any(|(other, _)| other == name)
     }
 
     fn foreign_directories(self) -> impl Iterator<Item = (String, bool)> {
         let of = |disk: &'a Disk| {
-            entries(disk, "").into_iter().filter(|(name, directory)| *directory && name.starts_with(NODE))
+            entries(disk, "").into_iter().filter(|(name, directory)| *directory && name.starts_with(NODE_PREFIX))
         };
         self.others.iter().flat_map(of)
     }
@@ -153,7 +155,7 @@ fn is_marker(path: &str) -> bool {
     path.split('/').any(|name| name == MARKER)
 }
 
-/// Where the mode of a file is kept: beside it, so that it goes with its directory.
+/// The path that stores a file's mode. It is under the same directory, so it is moved or deleted with that directory.
 fn mode_file(name: &str) -> String {
     match name.rsplit_once('/') {
         Some((directory, file)) => format!("{directory}/{MARKER}/{file}"),
@@ -167,14 +169,14 @@ pub fn permissions(mode: u32) -> String {
     (0..9).rev().map(sign).collect()
 }
 
-/// Gives a file its mode. One that a file has anyway leaves nothing behind, nor does that of a file that is gone.
+/// Sets a file's mode. The stored mode is removed if it is the default or the file does not exist.
 pub fn set_mode(disk: &mut Disk, name: &str, mode: u32) {
-    let kept = mode_file(name);
+    let stored = mode_file(name);
     if mode != PLAIN_MODE && disk.exists(name) {
-        // A full disk keeps the mode that was.
-        let _ = disk.replace(&kept, format!("{mode:o}").as_bytes());
-    } else if disk.exists(&kept) {
-        disk.remove(&kept);
+        // If the disk is full, the old mode remains.
+        let _ = disk.replace(&stored, format!("{mode:o}").as_bytes());
+    } else if disk.exists(&stored) {
+        disk.remove(&stored);
     }
 }
 
@@ -222,15 +224,15 @@ pub fn is_directory(disk: &Disk, name: &str) -> bool {
     matches!(name, "" | "tmp") || disk.list(&format!("{name}/")).next().is_some()
 }
 
-/// Whether a file of this name has a directory to be in; the working directory is one, whatever it holds.
+/// Whether a file's parent directory exists. The working directory and its ancestors always do.
 pub fn has_place(disk: &Disk, cwd: &str, name: &str) -> bool {
     let above = name.rsplit_once('/').map_or("", |(above, _)| above);
     above == cwd || cwd.starts_with(&format!("{above}/")) || is_directory(disk, above)
 }
 
-/// Makes a directory that stays without files.
+/// Creates a directory by writing its marker file.
 pub fn make_directory(disk: &mut Disk, name: &str) {
-    // A full or failing disk shows itself at the first file.
+    // A full or failing disk is reported when the first file is written.
     let _ = disk.replace(&format!("{name}/{MARKER}"), b"");
 }
 

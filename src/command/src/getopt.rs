@@ -1,23 +1,22 @@
-//! Options as POSIX `getopt` reads them. Serves programs that are not written in Java; invariant: an option not in the program's list
-//! is an error, never ignored.
+//! Option parsing in the style of `getopt`, for the non-Java programs. An unknown option is always an error.
 
 /// One option that a program takes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Flag {
-    /// Its letter, by which the tool asks for it.
+    /// The short option letter, which is also the lookup key.
     pub letter: char,
     /// Its long name; empty if it has none.
     pub long: &'static str,
-    /// What stands for its value; empty if it takes none. In brackets: a value that may be left out, after `=` only.
+    /// The placeholder for the value, or empty if there is none. Brackets mark an optional value, which must follow `=`.
     pub value: &'static str,
-    /// What it does.
+    /// The help text.
     pub about: &'static str,
-    /// Whether the letter is for the tool alone and can't be typed.
+    /// Whether the letter is only a lookup key and is not accepted on the command line.
     pub long_only: bool,
 }
 
 impl Flag {
-    /// How it is typed: `-n, --lines=N`.
+    /// Formats the option for help: `-n, --lines=N`.
     pub fn shown(&self) -> String {
         let long = match (self.long, self.value) {
             ("", value) => return format!("-{} {value}", self.letter).trim_end().to_owned(),
@@ -35,23 +34,23 @@ impl Flag {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Args {
     flags: Vec<(char, Option<String>)>,
-    /// What is no option.
+    /// The positional arguments.
     pub operands: Vec<String>,
 }
 
 impl Args {
-    /// Reads the arguments of a tool that takes these options.
+    /// Parses `args` against the options in `table`.
     ///
     /// # Errors
-    /// The message of getopt.
+    /// Returns getopt's message for an invalid option or a missing value.
     pub fn parse(tool: &str, table: &[Flag], args: &[String]) -> Result<Args, String> {
         Args::read(tool, table, args, false, &Args::by_table(table))
     }
 
-    /// The same, up to the first operand: what follows is a command with options of its own.
+    /// Like [`Args::parse`], but stops at the first operand, which starts a command with its own options.
     ///
     /// # Errors
-    /// The message of getopt.
+    /// Returns getopt's message for an invalid option or a missing value.
     pub fn before_command(tool: &str, table: &[Flag], args: &[String]) -> Result<Args, String> {
         Args::read(tool, table, args, true, &Args::by_table(table))
     }
@@ -59,7 +58,7 @@ impl Args {
     /// Reads the arguments of a tool without long options: `flags` are letters without a value, `valued` those with one.
     ///
     /// # Errors
-    /// The message of getopt.
+    /// Returns getopt's message for an invalid option or a missing value.
     pub fn by_letters(tool: &str, args: &[String], flags: &str, valued: &str) -> Result<Args, String> {
         let takes = |letter| if flags.contains(letter) { Some(false) } else { valued.contains(letter).then_some(true) };
         Args::read(tool, &[], args, false, &takes)
@@ -69,7 +68,7 @@ impl Args {
         move |letter| table.iter().find(|f| f.letter == letter && !f.long_only).map(|f| !f.value.is_empty())
     }
 
-    /// `takes` tells for each letter whether it takes a value.
+    /// Parses `args`. `takes` returns whether an option takes a value, or `None` if it is unknown.
     fn read(
         tool: &str,
         table: &[Flag],
@@ -125,7 +124,7 @@ impl Args {
         self.flags.iter().map(|(flag, _)| *flag)
     }
 
-    /// The same with their values; empty where there is none.
+    /// The options and their values, in order. An option without a value has an empty string.
     pub fn given(&self) -> impl Iterator<Item = (char, &str)> {
         self.flags.iter().map(|(flag, value)| (*flag, value.as_deref().unwrap_or_default()))
     }
@@ -141,17 +140,17 @@ impl Args {
     }
 }
 
-/// A word in the marks that GNU's tools put around what they were given.
+/// Wraps text in the curly quotes that GNU tools use in messages.
 pub fn marked(text: &str) -> String {
     format!("\u{2018}{text}\u{2019}")
 }
 
-/// An error of usage, with the line that says where to read more.
+/// Appends the `Try 'TOOL --help'` line to a usage error.
 pub fn try_help(message: impl Into<String>, tool: &str) -> String {
     format!("{}\nTry '{tool} --help' for more information.", message.into())
 }
 
-/// An option by its long name, which may be cut short where that leaves no doubt.
+/// Parses a long option, which may be abbreviated to an unambiguous prefix.
 fn long<'a>(
     table: &[Flag],
     text: &str,
@@ -160,8 +159,8 @@ fn long<'a>(
 ) -> Result<(char, Option<String>), String> {
     let (name, inline) = text.split_once('=').map_or((text, None), |(n, v)| (n, Some(v.to_owned())));
     let exact = table.iter().find(|f| f.long == name);
-    let mut begun = table.iter().filter(|f| !name.is_empty() && f.long.starts_with(name));
-    let flag = match (exact, begun.next(), begun.next()) {
+    let mut prefix_matches = table.iter().filter(|f| !name.is_empty() && f.long.starts_with(name));
+    let flag = match (exact, prefix_matches.next(), prefix_matches.next()) {
         (Some(flag), ..) | (None, Some(flag), None) => flag,
         (None, Some(_), Some(_)) => return Err(try_help(format!("option '--{name}' is ambiguous"), tool)),
         (None, None, _) => return Err(try_help(format!("unrecognized option '--{text}'"), tool)),

@@ -1,20 +1,20 @@
-//! Text filled up to a width. Serves whoever prints columns as wide as somebody's input: `format!` panics beyond 65,535.
+//! Pads text to a width that comes from user input. `format!` is unsuitable because it panics for widths above 65,535.
 
-/// The text, then blanks.
+/// Left-aligns text, padding it with spaces.
 pub fn left(text: &str, width: usize) -> String {
-    [text, &filling(text, width, " ")].concat()
+    [text, &padding(text, width, " ")].concat()
 }
 
-/// Blanks, then the text.
+/// Right-aligns text, padding it with spaces.
 pub fn right(text: &str, width: usize) -> String {
-    filling(text, width, " ") + text
+    padding(text, width, " ") + text
 }
 
-/// Zeros, then the digits.
+/// Pads digits with leading zeros.
 pub fn zeros(digits: &str, width: usize) -> String {
-    filling(digits, width, "0") + digits
+    padding(digits, width, "0") + digits
 }
 
-fn filling(text: &str, width: usize, with: &str) -> String {
+fn padding(text: &str, width: usize, with: &str) -> String {
     with.repeat(width.saturating_sub(text.chars().count()))
 }

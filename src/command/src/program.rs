@@ -1,5 +1,4 @@
-//! Programs: how one is called, and what the call starts. Serves the shell and the tools that start others; invariant: whoever starts a
-//! program hands its own surroundings on, so that each finds the same commands.
+//! Program invocation. A child inherits its parent's environment, so both can run the same commands.
 
 use crate::{
     catalogue::Catalogue,
@@ -9,23 +8,23 @@ use crate::{
 use ottla_world::{Context, Process, SpawnSpec, Stdio};
 use std::{collections::BTreeMap, fmt};
 
-/// What a program finds around it.
+/// A program's environment.
 #[derive(Clone, Default)]
 pub struct Environment {
     /// The exported variables.
     pub variables: BTreeMap<String, String>,
-    /// What it can start. The default is nothing.
+    /// The available commands. Empty by default.
     pub catalogue: Catalogue,
 }
 
-/// As the variables alone: the catalogue is the same for all of a world, and no part of its state.
+/// Prints only the variables. The catalogue is the same for the whole world and is not part of its state.
 impl fmt::Debug for Environment {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.variables.fmt(f)
     }
 }
 
-/// How a program is called.
+/// A command line with its working directory and environment.
 #[derive(Clone, Debug, Default)]
 pub struct Invocation {
     /// The command as typed.
@@ -34,7 +33,7 @@ pub struct Invocation {
     pub args: Vec<String>,
     /// The working directory.
     pub cwd: String,
-    /// The exported variables, and what it can start itself.
+    /// The exported variables and available commands.
     pub env: Environment,
 }
 
@@ -45,7 +44,7 @@ pub struct Program {
     pub process: Box<dyn Process>,
     /// Whether it reads its standard input.
     pub reads_stdin: bool,
-    /// How long it takes to come up, in microseconds.
+    /// The startup delay in microseconds.
     pub startup_us: u64,
 }
 
@@ -67,19 +66,19 @@ impl Invocation {
         words.join(" ")
     }
 
-    /// The program this starts; `None` if there is none of that name.
+    /// Creates the program, or returns `None` if the command is unknown.
     pub fn program(&self) -> Option<Program> {
         self.env.catalogue.program(self)
     }
 
-    /// Starts the program on the same host; `None` if there is none of that name.
+    /// Starts the program on the same host. Returns `None` if it is unknown or not executable.
     pub fn spawn(&self, cx: &mut Context<'_>, stdio: Stdio) -> Option<ottla_world::Pid> {
         let spec = self.spec(cx, stdio)?;
         self.announce_jmx_port(cx);
         Some(cx.spawn(spec))
     }
 
-    /// What the world needs to start the program, which may be a script; `None` if there is none of that name.
+    /// Builds the spawn parameters for a program or script. Returns `None` if it is unknown or not executable.
     pub fn spec(&self, cx: &Context<'_>, stdio: Stdio) -> Option<SpawnSpec> {
         let Program { process, reads_stdin, startup_us } = match script_of(Files::new(cx), self) {
             None => self.program()?,

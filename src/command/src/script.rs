@@ -1,5 +1,4 @@
-//! Files that are programs: their mode, and what their first line asks for. Serves whoever starts programs; invariant: a file runs only if
-//! its mode says so.
+//! Executes files as scripts: `PATH` lookup, the execute permission check and shebang lines.
 
 use crate::{
     catalogue::{Catalogue, DIRECTORIES},
@@ -7,21 +6,21 @@ use crate::{
     program::Invocation,
 };
 
-/// What a file is that was called as a program.
+/// The result of trying to execute a file.
 #[derive(Clone, Debug)]
 pub enum Script {
-    /// It runs as this call.
+    /// The invocation of the script's interpreter.
     Runs(Invocation),
-    /// It does not; the reason, and the exit code.
+    /// The file cannot be executed. Contains the error message and exit code.
     Refused(&'static str, u8),
 }
 
-/// Whether a path names a program of the system rather than a file.
+/// Whether a path names a catalogue program in a standard directory.
 fn is_system(catalogue: Catalogue, path: &str) -> bool {
     path.rsplit_once('/').is_some_and(|(directory, _)| DIRECTORIES.contains(&directory)) && catalogue.has(path)
 }
 
-/// The file that a call means: by its path, or in one of the directories of `PATH`. `None` if it means no file.
+/// Finds the file for an invocation, by its explicit path or by searching `PATH`.
 fn path_of(files: Files<'_>, call: &Invocation) -> Option<String> {
     let is_file = |path: &String| files.exists(&resolve(&call.cwd, path));
     if call.name.contains('/') {
@@ -33,14 +32,14 @@ fn path_of(files: Files<'_>, call: &Invocation) -> Option<String> {
     paths.filter(is_file).find(|path| files.mode(&resolve(&call.cwd, path)) & 0o111 != 0)
 }
 
-/// The script that a call starts; `None` if it means a program of the catalogue, or nothing.
+/// Resolves an invocation to a script. Returns `None` for a catalogue program or an unknown command.
 pub fn script_of(files: Files<'_>, call: &Invocation) -> Option<Script> {
     let path = path_of(files, call)?;
     let name = resolve(&call.cwd, &path);
     if files.mode(&name) & 0o111 == 0 {
         return Some(Script::Refused("Permission denied", 126));
     }
-    // An unchanged script of Kafka's installation only starts the program of its name.
+    // An unmodified script in Kafka's installation runs the catalogue program with the same name.
     if files.is_preinstalled(&name) {
         return None;
     }
@@ -52,7 +51,7 @@ pub fn script_of(files: Files<'_>, call: &Invocation) -> Option<Script> {
         Script::Runs(Invocation { name: interpreter.to_owned(), args: args.collect(), ..call.clone() })
     };
     let Some(line) = first.strip_prefix("#!") else { return Some(started("bash", None)) };
-    // A kernel knows blanks and tabs alone: the sign of a Windows line end belongs to the name.
+    // The kernel splits only on spaces and tabs, so the CR of a Windows line ending becomes part of the name.
     let line = line.trim_matches([' ', '\t']);
     let (interpreter, option) = match line.split_once([' ', '\t']) {
         Some((interpreter, option)) => (interpreter, Some(option.trim_start_matches([' ', '\t']))),
