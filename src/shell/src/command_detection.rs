@@ -1,8 +1,8 @@
-//! Whether a line is meant for a shell. Serves whoever types for a person; invariant: what no shell can run is for the program that runs.
+//! Distinguishes shell commands from input for the running program, for lines that are typed on the user's behalf.
 
 use crate::{program, shell::BUILTINS};
 
-/// Whether a line begins with a command, a word of the shell's language, or an assignment.
+/// Whether a line begins with a command, a shell keyword or an assignment.
 pub fn is_command(line: &str) -> bool {
     ottla_view::is_command(line, |name| BUILTINS.iter().any(|info| info.name == name) || program::exists(name))
 }
@@ -12,7 +12,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn records_are_no_commands() {
+    fn records_are_not_commands() {
         let commands = [
             "kafka-topics.sh --list",
             "bin/kafka-topics --list",

@@ -1,5 +1,6 @@
-//! What Tab offers: commands, options, topics, groups, brokers, files. Serves the terminals; invariant: offers come from the tables the
-//! tools themselves read, and from what there is in the lab.
+//! Tab completion for commands, options, topics, groups, brokers and files.
+//!
+//! Candidates come from the tools' own option tables and from the lab's current state.
 
 use crate::{
     files::{Files, resolve},
@@ -12,15 +13,15 @@ use ottla_wire::config::{group_configs, topic_configs};
 #[allow(deprecated)]
 pub use crate::compat::{Known, Offers};
 
-/// Offers for a word, at most.
-const MAX_OFFERS: usize = 200;
+/// The maximum number of completions returned.
+const MAX_COMPLETIONS: usize = 200;
 
-/// What there is in the lab to complete from.
+/// The lab state that completion uses.
 #[derive(Clone, Debug)]
 pub struct Candidates<'a> {
     /// Files as the shell sees them.
     pub files: Files<'a>,
-    /// Its working directory.
+    /// The shell's working directory.
     pub cwd: &'a str,
     /// Topics of the cluster.
     pub topics: Vec<String>,
@@ -28,62 +29,62 @@ pub struct Candidates<'a> {
     pub groups: Vec<String>,
     /// Brokers as `host:port`.
     pub servers: Vec<String>,
-    /// The words of the `fault` command.
+    /// The keywords of the `fault` command.
     pub faults: Vec<String>,
 }
 
-/// What fits the word before the cursor.
+/// The completions for the word before the cursor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Completions {
     /// Where the word begins, in bytes.
     pub from: usize,
-    /// What may stand there instead, sorted; what can't go on has a blank at its end.
+    /// The sorted replacements. A finished word ends with a space.
     pub words: Vec<String>,
 }
 
-/// A word of the line: where it begins, and its text without quotes.
+/// A word's byte offset and unquoted text.
 #[derive(Clone, Debug, Default)]
-struct Typed {
+struct Token {
     at: usize,
     text: String,
 }
 
-/// The last command of the text, as words; the last one is being typed.
-fn words(before: &str) -> Vec<Typed> {
+/// Splits the last command in the text into words. The last word is the one being completed.
+fn words(before: &str) -> Vec<Token> {
     let mut words = Vec::new();
-    let mut word: Option<Typed> = None;
+    let mut word: Option<Token> = None;
     let mut quote = None;
     let mut chars = before.char_indices();
     while let Some((at, c)) = chars.next() {
-        let begun = |word: &mut Option<Typed>, c: Option<char>| {
-            word.get_or_insert_with(|| Typed { at, text: String::new() }).text.extend(c);
+        let push_char = |word: &mut Option<Token>, c: Option<char>| {
+            word.get_or_insert_with(|| Token { at, text: String::new() }).text.extend(c);
         };
         match (quote, c) {
             (Some(open), c) if c == open => quote = None,
-            (Some(_), c) => begun(&mut word, Some(c)),
+            (Some(_), c) => push_char(&mut word, Some(c)),
             (None, '\'' | '"') => {
                 quote = Some(c);
-                begun(&mut word, None);
+                push_char(&mut word, None);
             }
-            (None, '\\') => begun(&mut word, chars.next().map(|(_, c)| c)),
+            (None, '\\') => push_char(&mut word, chars.next().map(|(_, c)| c)),
             (None, '|' | ';' | '&' | '(' | '\n' | '`') => {
                 words.clear();
                 word = None;
             }
             (None, '<' | '>') => {
                 words.extend(word.take());
-                words.push(Typed { at, text: c.to_string() });
+                words.push(Token { at, text: c.to_string() });
             }
             (None, c) if c.is_whitespace() => words.extend(word.take()),
-            (None, c) => begun(&mut word, Some(c)),
+            (None, c) => push_char(&mut word, Some(c)),
         }
     }
-    words.push(word.unwrap_or(Typed { at: before.len(), text: String::new() }));
+    words.push(word.unwrap_or(Token { at: before.len(), text: String::new() }));
     words
 }
 
-/// Words that another command follows, with how many of their own words stand between.
-const BEFORE_COMMANDS: &[(&str, usize)] = &[
+/// Keywords and wrappers that precede a command, each with the number of operands before that command.
+const COMMAND_PREFIXES: &[(&str, usize)] = &[
     ("!", 0),
     ("command", 0),
     ("do", 0),
@@ -103,8 +104,8 @@ const BEFORE_COMMANDS: &[(&str, usize)] = &[
     ("{", 0),
 ];
 
-/// The command whose word is being typed, and its words before that one; `None` if the command itself is.
-fn command(words: &[Typed]) -> Option<(&str, &[Typed])> {
+/// Finds the command and its arguments so far. Returns `None` if the command name itself is being completed.
+fn command(words: &[Token]) -> Option<(&str, &[Token])> {
     let mut rest = words;
     loop {
         let (first, after) = rest.split_first()?;
@@ -116,12 +117,12 @@ fn command(words: &[Typed]) -> Option<(&str, &[Typed])> {
             rest = after;
             continue;
         }
-        let Some((_, own)) = BEFORE_COMMANDS.iter().find(|(name, _)| *name == first.text) else {
+        let Some((_, own)) = COMMAND_PREFIXES.iter().find(|(name, _)| *name == first.text) else {
             return Some((&first.text, after));
         };
         let mut skipped = 0;
         while let Some(option) = after.get(skipped).and_then(|word| word.text.strip_prefix('-')) {
-            // `-n 1`: the value of an option is none of the command's words.
+            // Skip an option's value too, as in `-n 1`.
             let flag = flags_of(&first.text).iter().find(|flag| option.strip_prefix(flag.letter) == Some(""));
             skipped += 1 + usize::from(flag.is_some_and(|flag| !flag.value.is_empty()));
         }
@@ -130,7 +131,7 @@ fn command(words: &[Typed]) -> Option<(&str, &[Typed])> {
     }
 }
 
-/// The options of a program as they are typed, with those of one of its commands.
+/// The options of a program and of the given subcommand.
 fn flags(name: &str, command: Option<&str>) -> Vec<String> {
     let mut names = ottla_kafkatools::flags(name, command);
     let long = flags_of(name).iter().filter(|flag| !flag.long.is_empty());
@@ -141,7 +142,7 @@ fn flags(name: &str, command: Option<&str>) -> Vec<String> {
     names
 }
 
-/// All options of a program as they are typed, and its commands.
+/// All options and subcommands of a program.
 pub fn option_names(name: &str) -> Vec<String> {
     let mut names = flags(name, None);
     for command in commands_of(name) {
@@ -151,10 +152,10 @@ pub fn option_names(name: &str) -> Vec<String> {
     names
 }
 
-/// What may stand for a word, without its end; `true` with those that may go on.
+/// Candidate words, each with `true` if it is partial and must not be followed by a space.
 type Words = Vec<(String, bool)>;
 
-fn whole(words: impl IntoIterator<Item = impl Into<String>>) -> Words {
+fn finished_words(words: impl IntoIterator<Item = impl Into<String>>) -> Words {
     words.into_iter().map(|word| (word.into(), false)).collect()
 }
 
@@ -163,15 +164,15 @@ impl Candidates<'_> {
         if typed.contains('/') {
             return self.paths(typed, false);
         }
-        // Kafka's own package names its tools so.
+        // Apache Kafka's distribution names its tools with `.sh`.
         let spelled = |info: &CommandInfo| match info.kind {
             CommandKind::Kafka if info.name.contains('-') => format!("{}.sh", info.name),
             _ => info.name.to_owned(),
         };
-        whole(commands(catalogue).map(spelled))
+        finished_words(commands(catalogue).map(spelled))
     }
 
-    /// Files and directories whose paths begin as typed.
+    /// The candidate paths in the directory part of `typed`.
     fn paths(&self, typed: &str, only_directories: bool) -> Words {
         let (before, name) = typed.rfind('/').map_or(("", typed), |at| typed.split_at(at + 1));
         let home = before.strip_prefix("~/").map(|rest| format!("/{rest}"));
@@ -194,30 +195,30 @@ impl Candidates<'_> {
         let of_topics = || topic_configs().iter().filter(|key| !key.is_internal).map(|key| key.name);
         let settings = || of_topics().map(|name| (format!("{name}="), true)).collect();
         Some(match option {
-            "--topic" | "--include" | "-t" => whole(self.topics.clone()),
-            "--group" | "-G" => whole(self.groups.clone()),
-            "--bootstrap-server" | "--bootstrap-controller" | "-b" => whole(self.servers.clone()),
-            "--entity-type" => whole(["brokers", "clients", "groups", "ips", "topics", "users"]),
-            "--entity-name" => whole(self.topics.iter().chain(&self.groups).cloned()),
+            "--topic" | "--include" | "-t" => finished_words(self.topics.clone()),
+            "--group" | "-G" => finished_words(self.groups.clone()),
+            "--bootstrap-server" | "--bootstrap-controller" | "-b" => finished_words(self.servers.clone()),
+            "--entity-type" => finished_words(["brokers", "clients", "groups", "ips", "topics", "users"]),
+            "--entity-name" => finished_words(self.topics.iter().chain(&self.groups).cloned()),
             "--config" | "--add-config" => settings(),
             "--delete-config" => {
                 let names = of_topics().map(str::to_owned);
-                whole(names.chain(group_configs().iter().map(|group| group.key.name.to_owned())))
+                finished_words(names.chain(group_configs().iter().map(|group| group.key.name.to_owned())))
             }
             "<" | ">" => self.paths(typed, false),
             _ => return None,
         })
     }
 
-    /// What may stand for the last word.
-    fn offers(&self, catalogue: Catalogue, words: &[Typed]) -> Words {
+    /// The candidates for the last word, before filtering by prefix.
+    fn completions(&self, catalogue: Catalogue, words: &[Token]) -> Words {
         let Some((last, before)) = words.split_last() else { return Vec::new() };
         let typed = last.text.as_str();
         let Some((command, own)) = command(before) else { return self.commands(catalogue, typed) };
         let name = command.rsplit('/').next().unwrap_or(command);
         if let Some((option, value)) = typed.split_once('=').filter(|_| typed.starts_with("--")) {
             let values = self.value_of(option, value).unwrap_or_default();
-            return values.into_iter().map(|(value, goes_on)| (format!("{option}={value}"), goes_on)).collect();
+            return values.into_iter().map(|(value, is_partial)| (format!("{option}={value}"), is_partial)).collect();
         }
         if let Some(values) = own.last().and_then(|word| self.value_of(&word.text, typed)) {
             return values;
@@ -225,38 +226,41 @@ impl Candidates<'_> {
         let commands = commands_of(name);
         let chosen = own.iter().map(|word| word.text.as_str()).find(|word| commands.contains(word));
         if typed.starts_with('-') {
-            return whole(flags(name, chosen));
+            return finished_words(flags(name, chosen));
         }
         match name {
             "cd" | "rmdir" => self.paths(typed, true),
             "command" | "man" | "type" | "which" => self.commands(catalogue, typed),
-            "fault" => whole(self.faults.clone()),
-            _ if chosen.is_none() && !commands.is_empty() => whole(commands),
-            // Kafka's tools take nothing but options.
-            _ if typed.is_empty() && name.starts_with("kafka-") => whole(flags(name, chosen)),
+            "fault" => finished_words(self.faults.clone()),
+            _ if chosen.is_none() && !commands.is_empty() => finished_words(commands),
+            // Kafka's tools take no positional arguments.
+            _ if typed.is_empty() && name.starts_with("kafka-") => finished_words(flags(name, chosen)),
             _ => self.paths(typed, false),
         }
     }
 }
 
-/// What Tab offers for the last word of this text.
-pub fn complete(before: &str, known: &Candidates<'_>) -> Completions {
-    complete_in(CATALOGUE, before, known)
+/// Completes the last word of `before`.
+pub fn complete(before: &str, candidates: &Candidates<'_>) -> Completions {
+    complete_in(CATALOGUE, before, candidates)
 }
 
 /// Like [`complete`], with the commands of another Kafka version.
-pub fn complete_in(catalogue: Catalogue, before: &str, known: &Candidates<'_>) -> Completions {
+pub fn complete_in(catalogue: Catalogue, before: &str, candidates: &Candidates<'_>) -> Completions {
     let words = words(before);
     let last = words.last().cloned().unwrap_or_default();
-    let fitting = known.offers(catalogue, &words).into_iter().filter(|(offer, _)| offer.starts_with(&last.text));
-    let shown = |(offer, goes_on): (String, bool)| {
-        let end = if goes_on { "" } else { " " };
-        quoted(&offer) + end
+    let matching = candidates
+        .completions(catalogue, &words)
+        .into_iter()
+        .filter(|(candidate, _)| candidate.starts_with(&last.text));
+    let shown = |(candidate, is_partial): (String, bool)| {
+        let end = if is_partial { "" } else { " " };
+        quoted(&candidate) + end
     };
-    let mut words: Vec<String> = fitting.take(10 * MAX_OFFERS).map(shown).collect();
+    let mut words: Vec<String> = matching.take(10 * MAX_COMPLETIONS).map(shown).collect();
     words.sort();
     words.dedup();
-    words.truncate(MAX_OFFERS);
+    words.truncate(MAX_COMPLETIONS);
     Completions { from: last.at, words }
 }
 
@@ -266,7 +270,7 @@ mod tests {
     use ottla_world::{World, WorldConfig};
 
     #[test]
-    fn the_place_decides() {
+    fn completions_depend_on_context() {
         let mut world = World::new(WorldConfig::default());
         let laptop = world.add_host("laptop");
         let other = world.add_host("node-1");
@@ -276,7 +280,7 @@ mod tests {
         }
         world.disk_mut(other).append("node-1/orders-0/0.log", b"x").unwrap();
         let names = |names: &[&str]| names.iter().map(|name| (*name).to_owned()).collect::<Vec<_>>();
-        let known = Candidates {
+        let candidates = Candidates {
             files: Files::seen_from(&world, laptop),
             cwd: "",
             topics: names(&["orders", "orders-dlq"]),
@@ -309,13 +313,13 @@ mod tests {
             ("nothing-like-it-", &[]),
         ];
         for (before, expected) in cases {
-            let offers = complete(before, &known);
-            assert_eq!(offers.words, *expected, "{before}");
+            let completions = complete(before, &candidates);
+            assert_eq!(completions.words, *expected, "{before}");
         }
-        assert_eq!(complete("cat 'a", &known).from, 4);
+        assert_eq!(complete("cat 'a", &candidates).from, 4);
         assert!(
-            complete("", &known).words.len() > 50
-                && complete("kafka-topics ", &known).words.contains(&"--list ".into())
+            complete("", &candidates).words.len() > 50
+                && complete("kafka-topics ", &candidates).words.contains(&"--list ".into())
         );
     }
 }

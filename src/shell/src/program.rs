@@ -1,5 +1,4 @@
-//! All programs of the terminals, as one catalogue. Serves whoever starts one; invariant: every name that completion offers can be
-//! started, and none else.
+//! The catalogue of all terminal programs. Execution and tab completion both use it, so they always agree.
 
 pub use ottla_command::{
     catalogue::{Catalogue, CommandInfo, CommandKind, path_of},
@@ -11,10 +10,10 @@ use ottla_kafkatools::{APPLICATIONS, KAFKA_TOOLS, TOOLS_2_8, TOOLS_3_9};
 use ottla_python::PYTHON;
 use ottla_wire::KafkaVersion;
 
-/// All that can be started beside today's Kafka.
+/// The programs available with the latest Kafka version.
 pub const CATALOGUE: Catalogue = Catalogue(&[SMALL_TOOLS, KAFKA_TOOLS, APPLICATIONS, PYTHON]);
 
-/// All that can be started beside a Kafka of this version.
+/// The programs available with a given Kafka version.
 pub const fn catalogue(version: KafkaVersion) -> Catalogue {
     match version {
         KafkaVersion::V2_8 => Catalogue(&[SMALL_TOOLS, TOOLS_2_8, APPLICATIONS, PYTHON]),
@@ -23,7 +22,7 @@ pub const fn catalogue(version: KafkaVersion) -> Catalogue {
     }
 }
 
-/// What a program finds that nobody gave any variables.
+/// An environment with the default catalogue and no variables.
 pub fn environment() -> Environment {
     Environment { catalogue: CATALOGUE, ..Environment::default() }
 }

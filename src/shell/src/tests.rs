@@ -1,4 +1,4 @@
-//! What only all programs together show: the shell with Kafka's tools and applications at hand.
+//! Tests of the shell together with Kafka's tools and the sample applications.
 
 use crate::{ShellOptions, program, program::environment, shell_process};
 use ottla_world::{CaptureId, Sink, Source, SpawnSpec, Stdio, TerminalId, World, WorldConfig};
@@ -36,15 +36,15 @@ impl Terminal {
 }
 
 #[test]
-fn applications_are_listed_as_java_does_it() {
+fn ps_and_jps_list_applications() {
     let line = "order-processor --topic t &> log & sleep 1; ps | grep '[o]rder-' | grep -o 'order.*'; jps | cut -d' ' -f2; pkill order";
     let shown = Terminal::new().type_line(line, 3000);
     assert!(shown.contains("order-processor --topic t\nOrderProcessor\nJps\n"), "{shown}");
 }
 
-/// Whoever is still being loaded: Ctrl-C leads back to the prompt.
+/// Ctrl-C returns to the prompt even if a process in the pipeline is still starting.
 #[test]
-fn an_interrupt_while_a_tool_comes_up_leads_to_the_prompt() {
+fn an_interrupt_during_startup_returns_to_the_prompt() {
     for ms in [0, 1, 20, 2000] {
         let mut terminal = Terminal::new();
         terminal
@@ -56,7 +56,7 @@ fn an_interrupt_while_a_tool_comes_up_leads_to_the_prompt() {
 }
 
 #[test]
-fn what_is_near_a_typing_error_is_named() {
+fn typos_get_suggestions() {
     let mut terminal = Terminal::new();
     let cases = [
         ("grpe", "grep"),
@@ -85,7 +85,7 @@ fn every_command_has_one_name_and_one_program() {
     }
 }
 
-/// The state of a lab is compared by what its processes say of themselves.
+/// A process's `Debug` output must not contain memory addresses, which differ between runs.
 #[test]
 fn no_program_has_an_address_in_its_state() {
     for info in program::CATALOGUE.commands() {
