@@ -1,4 +1,4 @@
-//! All suites of this folder as one program, which is linked once; each runs alone by its own name: `--test table`.
+//! Links all suites in this folder into one test binary. Run one alone by name: `--test table`.
 
 #[path = "table.rs"]
 mod table;

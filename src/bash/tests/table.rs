@@ -14,7 +14,7 @@ use ottla_world::{Sink, Source, SpawnSpec, Stdio, TraceEvent, World, WorldConfig
 use std::fs;
 use table_file::{Case, cases, difference, files, shown};
 
-/// A line before a case that is refused here: the shell must say so in a line of the lab's own.
+/// Marks an unsupported case, for which the shell must print an `[ottla]` message.
 const REFUSED: &str = "#~ refused";
 
 fn ours(case: &Case) -> Vec<String> {
@@ -39,7 +39,7 @@ fn ours(case: &Case) -> Vec<String> {
 }
 
 #[test]
-fn lines_do_what_they_do_in_bash() {
+fn scripts_match_bash() {
     let (mut wrong, mut count) = (String::new(), 0);
     for file in files() {
         for case in cases(&fs::read_to_string(&file).unwrap()) {

@@ -1,5 +1,5 @@
-//! The small tools against the real ones: each command line in `tests/shell/tools` must print and end as it did there. How the
-//! files are read and filled in stands in the README beside them.
+//! Compares the Unix tools with recordings of the real ones in `tests/shell/tools`. The README there explains the format and
+//! how to record.
 
 use ottla_bash::{
     SMALL_TOOLS,
@@ -14,7 +14,7 @@ use std::{
     process::{Command, Stdio as Streams},
 };
 
-/// A command line and what came of it.
+/// A command line and its recorded result.
 struct Case {
     command: String,
     stdin: String,
@@ -22,7 +22,7 @@ struct Case {
     recorded: Vec<String>,
 }
 
-/// A file of cases: its lines before the first one, what runs before each, and the cases with the comments above them.
+/// A file of cases: the setup lines that run before each case, and the cases with their comments.
 struct Table {
     path: PathBuf,
     before: Vec<String>,
@@ -65,7 +65,7 @@ impl Table {
         self.before.iter().map(|line| format!("{line}\n")).collect::<String>() + &case.command
     }
 
-    /// Writes the file anew with what the real tools say.
+    /// Rewrites the file with the real tools' output.
     fn fill(&self) {
         let mut out: String = self.before.iter().map(|line| format!("@ {line}\n")).collect();
         for (comments, case) in &self.cases {
@@ -78,7 +78,7 @@ impl Table {
     }
 }
 
-/// A stream as lines behind a sign; a last line without an end has a backslash behind it.
+/// Prefixes each line with `sign`. An unterminated last line ends in a backslash.
 fn lines(sign: char, data: &[u8]) -> Vec<String> {
     let text = String::from_utf8_lossy(data);
     let mut lines: Vec<String> = text.split('\n').map(|line| format!("{sign} {line}")).collect();
@@ -133,19 +133,19 @@ fn ours(script: &str, stdin: &str) -> Vec<String> {
 }
 
 #[test]
-fn as_the_real_tools() {
-    // `FILL=1` asks the tools of this machine instead, and writes the files anew.
+fn output_matches_real_tools() {
+    // `FILL=1` records this machine's tools instead.
     if std::env::var_os("FILL").is_some() {
         return tables().iter().for_each(Table::fill);
     }
     let (mut count, mut wrong) = (0, String::new());
     for table in tables() {
         for (_, case) in &table.cases {
-            let said = ours(&table.script(case), &case.stdin);
+            let actual = ours(&table.script(case), &case.stdin);
             count += 1;
-            if said != case.recorded {
+            if actual != case.recorded {
                 let name = table.path.file_stem().unwrap().to_string_lossy().into_owned();
-                wrong += &format!("{name}$ {}\n  here:\n    {}\n", case.command, said.join("\n    "));
+                wrong += &format!("{name}$ {}\n  here:\n    {}\n", case.command, actual.join("\n    "));
                 wrong += &format!("  there:\n    {}\n", case.recorded.join("\n    "));
             }
         }

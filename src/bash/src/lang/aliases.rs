@@ -1,18 +1,17 @@
-//! `alias ll='ls -l'`: names that stand for the beginning of a command. Serves the shell; invariant: a name is not looked up again in
-//! what it stands for, so every text ends.
+//! Alias expansion. An alias is not expanded again inside its own value, so expansion terminates.
 
 use super::lexer::{TokenKind, begins_command, tokens};
 use std::collections::BTreeMap;
 
-/// Names inside what other names stand for, at most.
+/// The maximum nesting of aliases.
 const MAX_DEPTH: usize = 10;
 
-/// A command text with its aliases written out; one that can't be read yet stays as it is.
+/// Expands the aliases in `text`. Text that cannot be tokenized is returned unchanged.
 pub fn with_aliases(text: &str, aliases: &BTreeMap<String, String>) -> String {
-    written_out(text, aliases, &mut Vec::new()).unwrap_or_else(|| text.to_owned())
+    expand(text, aliases, &mut Vec::new()).unwrap_or_else(|| text.to_owned())
 }
 
-fn written_out<'a>(text: &str, aliases: &'a BTreeMap<String, String>, inside: &mut Vec<&'a str>) -> Option<String> {
+fn expand<'a>(text: &str, aliases: &'a BTreeMap<String, String>, inside: &mut Vec<&'a str>) -> Option<String> {
     if aliases.is_empty() || inside.len() > MAX_DEPTH {
         return None;
     }
@@ -27,7 +26,7 @@ fn written_out<'a>(text: &str, aliases: &'a BTreeMap<String, String>, inside: &m
         let Some((name, meaning)) = alias.filter(|(name, _)| !inside.contains(&name.as_str())) else { continue };
         inside.push(name);
         out.push_str(&text[end..token.start]);
-        out.push_str(&written_out(meaning, aliases, inside).unwrap_or_else(|| meaning.clone()));
+        out.push_str(&expand(meaning, aliases, inside).unwrap_or_else(|| meaning.clone()));
         inside.pop();
         end = token.end;
         // `alias sudo='sudo '`: the next word may be an alias, too.

@@ -1,9 +1,8 @@
-//! `$((…))`: whole numbers with bash's usual operators. Serves the interpreter; invariant: overflow wraps as in bash, a division
-//! by zero is an error, and nesting is bounded.
+//! Integer arithmetic for `$((…))`. Overflow wraps as in bash, division by zero is an error, and nesting is bounded.
 
 use std::collections::BTreeMap;
 
-/// What an expression gives.
+/// The result of evaluating an expression.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Evaluation {
     /// Its value.
@@ -12,23 +11,23 @@ pub struct Evaluation {
     pub assigned: BTreeMap<String, i64>,
 }
 
-/// The value of an expression; `variable` gives the text of a name.
+/// Evaluates an expression, looking up variables with `variable`.
 ///
 /// # Errors
-/// A message in bash's words.
+/// Bash's error message.
 pub fn evaluate(text: &str, variable: &dyn Fn(&str) -> String) -> Result<Evaluation, String> {
     evaluate_inside(text, variable, 0)
 }
 
-/// The same for the value of a variable, which may be an expression again.
+/// Evaluates at `depth`. A variable's value may itself be an expression.
 fn evaluate_inside(text: &str, variable: &dyn Fn(&str) -> String, depth: u32) -> Result<Evaluation, String> {
-    let mut parser = Parser { text, rest: text, last: text, depth, variable, assigned: BTreeMap::new(), idle: 0 };
+    let mut parser = Parser { text, rest: text, last: text, depth, variable, assigned: BTreeMap::new(), skipping: 0 };
     if text.trim().is_empty() {
         return Ok(Evaluation::default());
     }
-    let mut value = parser.choice()?;
+    let mut value = parser.ternary()?;
     while parser.take(",") {
-        value = parser.choice()?;
+        value = parser.ternary()?;
     }
     parser.rest = parser.rest.trim_start();
     match parser.rest.is_empty() {
@@ -44,7 +43,7 @@ fn evaluate_inside(text: &str, variable: &dyn Fn(&str) -> String, depth: u32) ->
     }
 }
 
-/// Binary operators by how tightly they bind, longest spelling first within a level.
+/// Binary operators by increasing precedence, longest first within a level.
 const LEVELS: &[&[&str]] = &[
     &["||"],
     &["&&"],
@@ -58,7 +57,7 @@ const LEVELS: &[&[&str]] = &[
     &["*", "/", "%"],
     &["**"],
 ];
-/// What looks like a shorter operator and is none of its level.
+/// Operators whose prefix is an operator of another precedence.
 const LONGER: &[&str] = &["||", "&&", "<<", ">>", "**"];
 const ASSIGNMENTS: &[&str] = &["=", "+=", "-=", "*=", "/=", "%=", "<<=", ">>=", "&=", "|=", "^="];
 const MAX_DEPTH: u32 = 50;
@@ -66,13 +65,13 @@ const MAX_DEPTH: u32 = 50;
 struct Parser<'a> {
     text: &'a str,
     rest: &'a str,
-    /// The text from the last token on: what errors name.
+    /// The text from the last token on, quoted in errors.
     last: &'a str,
     depth: u32,
     variable: &'a dyn Fn(&str) -> String,
     assigned: BTreeMap<String, i64>,
-    /// How many operators around this place have decided that it does not count: `0 && 1/0`.
-    idle: u32,
+    /// How many enclosing operators have short-circuited, as in `0 && 1/0`.
+    skipping: u32,
 }
 
 impl<'a> Parser<'a> {
@@ -92,25 +91,25 @@ impl<'a> Parser<'a> {
         }
     }
 
-    fn idly<T>(&mut self, idle: bool, inside: impl FnOnce(&mut Self) -> Result<T, String>) -> Result<T, String> {
-        self.idle += u32::from(idle);
+    fn skip_if<T>(&mut self, skipping: bool, inside: impl FnOnce(&mut Self) -> Result<T, String>) -> Result<T, String> {
+        self.skipping += u32::from(skipping);
         let result = inside(self);
-        self.idle -= u32::from(idle);
+        self.skipping -= u32::from(skipping);
         result
     }
 
-    fn choice(&mut self) -> Result<i64, String> {
+    fn ternary(&mut self) -> Result<i64, String> {
         self.depth += 1;
         if self.depth > MAX_DEPTH {
             return Err(self.error("expression recursion level exceeded"));
         }
         let mut value = self.binary(0)?;
         if self.take("?") {
-            let yes = self.idly(value == 0, Self::choice)?;
+            let yes = self.skip_if(value == 0, Self::ternary)?;
             if !self.take(":") {
                 return Err(self.error("`:' expected for conditional expression"));
             }
-            let no = self.idly(value != 0, Self::choice)?;
+            let no = self.skip_if(value != 0, Self::ternary)?;
             value = if value != 0 { yes } else { no };
         }
         self.depth -= 1;
@@ -134,11 +133,11 @@ impl<'a> Parser<'a> {
         let Some(operators) = LEVELS.get(level) else { return self.unary() };
         let mut left = self.binary(level + 1)?;
         while let Some(operator) = self.operator(operators) {
-            let idle = (operator == "||" && left != 0) || (operator == "&&" && left == 0);
-            // A power takes the rest: 2**3**2 is 2**9.
+            let skipping = (operator == "||" && left != 0) || (operator == "&&" && left == 0);
+            // `**` is right-associative: 2**3**2 is 2**9.
             let next = if operator == "**" { level } else { level + 1 };
             let start = self.rest;
-            let right = self.idly(idle, |parser| parser.deeper(|parser| parser.binary(next)))?;
+            let right = self.skip_if(skipping, |parser| parser.deeper(|parser| parser.binary(next)))?;
             if right == 0 && matches!(operator, "/" | "%") {
                 self.last = start;
             }
@@ -177,7 +176,7 @@ impl<'a> Parser<'a> {
             "*" => left.wrapping_mul(right),
             "**" if right < 0 => return Err(self.error("exponent less than 0")),
             "**" => left.wrapping_pow(u32::try_from(right).unwrap_or(u32::MAX)),
-            _ if right == 0 && self.idle > 0 => 0,
+            _ if right == 0 && self.skipping > 0 => 0,
             _ if right == 0 => return Err(self.error("division by 0")),
             "/" => left.wrapping_div(right),
             _ => left.wrapping_rem(right),
@@ -203,7 +202,7 @@ impl<'a> Parser<'a> {
                 () if parser.take("!") => Ok(i64::from(parser.unary()? == 0)),
                 () if parser.take("~") => Ok(!parser.unary()?),
                 () if parser.take("(") => {
-                    let value = parser.choice()?;
+                    let value = parser.ternary()?;
                     match parser.take(")") {
                         true => Ok(value),
                         false => Err(parser.error("missing `)'")),
@@ -214,7 +213,7 @@ impl<'a> Parser<'a> {
         })
     }
 
-    /// The name of a variable, if one stands here.
+    /// Consumes a variable name, if one is next.
     fn name(&mut self) -> Option<&'a str> {
         self.rest = self.rest.trim_start();
         let rest = self.rest.strip_prefix('$').unwrap_or(self.rest);
@@ -229,7 +228,7 @@ impl<'a> Parser<'a> {
         if name.is_empty() || digits {
             return None;
         }
-        // A member of a list is named with its index.
+        // An array element's name includes its subscript.
         let length = name.len() + subscript_length(after);
         self.last = self.rest;
         self.rest = &rest[length..];
@@ -243,14 +242,14 @@ impl<'a> Parser<'a> {
         let text = (self.variable)(name);
         match text.trim().parse() {
             Ok(value) if value == 0 || !text.trim().starts_with('0') => Ok(value),
-            _ if self.idle > 0 || text.trim().is_empty() => Ok(0),
+            _ if self.skipping > 0 || text.trim().is_empty() => Ok(0),
             _ if self.depth > MAX_DEPTH => Err(self.error("expression recursion level exceeded")),
             _ => Ok(evaluate_inside(&text, self.variable, self.depth + 10)?.value),
         }
     }
 
     fn assign(&mut self, name: &str, value: i64) {
-        if self.idle == 0 {
+        if self.skipping == 0 {
             self.assigned.insert(name.to_owned(), value);
         }
     }
@@ -294,7 +293,7 @@ impl<'a> Parser<'a> {
             ASSIGNMENTS.iter().find(|sign| self.rest.starts_with(*sign)).filter(|_| !self.rest.starts_with("=="));
         let Some(sign) = sign else { return self.value_of(name) };
         self.rest = &self.rest[sign.len()..];
-        let mut value = self.choice()?;
+        let mut value = self.ternary()?;
         if let Some(operator) = sign.strip_suffix('=').filter(|operator| !operator.is_empty()) {
             value = self.apply(operator, self.value_of(name)?, value)?;
         }
@@ -303,7 +302,7 @@ impl<'a> Parser<'a> {
     }
 }
 
-/// How long the `[…]` is that a text begins with.
+/// The length of the leading `[…]`, or 0.
 pub(super) fn subscript_length(text: &str) -> usize {
     let mut open = 0;
     let close = text.find(|c| {

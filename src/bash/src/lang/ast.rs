@@ -1,5 +1,4 @@
-//! The tree of a command line. Serves parser and interpreter; invariant: words keep their quoting, for expansion happens
-//! when a command runs and not before.
+//! The shell's syntax tree. Words keep their quoting, because they are expanded only when the command runs.
 
 use std::sync::Arc;
 
@@ -22,7 +21,7 @@ pub struct Item {
 pub struct AndOr {
     /// The first pipeline.
     pub first: Arc<Pipeline>,
-    /// The others, each with what stands before it.
+    /// The remaining pipelines, each with its preceding operator.
     pub rest: Vec<(Connector, Arc<Pipeline>)>,
 }
 
@@ -38,15 +37,15 @@ pub enum Connector {
 /// Commands joined by `|`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Pipeline {
-    /// Whether `!` stands before it.
+    /// Whether it is prefixed with `!`.
     pub negated: bool,
-    /// Whether `time` stands before it, and whether with `-p`.
+    /// `Some` if it is prefixed with `time`; `Some(true)` for `time -p`.
     pub timed: Option<bool>,
     /// The commands, at least one.
     pub commands: Vec<Arc<Command>>,
-    /// Each command as bash writes it when it tells of its end.
+    /// Each command as bash prints it in termination messages.
     pub texts: Vec<String>,
-    /// The line it stands in.
+    /// The line number.
     pub line: u32,
 }
 
@@ -55,20 +54,20 @@ pub struct Pipeline {
 pub enum Command {
     /// A word and its arguments.
     Simple(Simple),
-    /// A construct with commands inside.
+    /// A compound command.
     Compound {
         /// The construct.
         compound: Compound,
-        /// Redirections of the whole.
+        /// Redirections that apply to the whole command.
         redirects: Vec<Redirect>,
     },
     /// `NAME() { …; }`
     Function {
-        /// How it is called.
+        /// The function name.
         name: String,
-        /// What it does: a construct.
+        /// The body, a compound command.
         body: Arc<Command>,
-        /// The construct as it was typed.
+        /// The body's source text.
         text: Arc<str>,
     },
 }
@@ -80,9 +79,9 @@ pub struct Simple {
     pub assignments: Vec<Assignment>,
     /// The command and its arguments.
     pub words: Vec<Word>,
-    /// `declare NAME=(…)`: the lists among the arguments, whose names stand in `words`.
+    /// Array arguments, as in `declare NAME=(…)`. Their names are also in `words`.
     pub lists: Vec<Assignment>,
-    /// In the order they stand.
+    /// Redirections, in source order.
     pub redirects: Vec<Redirect>,
 }
 
@@ -91,40 +90,40 @@ pub struct Simple {
 pub struct Assignment {
     /// The variable.
     pub name: String,
-    /// Which member of a list.
+    /// The array subscript.
     pub index: Option<Word>,
-    /// `+=`: behind what is there.
+    /// Whether the operator is `+=`.
     pub append: bool,
-    /// What it gets.
+    /// The assigned value.
     pub value: Assigned,
 }
 
-/// What a variable gets.
+/// The right-hand side of an assignment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Assigned {
-    /// A text.
+    /// A scalar.
     Text(Word),
-    /// `(a b [5]=c)`: members, each with its index if that is given.
+    /// `(a b [5]=c)`: array elements with optional subscripts.
     List(Vec<(Option<Word>, Word)>),
 }
 
-/// A construct with commands inside.
+/// A compound command.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Compound {
     /// `for NAME in WORDS; do BODY; done`
     For {
         /// The variable.
         name: String,
-        /// What it goes through.
+        /// The words to iterate over.
         words: Vec<Word>,
-        /// Run for each.
+        /// The loop body.
         body: Arc<List>,
     },
     /// `select NAME in WORDS; do BODY; done`
     Select {
         /// The variable.
         name: String,
-        /// What there is to choose from.
+        /// The menu items.
         words: Vec<Word>,
         /// Run for each choice.
         body: Arc<List>,
@@ -133,30 +132,30 @@ pub enum Compound {
     While {
         /// Ends the loop once it fails (or, with `until`, succeeds).
         condition: Arc<List>,
-        /// Run as long.
+        /// The loop body.
         body: Arc<List>,
         /// Whether it is an `until`.
         until: bool,
     },
     /// `if A; then B; elif C; then D; else E; fi`
     If {
-        /// Conditions with what follows them.
+        /// Conditions and their bodies.
         arms: Vec<(Arc<List>, Arc<List>)>,
         /// The `else` part.
         otherwise: Option<Arc<List>>,
     },
     /// `for ((FIRST; CONDITION; STEP)); do BODY; done`
     Count {
-        /// Evaluated once, before every round, after every round.
+        /// The initializer, condition and step expressions.
         sums: [Word; 3],
         /// Run as long as the condition is not zero.
         body: Arc<List>,
     },
     /// `case WORD in PATTERN) …;; esac`
     Case {
-        /// What is compared.
+        /// The word to match.
         word: Word,
-        /// Patterns with what follows them.
+        /// The clauses.
         arms: Arc<Vec<Arm>>,
     },
     /// `((…))`: succeeds if the value is not zero.
@@ -172,15 +171,15 @@ pub enum Compound {
 /// `PATTERN | PATTERN) LIST ;;`
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Arm {
-    /// What the word may match.
+    /// The alternative patterns.
     pub patterns: Vec<Word>,
-    /// Run then.
+    /// The commands to run on a match.
     pub body: Arc<List>,
-    /// What ends it.
+    /// The terminator.
     pub after: CaseTerminator,
 }
 
-/// What comes after an arm of a `case`.
+/// The operator that ends a `case` clause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CaseTerminator {
     /// `;;`: the end.
@@ -203,35 +202,35 @@ pub enum Term {
 /// A redirection.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Redirect {
-    /// Which descriptor.
+    /// The descriptor to redirect.
     pub fd: Descriptor,
-    /// Where to.
+    /// The operator and its target.
     pub kind: RedirectKind,
 }
 
-/// What stands before a redirection.
+/// The file descriptor of a redirection.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Descriptor {
-    /// `3>`, or what the sign means by itself.
+    /// An explicit number, as in `3>`, or the operator's default.
     Number(u32),
-    /// `{NAME}>`: a free one, whose number the variable gets.
+    /// `{NAME}>`: allocates a descriptor and stores its number in the variable.
     Named(String),
 }
 
-/// Where a stream is led.
+/// A redirection operator and its target.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RedirectKind {
     /// `< file`
     Read(Word),
     /// `> file`
     Write(Word),
-    /// `>| file`: also where files are not to be written over.
+    /// `>| file`: overrides `noclobber`.
     Clobber(Word),
     /// `<> file`
     ReadWrite(Word),
     /// `>> file`
     Append(Word),
-    /// `&> file`: both output streams; the flag tells `&>>`.
+    /// `&> file`: both output streams. The flag is set for `&>>`.
     Both(Word, bool),
     /// `>&2`: the same as another stream; `>&-`: closed.
     Duplicate(Word),
@@ -249,7 +248,7 @@ pub struct Word {
 /// A part of a word.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Part {
-    /// Text as it stands.
+    /// Literal text.
     Literal {
         /// The text.
         text: String,
@@ -258,16 +257,16 @@ pub enum Part {
     },
     /// `$NAME`, `${NAME…}`.
     Variable {
-        /// Which, and what is done with it.
+        /// The parameter and its operator.
         parameter: Parameter,
-        /// Whether quotes keep it in one piece.
+        /// Whether quotes prevent word splitting.
         quoted: bool,
     },
     /// `$(…)` or backquotes: what the commands print.
     Substitution {
         /// The commands.
         list: Arc<List>,
-        /// Whether quotes keep it in one piece.
+        /// Whether quotes prevent word splitting.
         quoted: bool,
     },
     /// `<(…)`: the name of a file that holds what the commands print.
@@ -287,14 +286,14 @@ pub enum Part {
     },
 }
 
-/// `NAME`, `NAME[INDEX]`, and what is done with it.
+/// A parameter expansion: `NAME` or `NAME[INDEX]`, with an operator.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Parameter {
-    /// The variable, or one sign such as `?`.
+    /// A variable name, or a special parameter such as `?`.
     pub name: String,
-    /// Which member of a list.
+    /// The array subscript.
     pub index: Option<Index>,
-    /// What is done with its value.
+    /// The expansion operator.
     pub usage: VariableUse,
 }
 
@@ -316,14 +315,14 @@ impl Parameter {
     }
 }
 
-/// What stands in the brackets behind a name.
+/// An array subscript.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Index {
-    /// One member.
+    /// One element.
     At(Word),
-    /// `@`: all members, each a word of its own.
+    /// `@`: all elements as separate words.
     Each,
-    /// `*`: all members as one text.
+    /// `*`: all elements joined into one word.
     Joined,
 }
 
@@ -334,62 +333,62 @@ pub enum VariableUse {
     Value,
     /// `${#NAME}`: its length in characters.
     Length,
-    /// `${NAME:-text}`, `${NAME:+text}`, `${NAME:=text}`, `${NAME:?text}`; without the colon an empty value counts as one.
+    /// `${NAME:-text}`, `${NAME:+text}`, `${NAME:=text}`, `${NAME:?text}`. Without the colon, an empty value counts as set.
     Otherwise {
-        /// The sign: `-`, `+`, `=`, `?`.
+        /// The operator: `-`, `+`, `=` or `?`.
         sign: char,
-        /// Whether an empty value counts as none.
+        /// Whether an empty value counts as unset.
         empty: bool,
         /// The text.
         text: Word,
     },
-    /// `${NAME%text}`, `${NAME#text}`: without this end or beginning, which may be a glob.
+    /// `${NAME%glob}`, `${NAME#glob}`: removes a suffix or prefix.
     Without {
-        /// What is left out.
+        /// The pattern to remove.
         pattern: Word,
-        /// The end rather than the beginning.
+        /// Whether to remove a suffix.
         end: bool,
-        /// As much as possible: the sign stands twice.
+        /// Whether to remove the longest match (`%%`, `##`).
         longest: bool,
     },
     /// `${NAME/text/new}`, `${NAME//text/new}`
     Replace {
         /// What is replaced; it may be a glob.
         pattern: Word,
-        /// By what.
+        /// The replacement.
         new: Word,
-        /// Whether it stands in double quotes, where a backslash keeps `&` from meaning what was found.
+        /// Whether the expansion is double-quoted. There, a backslash stops `&` from expanding to the match.
         quoted: bool,
-        /// Where.
+        /// Which matches to replace.
         place: ReplaceMode,
     },
-    /// `${NAME:from:length}`: both are sums.
+    /// `${NAME:offset:length}`: both are arithmetic expressions.
     Slice(Word, Option<Word>),
-    /// `${!NAME[@]}`: the indexes of a list.
+    /// `${!NAME[@]}`: an array's keys.
     Keys,
     /// `${!NAME}`: the variable that this one names.
     Named,
-    /// `${!BEGINNING*}`: the names of variables that begin so.
+    /// `${!PREFIX*}`: the variable names with this prefix.
     Names,
-    /// `${NAME@Q}`: its value in another form, by the letter.
+    /// `${NAME@Q}`: the transformation that the letter selects.
     Form(char),
-    /// What bash has no meaning for, as it was typed: an error once the command runs.
+    /// The source text of a bad substitution, reported when the command runs.
     Bad(String),
-    /// `${NAME^^}`, `${NAME,,}`, `${NAME^}`, `${NAME,}`, `${NAME~}`: in capital, small or the other letters, all or the first.
+    /// `${NAME^^}`, `${NAME,,}`, `${NAME^}`, `${NAME,}`, `${NAME~}`: case conversion.
     Letters {
-        /// The sign.
+        /// The operator.
         sign: char,
-        /// All of them.
+        /// Whether to convert all characters or only the first.
         all: bool,
         /// Only letters that match this.
         which: Option<Word>,
     },
 }
 
-/// Where a text is replaced.
+/// Which matches a pattern substitution replaces.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReplaceMode {
-    /// `/`: where it stands first.
+    /// `/`: the first match.
     First,
     /// `//`: everywhere.
     Everywhere,

@@ -1,35 +1,34 @@
-//! Brace expansion: `{1..5}` and `{a,b}`. Serves the interpreter; invariant: the number of words stays bounded, and what is quoted or
-//! expanded later stays in one piece.
+//! Brace expansion: `{1..5}` and `{a,b}`. The result is bounded in size. Quoted text and other expansions are left intact.
 
 use super::{Word, ast::Part};
 use crate::messages::msg;
 use ottla_command::pad;
 
-/// Words that one brace expansion may give, at most, and the letters that are written on the way to them.
+/// Limits on the words that one expansion produces and the characters it copies.
 const MAX_WORDS: usize = 100_000;
 const MAX_UNITS: usize = 4_000_000;
-/// Braces in one word that are looked at, at most.
+/// The maximum number of opening braces examined in a word.
 const MAX_BRACES: usize = 100;
 
-/// A piece of a word: a character as it was typed, or something that no brace looks into.
+/// An unquoted character, or a part that is opaque to brace expansion.
 #[derive(Clone, Copy, Debug)]
 enum Unit<'w> {
-    Sign(char),
+    Char(char),
     Whole(&'w Part),
 }
 
-/// What stands in a pair of braces, one after the other.
+/// The items of one brace expression.
 type Items<'w> = Box<dyn Iterator<Item = Vec<Unit<'w>>> + 'w>;
 
-/// All words that a word stands for; itself, if they are too many.
+/// Expands the braces in a word. Returns it unchanged if the result would be too large.
 pub fn expand_braces(word: &Word) -> Vec<Word> {
     has_brace(word).then(|| expanded(word)).flatten().unwrap_or_else(|| vec![word.clone()])
 }
 
-/// What is said of a word that stands for too many.
+/// The error message if the expansion would be too large.
 pub(crate) fn too_many_words(word: &Word) -> Option<String> {
-    let refusal = || msg!(unsupported_braces, limit = MAX_WORDS);
-    (has_brace(word) && expanded(word).is_none()).then(refusal)
+    let message = || msg!(unsupported_braces, limit = MAX_WORDS);
+    (has_brace(word) && expanded(word).is_none()).then(message)
 }
 
 fn has_brace(word: &Word) -> bool {
@@ -37,7 +36,7 @@ fn has_brace(word: &Word) -> bool {
 }
 
 fn expanded(word: &Word) -> Option<Vec<Word>> {
-    let (mut done, mut waiting, mut room) = (Vec::new(), vec![units(word)], MAX_UNITS);
+    let (mut done, mut waiting, mut budget) = (Vec::new(), vec![units(word)], MAX_UNITS);
     while let Some(word) = waiting.pop() {
         let Some((open, close, items)) = first_braces(&word) else {
             done.push(word);
@@ -49,7 +48,7 @@ fn expanded(word: &Word) -> Option<Vec<Word>> {
         }
         for item in items {
             let one = [&word[..open], &item, &word[close + 1..]].concat();
-            room = room.checked_sub(one.len())?;
+            budget = budget.checked_sub(one.len())?;
             waiting.push(one);
         }
         waiting[before..].reverse();
@@ -59,7 +58,7 @@ fn expanded(word: &Word) -> Option<Vec<Word>> {
 
 fn units(word: &Word) -> Vec<Unit<'_>> {
     let units = word.parts.iter().flat_map(|part| match part {
-        Part::Literal { text, quoted: false } => text.chars().map(Unit::Sign).collect(),
+        Part::Literal { text, quoted: false } => text.chars().map(Unit::Char).collect(),
         other => vec![Unit::Whole(other)],
     });
     units.collect()
@@ -69,17 +68,17 @@ fn joined(units: Vec<Unit>) -> Word {
     let mut parts: Vec<Part> = Vec::with_capacity(1);
     for unit in units {
         match (unit, parts.last_mut()) {
-            (Unit::Sign(c), Some(Part::Literal { text, quoted: false })) => text.push(c),
-            (Unit::Sign(c), _) => parts.push(Part::Literal { text: c.to_string(), quoted: false }),
+            (Unit::Char(c), Some(Part::Literal { text, quoted: false })) => text.push(c),
+            (Unit::Char(c), _) => parts.push(Part::Literal { text: c.to_string(), quoted: false }),
             (Unit::Whole(part), _) => parts.push(part.clone()),
         }
     }
     Word { parts }
 }
 
-/// The first brace expression that is one: where it opens and closes, and its items, which know how many they are.
+/// The first valid brace expression: its start, its end, and its items with an exact size hint.
 fn first_braces<'w>(word: &[Unit<'w>]) -> Option<(usize, usize, Items<'w>)> {
-    let opens = word.iter().enumerate().filter(|(_, unit)| matches!(unit, Unit::Sign('{')));
+    let opens = word.iter().enumerate().filter(|(_, unit)| matches!(unit, Unit::Char('{')));
     opens.take(MAX_BRACES).find_map(|(open, _)| {
         let close = matching(word, open)?;
         let inner = &word[open + 1..close];
@@ -91,8 +90,8 @@ fn matching(word: &[Unit], open: usize) -> Option<usize> {
     let mut depth = 0;
     for (at, unit) in word.iter().enumerate().skip(open) {
         match unit {
-            Unit::Sign('{') => depth += 1,
-            Unit::Sign('}') => depth -= 1,
+            Unit::Char('{') => depth += 1,
+            Unit::Char('}') => depth -= 1,
             _ => {}
         }
         if depth == 0 {
@@ -105,7 +104,7 @@ fn matching(word: &[Unit], open: usize) -> Option<usize> {
 /// `1..5`, `a..e`, `01..10..3`
 fn range<'w>(inner: &[Unit<'w>]) -> Option<Items<'w>> {
     let sign = |unit: &Unit| match unit {
-        Unit::Sign(c) => Some(*c),
+        Unit::Char(c) => Some(*c),
         Unit::Whole(_) => None,
     };
     let inner: String = inner.iter().map(sign).collect::<Option<_>>()?;
@@ -133,7 +132,7 @@ fn range<'w>(inner: &[Unit<'w>]) -> Option<Items<'w>> {
         Some(width) => pad::zeros(&n.to_string(), width),
         None => u32::try_from(n).ok().and_then(char::from_u32).map(String::from).unwrap_or_default(),
     };
-    Some(Box::new((0..=count).map(move |n| shown(at(n)).chars().map(Unit::Sign).collect())))
+    Some(Box::new((0..=count).map(move |n| shown(at(n)).chars().map(Unit::Char).collect())))
 }
 
 fn alternatives<'w>(inner: &[Unit<'w>]) -> Option<Items<'w>> {
@@ -141,9 +140,9 @@ fn alternatives<'w>(inner: &[Unit<'w>]) -> Option<Items<'w>> {
     let mut depth = 0;
     for unit in inner {
         match unit {
-            Unit::Sign(',') if depth == 0 => items.push(Vec::new()),
+            Unit::Char(',') if depth == 0 => items.push(Vec::new()),
             other => {
-                depth += i32::from(matches!(other, Unit::Sign('{'))) - i32::from(matches!(other, Unit::Sign('}')));
+                depth += i32::from(matches!(other, Unit::Char('{'))) - i32::from(matches!(other, Unit::Char('}')));
                 items.last_mut()?.push(*other);
             }
         }

@@ -1,14 +1,13 @@
-//! A command as bash writes it when it tells of its end. Serves the parser; invariant: words keep their quotes, blanks between them are
-//! single, and redirections stand last.
+//! Formats a command as in bash's termination messages: original quoting, single spaces, and redirections last.
 
 use super::lexer::{Token, TokenKind};
 
 const REDIRECTIONS: &[&str] = &["<<<", "&>>", "<<", ">>", "<>", ">&", "<&", "&>", ">|", "<", ">"];
 
-/// The command that these tokens of a text are.
+/// Formats the command made up of `tokens`.
 pub(super) fn command_text(text: &str, tokens: &[Token]) -> String {
     let (mut words, mut redirections): (Vec<String>, Vec<String>) = (Vec::new(), Vec::new());
-    // In a list behind `NAME=`, and whether the next word is its first.
+    // Whether we are inside `NAME=(…)`, and whether the next word is its first element.
     let (mut in_list, mut joins) = (false, false);
     let mut rest = tokens.iter().peekable();
     while let Some(token) = rest.next() {
@@ -23,7 +22,7 @@ pub(super) fn command_text(text: &str, tokens: &[Token]) -> String {
         }
         let operator = match &token.kind {
             TokenKind::NewLine | TokenKind::HereDocument(_) => continue,
-            TokenKind::Word(_) | TokenKind::Sum(_) => None,
+            TokenKind::Word(_) | TokenKind::Arithmetic(_) => None,
             TokenKind::Operator(operator) => Some(*operator),
             TokenKind::Descriptor(_) => {
                 let next = rest.next().map_or("", |next| &text[next.start..next.end]);
@@ -51,7 +50,7 @@ pub(super) fn command_text(text: &str, tokens: &[Token]) -> String {
     words.join(" ")
 }
 
-/// A text as `$'…'`, with escapes for what can't be seen.
+/// Quotes text as `$'…'`, escaping control characters.
 pub fn escaped(text: &str) -> String {
     let mut out = "$'".to_owned();
     for c in text.chars() {

@@ -1,12 +1,11 @@
-//! Patterns with groups: `@(a|b)`, `*(…)`, `+(…)`, `?(…)`, `!(…)`. Serves file names and comparisons; invariant: a match that takes too
-//! many steps is none.
+//! Extended globs: `@(a|b)`, `*(…)`, `+(…)`, `?(…)`, `!(…)`. A match fails once it exceeds the step limit.
 
 use super::glob::{Step, step};
 
-/// Places that are tried, at most.
+/// The backtracking limit.
 const MAX_STEPS: u32 = 200_000;
-/// Letters of a text that groups are tried on, at most.
-const MAX_LETTERS: usize = 1000;
+/// The longest text that can match, in characters.
+const MAX_CHARS: usize = 1000;
 
 type Pattern = [(char, bool)];
 
@@ -22,7 +21,7 @@ fn begins_group(pattern: &Pattern) -> bool {
 /// Whether the text matches.
 pub(super) fn matches(pattern: &Pattern, text: &[char]) -> bool {
     let mut steps = MAX_STEPS;
-    text.len() <= MAX_LETTERS && fits(pattern, text, &mut steps)
+    text.len() <= MAX_CHARS && match_from(pattern, text, &mut steps)
 }
 
 /// The alternatives of the group that a pattern begins with, and what follows it.
@@ -46,7 +45,7 @@ fn group(pattern: &Pattern) -> Option<(Vec<&Pattern>, &Pattern)> {
     None
 }
 
-fn fits(mut pattern: &Pattern, mut text: &[char], steps: &mut u32) -> bool {
+fn match_from(mut pattern: &Pattern, mut text: &[char], steps: &mut u32) -> bool {
     loop {
         *steps = steps.saturating_sub(1);
         if *steps == 0 {
@@ -55,12 +54,12 @@ fn fits(mut pattern: &Pattern, mut text: &[char], steps: &mut u32) -> bool {
         if begins_group(pattern)
             && let Some((alternatives, rest)) = group(pattern)
         {
-            return fits_group(pattern, &alternatives, rest, text, steps);
+            return match_group(pattern, &alternatives, rest, text, steps);
         }
         match (pattern.first(), text.first()) {
             (None, _) => return text.is_empty(),
             (Some(('*', false)), _) => {
-                return (0..=text.len()).any(|from| fits(&pattern[1..], &text[from..], steps));
+                return (0..=text.len()).any(|from| match_from(&pattern[1..], &text[from..], steps));
             }
             (Some(_), None) => return false,
             (Some(_), Some(letter)) => match step(pattern, *letter) {
@@ -71,19 +70,21 @@ fn fits(mut pattern: &Pattern, mut text: &[char], steps: &mut u32) -> bool {
     }
 }
 
-fn fits_group(pattern: &Pattern, alternatives: &[&Pattern], rest: &Pattern, text: &[char], steps: &mut u32) -> bool {
+fn match_group(pattern: &Pattern, alternatives: &[&Pattern], rest: &Pattern, text: &[char], steps: &mut u32) -> bool {
     let sign = pattern[0].0;
-    if matches!(sign, '?' | '*') && fits(rest, text, steps) {
+    if matches!(sign, '?' | '*') && match_from(rest, text, steps) {
         return true;
     }
-    // What follows one match: for a group that may repeat it stands there again.
+    // After one match, a repeating group continues as `*(…)`.
     let again: Vec<(char, bool)> = std::iter::once(('*', false)).chain(pattern[1..].iter().copied()).collect();
     (0..=text.len()).any(|end| {
-        let found = alternatives.iter().any(|alternative| fits(alternative, &text[..end], steps));
+        let found = alternatives.iter().any(|alternative| match_from(alternative, &text[..end], steps));
         match sign {
-            '!' => !found && fits(rest, &text[end..], steps),
-            '*' | '+' => found && (fits(rest, &text[end..], steps) || (end > 0 && fits(&again, &text[end..], steps))),
-            _ => found && fits(rest, &text[end..], steps),
+            '!' => !found && match_from(rest, &text[end..], steps),
+            '*' | '+' => {
+                found && (match_from(rest, &text[end..], steps) || (end > 0 && match_from(&again, &text[end..], steps)))
+            }
+            _ => found && match_from(rest, &text[end..], steps),
         }
     })
 }

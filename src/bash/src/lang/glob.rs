@@ -1,9 +1,8 @@
-//! Patterns of file names: `*`, `?`, `[abc]`. Serves the interpreter; invariant: matching takes at most the product of the two
-//! lengths, never more; patterns with groups count their steps.
+//! Glob matching: `*`, `?`, `[abc]`. It takes O(pattern × text) time; extended globs have a step limit instead.
 
 use super::extglob;
 
-/// Whether the text holds a character of a pattern.
+/// Whether the pattern has an unquoted metacharacter.
 pub fn has_glob(pattern: &[(char, bool)]) -> bool {
     pattern.iter().any(|(c, quoted)| !quoted && matches!(c, '*' | '?' | '[')) || extglob::has_group(pattern)
 }
@@ -38,13 +37,13 @@ pub fn matches_glob(pattern: &[(char, bool)], text: &str) -> bool {
     pattern[p..].iter().all(|part| *part == ('*', false))
 }
 
-/// What the beginning of a pattern makes of a character.
+/// The result of matching a character against the start of a pattern.
 pub(super) enum Step {
-    /// It takes it; so long is that part of the pattern.
+    /// A match, with the pattern length consumed.
     Matched(usize),
-    /// It takes any number of them.
+    /// The pattern starts with `*`.
     Star,
-    /// It does not take it.
+    /// No match.
     No,
 }
 
@@ -63,8 +62,8 @@ pub(super) fn step(pattern: &[(char, bool)], c: char) -> Step {
     }
 }
 
-/// Whether a character is of a kind such as `[:space:]`; `None` if there is no such kind.
-fn is_of(kind: &str, c: char) -> Option<bool> {
+/// Whether `c` is in a class such as `[:space:]`; `None` for an unknown class.
+fn in_named_class(kind: &str, c: char) -> Option<bool> {
     Some(match kind {
         "alnum" => c.is_alphanumeric(),
         "alpha" => c.is_alphabetic(),
@@ -83,7 +82,7 @@ fn is_of(kind: &str, c: char) -> Option<bool> {
     })
 }
 
-/// The `[:kind:]` at a place: the kind, and its length in the pattern.
+/// The name and length of a leading `[:class:]`.
 fn kind_at(pattern: &[(char, bool)]) -> Option<(String, usize)> {
     let [('[', _), (':', _), rest @ ..] = pattern else { return None };
     let name: String = rest.iter().map(|part| part.0).take_while(char::is_ascii_lowercase).collect();
@@ -91,7 +90,7 @@ fn kind_at(pattern: &[(char, bool)]) -> Option<(String, usize)> {
     closes.then(|| (name.clone(), name.len() + 4))
 }
 
-/// Whether a `[…]` at the start takes the character, and its length; `None` if it is not closed.
+/// Whether a leading `[…]` matches `c`, and its length; `None` if it is unclosed.
 fn class(pattern: &[(char, bool)], c: char) -> Option<(bool, usize)> {
     let negated = matches!(pattern.get(1), Some(('!' | '^', false)));
     let first = 1 + usize::from(negated);
@@ -102,7 +101,7 @@ fn class(pattern: &[(char, bool)], c: char) -> Option<(bool, usize)> {
             return Some((found != negated, at + 1));
         }
         if let Some((kind, length)) = kind_at(&pattern[at..]) {
-            found |= is_of(&kind, c).unwrap_or(false);
+            found |= in_named_class(&kind, c).unwrap_or(false);
             at += length;
             continue;
         }

@@ -1,17 +1,17 @@
-//! A function as bash writes it, for `declare -f` and `type`. Serves those; invariant: words stay as they were typed, everything between them is
-//! laid out anew, and what can't be read is left as it was.
+//! Pretty-prints functions for `declare -f` and `type`. Words keep their source text; a body that cannot be parsed is left as
+//! is.
 
 use super::{
     display::command_text,
     lexer::{Token, TokenKind, tokens},
 };
 
-/// How far what stands inside something is moved in.
+/// The indentation width.
 const STEP: usize = 4;
 /// Words that end a list of commands.
 const ENDS: &[&str] = &["then", "elif", "else", "fi", "do", "done", "esac", "}"];
 
-/// The function `name` whose body was typed like this.
+/// Formats a function definition from its name and its body's source.
 pub fn function_text(name: &str, body: &str) -> String {
     let written = tokens(body, 0, 1).ok().and_then(|tokens| Layout { text: body, tokens: &tokens, at: 0 }.body(0));
     format!("{name} () \n{}", written.as_deref().unwrap_or(body))
@@ -27,7 +27,7 @@ fn pad(indent: usize) -> String {
     " ".repeat(indent)
 }
 
-/// A list with the `;` behind it, unless its end is one already.
+/// Appends `;` unless the list already has a terminator.
 fn closed(list: String) -> String {
     if list.ends_with(['&', '\n']) { list } else { list + ";" }
 }
@@ -57,14 +57,14 @@ impl<'a> Layout<'a> {
         self.take(wanted).then_some(())
     }
 
-    /// The token that stands here, as it was typed.
+    /// Consumes a token and returns its source text.
     fn next(&mut self) -> Option<&'a str> {
         let token = self.tokens.get(self.at)?;
         self.at += 1;
         Some(&self.text[token.start..token.end])
     }
 
-    /// Passes over line ends; the here-documents that stand behind them.
+    /// Skips newlines and returns the here-documents that follow them.
     fn lines(&mut self) -> String {
         let mut documents = String::new();
         while let Some(Token { kind: TokenKind::NewLine, start, end, .. }) = self.tokens.get(self.at) {
@@ -85,14 +85,14 @@ impl<'a> Layout<'a> {
         let mut out = String::new();
         while !self.is_over() {
             out += &self.and_or(indent)?;
-            let beside = self.take("&");
+            let background = self.take("&");
             self.take(";");
             let documents = self.lines();
-            out += if beside { " &" } else { "" };
+            out += if background { " &" } else { "" };
             if !documents.is_empty() {
                 out += &format!("\n{documents}");
             }
-            match (self.is_over(), beside, documents.is_empty()) {
+            match (self.is_over(), background, documents.is_empty()) {
                 (true, ..) => {}
                 (false, true, _) => out.push(' '),
                 (false, false, true) => out += &format!(";\n{}", pad(indent)),
@@ -132,9 +132,9 @@ impl<'a> Layout<'a> {
     }
 
     fn command(&mut self, indent: usize) -> Option<String> {
-        let is_sum = matches!(self.tokens.get(self.at)?.kind, TokenKind::Sum(_));
+        let is_arithmetic = matches!(self.tokens.get(self.at)?.kind, TokenKind::Arithmetic(_));
         let command = match (self.word(), self.operator(0)) {
-            _ if is_sum => self.next()?.to_owned(),
+            _ if is_arithmetic => self.next()?.to_owned(),
             ("{", _) => self.group(indent)?,
             ("if", _) => {
                 self.at += 1;
@@ -143,14 +143,14 @@ impl<'a> Layout<'a> {
             (word @ ("while" | "until"), _) => {
                 self.at += 1;
                 let condition = closed(self.list(indent)?);
-                format!("{word} {condition} {}", self.rounds(indent)?)
+                format!("{word} {condition} {}", self.loop_body(indent)?)
             }
             (word @ ("for" | "select"), _) => {
                 self.at += 1;
                 let head = self.head()?;
-                format!("{word} {head}\n{}{}", pad(indent), self.rounds(indent)?)
+                format!("{word} {head}\n{}{}", pad(indent), self.loop_body(indent)?)
             }
-            ("case", _) => self.choice(indent)?,
+            ("case", _) => self.case_command(indent)?,
             ("[[", _) => {
                 let end = self.tokens[self.at..].iter().position(|token| &self.text[token.start..token.end] == "]]")?;
                 let words: Vec<&str> = (0..=end).filter_map(|_| self.next()).collect();
@@ -196,7 +196,7 @@ impl<'a> Layout<'a> {
         Some(format!("{{ \n{}{list}\n{}}}", pad(indent + STEP), pad(indent)))
     }
 
-    /// What a function does, which bash always has in braces.
+    /// A function body, which bash always prints in braces.
     fn body(&mut self, indent: usize) -> Option<String> {
         if self.word() == "{" {
             return self.command(indent);
@@ -215,14 +215,14 @@ impl<'a> Layout<'a> {
     }
 
     /// `do …; done`
-    fn rounds(&mut self, indent: usize) -> Option<String> {
+    fn loop_body(&mut self, indent: usize) -> Option<String> {
         self.expect("do")?;
         let list = closed(self.list(indent + STEP)?);
         self.expect("done")?;
         Some(format!("do\n{}{list}\n{}done", pad(indent + STEP), pad(indent)))
     }
 
-    /// What a loop goes through.
+    /// The header of a `for` or `select` loop.
     fn head(&mut self) -> Option<String> {
         let name = self.next()?;
         let head = match name.strip_prefix("((").and_then(|sums| sums.strip_suffix("))")) {
@@ -242,7 +242,7 @@ impl<'a> Layout<'a> {
         Some(head)
     }
 
-    /// What stands behind `if` or `elif`, up to `fi`.
+    /// Everything after `if` or `elif`, up to `fi`.
     fn condition(&mut self, indent: usize) -> Option<String> {
         let condition = closed(self.list(indent)?);
         self.expect("then")?;
@@ -258,7 +258,7 @@ impl<'a> Layout<'a> {
         Some(out + "fi")
     }
 
-    fn choice(&mut self, indent: usize) -> Option<String> {
+    fn case_command(&mut self, indent: usize) -> Option<String> {
         self.at += 1;
         let mut out = format!("case {} in ", self.next()?);
         self.lines();

@@ -1,5 +1,4 @@
-//! Tokens of a command line. Serves the parser; invariant: each token knows the span of text it came from, and here-documents
-//! are attached to the redirection that asked for them.
+//! The shell's lexer. Tokens have source spans, and each here-document is attached to its redirection.
 
 use super::{
     SyntaxError, Word,
@@ -16,15 +15,15 @@ pub(super) enum TokenKind {
     Descriptor(Descriptor),
     /// `;`, `&&`, `>`, …
     Operator(&'static str),
-    /// The body of the here-document whose `<<` stands just before.
+    /// The here-document body for the preceding `<<`.
     HereDocument(Word),
-    /// `((…))` where a command may stand.
-    Sum(Word),
+    /// `((…))` in command position.
+    Arithmetic(Word),
     /// A line end.
     NewLine,
 }
 
-/// A token and where it stood.
+/// A token and its source span.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Token {
     pub(super) kind: TokenKind,
@@ -39,7 +38,7 @@ const OPERATORS: &[&str] = &[
     ">", "(", ")",
 ];
 
-/// Whether a command may stand behind this token. `((` behind `(` is none: so no text is looked at again and again.
+/// Whether a command may follow this token. `(` is excluded so that nested `((` is not rescanned repeatedly.
 pub(super) fn begins_command(before: Option<&Token>) -> bool {
     match before.map(|token| &token.kind) {
         None | Some(TokenKind::NewLine) => true,
@@ -53,7 +52,7 @@ pub(super) fn begins_command(before: Option<&Token>) -> bool {
     }
 }
 
-/// How the word is read that stands behind a comparison in `[[ … ]]`, if one does.
+/// The word mode for the right operand, if `before` is a comparison in `[[ … ]]`.
 fn pattern_of(before: Option<&Token>) -> Option<WordMode> {
     let Some(TokenKind::Word(word)) = before.map(|token| &token.kind) else { return None };
     match word.plain()? {
@@ -76,9 +75,9 @@ pub(super) fn tokens(text: &str, depth: u32, line: u32) -> Result<Vec<Token>, Sy
     let mut scanner = Scanner::new(text, depth, line)?;
     let mut tokens = Vec::new();
     let mut documents = Vec::new();
-    // Within `[[ … ]]` words are read in ways of their own.
+    // Words inside `[[ … ]]` follow special rules.
     let mut in_condition = false;
-    // Within `NAME=(…)` they are members.
+    // Words inside `NAME=(…)` are array elements.
     let mut in_list = false;
     loop {
         scanner.skip_blanks();
@@ -95,8 +94,8 @@ pub(super) fn tokens(text: &str, depth: u32, line: u32) -> Result<Vec<Token>, Sy
                 read_documents(&mut scanner, &mut tokens, &mut documents)?;
                 TokenKind::NewLine
             }
-            '(' if begins_command(tokens.last()) && scanner.at_sum() => {
-                TokenKind::Sum(scanner.sum()?.unwrap_or_default())
+            '(' if begins_command(tokens.last()) && scanner.at_arithmetic() => {
+                TokenKind::Arithmetic(scanner.arithmetic()?.unwrap_or_default())
             }
             _ if in_list && c == '[' => TokenKind::Word(scanner.word_as(WordMode::Member)?),
             _ => match token(&mut scanner, tokens.last(), &mut in_condition)? {
@@ -122,7 +121,7 @@ pub(super) fn tokens(text: &str, depth: u32, line: u32) -> Result<Vec<Token>, Sy
     }
 }
 
-/// Whether a `(` stands just behind `NAME=`.
+/// Whether a `(` directly follows `NAME=`.
 fn begins_list(before: Option<&Token>, start: usize) -> bool {
     before.is_some_and(|token| {
         let assigns =
@@ -131,7 +130,7 @@ fn begins_list(before: Option<&Token>, start: usize) -> bool {
     })
 }
 
-/// The word, operator or descriptor that stands here.
+/// Reads the next word, operator or descriptor.
 fn token(scanner: &mut Scanner<'_>, before: Option<&Token>, in_condition: &mut bool) -> Result<TokenKind, SyntaxError> {
     if let Some(reading) = pattern_of(before).filter(|_| *in_condition) {
         let word = scanner.word_as(reading)?;
@@ -142,7 +141,7 @@ fn token(scanner: &mut Scanner<'_>, before: Option<&Token>, in_condition: &mut b
     if !*in_condition && let Some(descriptor) = scanner.descriptor() {
         return Ok(TokenKind::Descriptor(descriptor));
     }
-    if !scanner.at_file_of()
+    if !scanner.at_process_substitution()
         && let Some(operator) = OPERATORS.iter().find(|operator| scanner.take(operator))
     {
         return Ok(TokenKind::Operator(operator));

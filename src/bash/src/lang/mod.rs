@@ -1,7 +1,7 @@
-//! The language of the terminals: a small, honest subset of bash.
+//! The shell language, a subset of bash.
 //!
-//! Serves the shell process. Invariant: pure text in, tree or [`SyntaxError`] out; no line panics or hangs, and what is not
-//! understood is refused with bash's words rather than guessed at.
+//! Parsing is a pure function from text to a tree or a [`SyntaxError`]. It never panics or hangs, and it rejects invalid syntax
+//! with bash's messages.
 
 mod aliases;
 mod arithmetic;
@@ -38,28 +38,28 @@ use thiserror::Error;
 #[allow(deprecated)]
 pub use crate::compat::{After, Place, Sum};
 
-/// Why a line is no command.
+/// A parse error.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum SyntaxError {
-    /// A token stands where none of its kind may.
+    /// An unexpected token.
     #[error("syntax error near unexpected token `{0}'")]
     Unexpected(String),
     /// A quote or bracket stays open: more lines may close it.
     #[error("unexpected EOF while looking for matching `{0}'")]
     Unclosed(char),
-    /// A condition stays open.
+    /// An unclosed `[[`.
     #[error("unexpected EOF while looking for `]]'")]
     Condition,
-    /// The command goes on: more lines may complete it.
+    /// An incomplete command.
     #[error("syntax error: unexpected end of file")]
     Incomplete,
-    /// A here-document whose last line has not come.
+    /// A here-document without its closing delimiter.
     #[error("syntax error: unexpected end of file")]
     Document(String),
     /// A construct of bash that this shell leaves out.
     #[error("{}", crate::unsupported(_0))]
     Unsupported(String),
-    /// More nesting than anybody types.
+    /// The nesting limit was exceeded.
     #[error("commands are nested too deeply")]
     TooDeep,
 }
@@ -73,7 +73,7 @@ impl SyntaxError {
         )
     }
 
-    /// Whether this line may be the one that completes the command; if not, it need not be looked at again before more come.
+    /// Whether this line could complete the command. If not, the caller can skip reparsing.
     pub fn may_end_with(&self, line: &str) -> bool {
         match self {
             SyntaxError::Unclosed(quote @ ('\'' | '"' | '`')) => line.contains(*quote),

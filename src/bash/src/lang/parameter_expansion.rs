@@ -1,5 +1,4 @@
-//! `${…}`: a variable and what is done with it. Serves the scanner; invariant: what bash has no meaning for is an error of the command
-//! that holds it, not of the text.
+//! Parses `${…}`. A bad substitution is a runtime error, not a syntax error.
 
 use super::{
     SyntaxError, Word,
@@ -21,7 +20,7 @@ fn inside(scanner: &Scanner<'_>, text: &str, quoted: bool) -> Result<Word, Synta
     if quoted { scanner.alternative() } else { scanner.word_as(WordMode::Whole) }
 }
 
-/// A variable's name, the place in its list, and the text behind them.
+/// A variable's name, its subscript, and the remaining text.
 type Variable<'t> = (String, Option<Index>, &'t str);
 
 /// The variable at the beginning of a text.
@@ -50,7 +49,7 @@ fn variable<'t>(scanner: &Scanner<'_>, text: &'t str) -> Result<Option<Variable<
     Ok(Some((name.to_owned(), Some(index), &inner[close + 1..])))
 }
 
-/// What stands between `${` and `}`.
+/// Parses the text between `${` and `}`.
 pub(super) fn braced(scanner: &Scanner<'_>, inner: &str, quoted: bool) -> Result<Parameter, SyntaxError> {
     for (sign, only) in [('#', VariableUse::Length), ('!', VariableUse::Named)] {
         if let Some(rest) = inner.strip_prefix(sign)
@@ -75,7 +74,7 @@ pub(super) fn braced(scanner: &Scanner<'_>, inner: &str, quoted: bool) -> Result
     Ok(Parameter { name, index, usage })
 }
 
-/// What the signs behind a name ask for; `None` if nothing is known of them.
+/// Parses the operator after the name; `None` if it is unknown.
 fn usage(scanner: &Scanner<'_>, rest: &str, quoted: bool) -> Result<Option<VariableUse>, SyntaxError> {
     let mut signs = rest.chars();
     Ok(Some(match (signs.next(), signs.next()) {
@@ -123,7 +122,7 @@ fn usage(scanner: &Scanner<'_>, rest: &str, quoted: bool) -> Result<Option<Varia
     }))
 }
 
-/// `text/new`: a slash behind a backslash belongs to the text.
+/// Splits `pattern/replacement` at the first unescaped slash.
 fn split_replacement(text: &str) -> (&str, &str) {
     let bytes = text.as_bytes();
     let slash = (0..bytes.len()).find(|at| bytes[*at] == b'/' && (*at == 0 || bytes[at - 1] != b'\\'));

@@ -1,4 +1,4 @@
-//! Tokens to the tree. Serves the shell; invariant: recursion is bounded, and every error names the token bash would name.
+//! The shell's parser. Recursion is bounded, and errors name the same token as bash's do.
 
 use super::{
     SyntaxError,
@@ -12,13 +12,13 @@ use super::{
 };
 use std::sync::Arc;
 
-/// Constructs inside constructs, at most.
+/// The maximum nesting of compound commands.
 const MAX_DEPTH: u32 = 40;
 const KEYWORDS: &[&str] = &[
     "if", "then", "elif", "else", "fi", "for", "do", "done", "while", "until", "in", "{", "}", "!", "case", "esac",
     "function", "[[", "time", "select",
 ];
-const LEFT_OUT: &[&str] = &["coproc"];
+const UNSUPPORTED: &[&str] = &["coproc"];
 /// Commands whose arguments are assignments.
 const DECLARE: &[&str] = &["declare", "typeset", "local", "export", "readonly"];
 
@@ -30,7 +30,7 @@ pub fn parse(text: &str) -> Result<List, SyntaxError> {
     parse_nested(text, 0, 1)
 }
 
-/// The same for a text that begins in that line of a longer one.
+/// Like [`parse`], with line numbers starting at `line`.
 ///
 /// # Errors
 /// As [`parse`].
@@ -53,7 +53,7 @@ struct Parser<'a> {
     tokens: &'a [Token],
     at: usize,
     depth: u32,
-    /// Substitutions around the text.
+    /// The number of enclosing substitutions.
     nested: u32,
 }
 
@@ -231,7 +231,7 @@ impl Parser<'_> {
             }
             None if self.begins_function() => return self.function(),
             None => match self.peek() {
-                Some(TokenKind::Sum(text)) => {
+                Some(TokenKind::Arithmetic(text)) => {
                     let text = text.clone();
                     self.at += 1;
                     Compound::Arithmetic(text)
@@ -246,7 +246,7 @@ impl Parser<'_> {
         Ok(Command::Compound { compound, redirects })
     }
 
-    /// Whether `NAME ( )` stands here.
+    /// Whether `NAME ( )` is next.
     fn begins_function(&self) -> bool {
         let next = |ahead: usize| self.tokens.get(self.at + ahead).map(|token| &token.kind);
         matches!(
@@ -358,20 +358,20 @@ impl Parser<'_> {
             let Some(TokenKind::Word(word)) = self.peek() else { break };
             let word = word.clone();
             let command = simple.words.first().map(|word| word.plain().unwrap_or_default());
-            if let Some(left_out) = word.plain().filter(|w| command.is_none() && LEFT_OUT.contains(w)) {
+            if let Some(left_out) = word.plain().filter(|w| command.is_none() && UNSUPPORTED.contains(w)) {
                 return Err(SyntaxError::Unsupported(left_out.to_owned()));
             }
             let may_assign = command.is_none_or(|command| DECLARE.contains(&command));
             if let Some(mut assignment) = assignment(&word).filter(|_| may_assign) {
                 let declares = command.is_some();
                 self.at += 1;
-                let is_list = self.list_of(&mut assignment)?;
+                let is_list = self.array_literal(&mut assignment)?;
                 match (declares, is_list) {
                     (true, true) => {
                         simple.words.push(Word::literal(assignment.name.clone(), true));
                         simple.lists.push(assignment);
                     }
-                    (true, false) => simple.words.push(in_one_piece(word)),
+                    (true, false) => simple.words.push(mark_quoted(word)),
                     (false, _) => simple.assignments.push(assignment),
                 }
                 continue;
@@ -392,8 +392,8 @@ impl Parser<'_> {
         }
     }
 
-    /// Reads the `(…)` behind `NAME=`, if it stands there.
-    fn list_of(&mut self, assignment: &mut Assignment) -> Result<bool, SyntaxError> {
+    /// Parses the `(…)` after `NAME=`, if present.
+    fn array_literal(&mut self, assignment: &mut Assignment) -> Result<bool, SyntaxError> {
         let Assigned::Text(word) = &assignment.value else { return Ok(false) };
         let nothing = |part: &Part| matches!(part, Part::Literal { text, quoted: false } if text.is_empty());
         let adjacent = self.tokens.get(self.at).is_some_and(|next| next.start == self.tokens[self.at - 1].end);
@@ -442,7 +442,7 @@ impl Parser<'_> {
             "&>" | "&>>" => RedirectKind::Both(word, operator == "&>>"),
             ">|" => RedirectKind::Clobber(word),
             "<>" => RedirectKind::ReadWrite(word),
-            // `>& file`: what is no number is a file for both streams.
+            // `>& file`: a non-numeric target is a file for both output streams.
             ">&" if fd.is_none() && word.plain().is_some_and(|w| w != "-" && w.parse::<u32>().is_err()) => {
                 RedirectKind::Both(word, false)
             }
@@ -454,8 +454,8 @@ impl Parser<'_> {
 
     fn for_loop(&mut self) -> Result<Compound, SyntaxError> {
         self.at += 1;
-        if let Some(TokenKind::Sum(text)) = self.peek() {
-            let sums = three(text).ok_or_else(|| self.unexpected())?;
+        if let Some(TokenKind::Arithmetic(text)) = self.peek() {
+            let sums = split_for_clauses(text).ok_or_else(|| self.unexpected())?;
             self.at += 1;
             self.operator(";");
             self.skip_newlines();
@@ -497,7 +497,7 @@ impl Parser<'_> {
 
     fn loop_body(&mut self) -> Result<Arc<List>, SyntaxError> {
         if self.take_keyword("{") {
-            // An older way to write it.
+            // Legacy syntax: braces in place of `do` and `done`.
             let body = self.list(&["}"])?;
             self.expect_keyword("}")?;
             return Ok(Arc::new(body));
@@ -536,7 +536,7 @@ impl Parser<'_> {
 }
 
 /// A word that is neither split nor matched against files: `export A=$B`.
-fn in_one_piece(mut word: Word) -> Word {
+fn mark_quoted(mut word: Word) -> Word {
     for part in &mut word.parts {
         if let Part::Literal { quoted, .. } | Part::Variable { quoted, .. } | Part::Substitution { quoted, .. } = part {
             *quoted = true;
@@ -545,8 +545,8 @@ fn in_one_piece(mut word: Word) -> Word {
     word
 }
 
-/// The three sums of `for ((…))`.
-fn three(text: &Word) -> Option<[Word; 3]> {
+/// Splits the three expressions of `for ((…))`.
+fn split_for_clauses(text: &Word) -> Option<[Word; 3]> {
     let mut sums = vec![Word::default()];
     for part in &text.parts {
         let Part::Literal { text, quoted } = part else {
@@ -577,7 +577,7 @@ fn with_newline(mut word: Word) -> Word {
     word
 }
 
-/// A text in which variables and commands are put in, as in double quotes.
+/// Parses text as if it were double-quoted.
 ///
 /// # Errors
 /// As [`parse`].

@@ -1,4 +1,4 @@
-//! Characters to words: quotes, escapes, `$`. Serves the lexer; invariant: the scanner only moves forward, so every text ends.
+//! Scans words: quotes, escapes and `$` expansions. The scanner only moves forward, so it always terminates.
 
 use super::{
     SyntaxError, Word,
@@ -11,7 +11,7 @@ use super::{
 use crate::utilities::escape;
 use std::sync::Arc;
 
-/// Substitutions inside substitutions, at most.
+/// The maximum nesting of substitutions.
 const MAX_DEPTH: u32 = 20;
 
 /// How a word is read.
@@ -19,24 +19,24 @@ const MAX_DEPTH: u32 = 20;
 pub(super) enum WordMode {
     /// Up to a blank or an operator. `@(…)` and its like are part of it.
     Plain,
-    /// The same where a command may stand: `!(…)` is no pattern there.
+    /// Like `Plain`, in command position, where `!(…)` is not a pattern.
     First,
     /// To the end of the text, blanks and operators included.
     Whole,
-    /// Behind `=~`: operators are part of it, and blanks within parentheses.
+    /// After `=~`: includes operators, and blanks within parentheses.
     Expression,
     /// Within `NAME=(…)`: `[…]=` may begin it.
     Member,
 }
 
-/// Walks over a text.
+/// A cursor over source text.
 pub(super) struct Scanner<'a> {
     text: &'a str,
     at: usize,
     depth: u32,
     /// The line that the text begins in.
     first_line: u32,
-    /// How far lines were counted, and how many there were.
+    /// The offset up to which newlines have been counted, and their count.
     counted: (usize, u32),
 }
 
@@ -92,7 +92,7 @@ impl<'a> Scanner<'a> {
         Some(c)
     }
 
-    /// Moves past `what`, if it stands here.
+    /// Consumes `what` if it is next.
     pub(super) fn take(&mut self, what: &str) -> bool {
         let found = self.rest().starts_with(what);
         if found {
@@ -120,7 +120,7 @@ impl<'a> Scanner<'a> {
         Some(line)
     }
 
-    /// Moves past the digits, or the `{NAME}`, that stand just before a redirection.
+    /// Consumes the digits or `{NAME}` directly before a redirection.
     pub(super) fn descriptor(&mut self) -> Option<Descriptor> {
         let rest = self.rest();
         let (length, descriptor) = match rest.strip_prefix('{') {
@@ -139,20 +139,20 @@ impl<'a> Scanner<'a> {
         redirects.then_some(descriptor)
     }
 
-    /// Whether `<(` or `>(` stands here.
-    pub(super) fn at_file_of(&self) -> bool {
+    /// Whether `<(` or `>(` is next.
+    pub(super) fn at_process_substitution(&self) -> bool {
         self.rest().starts_with("<(") || self.rest().starts_with(">(")
     }
 
-    /// Whether `((…))` stands here, with nothing between the two that close it.
-    pub(super) fn at_sum(&self) -> bool {
+    /// Whether `((…))` is next, with adjacent closing parentheses.
+    pub(super) fn at_arithmetic(&self) -> bool {
         let mut ahead = Scanner { ..*self };
         ahead.take("((") && ahead.balanced(2).is_ok() && self.text[..ahead.at].ends_with("))")
     }
 
-    /// What stands in the `((…))` here.
-    pub(super) fn sum(&mut self) -> Result<Option<Word>, SyntaxError> {
-        if !self.at_sum() {
+    /// Reads a `((…))` expression, if one is next.
+    pub(super) fn arithmetic(&mut self) -> Result<Option<Word>, SyntaxError> {
+        if !self.at_arithmetic() {
             return Ok(None);
         }
         self.take("((");
@@ -160,7 +160,7 @@ impl<'a> Scanner<'a> {
         self.expression(&inner).map(Some)
     }
 
-    /// A sum with its variables and commands.
+    /// Scans an arithmetic expression for expansions.
     pub(super) fn expression(&self, text: &str) -> Result<Word, SyntaxError> {
         let mut word = self.nested(text)?.document()?;
         for part in &mut word.parts {
@@ -176,12 +176,12 @@ impl<'a> Scanner<'a> {
         self.word_as(WordMode::Plain)
     }
 
-    /// A word that is read in one of the ways.
+    /// Reads a word in the given mode.
     pub(super) fn word_as(&mut self, reading: WordMode) -> Result<Word, SyntaxError> {
         let mut parts = Vec::new();
-        // Parentheses that are part of the word and stand open.
+        // Unclosed parentheses within the word.
         let mut open = 0;
-        // Up to there all belongs to a subscript, blanks included.
+        // The end offset of a subscript, which may contain blanks.
         let mut subscript = 0;
         while let Some(c) = self.peek() {
             if c == '[' && subscript == 0 && may_have_subscript(&parts, reading) {
@@ -191,7 +191,7 @@ impl<'a> Scanner<'a> {
                 break;
             }
             match c {
-                '<' | '>' if reading != WordMode::Whole && open == 0 && self.at_file_of() => {
+                '<' | '>' if reading != WordMode::Whole && open == 0 && self.at_process_substitution() => {
                     self.next();
                     self.next();
                     let list = self.enclosed()?;
@@ -233,7 +233,7 @@ impl<'a> Scanner<'a> {
         (length > 0 && (rest.starts_with('=') || rest.starts_with("+="))).then_some(self.at + length)
     }
 
-    /// Whether a word ends before this sign. Parentheses that belong to it are counted.
+    /// Whether the word ends before `c`. Tracks its parentheses in `open`.
     fn ends_word(&self, c: char, reading: WordMode, open: &mut u32) -> bool {
         let before = self.text[..self.at].chars().next_back().unwrap_or(' ');
         let next = self.rest()[c.len_utf8()..].chars().next();
@@ -243,7 +243,7 @@ impl<'a> Scanner<'a> {
                 *open += 1;
             }
             ')' if *open > 0 => *open -= 1,
-            '<' | '>' if self.at_file_of() => return false,
+            '<' | '>' if self.at_process_substitution() => return false,
             ' ' | '\t' | '\n' if *open == 0 => return true,
             '|' | '<' | '>' if reading == WordMode::Expression => {}
             ';' | '&' | '|' | '<' | '>' | '(' | ')' if *open == 0 => return true,
@@ -266,7 +266,7 @@ impl<'a> Scanner<'a> {
         Ok(Word { parts })
     }
 
-    /// The whole text as what stands in the braces of a variable in double quotes: further ones there change nothing.
+    /// Scans the operand of a double-quoted `${…}`, where nested double quotes have no effect.
     pub(super) fn alternative(&mut self) -> Result<Word, SyntaxError> {
         let mut parts = Vec::new();
         while !self.rest().is_empty() {
@@ -337,7 +337,7 @@ impl<'a> Scanner<'a> {
 
     fn dollar(&mut self, parts: &mut Vec<Part>, quoted: bool) -> Result<(), SyntaxError> {
         self.next();
-        if let Some(text) = self.sum()? {
+        if let Some(text) = self.arithmetic()? {
             parts.push(Part::Arithmetic { text });
             return Ok(());
         }
@@ -347,7 +347,7 @@ impl<'a> Scanner<'a> {
             return Ok(());
         }
         if self.take("[") {
-            // An older way to write a sum.
+            // `$[…]` is the legacy arithmetic syntax.
             let inner = self.until(']')?;
             parts.push(Part::Arithmetic { text: self.expression(&inner)? });
             return Ok(());
@@ -364,7 +364,7 @@ impl<'a> Scanner<'a> {
             return Ok(());
         }
         if !quoted && self.rest().starts_with('"') {
-            // A text to be translated, which is the same here.
+            // `$"…"` asks for translation, which is a no-op here.
             return Ok(());
         }
         let rest = self.rest();
@@ -392,7 +392,7 @@ impl<'a> Scanner<'a> {
                     self.next();
                 }
                 '\'' => {
-                    // In double quotes, or as a character, it may stand alone.
+                    // A single quote may be unpaired, for example inside double quotes.
                     let rest = self.rest();
                     let (close, end) = (rest.find('\''), rest.find('}'));
                     if let (Some(close), Some(end)) = (close, end)
@@ -517,7 +517,7 @@ fn subscript(mut parts: Vec<Part>) -> Option<(Word, Vec<Part>)> {
     None
 }
 
-/// A member of `(a b [5]=c)`: its index, if it is given, and its value.
+/// Splits an element of `(a b [5]=c)` into its optional subscript and its value.
 pub(super) fn member(word: Word) -> (Option<Word>, Word) {
     let begins = matches!(word.parts.first(), Some(Part::Literal { text, quoted: false }) if text.starts_with('['));
     if begins
@@ -536,7 +536,7 @@ pub fn is_variable_name(text: &str) -> bool {
     text.chars().next().is_some_and(is_name_start) && text.chars().all(is_name)
 }
 
-/// A text in which backslashes mean what they do in `$'…'`. It ends at a zero.
+/// Decodes escapes as in `$'…'`, stopping at the first NUL.
 pub fn unescape(text: &str) -> String {
     let mut bytes = escape::bytes(text, escape::QUOTE, |out, rest| {
         match rest.first() {

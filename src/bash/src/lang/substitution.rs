@@ -1,18 +1,17 @@
-//! Where the commands of `$(…)` end. Serves the scanner; invariant: a `)` that stands in quotes, comments, here-documents or behind a
-//! pattern of `case` closes nothing.
+//! Finds the end of `$(…)`, skipping any `)` in quotes, comments, here-documents and `case` patterns.
 
 use super::SyntaxError;
 
-/// What a `)` has to close first.
+/// A construct that is still open.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Open {
     Parenthesis,
     Case,
 }
 
-/// Words behind which another command begins.
+/// Keywords that are followed by a command.
 const BEFORE_COMMANDS: &[&str] = &["then", "do", "else", "elif", "if", "while", "until", "!", "{", "time"];
-/// Constructs inside constructs, at most.
+/// The maximum nesting depth.
 const MAX_DEPTH: u32 = 40;
 
 struct Walk<'a> {
@@ -20,13 +19,13 @@ struct Walk<'a> {
     at: usize,
     depth: u32,
     open: Vec<Open>,
-    /// Whether a command may stand here.
+    /// Whether the cursor is in command position.
     begins: bool,
-    /// Here-documents whose lines come next: how each ends, and whether tabs before it count.
+    /// Pending here-documents: the delimiter, and whether to strip leading tabs.
     documents: Vec<(String, bool)>,
 }
 
-/// The length of the commands that a text begins with, up to the `)` behind them.
+/// The offset of the `)` that closes the substitution.
 pub(super) fn commands_end(text: &str) -> Result<usize, SyntaxError> {
     commands_end_within(text, 0)
 }
@@ -50,10 +49,10 @@ impl<'a> Walk<'a> {
         &self.text[self.at..]
     }
 
-    /// Moves on by one sign or word; true at the end.
+    /// Advances by one character or word. Returns true at the closing `)`.
     fn step(&mut self, c: char) -> Result<bool, SyntaxError> {
         match c {
-            '(' if self.begins && self.rest().starts_with("((") => self.skip_sum()?,
+            '(' if self.begins && self.rest().starts_with("((") => self.skip_arithmetic()?,
             '(' => {
                 self.open.push(Open::Parenthesis);
                 (self.at, self.begins) = (self.at + 1, true);
@@ -102,7 +101,7 @@ impl<'a> Walk<'a> {
         Ok(())
     }
 
-    /// One sign of a word, or all that it quotes.
+    /// Skips one character, or the quoted text that it opens.
     fn piece(&mut self, c: char) -> Result<(), SyntaxError> {
         self.at += c.len_utf8();
         let rest = self.rest();
@@ -121,10 +120,10 @@ impl<'a> Walk<'a> {
         Ok(())
     }
 
-    /// Behind a `$`: what stands in its brackets.
+    /// Skips the bracketed expansion after a `$`.
     fn dollar(&mut self) -> Result<(), SyntaxError> {
         if self.rest().starts_with("((") {
-            return self.skip_sum();
+            return self.skip_arithmetic();
         }
         if self.rest().starts_with('(') {
             self.at += 1;
@@ -136,7 +135,7 @@ impl<'a> Walk<'a> {
         Ok(())
     }
 
-    /// Behind an opening sign: up to the one that closes it.
+    /// Skips past the closing delimiter.
     fn until(&mut self, close: char) -> Result<(), SyntaxError> {
         self.depth += 1;
         if self.depth > MAX_DEPTH {
@@ -146,7 +145,7 @@ impl<'a> Walk<'a> {
             let c = self.rest().chars().next().ok_or(SyntaxError::Unclosed(close))?;
             match c {
                 c if c == close => break,
-                // Within double quotes a single one is a character, and within others nothing is special.
+                // Single quotes are literal inside double quotes, and vice versa.
                 '\'' | '`' if close != '}' => self.at += 1,
                 '"' | '$' if close == '\'' => self.at += 1,
                 _ => self.piece(c)?,
@@ -156,8 +155,8 @@ impl<'a> Walk<'a> {
         Ok(())
     }
 
-    /// `((…))`: parentheses alone count.
-    fn skip_sum(&mut self) -> Result<(), SyntaxError> {
+    /// Skips `((…))` by counting parentheses.
+    fn skip_arithmetic(&mut self) -> Result<(), SyntaxError> {
         let mut open = 0;
         for (at, c) in self.rest().char_indices() {
             open += i32::from(c == '(') - i32::from(c == ')');

@@ -56,7 +56,7 @@ fn words_and_quotes() {
 }
 
 #[test]
-fn errors_in_the_words_of_bash() {
+fn errors_match_bash() {
     let cases = [
         ("| a", "syntax error near unexpected token `|'"),
         ("a ||", "syntax error: unexpected end of file"),
@@ -81,7 +81,7 @@ fn errors_in_the_words_of_bash() {
 }
 
 #[test]
-fn braces_globs_and_sums() {
+fn braces_globs_and_arithmetic() {
     let expand = |text: &str| {
         let words = expand_braces(&Word::literal(text, false));
         words.iter().map(|w| w.plain().unwrap().to_owned()).collect::<Vec<_>>().join(" ")

@@ -1,4 +1,4 @@
-//! `NAME=value` and `NAME=(…)`. Serves simple commands; invariant: a list is complete before any of it can be seen.
+//! Assignments: `NAME=value` and `NAME=(…)`. An array is fully expanded before any element is assigned.
 
 use super::{
     state::Shell,
@@ -7,7 +7,7 @@ use super::{
 use crate::lang::{Assigned, Assignment, Word, expand_braces};
 use ottla_world::Context;
 
-/// What an assignment comes to: a text for a name, or the members of a list with their indexes.
+/// An expanded scalar or array assignment.
 #[derive(Clone, Debug)]
 pub(super) enum Assign {
     Text(String, String),
@@ -24,7 +24,7 @@ impl Assign {
     }
 }
 
-/// The assignments that a program can be given.
+/// The scalar assignments, which can go into a program's environment.
 pub(super) fn texts(assignments: Vec<Assign>) -> Vec<(String, String)> {
     let text = |assign| match assign {
         Assign::Text(name, text) => Some((name, text)),
@@ -84,7 +84,7 @@ impl Shell {
     }
 
     /// Carries out an assignment.
-    pub(super) fn take_assignment(&mut self, assign: Assign) -> Result<(), String> {
+    pub(super) fn apply_assignment(&mut self, assign: Assign) -> Result<(), String> {
         let (name, append, members) = match assign {
             Assign::Text(name, text) => return self.assign(&name, text),
             Assign::List { name, append, members } => (name, append, members),
@@ -92,7 +92,7 @@ impl Shell {
         if self.variables.is_readonly(&name) {
             return Err(format!("{name}: readonly variable"));
         }
-        let named = self.variables.is_named(&name);
+        let named = self.variables.is_associative(&name);
         let next = self.variables.members(&name).last().and_then(|(index, _)| index.parse::<i64>().ok());
         let mut next = next.map_or(0, |last| last + 1);
         if !append {

@@ -1,7 +1,7 @@
-//! `[[ … ]]`. Serves conditions; invariant: words are neither split nor matched against files, and nesting is bounded.
+//! Evaluates `[[ … ]]`, without word splitting or pathname expansion.
 
 use super::{
-    builtins::{Facts, holds},
+    builtins::{TestContext, holds},
     parameter::Field,
     state::Shell,
     substitutions::{Results, Stop},
@@ -13,14 +13,14 @@ use crate::{
 };
 use ottla_world::Context;
 
-/// Parentheses and `!` inside others, at most.
+/// The maximum nesting of parentheses and `!`.
 const MAX_DEPTH: u32 = 40;
 
 /// A term after expansion.
 #[derive(Clone, Debug)]
 enum Expanded {
     Operator(&'static str),
-    /// The text, the pattern it is on the right side, and whether it was typed as it stands.
+    /// The text, its form as a pattern, and whether it was an unquoted literal.
     Word(String, Field, bool),
 }
 
@@ -28,10 +28,10 @@ struct Condition<'a> {
     terms: &'a [Expanded],
     at: usize,
     depth: u32,
-    facts: &'a Facts<'a>,
-    /// Whether capital letters are the same as small ones.
-    folds: bool,
-    /// What the parentheses of a regular expression took; nothing if it did not match.
+    facts: &'a TestContext<'a>,
+    /// Whether `nocasematch` is set.
+    ignore_case: bool,
+    /// The last regex's capture groups; empty if it did not match.
     groups: Option<Vec<String>>,
 }
 
@@ -55,9 +55,9 @@ impl Shell {
         }
         let words: Vec<String> = expanded.iter().map(Expanded::typed).collect();
         self.trace(cx, ["[["].into_iter().chain(words.iter().map(String::as_str)).chain(["]]"]));
-        let folds = self.options.has("nocasematch");
-        let (value, groups) = self.with_facts(cx, |facts| {
-            let mut condition = Condition { terms: &expanded, at: 0, depth: 0, facts, folds, groups: None };
+        let ignore_case = self.options.has("nocasematch");
+        let (value, groups) = self.with_test_context(cx, |facts| {
+            let mut condition = Condition { terms: &expanded, at: 0, depth: 0, facts, ignore_case, groups: None };
             let value = condition.or();
             let rest = condition.at < expanded.len();
             (
@@ -74,7 +74,7 @@ impl Shell {
             Ok(value) => Ok(u8::from(!value)),
             Err(message) => {
                 if !message.is_empty() {
-                    self.complain(cx, message);
+                    self.print_error(cx, message);
                 }
                 Ok(2)
             }
@@ -122,7 +122,7 @@ impl Condition<'_> {
         Ok(value)
     }
 
-    /// Reads a part that does not count if all is decided: what is wrong in it is passed over.
+    /// Parses an operand. If `decided`, short-circuits by discarding its errors and captures.
     fn unless(&mut self, decided: bool, part: fn(&mut Self) -> Result<bool, String>) -> Result<bool, String> {
         let groups = self.groups.clone();
         let value = part(self);
@@ -182,7 +182,7 @@ impl Condition<'_> {
     }
 
     fn compare(&mut self, left: &str, operator: &str, right: &str, pattern: &[(char, bool)]) -> Result<bool, String> {
-        let matches = |pattern: &[(char, bool)]| match self.folds {
+        let matches = |pattern: &[(char, bool)]| match self.ignore_case {
             true => {
                 let lower = |(c, quoted): &(char, bool)| (c.to_lowercase().next().unwrap_or(*c), *quoted);
                 matches_glob(&pattern.iter().map(lower).collect::<Vec<_>>(), &left.to_lowercase())
@@ -193,8 +193,8 @@ impl Condition<'_> {
             "=" | "==" => Ok(matches(pattern)),
             "!=" => Ok(!matches(pattern)),
             "=~" => {
-                let flags = Flags { ignore_case: self.folds, ..Flags::default() };
-                // What bash can't read as an expression is no match, in silence, with an exit code of its own.
+                let flags = Flags { ignore_case: self.ignore_case, ..Flags::default() };
+                // As in bash, an invalid regex exits with 2 and prints nothing.
                 let regex = Regex::new(&expression(pattern), Dialect::Extended, flags).map_err(|_| String::new())?;
                 let found = regex.find(left.as_bytes(), 0)?;
                 let group = |number| {
@@ -214,7 +214,7 @@ impl Condition<'_> {
     }
 }
 
-/// A pattern as a regular expression: what was quoted means itself.
+/// Converts a pattern to a regex, escaping quoted characters.
 fn expression(pattern: &[(char, bool)]) -> String {
     let special = |c: char| r"\.[]()*+?{}|^$".contains(c);
     let escape = |(c, quoted): &(char, bool)| (*quoted && special(*c)).then_some('\\').into_iter().chain([*c]);

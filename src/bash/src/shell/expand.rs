@@ -1,5 +1,4 @@
-//! Expansion of words: variables, substitutions, splitting, file names. Serves the interpreter; invariant: quoted text is neither
-//! split nor matched against files.
+//! Word expansion: variables, substitutions, word splitting and pathnames. Quoted text is neither split nor globbed.
 
 use super::{
     parameter::{Field, MAX_TEXT, Param},
@@ -14,7 +13,7 @@ use crate::{
 use ottla_command::{devices::name_pipe, files::Files};
 use ottla_world::Context;
 
-/// Words and bytes that a command may have after expansion, at most.
+/// The maximum number of fields that a word may split into.
 const MAX_ARGUMENTS: usize = 100_000;
 
 /// The word of a redirection, if it has one.
@@ -31,7 +30,7 @@ pub(super) fn redirect_word(redirect: &Redirect) -> Option<&Word> {
     }
 }
 
-/// A word about as it was typed, for errors.
+/// A word's approximate source text, for error messages.
 pub(super) fn typed(word: &Word) -> String {
     let text = |part: &Part| match part {
         Part::Literal { text, .. } => text.clone(),
@@ -47,7 +46,7 @@ pub(super) fn typed(word: &Word) -> String {
 struct Fields {
     done: Vec<Field>,
     current: Option<Field>,
-    /// Whether a blank of `IFS` ended the last field: another sign of it then ends no second one.
+    /// Whether `IFS` whitespace ended the last field. If so, the next delimiter does not create an empty field.
     ended: bool,
 }
 
@@ -56,7 +55,7 @@ impl Fields {
         self.current.get_or_insert_default().extend(text.chars().map(|c| (c, quoted)));
     }
 
-    /// Adds texts that stay apart.
+    /// Adds each text as a separate field.
     fn push_each(&mut self, texts: &[String], push: impl Fn(&mut Fields, &str)) {
         for (at, text) in texts.iter().enumerate() {
             if at > 0 {
@@ -66,12 +65,12 @@ impl Fields {
         }
     }
 
-    /// Adds text that the characters of `IFS` split: blanks among them count once, others each time.
+    /// Splits text on `IFS`. Runs of whitespace collapse; other delimiters do not.
     fn push_split(&mut self, text: &str, ifs: &str) {
         self.push_typed(text.chars().map(|c| (c, false)), ifs);
     }
 
-    /// The same for a text with quotes of its own.
+    /// Like `push_split`, for partly quoted text.
     fn push_typed(&mut self, text: impl IntoIterator<Item = (char, bool)>, ifs: &str) {
         for (c, quoted) in text {
             match !quoted && ifs.contains(c) {
@@ -97,7 +96,7 @@ impl Fields {
 }
 
 impl Shell {
-    /// What stands between fields.
+    /// The value of `IFS`, or its default.
     pub(super) fn separators(&self) -> String {
         self.variables.get("IFS").unwrap_or(" \t\n").to_owned()
     }
@@ -110,7 +109,7 @@ impl Shell {
     pub(super) fn part(&mut self, part: &Part, results: &mut Results<'_>) -> Result<String, Stop> {
         Ok(match part {
             Part::Literal { text, .. } => text.clone(),
-            Part::Variable { parameter, .. } => match self.given(parameter, results)? {
+            Part::Variable { parameter, .. } => match self.expand_parameter(parameter, results)? {
                 Param::One(text) => text,
                 Param::Typed(text) => text.into_iter().map(|(c, _)| c).collect(),
                 Param::Each(texts) => texts.join(" "),
@@ -122,11 +121,11 @@ impl Shell {
                 output.text.clone()
             }
             Part::FileFor { .. } => return Err(Stop::from(msg!(unsupported_process_substitution))),
-            Part::Arithmetic { text } => self.sum_of(text, results)?.to_string(),
+            Part::Arithmetic { text } => self.evaluate_arithmetic(text, results)?.to_string(),
         })
     }
 
-    /// The value of an assignment: `~` may stand behind each colon.
+    /// Expands an assignment's value, including `~` after each colon.
     pub(super) fn expand_value(&mut self, word: &Word, results: &mut Results<'_>) -> Result<String, Stop> {
         let homes = |text: &str| text.split(':').map(|piece| self.tilde(piece)).collect::<Vec<_>>().join(":");
         let parts = word.parts.iter().map(|part| match part {
@@ -139,7 +138,7 @@ impl Shell {
         self.expand_text(&word, results)
     }
 
-    /// A word in one piece: for assignments and here-documents.
+    /// Expands a word without splitting it, for assignments and here-documents.
     pub(super) fn expand_text(&mut self, word: &Word, results: &mut Results<'_>) -> Result<String, Stop> {
         let mut text = String::new();
         for (at, part) in word.parts.iter().enumerate() {
@@ -164,15 +163,15 @@ impl Shell {
         }
     }
 
-    /// A word as the arguments it stands for.
+    /// Expands a word into arguments.
     pub(super) fn expand_word(
         &mut self,
         cx: &mut Context<'_>,
         word: &Word,
         results: &mut Results<'_>,
     ) -> Result<Vec<String>, Stop> {
-        if let Some(refusal) = crate::lang::too_many_words(word) {
-            return Err(Stop::from(refusal.as_str()));
+        if let Some(message) = crate::lang::too_many_words(word) {
+            return Err(Stop::from(message.as_str()));
         }
         let mut fields = Fields::default();
         let ifs = self.separators();
@@ -182,7 +181,7 @@ impl Shell {
             match part {
                 Part::Literal { text, quoted: false } if at == 0 => fields.push(&self.tilde(text), false),
                 Part::Literal { text, quoted } => fields.push(text, *quoted),
-                Part::FileOf { list } if results.beside => {
+                Part::FileOf { list } if results.concurrent => {
                     let pipe = results.pipe(list, false)?;
                     fields.push(&pipe_name(cx, ProcessSubstitution::From(pipe), results), true);
                 }
@@ -194,7 +193,7 @@ impl Shell {
                     let pipe = results.pipe(list, true)?;
                     fields.push(&pipe_name(cx, ProcessSubstitution::To(pipe), results), true);
                 }
-                Part::Variable { parameter, quoted } => match (self.given(parameter, results)?, quoted) {
+                Part::Variable { parameter, quoted } => match (self.expand_parameter(parameter, results)?, quoted) {
                     (Param::One(text), true) => fields.push(&text, true),
                     (Param::One(text), false) => fields.push_split(&text, &ifs),
                     (Param::Typed(text), true) => fields.push(&text.iter().map(|(c, _)| *c).collect::<String>(), true),
@@ -237,7 +236,7 @@ impl Shell {
     }
 }
 
-/// Writes what commands printed into a file with a name as bash gives it: descriptors are counted down from 63.
+/// Writes the output of `<(…)` to `/dev/fd/N`. As in bash, N counts down from 63.
 fn file_of(cx: &mut Context<'_>, text: &str, results: &mut Results<'_>) -> Result<String, Stop> {
     let name = descriptor_name(results);
     let content = if text.is_empty() { String::new() } else { format!("{text}\n") };
@@ -246,7 +245,7 @@ fn file_of(cx: &mut Context<'_>, text: &str, results: &mut Results<'_>) -> Resul
     Ok(name)
 }
 
-/// Gives a pipe a name for the command.
+/// Exposes a pipe to the command as `/dev/fd/N`.
 fn pipe_name(cx: &mut Context<'_>, piping: ProcessSubstitution, results: &mut Results<'_>) -> String {
     results.named.push(piping);
     let name = descriptor_name(results);

@@ -1,5 +1,4 @@
-//! What is left to run: a stack of frames. Serves the interpreter; invariant: each step either shortens the stack, pushes the parts
-//! of a construct, or begins to wait, so that control always returns to the world.
+//! The interpreter's stack. Each step pops a frame and may push more or block, so control always returns to the simulation.
 
 use super::{
     expand::typed,
@@ -19,58 +18,58 @@ use ottla_command::{devices::forget_pipes, program::Invocation};
 use ottla_world::{Context, Ends, Fd, Time};
 use std::{collections::VecDeque, sync::Arc};
 
-/// A place in the program.
+/// A unit of pending work.
 #[derive(Clone, Debug)]
 pub(super) enum Frame {
     /// The commands of a list from `at` on.
     List { list: Arc<List>, at: usize },
     /// The pipelines of an and-or list from `at` on.
     AndOr { and_or: Arc<AndOr>, at: usize },
-    /// `!`: turns the status around.
+    /// `!`: negates the status.
     Negate,
     /// A command whose substitutions are being run, and what `$?` was before them.
     Command { command: Arc<Command>, results: Vec<Output>, status: Option<u8> },
-    /// A `for` loop with what it still goes through.
+    /// A `for` loop and its remaining values.
     For { name: String, values: VecDeque<String>, body: Arc<List>, begun: bool, head: Arc<str> },
     /// A `select`.
     Select(Selection),
-    /// A `while` loop: about to look at its condition, or just after it; and how its last round ended.
+    /// A `while` loop. `checking` is set while its condition runs; `last` is the previous iteration's status.
     While { condition: Arc<List>, body: Arc<List>, until: bool, checking: bool, last: Option<u8> },
-    /// The arms of a `case` from `at` on: the first that matches, or that one whatever it matches.
+    /// Runs the first matching `case` arm from `at` on, or arm `at` itself if `forced`.
     Case { text: String, arms: Arc<Vec<Arm>>, at: usize, forced: bool },
-    /// An `if`: `arm` tells whose condition was just run.
+    /// An `if`; `arm` counts the conditions that have run.
     If { arms: Vec<(Arc<List>, Arc<List>)>, otherwise: Option<Arc<List>>, arm: usize },
-    /// Gives back the streams a construct had redirected.
+    /// Restores the streams after a redirection.
     Restore(Box<Streams>),
-    /// `for ((…))`: before its first round, or after one.
+    /// `for ((…))`; `begun` is false before the first iteration.
     Count { sums: Arc<[Word; 3]>, body: Arc<List>, begun: bool },
-    /// `time`: tells how long it took since then; the flag is `-p`.
+    /// `time`: the start time, and whether `-p` was given.
     Timed(Time, bool),
-    /// A function that was called.
+    /// A function call.
     Call(Box<Call>),
-    /// A script that runs in this shell.
+    /// A sourced script.
     Sourced(Box<Sourced>),
-    /// The words of `eval` are done.
+    /// Marks the end of an `eval`.
     Eval,
-    /// `NAME=value` before a command is over: what the variables were.
+    /// Restores the variables that `NAME=value command` overrode.
     Variables(Vec<(String, Option<Variable>)>),
-    /// These pipes have names for the command.
+    /// Process substitution pipes to unregister after the command.
     Pipes(Vec<ProcessSubstitution>),
-    /// A program that starts once its standard input stands in a file.
+    /// A program to start once its stdin has been copied to a file.
     Program(Box<(Invocation, Streams)>),
-    /// A function whose trap for its end has run.
+    /// Ends a function call after its `RETURN` trap has run.
     Left(Box<Call>, String),
     /// The commands of a script that have not been read yet.
     Script(Script),
-    /// A pipeline has ended: `single` if it was one command, whose failure may end a script.
+    /// The end of a pipeline. `single`: it has one command. `ends`: a failure may trigger `set -e`.
     Done { single: bool, ends: bool },
     /// What `$?` was before a trap.
     Status(u8),
-    /// The commands for the end are done.
+    /// Exits with this code, after any trap has run.
     Exit(u8),
 }
 
-/// What is left to run, at most: a command that calls itself goes no deeper.
+/// The stack limit, which bounds recursion.
 const MAX_FRAMES: usize = 5000;
 
 impl Frame {
@@ -86,7 +85,7 @@ impl Frame {
         matches!(self, Frame::For { .. } | Frame::While { .. } | Frame::Count { .. } | Frame::Select(_))
     }
 
-    /// The pipes that wait in it.
+    /// Adds the pipe ends that this frame holds.
     pub(super) fn add_pipes(&self, ends: &mut Ends) {
         match self {
             Frame::Pipes(pipes) => pipes.iter().for_each(|piping| piping.add_to(ends)),
@@ -102,7 +101,7 @@ impl Shell {
     /// Takes one step; false if there is nothing left.
     pub(super) fn step(&mut self, cx: &mut Context<'_>) -> bool {
         if self.frames.len() > MAX_FRAMES {
-            self.complain(cx, "commands are nested too deeply");
+            self.print_error(cx, "commands are nested too deeply");
             self.abandon(2);
         }
         let Some(frame) = self.frames.pop() else { return false };
@@ -144,7 +143,7 @@ impl Shell {
             Frame::Status(status) => self.status = status,
             Frame::Exit(code) => self.exiting = Some(code),
             Frame::Count { sums, body, begun } => self.step_count(cx, sums, body, begun),
-            Frame::Timed(start, posix) => self.tell_time(cx, start, posix),
+            Frame::Timed(start, posix) => self.print_time(cx, start, posix),
         }
         true
     }
@@ -160,14 +159,14 @@ impl Shell {
         let Some(value) = values.pop_front() else { return };
         self.trace(cx, [&*head]);
         if let Err(message) = self.assign(&name, value) {
-            self.complain(cx, message);
-            return self.leave_line(1);
+            self.print_error(cx, message);
+            return self.abort_line(1);
         }
         let next = Frame::list(&body);
         self.frames.extend([Frame::For { name, values, body, begun: true, head }, next]);
     }
 
-    /// A pipeline has ended: a failure may mean the trap for errors, and the end.
+    /// Finishes a pipeline, applying the `ERR` trap and `set -e` on failure.
     fn step_done(&mut self, single: bool, ends: bool) {
         if single {
             self.variables.set_list("PIPESTATUS", [self.status.to_string()]);
@@ -181,7 +180,7 @@ impl Shell {
         self.begin_error_trap();
     }
 
-    /// What a frame changed for its time is as it was.
+    /// Restores the state that a frame saved.
     pub(super) fn undo(&mut self, frame: Frame) {
         match frame {
             Frame::Restore(streams) => self.streams = *streams,
@@ -198,7 +197,7 @@ impl Shell {
         }
     }
 
-    /// Forgets the frames above the first that is wanted; false if there is none.
+    /// Pops frames down to the nearest one that matches. Returns false if none does.
     pub(super) fn unwind(&mut self, wanted: fn(&Frame) -> bool) -> bool {
         let there = self.frames.iter().any(wanted);
         while there && let Some(frame) = self.frames.pop_if(|frame| !wanted(frame)) {
@@ -234,7 +233,7 @@ impl Shell {
         }
     }
 
-    /// Whether what runs decides what comes next, so that its failure is none of the script.
+    /// Whether the command runs as a condition, where `set -e` does not apply.
     pub(super) fn is_condition(&self) -> bool {
         let decides = |frame: &Frame| {
             matches!(
@@ -245,8 +244,8 @@ impl Shell {
         self.frames.iter().any(decides)
     }
 
-    /// Forgets the rest of the command; a script goes on with its next one.
-    pub(super) fn leave_line(&mut self, status: u8) {
+    /// Aborts the current command. A script continues with the next one.
+    pub(super) fn abort_line(&mut self, status: u8) {
         self.status = status;
         while let Some(frame) = self.frames.pop() {
             if let Frame::Script(_) = frame {
@@ -258,7 +257,7 @@ impl Shell {
     }
 
     fn step_count(&mut self, cx: &mut Context<'_>, sums: Arc<[Word; 3]>, body: Arc<List>, begun: bool) {
-        let mut sum = |word: &Word| match self.sum_of(word, &mut Results::new(&[])) {
+        let mut sum = |word: &Word| match self.evaluate_arithmetic(word, &mut Results::new(&[])) {
             Err(Stop::Run(_) | Stop::Begin { .. } | Stop::Connect(..)) => {
                 Err(msg!(unsupported_loop_substitution).to_owned())
             }
@@ -268,8 +267,8 @@ impl Shell {
         let blank = |part: &Part| matches!(part, Part::Literal { text, .. } if text.trim().is_empty());
         let is_empty = sums[1].parts.iter().all(blank);
         let before = sum(&sums[if begun { 2 } else { 0 }]);
-        let goes_on = before.and_then(|_| if is_empty { Ok(1) } else { sum(&sums[1]) });
-        match goes_on {
+        let condition = before.and_then(|_| if is_empty { Ok(1) } else { sum(&sums[1]) });
+        match condition {
             Ok(0) if !begun => self.status = 0,
             Ok(0) => {}
             Ok(_) => {
@@ -277,7 +276,7 @@ impl Shell {
                 self.frames.extend([Frame::Count { sums, body, begun: true }, next]);
             }
             Err(message) => {
-                self.complain(cx, format!("((: {message}"));
+                self.print_error(cx, format!("((: {message}"));
                 self.status = 1;
             }
         }
@@ -318,7 +317,7 @@ impl Shell {
         }
         if self.interactive || !self.frames.is_empty() {
             let ends = match pipeline.commands.as_slice() {
-                [command] => can_end(command) && !pipeline.negated,
+                [command] => triggers_errexit(command) && !pipeline.negated,
                 _ => !pipeline.negated,
             };
             self.frames.push(Frame::Done { single: pipeline.commands.len() == 1, ends });
@@ -346,7 +345,7 @@ impl Shell {
         }
     }
 
-    /// Begins a construct whose words are expanded and whose streams are led where they go.
+    /// Starts a compound command, after expansion and redirection.
     pub(super) fn enter(&mut self, compound: &Compound, values: VecDeque<String>) {
         let frame = match compound {
             Compound::For { name, words, body } => {
@@ -367,7 +366,7 @@ impl Shell {
                 Frame::Count { sums: Arc::new(sums.clone()), body: body.clone(), begun: false }
             }
             Compound::Group(list) | Compound::Subshell(list) => Frame::list(list),
-            // These are over at once, or an arm follows: see `run_compound`.
+            // `run_compound` handles these.
             Compound::Case { .. } | Compound::Arithmetic(_) | Compound::Condition(_) => return,
         };
         self.frames.push(frame);
@@ -378,8 +377,7 @@ impl Shell {
         own.into_iter().any(Frame::is_loop)
     }
 
-    /// Leaves `count` loops (`break`), or begins the next round of the last of them (`continue`); those around a function that
-    /// was called are none of its own.
+    /// Implements `break` and, with `again`, `continue` for `count` loops. Loops outside the current function do not count.
     pub(super) fn leave_loops(&mut self, count: usize, again: bool) {
         let own = self.frames.iter().rev().take_while(|frame| !matches!(frame, Frame::Call(_)));
         let mut left = count.min(own.filter(|frame| frame.is_loop()).count());
@@ -403,7 +401,7 @@ impl Shell {
         }
     }
 
-    /// Forgets what is left of the command line.
+    /// Unwinds all frames and stops waiting.
     pub(super) fn abandon(&mut self, status: u8) {
         while let Some(frame) = self.frames.pop() {
             self.undo(frame);
@@ -414,8 +412,8 @@ impl Shell {
     }
 }
 
-/// Whether the failure of a command may end a script: that of a construct was a failure inside it.
-fn can_end(command: &Command) -> bool {
+/// Whether this command's failure triggers `set -e`. Most compound commands leave that to the commands inside.
+fn triggers_errexit(command: &Command) -> bool {
     match command {
         Command::Simple(_) | Command::Function { .. } => true,
         Command::Compound { compound, .. } => {

@@ -1,5 +1,4 @@
-//! Functions, and scripts that run in this shell: what they have for themselves, and where one is. Serves the interpreter; invariant: what a
-//! call changed for its time is as it was once its frame is gone.
+//! Function calls, `source`, `eval` and the call stack. Popping a call's frame restores the caller's state.
 
 use super::{
     frames::Frame,
@@ -12,9 +11,9 @@ use crate::lang::{Command, Item, parse};
 use ottla_world::Context;
 use std::sync::Arc;
 
-/// Functions and scripts inside others, at most.
+/// The maximum call depth.
 const MAX_CALLS: usize = 100;
-/// What stands around the name of a function that is handed to programs.
+/// The prefix and suffix of an exported function's environment variable.
 const EXPORTED: (&str, &str) = ("BASH_FUNC_", "%%");
 
 /// A function.
@@ -23,28 +22,28 @@ pub(super) struct Function {
     body: Arc<Command>,
     /// Its body as it was typed.
     pub(super) text: Arc<str>,
-    /// The file it stands in.
+    /// The file that defines it.
     source: String,
     pub(super) exported: bool,
 }
 
-/// A function that was called.
+/// An active function call.
 #[derive(Clone, Debug)]
 pub(super) struct Call {
     /// Its name.
     name: String,
     /// What `$1`, `$2`, … were before.
     positional: Vec<String>,
-    /// Variables it has for itself, as they were before.
+    /// The outer values of its local variables.
     pub(super) locals: Vec<(String, Option<Variable>)>,
-    /// The file and the line of who called it.
+    /// The caller's file and line.
     source: String,
     line: u32,
-    /// The trap for the end of the function around it.
+    /// The caller's `RETURN` trap.
     trap: Option<String>,
 }
 
-/// A script that runs in this shell.
+/// A script being sourced.
 #[derive(Clone, Debug)]
 pub(super) struct Sourced {
     /// What `$1`, `$2`, … were before, if it has its own.
@@ -65,14 +64,14 @@ impl Shell {
         self.status = 0;
     }
 
-    /// The functions that programs get, as variables.
+    /// The exported functions, as environment variables.
     pub(super) fn exported_functions(&self) -> impl Iterator<Item = (String, String)> {
         let exported = self.functions.iter().filter(|(_, function)| function.exported);
         exported
             .map(|(name, function)| (format!("{}{name}{}", EXPORTED.0, EXPORTED.1), format!("() {}", function.text)))
     }
 
-    /// Takes functions out of the variables that this shell was given.
+    /// Imports functions from the environment.
     pub(super) fn import_functions(&mut self) {
         let given = self.variables.exported().variables;
         for (variable, text) in given {
@@ -91,7 +90,7 @@ impl Shell {
         }
     }
 
-    /// Begins a function with its arguments.
+    /// Calls a function.
     pub(super) fn call(
         &mut self,
         cx: &mut Context<'_>,
@@ -101,7 +100,7 @@ impl Shell {
         streams: Streams,
     ) {
         if self.calls() >= MAX_CALLS {
-            self.complain(cx, format!("{name}: maximum function nesting level exceeded ({MAX_CALLS})"));
+            self.print_error(cx, format!("{name}: maximum function nesting level exceeded ({MAX_CALLS})"));
             return self.abandon(1);
         }
         let positional = std::mem::replace(&mut self.variables.positional, args);
@@ -115,10 +114,10 @@ impl Shell {
         self.frames.push(Frame::command(&function.body));
     }
 
-    /// Begins the lines of a file in this shell.
+    /// Starts sourcing a file.
     pub(super) fn begin_source(&mut self, cx: &mut Context<'_>, file: &str, text: &str, args: &[String]) -> u8 {
         if self.calls() >= MAX_CALLS {
-            self.complain(cx, format!("{file}: maximum nesting level exceeded ({MAX_CALLS})"));
+            self.print_error(cx, format!("{file}: maximum nesting level exceeded ({MAX_CALLS})"));
             return 1;
         }
         let own = (!args.is_empty()).then(|| args.to_vec());
@@ -129,10 +128,10 @@ impl Shell {
         0
     }
 
-    /// Begins words as a command.
+    /// Starts an `eval`.
     pub(super) fn begin_eval(&mut self, cx: &mut Context<'_>, text: &str) -> u8 {
         if self.calls() >= MAX_CALLS {
-            self.complain(cx, format!("eval: maximum eval nesting level exceeded ({MAX_CALLS})"));
+            self.print_error(cx, format!("eval: maximum eval nesting level exceeded ({MAX_CALLS})"));
             return 1;
         }
         let name = if self.source.is_empty() { self.name.clone() } else { self.source.clone() };
@@ -145,7 +144,7 @@ impl Shell {
         self.frames.iter().filter(|frame| matches!(frame, Frame::Call(_) | Frame::Sourced(_) | Frame::Eval)).count()
     }
 
-    /// The end of a function, or of a script that ran in this shell. What `trap … RETURN` left to be done runs within it.
+    /// Returns from a function or sourced script. A function's `RETURN` trap runs in its scope.
     pub(super) fn step_return(&mut self, frame: Frame) {
         let Some(command) = self.traps.take("RETURN") else { return self.undo(frame) };
         match frame {
@@ -159,7 +158,7 @@ impl Shell {
         self.frames.extend(parse(&command).ok().map(|list| Frame::list(&Arc::new(list))));
     }
 
-    /// What a call changed for its time is as it was.
+    /// Restores the caller's state.
     pub(super) fn end_call(&mut self, call: Call) {
         self.variables.positional = call.positional;
         call.locals.into_iter().rev().for_each(|(name, variable)| self.variables.put_back(&name, variable));
@@ -176,8 +175,8 @@ impl Shell {
         self.source = sourced.source;
     }
 
-    /// `FUNCNAME`, `BASH_SOURCE`, `BASH_LINENO`: where one is, the innermost first.
-    pub(super) fn place_list(&self, name: &str) -> Option<Vec<String>> {
+    /// The call stack as `FUNCNAME`, `BASH_SOURCE` or `BASH_LINENO`, innermost first.
+    pub(super) fn call_stack_array(&self, name: &str) -> Option<Vec<String>> {
         if !matches!(name, "FUNCNAME" | "BASH_SOURCE" | "BASH_LINENO") {
             return None;
         }
@@ -192,7 +191,7 @@ impl Shell {
             sources.push(source.clone());
             lines.push(line.to_string());
         }
-        // Around them all stands the script, if it is a file.
+        // A script file adds an outermost `main` entry.
         if self.origin == Origin::File {
             functions.extend((!functions.is_empty()).then(|| "main".to_owned()));
             lines.push("0".to_owned());

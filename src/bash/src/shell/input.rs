@@ -1,5 +1,4 @@
-//! What comes in on the shell's own input: command lines at the prompt, lines for `read`, and what belongs to a child. Serves the
-//! shell; invariant: a line typed ahead is not lost, it goes to the next reader.
+//! Routes the shell's stdin to the prompt, to `read` or to a child. Type-ahead goes to the next reader.
 
 use super::{
     frames::Frame,
@@ -11,10 +10,10 @@ use bytes::Bytes;
 use ottla_world::{Context, Fd, PipeId, Source};
 use std::sync::Arc;
 
-/// Lines that `history` keeps, at most.
+/// The maximum number of history entries.
 const MAX_HISTORY: usize = 1000;
 
-/// Whether the shell's own input is a person's: one in a pipeline has a terminal, too, and reads from the pipe.
+/// Whether stdin is a terminal. A shell in a pipeline has a terminal too, but reads from the pipe.
 fn is_typed(cx: &Context<'_>) -> bool {
     matches!(cx.stdio().stdin, Source::Terminal(_))
 }
@@ -25,7 +24,7 @@ impl Shell {
             return self.piped(cx, pipe, data);
         }
         if !is_typed(cx) {
-            // It was known from the start.
+            // Fixed input was already opened at startup.
             return;
         }
         if let (Waiting::Foreground { .. }, Some(terminal)) = (&self.waiting, self.terminal) {
@@ -41,7 +40,7 @@ impl Shell {
         }
     }
 
-    /// Something came through a pipe: for a substitution, for `read`, or for a child that has the pipe, too.
+    /// Routes pipe data to a substitution, to `read`, or to a child that shares the pipe.
     pub(super) fn piped(&mut self, cx: &mut Context<'_>, pipe: PipeId, data: Bytes) {
         if let Waiting::Substitution { pipe: wanted, .. } = &self.waiting
             && *wanted == pipe
@@ -93,7 +92,7 @@ impl Shell {
         self.print(cx, Fd::Stdout, prompt);
     }
 
-    /// Runs the lines typed as long as none takes time, or shows that one is awaited. One after the other: somebody may paste thousands.
+    /// Runs queued lines until one blocks, or prints the prompt. Iterative, because a paste may have thousands of lines.
     pub(super) fn next_line(&mut self, cx: &mut Context<'_>) {
         while let Some(line) = self.typed.pop_front() {
             if !self.take_line(cx, &line) {
@@ -106,7 +105,7 @@ impl Shell {
         }
     }
 
-    /// Takes a line at the prompt. False: something runs, or waits.
+    /// Handles a line at the prompt. Returns whether the shell is ready for another.
     fn take_line(&mut self, cx: &mut Context<'_>, line: &[u8]) -> bool {
         if !self.prompted {
             self.prompt(cx);
@@ -121,7 +120,7 @@ impl Shell {
             return true;
         }
         self.wanted = None;
-        if super::script::goes_on(&line) {
+        if super::script::has_continuation(&line) {
             return true;
         }
         match parse(&with_aliases(&self.unfinished, &self.aliases)) {
@@ -131,7 +130,7 @@ impl Shell {
                 if !list.is_empty() {
                     self.frames.push(Frame::list(&Arc::new(list)));
                 }
-                return self.run_on(cx);
+                return self.run_until_blocked(cx);
             }
             Err(error) if error.wants_more() => {
                 if let Some(words) = typographic::still_open(&error, &line).filter(|_| self.gives_hints()) {
@@ -142,17 +141,17 @@ impl Shell {
             Err(error) => {
                 let text = std::mem::take(&mut self.unfinished);
                 self.remember(text.trim());
-                self.complain(cx, error.to_string());
+                self.print_error(cx, error.to_string());
                 self.status = 2;
                 self.running_text = text;
-                self.tell_signs(cx);
+                self.print_typographic_hint(cx);
             }
         }
         true
     }
 
-    /// After a failure: says so if the command has signs that a shell does not know. Once, though the status stays.
-    pub(super) fn tell_signs(&mut self, cx: &mut Context<'_>) {
+    /// After a failure, prints a hint about typographic characters in the command, at most once.
+    pub(super) fn print_typographic_hint(&mut self, cx: &mut Context<'_>) {
         if self.status == 0 || !self.gives_hints() {
             return;
         }
@@ -162,7 +161,7 @@ impl Shell {
         }
     }
 
-    /// Whether the lab may add lines of its own below errors.
+    /// Whether `[ottla]` hints are enabled.
     fn gives_hints(&self) -> bool {
         !self.options.no_hints && self.variables.get("OTTLA_HINTS") != Some("off")
     }

@@ -1,4 +1,4 @@
-//! How the program `bash` is called. Serves whoever starts one; invariant: an option that is not known ends it before anything runs.
+//! Parses the command line of `bash`. An unknown option fails before anything runs.
 
 use super::{
     ShellOptions,
@@ -10,17 +10,17 @@ use ottla_command::program::Invocation;
 use ottla_world::{Context, Fd, Input, Process, Time};
 use std::any::Any;
 
-/// Options that change nothing here: there are no files that a shell begins with.
-const IDLE: &[&str] = &["--login", "--noprofile", "--norc", "--noediting", "-l"];
+/// Options that have no effect, as there are no startup files.
+const NO_OP_OPTIONS: &[&str] = &["--login", "--noprofile", "--norc", "--noediting", "-l"];
 
-/// What a call says that starts no shell.
+/// A process that prints a message and exits instead of starting a shell.
 #[derive(Clone, Debug)]
-struct Answer {
+struct EarlyExit {
     text: String,
     code: u8,
 }
 
-/// The program `bash`, as it is called, and whether it reads standard input itself.
+/// Creates the `bash` process. Also returns whether it reads stdin itself.
 pub fn script_process(invocation: &Invocation) -> (Box<dyn Process>, bool) {
     match options(invocation) {
         Ok(options) => {
@@ -32,8 +32,8 @@ pub fn script_process(invocation: &Invocation) -> (Box<dyn Process>, bool) {
     }
 }
 
-/// Notes an option of `set`, or says that it is none.
-fn flag(options: &mut ShellOptions, known: &mut Options, flag: &str) -> Result<(), Answer> {
+/// Validates and records a `set` option.
+fn flag(options: &mut ShellOptions, known: &mut Options, flag: &str) -> Result<(), EarlyExit> {
     let name = options.name.clone();
     let set = match flag.strip_prefix('-').and_then(|letter| letter.chars().next()) {
         Some(letter) => known.set_letter(letter, true),
@@ -41,15 +41,15 @@ fn flag(options: &mut ShellOptions, known: &mut Options, flag: &str) -> Result<(
     };
     match set {
         Set::Done => options.flags.push(flag.to_owned()),
-        Set::LeftOut => {
-            return Err(Answer { text: format!("{name}: {}\n", crate::unsupported(flag)), code: 2 });
+        Set::Unsupported => {
+            return Err(EarlyExit { text: format!("{name}: {}\n", crate::unsupported(flag)), code: 2 });
         }
-        Set::Unknown => return Err(Answer { text: format!("{name}: {flag}: invalid option\n"), code: 2 }),
+        Set::Unknown => return Err(EarlyExit { text: format!("{name}: {flag}: invalid option\n"), code: 2 }),
     }
     Ok(())
 }
 
-fn options(invocation: &Invocation) -> Result<ShellOptions, Answer> {
+fn options(invocation: &Invocation) -> Result<ShellOptions, EarlyExit> {
     let name = invocation.name.clone();
     let (cwd, env) = (invocation.cwd.clone(), invocation.env.clone());
     let mut options = ShellOptions { cwd, env, name: name.clone(), ..ShellOptions::default() };
@@ -60,11 +60,11 @@ fn options(invocation: &Invocation) -> Result<ShellOptions, Answer> {
             "--" => break,
             "--version" => {
                 let text = format!("GNU bash, version {VERSION} (x86_64-pc-linux-gnu)\n");
-                return Err(Answer { text, code: 0 });
+                return Err(EarlyExit { text, code: 0 });
             }
-            word if IDLE.contains(&word) => continue,
+            word if NO_OP_OPTIONS.contains(&word) => continue,
             word if word.starts_with("--") => {
-                return Err(Answer { text: format!("{name}: {word}: invalid option\n"), code: 2 });
+                return Err(EarlyExit { text: format!("{name}: {word}: invalid option\n"), code: 2 });
             }
             _ => {}
         }
@@ -79,7 +79,7 @@ fn options(invocation: &Invocation) -> Result<ShellOptions, Answer> {
         }
     }
     if commands {
-        let missing = || Answer { text: format!("{name}: -c: option requires an argument\n"), code: 2 };
+        let missing = || EarlyExit { text: format!("{name}: -c: option requires an argument\n"), code: 2 };
         options.script = Some(words.next().ok_or_else(missing)?);
         options.name = words.next().unwrap_or(name);
     } else if from_stdin || words.peek().is_none() {
@@ -91,7 +91,7 @@ fn options(invocation: &Invocation) -> Result<ShellOptions, Answer> {
     Ok(options)
 }
 
-impl Process for Answer {
+impl Process for EarlyExit {
     fn name(&self) -> &str {
         "bash"
     }

@@ -1,5 +1,4 @@
-//! Jobs: pipelines in the background, and those that were stopped. Serves `&`, Ctrl-Z, `jobs`, `fg`, `bg`, `wait`, `kill %1`; invariant: a
-//! job is reported once when it ends, and then forgotten.
+//! Job control for background and stopped pipelines. A finished job is reported once and then removed.
 
 use super::state::{Shell, Waiting};
 use ottla_world::{Context, ExitStatus, Fd, Pid, ProcessState, Signal};
@@ -11,8 +10,8 @@ pub(super) struct Job {
     pub(super) pids: Vec<Pid>,
     pub(super) left: Vec<Pid>,
     pub(super) stopped: bool,
-    /// Its end, or that it stopped, was not told yet.
-    news: bool,
+    /// Whether it has stopped and this has not been reported yet.
+    unreported: bool,
     pub(super) status: ExitStatus,
     pub(super) text: String,
 }
@@ -21,28 +20,28 @@ pub(super) struct Job {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Jobs {
     list: Vec<Job>,
-    /// How the last of them ended, by their processes: `wait` may ask later.
+    /// Recent exit codes by PID, for a later `wait`.
     ended: Vec<(Pid, u8)>,
-    /// They are of the shell around this one, which can only list them.
+    /// Whether the jobs belong to the parent shell. A subshell can only list them.
     inherited: bool,
 }
 
-/// Ends that are remembered, at most.
+/// The maximum number of exit codes to remember.
 const MAX_ENDED: usize = 1000;
 
 /// What `wait` waits for.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Awaited {
     pub(super) ids: Vec<u32>,
-    /// No job was named: how they end does not count.
+    /// No job was named, so their exit codes are ignored.
     pub(super) all: bool,
     /// `-n`: the first that ends.
     pub(super) first: bool,
-    /// `-p`: the variable that gets its process.
+    /// `-p`: the variable that receives the PID.
     pub(super) name: Option<String>,
 }
 
-/// What bash says of a process that a signal ended.
+/// Bash's description of a signal.
 pub(super) fn signal_text(signal: Signal) -> &'static str {
     match signal {
         Signal::HangUp => "Hangup",
@@ -54,11 +53,10 @@ pub(super) fn signal_text(signal: Signal) -> &'static str {
     }
 }
 
-/// Processes with all that they started, children first: what a real terminal has as one process group. A shell that goes on
-/// must find its children awake.
+/// The processes and their descendants, like a process group. Children come first, so that they resume before their shell.
 pub(super) fn with_children(cx: &Context<'_>, pids: &[Pid]) -> Vec<Pid> {
     let mut all = pids.to_vec();
-    // A child's number is above its parent's, so one pass finds all.
+    // A child's PID is greater than its parent's, so one pass is enough.
     for (pid, info) in cx.processes() {
         if info.parent.is_some_and(|parent| all.contains(&parent)) && !all.contains(pid) {
             all.push(*pid);
@@ -93,11 +91,11 @@ impl Jobs {
         }
         let id = self.list.last().map_or(1, |job| job.id + 1);
         let status = ExitStatus::Code(0);
-        self.list.push(Job { id, left: pids.clone(), pids, stopped: false, news: false, status, text });
+        self.list.push(Job { id, left: pids.clone(), pids, stopped: false, unreported: false, status, text });
         id
     }
 
-    /// Notes the end of a child; the text of its job, if it was the last of one.
+    /// Records a child's exit. Returns the job's command line if the child is last in its pipeline.
     pub(super) fn child_exited(&mut self, pid: Pid, status: ExitStatus) -> Option<String> {
         for job in &mut self.list {
             job.left.retain(|p| *p != pid);
@@ -112,7 +110,7 @@ impl Jobs {
         None
     }
 
-    /// How a job's process ended, also if the job is forgotten.
+    /// A process's exit code, even if its job has been removed.
     pub(super) fn ended(&self, pid: Pid) -> Option<u8> {
         self.ended.iter().rev().find(|(ended, _)| *ended == pid).map(|(_, code)| *code)
     }
@@ -122,7 +120,7 @@ impl Jobs {
         Jobs { list: self.list.clone(), ended: Vec::new(), inherited: true }
     }
 
-    /// Those of this shell.
+    /// The jobs that this shell started.
     fn own(&self) -> impl DoubleEndedIterator<Item = &Job> {
         self.list.iter().filter(|_| !self.inherited)
     }
@@ -131,8 +129,8 @@ impl Jobs {
         self.own().map(|job| job.id).collect()
     }
 
-    /// What `wait` gives, with the process it is of; `None` as long as it has to wait. The jobs are then forgotten, unless a prompt is
-    /// still to tell of them.
+    /// The status and PID for `wait`, or `None` if it must block. Removes finished jobs unless the prompt still has to report
+    /// them.
     pub(super) fn answer(&mut self, awaited: &Awaited, prompts: bool) -> Option<(u8, Option<Pid>)> {
         let running = self.running();
         let is_over = |id: &&u32| !running.contains(id);
@@ -157,10 +155,10 @@ impl Jobs {
         Some((if awaited.all && !awaited.first { 0 } else { status }, pid))
     }
 
-    /// A process of a job stopped or goes on; the job it belongs to, if that changes it.
+    /// Marks a process's job as stopped or running. Returns the job if its state changed.
     pub(super) fn set_stopped(&mut self, pid: Pid, stopped: bool) -> Option<&Job> {
         let job = self.list.iter_mut().find(|job| job.left.contains(&pid) && job.stopped != stopped)?;
-        (job.stopped, job.news) = (stopped, stopped);
+        (job.stopped, job.unreported) = (stopped, stopped);
         Some(job)
     }
 
@@ -168,7 +166,7 @@ impl Jobs {
         self.list.retain(|job| job.id != id);
     }
 
-    /// The place of the current job (0: the last that was stopped, or else the newest), or of one before it.
+    /// The index of the current job (`back` = 0) or an earlier one. Stopped jobs rank first, then newer ones.
     fn current(&self, back: usize) -> Option<usize> {
         let mut places: Vec<usize> = (0..self.list.len()).collect();
         places.sort_by_key(|at| std::cmp::Reverse((self.list[*at].stopped, *at)));
@@ -210,7 +208,7 @@ impl Jobs {
         }
     }
 
-    /// The rows of all jobs, with process ids if those are wanted.
+    /// The output of `jobs`, optionally with PIDs.
     pub(super) fn table(&self, pids: bool) -> String {
         self.list.iter().enumerate().map(|(at, job)| job.row(self.mark(at), pids)).collect()
     }
@@ -220,19 +218,20 @@ impl Jobs {
         self.list.iter().filter_map(|job| job.pids.first()).map(|pid| format!("{}\n", pid.0)).collect()
     }
 
-    /// The row of one job, which is told by it.
+    /// Formats a job's row and marks it as reported.
     pub(super) fn report(&mut self, id: u32) -> String {
         let Some(at) = self.list.iter().position(|job| job.id == id) else { return String::new() };
-        self.list[at].news = false;
+        self.list[at].unreported = false;
         self.list[at].row(self.mark(at), false)
     }
 
-    /// The rows of the jobs that ended, which are forgotten, and of those that stopped.
-    pub(super) fn take_news(&mut self) -> String {
-        let news = |(_, job): &(usize, &Job)| job.left.is_empty() || job.news;
-        let rows = self.list.iter().enumerate().filter(news).map(|(at, job)| job.row(self.mark(at), false)).collect();
+    /// Formats the finished and newly stopped jobs, and removes the finished ones.
+    pub(super) fn take_notifications(&mut self) -> String {
+        let unreported = |(_, job): &(usize, &Job)| job.left.is_empty() || job.unreported;
+        let rows =
+            self.list.iter().enumerate().filter(unreported).map(|(at, job)| job.row(self.mark(at), false)).collect();
         self.list.retain(|job| !job.left.is_empty());
-        self.list.iter_mut().for_each(|job| job.news = false);
+        self.list.iter_mut().for_each(|job| job.unreported = false);
         rows
     }
 }
@@ -248,21 +247,21 @@ impl Shell {
     }
 
     pub(super) fn report_jobs(&mut self, cx: &mut Context<'_>) {
-        let rows = self.jobs.take_news();
+        let rows = self.jobs.take_notifications();
         self.print(cx, Fd::Stderr, rows);
     }
 
-    /// Ctrl-Z, or `kill -STOP` from anywhere: what runs in the foreground becomes a job that rests.
+    /// Handles Ctrl-Z or `kill -STOP`: the foreground pipeline becomes a stopped job.
     pub(super) fn child_stopped(&mut self, cx: &mut Context<'_>, pid: Pid) {
         let foreground = matches!(&self.waiting, Waiting::Foreground { pids, .. } if pids.contains(&pid));
         let substituted = matches!(&self.waiting, Waiting::Substitution { pid: child, .. } if *child == pid);
         if self.interactive && substituted {
-            // The shell itself waits for it and can do nothing else: Ctrl-Z means nothing here.
+            // A command substitution cannot be suspended, because the shell is blocked on it.
             return with_children(cx, &[pid]).into_iter().for_each(|pid| cx.signal(pid, Signal::Continue));
         }
-        let rests = cx.processes().get(&pid).is_some_and(|info| info.state == ProcessState::Stopped);
-        if !self.interactive && (foreground || substituted) && rests && self.terminal.is_some() {
-            // Ctrl-Z stops all that runs in the foreground, and this shell is part of it.
+        let is_stopped = cx.processes().get(&pid).is_some_and(|info| info.state == ProcessState::Stopped);
+        if !self.interactive && (foreground || substituted) && is_stopped && self.terminal.is_some() {
+            // Ctrl-Z stops the whole foreground group, including this shell.
             return cx.signal(cx.pid(), Signal::Stop);
         }
         if !self.interactive || !foreground {
@@ -270,7 +269,7 @@ impl Shell {
             return self.check_wait(cx);
         }
         let Waiting::Foreground { pids, done, job } = std::mem::replace(&mut self.waiting, Waiting::No) else { return };
-        // The rest of the pipeline stops with it, whoever of it heard the key.
+        // Stop the rest of the pipeline too.
         with_children(cx, &pids).into_iter().filter(|p| *p != pid).for_each(|p| cx.signal(p, Signal::Stop));
         let id = job.unwrap_or_else(|| self.jobs.add(pids, self.running_text.clone()));
         for (pid, status) in done {
@@ -280,25 +279,25 @@ impl Shell {
         let row = self.jobs.report(id);
         self.print(cx, Fd::Stderr, row);
         self.status = 128 + Signal::Stop.number();
-        // Loops end there, and the line goes on behind them.
+        // Break out of all loops and continue with the rest of the line.
         self.leave_loops(usize::MAX, false);
         self.run(cx);
     }
 
-    /// Ends `wait` once what it waits for has ended or stopped.
+    /// Completes `wait` once its jobs have exited or stopped.
     pub(super) fn check_wait(&mut self, cx: &mut Context<'_>) {
         let Waiting::Jobs(awaited) = &self.waiting else { return };
         let awaited = awaited.clone();
         if let Some((status, pid)) = self.jobs.answer(&awaited, self.interactive) {
             self.status = status;
-            self.tell_awaited(awaited, pid);
+            self.store_awaited_pid(awaited, pid);
             self.waiting = Waiting::No;
             self.run(cx);
         }
     }
 
     /// `wait -p NAME`
-    pub(super) fn tell_awaited(&mut self, awaited: Awaited, pid: Option<Pid>) {
+    pub(super) fn store_awaited_pid(&mut self, awaited: Awaited, pid: Option<Pid>) {
         if let (Some(name), Some(pid)) = (awaited.name, pid) {
             self.variables.set(&name, pid.0.to_string());
         }

@@ -1,17 +1,16 @@
-//! One command: its substitutions, its expansion, its start. Serves the interpreter; invariant: a command runs once all that stands in its
-//! words has run.
+//! Runs one command: first its substitutions, then expansion, then the command itself.
 
 use super::{
     assign::Assign,
     expand::redirect_word,
     frames::Frame,
     redirect::only_part,
-    state::{STEPS_OF_FORK, Shell, Waiting},
+    state::{STEPS_PER_FORK, Shell, Waiting},
     streams::{Stdin, Streams},
     substitutions::{Output, ProcessSubstitution, Results, Stop},
     trace::shown,
 };
-use crate::utilities::reads_as_it_comes;
+use crate::utilities::streams_next_operand;
 use crate::{
     lang::{
         AndOr, Arm, Assigned, CaseTerminator, Command, Compound, Item, List, Pipeline, Redirect, RedirectKind, Simple,
@@ -22,17 +21,17 @@ use crate::{
 use ottla_world::{Context, Input, Sink, SpawnSpec};
 use std::{collections::VecDeque, sync::Arc};
 
-/// Bytes that the words of a command may have, about.
+/// The approximate limit on a command's expanded size, in bytes.
 const MAX_COMMAND: usize = 8 << 20;
-/// Processes in the lab beyond which shells start no more.
+/// Shells stop forking once the lab has this many processes.
 const MAX_PROCESSES: usize = 1000;
 
 /// A simple command after expansion.
 #[derive(Clone, Debug)]
 pub(super) struct Expanded {
-    /// Those for a command; without one they are carried out already.
+    /// Prefix assignments. If there is no command, they have already been applied.
     pub(super) assignments: Vec<Assign>,
-    /// Lists among the arguments of `declare`.
+    /// Array arguments of `declare`.
     pub(super) lists: Vec<Assign>,
     pub(super) words: Vec<String>,
     pub(super) streams: Streams,
@@ -104,7 +103,7 @@ impl Shell {
             return;
         }
         let command = if outputs.is_empty() { without_braces(command) } else { command };
-        // What an expansion changes (`${x:=1}`, `$((i++))`) counts once it comes to its end.
+        // Expansion restarts after each substitution, so side effects (`${x:=1}`, `$((i++))`) may need to be rolled back.
         let runs_commands = words_of(&command).into_iter().any(Word::runs_commands);
         let before = runs_commands.then(|| (self.variables.clone(), self.status, self.random.clone()));
         let mut results = Results::new(&outputs);
@@ -133,7 +132,7 @@ impl Shell {
         self.stopped(cx, stop, command, outputs);
     }
 
-    /// Goes on after an expansion that did not come to its end.
+    /// Handles an expansion that was suspended or failed.
     fn stopped(&mut self, cx: &mut Context<'_>, stop: Stop, command: Arc<Command>, mut outputs: Vec<Output>) {
         match stop {
             Stop::Run(list) => {
@@ -145,31 +144,31 @@ impl Shell {
                 let piping = if reads { ProcessSubstitution::To(pipe) } else { ProcessSubstitution::From(pipe) };
                 outputs.push(Output { pipe: Some(piping), ..Output::default() });
                 self.frames.push(Frame::Command { command, results: outputs, status: Some(self.status) });
-                self.begin_beside(cx, list, piping);
+                self.start_process_substitution(cx, list, piping);
             }
             Stop::Connect(host, port) => {
                 self.frames.push(Frame::Command { command, results: outputs, status: Some(self.status) });
                 self.waiting = Waiting::Connection(cx.connect(&host, port));
             }
             Stop::Command(message) => {
-                self.complain(cx, message);
+                self.print_error(cx, message);
                 self.status = 1;
             }
             Stop::Line(message) => {
-                self.complain(cx, message);
-                self.leave_line(1);
+                self.print_error(cx, message);
+                self.abort_line(1);
             }
             Stop::Script(message) => {
-                self.complain(cx, message);
-                self.leave_line(1);
+                self.print_error(cx, message);
+                self.abort_line(1);
                 let code = if self.options.exit_on_error { 1 } else { self.fatal };
                 self.exiting = (!self.interactive).then_some(code);
             }
         }
     }
 
-    /// A connection of `/dev/tcp` was made, or was not.
-    pub(super) fn connection_answered(&mut self, cx: &mut Context<'_>, input: &Input) {
+    /// Handles the result of a `/dev/tcp` connection attempt.
+    pub(super) fn handle_connect_result(&mut self, cx: &mut Context<'_>, input: &Input) {
         let Waiting::Connection(wanted) = self.waiting else { return };
         let text = match input {
             Input::Connected { connection } if *connection == wanted => {
@@ -189,11 +188,11 @@ impl Shell {
         self.run(cx);
     }
 
-    /// Whether there is room for another process; a loop that starts more and more is told so, as by a real kernel.
+    /// Checks the process limit. At the limit, prints bash's fork error and aborts the command line.
     pub(super) fn can_fork(&mut self, cx: &mut Context<'_>) -> bool {
         let room = cx.processes().len() < MAX_PROCESSES;
         if !room {
-            self.complain(cx, "fork: retry: Resource temporarily unavailable");
+            self.print_error(cx, "fork: retry: Resource temporarily unavailable");
             self.abandon(254);
         }
         room
@@ -212,30 +211,30 @@ impl Shell {
         let pid = self.spawn_subshell(cx, list, &streams, true, 1);
         (self.level, self.options.exit_on_error) = (self.level - 1, on_error);
         if let Some(terminal) = self.terminal {
-            // What ran before it may have had the terminal.
+            // The previous command may still own the terminal.
             self.take_terminal(cx);
             cx.share_foreground(terminal, vec![pid]);
         }
         self.waiting = Waiting::Substitution { pid, pipe, data: Vec::new(), closed: false, exited: false };
     }
 
-    /// Starts the commands of `< <(…)` or `>(…)`, which go on beside this shell.
-    fn begin_beside(&mut self, cx: &mut Context<'_>, list: Arc<List>, piping: ProcessSubstitution) {
+    /// Starts a process substitution, which runs concurrently with this shell.
+    fn start_process_substitution(&mut self, cx: &mut Context<'_>, list: Arc<List>, piping: ProcessSubstitution) {
         let mut streams = self.streams.clone();
         match piping {
             ProcessSubstitution::To(pipe) => streams.stdin = Stdin::Pipe(pipe),
             ProcessSubstitution::From(pipe) => (streams.stdout, streams.is_closed) = (Sink::Pipe(pipe), false),
         }
-        // Who reads finds its end only once this shell has held the other one.
+        // The reader only gets EOF if this shell has held the write end.
         self.hold_ends(cx);
         let pid = self.spawn_subshell(cx, list, &streams, false, 1);
         self.last_background = Some(pid);
         if let ProcessSubstitution::To(_) = piping {
-            self.fed.push(pid);
+            self.output_substitutions.push(pid);
         }
     }
 
-    /// Starts a shell that runs a part of this one's program; with `fatal` it ends if a variable must be set and is not.
+    /// Starts a subshell. `fatal` is its exit code for errors such as an unbound variable.
     pub(super) fn spawn_subshell(
         &mut self,
         cx: &mut Context<'_>,
@@ -244,7 +243,7 @@ impl Shell {
         foreground: bool,
         fatal: u8,
     ) -> ottla_world::Pid {
-        self.count_steps(cx, STEPS_OF_FORK);
+        self.count_steps(cx, STEPS_PER_FORK);
         let mut shell = self.subshell(list.clone(), fatal);
         if !foreground {
             shell.terminal = None;
@@ -267,7 +266,7 @@ impl Shell {
         let mut words = Vec::new();
         let own = simple.words.first().and_then(Word::plain).is_some_and(|name| self.functions.contains_key(name));
         for word in &simple.words {
-            results.beside = !own && only_part(word).is_some() && reads_as_it_comes(&words);
+            results.concurrent = !own && only_part(word).is_some() && streams_next_operand(&words);
             let more = self.expand_word(cx, word, results)?;
             self.worked += more.iter().map(String::len).sum::<usize>();
             words.extend(more);
@@ -276,9 +275,9 @@ impl Shell {
                 return Err(Stop::from("Argument list too long"));
             }
         }
-        results.beside = false;
+        results.concurrent = false;
         let assigned = words.is_empty();
-        // Each sees the one before it; for a command they are undone here, and it gets them all.
+        // Each assignment sees the previous ones. Prefix assignments are then rolled back and passed to the command.
         let before = (!assigned && simple.assignments.len() > 1).then(|| self.variables.clone());
         let assignments = self.expand_assignments(cx, simple, assigned, results);
         if let Some(before) = before {
@@ -306,9 +305,9 @@ impl Shell {
                 self.trace(cx, [format!("{name}={}", shown(text)).as_str()]);
             }
             if assigned {
-                self.take_assignment(assign.clone()).map_err(Stop::Line)?;
+                self.apply_assignment(assign.clone()).map_err(Stop::Line)?;
             } else if simple.assignments.len() > 1 && !self.variables.is_readonly(assign.name()) {
-                self.take_assignment(assign.clone()).map_err(Stop::Command)?;
+                self.apply_assignment(assign.clone()).map_err(Stop::Command)?;
             }
             assignments.push(assign);
         }
@@ -345,7 +344,7 @@ impl Shell {
             Compound::Arithmetic(text) => {
                 let text = self.inner(text, results)?;
                 self.trace(cx, ["((", text.as_str(), "))"]);
-                self.status = u8::from(self.sum(&text).map_err(|message| format!("((: {message}"))? == 0);
+                self.status = u8::from(self.arithmetic(&text).map_err(|message| format!("((: {message}"))? == 0);
                 None
             }
             _ => None,
@@ -371,7 +370,7 @@ impl Shell {
         Ok(())
     }
 
-    /// The arm of a `case` that takes the text, from one of them on.
+    /// The first matching `case` arm at or after `from`.
     fn choose(
         &mut self,
         text: &str,
@@ -379,12 +378,12 @@ impl Shell {
         from: usize,
         results: &mut Results<'_>,
     ) -> Result<Option<usize>, Stop> {
-        let folds = self.options.has("nocasematch");
-        let text = if folds { text.to_lowercase() } else { text.to_owned() };
+        let ignore_case = self.options.has("nocasematch");
+        let text = if ignore_case { text.to_lowercase() } else { text.to_owned() };
         for (at, arm) in arms.iter().enumerate().skip(from) {
             for pattern in &arm.patterns {
                 let mut pattern = self.pattern(pattern, results)?;
-                if folds {
+                if ignore_case {
                     pattern.iter_mut().for_each(|(c, _)| *c = c.to_lowercase().next().unwrap_or(*c));
                 }
                 if matches_glob(&pattern, &text) {
@@ -395,7 +394,7 @@ impl Shell {
         Ok(None)
     }
 
-    /// Runs an arm of a `case`, if one is left that is to run.
+    /// Runs the next applicable `case` arm.
     pub(super) fn step_case(
         &mut self,
         cx: &mut Context<'_>,
@@ -408,7 +407,7 @@ impl Shell {
             true => Some(at),
             false => match self.choose(&text, &arms, at, &mut Results::new(&[])) {
                 Ok(chosen) => chosen,
-                Err(_) => return self.complain(cx, msg!(unsupported_case_substitution)),
+                Err(_) => return self.print_error(cx, msg!(unsupported_case_substitution)),
             },
         };
         let Some((at, arm)) = chosen.and_then(|at| Some((at, arms.get(at)?))) else { return };
@@ -423,7 +422,7 @@ impl Shell {
         self.frames.push(body);
     }
 
-    /// Runs a command; one without words has the status of the commands in its assignments.
+    /// Runs a simple command. With only assignments, its status is that of the last substitution.
     fn run_simple(&mut self, cx: &mut Context<'_>, expanded: Expanded, inner_status: Option<u8>) {
         let Expanded { assignments, mut words, lists, streams } = expanded;
         if words.is_empty() {
@@ -437,25 +436,25 @@ impl Shell {
         self.last_word = words.last().cloned().unwrap_or_default();
         let name = words.remove(0);
         if let Some(function) = self.functions.get(&name).cloned() {
-            self.set_for_now(cx, assignments);
+            self.assign_temporarily(cx, assignments);
             return self.call(cx, &name, words, &function, streams);
         }
         let locked: Vec<bool> = lists.iter().map(|list| self.variables.is_readonly(list.name())).collect();
         self.run_program(cx, name, words, assignments, streams);
         for (list, locked) in lists.into_iter().zip(locked) {
-            // `readonly a=(1 2)` gives it what it then keeps.
+            // `readonly a=(1 2)` assigns before the variable becomes read-only.
             let name = list.name().to_owned();
             let readonly = self.variables.set_readonly(&name, locked);
-            if let Err(message) = self.take_assignment(list) {
-                self.complain(cx, message);
+            if let Err(message) = self.apply_assignment(list) {
+                self.print_error(cx, message);
                 self.status = 1;
             }
             self.variables.set_readonly(&name, readonly);
         }
     }
 
-    /// Gives variables values that they have until the frame is left which this pushes.
-    pub(super) fn set_for_now(&mut self, cx: &mut Context<'_>, assignments: Vec<Assign>) {
+    /// Assigns and exports variables, and pushes a frame that restores them.
+    pub(super) fn assign_temporarily(&mut self, cx: &mut Context<'_>, assignments: Vec<Assign>) {
         if assignments.is_empty() {
             return;
         }
@@ -463,8 +462,8 @@ impl Shell {
         for assign in assignments {
             let name = assign.name().to_owned();
             let saved = self.variables.saved(&name);
-            if let Err(message) = self.take_assignment(assign) {
-                self.complain(cx, message);
+            if let Err(message) = self.apply_assignment(assign) {
+                self.print_error(cx, message);
                 continue;
             }
             self.variables.export(&name);

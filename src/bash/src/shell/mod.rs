@@ -1,7 +1,7 @@
-//! The shell: an interpreter of the command language as a process.
+//! The shell interpreter, as a simulated process.
 //!
-//! Serves terminals (interactive) and scripts (`bash -c`). Invariant: whatever waits (a child, a substitution, a line) is data in
-//! the shell's state, so that a world can be cloned in the middle of a loop.
+//! It runs interactive sessions and scripts. Every wait (for a child, a substitution or input) is stored as data, so a world
+//! can be cloned in the middle of a loop.
 
 mod assign;
 mod builtins;
@@ -48,26 +48,26 @@ use ottla_command::{
 };
 use ottla_world::{Process, TerminalId};
 
-/// What a shell starts with.
+/// Startup options for a shell.
 #[derive(Clone, Debug, Default)]
 pub struct ShellOptions {
     /// `bash -c SCRIPT`; without any of these three the shell is interactive.
     pub script: Option<String>,
     /// `bash FILE`
     pub file: Option<String>,
-    /// `bash` by itself: a script on standard input, or a person if that is a terminal.
+    /// Plain `bash`: reads a script from stdin, or is interactive if stdin is a terminal.
     pub from_stdin: bool,
     /// The terminal it reads from and whose foreground it sets.
     pub terminal: Option<TerminalId>,
     /// The working directory.
     pub cwd: String,
-    /// Exported variables, and what can be started.
+    /// Exported variables and the command catalogue.
     pub env: Environment,
     /// `$0`; `bash` if it is empty.
     pub name: String,
     /// `$1`, `$2`, …
     pub arguments: Vec<String>,
-    /// What is turned on from the beginning, as `set` names it: `-e`, `pipefail`.
+    /// The initial `set` options, such as `-e` or `pipefail`.
     pub flags: Vec<String>,
 }
 
@@ -80,7 +80,7 @@ const fn builtin(name: &'static str, summary: &'static str) -> CommandInfo {
     CommandInfo { name, summary, kind: CommandKind::Builtin }
 }
 
-/// The commands the shell itself knows.
+/// The shell's builtins.
 pub const BUILTINS: &[CommandInfo] = &[
     builtin(".", msg!(summary_dot)),
     builtin(":", msg!(summary_colon)),
@@ -137,7 +137,7 @@ pub const BUILTINS: &[CommandInfo] = &[
     builtin("wait", msg!(summary_wait)),
 ];
 
-/// All commands, for completion and help: builtins, then what can be started.
+/// All commands, for completion and help: builtins, then programs.
 pub fn commands(catalogue: Catalogue) -> impl Iterator<Item = &'static CommandInfo> {
     BUILTINS.iter().chain(catalogue.commands())
 }

@@ -1,4 +1,4 @@
-//! What `set` and `shopt` turn on and off. Serves the shell; invariant: what bash has and this shell leaves out can't be turned on.
+//! The options of `set` and `shopt`. Unsupported bash options are rejected.
 
 /// The shell's options.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -9,26 +9,26 @@ pub(super) struct Options {
     pub(super) unset_is_error: bool,
     /// `-x`: commands are shown before they run.
     pub(super) trace: bool,
-    /// `-f`: `*` means itself.
+    /// `-f`: disables globbing.
     pub(super) no_glob: bool,
-    /// `-a`: what gets a value is exported.
+    /// `-a`: exports every assigned variable.
     pub(super) export_all: bool,
-    /// `-C`: `>` writes over no file.
+    /// `-C`: `>` does not overwrite files.
     pub(super) no_clobber: bool,
-    /// `-E`: functions and subshells have the trap for errors, too.
+    /// `-E`: functions and subshells inherit the `ERR` trap.
     pub(super) error_trace: bool,
     /// `-n`: commands are read and do not run.
     pub(super) no_run: bool,
-    /// A pipeline fails with its first failure.
+    /// A pipeline's status is that of its last failing command.
     pub(super) pipefail: bool,
-    /// A command that is not known is followed by nothing.
+    /// Disables suggestions and hints after errors.
     pub(super) no_hints: bool,
-    /// `shopt`, by name.
-    pub(super) more: Vec<&'static str>,
+    /// The enabled `shopt` options.
+    pub(super) shopts: Vec<&'static str>,
 }
 
-/// Options of `set` that change nothing here: there is nothing they could act on.
-const IDLE: &[(&str, Option<char>, bool)] = &[
+/// `set` options that have no effect here, with their letters and fixed values.
+const NO_OP_OPTIONS: &[(&str, Option<char>, bool)] = &[
     ("braceexpand", Some('B'), true),
     ("hashall", Some('h'), true),
     ("interactive-comments", None, true),
@@ -36,8 +36,8 @@ const IDLE: &[(&str, Option<char>, bool)] = &[
     ("physical", Some('P'), false),
 ];
 
-/// What `shopt` can turn on; those that are on from the beginning have a mark.
-const MORE: &[(&str, bool)] = &[
+/// The supported `shopt` options and their defaults.
+const SHOPTS: &[(&str, bool)] = &[
     ("checkwinsize", true),
     ("dotglob", false),
     ("expand_aliases", false),
@@ -52,8 +52,8 @@ const MORE: &[(&str, bool)] = &[
     ("sourcepath", true),
 ];
 
-/// What bash has beside them.
-const LEFT_OUT: &[&str] = &[
+/// Bash options that are not supported.
+const UNSUPPORTED: &[&str] = &[
     "emacs",
     "functrace",
     "history",
@@ -99,14 +99,14 @@ const LEFT_OUT: &[&str] = &[
     "xpg_echo",
 ];
 
-/// What became of an option that was to be set.
+/// The result of setting an option.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Set {
     Done,
-    /// Bash has none of that name.
+    /// Bash has no such option.
     Unknown,
-    /// Bash has it, and this shell has not.
-    LeftOut,
+    /// A bash option that this shell does not support.
+    Unsupported,
 }
 
 impl Options {
@@ -136,51 +136,52 @@ impl Options {
             **value = on;
             return Set::Done;
         }
-        match IDLE.iter().find(|(long, ..)| *long == name) {
+        match NO_OP_OPTIONS.iter().find(|(long, ..)| *long == name) {
             Some((_, _, is_on)) if *is_on == on => Set::Done,
-            None if !LEFT_OUT.contains(&name) => Set::Unknown,
-            _ => Set::LeftOut,
+            None if !UNSUPPORTED.contains(&name) => Set::Unknown,
+            _ => Set::Unsupported,
         }
     }
 
-    /// The same by its letter.
+    /// Turns an option on or off by its letter.
     pub(super) fn set_letter(&mut self, letter: char, on: bool) -> Set {
         let found =
             self.table().iter().map(|(name, short, _)| (*name, *short)).find(|(_, short)| *short == Some(letter));
-        let idle = IDLE.iter().map(|(name, short, _)| (*name, *short)).find(|(_, short)| *short == Some(letter));
+        let idle =
+            NO_OP_OPTIONS.iter().map(|(name, short, _)| (*name, *short)).find(|(_, short)| *short == Some(letter));
         match found.or(idle) {
             Some((name, _)) => self.set_name(name, on),
-            None if "kmptvHT".contains(letter) => Set::LeftOut,
+            None if "kmptvHT".contains(letter) => Set::Unsupported,
             None => Set::Unknown,
         }
     }
 
-    /// Whether `shopt` has it on.
+    /// Whether a `shopt` option is enabled.
     pub(super) fn has(&self, name: &str) -> bool {
-        self.more.contains(&name)
+        self.shopts.contains(&name)
     }
 
     /// Turns one of `shopt`'s options on or off.
-    pub(super) fn set_more(&mut self, name: &str, on: bool) -> Set {
-        match MORE.iter().find(|(known, _)| *known == name) {
+    pub(super) fn set_shopt(&mut self, name: &str, on: bool) -> Set {
+        match SHOPTS.iter().find(|(known, _)| *known == name) {
             Some((known, _)) => {
-                self.more.retain(|other| other != known);
-                self.more.extend(on.then_some(*known));
+                self.shopts.retain(|other| other != known);
+                self.shopts.extend(on.then_some(*known));
                 Set::Done
             }
-            None if LEFT_OUT.contains(&name) => Set::LeftOut,
+            None if UNSUPPORTED.contains(&name) => Set::Unsupported,
             None => Set::Unknown,
         }
     }
 
     /// The names of `shopt`'s options, in their order.
-    pub(super) fn more_names() -> impl Iterator<Item = &'static str> {
-        MORE.iter().map(|(name, _)| *name)
+    pub(super) fn shopt_names() -> impl Iterator<Item = &'static str> {
+        SHOPTS.iter().map(|(name, _)| *name)
     }
 
-    /// As a shell begins.
+    /// The options of a new shell.
     pub(super) fn at_start() -> Options {
-        Options { more: MORE.iter().filter(|(_, on)| *on).map(|(name, _)| *name).collect(), ..Options::default() }
+        Options { shopts: SHOPTS.iter().filter(|(_, on)| *on).map(|(name, _)| *name).collect(), ..Options::default() }
     }
 
     /// What `set -o` prints.
@@ -188,7 +189,7 @@ impl Options {
         let state = |on| if on { "on" } else { "off" };
         let mut options = self.clone();
         let mut rows: Vec<(&str, bool)> = options.table().iter().map(|(name, _, value)| (*name, **value)).collect();
-        rows.extend(IDLE.iter().map(|(name, _, on)| (*name, *on)));
+        rows.extend(NO_OP_OPTIONS.iter().map(|(name, _, on)| (*name, *on)));
         rows.push(("hints", !self.no_hints));
         rows.sort_unstable();
         rows.into_iter().map(|(name, on)| format!("{name:<15}\t{}\n", state(on))).collect()
@@ -201,7 +202,7 @@ impl Options {
         let mut set: Vec<char> = options.table().iter().filter_map(on).chain(['h', 'B']).collect();
         set.extend(if interactive { "imH".chars() } else { "".chars() });
         let end = if interactive || from_stdin { "s" } else { "c" };
-        // Small letters in their order, then the others.
+        // Sort lowercase before uppercase.
         set.sort_unstable_by_key(|letter| (letter.is_uppercase(), *letter));
         set.into_iter().chain(end.chars()).collect()
     }

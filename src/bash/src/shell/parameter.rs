@@ -1,5 +1,4 @@
-//! `$NAME` and `${NAME…}`: what a parameter stands for. Serves expansion; invariant: texts stay bounded, so that no loop of assignments
-//! fills the memory.
+//! Parameter expansion: `$NAME` and `${NAME…}`. Values are bounded, so a loop of assignments cannot exhaust memory.
 
 use super::{
     state::{Origin, Shell},
@@ -12,23 +11,23 @@ use crate::lang::{Evaluation, Index, Parameter, Part, VariableUse, Word, evaluat
 /// A text after expansion: characters, each with whether it was quoted.
 pub(super) type Field = Vec<(char, bool)>;
 
-/// Bytes that a word may have after expansion, at most.
+/// The maximum size of an expanded word.
 pub(super) const MAX_TEXT: usize = 1 << 20;
 
-/// What a parameter stands for.
+/// An expanded parameter.
 pub(super) enum Param {
-    /// A text.
+    /// A scalar.
     One(String),
-    /// `$@`, `${NAME[@]}`: texts that stay apart in quotes.
+    /// `$@`, `${NAME[@]}`: separate words, even when quoted.
     Each(Vec<String>),
-    /// `$*`, `${NAME[*]}`: texts that quotes join.
+    /// `$*`, `${NAME[*]}`: joined into one word when quoted.
     Joined(Vec<String>),
-    /// `${NAME:-"a b"}`: a text with quotes of its own.
+    /// `${NAME:-"a b"}`: text that has its own quoting.
     Typed(Field),
 }
 
 impl Shell {
-    /// The text of a variable, of one member of a list (`a[1]`) or of a special parameter; `None` if it is unset.
+    /// The value of a variable, array element (`a[1]`) or special parameter; `None` if unset.
     pub(super) fn parameter(&self, name: &str) -> Option<String> {
         match name {
             "?" => Some(self.status.to_string()),
@@ -45,13 +44,13 @@ impl Shell {
             "RANDOM" => Some(self.random.next().to_string()),
             "SECONDS" => Some((self.times.1.millis_since(self.times.0) / 1000 + self.seconds).to_string()),
             "LINENO" => Some(self.line.to_string()),
-            "FUNCNAME" | "BASH_SOURCE" | "BASH_LINENO" => self.place_list(name)?.into_iter().next(),
-            "BASHPID" | "EPOCHSECONDS" | "EPOCHREALTIME" | "BASH_SUBSHELL" => Some(self.fact(name)),
+            "FUNCNAME" | "BASH_SOURCE" | "BASH_LINENO" => self.call_stack_array(name)?.into_iter().next(),
+            "BASHPID" | "EPOCHSECONDS" | "EPOCHREALTIME" | "BASH_SUBSHELL" => Some(self.dynamic_variable(name)),
             _ => match (name.parse::<usize>(), name.split_once('[')) {
                 (Ok(number), _) => self.variables.positional.get(number.checked_sub(1)?).cloned(),
                 (_, Some((list, index))) => {
                     let index = self.index(list, index.strip_suffix(']')?).ok()?;
-                    if let Some(places) = self.place_list(list) {
+                    if let Some(places) = self.call_stack_array(list) {
                         return places.into_iter().nth(index.parse().ok()?);
                     }
                     self.variables.member(list, &index).map(str::to_owned)
@@ -61,8 +60,8 @@ impl Shell {
         }
     }
 
-    /// What changes without being assigned.
-    fn fact(&self, name: &str) -> String {
+    /// The value of a dynamic variable.
+    fn dynamic_variable(&self, name: &str) -> String {
         match name {
             "BASHPID" => self.own_pid.to_string(),
             "EPOCHSECONDS" => (self.wall_ms / 1000).to_string(),
@@ -71,21 +70,21 @@ impl Shell {
         }
     }
 
-    /// The index that a text means: for a list by number the text is a sum.
+    /// Resolves a subscript. For an indexed array, it is an arithmetic expression.
     pub(super) fn index(&self, name: &str, text: &str) -> Result<String, String> {
-        match self.variables.is_named(name) {
+        match self.variables.is_associative(name) {
             true => Ok(text.to_owned()),
             false => Ok(evaluate(text, &|name| self.parameter(name).unwrap_or_default())?.value.to_string()),
         }
     }
 
-    /// Gives a variable or a member of a list (`a[1]`) its value.
+    /// Assigns a variable or array element (`a[1]`).
     pub(super) fn assign(&mut self, name: &str, value: String) -> Result<(), String> {
         let (list, index) = name.split_once('[').map_or((name, None), |(list, rest)| (list, rest.strip_suffix(']')));
         if self.variables.is_readonly(list) {
             return Err(format!("{list}: readonly variable"));
         }
-        let value = if self.variables.is_integer(list) { self.sum(&value)?.to_string() } else { value };
+        let value = if self.variables.is_integer(list) { self.arithmetic(&value)?.to_string() } else { value };
         match index {
             Some(index) => {
                 let index = self.index(list, index)?;
@@ -103,8 +102,8 @@ impl Shell {
         Ok(())
     }
 
-    /// The value of a sum; what it assigns is assigned.
-    pub(super) fn sum(&mut self, text: &str) -> Result<i64, String> {
+    /// Evaluates an arithmetic expression and applies its assignments.
+    pub(super) fn arithmetic(&mut self, text: &str) -> Result<i64, String> {
         let Evaluation { value, assigned } = evaluate(text, &|name| self.parameter(name).unwrap_or_default())?;
         for (name, value) in assigned {
             let (list, _) = name.split_once('[').unwrap_or((&name, ""));
@@ -122,18 +121,18 @@ impl Shell {
         Ok(value)
     }
 
-    /// The value of a sum whose variables and commands are still to be put in.
-    pub(super) fn sum_of(&mut self, word: &Word, results: &mut Results<'_>) -> Result<i64, Stop> {
+    /// Expands a word and evaluates it as arithmetic.
+    pub(super) fn evaluate_arithmetic(&mut self, word: &Word, results: &mut Results<'_>) -> Result<i64, Stop> {
         let text = self.inner(word, results)?;
-        self.sum(&text).map_err(Stop::Line)
+        self.arithmetic(&text).map_err(Stop::Line)
     }
 
-    /// A text inside `${…}` or a sum.
+    /// Expands a word inside `${…}` or an arithmetic expression.
     pub(super) fn inner(&mut self, word: &Word, results: &mut Results<'_>) -> Result<String, Stop> {
         Ok(self.pattern(word, results)?.into_iter().map(|(c, _)| c).collect())
     }
 
-    /// A word as a pattern: what was quoted means itself.
+    /// Expands a word into a pattern, in which quoted characters are literal.
     pub(super) fn pattern(&mut self, word: &Word, results: &mut Results<'_>) -> Result<Field, Stop> {
         let mut pattern = Field::new();
         for (at, part) in word.parts.iter().enumerate() {
@@ -154,8 +153,8 @@ impl Shell {
         Ok(pattern)
     }
 
-    /// What a parameter stands for.
-    pub(super) fn given(&mut self, parameter: &Parameter, results: &mut Results<'_>) -> Result<Param, Stop> {
+    /// Expands a parameter.
+    pub(super) fn expand_parameter(&mut self, parameter: &Parameter, results: &mut Results<'_>) -> Result<Param, Stop> {
         let Parameter { name, index, usage } = parameter;
         if let VariableUse::Bad(text) = usage {
             return Err(Stop::Line(format!("{text}: bad substitution")));
@@ -181,10 +180,10 @@ impl Shell {
                     return Ok(Param::Typed(self.pattern(text, results)?));
                 }
             }
-            return Ok(Param::One(self.one(&name, usage, results)?));
+            return Ok(Param::One(self.expand_scalar(&name, usage, results)?));
         }
         let arguments = matches!(name.as_str(), "@" | "*");
-        let members = match (arguments, self.place_list(name)) {
+        let members = match (arguments, self.call_stack_array(name)) {
             (true, _) => self.variables.positional.iter().map(|text| (String::new(), text.clone())).collect(),
             (false, Some(places)) => places.into_iter().enumerate().map(|(at, text)| (at.to_string(), text)).collect(),
             (false, None) => self.variables.members(name),
@@ -205,10 +204,10 @@ impl Shell {
                 texts = keys.into_iter().zip(texts).flat_map(|(key, text)| [key, in_quotes(&text)]).collect();
             }
             VariableUse::Slice(from, length) => {
-                let from = self.sum_of(from, results)?;
-                let length = length.as_ref().map(|length| self.sum_of(length, results)).transpose()?;
+                let from = self.evaluate_arithmetic(from, results)?;
+                let length = length.as_ref().map(|length| self.evaluate_arithmetic(length, results)).transpose()?;
                 let max = length.map_or(usize::MAX, |length| usize::try_from(length).unwrap_or(0));
-                // `$0` stands before the arguments; a list may have gaps.
+                // `$0` precedes the arguments, and arrays may be sparse.
                 let name = arguments.then(|| self.name.clone());
                 let indexes =
                     keys.iter().enumerate().map(|(at, key)| key.parse().unwrap_or(at as i64 + i64::from(arguments)));
@@ -226,8 +225,8 @@ impl Shell {
         Ok(if joined { Param::Joined(texts) } else { Param::Each(texts) })
     }
 
-    /// The text of one variable or member.
-    fn one(&mut self, name: &str, usage: &VariableUse, results: &mut Results<'_>) -> Result<String, Stop> {
+    /// Expands a scalar or a single array element.
+    fn expand_scalar(&mut self, name: &str, usage: &VariableUse, results: &mut Results<'_>) -> Result<String, Stop> {
         let found = self.parameter(name);
         if let VariableUse::Otherwise { sign, empty, text } = usage {
             let there = found.as_ref().is_some_and(|value| !(*empty && value.is_empty()));
@@ -259,8 +258,8 @@ impl Shell {
             VariableUse::Length => value.chars().count().to_string(),
             VariableUse::Named => self.parameter(&value).unwrap_or_default(),
             VariableUse::Slice(from, length) => {
-                let from = self.sum_of(from, results)?;
-                let length = length.as_ref().map(|length| self.sum_of(length, results)).transpose()?;
+                let from = self.evaluate_arithmetic(from, results)?;
+                let length = length.as_ref().map(|length| self.evaluate_arithmetic(length, results)).transpose()?;
                 slice(&value, from, length).ok_or("substring expression < 0")?
             }
             other => self.change(name, other, results)?.apply(&value)?,
@@ -284,14 +283,14 @@ impl Shell {
                 Transform::Letters { sign: *sign, all: *all, which }
             }
             VariableUse::Form(letter) => {
-                Transform::Form { letter: *letter, name: name.to_owned(), nature: self.variables.nature(name) }
+                Transform::Form { letter: *letter, name: name.to_owned(), attributes: self.variables.attributes(name) }
             }
             _ => Transform::Nothing,
         })
     }
 }
 
-/// The new text of a replacement in double quotes: `&` means what was found unless a backslash stands before it.
+/// Unescapes a double-quoted replacement, where an unescaped `&` expands to the match.
 fn unescaped(new: &[(char, bool)]) -> Field {
     let (mut out, mut letters) = (Field::new(), new.iter().peekable());
     while let Some((c, _)) = letters.next() {

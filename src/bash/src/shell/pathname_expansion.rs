@@ -1,5 +1,5 @@
-//! The files that a pattern names. Serves expansion; invariant: hidden files, and the nodes of other hosts, are found only by those who
-//! begin to name them.
+//! Pathname expansion. Hidden files and other hosts' node directories match only if the pattern spells out their first
+//! character.
 
 use super::options::Options;
 use crate::lang::{has_glob, matches_glob};
@@ -51,10 +51,11 @@ fn one_within(files: Files<'_>, base: &str, prefix: &str, component: &Pattern, o
         true => !text.starts_with('n'),
         false => name.starts_with('.') && !text.starts_with('.') && !options.has("dotglob"),
     };
-    let folds = options.has("nocaseglob");
+    let ignore_case = options.has("nocaseglob");
     let lower = |(c, quoted): &(char, bool)| (c.to_lowercase().next().unwrap_or(*c), *quoted);
-    let component: Vec<(char, bool)> = if folds { component.iter().map(lower).collect() } else { component.to_vec() };
-    let matching = |name: &String| match folds {
+    let component: Vec<(char, bool)> =
+        if ignore_case { component.iter().map(lower).collect() } else { component.to_vec() };
+    let matching = |name: &String| match ignore_case {
         true => matches_glob(&component, &name.to_lowercase()),
         false => matches_glob(&component, name),
     };

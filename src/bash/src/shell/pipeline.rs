@@ -1,5 +1,5 @@
-//! Pipelines, and the ends of children. Serves the interpreter; invariant: all members of a pipeline start in one moment, each with
-//! its pipes in place, and its status is that of the last one (or, with pipefail, of the last that failed).
+//! Pipelines and child exits. All commands of a pipeline start together. Its status is the last command's or, with `pipefail`,
+//! the last failure's.
 
 use super::{
     assign::texts,
@@ -50,7 +50,7 @@ impl Shell {
         }
     }
 
-    /// Starts one command with the shell's present streams: a program at once, anything else in a subshell.
+    /// Starts one command with the current streams: a program directly, anything else in a subshell.
     fn start_member(&mut self, cx: &mut Context<'_>, command: &Arc<Command>, background: bool) -> Pid {
         if let Command::Simple(simple) = command.as_ref() {
             let words: Vec<_> = simple.words.iter().flat_map(crate::lang::expand_braces).collect();
@@ -63,13 +63,13 @@ impl Shell {
                     && self.catalogue().has(name)
             };
             if name.is_some_and(is_program) {
-                // A member of a pipeline changes no variables here.
+                // A command in a pipeline cannot change this shell's variables.
                 let before = self.variables.clone();
                 let expanded = self.expand_simple(cx, &simple, &mut Results::new(&[]));
                 self.variables = before;
-                // What is wrong with its words is said, and holds its ends of the pipes, in a process of its own.
+                // If expansion fails, a subshell reports the error and holds the pipe ends.
                 if let Ok(expanded) = expanded
-                    && !self.is_led_away(&expanded)
+                    && !self.bypasses_pipe(&expanded)
                     && let Some(pid) = self.start_program(cx, expanded)
                 {
                     return pid;
@@ -80,13 +80,13 @@ impl Shell {
         let and_or = Arc::new(AndOr { first, rest: Vec::new() });
         let item = Item { and_or, background: false, text: self.running_text.clone() };
         let streams = self.streams.clone();
-        // A member of a pipeline ends as this shell would.
+        // A foreground pipeline uses this shell's exit code for fatal errors.
         let fatal = if background { 1 } else { self.fatal };
         self.spawn_subshell(cx, Arc::new(vec![item]), &streams, !background, fatal)
     }
 
-    /// Whether a pipe that the command is to write to gets nothing: somebody has to hold its end, or its reader waits for ever.
-    fn is_led_away(&self, expanded: &Expanded) -> bool {
+    /// Whether stdout is redirected away from the pipe. A subshell must then hold the write end, or the reader never gets EOF.
+    fn bypasses_pipe(&self, expanded: &Expanded) -> bool {
         matches!(self.streams.stdout, Sink::Pipe(_)) && expanded.streams.stdout != self.streams.stdout
     }
 
@@ -94,8 +94,8 @@ impl Shell {
         let Expanded { assignments, mut words, streams, .. } = expanded;
         let shown: Vec<String> = words.iter().map(|word| shown(word)).collect();
         let invocation = self.invocation(words.remove(0), words, texts(assignments));
-        // What can't be started says so in a shell of its own.
-        if self.why_not(cx, &invocation).is_some() || self.wants_stdin_as_file(&invocation) {
+        // Leave launch errors to a subshell.
+        if self.launch_error(cx, &invocation).is_some() || self.wants_stdin_as_file(&invocation) {
             return None;
         }
         self.trace(cx, shown.iter().map(String::as_str));
@@ -127,7 +127,7 @@ impl Shell {
             return;
         }
         if let Some(terminal) = self.terminal {
-            // A job that is called back has children of its own.
+            // A job resumed with `fg` may already have children.
             let foreground = if job.is_some() { with_children(cx, &pids) } else { pids.clone() };
             if self.interactive {
                 cx.foreground(terminal, foreground);
@@ -142,9 +142,9 @@ impl Shell {
     }
 
     pub(super) fn child_exited(&mut self, cx: &mut Context<'_>, pid: Pid, status: ExitStatus) {
-        self.fed.retain(|fed| *fed != pid);
+        self.output_substitutions.retain(|output_substitutions| *output_substitutions != pid);
         if let Some(job) = self.jobs.child_exited(pid, status) {
-            self.tell_job_death(cx, pid, status, &job);
+            self.report_killed_job(cx, pid, status, &job);
         }
         match &mut self.waiting {
             Waiting::Foreground { pids, done, .. } if pids.contains(&pid) => {
@@ -161,12 +161,12 @@ impl Shell {
                 self.finish_substitution(cx);
             }
             Waiting::Jobs(_) => self.check_wait(cx),
-            Waiting::Fed(_) => self.check_fed(cx),
+            Waiting::OutputSubstitutions(_) => self.check_output_substitutions(cx),
             _ => {}
         }
     }
 
-    /// Part of a pipeline has ended: the terminal's keys are for the rest of it, which ends with it if it was interrupted.
+    /// Gives the terminal to the rest of a pipeline after one process exits, and propagates an interrupt.
     fn keep_foreground(&self, cx: &mut Context<'_>, left: Vec<Pid>, status: ExitStatus) {
         let Some(terminal) = self.terminal else { return };
         let left = with_children(cx, &left);
@@ -191,7 +191,7 @@ impl Shell {
         if let Some(job) = job {
             self.jobs.forget(job);
         }
-        self.tell_death(cx, &pids, &statuses);
+        self.report_killed_pipeline(cx, &pids, &statuses);
         if self.status == 130 {
             let interactive = self.interactive;
             self.abandon(130);
@@ -206,7 +206,7 @@ impl Shell {
         if let Waiting::Substitution { pipe, data, .. } = &mut self.waiting
             && *pipe == from
         {
-            // What is longer than any word may be is an error in the end, not a full memory.
+            // Cap the buffer. Oversized output fails later, during expansion.
             let room = (2 * MAX_TEXT).saturating_sub(data.len());
             data.extend_from_slice(&more[..more.len().min(room)]);
         }

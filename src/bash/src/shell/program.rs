@@ -1,9 +1,9 @@
-//! Programs, and the streams they get. Serves the interpreter; invariant: what a child may read is no longer held back here, and what it
-//! leaves comes back.
+//! Starts programs and sets up their streams. A child that may read gets the shell's buffered input, and the shell gets back
+//! what it leaves unread.
 
 use super::{
     assign::{Assign, texts},
-    builtins::{is_builtin, is_left_out},
+    builtins::{is_builtin, is_unsupported},
     frames::Frame,
     read::{ReadRequest, Target},
     state::{Shell, Waiting},
@@ -19,10 +19,10 @@ use ottla_command::{
 };
 use ottla_world::{Context, Ends, Fd, Pid, Source, Stdio};
 
-/// Files that may stay open though nobody reads them.
+/// Unreferenced files are closed once more than this many files are open.
 const MAX_IDLE_FILES: usize = 16;
-/// Programs that start others, which read what was theirs.
-const LEADERS: &[&str] = &["bash", "env", "find", "nohup", "sh", "timeout", "watch", "xargs"];
+/// Programs that pass their stdin on to children.
+const LAUNCHERS: &[&str] = &["bash", "env", "find", "nohup", "sh", "timeout", "watch", "xargs"];
 
 impl Shell {
     /// Runs a builtin or a program.
@@ -37,14 +37,14 @@ impl Shell {
         if is_builtin(&name) {
             return self.run_builtin(cx, &name, words, assignments, streams);
         }
-        if is_left_out(&name) {
+        if is_unsupported(&name) {
             return self.refuse(cx, &name, streams);
         }
         let invocation = self.invocation(name, words, texts(assignments));
-        if let Some((code, why)) = self.why_not(cx, &invocation) {
+        if let Some((code, why)) = self.launch_error(cx, &invocation) {
             self.status = code;
             let old = std::mem::replace(&mut self.streams, streams);
-            self.complain(cx, why);
+            self.print_error(cx, why);
             if code == 127 && self.interactive && !self.options.no_hints {
                 let near = super::suggestions::near(&invocation.name, self.catalogue());
                 if !near.is_empty() {
@@ -63,7 +63,7 @@ impl Shell {
         self.launch(cx, &invocation, &streams);
     }
 
-    /// Starts a program and waits for it, or goes on as it where nothing is left to do.
+    /// Starts a program and waits for it, or execs it if the shell has nothing left to do.
     pub(super) fn launch(&mut self, cx: &mut Context<'_>, invocation: &Invocation, streams: &Streams) {
         let untouched = streams.stdin == self.first_stdin && !self.has_read;
         if !self.interactive && !self.has_waited && self.frames.is_empty() && self.traps.is_empty() && untouched {
@@ -74,7 +74,7 @@ impl Shell {
         }
     }
 
-    /// Whether a tool that is not one of the small ones was told to read a file that is its standard input.
+    /// Whether a program other than a Unix utility has `/dev/stdin` as a file argument.
     pub(super) fn wants_stdin_as_file(&self, invocation: &Invocation) -> bool {
         let named = |arg: &String| is_stdin(arg) || arg.split_once('=').is_some_and(|(_, value)| is_stdin(value));
         let is_small = |name: &str| {
@@ -86,7 +86,7 @@ impl Shell {
     }
 
     /// Why a program can't be started, with the exit code.
-    pub(super) fn why_not(&self, cx: &Context<'_>, invocation: &Invocation) -> Option<(u8, String)> {
+    pub(super) fn launch_error(&self, cx: &Context<'_>, invocation: &Invocation) -> Option<(u8, String)> {
         let name = match invocation.name.contains(char::is_control) {
             true => escaped(&invocation.name),
             false => invocation.name.clone(),
@@ -96,7 +96,7 @@ impl Shell {
             Some(Script::Runs(_)) => return None,
             Some(Script::Refused(why, code)) => return Some((code, format!("{name}: {why}"))),
             None if self.catalogue().has(&invocation.name) => return None,
-            // What the shell does by itself is a program, too: `exec echo`.
+            // Some builtins also exist as programs: `exec echo`.
             None if invocation.program().is_some() => return None,
             None => {}
         }
@@ -107,15 +107,15 @@ impl Shell {
         })
     }
 
-    /// Says that this shell leaves a command of bash out.
+    /// Reports an unsupported builtin.
     pub(super) fn refuse(&mut self, cx: &mut Context<'_>, name: &str, streams: Streams) {
         let old = std::mem::replace(&mut self.streams, streams);
-        self.complain(cx, crate::unsupported(name));
+        self.print_error(cx, crate::unsupported(name));
         self.streams = old;
         self.status = 2;
     }
 
-    /// A call of a program from this shell.
+    /// Builds an invocation with this shell's environment and working directory.
     pub(super) fn invocation(&self, name: String, args: Vec<String>, assignments: Vec<(String, String)>) -> Invocation {
         let mut env = self.variables.exported();
         env.variables.extend(self.exported_functions());
@@ -129,7 +129,7 @@ impl Shell {
         let may_read = spec.reads_stdin
             // Python claims its standard input only when the program reads it.
             || matches!(name, "python" | "python3")
-            || LEADERS.contains(&name)
+            || LAUNCHERS.contains(&name)
             || WRAPPERS.contains(&name)
             || !self.catalogue().has(&invocation.name);
         spec.stdio = self.stdio_for(cx, streams, may_read);
@@ -137,7 +137,7 @@ impl Shell {
         Some(cx.spawn(spec))
     }
 
-    /// Goes on as the program.
+    /// Replaces the shell with the program.
     pub(super) fn exec(&mut self, cx: &mut Context<'_>, invocation: &Invocation, streams: &Streams) {
         let Some(mut spec) = invocation.spec(cx, Stdio::null()) else { return };
         spec.stdio = Stdio { stdin: Source::Null, stdout: streams.stdout.clone(), stderr: streams.stderr.clone() };
@@ -147,7 +147,7 @@ impl Shell {
         self.waiting = Waiting::Rest;
     }
 
-    /// The streams for a child. One that may read gets the place in the input, and others find there what it leaves.
+    /// The streams for a child. If it may read, it shares the shell's input position.
     pub(super) fn stdio_for(&mut self, cx: &mut Context<'_>, streams: &Streams, may_read: bool) -> Stdio {
         let (stdout, stderr) = (streams.stdout.clone(), streams.stderr.clone());
         let stdin = match (&streams.stdin, self.inputs.pipe_of(&streams.stdin)) {
@@ -165,7 +165,7 @@ impl Shell {
         Stdio { stdin, stdout, stderr }
     }
 
-    /// A file for a child: all of it, or the pipe through which it is shared with this shell.
+    /// A file as a child's stdin: its content, or a pipe if the shell also has it open.
     fn file_for(&mut self, cx: &mut Context<'_>, file: &Stdin) -> Source {
         let shared = self.streams.stdin == *file || self.streams.others.values().any(|end| end.input == *file);
         let data = self.inputs.take_file(file).unwrap_or_default();
@@ -176,7 +176,7 @@ impl Shell {
         self.inputs.share(file, pipe);
         self.inputs.lend(pipe);
         let mut ends = self.ends(cx);
-        // A pipe that nobody ever held for writing would not end.
+        // A pipe that never had a writer would not reach EOF.
         ends.writers.push(pipe);
         cx.hold(ends);
         match self.inputs.is_on_disk(file) {
@@ -188,7 +188,7 @@ impl Shell {
         Source::Pipe(pipe)
     }
 
-    /// The pipe ends that this shell's descriptors lead to, beside its own three streams.
+    /// The pipe ends that this shell has open, apart from its standard streams.
     fn ends(&self, cx: &Context<'_>) -> Ends {
         let mut ends = Ends::default();
         let mut add = |streams: &Streams| {
@@ -227,7 +227,7 @@ impl Shell {
         }
     }
 
-    /// Forgets files that no descriptor leads to any more.
+    /// Closes files that no descriptor refers to.
     pub(super) fn forget_files(&mut self) {
         if self.inputs.count() <= MAX_IDLE_FILES {
             return;
@@ -254,7 +254,7 @@ impl Shell {
         self.inputs.keep(|id| used.contains(&id));
     }
 
-    /// Gives back what was read of pipes and not used: others may have them, too.
+    /// Returns buffered, unused data to its pipes for other readers.
     pub(super) fn give_back(&mut self, cx: &mut Context<'_>) {
         for pipe in self.inputs.unused() {
             let rest = self.inputs.lend(pipe);

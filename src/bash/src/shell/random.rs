@@ -1,4 +1,4 @@
-//! `RANDOM`: the numbers that bash gives for the same seed. Serves scripts that make records; invariant: a seed decides all that follows.
+//! `RANDOM`, with the same sequence as bash for a given seed.
 
 use std::cell::Cell;
 
@@ -6,7 +6,7 @@ use std::cell::Cell;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Random(Cell<u32>);
 
-/// What it begins from where the seed is 0, which would stay 0.
+/// Replaces a seed of 0, which would produce only zeros.
 const INSTEAD_OF_ZERO: u32 = 123_459_876;
 
 impl Random {

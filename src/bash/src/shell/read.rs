@@ -1,5 +1,4 @@
-//! What `read`, `select` and `mapfile` take from an input. Serves builtins; invariant: nothing behind the end of what was asked for is
-//! taken, whoever reads next gets it.
+//! Input for `read`, `select` and `mapfile`. They consume only what they need and leave the rest for the next reader.
 
 use super::{
     state::{Shell, Waiting},
@@ -8,60 +7,60 @@ use super::{
 use bytes::Bytes;
 use ottla_world::{Context, Time};
 
-/// What is wanted of an input.
+/// A pending read.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct ReadRequest {
     pub(super) from: Stdin,
-    /// The sign that ends it; `None` if only the number of letters does.
+    /// The delimiter; `None` to stop only at the character limit.
     pub(super) end: Option<u8>,
-    /// So many letters, at most.
+    /// The maximum number of characters.
     pub(super) max: Option<usize>,
-    /// Whether a backslash is a letter like others.
+    /// Whether backslashes are literal (`-r`).
     pub(super) raw: bool,
-    /// What stands between words.
+    /// The field separators.
     pub(super) ifs: String,
     pub(super) target: Target,
 }
 
-/// Who gets it.
+/// Where the input is stored.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) enum Target {
-    /// `REPLY`, as it stands.
+    /// `REPLY`, without splitting.
     #[default]
     Reply,
-    /// Each variable a word, the last one the rest.
+    /// One word per variable; the last one gets the remainder.
     Names(Vec<String>),
-    /// A list, each member a word.
+    /// An array of words.
     Words(String),
-    /// A list, each member a line.
+    /// An array of lines.
     Lines(Lines),
-    /// All up to the end: a file of this name.
+    /// A file that receives everything up to EOF.
     File(String),
 }
 
-/// What `mapfile` was asked for.
+/// The options of `mapfile`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Lines {
     pub(super) name: String,
-    /// Without what ends them.
+    /// `-t`: strips delimiters.
     pub(super) bare: bool,
-    /// As many as are passed over.
+    /// `-s`: the number of lines to skip.
     pub(super) skip: usize,
-    /// So many, at most.
+    /// `-n`: the maximum number of lines.
     pub(super) max: Option<usize>,
-    /// Where in the list they begin; from 0 on in an emptied one.
+    /// `-O`: the first index. Without it, the array is cleared first.
     pub(super) origin: Option<i64>,
 }
 
-/// Bytes, each with whether a backslash stood before it.
+/// Bytes, each with a flag for whether it was escaped.
 type Marked = Vec<(u8, bool)>;
 
-/// What was found.
+/// One input record.
 struct Record {
     text: Marked,
-    /// How much of the input it is.
+    /// The number of input bytes consumed.
     length: usize,
-    /// Whether it came to its end.
+    /// Whether the delimiter or the character limit was reached.
     complete: bool,
 }
 
@@ -69,24 +68,24 @@ fn is_first_byte(byte: u8) -> bool {
     byte & 0xC0 != 0x80
 }
 
-/// The record at the beginning of what can be read; `None` if more must come.
-fn record(data: &[u8], ended: bool, wanted: &ReadRequest) -> Option<Record> {
-    // A long line is looked at again with each piece that comes.
-    if !ended && wanted.max.is_none() && wanted.end.is_some_and(|end| !data.contains(&end)) {
+/// The first record in `data`; `None` if more input is needed.
+fn record(data: &[u8], ended: bool, request: &ReadRequest) -> Option<Record> {
+    // Fast path, because a long line is rescanned for every chunk.
+    if !ended && request.max.is_none() && request.end.is_some_and(|end| !data.contains(&end)) {
         return None;
     }
     let (mut text, mut letters, mut at) = (Marked::new(), 0, 0);
     while let Some(byte) = data.get(at).copied() {
         if is_first_byte(byte) {
-            if wanted.max == Some(letters) {
+            if request.max == Some(letters) {
                 return Some(Record { text, length: at, complete: true });
             }
             letters += 1;
         }
         at += 1;
         match byte {
-            _ if wanted.end == Some(byte) => return Some(Record { text, length: at, complete: true }),
-            b'\\' if !wanted.raw => {
+            _ if request.end == Some(byte) => return Some(Record { text, length: at, complete: true }),
+            b'\\' if !request.raw => {
                 let Some(next) = data.get(at).copied() else { break };
                 at += 1;
                 if next == b'\n' {
@@ -99,11 +98,11 @@ fn record(data: &[u8], ended: bool, wanted: &ReadRequest) -> Option<Record> {
             _ => text.push((byte, false)),
         }
     }
-    let full = wanted.max == Some(letters);
+    let full = request.max == Some(letters);
     (ended || full).then_some(Record { text, length: data.len(), complete: full })
 }
 
-/// Letters, each with whether it was marked.
+/// Decodes UTF-8, keeping the escape flags.
 fn letters(text: &[(u8, bool)]) -> Vec<(char, bool)> {
     let bytes: Vec<u8> = text.iter().map(|(byte, _)| *byte).collect();
     let (mut out, mut at) = (Vec::new(), 0);
@@ -118,7 +117,7 @@ fn letters(text: &[(u8, bool)]) -> Vec<(char, bool)> {
     out
 }
 
-/// A text that is taken apart at the signs of `IFS`.
+/// Splits text on `IFS`.
 struct Words<'a> {
     rest: &'a [(char, bool)],
     ifs: &'a str,
@@ -147,7 +146,7 @@ impl<'a> Words<'a> {
         self.rest = &self.rest[blanks..];
     }
 
-    /// The next word, with what parts it from the one behind.
+    /// Returns the next word and consumes its delimiter.
     fn next(&mut self) -> String {
         let end = self.rest.iter().position(|part| self.parts(part)).unwrap_or(self.rest.len());
         let (word, rest) = self.rest.split_at(end);
@@ -160,7 +159,7 @@ impl<'a> Words<'a> {
         text_of(word)
     }
 
-    /// All that is left, for the last variable: a single word without what follows it.
+    /// The remainder, for the last variable. A single word loses its trailing delimiter.
     fn last(mut self) -> String {
         let all = text_of(self.rest);
         let word = self.next();
@@ -173,13 +172,13 @@ fn text_of(text: &[(char, bool)]) -> String {
 }
 
 impl Shell {
-    /// Takes what is wanted, or waits for it; after that time it takes what there is.
-    pub(super) fn start_read(&mut self, cx: &mut Context<'_>, wanted: ReadRequest, until: Option<Time>) {
-        if self.try_read(cx, &wanted, false) {
+    /// Starts a read, blocking if necessary. At `until`, it times out with partial input.
+    pub(super) fn start_read(&mut self, cx: &mut Context<'_>, request: ReadRequest, until: Option<Time>) {
+        if self.try_read(cx, &request, false) {
             return;
         }
-        self.claim(cx, &wanted.from);
-        self.waiting = Waiting::Line(Box::new(wanted));
+        self.claim(cx, &request.from);
+        self.waiting = Waiting::Line(Box::new(request));
         self.wake = until;
     }
 
@@ -207,51 +206,51 @@ impl Shell {
         }
     }
 
-    /// Goes on with a `read` if what it waits for has come.
+    /// Resumes a blocked `read` if enough input has arrived.
     pub(super) fn feed_read(&mut self, cx: &mut Context<'_>, ended: bool) {
-        let Waiting::Line(wanted) = &self.waiting else { return };
-        let wanted = wanted.clone();
-        if self.try_read(cx, &wanted, ended) {
+        let Waiting::Line(request) = &self.waiting else { return };
+        let request = request.clone();
+        if self.try_read(cx, &request, ended) {
             (self.waiting, self.wake) = (Waiting::No, None);
             self.run(cx);
         }
     }
 
-    /// The time of a `read` is over.
-    pub(super) fn late(&mut self, cx: &mut Context<'_>) {
-        let Waiting::Line(wanted) = std::mem::replace(&mut self.waiting, Waiting::No) else { return };
-        self.try_read(cx, &wanted, true);
+    /// Handles a `read` timeout.
+    pub(super) fn read_timed_out(&mut self, cx: &mut Context<'_>) {
+        let Waiting::Line(request) = std::mem::replace(&mut self.waiting, Waiting::No) else { return };
+        self.try_read(cx, &request, true);
         self.status = 142;
         self.run(cx);
     }
 
-    /// Takes what is wanted, if it is there or nothing more will come.
-    fn try_read(&mut self, cx: &mut Context<'_>, wanted: &ReadRequest, over: bool) -> bool {
-        if let Stdin::Terminal(_) = wanted.from {
-            return self.read_typed(cx, wanted, over);
+    /// Completes a read if there is enough input or the input has ended.
+    fn try_read(&mut self, cx: &mut Context<'_>, request: &ReadRequest, over: bool) -> bool {
+        if let Stdin::Terminal(_) = request.from {
+            return self.read_typed(cx, request, over);
         }
-        let (data, ended) = self.inputs.look(&wanted.from);
-        let Some((length, found)) = found(data, ended || over, wanted) else { return false };
-        self.inputs.take(&wanted.from, length);
+        let (data, ended) = self.inputs.look(&request.from);
+        let Some((length, found)) = found(data, ended || over, request) else { return false };
+        self.inputs.take(&request.from, length);
         self.has_read = true;
-        self.status = self.give(cx, wanted, found);
+        self.status = self.store_input(cx, request, found);
         true
     }
 
-    /// The same for lines that were typed.
-    fn read_typed(&mut self, cx: &mut Context<'_>, wanted: &ReadRequest, over: bool) -> bool {
+    /// Like `try_read`, for terminal input.
+    fn read_typed(&mut self, cx: &mut Context<'_>, request: &ReadRequest, over: bool) -> bool {
         let typed = self.typed.iter().flatten().copied().collect::<Vec<u8>>();
-        let Some((length, found)) = found(&typed, over, wanted) else { return false };
-        // A line was sent by its end: behind the one letter that was asked for it means nothing.
-        let rest = if wanted.max.is_some() && &typed[length..] == b"\n" { &[] } else { &typed[length..] };
+        let Some((length, found)) = found(&typed, over, request) else { return false };
+        // Terminals send whole lines, so drop the newline that submitted the input of `read -n`.
+        let rest = if request.max.is_some() && &typed[length..] == b"\n" { &[] } else { &typed[length..] };
         self.typed = rest.split_inclusive(|byte| *byte == b'\n').map(Bytes::copy_from_slice).collect();
-        self.status = self.give(cx, wanted, found);
+        self.status = self.store_input(cx, request, found);
         true
     }
 
-    /// Gives the target what was found; the status.
-    fn give(&mut self, cx: &mut Context<'_>, wanted: &ReadRequest, found: Found) -> u8 {
-        let record = match (found, &wanted.target) {
+    /// Stores the input in its target and returns the exit status.
+    fn store_input(&mut self, cx: &mut Context<'_>, request: &ReadRequest, found: Found) -> u8 {
+        let record = match (found, &request.target) {
             (Found::Record(record), _) => record,
             (Found::All(data), Target::File(name)) => return u8::from(cx.disk().replace(name, &data).is_err()),
             (Found::Lines(texts), Target::Lines(lines)) => {
@@ -268,9 +267,9 @@ impl Shell {
             _ => return 1,
         };
         let text = letters(&record.text);
-        let mut words = Words::new(&text, &wanted.ifs);
+        let mut words = Words::new(&text, &request.ifs);
         let mut values = Vec::new();
-        match &wanted.target {
+        match &request.target {
             Target::Names(names) => {
                 let Some((last, first)) = names.split_last() else { return 1 };
                 values.extend(first.iter().map(|name| (name.as_str(), words.next())));
@@ -284,7 +283,7 @@ impl Shell {
         }
         for (name, value) in values {
             if let Err(message) = self.assign(name, value) {
-                self.complain(cx, message);
+                self.print_error(cx, message);
                 return 1;
             }
         }
@@ -292,27 +291,27 @@ impl Shell {
     }
 }
 
-/// What an input has for who asked.
+/// The result of a read.
 enum Found {
     Record(Record),
     Lines(Vec<String>),
     All(Vec<u8>),
 }
 
-/// What is wanted and how much of the input it is; `None` if more must come.
-fn found(data: &[u8], ended: bool, wanted: &ReadRequest) -> Option<(usize, Found)> {
-    match &wanted.target {
+/// The bytes consumed and the result; `None` if more input is needed.
+fn found(data: &[u8], ended: bool, request: &ReadRequest) -> Option<(usize, Found)> {
+    match &request.target {
         Target::File(_) => ended.then(|| (data.len(), Found::All(data.to_vec()))),
-        Target::Lines(lines) => lines_of(data, ended, lines, wanted.end.unwrap_or(b'\n')),
-        _ => record(data, ended, wanted).map(|record| (record.length, Found::Record(record))),
+        Target::Lines(lines) => lines_of(data, ended, lines, request.end.unwrap_or(b'\n')),
+        _ => record(data, ended, request).map(|record| (record.length, Found::Record(record))),
     }
 }
 
 fn lines_of(data: &[u8], ended: bool, lines: &Lines, end: u8) -> Option<(usize, Found)> {
-    let wanted = lines.max.map(|max| max.saturating_add(lines.skip));
+    let limit = lines.max.map(|max| max.saturating_add(lines.skip));
     let all = data.split_inclusive(|byte| *byte == end);
-    let taken: Vec<&[u8]> = all.take(wanted.unwrap_or(usize::MAX)).collect();
-    let full = wanted == Some(taken.len()) && taken.last().is_some_and(|line| line.ends_with(&[end]));
+    let taken: Vec<&[u8]> = all.take(limit.unwrap_or(usize::MAX)).collect();
+    let full = limit == Some(taken.len()) && taken.last().is_some_and(|line| line.ends_with(&[end]));
     let text = |line: &&[u8]| {
         let line = if lines.bare { line.strip_suffix(&[end]).unwrap_or(line) } else { line };
         String::from_utf8_lossy(line).replace('\0', "")

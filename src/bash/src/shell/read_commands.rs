@@ -1,5 +1,6 @@
-//! Whether commands read standard input. Serves subshells: one that does not read by itself leaves the input to its children.
-//! Invariant: looks only at the tree; a `read` behind a variable is not seen, and a program may always read.
+//! Predicts from the syntax tree whether commands read stdin. A subshell that does not read leaves the input to its children.
+//!
+//! A `read` invoked through a variable is not detected, and any program is assumed to read.
 
 use super::builtins::is_builtin;
 use crate::lang::{Command, Compound, Descriptor, List, Redirect};
@@ -7,17 +8,17 @@ use crate::lang::{Command, Compound, Descriptor, List, Redirect};
 /// Builtins that read.
 const READERS: &[&str] = &["read", "mapfile", "readarray"];
 
-/// Whether the commands, or what they start, may read what this shell reads.
+/// Whether the commands or their children may read this shell's stdin.
 pub(super) fn may_read(list: &List) -> bool {
     list.iter().any(|item| {
         let rest = item.and_or.rest.iter().map(|(_, pipeline)| pipeline);
-        // Behind the first one all read from a pipe of their own.
+        // Later commands in a pipeline read from their own pipes.
         let first = std::iter::once(&item.and_or.first).chain(rest).filter_map(|pipeline| pipeline.commands.first());
         first.into_iter().any(|command| may_read_in(command))
     })
 }
 
-fn is_led(redirects: &[Redirect]) -> bool {
+fn redirects_stdin(redirects: &[Redirect]) -> bool {
     redirects.iter().any(|redirect| redirect.fd == Descriptor::Number(0))
 }
 
@@ -30,16 +31,16 @@ fn may_read_in(command: &Command) -> bool {
                     && !READERS.contains(&name)
                     && !matches!(name, "eval" | "." | "source" | "command" | "exec")
             };
-            !is_led(&simple.redirects) && name.is_some_and(|name| !silent(name))
+            !redirects_stdin(&simple.redirects) && name.is_some_and(|name| !silent(name))
         }
         Command::Function { .. } => false,
         Command::Compound { compound, redirects } => {
-            !is_led(redirects) && !matches!(compound, Compound::Arithmetic(_) | Compound::Condition(_))
+            !redirects_stdin(redirects) && !matches!(compound, Compound::Arithmetic(_) | Compound::Condition(_))
         }
     }
 }
 
-/// Whether a `read` stands anywhere in the commands.
+/// Whether the commands contain a builtin that reads.
 pub(super) fn reads(list: &List) -> bool {
     list.iter().any(|item| {
         let rest = item.and_or.rest.iter().map(|(_, pipeline)| pipeline);
@@ -64,7 +65,7 @@ fn in_command(command: &Command) -> bool {
                 arms.iter().any(|(c, b)| reads(c) || reads(b)) || otherwise.as_ref().is_some_and(|o| reads(o))
             }
             Compound::Group(list) => reads(list),
-            // It is a child of its own.
+            // A subshell is a separate process.
             Compound::Subshell(_) => false,
         },
     }

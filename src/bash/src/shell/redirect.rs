@@ -1,5 +1,4 @@
-//! Redirections: which descriptor leads where. Serves commands and constructs; invariant: they are applied in the order they stand, before
-//! the command runs, and an error in one keeps the command from running.
+//! Redirections. They are applied from left to right before the command runs. If one fails, the command does not run.
 
 use super::{
     expand::typed,
@@ -18,10 +17,10 @@ use ottla_command::{
 };
 use ottla_world::{Context, Sink};
 
-/// The first descriptor that `{NAME}>` gives.
+/// The lowest descriptor that `{NAME}>` allocates.
 const FIRST_FREE: u32 = 10;
 
-/// The commands of `<(…)` or `>(…)`, if a word is nothing else.
+/// The process substitution, if it makes up the whole word.
 pub(super) fn only_part(word: &Word) -> Option<&Part> {
     match word.parts.as_slice() {
         [part @ (Part::FileOf { .. } | Part::FileFor { .. })] => Some(part),
@@ -35,7 +34,7 @@ fn address(path: &str) -> Option<(&str, u16)> {
     Some((host, port.parse().ok()?))
 }
 
-/// The descriptor that a path of `/dev` means.
+/// The descriptor that a path such as `/dev/fd/3` refers to.
 fn descriptor_of(path: &str) -> Option<u32> {
     match path {
         "/dev/stdin" => Some(0),
@@ -46,7 +45,7 @@ fn descriptor_of(path: &str) -> Option<u32> {
 }
 
 impl Shell {
-    /// The streams after some redirections.
+    /// Applies redirections to `streams`.
     pub(super) fn redirected(
         &mut self,
         cx: &mut Context<'_>,
@@ -78,7 +77,7 @@ impl Shell {
         Ok(streams)
     }
 
-    /// What one redirection leads to; `None` closes the descriptor.
+    /// Opens a redirection's target. `None` closes the descriptor.
     fn end_of(
         &mut self,
         cx: &mut Context<'_>,
@@ -156,7 +155,7 @@ impl Shell {
         }
     }
 
-    /// What `< word` reads.
+    /// Opens the source of `< word`.
     fn input_of(
         &mut self,
         cx: &mut Context<'_>,
@@ -183,7 +182,7 @@ impl Shell {
             return terminal.ok_or_else(|| Stop::Command(format!("{name}: No such device or address")));
         }
         if device::is_endless(&name) || name == device::UUID {
-            // Somebody has to go on reading it while the command runs.
+            // A `cat` process streams the device while the command runs.
             let reader =
                 crate::lang::parse(&format!("cat {name}")).map_err(|error| Stop::Command(error.to_string()))?;
             return results.pipe(&reader.into(), false).map(Stdin::Pipe);
@@ -197,7 +196,7 @@ impl Shell {
         Ok(self.inputs.open_file(data))
     }
 
-    /// What `> word` writes to.
+    /// Opens the target of `> word`.
     fn target(
         &mut self,
         cx: &mut Context<'_>,

@@ -1,33 +1,32 @@
-//! A script as bash reads it: one complete command after the other, each run before the next is read. Serves `bash -c` and files; invariant:
-//! an error in a later line does not keep the earlier ones from running.
+//! Reads a script one command at a time, as bash does. A syntax error does not prevent earlier commands from running.
 
 use crate::lang::{List, SyntaxError, parse_at, with_aliases};
 use std::{collections::BTreeMap, sync::Arc};
 
-/// What is left of a script.
+/// A script and the read position in it.
 #[derive(Clone, Debug)]
 pub(super) struct Script {
     text: Arc<str>,
     at: usize,
     line: u32,
-    /// What stands before the line in syntax errors: `-c: `, `eval: ` or nothing.
+    /// The prefix of syntax errors: `-c: `, `eval: ` or empty.
     from: &'static str,
-    /// Whose lines they are, if another script runs them.
+    /// The name to use in errors, for `source` and `eval`.
     within: Option<String>,
 }
 
 /// The next command of a script.
 pub(super) enum Next {
-    /// Commands, and what bash has to say about them.
+    /// Commands, and an optional warning.
     List(List, Option<String>),
     /// The script is over.
     End,
-    /// What follows is no command: the lines that bash prints.
+    /// A syntax error, as the lines that bash prints.
     Wrong(Vec<String>),
 }
 
-/// Whether the last line goes on behind its end.
-pub(super) fn goes_on(text: &str) -> bool {
+/// Whether the text ends with a line continuation.
+pub(super) fn has_continuation(text: &str) -> bool {
     let line = text.strip_suffix('\n').unwrap_or_default();
     line.bytes().rev().take_while(|b| *b == b'\\').count() % 2 == 1
 }
@@ -37,7 +36,7 @@ impl Script {
         Script { text: text.into(), at: 0, line: 1, from, within: None }
     }
 
-    /// Lines that another script runs: a file, or words of `eval`, which begin in that line of it.
+    /// A sourced file or `eval` text, with line numbers starting at `line`.
     pub(super) fn inner(text: &str, line: u32, name: &str, from: &'static str) -> Script {
         Script { text: text.into(), at: 0, line, from, within: Some(name.to_owned()) }
     }
@@ -46,7 +45,7 @@ impl Script {
         self.within.is_some()
     }
 
-    /// What stands before its errors.
+    /// The name that prefixes its errors.
     pub(super) fn name<'a>(&'a self, shell: &'a str) -> &'a str {
         self.within.as_deref().unwrap_or(shell)
     }
@@ -56,7 +55,7 @@ impl Script {
         self.text[self.at..].trim().is_empty()
     }
 
-    /// Reads as many lines as make a command.
+    /// Reads lines until they form a complete command.
     pub(super) fn next(&mut self, aliases: &BTreeMap<String, String>) -> Next {
         let (text, first) = (self.text.clone(), self.line);
         let rest = &text[self.at..];
@@ -65,7 +64,7 @@ impl Script {
             end += line.len();
             (self.at, self.line) = (self.at + line.len(), self.line + 1);
             let last = end == rest.len();
-            if !last && (goes_on(line) || wanted.as_ref().is_some_and(|why| !why.may_end_with(line))) {
+            if !last && (has_continuation(line) || wanted.as_ref().is_some_and(|why| !why.may_end_with(line))) {
                 continue;
             }
             match parse_at(&with_aliases(&rest[..end], aliases), first) {

@@ -1,28 +1,27 @@
-//! `select`: a menu, a question, and what is done with the answer. Serves scripts that ask; invariant: the menu stands again only below an
-//! empty answer.
+//! The `select` loop. The menu is printed again only after an empty reply.
 
 use super::{frames::Frame, read::ReadRequest, state::Shell};
 use crate::lang::List;
 use ottla_world::{Context, Fd};
 use std::sync::Arc;
 
-/// Columns of a terminal.
+/// The terminal width.
 const WIDTH: usize = 80;
 
-/// A `select` that runs.
+/// The state of a running `select`.
 #[derive(Clone, Debug)]
 pub(super) struct Selection {
     pub(super) name: String,
     pub(super) values: Arc<Vec<String>>,
     pub(super) body: Arc<List>,
-    /// Whether an answer was asked for.
+    /// Whether the prompt has been printed.
     pub(super) asked: bool,
-    /// Whether the menu stands above the question.
+    /// Whether the menu has been printed.
     pub(super) shown: bool,
 }
 
 impl Shell {
-    /// Asks, or does what was chosen.
+    /// Prompts, or runs the body for the reply.
     pub(super) fn step_select(&mut self, cx: &mut Context<'_>, mut selection: Selection) {
         if !std::mem::replace(&mut selection.asked, true) {
             if !std::mem::replace(&mut selection.shown, true) {
@@ -46,8 +45,8 @@ impl Shell {
         let number = answer.trim().parse::<usize>().ok().and_then(|number| number.checked_sub(1));
         let value = number.and_then(|at| selection.values.get(at)).cloned().unwrap_or_default();
         if let Err(message) = self.assign(&selection.name, value) {
-            self.complain(cx, message);
-            return self.leave_line(1);
+            self.print_error(cx, message);
+            return self.abort_line(1);
         }
         let body = Frame::list(&selection.body);
         self.frames.extend([Frame::Select(selection), body]);

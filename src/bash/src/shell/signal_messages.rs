@@ -1,5 +1,4 @@
-//! What bash says of children that a signal ended. Serves the interpreter; invariant: a script tells the process, the signal and the
-//! command on standard error, and keeps silent about Ctrl-C and closed pipes.
+//! Bash's messages for children killed by a signal. Scripts print them to stderr, except for SIGINT and SIGPIPE.
 
 use super::{jobs::signal_text, state::Shell};
 use ottla_world::{Context, ExitStatus, Fd, Pid, Signal};
@@ -13,8 +12,8 @@ fn state(status: ExitStatus) -> String {
 }
 
 impl Shell {
-    /// Tells of the pipeline in the foreground if a signal ended its last process.
-    pub(super) fn tell_death(&self, cx: &mut Context<'_>, pids: &[Pid], statuses: &[ExitStatus]) {
+    /// Reports the foreground pipeline if a signal killed its last process.
+    pub(super) fn report_killed_pipeline(&self, cx: &mut Context<'_>, pids: &[Pid], statuses: &[ExitStatus]) {
         let Some(ExitStatus::Signal(signal)) = statuses.last() else { return };
         match (self.interactive, signal) {
             (false, Signal::Interrupt | Signal::Pipe) => {}
@@ -28,16 +27,16 @@ impl Shell {
                     let (start, bar) = if at == 0 { ("", "") } else { ("\n     ", "| ") };
                     rows.push_str(&format!("{start}{:>5} {:<24}{bar}{text}", pid.0, state(*status)));
                 }
-                self.complain(cx, rows);
+                self.print_error(cx, rows);
             }
         }
     }
 
-    /// Tells of a job in the background that a signal ended; at a prompt it is told with the jobs.
-    pub(super) fn tell_job_death(&self, cx: &mut Context<'_>, pid: Pid, status: ExitStatus, text: &str) {
+    /// Reports a killed background job. Interactive shells do this at the prompt instead.
+    pub(super) fn report_killed_job(&self, cx: &mut Context<'_>, pid: Pid, status: ExitStatus, text: &str) {
         let ExitStatus::Signal(signal) = status else { return };
         if !self.interactive && !matches!(signal, Signal::Interrupt | Signal::Pipe | Signal::Terminate) {
-            self.complain(cx, format!("{:>5} {:<24}{text}", pid.0, signal_text(signal)));
+            self.print_error(cx, format!("{:>5} {:<24}{text}", pid.0, signal_text(signal)));
         }
     }
 }

@@ -1,5 +1,4 @@
-//! The shell's state and how inputs reach it. Serves the world; invariant: at most one thing is waited for at a time, and the prompt
-//! stands only when nothing is.
+//! The shell's state and input dispatch. It waits for at most one thing at a time, and prompts only when idle.
 
 use super::{
     ShellOptions,
@@ -30,19 +29,19 @@ use std::{
     sync::Arc,
 };
 
-/// Commands run without letting time pass, at most: a loop of builtins must not hold up the world.
+/// The maximum steps per instant of virtual time, so that a loop of builtins cannot stall the simulation.
 const STEPS_AT_ONCE: u32 = 500;
-/// As many commands does another shell count for that is started: a loop of those must not either.
-pub(super) const STEPS_OF_FORK: u32 = 100;
-/// Bytes that are expanded and printed at once, about.
+/// The cost of a subshell in steps, so that a loop of subshells also yields.
+pub(super) const STEPS_PER_FORK: u32 = 100;
+/// Roughly how many bytes are expanded or printed before yielding.
 const BYTES_AT_ONCE: usize = 1 << 20;
-/// How long those that read from a shell are waited for at its end.
-const LAST_WORDS_MS: u64 = 1000;
-/// The version of bash whose ways these are.
+/// How long an exiting shell waits for its `>(…)` processes.
+const EXIT_GRACE_MS: u64 = 1000;
+/// The emulated bash version.
 pub(super) const VERSION: &str = "5.2.15(1)-release";
 const PATH: &str = "/opt/kafka/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
-/// What a shell knows of itself and its machine.
-const FACTS: &[(&str, &str)] = &[
+/// Predefined shell variables.
+const PREDEFINED: &[(&str, &str)] = &[
     ("BASH", "/bin/bash"),
     ("BASH_VERSION", VERSION),
     ("EUID", "1000"),
@@ -55,9 +54,9 @@ const FACTS: &[(&str, &str)] = &[
     ("PPID", "1"),
     ("UID", "1000"),
 ];
-/// How long the shell then rests, and how many bytes make it rest as long once more.
-const REST_MS: u64 = 1;
-const BYTES_A_REST: usize = 1 << 16;
+/// How long a busy shell sleeps, and how many bytes of work add another such interval.
+const YIELD_MS: u64 = 1;
+const BYTES_PER_YIELD: usize = 1 << 16;
 
 /// What the shell waits for.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -68,15 +67,15 @@ pub(super) enum Waiting {
     Foreground { pids: Vec<Pid>, done: Vec<(Pid, ExitStatus)>, job: Option<u32> },
     /// What the commands of a substitution print.
     Substitution { pid: Pid, pipe: PipeId, data: Vec<u8>, closed: bool, exited: bool },
-    /// Input, for `read` and its like.
+    /// Input for `read`, `select` or `mapfile`.
     Line(Box<ReadRequest>),
     /// Jobs in the background, for `wait`.
     Jobs(Awaited),
     /// A connection, for `/dev/tcp`.
     Connection(ConnectionId),
-    /// The end of what reads from this shell, which then ends with this code.
-    Fed(u8),
-    /// Time to pass in a loop that never rests.
+    /// The `>(…)` processes. The shell then exits with this code.
+    OutputSubstitutions(u8),
+    /// A timer, after yielding in a busy loop.
     Rest,
 }
 
@@ -86,7 +85,7 @@ pub(super) enum Origin {
     /// `bash -c`
     Text,
     File,
-    /// Standard input, or a person.
+    /// Standard input, which may be a terminal.
     Input,
 }
 
@@ -96,9 +95,9 @@ pub struct Shell {
     pub(super) interactive: bool,
     /// `$0`
     pub(super) name: String,
-    /// A shell in a shell: Ctrl-D leaves it.
+    /// Whether this is a nested interactive shell, which Ctrl-D exits.
     nested: bool,
-    /// What the shell of a terminal began with: after `exit` it begins again, for a terminal has no other.
+    /// A login shell's options. It restarts after `exit`, because its terminal has no other shell.
     login: Option<Box<ShellOptions>>,
     pub(super) program: Option<Program>,
     pub(super) terminal: Option<TerminalId>,
@@ -108,36 +107,36 @@ pub struct Shell {
     pub(super) functions: BTreeMap<String, Function>,
     pub(super) aliases: BTreeMap<String, String>,
     pub(super) origin: Origin,
-    /// The file whose commands run, if they stand in one.
+    /// The file being executed, if any.
     pub(super) source: String,
-    /// Other directories, for `popd`.
+    /// The directory stack.
     pub(super) directories: Vec<String>,
-    /// What `ulimit` and `umask` were told.
+    /// The values set by `ulimit` and `umask`.
     pub(super) limits: BTreeMap<char, String>,
-    /// Where `getopts` goes on: the word, and the letter in it.
+    /// The position of `getopts`: argument index and offset.
     pub(super) option_at: (usize, usize),
     /// `$_`
     pub(super) last_word: String,
-    /// What `trap` left to be done, by signal.
+    /// The trap handlers.
     pub(super) traps: Traps,
-    /// The line of the script that runs.
+    /// The current line number.
     pub(super) line: u32,
-    /// Substitutions around this shell, for `set -x`.
+    /// The command substitution depth, for `set -x`.
     pub(super) level: usize,
-    /// Shells around this one.
+    /// The subshell depth.
     pub(super) depth: usize,
-    /// Whether a failure ends nothing, as in the condition of an `if` around this shell.
+    /// Whether `set -e` is suppressed, as in a subshell within an `if` condition.
     pub(super) may_fail: bool,
-    /// What ends with an error such as a variable that must be set ends with.
+    /// The exit code for fatal errors, such as an unbound variable.
     pub(super) fatal: u8,
-    /// Bytes expanded and printed since the last rest.
+    /// Bytes expanded and printed since the last yield.
     pub(super) worked: usize,
-    /// Commands run at one moment, and the moment.
+    /// An instant of virtual time and the steps run during it.
     steps: (Time, u32),
     pub(super) status: u8,
     pub(super) last_background: Option<Pid>,
     pub(super) shell_pid: Option<Pid>,
-    /// The process itself, which in a subshell is another one than `$$`.
+    /// `BASHPID`, which differs from `$$` in a subshell.
     pub(super) own_pid: u32,
     pub(super) frames: Vec<Frame>,
     pub(super) streams: Streams,
@@ -145,16 +144,16 @@ pub struct Shell {
     /// The standard input it began with, and whether it has read any of it.
     pub(super) first_stdin: Stdin,
     pub(super) has_read: bool,
-    /// Whether that is a file on a disk.
+    /// Whether the initial stdin is a regular file.
     pub(super) reads_file: bool,
-    /// The pipe ends that the world knows of.
+    /// The pipe ends last registered with the world.
     pub(super) held: Ends,
     /// The commands of `>(…)`.
-    pub(super) fed: Vec<Pid>,
+    pub(super) output_substitutions: Vec<Pid>,
     pub(super) waiting: Waiting,
     pub(super) jobs: Jobs,
     pub(super) running_text: String,
-    /// How the commands of the pipeline in the foreground were typed.
+    /// The foreground pipeline, for its source text.
     pub(super) running_commands: Arc<Pipeline>,
     /// `RANDOM`
     pub(super) random: Random,
@@ -162,11 +161,11 @@ pub struct Shell {
     pub(super) times: (Time, Time),
     /// What `SECONDS` was set to.
     pub(super) seconds: u64,
-    /// What the wall clock showed at the last input.
+    /// The wall-clock time of the last input.
     pub(super) wall_ms: i64,
     pub(super) history: Vec<String>,
     pub(super) taken: u64,
-    /// Whether the shell has waited for anything: before that it may go on as its only command.
+    /// Whether the shell has ever blocked. Until then, it may exec its last command.
     pub(super) has_waited: bool,
     pub(super) exiting: Option<u8>,
     pub(super) typed: VecDeque<bytes::Bytes>,
@@ -184,13 +183,13 @@ pub(super) enum Program {
     Text(String),
     /// `bash FILE`
     File(String),
-    /// `bash` by itself: what comes on standard input.
+    /// Plain `bash`: a script on stdin.
     Input,
     /// A part of another shell's program: a subshell.
     List(Arc<List>),
 }
 
-/// The variables that a shell begins with: those it was given, and what it knows itself.
+/// The initial variables: the environment plus the predefined ones.
 fn first_variables(env: Environment, cwd: &str) -> Variables {
     let mut variables = Variables::new(env);
     let level = variables.get("SHLVL").and_then(|level| level.parse::<u32>().ok()).unwrap_or(0);
@@ -203,7 +202,7 @@ fn first_variables(env: Environment, cwd: &str) -> Variables {
     }
     variables.set("SHLVL", level.saturating_add(1).to_string());
     variables.export("SHLVL");
-    for (name, value) in FACTS {
+    for (name, value) in PREDEFINED {
         variables.set(name, *value);
     }
     variables.set_list(
@@ -213,7 +212,7 @@ fn first_variables(env: Environment, cwd: &str) -> Variables {
     variables
 }
 
-/// Where a shell's commands come from; a person's have no program.
+/// The shell's command source. An interactive shell has no program.
 fn commands_from(script: Option<String>, file: Option<String>, from_stdin: bool) -> (Origin, Option<Program>) {
     match (script, file) {
         (Some(script), _) => (Origin::Text, Some(Program::Text(script))),
@@ -270,7 +269,7 @@ impl Shell {
             has_read: false,
             reads_file: false,
             held: Ends::default(),
-            fed: Vec::new(),
+            output_substitutions: Vec::new(),
             waiting: Waiting::No,
             jobs: Jobs::default(),
             running_text: String::new(),
@@ -296,7 +295,7 @@ impl Shell {
 
     fn turn_on(&mut self, flags: Vec<String>) {
         for flag in flags {
-            // They were looked at before.
+            // The flags have already been validated.
             let _: Set = match flag.strip_prefix('-') {
                 Some(letter) => self.options.set_letter(letter.chars().next().unwrap_or(' '), true),
                 None => self.options.set_name(&flag, true),
@@ -317,7 +316,7 @@ impl Shell {
             frames: self.frames.iter().filter(|frame| matches!(frame, Frame::Call(_))).cloned().collect(),
             inputs: self.inputs.for_subshell(),
             held: Ends::default(),
-            fed: Vec::new(),
+            output_substitutions: Vec::new(),
             waiting: Waiting::No,
             jobs: self.jobs.for_subshell(),
             history: Vec::new(),
@@ -330,7 +329,7 @@ impl Shell {
         }
     }
 
-    /// What it can start.
+    /// The available programs.
     pub(super) fn catalogue(&self) -> Catalogue {
         self.variables.catalogue
     }
@@ -340,7 +339,7 @@ impl Shell {
         &self.history
     }
 
-    /// How many command lines it took at its prompt: each is the last of its history when it begins.
+    /// The number of command lines accepted at the prompt. Each is added to the history before it runs.
     pub fn taken(&self) -> u64 {
         self.taken
     }
@@ -360,17 +359,17 @@ impl Shell {
         self.variables.get(name)
     }
 
-    /// Whether the shell stands at its prompt: the next line typed is a command.
+    /// Whether the shell is idle at its prompt.
     pub fn at_prompt(&self) -> bool {
         self.interactive && self.waiting == Waiting::No && self.frames.is_empty()
     }
 
-    /// Whether the next line typed begins a command, rather than going on with one.
+    /// Whether the next line starts a command rather than continuing one.
     pub fn awaits_command(&self) -> bool {
         self.at_prompt() && self.unfinished.is_empty()
     }
 
-    /// The command that it runs, or what has been typed of it so far; its last one while it awaits another.
+    /// The running or partly typed command, or the previous one if the shell is idle.
     pub fn command(&self) -> &str {
         let typed = Some(self.unfinished.as_str()).filter(|text| !text.is_empty());
         typed.or(self.history.last().map(String::as_str)).unwrap_or_default()
@@ -381,7 +380,7 @@ impl Shell {
     }
 
     /// `bash: MESSAGE` on standard error.
-    pub(super) fn complain(&self, cx: &mut Context<'_>, message: impl AsRef<str>) {
+    pub(super) fn print_error(&self, cx: &mut Context<'_>, message: impl AsRef<str>) {
         let name = if self.source.is_empty() { &self.name } else { &self.source };
         let place = match self.interactive {
             true => "bash: ".to_owned(),
@@ -396,7 +395,7 @@ impl Shell {
         }
     }
 
-    /// Whether it stands at its prompt then.
+    /// Initializes the shell. Returns whether it should prompt.
     fn begin(&mut self, cx: &mut Context<'_>) -> bool {
         self.shell_pid.get_or_insert(cx.pid());
         self.own_pid = cx.pid().0;
@@ -427,7 +426,7 @@ impl Shell {
 
     fn run_file(&mut self, cx: &mut Context<'_>, file: &str) {
         let path = resolve(&self.cwd, file);
-        // Kafka's scripts are on the PATH, which bash searches, and they answer to any directory before their name.
+        // Bash also searches the PATH. Kafka's scripts are found there under any directory prefix.
         let installed = || {
             let name = file.rsplit('/').next().filter(|_| self.catalogue().has(file))?;
             Files::new(cx).read_all(&resolve("", &path_of(name)))
@@ -443,13 +442,13 @@ impl Shell {
         self.run_text(cx, &String::from_utf8_lossy(&data), "");
     }
 
-    /// Runs a whole script; `from` stands in its syntax errors.
+    /// Runs a script. `from` prefixes its syntax errors.
     fn run_text(&mut self, cx: &mut Context<'_>, text: &str, from: &'static str) {
         self.frames.push(Frame::Script(Script::new(text, from)));
         self.run(cx);
     }
 
-    /// All of a script that came on standard input is there.
+    /// At EOF, runs the script from stdin. Returns false if the shell is not reading one.
     pub(super) fn run_input(&mut self, cx: &mut Context<'_>) -> bool {
         if !matches!(self.program, Some(Program::Input)) {
             return false;
@@ -466,7 +465,7 @@ impl Shell {
         self.nested
     }
 
-    /// Makes this shell the one that hears the terminal. One that runs a script has it as its parent gave it.
+    /// Puts an interactive shell in the terminal's foreground. A script keeps what it inherited.
     pub(super) fn take_terminal(&self, cx: &mut Context<'_>) {
         if let Some(terminal) = self.terminal.filter(|_| self.interactive) {
             let me = cx.pid();
@@ -476,15 +475,15 @@ impl Shell {
 
     /// Runs until there is something to wait for, or nothing left.
     pub(super) fn run(&mut self, cx: &mut Context<'_>) {
-        if self.run_on(cx) {
+        if self.run_until_blocked(cx) {
             self.next_line(cx);
         }
     }
 
-    /// Runs until something takes time. Whether it stands at its prompt then.
-    pub(super) fn run_on(&mut self, cx: &mut Context<'_>) -> bool {
+    /// Runs until blocked or finished. Returns whether the shell should prompt.
+    pub(super) fn run_until_blocked(&mut self, cx: &mut Context<'_>) -> bool {
         self.run_frames(cx);
-        if self.waiting == Waiting::No && self.begin_last_trap() {
+        if self.waiting == Waiting::No && self.begin_exit_trap() {
             self.run_frames(cx);
         }
         if let Some(code) = self.exiting {
@@ -493,14 +492,14 @@ impl Shell {
         if self.waiting != Waiting::No {
             self.has_waited = true;
             if !matches!(self.waiting, Waiting::Foreground { .. } | Waiting::Substitution { .. }) {
-                // A child that has ended may have had it: without this nobody would hear the keys.
+                // Reclaim the terminal from any exited child, or keystrokes would be lost.
                 self.take_terminal(cx);
             }
         } else if !self.interactive {
             self.quit(cx, self.status);
         } else {
             self.take_terminal(cx);
-            self.tell_signs(cx);
+            self.print_typographic_hint(cx);
             return true;
         }
         false
@@ -515,14 +514,14 @@ impl Shell {
             self.count_steps(cx, 1);
             let busy = self.steps.1 >= STEPS_AT_ONCE || self.worked > BYTES_AT_ONCE;
             if busy && self.waiting == Waiting::No && self.exiting.is_none() {
-                let rests = 1 + std::mem::take(&mut self.worked) / BYTES_A_REST;
+                let rests = 1 + std::mem::take(&mut self.worked) / BYTES_PER_YIELD;
                 self.waiting = Waiting::Rest;
-                self.wake = Some(cx.now().plus_millis(REST_MS * rests as u64));
+                self.wake = Some(cx.now().plus_millis(YIELD_MS * rests as u64));
             }
         }
     }
 
-    /// Counts what is done without letting time pass, over all that is waited for meanwhile.
+    /// Counts the steps in the current instant, including across waits that take no time.
     pub(super) fn count_steps(&mut self, cx: &Context<'_>, steps: u32) {
         if self.steps.0 != cx.now() {
             self.steps = (cx.now(), 0);
@@ -530,7 +529,7 @@ impl Shell {
         self.steps.1 = self.steps.1.saturating_add(steps);
     }
 
-    /// The end, or for the shell of a terminal a new beginning, at its prompt.
+    /// Exits, or restarts a login shell. Returns whether it should prompt.
     fn end(&mut self, cx: &mut Context<'_>, code: u8) -> bool {
         let Some(login) = self.login.take() else {
             self.quit(cx, code);
@@ -541,21 +540,21 @@ impl Shell {
         self.begin(cx)
     }
 
-    /// Ends this process. What reads from it gets a moment to say its last, as whoever waits for the output would see it.
+    /// Exits, after a grace period for `>(…)` processes to finish their output.
     pub(super) fn quit(&mut self, cx: &mut Context<'_>, code: u8) {
         self.give_back(cx);
-        if self.fed.is_empty() {
+        if self.output_substitutions.is_empty() {
             return cx.exit(code);
         }
         self.frames.clear();
         self.streams = self.inputs.streams(cx.stdio());
-        self.waiting = Waiting::Fed(code);
-        self.wake = Some(cx.now().plus_millis(LAST_WORDS_MS));
+        self.waiting = Waiting::OutputSubstitutions(code);
+        self.wake = Some(cx.now().plus_millis(EXIT_GRACE_MS));
     }
 
-    pub(super) fn check_fed(&mut self, cx: &mut Context<'_>) {
-        if let Waiting::Fed(code) = self.waiting
-            && self.fed.is_empty()
+    pub(super) fn check_output_substitutions(&mut self, cx: &mut Context<'_>) {
+        if let Waiting::OutputSubstitutions(code) = self.waiting
+            && self.output_substitutions.is_empty()
         {
             cx.exit(code);
         }
@@ -568,15 +567,15 @@ impl Shell {
                 self.waiting = Waiting::No;
                 self.run(cx);
             }
-            Waiting::Line(_) => self.late(cx),
-            Waiting::Fed(code) => cx.exit(code),
+            Waiting::Line(_) => self.read_timed_out(cx),
+            Waiting::OutputSubstitutions(code) => cx.exit(code),
             _ => {}
         }
     }
 
     fn interrupt(&mut self, cx: &mut Context<'_>) {
         if matches!(self.waiting, Waiting::Foreground { .. }) {
-            // The processes in the foreground were told, too; the shell goes by what they make of it.
+            // The foreground processes got the signal too. Their exit status decides what happens.
             return;
         }
         if !self.interactive {
@@ -586,13 +585,13 @@ impl Shell {
         self.abandon(130);
         self.forget_line();
         self.print(cx, Fd::Stdout, "\n");
-        self.tell_signs(cx);
+        self.print_typographic_hint(cx);
         self.take_terminal(cx);
         self.prompted = true;
         self.prompt(cx);
     }
 
-    /// A substitution hears the terminal with its shell.
+    /// Forwards Ctrl-C to a running command substitution.
     pub(super) fn interrupt_substitution(&self, cx: &mut Context<'_>) {
         if let Waiting::Substitution { pid, .. } = self.waiting {
             with_children(cx, &[pid]).into_iter().for_each(|pid| cx.signal(pid, Signal::Interrupt));
@@ -629,7 +628,7 @@ impl Process for Shell {
             Input::ChildStopped { pid } => self.child_stopped(cx, pid),
             Input::Piped { pipe, data } => self.piped(cx, pipe, data),
             Input::PipeClosed { pipe } => self.pipe_ended(cx, pipe),
-            Input::Connected { .. } | Input::ConnectFailed { .. } => self.connection_answered(cx, &input),
+            Input::Connected { .. } | Input::ConnectFailed { .. } => self.handle_connect_result(cx, &input),
             Input::Wake => self.woken(cx),
             _ => {}
         }

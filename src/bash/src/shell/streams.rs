@@ -1,5 +1,4 @@
-//! The shell's descriptors, as redirections change them. Serves builtins and launching; invariant: descriptors that were duplicated
-//! share one place in what they read.
+//! The shell's file descriptors. Duplicated descriptors share a read position.
 
 use bytes::{Bytes, BytesMut};
 use ottla_world::{Context, Fd, PipeId, Sink, Source, Stdio, TerminalId};
@@ -11,15 +10,15 @@ pub(super) enum Stdin {
     /// Nowhere: a closed descriptor, or one that only writes.
     #[default]
     Nothing,
-    /// A file, a here-document, what a host piped in: by its number in [`Inputs`].
+    /// A file, here-document or fixed input, by its ID in [`Inputs`].
     File(u32),
-    /// A person.
+    /// A terminal.
     Terminal(TerminalId),
-    /// Another process.
+    /// A pipe from another process.
     Pipe(PipeId),
 }
 
-/// What a descriptor leads to.
+/// An open descriptor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct End {
     /// Where it reads.
@@ -34,7 +33,7 @@ pub(super) struct Streams {
     pub(super) stdin: Stdin,
     pub(super) stdout: Sink,
     pub(super) stderr: Sink,
-    /// Those from 3 on.
+    /// Descriptors 3 and above.
     pub(super) others: BTreeMap<u32, End>,
     /// Whether standard output is closed: `>&-`.
     pub(super) is_closed: bool,
@@ -55,7 +54,7 @@ impl Streams {
         }
     }
 
-    /// What a descriptor leads to; `None` if it is not open.
+    /// Looks up a descriptor; `None` if it is closed.
     pub(super) fn end(&self, fd: u32) -> Option<End> {
         let writes = |sink: &Sink| {
             let input = match sink {
@@ -79,7 +78,7 @@ impl Streams {
         }
     }
 
-    /// Leads a descriptor somewhere; `None` closes it.
+    /// Redirects a descriptor; `None` closes it.
     pub(super) fn set(&mut self, fd: u32, end: Option<End>) {
         let closed = end.is_none();
         let of = |end: Option<End>| end.and_then(|end| end.output).unwrap_or(Sink::Null);
@@ -134,27 +133,27 @@ impl Streams {
 /// A file that is open.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Opened {
-    /// What is left of it.
+    /// The unread content.
     Rest(Bytes),
-    /// A child had it too: what is left comes back through this pipe.
+    /// Shared with a child. The unread content is in this pipe.
     Shared(PipeId),
 }
 
-/// What was read of a pipe and not used yet.
+/// A pipe's read buffer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Piped {
     pub(super) data: BytesMut,
     pub(super) ended: bool,
-    /// A child may read it: what still comes is for that one.
+    /// Whether incoming data is reserved for a child.
     lent: bool,
 }
 
-/// What all descriptors read.
+/// The open input files and pipe buffers.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Inputs {
     files: BTreeMap<u32, Opened>,
     next: u32,
-    /// Those that are files on a disk, of which no program takes more than it uses.
+    /// The regular files, from which programs consume only what they use.
     on_disk: BTreeSet<u32>,
     pipes: BTreeMap<PipeId, Piped>,
 }
@@ -171,7 +170,7 @@ impl Inputs {
         Streams { stdin, stdout: stdio.stdout.clone(), stderr: stdio.stderr.clone(), ..Streams::default() }
     }
 
-    /// What a subshell has of them: what was read of a pipe stays here.
+    /// A copy for a subshell, without the pipe buffers.
     pub(super) fn for_subshell(&self) -> Inputs {
         let (files, on_disk) = (self.files.clone(), self.on_disk.clone());
         Inputs { files, next: self.next, on_disk, pipes: BTreeMap::new() }
@@ -189,14 +188,14 @@ impl Inputs {
         matches!(input, Stdin::File(id) if self.on_disk.contains(id))
     }
 
-    /// Opens something to read.
+    /// Opens in-memory data as an input.
     pub(super) fn open(&mut self, data: Bytes) -> Stdin {
         self.next += 1;
         self.files.insert(self.next, Opened::Rest(data));
         Stdin::File(self.next)
     }
 
-    /// Forgets files that no descriptor leads to.
+    /// Closes the files that are not `used`.
     pub(super) fn keep(&mut self, used: impl Fn(u32) -> bool) {
         self.files.retain(|id, _| used(*id));
         self.on_disk.retain(|id| used(*id));
@@ -218,7 +217,7 @@ impl Inputs {
         }
     }
 
-    /// What can be read at once, and whether nothing follows it.
+    /// The buffered data, and whether EOF follows it.
     pub(super) fn look(&self, input: &Stdin) -> (&[u8], bool) {
         if let Some(pipe) = self.pipe_of(input) {
             return self.pipes.get(&pipe).map_or((&[], false), |piped| (&piped.data, piped.ended));
@@ -232,7 +231,7 @@ impl Inputs {
         }
     }
 
-    /// Takes what was read.
+    /// Consumes up to `length` bytes.
     pub(super) fn take(&mut self, input: &Stdin, length: usize) -> Bytes {
         if let Some(pipe) = self.pipe_of(input) {
             let piped = self.pipes.entry(pipe).or_default();
@@ -247,7 +246,7 @@ impl Inputs {
         }
     }
 
-    /// All of a file that nobody else has open.
+    /// Takes the remaining content of an unshared file.
     pub(super) fn take_file(&mut self, input: &Stdin) -> Option<Bytes> {
         let Stdin::File(id) = input else { return None };
         match self.files.get_mut(id)? {
@@ -263,7 +262,7 @@ impl Inputs {
         }
     }
 
-    /// More has come through a pipe; what comes back is for somebody else.
+    /// Buffers pipe data, or returns it if the pipe is lent to a child.
     pub(super) fn receive(&mut self, pipe: PipeId, data: Bytes) -> Option<Bytes> {
         let piped = self.pipes.entry(pipe).or_default();
         if piped.lent {
@@ -273,27 +272,27 @@ impl Inputs {
         None
     }
 
-    /// A pipe has ended.
+    /// Records EOF on a pipe.
     pub(super) fn end(&mut self, pipe: PipeId) {
         let piped = self.pipes.entry(pipe).or_default();
         piped.ended = !piped.lent;
     }
 
-    /// Gives up a pipe to a child: what was read of it.
+    /// Lends a pipe to a child and returns the buffered data.
     pub(super) fn lend(&mut self, pipe: PipeId) -> Bytes {
         let piped = self.pipes.entry(pipe).or_default();
         (piped.lent, piped.ended) = (true, false);
         piped.data.split().freeze()
     }
 
-    /// The shell reads a pipe itself; false if it did so before.
+    /// Makes the shell the pipe's reader. Returns false if it already was.
     pub(super) fn claim(&mut self, pipe: PipeId) -> bool {
         let is_known = self.pipes.contains_key(&pipe);
         let piped = self.pipes.entry(pipe).or_default();
         std::mem::replace(&mut piped.lent, false) || !is_known
     }
 
-    /// The pipes of which something was read and not used.
+    /// The pipes that have buffered data.
     pub(super) fn unused(&self) -> Vec<PipeId> {
         self.pipes.iter().filter(|(_, piped)| !piped.data.is_empty()).map(|(id, _)| *id).collect()
     }

@@ -1,11 +1,11 @@
-//! What the commands inside a command printed. Serves expansion; invariant: a command is expanded from its beginning each time another
-//! result has come, and each result is asked for in the same place as before.
+//! The results of a command's substitutions. Expansion restarts after each new result and consumes the results in the same
+//! order.
 
 use crate::lang::List;
 use ottla_world::{Ends, PipeId};
 use std::sync::Arc;
 
-/// What one `$(…)` gave, or the pipe to commands that go on.
+/// The result of a `$(…)`, or the pipe of a process substitution.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Output {
     pub(super) text: String,
@@ -22,27 +22,27 @@ pub(super) enum ProcessSubstitution {
     To(PipeId),
 }
 
-/// The results so far, in the order in which they are asked for.
+/// The results so far, in expansion order.
 #[derive(Debug)]
 pub(super) struct Results<'a> {
     done: &'a [Output],
     taken: usize,
-    /// How many of them stand in files: `<(…)`.
+    /// The number of `/dev/fd` names allocated.
     pub(super) files: usize,
-    /// The pipes that have a name among the words.
+    /// The pipes that are passed by name as arguments.
     pub(super) named: Vec<ProcessSubstitution>,
-    /// Whether the next word may name a file that is still written: `<(…)` then runs beside the command.
-    pub(super) beside: bool,
+    /// Whether the command can stream its next argument, so that `<(…)` may run concurrently.
+    pub(super) concurrent: bool,
 }
 
-/// Why an expansion did not come to its end.
+/// Why an expansion was suspended or failed.
 #[derive(Debug)]
 pub(super) enum Stop {
     /// These commands have to run first.
     Run(Arc<List>),
-    /// These commands have to begin first, and go on beside: whether they read what is written to them.
+    /// A process substitution has to start first. `reads` is set for `>(…)`.
     Begin { list: Arc<List>, reads: bool },
-    /// A connection has to be there first: host and port.
+    /// A connection to this host and port has to be opened first.
     Connect(String, u16),
     /// An error: the command does not run.
     Command(String),
@@ -81,7 +81,7 @@ impl ProcessSubstitution {
 
 impl<'a> Results<'a> {
     pub(super) fn new(done: &'a [Output]) -> Results<'a> {
-        Results { done, taken: 0, files: 0, named: Vec::new(), beside: false }
+        Results { done, taken: 0, files: 0, named: Vec::new(), concurrent: false }
     }
 
     fn take(&mut self, missing: impl FnOnce() -> Stop) -> Result<&'a Output, Stop> {
@@ -95,18 +95,18 @@ impl<'a> Results<'a> {
         self.take(|| Stop::Run(list.clone()))
     }
 
-    /// The pipe to commands that run beside this one.
+    /// The pipe of a process substitution.
     pub(super) fn pipe(&mut self, list: &Arc<List>, reads: bool) -> Result<PipeId, Stop> {
         let piping = self.take(|| Stop::Begin { list: list.clone(), reads })?.pipe;
         piping.map(ProcessSubstitution::pipe).ok_or_else(|| Stop::from("a pipe was lost"))
     }
 
-    /// How a connection was made: 0, or not 0 and why.
+    /// The result of a connection attempt. Its text is the error, or empty on success.
     pub(super) fn connection(&mut self, host: &str, port: u16) -> Result<&'a Output, Stop> {
         self.take(|| Stop::Connect(host.to_owned(), port))
     }
 
-    /// The status of the last commands that were asked for.
+    /// The status of the last substitution consumed.
     pub(super) fn last_status(&self) -> Option<u8> {
         self.done.get(self.taken.checked_sub(1)?).map(|output| output.status)
     }

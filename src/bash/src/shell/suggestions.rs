@@ -1,12 +1,12 @@
-//! Which commands are near a word that is none. Serves typing errors; invariant: nothing is said where nothing is near.
+//! Suggests similar command names after a typo.
 
 use super::commands;
 use ottla_command::catalogue::{Catalogue, CommandInfo, CommandKind};
 
-/// Names that are shown, at most.
+/// The maximum number of suggestions.
 const MAX_SUGGESTIONS: usize = 3;
 
-/// How many letters must change, be added, be left out or be swapped to make one word of another.
+/// The edit distance, counting substitutions, insertions, deletions and transpositions.
 fn distance(a: &str, b: &str) -> usize {
     let (a, b): (Vec<char>, Vec<char>) = (a.chars().collect(), b.chars().collect());
     let mut before: Vec<usize> = Vec::new();
@@ -25,7 +25,7 @@ fn distance(a: &str, b: &str) -> usize {
     last[b.len()]
 }
 
-/// The commands that are near a word, the nearest first.
+/// The commands similar to `word`, closest first.
 pub(super) fn near(word: &str, catalogue: Catalogue) -> Vec<String> {
     let max = match word.chars().count() {
         0 | 1 => return Vec::new(),
@@ -35,7 +35,7 @@ pub(super) fn near(word: &str, catalogue: Catalogue) -> Vec<String> {
     if word.len() > 64 {
         return Vec::new();
     }
-    // Kafka's tools have two spellings; the nearer one is that which ends alike.
+    // Suggest Kafka's tools with `.sh` only if the word has that suffix.
     let long = word.ends_with(".sh");
     let spelled = |info: &CommandInfo| match long && info.kind == CommandKind::Kafka {
         true => format!("{}.sh", info.name),

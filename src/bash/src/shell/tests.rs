@@ -49,7 +49,7 @@ impl Bench {
     }
 }
 
-/// Scripts, what they print, how they end.
+/// Scripts with their expected stdout and exit code.
 const SCRIPTS: &[(&str, &str, u8)] = &[
     ("cat <<< a > f | wc -l; cat f", "0\na\n", 0),
     ("cat < nofile | wc -l", "0\n", 0),
@@ -217,7 +217,7 @@ fn errors_go_to_standard_error() {
 }
 
 #[test]
-fn a_script_tells_of_killed_children() {
+fn a_script_reports_killed_children() {
     let cases: &[(&str, &str)] = &[
         (
             "timeout  -s KILL 1 sleep \"5\" 2>f   >g; true",
@@ -247,7 +247,7 @@ fn a_script_tells_of_killed_children() {
 }
 
 #[test]
-fn standard_input_goes_to_the_first_who_reads() {
+fn stdin_goes_to_the_first_reader() {
     assert_eq!(Bench::new().script("cat", "in\n").0, "in\n");
     assert_eq!(Bench::new().script("ls; cat; cat", "in\n").0, "in\n");
     assert_eq!(Bench::new().script("read a; echo \"[$a]\"; cat", "1\n2\n").0, "[1]\n2\n");
@@ -317,14 +317,14 @@ fn a_terminal_talks_to_the_shell_and_to_its_children() {
     assert_eq!(terminal.type_lines(&["read x", "hello", "echo $x"]), "$ hello\n$ ");
 }
 
-/// A shell that waits without a child hears the terminal, whoever had it before.
+/// A shell that blocks without a child reclaims the terminal.
 #[test]
-fn what_is_typed_reaches_who_reads() {
+fn terminal_input_reaches_the_reader() {
     let mut terminal = terminal();
     terminal.settle(10);
     let steps: [(&[&str], &str); 7] = [
         (&["sleep 0.01; read x; echo got $x", "a"], "got a\n$ "),
-        // In a shell of its own, in a file, and typed before anybody reads.
+        // In a subshell, in a script file, and with type-ahead.
         (&["(sleep 0.01; read x; sleep 0.01; read y; echo $x$y)", "a", "b"], "ab\n$ "),
         (&["printf 'mkdir d; read x\\nmkdir e; read y; echo $x$y' > s; bash s", "a", "b"], "ab\n$ "),
         (&["(read x; env mkdir f; cat)", "a", "b"], "b\n"),
@@ -357,13 +357,13 @@ fn a_trap_at_the_prompt_begins_a_new_line() {
 }
 
 #[test]
-fn jobs_stop_and_go_on() {
+fn jobs_stop_and_resume() {
     let mut terminal = terminal();
     let steps = [
         ("+10", "$ "),
         ("sleep 100; echo hi", ""),
         ("^Z", "[1]+  Stopped                 sleep 100\nhi\n$ "),
-        // The shell itself goes on.
+        // The shell itself ignores Ctrl-Z.
         ("^Z", ""),
         ("sleep 3 &", "[2] 103\n$ "),
         ("jobs", "[1]+  Stopped                 sleep 100\n[2]-  Running                 sleep 3 &\n$ "),
@@ -381,7 +381,7 @@ fn jobs_stop_and_go_on() {
         ("^Z", "[1]+  Stopped                 cat\n$ "),
         ("kill %1", "$ "),
         ("", "[1]+  Exit 143                cat\n$ "),
-        // What runs is interrupted, also where a part of its pipeline has ended before.
+        // Ctrl-C works even after part of the pipeline has exited.
         ("(sleep 100; true) | (sleep 0.05; true)", ""),
         ("^C", "$ "),
         ("echo $(sleep 1; echo ok)", ""),
@@ -410,7 +410,7 @@ fn jobs_stop_and_go_on() {
     assert_eq!(seen, steps);
 }
 
-/// Whoever is asked first, whoever is still being loaded, and whoever had the terminal before: Ctrl-C leads back to the prompt.
+/// Ctrl-C returns to the prompt regardless of scheduling, startup delays and which process had the terminal.
 #[test]
 fn an_interrupt_at_any_moment_leads_to_the_prompt() {
     let lines = ["\"$()\"", "echo $(sleep 9)", "true | true; echo $(cat)", "true | (sleep 9) | cat", "timeout 9 cat"];
@@ -435,7 +435,7 @@ fn an_interrupt_at_any_moment_leads_to_the_prompt() {
 }
 
 #[test]
-fn a_long_document_and_a_shell_in_the_shell() {
+fn long_here_document_and_nested_shell() {
     let mut terminal = terminal();
     terminal.settle(10);
     let lines: Vec<String> = (0..5000).map(|n| format!("line {n}")).collect();
@@ -452,9 +452,9 @@ fn a_long_document_and_a_shell_in_the_shell() {
     assert_eq!(terminal.settle(10), "exit\n$ ");
 }
 
-/// Below what bash and the tool say stands a line of the lab's own, once; nothing stands there that was meant.
+/// The hint appears once, below the error, and not for intentional characters.
 #[test]
-fn signs_of_documents_are_named_below_the_error() {
+fn typographic_hints_follow_the_error() {
     let dash = "[ottla] This line contains a typographic dash (\u{2013}). Replace it with - or --.\n";
     let quotes = "[ottla] This line contains curly quotes (\u{201c}). Replace them with \".\n";
     let open = "[ottla] The quote \" is still open, because the curly quote \u{201d} does not close it. Press Ctrl-C and retype the line.\n";
@@ -486,7 +486,7 @@ proptest! {
         0..12)) {
         let mut bench = Bench::new();
         let (_, _, code) = bench.script(&words.join(" "), "a\nb\n");
-        // A loop may well be endless; all else ends.
+        // Only a loop may fail to terminate.
         prop_assert!(code != 255 || words.contains(&"while"), "{}", words.join(" "));
     }
 }

@@ -1,13 +1,13 @@
-//! `time`: how long a pipeline took. Serves scripts that measure; invariant: it is the lab's time, in which processors take none.
+//! The `time` keyword. It measures virtual time, and CPU time is always zero.
 
 use super::state::Shell;
 use ottla_world::{Context, Fd, Time};
 
-/// What `time` prints unless `TIMEFORMAT` says otherwise, and with `-p`.
+/// The default `TIMEFORMAT`, and the format for `-p`.
 const FORMAT: &str = "\nreal\t%3lR\nuser\t%3lU\nsys\t%3lS";
 const POSIX_FORMAT: &str = "real %2R\nuser %2U\nsys %2S";
 
-/// Milliseconds as seconds with so many decimals, or also with minutes.
+/// Formats milliseconds as seconds, or as minutes and seconds if `long`.
 fn seconds(ms: u64, decimals: usize, long: bool) -> String {
     let minutes = if long { ms / 60_000 } else { 0 };
     let rest = ms - minutes * 60_000;
@@ -17,7 +17,7 @@ fn seconds(ms: u64, decimals: usize, long: bool) -> String {
     if long { format!("{minutes}m{text}s") } else { text }
 }
 
-/// A format with its times put in; the error is the letter that means nothing.
+/// Expands a time format. The error is the invalid format character.
 fn formatted(format: &str, ms: u64) -> Result<String, char> {
     let mut text = String::new();
     let mut signs = format.chars().peekable();
@@ -40,13 +40,13 @@ fn formatted(format: &str, ms: u64) -> Result<String, char> {
 }
 
 impl Shell {
-    pub(super) fn tell_time(&self, cx: &mut Context<'_>, start: Time, posix: bool) {
+    pub(super) fn print_time(&self, cx: &mut Context<'_>, start: Time, posix: bool) {
         let given = self.variables.get("TIMEFORMAT").filter(|_| !posix);
         let format = given.unwrap_or(if posix { POSIX_FORMAT } else { FORMAT });
         match formatted(format, cx.now().millis_since(start)) {
             Ok(text) if text.is_empty() => {}
             Ok(text) => self.print(cx, Fd::Stderr, text + "\n"),
-            Err(letter) => self.complain(cx, format!("TIMEFORMAT: `{letter}': invalid format character")),
+            Err(letter) => self.print_error(cx, format!("TIMEFORMAT: `{letter}': invalid format character")),
         }
     }
 }

@@ -1,4 +1,4 @@
-//! `set -x`: commands as they run. Serves those who look for an error in a script; invariant: what is shown could be typed again.
+//! Command tracing for `set -x`. Words are quoted so that they can be reused as shell input.
 
 use super::{state::Shell, substitutions::Results};
 use crate::lang::{escaped, text_word};
@@ -16,7 +16,7 @@ pub(super) fn shown(word: &str) -> String {
 }
 
 impl Shell {
-    /// Shows a command, if that is wanted.
+    /// Prints a command if `set -x` is on.
     pub(super) fn trace<'a>(&mut self, cx: &mut Context<'_>, words: impl IntoIterator<Item = &'a str>) {
         if self.options.trace {
             let words: Vec<&str> = words.into_iter().collect();
@@ -25,7 +25,7 @@ impl Shell {
         }
     }
 
-    /// `PS4` with its variables put in; its first sign stands once more for each substitution around.
+    /// Expands `PS4` and repeats its first character for each level of substitution.
     fn trace_prompt(&mut self) -> String {
         let text = self.variables.get("PS4").unwrap_or("+ ").to_owned();
         let word = text_word(&text).unwrap_or_default();

@@ -1,5 +1,5 @@
-//! What `${NAME…}` does with a text: cuts, replacements, letters, other forms. Serves expansion; invariant: what would take too long is an
-//! error, never a text that was left as it is.
+//! The string operators of `${NAME…}`: trimming, replacement, case conversion and quoting. A match that would be too expensive
+//! is an error.
 
 use super::{
     parameter::{Field, MAX_TEXT},
@@ -10,16 +10,16 @@ use crate::{
     messages::msg,
 };
 
-/// What is done with each text.
+/// An operator to apply to each value.
 pub(super) enum Transform {
     Nothing,
     Without { pattern: Field, end: bool, longest: bool },
     Replace { pattern: Field, new: Field, place: ReplaceMode },
     Letters { sign: char, all: bool, which: Option<Field> },
-    Form { letter: char, name: String, nature: String },
+    Form { letter: char, name: String, attributes: String },
 }
 
-/// Letters that patterns of any length are tried on, at most.
+/// The maximum value size for variable-length patterns, in bytes.
 const MAX_MATCHED: usize = 10_000;
 const TOO_LONG: &str = msg!(unsupported_long_pattern);
 
@@ -47,13 +47,13 @@ impl Transform {
                     }
                 }
             },
-            Transform::Letters { sign, all, which } => spelled(value, *sign, *all, which.as_deref()),
-            Transform::Form { letter, name, nature } => form(value, *letter, name, nature),
+            Transform::Letters { sign, all, which } => convert_case(value, *sign, *all, which.as_deref()),
+            Transform::Form { letter, name, attributes } => form(value, *letter, name, attributes),
         })
     }
 }
 
-fn spelled(value: &str, sign: char, all: bool, which: Option<&[(char, bool)]>) -> String {
+fn convert_case(value: &str, sign: char, all: bool, which: Option<&[(char, bool)]>) -> String {
     let mut out = String::new();
     for (at, c) in value.chars().enumerate() {
         let meant = (all || at == 0) && which.is_none_or(|which| matches_glob(which, &c.to_string()));
@@ -67,8 +67,8 @@ fn spelled(value: &str, sign: char, all: bool, which: Option<&[(char, bool)]>) -
     out
 }
 
-/// `${NAME@Q}` and its like.
-fn form(value: &str, letter: char, name: &str, nature: &str) -> String {
+/// Applies a transformation such as `${NAME@Q}`.
+fn form(value: &str, letter: char, name: &str, attributes: &str) -> String {
     let quoted = |text: &str| match shown(text) {
         text if text.starts_with(['\'', '$']) => text,
         text => format!("'{text}'"),
@@ -76,11 +76,11 @@ fn form(value: &str, letter: char, name: &str, nature: &str) -> String {
     match letter {
         'U' => value.to_uppercase(),
         'L' => value.to_lowercase(),
-        'u' => spelled(value, '^', false, None),
+        'u' => convert_case(value, '^', false, None),
         'E' => unescape(value),
-        'a' => nature.to_owned(),
-        'A' if nature.is_empty() => format!("{name}={}", quoted(value)),
-        'A' => format!("declare -{nature} {name}={}", quoted(value)),
+        'a' => attributes.to_owned(),
+        'A' if attributes.is_empty() => format!("{name}={}", quoted(value)),
+        'A' => format!("declare -{attributes} {name}={}", quoted(value)),
         _ => quoted(value),
     }
 }
@@ -89,7 +89,7 @@ fn without<'t>(value: &'t str, pattern: &[(char, bool)], end: bool, longest: boo
     let rest = |at: usize| if end { &value[..at] } else { &value[at..] };
     let taken = |at: usize| if end { &value[at..] } else { &value[..at] };
     if let Some(length) = fixed_length(pattern) {
-        // There is one place alone where it can stand.
+        // A fixed-length pattern can match at only one position.
         let at = match (length, end) {
             (0, _) => return Ok(value),
             (_, true) => value.char_indices().rev().nth(length - 1).map(|(at, _)| at),
@@ -107,7 +107,7 @@ fn without<'t>(value: &'t str, pattern: &[(char, bool)], end: bool, longest: boo
     Ok(cuts.into_iter().find(|at| matches_glob(pattern, taken(*at))).map_or(value, rest))
 }
 
-/// The new text, with what was found in the place of each `&` that means it.
+/// Replaces each unquoted `&` with the matched text.
 fn filled(new: &[(char, bool)], found: &str) -> String {
     let mut text = String::new();
     for (c, quoted) in new {
@@ -119,7 +119,7 @@ fn filled(new: &[(char, bool)], found: &str) -> String {
     text
 }
 
-/// Where the pattern stands first in a text, the longest match there.
+/// The span of the leftmost longest match.
 fn find(text: &str, pattern: &[(char, bool)], plain: Option<&str>) -> Option<(usize, usize)> {
     if let Some(plain) = plain {
         return text.find(plain).map(|at| (at, at + plain.len()));

@@ -1,5 +1,4 @@
-//! `trap`: commands for signals and for the end. Serves scripts that tidy up; invariant: what a signal asks for runs between two commands,
-//! never within one.
+//! The `trap` builtin. Signal handlers run between commands, never during one.
 
 use super::{
     frames::Frame,
@@ -12,7 +11,7 @@ use crate::{
 use ottla_world::{Context, Fd, Signal};
 use std::{collections::BTreeMap, sync::Arc};
 
-/// Signals that no process of the lab ever gets: a trap for one is kept and never runs.
+/// Signals that the lab never delivers. Their traps are stored but never run.
 const OTHER_SIGNALS: &[(u8, &str)] = &[
     (3, "QUIT"),
     (4, "ILL"),
@@ -40,12 +39,12 @@ const OTHER_SIGNALS: &[(u8, &str)] = &[
     (31, "SYS"),
 ];
 
-/// What `trap` left to be done.
+/// The registered trap handlers.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Traps {
     /// By name: `EXIT`, `INT`, …
     commands: BTreeMap<String, String>,
-    /// Signals that came and whose commands have not run yet.
+    /// Signals whose handlers are pending.
     waiting: Vec<String>,
 }
 
@@ -62,7 +61,7 @@ impl Traps {
         self.commands.insert(name.to_owned(), command);
     }
 
-    /// What a subshell has of them: signals that are ignored, and with `-E` the trap for errors.
+    /// The traps that a subshell inherits: ignored signals, and `ERR` with `set -E`.
     pub(super) fn inherited(&self, errors: bool) -> Traps {
         let kept = |(name, command): &(&String, &String)| {
             (command.is_empty() && *name != "EXIT") || (errors && *name == "ERR")
@@ -84,7 +83,7 @@ fn name_of(signal: Signal) -> &'static str {
     }
 }
 
-/// The name and number of a signal by either of them, with or without `SIG`.
+/// Looks up a signal by number or name, with or without `SIG`.
 pub(super) fn signal_named(word: &str) -> Option<(&'static str, u8)> {
     let bare = word.to_uppercase();
     let bare = bare.strip_prefix("SIG").unwrap_or(&bare);
@@ -95,7 +94,7 @@ pub(super) fn signal_named(word: &str) -> Option<(&'static str, u8)> {
     other.map(|(number, name)| (*name, *number))
 }
 
-/// A signal's name as `trap` was given it.
+/// The canonical name for a signal argument of `trap`.
 fn parsed(word: &str) -> Option<String> {
     match word {
         "0" | "EXIT" => Some("EXIT".to_owned()),
@@ -120,7 +119,7 @@ impl Shell {
             self.print_traps(cx, args);
             return 0;
         }
-        // A single word takes a trap away, as `-` does.
+        // A single argument resets the trap, as `-` does.
         let (command, signals) = match args {
             [_] => ("-", args),
             [command, signals @ ..] => (command.as_str(), signals),
@@ -131,12 +130,12 @@ impl Shell {
             match parsed(word) {
                 Some(name) if command == "-" => drop(self.traps.commands.remove(&name)),
                 Some(name) if name == "DEBUG" => {
-                    self.complain(cx, msg!(unsupported_trap_debug));
+                    self.print_error(cx, msg!(unsupported_trap_debug));
                     code = 2;
                 }
                 Some(name) => self.traps.put(&name, command.to_owned()),
                 None => {
-                    self.complain(cx, format!("trap: {word}: invalid signal specification"));
+                    self.print_error(cx, format!("trap: {word}: invalid signal specification"));
                     code = 1;
                 }
             }
@@ -160,16 +159,16 @@ impl Shell {
         self.traps.commands.contains_key(name_of(signal))
     }
 
-    /// A signal came that there is a trap for.
+    /// Handles a trapped signal.
     pub(super) fn catch(&mut self, cx: &mut Context<'_>, signal: Signal) {
         let typed = signal == Signal::Interrupt && self.interactive;
-        // The keys are for the job in the foreground, and an empty trap lets nothing happen.
+        // An empty trap ignores the signal, and Ctrl-C belongs to the foreground job.
         if self.ignores(signal) || (typed && matches!(self.waiting, Waiting::Foreground { .. })) {
             return;
         }
         self.traps.waiting.push(name_of(signal).to_owned());
         if typed && self.at_prompt() {
-            // Bash's readline begins a new line below what the trap says.
+            // Readline prints a newline after the trap's output.
             self.forget_line();
             self.frames.extend(parse("command echo").ok().map(|list| Frame::list(&Arc::new(list))));
             return self.run(cx);
@@ -188,7 +187,7 @@ impl Shell {
         self.traps.commands.get(name_of(signal)).is_some_and(String::is_empty)
     }
 
-    /// Begins the commands of a signal that came.
+    /// Starts the handler of a pending signal.
     pub(super) fn begin_trap(&mut self) {
         let Some(name) = self.traps.waiting.pop() else { return };
         let Some(command) = self.traps.commands.get(&name) else { return };
@@ -197,10 +196,10 @@ impl Shell {
         }
     }
 
-    /// Begins what `trap … ERR` left to be done. Functions do without it unless `set -E` hands it on.
+    /// Starts the `ERR` trap. Functions inherit it only with `set -E`.
     pub(super) fn begin_error_trap(&mut self) {
         let in_function = self.frames.iter().any(|frame| matches!(frame, Frame::Call(_)));
-        // A failure within the trap begins it no second time.
+        // A failure inside the trap does not trigger it again.
         let begun = |frame: &Frame| matches!(frame, Frame::Variables(all) if all.iter().any(|(name, _)| name == "BASH_COMMAND"));
         if self.frames.iter().any(begun) || (in_function && !self.options.error_trace) {
             return;
@@ -213,8 +212,8 @@ impl Shell {
         self.frames.extend([Frame::Status(self.status), Frame::Variables(before), Frame::list(&Arc::new(list))]);
     }
 
-    /// The script is over: begins what `trap … EXIT` left to be done, once.
-    pub(super) fn begin_last_trap(&mut self) -> bool {
+    /// Starts the `EXIT` trap, once, if the shell is exiting.
+    pub(super) fn begin_exit_trap(&mut self) -> bool {
         let is_over = self.exiting.is_some() || (!self.interactive && self.frames.is_empty());
         let Some(command) = is_over.then(|| self.traps.commands.remove("EXIT")).flatten() else { return false };
         let Ok(list) = parse(&command) else { return false };
@@ -224,7 +223,7 @@ impl Shell {
         true
     }
 
-    /// A signal ends the script.
+    /// Terminates the script on a signal, running the `EXIT` trap first.
     pub(super) fn ended_by(&mut self, cx: &mut Context<'_>, signal: Signal) {
         let code = 128 + signal.number();
         if !self.traps.commands.contains_key("EXIT") {

@@ -1,15 +1,15 @@
-//! Quotes, dashes and blanks as documents and phones write them. Serves typing errors; invariant: signs that may well be meant, within
-//! straight quotes or within a word, are passed over.
+//! Detects typographic quotes, dashes and spaces from documents and phone keyboards. Probably intentional ones, inside straight
+//! quotes or a word, are ignored.
 
 use crate::{lang::SyntaxError, messages::msg};
 
 const DOUBLE: &[char] = &['\u{201c}', '\u{201d}', '\u{201e}', '\u{201f}', '\u{2033}'];
 const SINGLE: &[char] = &['\u{2018}', '\u{2019}', '\u{201a}', '\u{201b}', '\u{2032}'];
 const DASHES: &[char] = &['\u{2010}', '\u{2011}', '\u{2012}', '\u{2013}', '\u{2014}', '\u{2015}', '\u{2212}'];
-/// Blanks that part no words.
+/// Unicode spaces that do not separate shell words.
 const BLANKS: &[char] = &['\u{a0}', '\u{2007}', '\u{2009}', '\u{202f}', '\u{3000}'];
 
-/// The lab's own line about a command that failed; `None` if it has no such sign.
+/// The hint for a failed command, if it has typographic characters.
 pub(super) fn hint(command: &str) -> Option<String> {
     let found = outside_quotes(command);
     let first = |signs: &[char]| found.iter().copied().find(|sign| signs.contains(sign));
@@ -23,7 +23,7 @@ pub(super) fn hint(command: &str) -> Option<String> {
     (!problems.is_empty()).then(|| format!("[ottla] {}\n", problems.join(" ")))
 }
 
-/// The lab's own line where a quote stays open that a curly one was to close.
+/// The hint for a straight quote that was closed with a curly one.
 pub(super) fn still_open(error: &SyntaxError, line: &str) -> Option<String> {
     let SyntaxError::Unclosed(quote @ ('"' | '\'')) = error else { return None };
     let curly = if *quote == '"' { DOUBLE } else { SINGLE };
@@ -31,7 +31,7 @@ pub(super) fn still_open(error: &SyntaxError, line: &str) -> Option<String> {
     Some(msg!(unsupported_open_quote, quote, sign) + "\n")
 }
 
-/// The signs of a command that stand where a shell looks for its own.
+/// The typographic characters that appear in place of shell syntax.
 fn outside_quotes(command: &str) -> Vec<char> {
     let (mut found, mut quote, mut before) = (Vec::new(), None, ' ');
     let mut letters = command.chars().peekable();
@@ -62,7 +62,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn signs_that_were_not_meant_are_named() {
+    fn reports_unintended_typographic_characters() {
         let named = [
             ("kafka-topics.sh –list", "a typographic dash (–)."),
             ("kafka-topics.sh --create —-topic a", "a typographic dash (—)."),

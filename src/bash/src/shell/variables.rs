@@ -1,4 +1,4 @@
-//! Variables and the shell's settings. Serves expansion and builtins; invariant: what is exported is exactly what children get.
+//! Shell variables, arrays and their attributes. Children inherit the exported scalars.
 
 use crate::lang::escaped;
 use ottla_command::{catalogue::Catalogue, program::Environment};
@@ -7,14 +7,14 @@ use std::{collections::BTreeMap, fmt};
 /// What a variable holds.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) enum Value {
-    /// Nothing: it was declared only.
+    /// Declared but not assigned.
     #[default]
     None,
-    /// A text.
+    /// A scalar.
     Text(String),
-    /// A list, by number.
+    /// An indexed array.
     List(BTreeMap<i64, String>),
-    /// A list, by name, in the order that bash keeps it in.
+    /// An associative array, in bash's hash order.
     Named(BTreeMap<(u32, String), String>),
 }
 
@@ -24,24 +24,24 @@ pub(super) struct Variable {
     value: Value,
     exported: bool,
     readonly: bool,
-    /// What it gets is computed.
+    /// `declare -i`: assigned values are evaluated as arithmetic.
     pub(super) integer: bool,
-    /// What it gets is written in capital letters, or in small ones.
-    capital: Option<bool>,
-    /// It stands for the variable that it names.
+    /// Converts assigned values to uppercase (`true`) or lowercase (`false`).
+    uppercase: Option<bool>,
+    /// `declare -n`: a nameref.
     reference: bool,
 }
 
-/// What `declare` makes of a variable.
+/// The attributes that `declare` sets.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Attributes {
     pub(super) readonly: bool,
     pub(super) integer: bool,
-    pub(super) capital: Option<bool>,
+    pub(super) uppercase: Option<bool>,
     pub(super) reference: bool,
 }
 
-/// References behind references, at most.
+/// The maximum length of a nameref chain.
 const MAX_REFERENCES: usize = 8;
 
 /// The shell's variables.
@@ -50,20 +50,20 @@ pub(super) struct Variables {
     map: BTreeMap<String, Variable>,
     /// `$1`, `$2`, …
     pub(super) positional: Vec<String>,
-    /// What programs find beside the exported variables.
+    /// The command catalogue, which children inherit with the environment.
     pub(super) catalogue: Catalogue,
-    /// Whether some variable stands for another.
+    /// Whether any nameref has been declared.
     has_references: bool,
 }
 
-/// Without the catalogue, which is no state: [`Environment`] says why.
+/// Omits the catalogue, which is not state; see [`Environment`].
 impl fmt::Debug for Variables {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Variables").field("map", &self.map).field("positional", &self.positional).finish()
     }
 }
 
-/// The place of a name in bash's table of 1024 rows: its lists come in that order.
+/// A key's bucket in bash's 1024-bucket hash table, which determines iteration order.
 fn row(name: &str) -> u32 {
     let hash = name.bytes().fold(2_166_136_261u32, |hash, byte| hash.wrapping_mul(16_777_619) ^ u32::from(byte));
     hash % 1024
@@ -77,8 +77,8 @@ impl Variables {
         Variables { map, positional: Vec::new(), catalogue: env.catalogue, has_references: false }
     }
 
-    /// The variable that a name means: its own, or the one that it refers to.
-    pub(super) fn aimed(&self, name: &str) -> String {
+    /// Follows namerefs to the target variable's name.
+    pub(super) fn resolve_nameref(&self, name: &str) -> String {
         let mut name = name.to_owned();
         if !self.has_references {
             return name;
@@ -92,14 +92,14 @@ impl Variables {
         name
     }
 
-    /// The text of a variable; of a list its first member.
+    /// A variable's value, or element 0 of an array.
     pub(super) fn get(&self, name: &str) -> Option<&str> {
         self.member(name, "0")
     }
 
-    /// A member of a list; a text is its own first member.
+    /// An array element. A scalar acts as element 0.
     pub(super) fn member(&self, name: &str, index: &str) -> Option<&str> {
-        match &self.map.get(&self.aimed(name))?.value {
+        match &self.map.get(&self.resolve_nameref(name))?.value {
             Value::None => None,
             Value::Text(text) => (index == "0").then_some(text),
             Value::Named(members) => members.get(&(row(index), index.to_owned())).map(String::as_str),
@@ -111,9 +111,9 @@ impl Variables {
         }
     }
 
-    /// The members of a list with their indexes; a text is a list of one.
+    /// An array's keys and values. A scalar acts as a one-element array.
     pub(super) fn members(&self, name: &str) -> Vec<(String, String)> {
-        match self.map.get(&self.aimed(name)).map(|variable| &variable.value) {
+        match self.map.get(&self.resolve_nameref(name)).map(|variable| &variable.value) {
             None | Some(Value::None) => Vec::new(),
             Some(Value::Text(text)) => vec![("0".to_owned(), text.clone())],
             Some(Value::List(members)) => members.iter().map(|(at, text)| (at.to_string(), text.clone())).collect(),
@@ -123,34 +123,34 @@ impl Variables {
         }
     }
 
-    /// Whether its members have names rather than numbers.
-    pub(super) fn is_named(&self, name: &str) -> bool {
-        matches!(self.map.get(&self.aimed(name)), Some(Variable { value: Value::Named(_), .. }))
+    /// Whether the variable is an associative array.
+    pub(super) fn is_associative(&self, name: &str) -> bool {
+        matches!(self.map.get(&self.resolve_nameref(name)), Some(Variable { value: Value::Named(_), .. }))
     }
 
     pub(super) fn is_readonly(&self, name: &str) -> bool {
-        self.map.get(&self.aimed(name)).is_some_and(|variable| variable.readonly)
+        self.map.get(&self.resolve_nameref(name)).is_some_and(|variable| variable.readonly)
     }
 
     pub(super) fn is_integer(&self, name: &str) -> bool {
-        self.map.get(&self.aimed(name)).is_some_and(|variable| variable.integer)
+        self.map.get(&self.resolve_nameref(name)).is_some_and(|variable| variable.integer)
     }
 
-    /// Gives a variable its value; of a list the first member.
+    /// Sets a variable, or element 0 of an array.
     pub(super) fn set(&mut self, name: &str, value: impl Into<String>) {
-        let name = self.aimed(name);
+        let name = self.resolve_nameref(name);
         let variable = self.map.entry(name.clone()).or_default();
-        let value = variable.spelled(value.into());
+        let value = variable.apply_case(value.into());
         match variable.value {
             Value::None | Value::Text(_) => variable.value = Value::Text(value),
             Value::List(_) | Value::Named(_) => self.set_member(&name, "0", value),
         }
     }
 
-    /// Gives a member of a list its value; what was a text becomes a list.
+    /// Sets an element, converting a scalar to an array.
     pub(super) fn set_member(&mut self, name: &str, index: &str, text: String) {
-        let variable = self.map.entry(self.aimed(name)).or_default();
-        let text = variable.spelled(text);
+        let variable = self.map.entry(self.resolve_nameref(name)).or_default();
+        let text = variable.apply_case(text);
         if let Value::None | Value::Text(_) = variable.value {
             let first = match std::mem::take(&mut variable.value) {
                 Value::Text(text) => Some((0, text)),
@@ -169,15 +169,15 @@ impl Variables {
         }
     }
 
-    /// Gives a variable a whole list.
+    /// Assigns an indexed array.
     pub(super) fn set_list(&mut self, name: &str, members: impl IntoIterator<Item = String>) {
         let members = (0..).zip(members).collect();
-        self.map.entry(self.aimed(name)).or_default().value = Value::List(members);
+        self.map.entry(self.resolve_nameref(name)).or_default().value = Value::List(members);
     }
 
-    /// Takes all members from a list.
+    /// Removes all elements.
     pub(super) fn clear(&mut self, name: &str) {
-        if let Some(variable) = self.map.get_mut(&self.aimed(name)) {
+        if let Some(variable) = self.map.get_mut(&self.resolve_nameref(name)) {
             variable.value = match variable.value {
                 Value::Named(_) => Value::Named(BTreeMap::new()),
                 _ => Value::None,
@@ -185,9 +185,9 @@ impl Variables {
         }
     }
 
-    /// Makes it an empty list, by name or by number, unless it is such a list.
+    /// Makes the variable an empty associative (`named`) or indexed array, unless it already has that type.
     pub(super) fn make_list(&mut self, name: &str, named: bool) {
-        let variable = self.map.entry(self.aimed(name)).or_default();
+        let variable = self.map.entry(self.resolve_nameref(name)).or_default();
         match (&variable.value, named) {
             (Value::Named(_), true) | (Value::List(_), false) => {}
             (_, true) => variable.value = Value::Named(BTreeMap::new()),
@@ -195,51 +195,51 @@ impl Variables {
         }
     }
 
-    /// Makes sure that there is such a variable, and changes what it is.
-    pub(super) fn declare(&mut self, name: &str, nature: Attributes) {
-        self.has_references |= nature.reference;
+    /// Creates the variable if necessary and adds attributes.
+    pub(super) fn declare(&mut self, name: &str, attributes: Attributes) {
+        self.has_references |= attributes.reference;
         let variable = self.map.entry(name.to_owned()).or_default();
-        variable.readonly |= nature.readonly;
-        variable.integer |= nature.integer;
-        variable.reference |= nature.reference;
-        variable.capital = nature.capital.or(variable.capital);
+        variable.readonly |= attributes.readonly;
+        variable.integer |= attributes.integer;
+        variable.reference |= attributes.reference;
+        variable.uppercase = attributes.uppercase.or(variable.uppercase);
     }
 
-    /// Lets a variable be changed or not; what it was.
+    /// Sets the read-only flag and returns its previous value.
     pub(super) fn set_readonly(&mut self, name: &str, readonly: bool) -> bool {
-        let name = self.aimed(name);
+        let name = self.resolve_nameref(name);
         self.map.get_mut(&name).is_some_and(|variable| std::mem::replace(&mut variable.readonly, readonly))
     }
 
-    /// The names that begin so.
+    /// The variable names with this prefix.
     pub(super) fn names(&self, beginning: &str) -> Vec<String> {
         self.map.keys().filter(|name| name.starts_with(beginning)).cloned().collect()
     }
 
     pub(super) fn export(&mut self, name: &str) {
-        self.map.entry(self.aimed(name)).or_default().exported = true;
+        self.map.entry(self.resolve_nameref(name)).or_default().exported = true;
     }
 
     /// `export -n`
-    pub(super) fn keep_back(&mut self, name: &str) {
+    pub(super) fn unexport(&mut self, name: &str) {
         if let Some(variable) = self.map.get_mut(name) {
             variable.exported = false;
         }
     }
 
     pub(super) fn unset(&mut self, name: &str) {
-        self.map.remove(&self.aimed(name));
+        self.map.remove(&self.resolve_nameref(name));
     }
 
     pub(super) fn unset_member(&mut self, name: &str, index: &str) {
-        match self.map.get_mut(&self.aimed(name)).map(|variable| &mut variable.value) {
+        match self.map.get_mut(&self.resolve_nameref(name)).map(|variable| &mut variable.value) {
             Some(Value::Named(members)) => drop(members.remove(&(row(index), index.to_owned()))),
             Some(Value::List(members)) => drop(index.parse().ok().and_then(|index: i64| members.remove(&index))),
             _ => {}
         }
     }
 
-    /// A variable as it stands, to put it back later.
+    /// A copy of a variable, for restoring later.
     pub(super) fn saved(&self, name: &str) -> Option<Variable> {
         self.map.get(name).cloned()
     }
@@ -251,7 +251,7 @@ impl Variables {
         }
     }
 
-    /// What a program gets.
+    /// The environment for a child process.
     pub(super) fn exported(&self) -> Environment {
         let text = |(name, variable): (&String, &Variable)| match &variable.value {
             Value::Text(text) if variable.exported => Some((name.clone(), text.clone())),
@@ -289,17 +289,17 @@ impl Variables {
         }
     }
 
-    /// What kind of variable it is, in `declare`'s letters.
-    pub(super) fn nature(&self, name: &str) -> String {
-        let letters = self.map.get(&self.aimed(name)).map(Variable::letters).unwrap_or_default();
+    /// A variable's attributes, as `declare` option letters.
+    pub(super) fn attributes(&self, name: &str) -> String {
+        let letters = self.map.get(&self.resolve_nameref(name)).map(Variable::letters).unwrap_or_default();
         letters.replace('-', "")
     }
 }
 
 impl Variable {
-    /// A value as this variable keeps it.
-    fn spelled(&self, value: String) -> String {
-        match self.capital {
+    /// Applies the case attribute to a value.
+    fn apply_case(&self, value: String) -> String {
+        match self.uppercase {
             None => value,
             Some(true) => value.to_uppercase(),
             Some(false) => value.to_lowercase(),
@@ -314,14 +314,14 @@ impl Variable {
             ('n', self.reference),
             ('r', self.readonly),
             ('x', self.exported),
-            ('l', self.capital == Some(false)),
-            ('u', self.capital == Some(true)),
+            ('l', self.uppercase == Some(false)),
+            ('u', self.uppercase == Some(true)),
         ];
         let set: String = letters.into_iter().filter(|(_, is)| *is).map(|(letter, _)| letter).collect();
         if set.is_empty() { "-".to_owned() } else { set }
     }
 
-    /// The members of a list as the shell reads them back.
+    /// Formats an array as a shell literal.
     fn members(&self) -> String {
         match &self.value {
             Value::List(members) => {
@@ -350,7 +350,7 @@ pub(super) fn in_quotes(text: &str) -> String {
     format!("\"{}\"", text.chars().flat_map(escape).collect::<String>())
 }
 
-/// A text as `set` writes it: in single quotes where it needs some.
+/// Quotes a value as `set` does, only where necessary.
 fn assigned(text: &str) -> String {
     let plain = |c: char| c.is_alphanumeric() || "_-./:=@%+,#~^{}[]".contains(c);
     match text {

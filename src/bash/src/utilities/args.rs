@@ -1,31 +1,30 @@
-//! Options of the small tools, each read by its page. Serves the tools; invariant: what a page does not name is an error, never
-//! ignored.
+//! Option parsing for the Unix tools, driven by their manual pages. An undocumented option is an error.
 
 use super::pages::flags_of;
 pub use ottla_command::getopt::{Args, marked, try_help};
 
-/// Reads the arguments of a tool by its page.
+/// Parses a tool's arguments.
 ///
 /// # Errors
-/// The message of getopt.
+/// getopt's error message.
 pub fn parse(tool: &str, args: &[String]) -> Result<Args, String> {
     Args::parse(tool, flags_of(tool), args)
 }
 
-/// The same, up to the first operand: what follows is a command with options of its own.
+/// Like [`parse`], but stops at the first operand, which starts a command with its own options.
 ///
 /// # Errors
-/// The message of getopt.
+/// getopt's error message.
 pub fn before_command(tool: &str, args: &[String]) -> Result<Args, String> {
     Args::before_command(tool, flags_of(tool), args)
 }
 
-/// Turns `-5` into `-n5`, as `head` and `tail` take it, or into another option.
+/// Rewrites `-5` as `-n5` (or with another `letter`), as for `head` and `tail`.
 pub fn number_option(args: &[String], letter: char) -> Vec<String> {
     let digits = |a: &String| {
         a.strip_prefix('-').filter(|d| !d.is_empty() && d.bytes().all(|b| b.is_ascii_digit())).map(str::to_owned)
     };
-    // What stands behind an option such as `-n` is its value.
+    // The argument after an option such as `-n` is its value.
     let free = |at: usize| at == 0 || args[at - 1] != format!("-{letter}");
     let turned = |(at, a): (usize, &String)| {
         digits(a).filter(|_| free(at)).map_or_else(|| a.clone(), |d| format!("-{letter}{d}"))
@@ -33,7 +32,7 @@ pub fn number_option(args: &[String], letter: char) -> Vec<String> {
     args.iter().enumerate().map(turned).collect()
 }
 
-/// A time in seconds, with at most six decimals and an optional unit, in microseconds.
+/// Parses seconds, with up to six decimals and an optional unit, into microseconds.
 pub fn duration_us(text: &str) -> Option<u64> {
     let (number, unit) = match text.char_indices().last()? {
         (at, 's') => (&text[..at], 1),

@@ -1,4 +1,4 @@
-//! `base64`: bytes as text, and back. Serves pipelines; invariant: what was encoded comes back as it was.
+//! `base64`: encodes and decodes.
 
 use super::{
     args,
@@ -13,7 +13,7 @@ use base64::{
     },
 };
 
-/// For texts that end too early.
+/// A decoder for truncated input.
 const STANDARD_NO_PAD_LENIENT: GeneralPurpose = GeneralPurpose::new(
     &alphabet::STANDARD,
     GeneralPurposeConfig::new()
@@ -25,7 +25,7 @@ const STANDARD_NO_PAD_LENIENT: GeneralPurpose = GeneralPurpose::new(
 #[derive(Clone, Debug)]
 pub struct Base64 {
     decode: bool,
-    /// `-i`: what is no letter of it does not count.
+    /// `-i`: ignores characters outside the alphabet.
     ignore: bool,
     /// Characters in a line; 0 for one line.
     wrap: usize,
@@ -75,7 +75,7 @@ impl Filter for Base64 {
                 io.write(&bytes);
                 return 0;
             }
-            // What is right before the first wrong letter comes out.
+            // Print the valid prefix before reporting the error.
             let right = text.iter().take_while(|byte| letter(byte) && **byte != b'=').count();
             let whole = match right % 4 {
                 1 => right - 1,

@@ -1,4 +1,4 @@
-//! `bc`: sums of any length. Serves scripts; invariant: each line has so much work and no more, and what this `bc` leaves out is refused by its name.
+//! `bc`, the arbitrary-precision calculator. The work per line is bounded, and unsupported features are rejected by name.
 
 mod functions;
 mod library;
@@ -15,18 +15,18 @@ use std::collections::BTreeMap;
 
 /// Steps that one input may take.
 const MAX_STEPS: u32 = 100_000;
-/// Parentheses, blocks and calls inside others, at most.
+/// The maximum nesting of parentheses, blocks and calls.
 const MAX_DEPTH: u32 = 300;
-/// As in the original.
+/// The largest array index in GNU bc.
 const MAX_INDEX: i64 = 16_777_215;
 const COMPARISONS: &[&str] = &["==", "!=", "<=", ">=", "<", ">"];
-/// Operators, from those that bind least; comparisons stand between `!` and sums, as in the original.
+/// Operators by increasing precedence. As in GNU bc, comparisons rank between `!` and addition.
 const LEVELS: &[&[&str]] = &[&["||"], &["&&"], COMPARISONS, &["+", "-"], &["*", "/", "%"], &["^"]];
 
 /// `bc`.
 #[derive(Clone, Debug)]
 pub struct Bc {
-    /// Members of arrays stand there as `NAME[INDEX]`.
+    /// Array elements are stored as `NAME[INDEX]`.
     variables: BTreeMap<String, BigDecimal>,
     functions: BTreeMap<String, Function>,
     /// `-l`
@@ -45,9 +45,9 @@ pub fn bc(args: &[String]) -> Parsed<Bc> {
     Ok((Bc { variables, functions: BTreeMap::new(), library, text: String::new(), line: 1 }, args.operands))
 }
 
-/// Why a statement does not end.
+/// Why a statement stopped early.
 enum Stop {
-    Wrong(String),
+    Error(String),
     Break,
     Return(BigDecimal),
     Quit,
@@ -55,13 +55,13 @@ enum Stop {
 
 impl From<String> for Stop {
     fn from(message: String) -> Stop {
-        Stop::Wrong(message)
+        Stop::Error(message)
     }
 }
 
 type Result<T> = std::result::Result<T, Stop>;
 
-/// Reads and runs at once; what does not apply is read with `runs` off.
+/// Parses and executes in one pass. Branches that are not taken are parsed with `runs` off.
 struct Runner<'a> {
     bc: &'a mut Bc,
     text: &'a str,
@@ -70,12 +70,12 @@ struct Runner<'a> {
     steps: u32,
     depth: u32,
     out: String,
-    /// The function it runs, and what that has for itself.
+    /// The current function's name and locals.
     name: String,
     locals: Vec<Local>,
-    /// A variable that was read to see whether it is assigned to: where it begins and ends.
+    /// The span and name of a variable already parsed while looking ahead for an assignment.
     seen: Option<(usize, usize, String)>,
-    /// The last call was of a function without a value.
+    /// Whether the last call was to a void function.
     silent: bool,
 }
 
@@ -87,7 +87,7 @@ impl<'a> Runner<'a> {
 }
 
 impl Runner<'_> {
-    /// Whether it runs a function.
+    /// Whether a function is executing.
     fn is_inside(&self) -> bool {
         !self.name.is_empty()
     }
@@ -97,12 +97,12 @@ impl Runner<'_> {
     }
 
     fn syntax(&self) -> Stop {
-        Stop::Wrong(format!("(standard_in) {}: syntax error", self.bc.line))
+        Stop::Error(format!("(standard_in) {}: syntax error", self.bc.line))
     }
 
     fn error(&self, what: &str) -> Stop {
         let name = if self.is_inside() { &self.name } else { "(main)" };
-        Stop::Wrong(format!("Runtime error (func={name}, adr=3): {what}"))
+        Stop::Error(format!("Runtime error (func={name}, adr=3): {what}"))
     }
 
     fn skip(&mut self, lines: bool) {
@@ -153,7 +153,7 @@ impl Runner<'_> {
         word
     }
 
-    /// A variable or a member of an array, if one comes next and not a call.
+    /// Parses a variable or array element, unless a call is next.
     fn place(&mut self) -> Result<Option<String>> {
         let (before, name) = (self.at, self.next_word());
         if name.is_empty() || self.take("(") {
@@ -177,7 +177,7 @@ impl Runner<'_> {
 
     fn charge(&mut self) -> Result<()> {
         self.steps += 1;
-        if self.steps > MAX_STEPS { Err(Stop::Wrong(msg!(unsupported_bc_work).into())) } else { Ok(()) }
+        if self.steps > MAX_STEPS { Err(Stop::Error(msg!(unsupported_bc_work).into())) } else { Ok(()) }
     }
 
     /// All statements up to the end of the text.
@@ -199,7 +199,7 @@ impl Runner<'_> {
         self.charge()?;
         self.depth += 1;
         if self.depth > MAX_DEPTH {
-            return Err(Stop::Wrong("statements are nested too deeply".into()));
+            return Err(Stop::Error("statements are nested too deeply".into()));
         }
         let done = self.statement_inside();
         self.depth -= 1;
@@ -230,7 +230,7 @@ impl Runner<'_> {
                 self.at += word.len();
             }
             "continue" | "read" | "limits" | "warranty" => {
-                return Err(Stop::Wrong(msg!(unsupported_in_tool, feature = word, tool = "bc")));
+                return Err(Stop::Error(msg!(unsupported_in_tool, feature = word, tool = "bc")));
             }
             _ => {
                 self.silent = false;
@@ -243,13 +243,13 @@ impl Runner<'_> {
             }
         }
         match word.as_str() {
-            "if" => self.choice(),
+            "if" => self.if_statement(),
             "while" => self.repeat(false),
             "for" => self.repeat(true),
             "print" => self.print_all(),
             "define" => self.define(),
             "auto" => self.declare(),
-            "return" => self.give_back(),
+            "return" => self.return_statement(),
             _ if !self.runs => Ok(()),
             "break" => Err(Stop::Break),
             _ => Err(Stop::Quit),
@@ -281,7 +281,7 @@ impl Runner<'_> {
         }
     }
 
-    /// Reads something, and runs it only if it applies.
+    /// Parses `part`, and executes it only if `applies`.
     fn only_if(&mut self, applies: bool, part: impl FnOnce(&mut Self) -> Result<()>) -> Result<()> {
         let outer = self.runs;
         self.runs = outer && applies;
@@ -290,7 +290,7 @@ impl Runner<'_> {
         done
     }
 
-    fn choice(&mut self) -> Result<()> {
+    fn if_statement(&mut self) -> Result<()> {
         self.expect("(")?;
         let holds = !self.assignment()?.0.is_zero();
         self.expect(")")?;
@@ -307,7 +307,7 @@ impl Runner<'_> {
         Ok(())
     }
 
-    /// `while (…) …` and `for (…; …; …) …`: the same text again.
+    /// Runs a `while` or `for` loop by reparsing it for each iteration.
     fn repeat(&mut self, counts: bool) -> Result<()> {
         self.expect("(")?;
         if counts && !self.take(";") {
@@ -334,7 +334,7 @@ impl Runner<'_> {
             let end = self.at;
             match done {
                 Err(Stop::Break) => {
-                    // The rest of the body is only read.
+                    // Skip the body without executing it.
                     self.at = step;
                     if counts && !self.take(")") {
                         self.only_if(false, |runner| runner.assignment().map(drop))?;
@@ -358,7 +358,7 @@ impl Runner<'_> {
         }
     }
 
-    /// An expression, and whether it is one to print.
+    /// Evaluates an expression. Also returns whether to print it.
     fn assignment(&mut self) -> Result<(BigDecimal, bool)> {
         self.skip(false);
         let before = self.at;
@@ -369,7 +369,7 @@ impl Runner<'_> {
                 if self.take(&format!("{operator}=")) && !self.rest().starts_with('=') {
                     let right = self.assignment()?.0;
                     let old = self.bc.variables.get(&name).cloned().unwrap_or_default();
-                    let value = if operator.is_empty() { right } else { self.sum(operator, &old, &right)? };
+                    let value = if operator.is_empty() { right } else { self.binary(operator, &old, &right)? };
                     self.store(&name, &value);
                     return Ok((value, false));
                 }
@@ -396,14 +396,14 @@ impl Runner<'_> {
             self.at = if found { self.at } else { start };
             found
         }) {
-            // Powers go from right to left.
+            // `^` is right-associative.
             let right = self.level(if *operator == "^" { level } else { level + 1 })?;
-            left = self.sum(operator, &left, &right)?;
+            left = self.binary(operator, &left, &right)?;
         }
         Ok(left)
     }
 
-    fn sum(&mut self, operator: &str, a: &BigDecimal, b: &BigDecimal) -> Result<BigDecimal> {
+    fn binary(&mut self, operator: &str, a: &BigDecimal, b: &BigDecimal) -> Result<BigDecimal> {
         self.charge()?;
         let scale = self.setting("scale");
         let truth = |holds: bool| Some(BigDecimal::whole(i64::from(holds)));
@@ -453,7 +453,7 @@ impl Runner<'_> {
     fn term(&mut self) -> Result<BigDecimal> {
         self.depth += 1;
         if self.depth > MAX_DEPTH {
-            return Err(Stop::Wrong("the expression is nested too deeply".into()));
+            return Err(Stop::Error("the expression is nested too deeply".into()));
         }
         let value = self.term_inside()?;
         self.depth -= 1;
@@ -499,7 +499,7 @@ impl Runner<'_> {
 
     fn count(&mut self, name: &str, step: i64) -> Result<(BigDecimal, BigDecimal)> {
         let old = self.bc.variables.get(name).cloned().unwrap_or_default();
-        let new = self.sum("+", &old, &BigDecimal::whole(step))?;
+        let new = self.binary("+", &old, &BigDecimal::whole(step))?;
         self.store(name, &new);
         Ok((old, new))
     }
@@ -570,8 +570,8 @@ impl Filter for Bc {
         match done {
             Ok(()) | Err(Stop::Break | Stop::Return(_)) => None,
             Err(Stop::Quit) => Some(0),
-            Err(Stop::Wrong(message)) => {
-                io.complain(format!("{message}\n"));
+            Err(Stop::Error(message)) => {
+                io.write_stderr(format!("{message}\n"));
                 None
             }
         }

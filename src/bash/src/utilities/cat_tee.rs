@@ -1,4 +1,4 @@
-//! `cat` and `tee`. Serves pipelines; invariant: bytes pass unchanged, unless they are asked to be shown.
+//! `cat` and `tee`.
 
 use super::{
     args,
@@ -15,9 +15,9 @@ pub struct Cat {
     number: Option<u64>,
     /// `-b`: empty lines have no numbers.
     only_full: bool,
-    /// `-s`: several empty lines are one.
+    /// `-s`: collapses repeated empty lines.
     squeeze: bool,
-    /// `-E`, `-T` and `-v`: what can't be seen is shown.
+    /// `-E`, `-T` and `-v`: show line ends, tabs and non-printing characters.
     ends: bool,
     tabs: bool,
     others: bool,
@@ -64,7 +64,7 @@ impl Filter for Cat {
             for (at, byte) in line.iter().enumerate() {
                 match byte {
                     b'\n' if self.ends => out.extend(b"$\n"),
-                    // A line end of Windows is shown as one.
+                    // `-E` shows CRLF as `^M$`.
                     b'\r' if self.ends && line.get(at + 1) == Some(&b'\n') => out.extend(b"^M"),
                     b'\t' if self.tabs => out.extend(b"^I"),
                     b'\t' | b'\n' => out.push(*byte),
@@ -96,7 +96,7 @@ fn show(byte: u8, out: &mut Vec<u8>) {
 /// `tee`.
 #[derive(Clone, Debug)]
 pub struct Tee {
-    /// As named, and where that leads; those that could not be written are gone.
+    /// Each operand and its sink. A file is dropped after a write error.
     files: Vec<(String, Sink)>,
     cwd: String,
     append: bool,

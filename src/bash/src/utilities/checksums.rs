@@ -12,7 +12,7 @@ use sha2::{Digest, Sha256, Sha512};
 
 type Sum = fn(&[u8]) -> Vec<u8>;
 
-/// `md5sum` and its like.
+/// The state of a checksum tool.
 #[derive(Clone, Debug)]
 pub struct Sums {
     args: Args,
@@ -21,7 +21,7 @@ pub struct Sums {
     data: Vec<u8>,
     cwd: String,
     begun: bool,
-    /// With `-c`: how many were wrong, and how many are missing.
+    /// With `-c`: the counts of mismatched and missing files.
     wrong: usize,
     missing: usize,
 }
@@ -58,7 +58,7 @@ impl Sums {
         (self.sum.0)(data).iter().map(|byte| format!("{byte:02x}")).collect()
     }
 
-    /// Prints the sum of a file, or with `-c` compares those in it.
+    /// Prints a file's checksum or, with `-c`, verifies the checksums that it lists.
     fn finish(&mut self, io: &mut Io<'_, '_>) {
         let data = std::mem::take(&mut self.data);
         if !std::mem::take(&mut self.begun) {

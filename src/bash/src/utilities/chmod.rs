@@ -1,4 +1,4 @@
-//! `chmod`: the mode of files. Serves scripts that are to be run; invariant: a mode that is none changes nothing.
+//! `chmod`. An invalid mode changes nothing.
 
 use super::{
     args::{marked, try_help},
@@ -11,11 +11,11 @@ use ottla_command::{
     program::Invocation,
 };
 
-/// What a new file lacks where nobody is named: `+w` gives it to the owner alone.
-const MASK: u32 = 0o022;
+/// The umask, applied when a mode names no user class: `+w` affects only the owner.
+const UMASK: u32 = 0o022;
 
-/// The mode that `text` makes of another; `None` if it is none.
-fn changed(mut mode: u32, text: &str) -> Option<u32> {
+/// Applies an octal or symbolic mode; `None` if it is invalid.
+fn apply_mode(mut mode: u32, text: &str) -> Option<u32> {
     if text.bytes().all(|b| (b'0'..=b'7').contains(&b)) {
         return u32::from_str_radix(text, 8).ok().filter(|mode| *mode <= 0o7777);
     }
@@ -30,7 +30,7 @@ fn changed(mut mode: u32, text: &str) -> Option<u32> {
             _ => None,
         });
         let named: u32 = named.collect::<Option<Vec<u32>>>()?.into_iter().fold(0, |all, one| all | one);
-        let reach = if who.is_empty() { 0o777 & !MASK } else { named };
+        let reach = if who.is_empty() { 0o777 & !UMASK } else { named };
         while let Some(sign) = rest.chars().next() {
             let end = rest[1..].find(['+', '-', '=']).map_or(rest.len(), |end| end + 1);
             let bits = rest[1..end].chars().map(|c| match c {
@@ -52,7 +52,7 @@ fn changed(mut mode: u32, text: &str) -> Option<u32> {
     Some(mode)
 }
 
-/// The arguments, where `-x` and `-rw` are modes and no options.
+/// Separates modes that look like options (`-x`, `-rw`) from the other arguments.
 fn split(args: &[String]) -> (Vec<String>, Option<String>) {
     let is_mode = |arg: &&String| arg.strip_prefix('-').is_some_and(|rest| rest.starts_with(['r', 'w', 'x', 'X']));
     let mode = args.iter().find(is_mode).cloned();
@@ -71,7 +71,7 @@ pub fn chmod(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
         io.error(try_help("missing operand", "chmod"));
         return 1;
     };
-    if changed(0, mode).is_none() {
+    if apply_mode(0, mode).is_none() {
         io.error(try_help(format!("invalid mode: {}", marked(mode)), "chmod"));
         return 1;
     }
@@ -100,7 +100,7 @@ fn change(io: &mut Io<'_, '_>, invocation: &Invocation, args: &Args, name: &str,
         return 1;
     }
     let before = files.mode(&path);
-    let after = changed(before, mode).unwrap_or(before);
+    let after = apply_mode(before, mode).unwrap_or(before);
     set_mode(io.cx.disk(), &path, after);
     let shown = |mode: u32| format!("{mode:04o} ({})", permissions(mode));
     if before != after && (args.has('v') || args.has('c')) {

@@ -1,4 +1,4 @@
-//! `nl`, `fold`, `expand`: lines with numbers, or no longer than so much. Serves pipelines; invariant: no character is lost.
+//! `nl`, `fold` and `expand`: number lines, wrap lines and expand tabs.
 
 use super::{
     args::{self, Args, marked},
@@ -6,7 +6,7 @@ use super::{
     io::Io,
 };
 
-/// Columns that a line may be made to fill, at most.
+/// The maximum number width or tab size.
 const MAX_WIDTH: usize = 1000;
 
 /// `nl`.
@@ -31,7 +31,7 @@ pub fn nl(args: &[String]) -> Parsed<Nl> {
     }
     let width = number(&args, 'w', 6, "line number field width")?;
     if width > MAX_WIDTH as i64 {
-        return Err(Failure::new(1, super::beyond(MAX_WIDTH, super::Limit::Columns)));
+        return Err(Failure::new(1, super::limit_message(MAX_WIDTH, super::Limit::Columns)));
     }
     let width = width.max(1) as usize;
     let (step, first) =
@@ -73,9 +73,9 @@ impl Filter for Nl {
 #[derive(Clone, Debug)]
 pub struct Fold {
     width: usize,
-    /// `-s`: at blanks.
+    /// `-s`: breaks at spaces.
     blanks: bool,
-    /// What has come of a line and was not printed.
+    /// The unprinted part of the current line.
     line: Vec<u8>,
 }
 
@@ -89,7 +89,7 @@ pub fn fold(args: &[String]) -> Parsed<Fold> {
     Ok((Fold { width: width.ok_or_else(wrong)?, blanks: args.has('s'), line: Vec::new() }, args.operands))
 }
 
-/// A line is broken while it comes: it need not have an end.
+/// Wraps as data arrives, because a line may never end.
 impl Filter for Fold {
     const RAW: bool = true;
 

@@ -1,4 +1,4 @@
-//! `comm`, `join`, `cmp`: two files side by side. Serves pipelines; invariant: files are read whole before they are compared.
+//! `comm`, `join` and `cmp`. Both files are read completely before they are compared.
 
 use super::{
     args::{self, Args, marked, try_help},
@@ -6,10 +6,10 @@ use super::{
     io::Io,
 };
 
-/// Compares two files; the exit code.
+/// Compares two files and returns the exit code.
 type Compare = fn(&FilePair, &mut Io<'_, '_>, &[u8], &[u8]) -> u8;
 
-/// Two files and what is to be done with them.
+/// Two files and the comparison to run.
 #[derive(Clone, Debug)]
 pub struct FilePair {
     args: Args,
@@ -88,7 +88,7 @@ impl FilePair {
         }
     }
 
-    /// A row of the result: the key, and what else there is, or what `-o` names.
+    /// An output row of `join`: the key and the other fields, or the fields listed by `-o`.
     fn row(&self, key: &str, first: Option<&[String]>, second: Option<&[String]>, keys: (usize, usize)) -> String {
         let empty = self.args.value('e').unwrap_or_default();
         let between = self.args.value('t').unwrap_or(" ");
@@ -132,7 +132,7 @@ impl FilePair {
         while i < a.len() || j < b.len() {
             let (x, y) = (a.get(i).map(|row| key(row, keys.0)), b.get(j).map(|row| key(row, keys.1)));
             if x.is_some() && x == y {
-                // Every line of one file with every line of the other that has the key.
+                // Print the cross product of the lines with this key.
                 let same = |rows: &[Vec<String>], from: usize, at: usize| {
                     from + rows[from..].iter().take_while(|row| Some(key(row, at)) == x).count()
                 };

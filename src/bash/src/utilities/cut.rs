@@ -1,4 +1,4 @@
-//! `cut`. Serves pipelines; invariant: fields keep their order, whatever order the list names them in.
+//! `cut`. Fields are printed in input order, regardless of their order in the list.
 
 use super::{
     args::{self, marked, try_help},
@@ -78,7 +78,7 @@ impl Cut {
         self.ranges.iter().any(|(first, last)| (*first..=*last).contains(&(at + 1))) != self.complement
     }
 
-    /// Bytes; with `--output-delimiter` something stands between those that were not neighbours.
+    /// Selects bytes, with `--output-delimiter` between non-adjacent ranges.
     fn bytes(&self, line: &[u8]) -> Vec<u8> {
         let (mut out, mut last) = (Vec::new(), None);
         for (at, byte) in line.iter().enumerate().filter(|(at, _)| self.wants(*at)) {

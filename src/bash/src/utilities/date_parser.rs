@@ -1,30 +1,30 @@
-//! The times that `date -d` understands: `2026-01-31 12:00`, `31 Jan 2026`, `1 hour ago`, `next friday`, `@SECONDS`. Serves `date`; invariant: what is
-//! not understood whole is no time.
+//! Parses dates for `date -d`: `2026-01-31 12:00`, `31 Jan 2026`, `1 hour ago`, `next friday`, `@SECONDS`. Any unrecognized
+//! word makes the date invalid.
 
 use super::float;
 use ottla_command::calendar::{DAYS, DateTime, MONTHS};
 
 const DAY: i64 = 86_400_000;
 
-/// What was read so far.
+/// The fields parsed so far.
 struct ParsedDate {
     /// Year, month and day.
     date: (i64, i64, i64),
-    /// The time of the day in milliseconds, once it is named.
+    /// The time of day in milliseconds, if given.
     time: Option<i64>,
-    /// What a zone adds, in milliseconds.
+    /// The UTC offset in milliseconds.
     zone: i64,
-    /// Years, months and milliseconds to go on.
+    /// Relative offsets in years, months and milliseconds.
     years: i64,
     months: i64,
     more: i64,
-    /// A day of the week, and how many of them further.
+    /// A weekday and an offset in weeks.
     weekday: Option<(i64, i64)>,
     dated: bool,
     now: i64,
 }
 
-/// The place of a name in a list, of which three letters are enough.
+/// The index of a name, which may be abbreviated to three letters.
 fn named(word: &str, names: &[&str]) -> Option<i64> {
     let word = word.trim_end_matches(['.', ',']).to_lowercase();
     let fits = |name: &&str| word.len() >= 3 && name.to_lowercase().starts_with(&word);
@@ -78,7 +78,7 @@ fn zone(text: &str) -> Option<i64> {
 }
 
 impl ParsedDate {
-    /// So many units more.
+    /// Adds a relative offset.
     fn add(&mut self, count: i64, unit: &str) -> Option<()> {
         let unit = unit.to_lowercase();
         let step = match unit.strip_suffix('s').unwrap_or(&unit) {
@@ -102,7 +102,7 @@ impl ParsedDate {
         Some(())
     }
 
-    /// A word by itself; `None` if it is none.
+    /// Parses a standalone word; `None` if it is invalid.
     fn word(&mut self, word: &str) -> Option<()> {
         match word.to_lowercase().as_str() {
             "now" | "today" => {}
@@ -132,7 +132,7 @@ impl ParsedDate {
         Some(())
     }
 
-    /// A word that may belong to those behind it; how many are read.
+    /// Parses a phrase that starts with `word`. Returns the number of words consumed.
     fn words(&mut self, word: &str, rest: &[&str]) -> Option<usize> {
         let number = |at: usize| rest.get(at).and_then(|word| word.trim_end_matches(',').parse::<i64>().ok());
         if let (Some(month), Some(date)) = (named(word, &MONTHS), number(0)) {
@@ -149,21 +149,21 @@ impl ParsedDate {
         }
     }
 
-    /// `4`, `4:30` in the first or second half of a day.
-    fn half(&mut self, hour: &str, second: bool) -> Option<()> {
+    /// Parses a 12-hour time such as `4` or `4:30`.
+    fn half(&mut self, hour: &str, is_pm: bool) -> Option<()> {
         let time = if hour.contains(':') { clock(hour)? } else { clock(&format!("{hour}:00"))? };
         let hours = time / 3_600_000;
         if !(1..=12).contains(&hours) {
             return None;
         }
-        self.time = Some(time - if hours == 12 { DAY / 2 } else { 0 } + if second { DAY / 2 } else { 0 });
+        self.time = Some(time - if hours == 12 { DAY / 2 } else { 0 } + if is_pm { DAY / 2 } else { 0 });
         Some(())
     }
 
     fn millis(&self) -> i64 {
         let (year, month, day) = self.date;
         let start = DateTime::seconds_of([year + self.years, month + self.months, day, 0, 0, 0]) * 1000;
-        // A day by itself begins at midnight; steps from now keep the time.
+        // A date alone means midnight. A relative offset keeps the current time.
         let time = match self.time {
             Some(time) => time,
             None if self.dated || self.weekday.is_some() => 0,
@@ -171,7 +171,7 @@ impl ParsedDate {
         };
         let further = self.weekday.map_or(0, |(weekday, weeks)| {
             let days = (weekday - i64::from(DateTime::from_millis(start).weekday)).rem_euclid(7);
-            // The next one is not today.
+            // `next friday` never means today.
             (days + 7 * if days > 0 && weeks > 0 { weeks - 1 } else { weeks }) * DAY
         });
         start + further + time - self.zone + self.more
@@ -186,7 +186,7 @@ fn since_1970(seconds: &str) -> Option<i64> {
     whole.checked_mul(1000)?.checked_add(if seconds.starts_with('-') { -millis } else { millis })
 }
 
-/// The milliseconds since 1970 that a text means, if it is `now` now.
+/// Parses a date relative to `now` into Unix milliseconds.
 pub fn moment(text: &str, now: i64) -> Option<i64> {
     if let Some(seconds) = text.trim().strip_prefix('@') {
         return since_1970(seconds);
@@ -204,7 +204,7 @@ pub fn moment(text: &str, now: i64) -> Option<i64> {
         now,
     };
     let text = text.strip_prefix("TZ=\"UTC\" ").unwrap_or(text);
-    // `2026-01-31T12:00:00Z` is the same in two words.
+    // Split `2026-01-31T12:00:00Z` into date and time.
     let spaced = match text.get(10..11) {
         Some("T" | "t") if day(&text[..10]).is_some() => format!("{} {}", &text[..10], &text[11..]),
         _ => text.to_owned(),

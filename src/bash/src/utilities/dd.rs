@@ -1,4 +1,4 @@
-//! `dd`: so many blocks of a file. Serves those who want a record of a certain size; invariant: blocks are always read whole.
+//! `dd`, mainly for creating records of a given size. It always behaves as with `iflag=fullblock`.
 
 use super::{
     args::{marked, try_help},
@@ -16,7 +16,7 @@ pub struct Dd {
     skip: usize,
     left: usize,
     copied: usize,
-    /// `of=`, and the directory that it is named from.
+    /// The `of=` file, relative to `cwd`.
     target: Option<String>,
     cwd: String,
     status: String,
@@ -49,7 +49,7 @@ pub fn dd(args: &[String]) -> Parsed<Dd> {
 }
 
 impl Dd {
-    /// Writes to the output, which begins empty; `Some` is the code of a failure.
+    /// Writes to the output, truncating it first. Returns an exit code on failure.
     fn write(&self, io: &mut Io<'_, '_>, data: &[u8]) -> Option<u8> {
         let name = match self.target.as_deref() {
             Some("/dev/null") => return None,
@@ -86,10 +86,10 @@ impl Filter for Dd {
     fn end(&mut self, io: &mut Io<'_, '_>) -> u8 {
         let blocks = format!("{}+{}", self.copied / self.block, usize::from(!self.copied.is_multiple_of(self.block)));
         if self.status != "none" {
-            io.complain(format!("{blocks} records in\n{blocks} records out\n"));
+            io.write_stderr(format!("{blocks} records in\n{blocks} records out\n"));
         }
         if !["none", "noxfer"].contains(&self.status.as_str()) {
-            io.complain(format!("{} bytes copied\n", self.copied));
+            io.write_stderr(format!("{} bytes copied\n", self.copied));
         }
         0
     }

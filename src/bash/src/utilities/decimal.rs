@@ -1,20 +1,19 @@
-//! Decimal numbers of any length. Serves `bc`, `expr` and `seq`; invariant: nothing is rounded, only cut where the caller says so, and no number
-//! grows past its bound.
+//! Arbitrary-precision decimals for `bc`, `expr` and `seq`. Results are truncated, never rounded, and their size is bounded.
 
 use std::cmp::Ordering;
 
-/// Digits that a number may have, at most.
+/// The maximum number of digits.
 const MAX_DIGITS: usize = 4000;
 
-/// Half a circle.
+/// The digits of π.
 pub const PI: &str = "3.141592653589793238462643383279502884197169399375105820974944592307816406286208998628034825342117067982148086513282306647093844609550582231725359408128481117450284102701938521105559644622948954930381964428810975665933446128475648233786783165271201909145648566923460348610454326648213393607260249141273724587006606315588174881520920962829254091715364367892590360";
 
-/// A number: its digits, the last first, and how many of them are decimals.
+/// A decimal number, stored least significant digit first.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct BigDecimal {
     negative: bool,
     digits: Vec<u8>,
-    /// Decimals.
+    /// The number of decimal places.
     pub scale: usize,
 }
 
@@ -29,7 +28,7 @@ fn add(a: &[u8], b: &[u8]) -> Vec<u8> {
     sum
 }
 
-/// The difference of a larger and a smaller number.
+/// Computes `a - b`, where `a >= b`.
 fn subtract(a: &[u8], b: &[u8]) -> Vec<u8> {
     let (mut rest, mut borrowed) = (Vec::new(), 0);
     for (at, digit) in a.iter().enumerate() {
@@ -47,7 +46,7 @@ fn compare(a: &[u8], b: &[u8]) -> Ordering {
 }
 
 impl BigDecimal {
-    /// A whole number.
+    /// Converts an integer.
     pub fn whole(number: i64) -> BigDecimal {
         BigDecimal::parse(&number.to_string()).unwrap_or_default()
     }
@@ -62,7 +61,7 @@ impl BigDecimal {
         })
     }
 
-    /// The number that a text is: a sign, digits, a point, decimals.
+    /// Parses a decimal with an optional sign and fraction.
     pub fn parse(text: &str) -> Option<BigDecimal> {
         let (negative, text) = match text.strip_prefix('-') {
             Some(rest) => (true, rest),
@@ -86,7 +85,7 @@ impl BigDecimal {
         self.digits.len().max(self.scale).max(1)
     }
 
-    /// With so many decimals; what is beyond them is cut off.
+    /// Truncates or pads to `scale` decimal places.
     pub fn cut(&self, scale: usize) -> BigDecimal {
         let digits = match scale.checked_sub(self.scale) {
             Some(more) => [vec![0; more], self.digits.clone()].concat(),
@@ -95,12 +94,12 @@ impl BigDecimal {
         BigDecimal::new(self.negative, digits, scale).unwrap_or_default()
     }
 
-    /// As a small whole number.
+    /// The integer part, if it fits.
     pub fn to_i64(&self) -> Option<i64> {
         self.cut(0).to_string().parse().ok()
     }
 
-    /// The same with the other sign.
+    /// The negated value.
     pub fn negated(&self) -> BigDecimal {
         BigDecimal { negative: !self.negative && !self.is_zero(), ..self.clone() }
     }
@@ -140,7 +139,7 @@ impl BigDecimal {
         BigDecimal::new(self.negative != other.negative, digits.collect(), self.scale + other.scale)
     }
 
-    /// The quotient, cut after so many decimals; `None` by zero.
+    /// The quotient, truncated to `scale`; `None` on division by zero.
     pub fn over(&self, other: &BigDecimal, scale: usize) -> Option<BigDecimal> {
         if other.is_zero() {
             return None;
@@ -163,14 +162,14 @@ impl BigDecimal {
         BigDecimal::new(self.negative != other.negative, digits, scale)
     }
 
-    /// The root, cut after so many decimals; `None` of what is less than zero.
+    /// The square root, truncated to `scale`; `None` for a negative number.
     pub fn root(&self, scale: usize) -> Option<BigDecimal> {
         if self.negative {
             return None;
         }
         let two = BigDecimal::whole(2);
         let mut guess = self.cut(0).plus(&BigDecimal::whole(1))?;
-        // Newton's way comes from above and stops where it no longer falls.
+        // Newton's method converges from above. Stop when the guess no longer decreases.
         loop {
             let next = guess.plus(&self.over(&guess, scale + 2)?)?.over(&two, scale + 2)?;
             if next.order(&guess) != Ordering::Less {
@@ -180,7 +179,7 @@ impl BigDecimal {
         }
     }
 
-    /// Which one is larger.
+    /// Compares by value.
     pub fn order(&self, other: &BigDecimal) -> Ordering {
         let scale = self.scale.max(other.scale);
         let sizes = compare(&self.cut(scale).digits, &other.cut(scale).digits);
@@ -213,7 +212,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn sums_of_any_length() {
+    fn arbitrary_precision_arithmetic() {
         let big = |text: &str| BigDecimal::parse(text).unwrap();
         let nines = big("99999999999999999999");
         assert_eq!(nines.times(&nines).unwrap().to_string(), "9999999999999999999800000000000000000001");

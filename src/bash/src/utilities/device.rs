@@ -1,22 +1,22 @@
-//! Files that the system makes up: zeros, chance, a UUID. Serves filters and redirections; invariant: chance is the lab's, so a run
-//! replays.
+//! Virtual files: `/dev/zero`, `/dev/urandom` and the kernel's UUID file. They use the lab's seeded RNG, so runs are
+//! reproducible.
 
 use super::{io::Io, one_shot::args};
 use ottla_command::program::Invocation;
 use ottla_world::Rng;
 
-/// Bytes that are read from a file without an end at once, and how often at most.
+/// The block size and block limit for reading an endless device.
 const BLOCK_BYTES: usize = 64 << 10;
 pub(super) const MAX_BLOCKS: u32 = 512;
-/// The file that holds another UUID each time.
+/// The file that returns a new UUID on each read.
 pub const UUID: &str = "/proc/sys/kernel/random/uuid";
 
-/// Whether it is a file without an end.
+/// Whether the file never reaches EOF.
 pub fn is_endless(name: &str) -> bool {
     matches!(name, "/dev/zero" | "/dev/urandom" | "/dev/random")
 }
 
-/// The next bytes of such a file.
+/// The next block of an endless device.
 pub(super) fn block(name: &str, rng: &mut Rng) -> Vec<u8> {
     match name {
         "/dev/zero" => vec![0; BLOCK_BYTES],
@@ -24,9 +24,9 @@ pub(super) fn block(name: &str, rng: &mut Rng) -> Vec<u8> {
     }
 }
 
-/// What is said when it has been read for too long.
-pub(super) fn too_much(name: &str) -> String {
-    super::beyond((MAX_BLOCKS as usize * BLOCK_BYTES) >> 20, super::Limit::DeviceMib(name))
+/// The error message for exceeding the read limit.
+pub(super) fn read_limit_error(name: &str) -> String {
+    super::limit_message((MAX_BLOCKS as usize * BLOCK_BYTES) >> 20, super::Limit::DeviceMib(name))
 }
 
 /// A line with a random UUID.

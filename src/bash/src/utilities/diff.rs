@@ -1,4 +1,4 @@
-//! `diff`: where two files differ, line by line. Serves pipelines; invariant: no output and code 0 mean that they are the same.
+//! `diff`: compares two files line by line.
 
 use super::{
     args,
@@ -8,8 +8,7 @@ use super::{
 use ottla_command::calendar::DateTime;
 use similar::{Algorithm, DiffOp, capture_diff_slices, group_diff_ops};
 
-/// Lines that are compared one by one, in both files together; what is longer is one difference from the first to the last
-/// that is not the same.
+/// The limit on the differing region, in lines of both files together. A larger region is reported as one change.
 const MAX_LINES: usize = 10_000;
 
 /// A file as `diff` reads it.
@@ -22,14 +21,14 @@ struct File {
 /// `diff`.
 #[derive(Clone, Debug)]
 pub struct Diff {
-    /// Lines around a difference with `-u`.
+    /// The number of context lines for `-u`.
     context: Option<usize>,
     brief: bool,
-    says_same: bool,
+    report_identical: bool,
     ignore_case: bool,
     ignore_blanks: bool,
-    /// `-b`: how many blanks there are makes no difference.
-    few_blanks: bool,
+    /// `-b`: ignores changes in the amount of whitespace.
+    ignore_space_change: bool,
     files: Vec<File>,
 }
 
@@ -50,22 +49,22 @@ pub fn diff(args: &[String]) -> Parsed<Diff> {
     let diff = Diff {
         context,
         brief: args.has('q'),
-        says_same: args.has('s'),
+        report_identical: args.has('s'),
         ignore_case: args.has('i'),
         ignore_blanks: args.has('w'),
-        few_blanks: args.has('b'),
+        ignore_space_change: args.has('b'),
         files: Vec::new(),
     };
     Ok((diff, args.operands))
 }
 
 impl Diff {
-    /// What counts of a line.
+    /// Normalizes a line for comparison.
     fn key(&self, line: &[u8]) -> Vec<u8> {
-        let line = if self.ignore_blanks || self.few_blanks { line.trim_ascii_end() } else { line };
+        let line = if self.ignore_blanks || self.ignore_space_change { line.trim_ascii_end() } else { line };
         let blank = |at: usize| line[at].is_ascii_whitespace();
         let kept = line.iter().enumerate().filter(|(at, _)| match blank(*at) {
-            true => !(self.ignore_blanks || (self.few_blanks && *at > 0 && blank(at - 1))),
+            true => !(self.ignore_blanks || (self.ignore_space_change && *at > 0 && blank(at - 1))),
             false => true,
         });
         kept.map(|(_, byte)| byte)
@@ -117,7 +116,7 @@ fn normal(io: &mut Io<'_, '_>, op: &DiffOp, (old, new): (&[Vec<u8>], &[Vec<u8>])
     with_mark(io, "> ", &new[after]);
 }
 
-/// Differences that stand close together, with what is around them.
+/// Prints one hunk in unified format.
 fn unified(io: &mut Io<'_, '_>, group: &[DiffOp], (old, new): (&[Vec<u8>], &[Vec<u8>])) {
     let (Some(first), Some(last)) = (group.first(), group.last()) else { return };
     let range = |start: usize, end: usize| match end - start {
@@ -138,7 +137,7 @@ fn unified(io: &mut Io<'_, '_>, group: &[DiffOp], (old, new): (&[Vec<u8>], &[Vec
     }
 }
 
-/// How one list becomes the other.
+/// The edit script from `old` to `new`.
 fn compare(old: &[Vec<u8>], new: &[Vec<u8>]) -> Vec<DiffOp> {
     let same = old.iter().zip(new).take_while(|(a, b)| a == b).count();
     let (rest_old, rest_new) = (&old[same..], &new[same..]);
@@ -174,7 +173,7 @@ impl Filter for Diff {
         let keys = |file: &File| file.lines.iter().map(|line| self.key(line)).collect::<Vec<_>>();
         let ops = compare(&keys(old), &keys(new));
         if ops.iter().all(|op| matches!(op, DiffOp::Equal { .. })) {
-            if self.says_same {
+            if self.report_identical {
                 io.line(format!("Files {} and {} are identical", old.name, new.name));
             }
             return 0;

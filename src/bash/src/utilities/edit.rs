@@ -1,5 +1,5 @@
-//! `nano`, also called `edit` and `vi`: hands a file to whoever has a screen and writes what comes back. Serves the page, whose
-//! editor works with every keyboard and screen reader; invariant: the file changes only when the text was kept.
+//! `nano`, also available as `edit` and `vi`. It opens the file in the host's editor, which works with any keyboard and screen
+//! reader, and writes the file only if the user saves.
 
 use super::{io::Io, ready};
 use ottla_command::{
@@ -68,7 +68,7 @@ impl Process for Edit {
             Input::HostAnswered { code: 0, text } => {
                 cx.disk().replace(&self.path, text.as_bytes()).map_err(|error| format!("{}: {error}", self.path))
             }
-            // The text was not kept, or there is nobody who could show it.
+            // The edit was cancelled, or the host has no editor.
             Input::HostAnswered { text, .. } if text.is_empty() => Ok(()),
             Input::HostAnswered { text, .. } => Err(text),
             Input::Signal(signal) => return cx.exit(128 + signal.number()),

@@ -1,14 +1,19 @@
-//! The escapes of all tools in one place: what a backslash and the letters behind it stand for. Serves `sed`, `awk`, `tr`, `printf`, `echo`,
-//! `xargs` and regular expressions; invariant: each tool has the escapes of its original and no others.
+//! Backslash escapes for `sed`, `awk`, `tr`, `printf`, `echo`, `xargs` and regexes. Each tool supports the same set as the real
+//! one.
 
-/// Which escapes a tool knows, a letter for each: `a b e E f n r t v` are control characters, `x` has two hexadecimal digits behind it,
-/// `o` three octal ones, `d` three decimal ones, `u` and `U` four and eight hexadecimal ones, `c` a letter with Ctrl; `0` is a digit by
-/// itself with up to two more, `8` a zero with up to three more.
+/// The escapes that a tool supports, one character each:
+///
+/// - `a b e E f n r t v`: control characters
+/// - `x`, `u`, `U`: two, four or eight hex digits
+/// - `o`, `d`: three octal or decimal digits
+/// - `c`: Ctrl plus a letter
+/// - `0`: up to three octal digits without a prefix
+/// - `8`: a zero followed by up to three octal digits
 pub type Known = &'static str;
 
 /// `sed`.
 pub const SED: Known = "afnrtvxodc";
-/// Texts and patterns of `awk`.
+/// `awk` strings and regexes.
 pub const AWK: Known = "abfnrtvx0";
 /// `tr`, `paste -d`, `xargs -d`.
 pub const TR: Known = "abfnrtv0";
@@ -23,8 +28,8 @@ pub const QUOTE: Known = "abeEfnrtvxuU0c";
 /// Perl's regular expressions.
 pub const PERL: Known = "aefnrtxc";
 
-/// What stands for a character: its code, whether it is a byte rather than a letter, and how many characters it takes behind the
-/// backslash. `None` if it is no escape.
+/// Decodes the escape after a backslash. Returns its value, whether that is a byte rather than a code point, and the characters
+/// consumed.
 pub fn escape(rest: &[char], known: Known) -> Option<(u32, bool, usize)> {
     let letter = *rest.first()?;
     let number = |from: usize, base: u32, max: usize| {
@@ -60,8 +65,8 @@ pub fn escape(rest: &[char], known: Known) -> Option<(u32, bool, usize)> {
     Some((code, true, 1))
 }
 
-/// A text with its escapes as bytes; what is no escape goes to `other`, which gets what stands behind the backslash and says how many
-/// characters it has taken. `None` ends the text there.
+/// Decodes escapes into bytes. For an unknown escape, `other` gets the text after the backslash and returns how many characters
+/// it consumed, or `None` to stop.
 pub fn bytes(text: &str, known: Known, mut other: impl FnMut(&mut Vec<u8>, &[char]) -> Option<usize>) -> Vec<u8> {
     let chars: Vec<char> = text.chars().collect();
     let (mut out, mut at) = (Vec::new(), 0);
@@ -89,12 +94,12 @@ pub fn bytes(text: &str, known: Known, mut other: impl FnMut(&mut Vec<u8>, &[cha
     out
 }
 
-/// Adds a character to bytes.
+/// Appends a character as UTF-8.
 pub fn push(out: &mut Vec<u8>, c: char) {
     out.extend_from_slice(c.encode_utf8(&mut [0; 4]).as_bytes());
 }
 
-/// The same as bytes, where any other character behind a backslash stands for itself.
+/// Decodes escapes, treating any unknown escaped character as literal.
 pub fn plain(text: &str, known: Known) -> Vec<u8> {
     bytes(text, known, |out, rest| {
         push(out, *rest.first().unwrap_or(&'\\'));
@@ -107,7 +112,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_tool_has_its_own() {
+    fn each_tool_has_its_own_escapes() {
         let cases: [(&str, Known, &[u8]); 8] = [
             (r"a\tb\r", SED, b"a\tb\r"),
             (r"\x41\o102\d067\cA", SED, b"ABC\x01"),

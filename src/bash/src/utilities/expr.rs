@@ -1,5 +1,4 @@
-//! `expr`: sums and texts from the words of a command line. Serves old scripts; invariant: exit code 1 for zero and nothing, 2 for what is no
-//! expression.
+//! `expr`. It exits with 1 for a zero or empty result and with 2 for an invalid expression.
 
 use super::{
     args::{marked, try_help},
@@ -10,10 +9,10 @@ use super::{
 use ottla_command::program::Invocation;
 use std::cmp::Ordering;
 
-/// Operators, from those that bind least.
+/// Operators by increasing precedence.
 const LEVELS: &[&[&str]] =
     &[&["|"], &["&"], &["<", "<=", "=", "==", "!=", ">=", ">"], &["+", "-"], &["*", "/", "%"], &[":"]];
-/// Parentheses inside others, at most.
+/// The maximum nesting depth.
 const MAX_DEPTH: u32 = 100;
 
 type Result<T> = std::result::Result<T, String>;
@@ -24,7 +23,7 @@ struct Words<'a> {
     depth: u32,
 }
 
-fn is_nothing(text: &str) -> bool {
+fn is_falsy(text: &str) -> bool {
     text.is_empty() || BigDecimal::parse(text).is_some_and(|number| number.is_zero())
 }
 
@@ -32,7 +31,7 @@ fn number(text: &str) -> Result<BigDecimal> {
     BigDecimal::parse(text).filter(|number| number.scale == 0).ok_or_else(|| "non-integer argument".to_owned())
 }
 
-/// `TEXT : EXPRESSION`: the first group, or how much matches.
+/// `TEXT : REGEX`: the first capture group, or the length of the match.
 fn found(text: &str, pattern: &str) -> Result<String> {
     let regex = Regex::new(&format!("^{pattern}"), Dialect::Basic, Flags::default())?;
     let found = regex.find(text.as_bytes(), 0)?;
@@ -43,15 +42,15 @@ fn found(text: &str, pattern: &str) -> Result<String> {
     })
 }
 
-fn joined(operator: &str, left: &str, right: &str) -> Result<String> {
+fn binary(operator: &str, left: &str, right: &str) -> Result<String> {
     let truth = |holds: bool| Ok(u8::from(holds).to_string());
     let order = match (BigDecimal::parse(left), BigDecimal::parse(right)) {
         (Some(a), Some(b)) => a.order(&b),
         _ => left.cmp(right),
     };
     let result = match operator {
-        "|" => return Ok(if is_nothing(left) { if is_nothing(right) { "0" } else { right } } else { left }.to_owned()),
-        "&" => return Ok(if is_nothing(left) || is_nothing(right) { "0" } else { left }.to_owned()),
+        "|" => return Ok(if is_falsy(left) { if is_falsy(right) { "0" } else { right } } else { left }.to_owned()),
+        "&" => return Ok(if is_falsy(left) || is_falsy(right) { "0" } else { left }.to_owned()),
         "<" => return truth(order == Ordering::Less),
         "<=" => return truth(order != Ordering::Greater),
         "=" | "==" => return truth(order == Ordering::Equal),
@@ -85,7 +84,7 @@ impl Words<'_> {
         while let Some(operator) = self.words.get(self.at).filter(|word| operators.contains(&word.as_str())) {
             self.at += 1;
             let right = self.level(level + 1)?;
-            left = joined(operator, &left, &right)?;
+            left = binary(operator, &left, &right)?;
         }
         Ok(left)
     }
@@ -151,7 +150,7 @@ pub fn expr(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     match value {
         Ok(value) => {
             io.line(&value);
-            u8::from(is_nothing(&value))
+            u8::from(is_falsy(&value))
         }
         Err(message) => {
             io.error(message);

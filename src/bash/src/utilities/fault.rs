@@ -1,5 +1,5 @@
-//! `fault`: breaks things in the lab and mends them. Serves learners who would rather type than click; invariant: a process
-//! can't touch the world, so the words go to whoever runs it, who answers.
+//! `fault`: injects and heals faults from the terminal. A process cannot change the world, so it forwards its arguments to the
+//! host and prints the response.
 
 use super::ready;
 use ottla_command::program::{Invocation, Program};

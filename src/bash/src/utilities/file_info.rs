@@ -1,4 +1,4 @@
-//! `mktemp`, `truncate`, `stat`, `realpath`: files by their names. Serves scripts; invariant: a name that `mktemp` gives was free.
+//! `mktemp`, `truncate`, `stat` and `realpath`.
 
 use super::{
     args::{marked, try_help},
@@ -97,7 +97,7 @@ pub fn truncate(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     code
 }
 
-/// What a letter of `stat -c` stands for.
+/// Expands a `stat -c` format letter.
 fn detail(letter: char, name: &str, length: Option<u64>, date: DateTime) -> Option<String> {
     let directory = length.is_none();
     let length = length.unwrap_or(4096);

@@ -1,5 +1,4 @@
-//! `rm`, `cp`, `mv`, `mkdir`, `rmdir`, `touch`: changes to the host's files. Serves the shell; invariant: a name that is not there is an
-//! error in the original's words.
+//! `rm`, `cp`, `mv`, `mkdir`, `rmdir` and `touch`, with GNU's error messages.
 
 use super::{
     args::{marked, try_help},
@@ -13,8 +12,8 @@ use ottla_command::{
 
 const MISSING: &str = "No such file or directory";
 
-/// Whether there is nothing to do, which is an error.
-fn has_none(io: &mut Io<'_, '_>, operands: &[String]) -> bool {
+/// Prints an error and returns true if there are no operands.
+fn missing_operand(io: &mut Io<'_, '_>, operands: &[String]) -> bool {
     if operands.is_empty() {
         io.error(try_help("missing operand", io.name));
     }
@@ -27,7 +26,7 @@ pub fn rm(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
         Ok(args) => args,
         Err(code) => return code,
     };
-    let mut code = u8::from(!args.has('f') && has_none(io, &args.operands));
+    let mut code = u8::from(!args.has('f') && missing_operand(io, &args.operands));
     for name in &args.operands {
         let path = resolve(&invocation.cwd, name);
         if io.cx.disk().remove(&path) {
@@ -72,7 +71,7 @@ pub fn rmdir(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     code
 }
 
-/// What `cp` and `mv` shall do: each source as typed and as on the disk, with its target.
+/// Resolves the operands of `cp` or `mv` to (argument, source path, target path).
 fn plan(io: &mut Io<'_, '_>, invocation: &Invocation, operands: &[String]) -> Option<Vec<(String, String, String)>> {
     let tool = io.name;
     let (to, sources) = match operands.split_last() {
@@ -108,8 +107,8 @@ fn plan(io: &mut Io<'_, '_>, invocation: &Invocation, operands: &[String]) -> Op
     Some(sources.iter().map(one).collect())
 }
 
-/// Brings one file or directory to another place, as `copy` does it for a single file.
-fn bring(
+/// Copies or moves a file or directory, calling `copy` for each file.
+fn transfer(
     io: &mut Io<'_, '_>,
     (from, source, target): (&str, &str, &str),
     copy: &mut dyn FnMut(&mut Io<'_, '_>, &str, &str) -> Result<(), String>,
@@ -146,7 +145,7 @@ pub fn cp(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     for (from, source, target) in plan {
         let done = match !recursive && !Files::new(io.cx).exists(&source) && Files::new(io.cx).is_directory(&source) {
             true => Err(format!("-r not specified; omitting directory '{from}'")),
-            false => bring(io, (&from, &source, &target), &mut |io, source, target| {
+            false => transfer(io, (&from, &source, &target), &mut |io, source, target| {
                 let data = Files::new(io.cx).read_all(source).unwrap_or_default();
                 let mode = Files::new(io.cx).mode(source);
                 let copied = io.cx.disk().replace(target, &data).map_err(|error| error.to_string());
@@ -174,7 +173,7 @@ pub fn mv(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
         let foreign = Files::new(io.cx).is_foreign(source.split('/').next().unwrap_or_default());
         let done = match foreign {
             true => Err(format!("cannot move '{from}': Permission denied")),
-            false => bring(io, (&from, &source, &target), &mut |io, source, target| {
+            false => transfer(io, (&from, &source, &target), &mut |io, source, target| {
                 let mode = Files::new(io.cx).mode(source);
                 let moved = io.cx.disk().rename(source, target).map_err(|error| error.to_string());
                 set_mode(io.cx.disk(), source, PLAIN_MODE);
@@ -190,10 +189,10 @@ pub fn mv(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     code
 }
 
-fn report(io: &mut Io<'_, '_>, done: Result<(), String>, said: Option<String>) -> u8 {
+fn report(io: &mut Io<'_, '_>, done: Result<(), String>, verbose_line: Option<String>) -> u8 {
     match done {
         Ok(()) => {
-            said.into_iter().for_each(|text| io.line(text));
+            verbose_line.into_iter().for_each(|text| io.line(text));
             0
         }
         Err(message) => {
@@ -209,7 +208,7 @@ pub fn mkdir(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
         Ok(args) => args,
         Err(code) => return code,
     };
-    let mut code = u8::from(has_none(io, &args.operands));
+    let mut code = u8::from(missing_operand(io, &args.operands));
     for name in &args.operands {
         let path = resolve(&invocation.cwd, name);
         let is_taken = io.cx.disk().exists(&path) || is_directory(io.cx.disk(), &path);

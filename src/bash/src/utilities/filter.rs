@@ -1,5 +1,5 @@
-//! Filters: tools that read files or standard input and print something for it. Serves `cat`, `grep`, `sed`, …; invariant: a
-//! filter sees each line once and in order, whatever pieces the input came in.
+//! The shared process for filters such as `cat`, `grep` and `sed`. It delivers each line once and in order, however the input
+//! was chunked.
 
 use super::{device, io::Io, ready};
 use ottla_command::{
@@ -10,71 +10,71 @@ use ottla_command::{
 use ottla_world::{Context, Input, PipeId, Process, Signal, Time};
 use std::{any::Any, collections::VecDeque, fmt::Debug};
 
-/// What a filter does with its input.
+/// A tool that processes files or stdin.
 pub trait Filter: Clone + Debug + 'static {
-    /// Whether it wants bytes as they come rather than lines.
+    /// Whether it receives raw chunks instead of lines.
     const RAW: bool = false;
-    /// Whether it wants lines with their ends, which the last one may lack.
+    /// Whether lines include their terminators. The last line may have none.
     const ENDS: bool = false;
-    /// What it reads before all else, such as a program with `-f`; `-` is standard input.
+    /// Files to load before the input, such as a `-f` script; `-` is stdin.
     fn first_files(&self) -> Vec<String> {
         Vec::new()
     }
-    /// Gets these files in their order, `None` for those that are not there.
+    /// Receives the contents of `first_files`, with `None` for missing files.
     ///
     /// # Errors
-    /// It can't start with them.
+    /// A file is missing or invalid.
     fn prepare(&mut self, files: Vec<Option<Vec<u8>>>) -> Result<(), Failure> {
         let _ = files;
         Ok(())
     }
-    /// What ends a line.
+    /// The line terminator.
     fn line_end(&self) -> u8 {
         b'\n'
     }
-    /// Learns the working directory, for files it writes.
+    /// Sets the working directory for output files.
     fn set_cwd(&mut self, cwd: &str) {
         let _ = cwd;
     }
-    /// Nothing was read yet. `Some` ends the tool with that exit code.
+    /// Called before any input. `Some` exits with that code.
     fn start(&mut self, io: &mut Io<'_, '_>) -> Option<u8> {
         let _ = io;
         None
     }
-    /// Another file begins; not called for standard input.
+    /// Called at the start of each file, except `-`.
     fn file(&mut self, io: &mut Io<'_, '_>, name: &str) {
         let _ = (io, name);
     }
-    /// It is standard input's turn.
+    /// Called at the start of stdin.
     fn standard_input(&mut self) {}
-    /// A piece has come, whose lines follow.
+    /// Called with each chunk before it is split into lines.
     fn piece(&mut self, data: &[u8]) {
         let _ = data;
     }
-    /// One line, or a piece of bytes. `Some` ends the tool with that exit code.
+    /// Processes a line or raw chunk. `Some` exits with that code.
     fn take(&mut self, io: &mut Io<'_, '_>, line: &[u8]) -> Option<u8>;
-    /// The input ended; the exit code.
+    /// Called at the end of the input. Returns the exit code.
     fn end(&mut self, io: &mut Io<'_, '_>) -> u8;
-    /// Whether it leaves the rest of its standard input to others once it has enough.
-    fn gives_back(&self) -> bool {
+    /// Whether it leaves unused stdin for the next reader when it exits early.
+    fn rewinds_stdin(&self) -> bool {
         false
     }
-    /// How often it looks whether its files have grown, in milliseconds.
+    /// The polling interval for following files, in milliseconds.
     fn follow_ms(&self) -> Option<u64> {
         None
     }
-    /// Whether it reads this file of a directory; `None` if it reads no directories at all.
+    /// Whether to include a file found by recursion; `None` if the tool does not recurse.
     fn wants(&self, file: &str) -> Option<bool> {
         let _ = file;
         None
     }
-    /// Whether it keeps silent about files that are missing.
+    /// Whether to suppress errors about missing files.
     fn is_silent(&self) -> bool {
         false
     }
 }
 
-/// A filter behind a pointer, so that all of them share one process: every copy of it would be code that every visitor loads.
+/// A type-erased [`Filter`]. Sharing one process type keeps the download size small.
 trait Tool: Debug {
     fn is_raw(&self) -> bool;
     fn wants_ends(&self) -> bool;
@@ -87,7 +87,7 @@ trait Tool: Debug {
     fn tool_piece(&mut self, data: &[u8]);
     fn tool_take(&mut self, io: &mut Io<'_, '_>, line: &[u8]) -> Option<u8>;
     fn tool_end(&mut self, io: &mut Io<'_, '_>) -> u8;
-    fn tool_gives_back(&self) -> bool;
+    fn tool_rewinds_stdin(&self) -> bool;
     fn tool_follow_ms(&self) -> Option<u64>;
     fn tool_wants(&self, file: &str) -> Option<bool>;
     fn tool_is_silent(&self) -> bool;
@@ -139,8 +139,8 @@ impl<F: Filter> Tool for F {
         self.end(io)
     }
 
-    fn tool_gives_back(&self) -> bool {
-        self.gives_back()
+    fn tool_rewinds_stdin(&self) -> bool {
+        self.rewinds_stdin()
     }
 
     fn tool_follow_ms(&self) -> Option<u64> {
@@ -166,13 +166,13 @@ impl Clone for Box<dyn Tool> {
     }
 }
 
-/// What a tool makes of its arguments: the filter and its files.
+/// Parsed arguments: the filter and its input files.
 pub type Parsed<F> = Result<(F, Vec<String>), Failure>;
 
-/// Why a tool does not start.
+/// A startup error.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failure {
-    /// What it says.
+    /// The error message.
     pub message: String,
     /// Its exit code.
     pub code: u8,
@@ -185,7 +185,7 @@ impl Failure {
     }
 }
 
-/// Why a tool can't read a file, in its words.
+/// Each tool's error message for an unreadable file.
 fn unreadable(tool: &str, name: &str, directory: bool) -> String {
     let why = if directory { "Is a directory" } else { "No such file or directory" };
     match (tool, directory) {
@@ -219,15 +219,15 @@ struct Followed {
 struct FilterProcess {
     name: &'static str,
     filter: Result<Box<dyn Tool>, Failure>,
-    /// What is still to be read; `-` is standard input.
+    /// The remaining inputs; `-` is stdin.
     files: VecDeque<String>,
     /// Whether standard input is being read.
     from_stdin: bool,
-    /// What is read if it is the pipe of `<(…)`.
+    /// The `<(…)` pipe being read, if any.
     from_pipe: Option<PipeId>,
-    /// What came on standard input before its turn, and whether it ended.
+    /// Stdin data buffered while reading other inputs, and whether stdin has ended.
     early: (Vec<u8>, bool),
-    /// Whether what it reads first was read.
+    /// Whether `first_files` have been loaded.
     prepared: bool,
     cwd: String,
     partial: Vec<u8>,
@@ -235,17 +235,17 @@ struct FilterProcess {
     /// Whether one of the files that failed is a directory.
     directory: bool,
     followed: Vec<Followed>,
-    /// The file without an end that is being read, and how many blocks of it were.
+    /// The endless device being read, and the number of blocks so far.
     endless: Option<(String, u32)>,
     wake: Option<Time>,
 }
 
-/// The program of a filter.
+/// Parses the arguments and creates a filter's program.
 pub fn start<F: Filter>(name: &'static str, parse: fn(&[String]) -> Parsed<F>, invocation: &Invocation) -> Program {
     start_with(name, parse(&invocation.args), invocation)
 }
 
-/// The same for arguments that were read already.
+/// Like [`start`], with parsed arguments.
 pub fn start_with<F: Filter>(name: &'static str, parsed: Parsed<F>, invocation: &Invocation) -> Program {
     match parsed {
         Ok((mut filter, files)) => {
@@ -318,7 +318,7 @@ impl FilterProcess {
         while let Some(name) = self.files.pop_front() {
             if name == "-" || is_stdin(&name) {
                 let filter = self.filter.as_mut().ok()?;
-                // By its path it is a file as others are.
+                // `/dev/stdin` is treated as a named file.
                 if name == "-" {
                     filter.tool_standard_input()
                 } else {
@@ -358,25 +358,25 @@ impl FilterProcess {
     }
 
     fn stdin_ended(&mut self, io: &mut Io<'_, '_>) -> Option<u8> {
-        // Named once more, it has nothing more.
+        // If stdin is listed again, it is empty.
         (self.from_stdin, self.early.1) = (false, true);
         self.flush(io).or_else(|| self.proceed(io))
     }
 
     fn read(&mut self, io: &mut Io<'_, '_>, name: &str) -> Option<u8> {
         let path = resolve(&self.cwd, name);
-        let made_up = match name {
+        let synthetic = match name {
             "/dev/null" => Some(bytes::Bytes::new()),
             device::UUID => Some(device::uuid(io.cx.rng()).into()),
             _ => None,
         };
         let files = Files::new(io.cx);
         let filter = self.filter.as_mut().ok()?;
-        let Some(data) = made_up.or_else(|| files.read_all(&path)) else {
+        let Some(data) = synthetic.or_else(|| files.read_all(&path)) else {
             if files.is_directory(&path) && filter.tool_wants("").is_some() {
                 let inside = files.all_below(&path);
                 let inside = inside.into_iter().filter(|file| filter.tool_wants(file) == Some(true));
-                // Without a name it is the working directory, and files are named from there.
+                // An empty name means the working directory, with no path prefix.
                 let before = if name.is_empty() { String::new() } else { format!("{}/", name.trim_end_matches('/')) };
                 let names: Vec<String> = inside.map(|file| format!("{before}{file}")).collect();
                 names.into_iter().rev().for_each(|name| self.files.push_front(name));
@@ -387,7 +387,7 @@ impl FilterProcess {
                 io.error(unreadable(self.name, name, self.directory));
             }
             self.failed = true;
-            // These show files side by side, or not at all.
+            // These tools cannot continue without one of their inputs.
             return ["cmp", "comm", "dd", "join", "paste"].contains(&self.name).then_some(1);
         };
         filter.tool_file(io, name);
@@ -396,13 +396,13 @@ impl FilterProcess {
         self.feed(io, &data).or_else(|| self.flush(io))
     }
 
-    /// A file without an end, a block at a time: in between the filter can be ended, or lose its reader.
+    /// Feeds one block of an endless device per wakeup, so a signal or broken pipe can stop the filter.
     fn feed_endless(&mut self, io: &mut Io<'_, '_>) -> Option<u8> {
         let (name, blocks) = self.endless.as_mut()?;
-        // Zeros are one line without an end.
+        // `/dev/zero` never completes a line.
         let waits_for_ever = name == "/dev/zero" && !self.filter.as_ref().ok()?.is_raw();
         if *blocks == device::MAX_BLOCKS || waits_for_ever {
-            io.error(device::too_much(name));
+            io.error(device::read_limit_error(name));
             self.failed = true;
             return self.end(io);
         }
@@ -412,7 +412,7 @@ impl FilterProcess {
         self.feed(io, &block)
     }
 
-    fn look_again(&mut self, io: &mut Io<'_, '_>) -> Option<u8> {
+    fn poll_followed(&mut self, io: &mut Io<'_, '_>) -> Option<u8> {
         let filter = self.filter.as_mut().ok()?;
         let ms = filter.tool_follow_ms()?;
         for at in 0..self.followed.len() {
@@ -429,7 +429,7 @@ impl FilterProcess {
                 continue;
             }
             file.seen += more.len() as u64;
-            // The last in the list is the one that spoke last: only another one needs its name above it.
+            // The file that printed most recently is last in the list. Only the others need a header.
             if at + 1 < self.followed.len() {
                 filter.tool_file(io, &self.followed[at].name);
                 let file = self.followed.remove(at);
@@ -443,9 +443,9 @@ impl FilterProcess {
 
     fn feed(&mut self, io: &mut Io<'_, '_>, data: &[u8]) -> Option<u8> {
         let filter = self.filter.as_mut().ok()?;
-        let gives_back = self.from_stdin && filter.tool_gives_back();
+        let rewinds_stdin = self.from_stdin && filter.tool_rewinds_stdin();
         let ended = |io: &mut Io<'_, '_>, code: u8, rest: &[u8]| {
-            if gives_back {
+            if rewinds_stdin {
                 let unused = [io.unused.as_slice(), rest].concat();
                 io.cx.rewind(unused.into());
             }
@@ -470,7 +470,7 @@ impl FilterProcess {
         None
     }
 
-    /// The last line of a file may lack its end.
+    /// Delivers an unterminated last line.
     fn flush(&mut self, io: &mut Io<'_, '_>) -> Option<u8> {
         let last = std::mem::take(&mut self.partial);
         let filter = self.filter.as_mut().ok().filter(|_| !last.is_empty())?;
@@ -517,7 +517,7 @@ impl Process for FilterProcess {
                 self.flush(&mut io).or_else(|| self.proceed(&mut io))
             }
             Input::Wake if self.endless.is_some() => self.feed_endless(&mut io),
-            Input::Wake => self.look_again(&mut io),
+            Input::Wake => self.poll_followed(&mut io),
             Input::Signal(Signal::Interrupt) => Some(130),
             Input::Signal(signal) => Some(128 + signal.number()),
             _ => None,

@@ -1,5 +1,4 @@
-//! `find`: files below a path that pass tests, and what is done with them. Serves the shell; invariant: nodes' directories on other hosts are seen as
-//! over ssh, and nothing is changed there.
+//! `find`. Node directories on other hosts are visible but read-only.
 
 use super::{args::marked, io::Io, ready};
 use crate::lang::matches_glob;
@@ -11,10 +10,10 @@ use ottla_world::{Context, Input, Process, Source, Stdio, Time};
 use std::{any::Any, collections::VecDeque};
 
 const MISSING: &str = "No such file or directory";
-/// Parentheses inside others, at most.
+/// The maximum nesting of parentheses.
 const MAX_DEPTH: u32 = 50;
 
-/// What `find` takes instead of options, for completion.
+/// The tests and actions of `find`, for completion.
 pub const FIND_TESTS: &[&str] = &[
     "-delete",
     "-empty",
@@ -31,13 +30,13 @@ pub const FIND_TESTS: &[&str] = &[
     "-type",
 ];
 
-/// A test or a deed; a deed always passes.
+/// A test or an action.
 #[derive(Clone, Debug)]
 enum Test {
     Name(String, bool),
     Path(String),
     Directory(bool),
-    /// More (1), less (-1) or exactly (0) so many units of so many bytes.
+    /// `-size`: the comparison (1 more, -1 less, 0 equal), the count, and the unit in bytes.
     Size(i8, u64, u64),
     Empty,
     Not(Box<Test>),
@@ -46,7 +45,7 @@ enum Test {
     Print(char),
     Format(String),
     Delete,
-    /// The command, and whether it gets all names at once.
+    /// `-exec`: its number, the command, and whether it ends in `+`.
     Run(usize, Vec<String>, bool),
 }
 
@@ -66,14 +65,14 @@ fn size_test(text: &str) -> Option<Test> {
     Some(Test::Size(sign, digits.parse().ok()?, unit))
 }
 
-/// Reads the tests of a command line.
+/// Parses the expression.
 struct Reader<'a> {
     words: &'a [String],
     at: usize,
     depth: u32,
     min: usize,
     max: usize,
-    /// Whether something is done with what is found; otherwise it is printed.
+    /// Whether the expression has an action. The default is `-print`.
     acts: bool,
     commands: usize,
 }
@@ -174,7 +173,7 @@ impl Reader<'_> {
     }
 }
 
-/// Something that was found.
+/// A visited file or directory.
 struct Entry {
     shown: String,
     path: String,
@@ -312,7 +311,7 @@ impl Find {
             }
             found.push(Entry { shown, path, depth, directory });
         }
-        // What is deleted goes before the directory it is in.
+        // `-delete` visits children before their directory.
         if matches!(test, Test::Any(_)) && format!("{test:?}").contains("Delete") {
             found.reverse();
         }
@@ -335,7 +334,7 @@ impl Find {
     }
 }
 
-/// What `-printf` makes of its letters.
+/// Expands a `-printf` format.
 fn formatted(format: &str, entry: &Entry, name: &str, length: u64) -> String {
     let (mut out, mut rest) = (String::new(), format.chars());
     while let Some(c) = rest.next() {

@@ -1,7 +1,6 @@
-//! Numbers as C reads and prints them, on 64 bits. Serves `awk`, `jq`, `printf`, `seq -f`, `sort -g`; invariant: only sums, products, quotients and
-//! roots are computed, so that every machine gets the same digits.
+//! Parses and formats doubles as C does. Only basic IEEE operations are used, so every platform gives the same digits.
 
-/// The number a text begins with, after blanks, and where it ends, as `strtod`; `None` if it begins with none.
+/// Parses a leading number like `strtod`. Returns it and its end offset.
 pub fn leading(text: &str) -> Option<(f64, usize)> {
     let bytes = text.as_bytes();
     let blanks = bytes.iter().take_while(|b| b.is_ascii_whitespace()).count();
@@ -31,13 +30,13 @@ pub fn leading(text: &str) -> Option<(f64, usize)> {
     text[blanks..end].parse().ok().map(|number| (number, end))
 }
 
-/// The number that the whole text is, blanks around it aside.
+/// Parses the whole text as a number, ignoring surrounding whitespace.
 pub fn parse(text: &str) -> Option<f64> {
     let text = text.trim_end();
     leading(text).filter(|(_, end)| *end == text.len()).map(|(number, _)| number)
 }
 
-/// What stands for numbers that are none.
+/// The spelling of NaN and the infinities.
 pub fn special(number: f64) -> Option<&'static str> {
     match number {
         n if n.is_nan() => Some("-nan"),
@@ -55,12 +54,12 @@ pub fn scientific(number: f64, places: usize) -> String {
     format!("{digits}e{sign}{exponent:0>2}")
 }
 
-/// `%g`: so many digits in all, an exponent for what is larger or very small; `whole` keeps zeros at the end.
-pub fn general(number: f64, digits: usize, whole: bool) -> String {
+/// `%g` with `digits` significant digits.
+pub fn general(number: f64, digits: usize, keep_zeros: bool) -> String {
     let digits = digits.max(1);
     let text = scientific(number, digits - 1);
     let exponent: i64 = text.rsplit_once('e').and_then(|(_, e)| e.parse().ok()).unwrap_or(0);
-    let trimmed = |text: &str| match text.contains('.') && !whole {
+    let trimmed = |text: &str| match text.contains('.') && !keep_zeros {
         true => text.trim_end_matches('0').trim_end_matches('.').to_owned(),
         false => text.to_owned(),
     };

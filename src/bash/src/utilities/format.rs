@@ -1,5 +1,5 @@
-//! The formats of `printf`. Serves the shell's `printf`, `awk`, `seq -f`, `numfmt`; invariant: width and precision are bounded, so a short format
-//! can't fill the memory.
+//! `printf` conversions, shared with `awk`, `seq -f` and `numfmt`. Width and precision are bounded, so a short format cannot
+//! exhaust memory.
 
 use super::float;
 use ottla_command::{
@@ -7,12 +7,12 @@ use ottla_command::{
     pad,
 };
 
-/// Decimals of a number, at most, and the columns that it may be made to fill where nobody counts what is printed.
+/// The maximum floating-point precision, and the maximum width for callers without an output limit.
 pub const MAX_WIDTH: usize = 1000;
 /// Bytes that one `printf` may print: enough for a record that brokers find too large.
 pub const MAX_PRINTED: usize = 8 << 20;
 
-/// What stands between `%` and its letter, and the letter.
+/// A conversion specification, such as `%-5.2f`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Directive {
     left: bool,
@@ -22,20 +22,20 @@ pub struct Directive {
     alternative: bool,
     width: usize,
     precision: Option<usize>,
-    /// The bound that width or precision was cut to.
+    /// The limit, if the width or precision was clamped to it.
     cut_to: Option<usize>,
-    /// What is to be printed: `d`, `s`, `f`, …
+    /// The conversion letter: `d`, `s`, `f`, …
     pub letter: char,
 }
 
 impl Directive {
-    /// Reads what follows a `%`, and what is left of the text; `star` gives the number that a `*` stands for. `None` if the
-    /// text ends before the letter.
+    /// Parses the specification after a `%` and returns the remaining text. `star` supplies values for `*`. `None` if the
+    /// letter is missing.
     pub fn read<'a>(text: &'a str, star: &mut dyn FnMut() -> i64) -> Option<(Directive, &'a str)> {
         Directive::read_up_to(MAX_WIDTH, text, star)
     }
 
-    /// The same with another bound for the columns.
+    /// Like `read`, with a custom width limit.
     pub fn read_up_to<'a>(max: usize, text: &'a str, star: &mut dyn FnMut() -> i64) -> Option<(Directive, &'a str)> {
         let mut directive = Directive::default();
         let mut rest = text;
@@ -60,7 +60,7 @@ impl Directive {
         rest = rest.trim_start_matches(['l', 'h', 'z', 'j', 't', 'L']);
         let mut letters = rest.chars();
         directive.letter = letters.next()?;
-        let max = if directive.is_number() && !directive.is_whole() { MAX_WIDTH } else { max };
+        let max = if directive.is_number() && !directive.is_integer() { MAX_WIDTH } else { max };
         directive.precision = (precision >= 0).then(|| directive.bounded(precision, max));
         Some((directive, letters.as_str()))
     }
@@ -72,17 +72,17 @@ impl Directive {
             .unwrap_or_else(|| *self.cut_to.insert(max))
     }
 
-    /// What is said if it asks for more than there is room for.
-    pub fn refusal(&self) -> Option<String> {
-        self.cut_to.map(|max| super::beyond(max, super::Limit::Columns))
+    /// The error message if the width or precision exceeded its limit.
+    pub fn limit_error(&self) -> Option<String> {
+        self.cut_to.map(|max| super::limit_message(max, super::Limit::Columns))
     }
 
-    /// Whether the letter asks for a number.
+    /// Whether the conversion is numeric.
     pub fn is_number(&self) -> bool {
         "diuoxXfFeEgG".contains(self.letter)
     }
 
-    /// A text, cut and filled up.
+    /// Formats a string, with truncation and padding.
     pub fn text(&self, text: &str) -> String {
         match self.precision {
             Some(max) => self.fill(text.chars().take(max).collect(), false),
@@ -90,18 +90,18 @@ impl Directive {
         }
     }
 
-    /// Whether the letter asks for a whole number.
-    pub fn is_whole(&self) -> bool {
+    /// Whether this is an integer conversion.
+    pub fn is_integer(&self) -> bool {
         "diuoxX".contains(self.letter)
     }
 
-    /// A whole number, as the letter wants it.
+    /// Formats an integer.
     pub fn whole(&self, number: i128) -> String {
         let digits = |text: String| match self.precision {
             Some(0) if number == 0 => String::new(),
             min => pad::zeros(&text, min.unwrap_or(1)),
         };
-        // Without a sign a negative number is what its 64 bits mean.
+        // Unsigned conversions use 64-bit two's complement.
         let unsigned = number as u64;
         let text = match self.letter {
             'o' => digits(format!("{unsigned:o}")),
@@ -120,7 +120,7 @@ impl Directive {
         self.fill(format!("{sign}{text}"), self.precision.is_none())
     }
 
-    /// A number with decimals, as the letter wants it.
+    /// Formats a floating-point number.
     pub fn real(&self, number: f64) -> String {
         let size = number.abs();
         if let Some(text) = float::special(size) {
@@ -160,20 +160,20 @@ impl Directive {
     }
 }
 
-/// A time in a format that somebody gave.
+/// Formats a time with a user-supplied format.
 ///
 /// # Errors
-/// What is said if there is no room for it.
+/// A field width exceeds the limit.
 pub fn dated(ms: i64, format: &str) -> Result<String, String> {
     match calendar::is_too_wide(format) {
-        true => Err(super::beyond(calendar::MAX_WIDTH, super::Limit::Columns)),
+        true => Err(super::limit_message(calendar::MAX_WIDTH, super::Limit::Columns)),
         false => Ok(DateTime::from_millis(ms).format(format)),
     }
 }
 
-/// What is said of a format whose first directive asks for more than there is room for.
-pub fn refusal_of(format: &str) -> Option<String> {
-    Directive::read(format.split_once('%')?.1, &mut || 0)?.0.refusal()
+/// The error message if the format's first directive exceeds the width limit.
+pub fn format_limit_error(format: &str) -> Option<String> {
+    Directive::read(format.split_once('%')?.1, &mut || 0)?.0.limit_error()
 }
 
 fn size(rest: &mut &str, star: &mut dyn FnMut() -> i64) -> i64 {
@@ -211,7 +211,7 @@ mod tests {
         for (format, number, expected) in cases {
             let (directive, _) = Directive::read(format, &mut || 3).unwrap();
             let number: f64 = number.parse().unwrap();
-            let text = if directive.is_whole() { directive.whole(number as i128) } else { directive.real(number) };
+            let text = if directive.is_integer() { directive.whole(number as i128) } else { directive.real(number) };
             assert_eq!(text, expected, "{format}");
         }
         let (directive, rest) = Directive::read("-5.2s|", &mut || 0).unwrap();

@@ -1,4 +1,4 @@
-//! `grep`. Serves pipelines; invariant: exit code 0 with a match, 1 without, 2 on trouble, as the original.
+//! `grep`. It exits with 0 on a match, 1 on no match and 2 on error.
 
 use super::{
     args::{self, Args},
@@ -21,22 +21,22 @@ pub struct Grep {
     many: bool,
     file: Option<String>,
     number: u64,
-    /// Bytes before the line.
+    /// The current line's byte offset.
     offset: u64,
     counts: Vec<(Option<String>, u64)>,
     matched: bool,
     before: Context,
     after: usize,
-    /// How many lines are still printed for the last match.
-    owed: usize,
-    /// Files as named; others were found in a directory.
+    /// The remaining lines of trailing context.
+    after_remaining: usize,
+    /// The file operands, excluding files found by recursion.
     asked: Vec<String>,
-    /// Whether a zero has come, which no text has, and whether that was told.
+    /// Whether a NUL byte has marked the file as binary.
     binary: bool,
     binary_reported: bool,
 }
 
-/// Lines that are printed if the next one matches.
+/// Buffered leading context (`-B`).
 #[derive(Clone, Debug, Default)]
 struct Context {
     max: usize,
@@ -90,7 +90,7 @@ pub fn grep(args: &[String]) -> Parsed<Grep> {
         matched: false,
         before: Context { max: before, ..Context::default() },
         after,
-        owed: 0,
+        after_remaining: 0,
         asked: files.clone(),
         binary: false,
         binary_reported: false,
@@ -107,7 +107,7 @@ impl Grep {
             (false, true) => MatchScope::Word,
             (false, false) => MatchScope::Part,
         };
-        // Of several ways to read a pattern the last one named counts.
+        // The last syntax option wins.
         match args.letters().filter(|letter| "EFGP".contains(*letter)).last() {
             Some('F') => Regex::literal(text, flags, whole),
             Some('P') => Regex::whole(text, Dialect::Perl, flags, whole),
@@ -116,7 +116,7 @@ impl Grep {
         }
     }
 
-    /// The leftmost match from a place on, of several patterns the longest.
+    /// The leftmost longest match of any pattern, starting at `from`.
     fn find(&self, line: &[u8], from: usize) -> Result<Option<Range<usize>>, String> {
         let mut best: Option<Range<usize>> = None;
         for pattern in &self.patterns {
@@ -130,7 +130,7 @@ impl Grep {
         Ok(best)
     }
 
-    /// What stands before a line: `:` after the names of those that match, `-` after the others.
+    /// A line's prefix. `sign` is `:` for matches and `-` for context.
     fn prefix(&self, number: u64, offset: u64, sign: char) -> String {
         let after = if self.args.has('Z') { '\0' } else { sign };
         let mut text = self.file.as_ref().filter(|_| self.many).map(|f| format!("{f}{after}")).unwrap_or_default();
@@ -164,7 +164,7 @@ impl Grep {
                 self.line(io, &self.prefix(number, offset, '-'), &line);
             }
             self.before.printed = Some(self.number as i64);
-            self.owed = self.after;
+            self.after_remaining = self.after;
             self.line(io, &self.prefix(self.number, self.offset, ':'), line);
             return Ok(());
         }
@@ -182,13 +182,13 @@ impl Grep {
         Ok(())
     }
 
-    /// A line that does not match: it may stand near one that does.
+    /// Handles a non-matching line, which may be context.
     fn pass(&mut self, io: &mut Io<'_, '_>, line: &[u8]) {
         if self.args.has('c') || self.args.has('l') || self.args.has('L') || self.args.has('o') {
             return;
         }
-        if self.owed > 0 {
-            self.owed -= 1;
+        if self.after_remaining > 0 {
+            self.after_remaining -= 1;
             self.before.printed = Some(self.number as i64);
             self.line(io, &self.prefix(self.number, self.offset, '-'), line);
         } else if self.before.max > 0 {
@@ -203,11 +203,11 @@ impl Grep {
         self.args.value('m').and_then(|m| m.parse().ok())
     }
 
-    fn look_at(&mut self, io: &mut Io<'_, '_>, line: &[u8]) -> Result<Option<u8>, String> {
+    fn process_line(&mut self, io: &mut Io<'_, '_>, line: &[u8]) -> Result<Option<u8>, String> {
         let count = self.counts.last().map_or(0, |(_, count)| *count);
         let limit = self.limit();
         if limit.is_some_and(|limit| count >= limit) {
-            // Only other files, or lines owed to the last match, are still of interest.
+            // After the `-m` limit, only trailing context is printed for this file.
             self.pass(io, line);
             return Ok(None);
         }
@@ -229,7 +229,7 @@ impl Grep {
                 self.name(io, self.file.as_deref());
             }
         } else if !is_text && !self.args.has('c') && !names {
-            // Nobody can read the rest of such a file: it is named once.
+            // Report a binary file once instead of printing its lines.
             if !std::mem::replace(&mut self.binary_reported, true) {
                 io.error(format!("{}: binary file matches", self.file.as_deref().unwrap_or("(standard input)")));
             }
@@ -244,7 +244,7 @@ impl Grep {
 }
 
 impl Filter for Grep {
-    fn gives_back(&self) -> bool {
+    fn rewinds_stdin(&self) -> bool {
         !self.args.has('q')
     }
 
@@ -291,11 +291,11 @@ impl Filter for Grep {
     fn file(&mut self, _: &mut Io<'_, '_>, name: &str) {
         self.file = Some(name.to_owned());
         (self.binary, self.binary_reported) = (false, false);
-        // With -r files are found in directories, which may be many.
+        // Files found by `-r` get a name prefix.
         self.many |= !self.asked.iter().any(|asked| asked == name) && !self.args.has('h');
-        (self.number, self.offset, self.owed) = (0, 0, 0);
+        (self.number, self.offset, self.after_remaining) = (0, 0, 0);
         self.before.lines.clear();
-        // A gap between two files is one, too.
+        // Also print `--` between files.
         self.before.printed = self.before.printed.map(|_| -1);
         self.counts.push((self.file.clone(), 0));
     }
@@ -305,7 +305,7 @@ impl Filter for Grep {
         if self.counts.is_empty() {
             self.counts.push((None, 0));
         }
-        let done = self.look_at(io, line).unwrap_or_else(|message| {
+        let done = self.process_line(io, line).unwrap_or_else(|message| {
             io.error(message);
             Some(2)
         });

@@ -1,4 +1,4 @@
-//! `head` and `tail`. Serves pipelines; invariant: `head` ends as soon as it has enough, so that its writer learns of it.
+//! `head` and `tail`. `head` exits as soon as it has enough input, so the writer sees a broken pipe.
 
 use super::{
     args::{self, marked, number_option},
@@ -13,10 +13,10 @@ use std::collections::VecDeque;
 pub struct Head {
     lines: u64,
     left: u64,
-    /// `-n -N`: lines that are held back, for they may be among the last.
+    /// `-n -N`: buffers the lines that may be among the last N.
     held: Option<VecDeque<Vec<u8>>>,
     many: bool,
-    /// Nothing comes behind this file.
+    /// Whether there is only one input.
     alone: bool,
     zeros: bool,
     files: u32,
@@ -55,7 +55,7 @@ fn title(io: &mut Io<'_, '_>, files: &mut u32, name: &str) {
 impl Filter for Head {
     const ENDS: bool = true;
 
-    fn gives_back(&self) -> bool {
+    fn rewinds_stdin(&self) -> bool {
         true
     }
 
@@ -96,9 +96,9 @@ impl Filter for Head {
 pub struct Bytes {
     left: usize,
     last: Option<VecDeque<u8>>,
-    /// `tail -c +N`: skip so many.
+    /// `tail -c +N`: the bytes left to skip.
     skip: Option<usize>,
-    /// `head -c -N`: so many are held back.
+    /// `head -c -N`: the number of trailing bytes to omit.
     held: Option<usize>,
     many: bool,
     alone: bool,
@@ -106,7 +106,7 @@ pub struct Bytes {
     max: usize,
 }
 
-/// Whether it is asked for bytes rather than lines.
+/// Whether `-c` or `--bytes` was given.
 fn wants_bytes(invocation: &Invocation) -> bool {
     invocation.args.iter().any(|arg| arg.starts_with("-c") || arg.starts_with("--bytes"))
 }
@@ -152,7 +152,7 @@ pub fn tail_bytes(args: &[String]) -> Parsed<Bytes> {
 impl Filter for Bytes {
     const RAW: bool = true;
 
-    fn gives_back(&self) -> bool {
+    fn rewinds_stdin(&self) -> bool {
         true
     }
 
@@ -197,10 +197,10 @@ impl Filter for Bytes {
     }
 }
 
-/// `tail`: the last lines, or those from one on.
+/// `tail`: the last lines, or everything from line N.
 #[derive(Clone, Debug)]
 pub struct Tail {
-    /// `-n +N`: skip so many.
+    /// `-n +N`: the number of lines to skip.
     skip: Option<u64>,
     left: Option<u64>,
     keep: usize,

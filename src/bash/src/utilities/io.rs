@@ -1,5 +1,4 @@
-//! What a small tool prints. Serves the tools; invariant: output is gathered during one input and written at its end, standard
-//! output before standard error.
+//! Buffered output for the Unix tools. It is flushed after each process input, stdout before stderr.
 
 use ottla_world::{Context, Fd};
 
@@ -10,18 +9,18 @@ const MAX_BYTES: usize = 32 << 20;
 pub struct Io<'a, 'w> {
     /// The context.
     pub cx: &'a mut Context<'w>,
-    /// The tool's name, which stands before its errors.
+    /// The tool's name, which prefixes its errors.
     pub name: &'static str,
     out: Vec<u8>,
     err: Vec<u8>,
     /// `err` contains an error message, not just statistics or progress.
     has_error: bool,
-    /// What a filter that has enough did not use of its last piece of input.
+    /// The unconsumed part of the last chunk, when a filter exits early.
     pub unused: Vec<u8>,
 }
 
 impl<'a, 'w> Io<'a, 'w> {
-    /// Streams with nothing in them.
+    /// Creates empty buffers.
     pub fn new(cx: &'a mut Context<'w>, name: &'static str) -> Io<'a, 'w> {
         Io { cx, name, out: Vec::new(), err: Vec::new(), has_error: false, unused: Vec::new() }
     }
@@ -46,42 +45,42 @@ impl<'a, 'w> Io<'a, 'w> {
     /// Writes an error to standard error, without the tool's name.
     pub fn error_line(&mut self, line: &str) {
         self.has_error = true;
-        self.complain(format!("{line}\n"));
+        self.write_stderr(format!("{line}\n"));
     }
 
-    /// Writes to standard error as it is.
-    pub fn complain(&mut self, text: impl AsRef<[u8]>) {
+    /// Writes raw bytes to stderr.
+    pub fn write_stderr(&mut self, text: impl AsRef<[u8]>) {
         self.err.extend_from_slice(text.as_ref());
     }
 
-    /// Writes why a tool does not start: its name stands before it, unless it says how the tool is used.
+    /// Writes a startup error, prefixed with the tool's name unless it is a usage or parse message.
     pub fn failure(&mut self, message: &str) {
         match message.starts_with("Usage: ") || message.starts_with("parse error: ") {
-            true => self.complain(format!("{message}\n")),
+            true => self.write_stderr(format!("{message}\n")),
             false => self.error(message),
         }
     }
 
-    /// Whether there is no room for more at once; that is said then. For tools that make much of little.
+    /// Prints an error and returns true if the buffer is over its limit. For tools whose output can far exceed their input.
     pub fn is_full(&mut self) -> bool {
         let is_full = self.out.len() > MAX_BYTES;
         if is_full {
-            self.error(super::beyond(MAX_BYTES, super::Limit::Bytes));
+            self.error(super::limit_message(MAX_BYTES, super::Limit::Bytes));
         }
         is_full
     }
 
-    /// What was written to standard output so far, which is then not handed on.
+    /// Takes the buffered stdout without printing it.
     pub fn take_out(&mut self) -> Vec<u8> {
         std::mem::take(&mut self.out)
     }
 
-    /// Hands everything to the world.
+    /// Flushes both streams and releases the context.
     pub fn finish(mut self) {
         self.flush();
     }
 
-    /// Hands on what there is so far, before another program prints.
+    /// Flushes both streams, for example before a child prints.
     pub fn flush(&mut self) {
         for (fd, data) in [(Fd::Stdout, &mut self.out), (Fd::Stderr, &mut self.err)] {
             if fd == Fd::Stderr && std::mem::take(&mut self.has_error) {

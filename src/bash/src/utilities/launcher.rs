@@ -1,5 +1,4 @@
-//! `env` and `nohup`: they prepare something and go on as another program. Serves scripts; invariant: the program has the launcher's own
-//! process id.
+//! `env` and `nohup`. They adjust the environment or streams and then exec another program, which keeps their PID.
 
 use super::{
     args::{self, try_help},
@@ -23,7 +22,7 @@ struct Launcher {
     invocation: Invocation,
 }
 
-/// The program of a launcher.
+/// Creates a launcher's program.
 pub fn start(name: &'static str, prepare: Prepare, invocation: &Invocation) -> Program {
     ready(Launcher { name, prepare: Code(prepare), invocation: invocation.clone() }, false)
 }
@@ -51,7 +50,7 @@ pub fn env(io: &mut Io<'_, '_>, invocation: &Invocation) -> Result<(Invocation, 
     Ok((new, io.cx.stdio().clone()))
 }
 
-/// What `env` says of a program that is not there. A script names it in its first line, where a Windows line end is part of the name.
+/// `env`'s error for a missing program. In a shebang line with CRLF, the CR becomes part of the name.
 fn not_found(tool: &str, name: &str) -> String {
     let shown: String =
         name.chars().flat_map(|c| if c.is_control() { c.escape_default().collect() } else { vec![c] }).collect();
@@ -107,7 +106,7 @@ impl Process for Launcher {
             invocation.announce_jmx_port(io.cx);
             invocation.spec(io.cx, stdio).ok_or_else(|| {
                 if self.name == "env" {
-                    io.complain(not_found(&self.invocation.name, &invocation.name));
+                    io.write_stderr(not_found(&self.invocation.name, &invocation.name));
                 } else {
                     io.error(format!("failed to run command '{}': No such file or directory", invocation.name));
                 }
@@ -117,7 +116,7 @@ impl Process for Launcher {
         io.finish();
         match spec {
             Ok(mut spec) => {
-                // What is ignored on a terminal stays there for the shell.
+                // `nohup` leaves terminal input for the shell.
                 spec.reads_stdin &= self.name != "nohup" || !matches!(cx.stdio().stdin, Source::Terminal(_));
                 cx.exec(spec);
             }

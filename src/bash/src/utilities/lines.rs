@@ -1,4 +1,4 @@
-//! `tac`, `rev`, `paste`, `column`: lines in another shape. Serves pipelines; invariant: no line is lost, the last one may lack its end.
+//! `tac`, `rev`, `paste` and `column`.
 
 use super::{
     args, escape,
@@ -63,7 +63,7 @@ impl Filter for Rev {
 pub struct Paste {
     delimiters: Vec<Option<char>>,
     serial: bool,
-    /// How many columns the lines of standard input are dealt out to: `paste - -` makes pairs.
+    /// The number of columns filled from stdin: `paste - -` joins pairs of lines.
     columns: usize,
     files: Vec<Vec<Vec<u8>>>,
 }
@@ -90,12 +90,12 @@ fn delimiters(text: &str) -> Vec<Option<char>> {
 /// Reads the arguments of `paste`.
 pub fn paste(args: &[String]) -> Parsed<Paste> {
     let args = args::parse("paste", args).map_err(|m| Failure::new(1, m))?;
-    // `\0` is nothing between two lines.
+    // `\0` means an empty delimiter.
     let delimiters = delimiters(args.value('d').unwrap_or("\t"));
     let serial = args.has('s');
-    let dealt = !serial && args.operands.iter().all(|file| file == "-");
-    let columns = if dealt { args.operands.len().max(1) } else { 1 };
-    let files = if dealt { Vec::new() } else { args.operands };
+    let only_stdin = !serial && args.operands.iter().all(|file| file == "-");
+    let columns = if only_stdin { args.operands.len().max(1) } else { 1 };
+    let files = if only_stdin { Vec::new() } else { args.operands };
     Ok((Paste { delimiters, serial, columns, files: Vec::new() }, files))
 }
 
@@ -190,7 +190,7 @@ impl Filter for Column {
             widths.resize(widths.len().max(row.len()), 0);
             row.iter().zip(&mut widths).for_each(|(cell, width)| *width = (*width).max(cell.chars().count()));
         }
-        // Short rows are filled up to the last column, which is as long as it is.
+        // Pad every column except the last, including missing cells.
         for row in self.rows.drain(..) {
             let cell = |(at, width): (usize, &usize)| {
                 let cell = row.get(at).map_or("", String::as_str);

@@ -1,5 +1,4 @@
-//! `ls` and `du`: what files there are. Serves the shell; invariant: nodes' directories on other hosts are seen as over ssh, and
-//! nothing is changed.
+//! `ls` and `du`. Node directories on other hosts are visible too.
 
 use super::{io::Io, one_shot::args};
 use ottla_command::{
@@ -82,7 +81,7 @@ pub fn ls(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
         let disks = Files::new(io.cx);
         let mut inside = if name.starts_with('/') { disks.all_entries(&path) } else { disks.entries(&path) };
         if args.operands.is_empty() {
-            // The nodes' directories are shown to those who ask for the root, not beside one's own files.
+            // Node directories are listed only when the root is named explicitly.
             inside.retain(|(file, _)| !(path.is_empty() && disks.is_foreign(file)));
         }
         inside.retain(|(file, _)| listing.all || !file.starts_with('.'));
@@ -172,7 +171,7 @@ pub fn du(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     code
 }
 
-/// Adds a row for each directory below a path, those inside first; the sum.
+/// Adds a row per directory, children first, and returns the total size.
 fn add_up(files: Files<'_>, path: &str, name: &str, all: bool, rows: &mut Vec<(u64, String)>) -> u64 {
     let mut sum = 0;
     for (entry, directory) in files.entries(path) {

@@ -1,39 +1,40 @@
-//! `exp`, `log`, `sin` and their like. Serves `awk` and `jq`; invariant: everything is made of sums, products and quotients with twice the digits that a
-//! number has, and rounded once at the end, so that every machine gets the same number, and the one that C prints.
+//! Transcendental functions for `awk` and `jq`.
+//!
+//! They use double-double arithmetic and round once at the end, so every platform gets the same result, matching C's.
 
 use super::{decimal::BigDecimal, float};
 use std::f64::consts::{FRAC_PI_2, PI, SQRT_2};
 
-/// Terms that are enough for any of the rows.
+/// Enough terms for every series here.
 const TERMS: u32 = 26;
-/// From here on a number has no decimals, and an angle needs more of pi than [`QUARTER`] has.
+/// 2^53. Reducing larger angles needs more digits of π than [`HALF_PI`] has.
 const LARGE: f64 = 9_007_199_254_740_992.0;
-/// How often an exponent is halved before its row, which then is short.
+/// How many times `exp` halves its argument to speed up convergence.
 const HALVES: u32 = 8;
 
-/// A number as a sum: the second part is what the first has no digits for.
+/// An extended-precision number: the unevaluated sum of a high and a low part.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct DoubleDouble(f64, f64);
 
 const LN_2: DoubleDouble = DoubleDouble(std::f64::consts::LN_2, 2.319_046_813_846_299_6e-17);
-/// A quarter of a circle, and what even two parts of it lack.
-const QUARTER: (DoubleDouble, f64) = (DoubleDouble(FRAC_PI_2, 6.123_233_995_736_766e-17), -1.497_384_904_859_169_8e-33);
+/// π/2, with a third correction term.
+const HALF_PI: (DoubleDouble, f64) = (DoubleDouble(FRAC_PI_2, 6.123_233_995_736_766e-17), -1.497_384_904_859_169_8e-33);
 const ONE: DoubleDouble = DoubleDouble(1.0, 0.0);
 
-fn sum(a: f64, b: f64) -> DoubleDouble {
+fn two_sum(a: f64, b: f64) -> DoubleDouble {
     let all = a + b;
     let of_b = all - a;
     DoubleDouble(all, (a - (all - of_b)) + (b - of_b))
 }
 
-/// The same where the first is the larger one.
-fn joined(a: f64, b: f64) -> DoubleDouble {
+/// Like `two_sum`, but requires `|a| >= |b|`.
+fn fast_two_sum(a: f64, b: f64) -> DoubleDouble {
     let all = a + b;
     DoubleDouble(all, b - (all - a))
 }
 
-fn product(a: f64, b: f64) -> DoubleDouble {
-    // Halves of 26 bits have products without an error.
+fn two_product(a: f64, b: f64) -> DoubleDouble {
+    // Split into 26-bit halves, whose products are exact.
     let halves = |number: f64| {
         let wide = number * 134_217_729.0;
         let high = wide - (wide - number);
@@ -45,14 +46,14 @@ fn product(a: f64, b: f64) -> DoubleDouble {
 
 impl DoubleDouble {
     fn plus(self, other: DoubleDouble) -> DoubleDouble {
-        let (high, low) = (sum(self.0, other.0), sum(self.1, other.1));
-        let joint = joined(high.0, high.1 + low.0);
-        joined(joint.0, joint.1 + low.1)
+        let (high, low) = (two_sum(self.0, other.0), two_sum(self.1, other.1));
+        let joint = fast_two_sum(high.0, high.1 + low.0);
+        fast_two_sum(joint.0, joint.1 + low.1)
     }
 
     fn times(self, other: DoubleDouble) -> DoubleDouble {
-        let high = product(self.0, other.0);
-        joined(high.0, high.1 + (self.0 * other.1 + self.1 * other.0))
+        let high = two_product(self.0, other.0);
+        fast_two_sum(high.0, high.1 + (self.0 * other.1 + self.1 * other.0))
     }
 
     fn over(self, other: DoubleDouble) -> DoubleDouble {
@@ -60,7 +61,7 @@ impl DoubleDouble {
         let rest = self.plus(other.times(DoubleDouble(-first, 0.0)));
         let second = rest.0 / other.0;
         let rest = rest.plus(other.times(DoubleDouble(-second, 0.0)));
-        joined(first, second).plus(DoubleDouble(rest.0 / other.0, 0.0))
+        fast_two_sum(first, second).plus(DoubleDouble(rest.0 / other.0, 0.0))
     }
 
     fn root(self) -> DoubleDouble {
@@ -82,8 +83,8 @@ fn whole(number: u32) -> DoubleDouble {
     DoubleDouble(f64::from(number), 0.0)
 }
 
-/// `first`, and each term the one before it times `step` over what `divisor` says of its place.
-fn row(first: DoubleDouble, step: DoubleDouble, divisor: impl Fn(u32) -> u32) -> DoubleDouble {
+/// Sums a series from `first`. Term n is the previous term times `step / divisor(n)`.
+fn series(first: DoubleDouble, step: DoubleDouble, divisor: impl Fn(u32) -> u32) -> DoubleDouble {
     let (mut term, mut all) = (first, first);
     for place in 1..=TERMS {
         term = term.times(step).over(whole(divisor(place)));
@@ -92,13 +93,13 @@ fn row(first: DoubleDouble, step: DoubleDouble, divisor: impl Fn(u32) -> u32) ->
     all
 }
 
-/// `first` times one, a third, a fifth, … of the powers of `square`.
-fn odd_row(first: DoubleDouble, square: DoubleDouble) -> DoubleDouble {
+/// Sums `first * (1 + square/3 + square²/5 + …)`.
+fn odd_series(first: DoubleDouble, square: DoubleDouble) -> DoubleDouble {
     let one_over = |place: u32| ONE.over(whole(2 * place + 1));
     (0..TERMS).rev().fold(one_over(TERMS), |all, place| all.times(square).plus(one_over(place))).times(first)
 }
 
-/// Two to a whole power that a number can have.
+/// 2^`power`, for exponents in the normal range.
 fn two_to(power: i32) -> f64 {
     f64::from_bits(((power + 1023) as u64) << 52)
 }
@@ -111,8 +112,8 @@ fn long_exp(x: DoubleDouble) -> f64 {
     let rest = x.plus(LN_2.times(DoubleDouble(-twos, 0.0)));
     let small = 1.0 / f64::from(1u32 << HALVES);
     let rest = DoubleDouble(rest.0 * small, rest.1 * small);
-    // Without its one it keeps all its digits while it is squared.
-    let mut all = row(rest, rest, |place| place + 1);
+    // Work with e^x - 1 to keep precision while squaring.
+    let mut all = series(rest, rest, |place| place + 1);
     for _ in 0..HALVES {
         all = all.plus(all).plus(all.times(all));
     }
@@ -131,34 +132,34 @@ fn long_log(x: f64) -> DoubleDouble {
         };
         return DoubleDouble(none, 0.0);
     }
-    // The smallest numbers have fewer digits: they are made larger first.
+    // Scale subnormal numbers into the normal range.
     let (x, more) = if x < f64::MIN_POSITIVE { (x * two_to(54), 54) } else { (x, 0) };
     let mut power = (x.to_bits() >> 52) as i32 - 1023;
     let mut part = x * two_to(-power / 2) * two_to(-power - -power / 2);
     if part > SQRT_2 {
         (part, power) = (part / 2.0, power + 1);
     }
-    let ratio = sum(part, -1.0).over(sum(part, 1.0));
-    let all = odd_row(ratio, ratio.times(ratio));
+    let ratio = two_sum(part, -1.0).over(two_sum(part, 1.0));
+    let all = odd_series(ratio, ratio.times(ratio));
     all.plus(all).plus(LN_2.times(DoubleDouble(f64::from(power - more), 0.0)))
 }
 
-/// What an angle is beyond whole quarters of a circle, and how many of these, of four.
+/// Reduces an angle modulo π/2. Returns the remainder and the quadrant.
 fn quarters(x: f64) -> (DoubleDouble, u32) {
     if x.abs() >= LARGE {
         return large_angle(x).unwrap_or((DoubleDouble(0.0, 0.0), 0));
     }
     let count = (x / FRAC_PI_2).round();
-    let (max, min) = QUARTER;
-    let away = product(-count, max.0);
-    let rest = sum(x, away.0)
+    let (max, min) = HALF_PI;
+    let away = two_product(-count, max.0);
+    let rest = two_sum(x, away.0)
         .plus(DoubleDouble(away.1, 0.0))
-        .plus(product(-count, max.1))
+        .plus(two_product(-count, max.1))
         .plus(DoubleDouble(-count * min, 0.0));
     (rest, (count.rem_euclid(4.0)) as u32)
 }
 
-/// The same for numbers of up to 309 digits.
+/// Reduces an angle of up to 309 digits with decimal arithmetic.
 fn large_angle(x: f64) -> Option<(DoubleDouble, u32)> {
     let (x, half_circle) = (BigDecimal::parse(&format!("{x:.0}"))?, BigDecimal::parse(super::decimal::PI)?);
     let quarter = half_circle.over(&BigDecimal::whole(2), half_circle.scale)?;
@@ -171,7 +172,7 @@ fn large_angle(x: f64) -> Option<(DoubleDouble, u32)> {
     Some((DoubleDouble(first, number(&rest.minus(&exact)?)?), quarters.rem_euclid(4) as u32))
 }
 
-fn wave(x: f64, ahead: u32) -> f64 {
+fn shifted_sine(x: f64, ahead: u32) -> f64 {
     if !x.is_finite() {
         return f64::NAN;
     }
@@ -179,8 +180,8 @@ fn wave(x: f64, ahead: u32) -> f64 {
     let square = angle.times(angle).negated();
     let count = count + ahead;
     let all = match count % 2 {
-        0 => row(angle, square, |place| 2 * place * (2 * place + 1)),
-        _ => row(ONE, square, |place| 2 * place * (2 * place - 1)),
+        0 => series(angle, square, |place| 2 * place * (2 * place + 1)),
+        _ => series(ONE, square, |place| 2 * place * (2 * place - 1)),
     };
     let all = all.number();
     if count % 4 > 1 { -all } else { all }
@@ -205,48 +206,48 @@ pub fn log_to(base: f64, x: f64) -> f64 {
 /// The sine of an angle in radians.
 pub fn sin(x: f64) -> f64 {
     // Zero keeps its sign.
-    if x == 0.0 { x } else { wave(x, 0) }
+    if x == 0.0 { x } else { shifted_sine(x, 0) }
 }
 
 /// The cosine.
 pub fn cos(x: f64) -> f64 {
-    wave(x, 1)
+    shifted_sine(x, 1)
 }
 
-/// The angle of a point, as C has it.
+/// The four-quadrant arctangent, as in C.
 pub fn atan2(y: f64, x: f64) -> f64 {
     if x.is_nan() || y.is_nan() {
         return f64::NAN;
     }
-    let half = DoubleDouble(PI, 2.0 * QUARTER.0.1);
+    let half = DoubleDouble(PI, 2.0 * HALF_PI.0.1);
     let ahead = if x.is_sign_negative() { half } else { DoubleDouble(0.0, 0.0) };
     let angle = match (y == 0.0 || x.is_infinite(), y.is_infinite()) {
         (true, false) => ahead,
         (true, true) if x > 0.0 => DoubleDouble(PI / 4.0, 0.0),
         (true, true) => DoubleDouble(3.0 * PI / 4.0, 0.0),
-        (false, true) => QUARTER.0,
-        (false, false) if x == 0.0 => QUARTER.0,
+        (false, true) => HALF_PI.0,
+        (false, false) if x == 0.0 => HALF_PI.0,
         (false, false) => {
             let steep = y.abs() > x.abs();
-            // Products of the largest numbers would have no end.
+            // Rescale to avoid overflow.
             let size = (y.abs().max(x.abs()).to_bits() >> 52) as i32 - 1023;
             let near_one = |number: f64| DoubleDouble(number.abs() * two_to((-size).clamp(-1000, 1000)), 0.0);
             let (y, x) = (near_one(y), near_one(x));
             let mut ratio = if steep { x.over(y) } else { y.over(x) };
-            // Half the angle, and half of that.
+            // Halve the angle twice so that the series converges faster.
             for _ in 0..2 {
                 ratio = ratio.over(ONE.plus(ONE.plus(ratio.times(ratio)).root()));
             }
-            let angle = odd_row(ratio, ratio.times(ratio).negated());
+            let angle = odd_series(ratio, ratio.times(ratio).negated());
             let angle = DoubleDouble(4.0 * angle.0, 4.0 * angle.1);
-            let angle = if steep { QUARTER.0.plus(angle.negated()) } else { angle };
+            let angle = if steep { HALF_PI.0.plus(angle.negated()) } else { angle };
             if ahead.0 > 0.0 { half.plus(angle.negated()) } else { angle }
         }
     };
     angle.number().copysign(y)
 }
 
-/// A power.
+/// Raises `base` to `exponent`.
 pub fn power(base: f64, exponent: f64) -> f64 {
     if exponent == 0.0 || base == 1.0 {
         return 1.0;
@@ -258,7 +259,7 @@ pub fn power(base: f64, exponent: f64) -> f64 {
     let size = match log.0.is_finite() {
         true => long_exp(log.times(DoubleDouble(exponent, 0.0))),
         false if log.0.is_nan() => log.0,
-        // Of zero and of what is endless.
+        // The base is zero or infinite.
         false if (log.0 > 0.0) == (exponent > 0.0) => f64::INFINITY,
         false => 0.0,
     };
@@ -271,7 +272,7 @@ mod tests {
 
     /// What glibc prints with `%.17g`.
     #[test]
-    fn every_digit_is_right() {
+    fn results_match_glibc() {
         let cases = [
             (exp(1.0), std::f64::consts::E),
             (exp(-745.0), 5e-324),

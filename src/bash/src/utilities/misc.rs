@@ -1,5 +1,4 @@
-//! Tools that show something: `date`, `seq`, `which`, `basename`, `man`. Serves the shell; invariant: nothing is
-//! changed.
+//! Simple tools that only print, such as `date`, `seq`, `which`, `basename` and `man`.
 
 use super::{
     args::{marked, try_help},
@@ -76,16 +75,16 @@ fn is_utc(zone: &str) -> bool {
     ["", "UTC", "GMT", "UCT", "Universal", "Zulu"].contains(&name)
 }
 
-/// Numbers that `seq` prints after the first, and bytes, at most.
+/// Limits on the numbers (after the first) and bytes that `seq` prints.
 const MAX_NUMBERS: usize = 1_000_000;
 const MAX_BYTES: usize = 128 << 20;
 
-/// A number as typed, also `1e3`.
+/// Parses a decimal or a number such as `1e3`.
 fn number(text: &str) -> Option<BigDecimal> {
     BigDecimal::parse(text).or_else(|| BigDecimal::parse(&float::parse(text)?.to_string()))
 }
 
-/// A number with so many decimals and a digit before the point.
+/// Formats with `places` decimals and at least one digit before the point.
 fn fixed(number: &BigDecimal, places: usize) -> String {
     let text = number.cut(places).to_string();
     let (sign, digits) = text.strip_prefix('-').map_or(("", text.as_str()), |digits| ("-", digits));
@@ -108,7 +107,7 @@ fn bounds(words: &[String]) -> Result<(BigDecimal, BigDecimal, BigDecimal), Stri
     }
 }
 
-/// Numbers without decimals, which need no sums of any length; `None` if they are others.
+/// The fast path for small integers; `None` if arbitrary precision is needed.
 fn whole_numbers(
     first: &BigDecimal,
     step: &BigDecimal,
@@ -121,15 +120,15 @@ fn whole_numbers(
     Some(all.map(|n| n.to_string()))
 }
 
-/// How `-f` writes a number: what stands before it, the directive, and what stands behind it.
-type Written<'a> = Option<(&'a str, Directive, &'a str)>;
+/// A parsed `-f` format: prefix, directive and suffix.
+type SeqFormat<'a> = Option<(&'a str, Directive, &'a str)>;
 
-fn written(format: Option<&str>) -> Result<Written<'_>, String> {
+fn parse_seq_format(format: Option<&str>) -> Result<SeqFormat<'_>, String> {
     let Some(format) = format else { return Ok(None) };
     let no_directive = || format!("format {} has no % directive", marked(format));
     let (before, rest) = format.split_once('%').ok_or_else(no_directive)?;
     let (directive, after) = Directive::read_up_to(MAX_PRINTED, rest, &mut || 0).ok_or_else(no_directive)?;
-    directive.refusal().map_or(Ok(()), Err)?;
+    directive.limit_error().map_or(Ok(()), Err)?;
     match "efgEFG".contains(directive.letter) {
         true => Ok(Some((before, directive, after))),
         false => Err(format!("format {} has unknown %{} directive", marked(format), directive.letter)),
@@ -138,7 +137,7 @@ fn written(format: Option<&str>) -> Result<Written<'_>, String> {
 
 /// `seq`.
 pub fn seq(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
-    // A number below zero is no option.
+    // A negative number is not an option.
     let first = invocation.args.iter().position(|a| !a.starts_with('-') || number(a).is_some());
     let valued = |a: &String| matches!(a.as_str(), "-s" | "-f");
     let first = first.map(|at| at + usize::from(at > 0 && valued(&invocation.args[at - 1])));
@@ -148,7 +147,7 @@ pub fn seq(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
         Err(code) => return code,
     };
     let read = bounds(words).map_err(|message| try_help(message, "seq"));
-    let ((first, step, last), format) = match read.and_then(|bounds| Ok((bounds, written(args.value('f'))?))) {
+    let ((first, step, last), format) = match read.and_then(|bounds| Ok((bounds, parse_seq_format(args.value('f'))?))) {
         Ok(read) => read,
         Err(message) => {
             io.error(message);
@@ -158,13 +157,13 @@ pub fn seq(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     if let (None, false, Some(texts)) = (&format, args.has('w'), whole_numbers(&first, &step, &last)) {
         return print_numbers(io, texts, args.value('s').unwrap_or("\n"));
     }
-    // The last number says nothing of decimals.
+    // Only the first number and the step determine the precision.
     let places = words.iter().take(2.min(words.len().max(2) - 1)).filter_map(|w| number(w)).map(|n| n.scale).max();
     let places = places.unwrap_or(0);
     let up = step.order(&BigDecimal::default()).is_gt();
     let within = |n: &BigDecimal| if up { n.order(&last).is_le() } else { n.order(&last).is_ge() };
     let all = std::iter::successors(Some(first.clone()), |n| n.plus(&step)).take_while(within);
-    // Zeros that were typed in front count.
+    // Leading zeros in the arguments count towards the width.
     let width_of = |word: Option<&String>, number: &BigDecimal| {
         let whole = word.and_then(|word| word.split('.').next()).filter(|whole| !whole.contains(['e', 'E', 'x', '+']));
         let typed = whole.map_or(0, |whole| whole.len() + places + usize::from(places > 0));
@@ -191,7 +190,7 @@ fn print_numbers(io: &mut Io<'_, '_>, texts: impl Iterator<Item = String>, betwe
         if nth > MAX_NUMBERS || bytes > MAX_BYTES {
             let (max, what) =
                 if nth > MAX_NUMBERS { (MAX_NUMBERS, super::Limit::Numbers) } else { (MAX_BYTES, super::Limit::Bytes) };
-            io.error(super::beyond(max, what));
+            io.error(super::limit_message(max, what));
             code = 1;
             break;
         }

@@ -1,8 +1,8 @@
-//! The small tools that command lines lean on: `grep`, `head`, `seq`, … as processes.
+//! The Unix tools (`grep`, `head`, `seq`, …), as simulated processes.
 //!
-//! Serves the shell. Invariant: what a tool does not know of its original it refuses with the original's words.
+//! Unsupported options are rejected with the real tool's error message.
 //!
-//! To add one: a row in `TOOLS`, which says how it is started, and its page in `pages`.
+//! To add a tool, add an entry to `TOOLS` and a manual page to `pages`.
 
 mod args;
 mod awk;
@@ -80,13 +80,13 @@ use ottla_command::{
 };
 use ottla_world::Process;
 
-/// How long a small tool takes to come up, in microseconds.
+/// A tool's startup time in microseconds.
 const STARTUP_US: u64 = 1000;
 
 /// A small tool.
 struct Tool {
     info: CommandInfo,
-    /// Makes its program for a call; it is told its own name.
+    /// Creates the program from the tool's name and invocation.
     start: fn(&'static str, &Invocation) -> Program,
 }
 
@@ -209,8 +209,8 @@ const COMMANDS: &[CommandInfo] = &{
 /// The small tools with their pages.
 pub const SMALL_TOOLS: Section = Section { commands: COMMANDS, program, page: manual, class: |_| None, release: None };
 
-/// Tools that read the files they are called with in their order, each once and as it comes.
-const IN_ORDER: &[&str] = &[
+/// Tools that stream their file operands once, in order.
+const STREAMING_TOOLS: &[&str] = &[
     "base64",
     "cat",
     "cmp",
@@ -244,11 +244,12 @@ const IN_ORDER: &[&str] = &[
     "xxd",
 ];
 
-/// Whether a file that still grows can be one of the arguments after these: another program writes it meanwhile.
-pub fn reads_as_it_comes(words: &[String]) -> bool {
+/// Whether the argument after `words` may be a pipe that is still being written.
+pub fn streams_next_operand(words: &[String]) -> bool {
     let [name, rest @ ..] = words else { return false };
-    // A script or a list of patterns is read whole.
-    IN_ORDER.contains(&name.as_str()) && !rest.last().is_some_and(|word| word.starts_with('-') && word.ends_with('f'))
+    // A `-f` script or pattern file must be complete.
+    STREAMING_TOOLS.contains(&name.as_str())
+        && !rest.last().is_some_and(|word| word.starts_with('-') && word.ends_with('f'))
 }
 
 /// What `man` prints about a small tool.
@@ -276,7 +277,7 @@ fn script(call: &Invocation) -> Program {
     Program { process, reads_stdin, startup_us: STARTUP_US }
 }
 
-/// What a limit of [`beyond`] counts.
+/// What a limit of [`limit_message`] counts.
 #[derive(Clone, Copy)]
 pub(crate) enum Limit<'a> {
     Bytes,
@@ -294,7 +295,7 @@ pub(crate) enum Limit<'a> {
 }
 
 /// The error for exceeding a limit that the real tool does not have, so that output is never truncated silently.
-pub(crate) fn beyond(limit: usize, what: Limit<'_>) -> String {
+pub(crate) fn limit_message(limit: usize, what: Limit<'_>) -> String {
     match what {
         Limit::Bytes => msg!(limit_bytes, limit),
         Limit::Columns => msg!(limit_columns, limit),

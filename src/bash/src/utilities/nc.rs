@@ -1,5 +1,5 @@
-//! `nc`: says what it reads to a port, and prints what comes back. Serves whoever asks a server in plain text, such as `echo ruok | nc localhost
-//! 2181`; invariant: it ends when the other side closes, as Debian's (OpenBSD's) does.
+//! `nc`: sends stdin to a port and prints the response, as in `echo ruok | nc localhost 2181`. Like OpenBSD's netcat on Debian,
+//! it exits when the peer closes.
 
 use super::{
     args::{duration_us, parse},
@@ -14,19 +14,19 @@ use std::any::Any;
 #[derive(Clone, Debug)]
 struct Netcat {
     args: Vec<String>,
-    /// As typed, for what is said of it.
+    /// The host name as given, for messages.
     host: String,
     port: u16,
     connection: Option<ConnectionId>,
     is_open: bool,
-    /// What was read before the connection was open.
+    /// Input buffered until the connection opens.
     waiting: Vec<Bytes>,
     has_ended: bool,
-    is_chatty: bool,
-    only_looks: bool,
-    /// `-N`: closes when there is nothing more to read; `-q`: so many microseconds later.
+    verbose: bool,
+    scan_only: bool,
+    /// The delay between EOF on stdin and closing: zero for `-N`, or the value of `-q`.
     closes_after_us: Option<u64>,
-    /// `-w`: how long it may be silent.
+    /// `-w`: the idle timeout.
     timeout_us: Option<u64>,
     until: Option<Time>,
 }
@@ -41,8 +41,8 @@ pub fn start(invocation: &Invocation) -> Program {
         is_open: false,
         waiting: Vec::new(),
         has_ended: false,
-        is_chatty: false,
-        only_looks: false,
+        verbose: false,
+        scan_only: false,
         closes_after_us: None,
         timeout_us: None,
         until: None,
@@ -59,7 +59,7 @@ impl Netcat {
         };
         self.timeout_us = seconds('w')?;
         self.closes_after_us = if args.has('N') { Some(0) } else { seconds('q')? };
-        (self.is_chatty, self.only_looks) = (args.has('v'), args.has('z'));
+        (self.verbose, self.scan_only) = (args.has('v'), args.has('z'));
         let [host, port] = args.operands.as_slice() else {
             return Err("a host and a port are wanted: nc localhost 2181".to_owned());
         };
@@ -70,24 +70,24 @@ impl Netcat {
         Ok(())
     }
 
-    fn say(&self, cx: &mut Context<'_>, text: impl AsRef<[u8]>) {
+    fn print_stderr(&self, cx: &mut Context<'_>, text: impl AsRef<[u8]>) {
         let mut io = Io::new(cx, "nc");
-        io.complain(text);
+        io.write_stderr(text);
         io.finish();
     }
 
     fn opened(&mut self, cx: &mut Context<'_>, connection: ConnectionId) {
         self.is_open = true;
-        if self.is_chatty {
+        if self.verbose {
             let (host, port) = (&self.host, self.port);
-            self.say(cx, format!("Connection to {host} (127.0.0.1) {port} port [tcp/*] succeeded!\n"));
+            self.print_stderr(cx, format!("Connection to {host} (127.0.0.1) {port} port [tcp/*] succeeded!\n"));
         }
-        if self.only_looks {
+        if self.scan_only {
             return cx.exit(0);
         }
         std::mem::take(&mut self.waiting).into_iter().for_each(|piece| cx.send(connection, piece));
         if self.has_ended {
-            self.read_all(cx);
+            self.stdin_closed(cx);
         }
     }
 
@@ -96,19 +96,19 @@ impl Netcat {
         match error {
             ConnectError::UnknownHost => {
                 let why = "Name or service not known";
-                self.say(cx, format!("nc: getaddrinfo for host \"{host}\" port {port}: {why}\n"));
+                self.print_stderr(cx, format!("nc: getaddrinfo for host \"{host}\" port {port}: {why}\n"));
             }
-            ConnectError::Refused if self.is_chatty => {
+            ConnectError::Refused if self.verbose => {
                 let what = format!("nc: connect to {host} (127.0.0.1) port {port} (tcp) failed");
-                self.say(cx, format!("{what}: Connection refused\n"));
+                self.print_stderr(cx, format!("{what}: Connection refused\n"));
             }
             ConnectError::Refused => {}
         }
         cx.exit(1);
     }
 
-    /// Nothing more is to be said.
-    fn read_all(&mut self, cx: &Context<'_>) {
+    /// Handles EOF on stdin.
+    fn stdin_closed(&mut self, cx: &Context<'_>) {
         self.has_ended = true;
         if let Some(us) = self.closes_after_us.filter(|_| self.is_open) {
             self.until = Some(cx.now() + us);
@@ -128,7 +128,7 @@ impl Process for Netcat {
         match input {
             Input::Start => {
                 if let Err(message) = self.start(cx) {
-                    self.say(cx, format!("nc: {message}\n"));
+                    self.print_stderr(cx, format!("nc: {message}\n"));
                     cx.exit(1);
                 }
             }
@@ -143,7 +143,7 @@ impl Process for Netcat {
                 Some(connection) => cx.send(connection, data),
                 None => self.waiting.push(data),
             },
-            Input::StdinClosed => self.read_all(cx),
+            Input::StdinClosed => self.stdin_closed(cx),
             Input::Closed { .. } | Input::Wake => cx.exit(0),
             Input::Signal(signal) => cx.exit(128 + signal.number()),
             _ => {}

@@ -1,4 +1,4 @@
-//! `numfmt`: numbers with and without units. Serves those who read sizes; invariant: what is no number is an error, and the line stays as it was.
+//! `numfmt`: converts numbers to and from human-readable units. An invalid number is an error.
 
 use super::{
     args::{self, Args, marked},
@@ -16,9 +16,9 @@ const UNITS: &str = "KMGTPEZY";
 #[derive(Clone, Debug)]
 pub struct Numfmt {
     args: Args,
-    /// Lines that stay as they are.
+    /// The number of header lines left to pass through.
     header: usize,
-    /// Numbers on the command line, which take the input's place.
+    /// Numbers from the command line, used instead of stdin.
     numbers: Vec<String>,
 }
 
@@ -33,8 +33,8 @@ pub fn numfmt(args: &[String]) -> Parsed<Numfmt> {
     }
     let padding = args.value('p').and_then(|padding| padding.parse::<i64>().ok()).map_or(0, i64::unsigned_abs);
     let format = args.value('F').and_then(|format| Directive::read(format.split_once('%')?.1, &mut || 0));
-    if padding > MAX_WIDTH as u64 || format.is_some_and(|(directive, _)| directive.refusal().is_some()) {
-        return Err(Failure::new(1, super::beyond(MAX_WIDTH, super::Limit::Columns)));
+    if padding > MAX_WIDTH as u64 || format.is_some_and(|(directive, _)| directive.limit_error().is_some()) {
+        return Err(Failure::new(1, super::limit_message(MAX_WIDTH, super::Limit::Columns)));
     }
     let header = args.value('H').map_or(0, |count| count.parse().unwrap_or(1));
     let numbers = std::mem::take(&mut args.operands);
@@ -42,7 +42,7 @@ pub fn numfmt(args: &[String]) -> Parsed<Numfmt> {
 }
 
 impl Numfmt {
-    /// The number of a word, and what stands behind it.
+    /// Parses a number with an optional unit.
     fn read(&self, word: &str) -> Result<f64, String> {
         let suffix = self.args.value('s').unwrap_or_default();
         let bare = word.strip_suffix(suffix).unwrap_or(word);
@@ -119,7 +119,7 @@ impl Numfmt {
         let mut parts: Vec<String> = match delimiter {
             Some(delimiter) => line.split(delimiter).map(str::to_owned).collect(),
             None => {
-                // Blanks belong to the word behind them.
+                // Whitespace belongs to the following field.
                 let mut parts = vec![String::new()];
                 let mut in_word = false;
                 for c in line.chars() {
@@ -142,7 +142,7 @@ impl Numfmt {
             *part = match padding {
                 Some(width @ 0..) => pad::right(&number, width as usize),
                 Some(width) => pad::left(&number, width.unsigned_abs() as usize),
-                // In a table numbers end where they did; one blank always stays.
+                // Keep the field's right edge, with at least one leading space.
                 None if delimiter.is_none() && blanks > 0 => {
                     let width = part.len() - 1;
                     format!(" {}", pad::right(&number, width))

@@ -1,28 +1,28 @@
-//! `od` and `hexdump`: bytes as numbers and letters. Serves those who look at separators, line ends and segments of logs; invariant: every byte is
-//! shown, or stands for one like the row above.
+//! `od` and `hexdump`, for inspecting delimiters, line endings and log segments. Repeated rows are shown as `*` unless `-v` is
+//! given.
 
 use super::{
     args::{self, Args, marked},
     filter::{Failure, Filter, Parsed},
-    format::{Directive, refusal_of},
+    format::{Directive, format_limit_error},
     io::Io,
 };
 use ottla_command::pad;
 
-/// How a piece of a row is shown.
+/// An output type, as given to `-t`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Kind {
     /// `a`, `c`, `d`, `o`, `u` or `x`.
     letter: char,
-    /// How many bytes make a number.
+    /// The bytes per value.
     size: usize,
-    /// Columns of a number, with the blanks before it.
+    /// The column width, including leading spaces.
     width: usize,
-    /// The row's letters behind it.
+    /// Whether to append the row's printable characters.
     text: bool,
 }
 
-/// What stands before each row.
+/// The format of the offset column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Address {
     /// `o`, `d`, `x`, or `n` for none.
@@ -39,9 +39,9 @@ pub struct Dump {
     row: usize,
     skip: usize,
     left: usize,
-    /// `-v`: rows like the last one are shown, too.
+    /// `-v`: shows repeated rows.
     all: bool,
-    /// `hexdump` fills short rows up, and is silent about nothing.
+    /// `hexdump` pads short rows and prints nothing for empty input.
     hexdump: bool,
     canonical: bool,
     formats: Vec<Format>,
@@ -49,11 +49,11 @@ pub struct Dump {
     data: Vec<u8>,
     last: Option<Vec<u8>>,
     starred: bool,
-    /// Whether there is anything to read.
+    /// Whether any input was opened.
     begun: bool,
 }
 
-/// A part of `hexdump -e`: how often, over how many bytes, and what is printed.
+/// A format unit of `hexdump -e`: iteration count, byte count and format.
 #[derive(Clone, Debug)]
 struct Format {
     times: usize,
@@ -61,7 +61,7 @@ struct Format {
     text: String,
 }
 
-/// How often a part of `-e` is repeated, at most.
+/// The maximum iteration count in `-e`.
 const MAX_TIMES: usize = 4096;
 
 const NAMES: [&str; 33] = [
@@ -79,7 +79,7 @@ fn width(letter: char, size: usize) -> usize {
     }
 }
 
-/// What `-t` takes: `x1`, `d4z`, `x1c`.
+/// Parses a `-t` value such as `x1`, `d4z` or `x1c`.
 fn kinds(text: &str) -> Result<Vec<Kind>, String> {
     let (mut all, mut rest) = (Vec::new(), text);
     while let Some(letter) = rest.chars().next() {
@@ -126,19 +126,19 @@ fn number(args: &Args, letter: char, default: usize) -> Result<usize, String> {
     number.map(|n| n.saturating_mul(unit)).map_err(|_| format!("invalid -{letter} argument {}", marked(text)))
 }
 
-/// Bytes in a row, at most.
+/// The maximum bytes per row.
 const MAX_ROW: usize = 1 << 20;
 
 impl Dump {
     fn new(args: &Args, kinds: Vec<Kind>, address: Address) -> Result<Dump, String> {
-        // Numbers of all kinds stand below the bytes they are made of.
+        // Align the columns of all output types.
         let each = kinds.iter().map(|kind| kind.width.div_ceil(kind.size)).max().unwrap_or(0);
         let several = kinds.len() > 1;
         let wide = |kind: Kind| Kind { width: if several { each * kind.size } else { kind.width }, ..kind };
         let skip = number(args, if args.value('s').is_some() { 's' } else { 'j' }, 0)?;
         let row = number(args, 'w', 16)?.max(1);
         if row > MAX_ROW {
-            return Err(super::beyond(MAX_ROW, super::Limit::RowBytes));
+            return Err(super::limit_message(MAX_ROW, super::Limit::RowBytes));
         }
         Ok(Dump {
             kinds: kinds.into_iter().map(wide).collect(),
@@ -162,7 +162,7 @@ impl Dump {
 /// Reads the arguments of `od`.
 pub fn od(args: &[String]) -> Parsed<Dump> {
     let wrong = |message: String| Failure::new(1, message);
-    // `-w` may stand without a number.
+    // The value of `-w` is optional.
     let args: Vec<String> = args.iter().map(|a| if a == "-w" { "-w32".to_owned() } else { a.clone() }).collect();
     let mut args = args::parse("od", &args).map_err(wrong)?;
     let files = std::mem::take(&mut args.operands);
@@ -237,10 +237,10 @@ fn formats(text: &str) -> Result<Vec<Format>, String> {
         let number = |text: &str| if text.is_empty() { Ok(1) } else { text.parse().map_err(|_| bad()) };
         let text = String::from_utf8_lossy(&super::escape::plain(inner, super::escape::TR)).into_owned();
         let (times, size): (usize, usize) = (number(times)?, number(size)?);
-        if let Some(refusal) =
-            refusal_of(&text).or((times > MAX_TIMES).then(|| super::beyond(MAX_TIMES, super::Limit::Repetitions)))
+        if let Some(limit_error) = format_limit_error(&text)
+            .or((times > MAX_TIMES).then(|| super::limit_message(MAX_TIMES, super::Limit::Repetitions)))
         {
-            return Err(refusal);
+            return Err(limit_error);
         }
         if !(1..=8).contains(&size) {
             return Err(bad());
@@ -279,7 +279,7 @@ impl Kind {
     }
 }
 
-/// What can be seen of bytes.
+/// The bytes as ASCII, with `.` for unprintable ones.
 fn letters(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| if (b' '..=b'~').contains(byte) { char::from(*byte) } else { '.' }).collect()
 }
@@ -356,7 +356,7 @@ impl Dump {
     }
 }
 
-/// Bytes by what follows a `%`; blanks where the input has ended.
+/// Formats bytes with the directive after a `%`. Pads with spaces past the end of the input.
 fn converted(bytes: &[u8], format: &str) -> String {
     if let Some(after) = format.strip_prefix("_p") {
         return format!("{}{after}", letters(bytes));
@@ -365,7 +365,7 @@ fn converted(bytes: &[u8], format: &str) -> String {
     let value = bytes.iter().rev().fold(0u64, |value, byte| value << 8 | u64::from(*byte));
     let text = match bytes {
         [] => directive.text(""),
-        _ if directive.is_whole() => directive.whole(value.into()),
+        _ if directive.is_integer() => directive.whole(value.into()),
         _ => directive.text(&char::from(value as u8).to_string()),
     };
     text + after

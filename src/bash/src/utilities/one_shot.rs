@@ -1,4 +1,4 @@
-//! Tools that do their work at the start and end. Serves `ls`, `seq`, `date`, …; invariant: one input, one answer.
+//! The shared process for tools that finish immediately, such as `ls`, `seq` and `date`.
 
 use super::{
     args::{self, Args},
@@ -11,7 +11,7 @@ use std::{any::Any, fmt};
 
 type Run = fn(&mut Io<'_, '_>, &Invocation) -> u8;
 
-/// What a process runs. It is no part of its state: addresses differ from one start of this program to the next.
+/// A function pointer that is hidden from `Debug` output, because addresses vary between runs.
 #[derive(Clone, Copy)]
 pub struct Code<F>(pub F);
 
@@ -28,7 +28,7 @@ struct OneShot {
     invocation: Invocation,
 }
 
-/// The program of such a tool.
+/// Creates a one-shot tool's program.
 pub fn start(name: &'static str, run: Run, invocation: &Invocation) -> Program {
     ready(OneShot { name, run: Code(run), invocation: invocation.clone() }, false)
 }
@@ -38,7 +38,7 @@ pub fn args(io: &mut Io<'_, '_>, invocation: &Invocation) -> Result<Args, u8> {
     try_args(io, &invocation.args)
 }
 
-/// The same for arguments that were looked at before.
+/// Like [`args()`], for preprocessed arguments.
 pub fn try_args(io: &mut Io<'_, '_>, args: &[String]) -> Result<Args, u8> {
     args::parse(io.name, args).map_err(|message| {
         io.error(message);

@@ -1,5 +1,4 @@
-//! `echo` and `printf`, as the shell's own and as programs. Serves the shell's builtins and whatever starts others; invariant: a short format can't
-//! print without end.
+//! `echo` and `printf`, as builtins and as programs. The output of `printf` is bounded.
 
 use super::{
     escape::{self, push},
@@ -9,13 +8,13 @@ use super::{
 };
 use ottla_command::program::Invocation;
 
-/// `echo` as a program of its own.
+/// `echo` as a standalone program.
 pub fn echo_program(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     io.write(&echo(&invocation.args));
     0
 }
 
-/// `printf` as a program of its own.
+/// `printf` as a standalone program.
 pub fn printf_program(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let Some((format, args)) = invocation.args.split_first() else {
         io.error(super::args::try_help("missing operand", "printf"));
@@ -27,7 +26,7 @@ pub fn printf_program(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     u8::from(!errors.is_empty())
 }
 
-/// What `echo` prints: `-n` leaves out the line end, `-e` reads escapes.
+/// The output of `echo`. `-n` omits the newline, and `-e` decodes escapes.
 pub fn echo(args: &[String]) -> Vec<u8> {
     let mut words = args;
     let (mut newline, mut escapes) = (true, false);
@@ -56,7 +55,8 @@ pub fn echo(args: &[String]) -> Vec<u8> {
     out
 }
 
-/// A text with its escapes as bytes, and whether `\c` ended it. A backslash before one of `alone` is none, before others it stays.
+/// Decodes escapes and returns whether `\c` ended the text. An unknown escape keeps its backslash unless its character is in
+/// `alone`.
 fn escaped(text: &str, known: escape::Known, alone: &str) -> (Vec<u8>, bool) {
     let mut ended = false;
     let out = escape::bytes(text, known, |out, rest| match rest.first() {
@@ -80,25 +80,25 @@ fn escaped(text: &str, known: escape::Known, alone: &str) -> (Vec<u8>, bool) {
     (out, ended)
 }
 
-/// What `printf` prints, the format again as long as arguments are left, and what it complains about.
+/// The output and errors of `printf`. The format is reused while arguments remain.
 pub fn printf(format: &str, args: &[String], now_ms: i64) -> (Vec<u8>, Vec<String>) {
     let (mut out, mut errors) = (Vec::new(), Vec::new());
     let mut left = args.iter();
     loop {
         let before = left.len();
-        let goes_on = push_format(&mut out, &mut errors, format, &mut left, now_ms);
-        if !goes_on || left.len() == 0 || left.len() == before {
+        let should_continue = push_format(&mut out, &mut errors, format, &mut left, now_ms);
+        if !should_continue || left.len() == 0 || left.len() == before {
             return (out, errors);
         }
     }
 }
 
-/// The code of a character behind a quote.
+/// The code point of a `'c` or `"c` argument.
 fn code(text: &str) -> Option<i64> {
     text.strip_prefix(['\'', '"']).map(|rest| rest.chars().next().map_or(0, |c| i64::from(u32::from(c))))
 }
 
-/// A whole number as `printf` reads it: decimal, `0x…`, `0…`, or the code of a character.
+/// Parses an integer argument: decimal, hex, octal or a quoted character.
 fn whole(text: &str, errors: &mut Vec<String>) -> i64 {
     let trimmed = text.trim_start();
     if let Some(code) = code(trimmed) {
@@ -135,7 +135,7 @@ fn real_number(text: &str, errors: &mut Vec<String>) -> f64 {
     }
 }
 
-/// Prints the format once; false where it ends everything.
+/// Applies the format once. Returns false if printing must stop.
 fn push_format(
     out: &mut Vec<u8>,
     errors: &mut Vec<String>,
@@ -148,7 +148,7 @@ fn push_format(
         out.extend(escaped(&rest[..at], escape::PRINTF, "\"'?").0);
         rest = &rest[at + 1..];
         if out.len() > MAX_PRINTED {
-            errors.push(super::beyond(MAX_PRINTED, super::Limit::Bytes));
+            errors.push(super::limit_message(MAX_PRINTED, super::Limit::Bytes));
             return false;
         }
         if let Some(after) = rest.strip_prefix('%') {
@@ -161,7 +161,7 @@ fn push_format(
             let ms = if seconds < 0 { now_ms } else { seconds.saturating_mul(1000) };
             match super::format::dated(ms, format) {
                 Ok(text) => out.extend_from_slice(text.as_bytes()),
-                Err(refusal) => errors.push(refusal),
+                Err(limit_error) => errors.push(limit_error),
             }
             rest = after;
             continue;
@@ -172,8 +172,8 @@ fn push_format(
             return false;
         };
         rest = after;
-        if let Some(refusal) = directive.refusal() {
-            errors.push(refusal);
+        if let Some(limit_error) = directive.limit_error() {
+            errors.push(limit_error);
             return false;
         }
         if !directive.is_number() && !"sbcq".contains(directive.letter) {
@@ -193,7 +193,7 @@ fn push_format(
             'c' => directive.text(&arg.chars().take(1).collect::<String>()),
             'q' => directive.text(&quoted(arg)),
             's' => directive.text(arg),
-            _ if directive.is_whole() => directive.whole(whole(arg, errors).into()),
+            _ if directive.is_integer() => directive.whole(whole(arg, errors).into()),
             _ => directive.real(real_number(arg, errors)),
         };
         out.extend_from_slice(text.as_bytes());
@@ -202,7 +202,7 @@ fn push_format(
     true
 }
 
-/// A word that the shell reads as this text.
+/// Quotes text as a shell word, like `%q`.
 pub fn quoted(text: &str) -> String {
     let plain = |c: char| c.is_alphanumeric() || "_-./:=@%+".contains(c);
     let special = |c: char| match c {

@@ -1,5 +1,4 @@
-//! The processes of the lab: `ps`, `jps`, `pgrep`, `pkill`. Serves the shell; invariant: what is listed and signalled is what the world
-//! says, nothing else.
+//! `ps`, `jps`, `pgrep` and `pkill`, on the simulation's process table.
 
 use super::{
     args::Args,
@@ -14,11 +13,11 @@ use ottla_world::{Pid, ProcessInfo, ProcessState, Signal};
 struct Row {
     pid: Pid,
     parent: u32,
-    /// The program's name: `java` for all of Kafka, its own for an application.
+    /// The executable's name: `java` for Kafka's programs, or an application's own name.
     program: String,
-    /// The main class of a Java program, whole.
+    /// A Java program's fully qualified main class.
     class: Option<String>,
-    /// What stands behind the program's name, or behind the class.
+    /// The arguments after the program or class name.
     arguments: String,
     stopped: bool,
     started_ms: i64,
@@ -30,7 +29,7 @@ impl Row {
         let (first, rest) = info.command.split_once(' ').unwrap_or((&info.command, ""));
         let tool = first.rsplit('/').next().unwrap_or(first);
         let tool = tool.strip_suffix(".sh").unwrap_or(tool);
-        // Programs of the Java machine are named after their main class; applications have a launcher of their own name.
+        // JVM processes are named after their main class. Applications have their own launcher.
         let is_java = info.name.starts_with(|c: char| c.is_ascii_uppercase());
         let kafka = if first == "kafka.Kafka" { Some(first.to_owned()) } else { catalogue.class(tool) };
         let (program, class) = match (is_java, kafka) {
@@ -63,7 +62,7 @@ impl Row {
     }
 }
 
-/// All processes but the one that asks, by their ids.
+/// All processes except the caller, in PID order.
 fn others(io: &Io<'_, '_>, catalogue: Catalogue) -> Vec<Row> {
     let own = io.cx.pid();
     io.cx.processes().values().filter(|info| info.pid != own).map(|info| Row::new(io, catalogue, info)).collect()
@@ -90,7 +89,7 @@ pub fn jps(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     0
 }
 
-/// `ps`: all processes of the lab, with the columns of the way it is asked.
+/// `ps`: lists the lab's processes in the requested format.
 pub fn ps(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let args = match args(io, invocation) {
         Ok(args) => args,
@@ -134,8 +133,8 @@ pub fn ps(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     u8::from(rows.is_empty())
 }
 
-/// The processes that `pgrep` and `pkill` are asked for.
-fn wanted(io: &mut Io<'_, '_>, catalogue: Catalogue, args: &Args) -> Result<Vec<Row>, u8> {
+/// The processes that match the arguments of `pgrep` or `pkill`.
+fn matching_processes(io: &mut Io<'_, '_>, catalogue: Catalogue, args: &Args) -> Result<Vec<Row>, u8> {
     let text = match args.operands.as_slice() {
         [text] => text,
         [] => {
@@ -167,7 +166,8 @@ fn wanted(io: &mut Io<'_, '_>, catalogue: Catalogue, args: &Args) -> Result<Vec<
 
 /// `pgrep`.
 pub fn pgrep(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
-    let found = args(io, invocation).and_then(|args| Ok((wanted(io, invocation.env.catalogue, &args)?, args)));
+    let found =
+        args(io, invocation).and_then(|args| Ok((matching_processes(io, invocation.env.catalogue, &args)?, args)));
     let (rows, args) = match found {
         Ok(found) => found,
         Err(_) => return 2,
@@ -187,7 +187,7 @@ pub fn pgrep(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
 
 /// `pkill`.
 pub fn pkill(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
-    // `-9` and `-KILL` are no options of getopt.
+    // getopt cannot parse `-9` or `-KILL`.
     let named = |word: &String| word.strip_prefix('-').and_then(Signal::parse);
     let mut signal = invocation.args.iter().find_map(named).unwrap_or(Signal::Terminate);
     let words = invocation.args.iter().filter(|word| named(word).is_none()).cloned().collect();
@@ -199,7 +199,7 @@ pub fn pkill(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
         };
         signal = given;
     }
-    let rows = match wanted(io, invocation.env.catalogue, &args) {
+    let rows = match matching_processes(io, invocation.env.catalogue, &args) {
         Ok(rows) => rows,
         Err(code) => return code,
     };

@@ -1,4 +1,4 @@
-//! `shuf`: lines in any order. Serves those who want test data; invariant: the order is a matter of the lab's seed.
+//! `shuf`. The order is determined by the lab's seed.
 
 use super::{
     args::{self, Args, marked},
@@ -6,7 +6,7 @@ use super::{
     io::Io,
 };
 
-/// Numbers of `-i`, at most.
+/// The maximum size of an `-i` range or `-r` count.
 const MAX_NUMBERS: u64 = 1_000_000;
 
 /// `shuf`.
@@ -32,7 +32,7 @@ pub fn shuf(args: &[String]) -> Parsed<Shuf> {
         let (first, last) =
             numbers.ok_or_else(|| Failure::new(1, format!("invalid input range: {}", marked(range))))?;
         if last - first >= MAX_NUMBERS {
-            return Err(Failure::new(1, super::beyond(MAX_NUMBERS as usize, super::Limit::Numbers)));
+            return Err(Failure::new(1, super::limit_message(MAX_NUMBERS as usize, super::Limit::Numbers)));
         }
         lines = (first..=last).map(|number| number.to_string().into_bytes()).collect();
     }
@@ -57,7 +57,7 @@ impl Filter for Shuf {
         let count = self.args.value('n').and_then(|n| n.parse().ok()).unwrap_or(usize::MAX);
         let repeats = self.args.has('r') && !self.lines.is_empty();
         if repeats && self.args.value('n').is_some() && count > MAX_NUMBERS as usize {
-            io.error(super::beyond(MAX_NUMBERS as usize, super::Limit::Lines));
+            io.error(super::limit_message(MAX_NUMBERS as usize, super::Limit::Lines));
             return 1;
         }
         for _ in 0..if repeats { count.min(MAX_NUMBERS as usize) } else { count.min(self.lines.len()) } {

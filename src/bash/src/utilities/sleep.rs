@@ -1,4 +1,4 @@
-//! `sleep`. Serves scripts; invariant: it ends exactly when its time is over, or by a signal.
+//! `sleep`, in virtual time.
 
 use super::{
     args::{duration_us, marked, try_help},

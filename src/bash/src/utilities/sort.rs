@@ -1,4 +1,4 @@
-//! `sort` and `uniq`. Serves pipelines; invariant: lines compare byte by byte, as in the C locale.
+//! `sort`. By default, lines are compared bytewise, as in the C locale.
 
 use super::{
     args::{self, Args, marked},
@@ -9,7 +9,7 @@ use super::{
 use ottla_command::{calendar::MONTHS, files::resolve};
 use std::cmp::Ordering;
 
-/// Options that say how keys compare.
+/// The ordering options.
 const ORDERS: &str = "nghVMfdbriR";
 
 /// `sort`.
@@ -22,10 +22,10 @@ pub struct Sort {
     cwd: String,
 }
 
-/// A place in a line: a field, and a character in it; both count from 1, and 0 is the end.
+/// A 1-based field and character position. Character 0 means the end of the field.
 type Place = (usize, usize);
 
-/// What lines are compared by: fields, and how.
+/// A sort key: a field range and its ordering options.
 #[derive(Clone, Debug)]
 struct Key {
     from: Place,
@@ -93,13 +93,13 @@ pub fn sort(args: &[String]) -> Parsed<Sort> {
     Ok((Sort { args, keys, lines: Vec::new(), separator, cwd: String::new() }, files))
 }
 
-/// A number as it stands in a line: no plus, no exponent, any length.
+/// A decimal of any length, without a plus sign or exponent.
 struct Digits<'a> {
     negative: bool,
-    /// Without zeros in front, and without zeros at the end.
+    /// The integer digits without leading zeros. `decimals` has no trailing zeros.
     whole: &'a [u8],
     decimals: &'a [u8],
-    /// The place of the unit behind it, from 1; 0 without one.
+    /// The unit's rank (K = 1, M = 2, …), or 0 without a unit.
     unit: usize,
 }
 
@@ -121,7 +121,7 @@ impl<'a> Digits<'a> {
         Digits { negative: negative && !is_zero, whole, decimals, unit: unit.map_or(0, |unit| unit + 1) }
     }
 
-    /// Units come before digits: 1M is more than 900K.
+    /// With `human`, units are compared first: 1M is greater than 900K.
     fn compare(&self, other: &Digits<'_>, human: bool) -> Ordering {
         let sign = |digits: &Digits<'_>| match (digits.negative, digits.whole.len() + digits.decimals.len()) {
             (true, _) => -1,
@@ -144,7 +144,7 @@ impl<'a> Digits<'a> {
 
 fn general(a: &[u8], b: &[u8]) -> Ordering {
     let value = |text: &[u8]| float::leading(&String::from_utf8_lossy(text)).map(|(number, _)| number);
-    // What is no number comes first.
+    // Non-numbers sort first.
     match (value(a), value(b)) {
         (Some(a), Some(b)) => a.partial_cmp(&b).unwrap_or(Ordering::Equal),
         (a, b) => a.is_some().cmp(&b.is_some()),
@@ -156,7 +156,7 @@ fn month(text: &[u8]) -> usize {
     MONTHS.iter().position(|month| text.starts_with(&month[..3].to_lowercase())).map_or(0, |at| at + 1)
 }
 
-/// The order of versions: runs of digits compare as numbers, letters before other signs, and `~` before all, even the end.
+/// Version order: digit runs compare numerically, letters precede other characters, and `~` precedes even the end.
 fn version(a: &[u8], b: &[u8]) -> Ordering {
     let weight = |byte: Option<&u8>| match byte {
         Some(b'~') => -1,
@@ -189,7 +189,7 @@ fn version(a: &[u8], b: &[u8]) -> Ordering {
     Ordering::Equal
 }
 
-/// A name without its endings, such as `.tar.gz`, which only count where all else is equal.
+/// Strips suffixes such as `.tar.gz`, which only break ties.
 fn stem(name: &[u8]) -> &[u8] {
     let mut end = name.len();
     while let Some(dot) = name[..end].iter().rposition(|byte| *byte == b'.') {
@@ -271,7 +271,7 @@ impl Sort {
         }
     }
 
-    /// `-c` and `-C`: the first line that stands wrong.
+    /// `-c` and `-C`: finds the first line that is out of order.
     fn check(&self, io: &mut Io<'_, '_>, lines: &[Vec<u8>]) -> u8 {
         let wrong = lines.windows(2).position(|pair| {
             let order = self.compare(&pair[0], &pair[1]);
@@ -309,7 +309,7 @@ impl Filter for Sort {
             return self.check(io, &lines);
         }
         if self.args.has('R') {
-            // Any order will do, as long as equal lines stand together.
+            // Sort by a random hash, which keeps equal lines together.
             let salt = io.cx.rng().next_u64();
             let hash = |line: &[u8]| {
                 line.iter().fold(salt, |hash, byte| (hash ^ u64::from(*byte)).wrapping_mul(0x100_0000_01b3))

@@ -1,4 +1,4 @@
-//! `split`: pieces of a file as files. Serves those who load data in parts; invariant: all pieces in a row are the file.
+//! `split`: splits a file by lines, by bytes or into a number of chunks.
 
 use super::{
     args::{self, Args, marked},
@@ -7,7 +7,7 @@ use super::{
 };
 use ottla_command::files::resolve;
 
-/// Pieces that are made, at most.
+/// The maximum number of output files.
 const MAX_PIECES: usize = 10_000;
 
 /// A number of bytes with a unit: `10K`, `1M`, `1MB`.
@@ -29,7 +29,7 @@ pub fn size(text: &str) -> Option<usize> {
 
 const MAX_NAME: usize = 255;
 
-/// How the input is cut.
+/// How to split the input.
 #[derive(Clone, Copy, Debug)]
 enum By {
     Lines(usize),
@@ -43,7 +43,7 @@ pub struct Split {
     args: Args,
     by: By,
     prefix: String,
-    /// Letters behind the prefix.
+    /// The suffix length.
     length: usize,
     cwd: String,
     data: Vec<u8>,
@@ -68,7 +68,7 @@ pub fn split(args: &[String]) -> Parsed<Split> {
     };
     let length = args.value('a').and_then(|a| a.parse().ok()).filter(|length| *length > 0).unwrap_or(2);
     if length > MAX_NAME {
-        return Err(Failure::new(1, super::beyond(MAX_NAME, super::Limit::NameLength)));
+        return Err(Failure::new(1, super::limit_message(MAX_NAME, super::Limit::NameLength)));
     }
     let mut operands = std::mem::take(&mut args.operands).into_iter();
     let file = operands.next().into_iter().collect();
@@ -77,7 +77,7 @@ pub fn split(args: &[String]) -> Parsed<Split> {
 }
 
 impl Split {
-    /// The name of a piece: letters, or with `-d` digits; `None` once all are taken.
+    /// An output file's name; `None` when the suffixes are exhausted.
     fn name(&self, mut number: usize) -> Option<String> {
         let (base, first) = if self.args.has('d') { (10, b'0') } else { (26, b'a') };
         let mut letters = vec![first; self.length];
@@ -117,14 +117,14 @@ impl Filter for Split {
             }
         };
         if pieces.len() > MAX_PIECES {
-            io.error(super::beyond(MAX_PIECES, super::Limit::Files));
+            io.error(super::limit_message(MAX_PIECES, super::Limit::Files));
             return 1;
         }
         for (at, piece) in pieces.into_iter().enumerate() {
             let Some(name) = self.name(at) else {
                 io.error(match self.args.has('a') {
                     true => "output file suffixes exhausted".to_owned(),
-                    false => super::beyond(at, super::Limit::FilesWithoutSuffixLength),
+                    false => super::limit_message(at, super::Limit::FilesWithoutSuffixLength),
                 });
                 return 1;
             };

@@ -1,5 +1,4 @@
-//! `timeout`: runs a command and signals it when its time is over. Serves scripts; invariant: exit code 124 when the time ran
-//! out, the command's own otherwise.
+//! `timeout`: runs a command with a time limit. It exits with 124 on timeout, and otherwise with the command's status.
 
 use super::{
     args::{self, duration_us, marked, try_help},
@@ -16,10 +15,10 @@ struct Timeout {
     signal: Signal,
     child: Option<Pid>,
     until: Option<Time>,
-    over: bool,
+    timed_out: bool,
     /// How long after the signal the command is killed.
     kill_after: Option<u64>,
-    keeps_status: bool,
+    preserve_status: bool,
 }
 
 /// The program `timeout`.
@@ -31,9 +30,9 @@ pub fn start(invocation: &Invocation) -> Program {
             signal: Signal::Terminate,
             child: None,
             until: None,
-            over: false,
+            timed_out: false,
             kill_after: None,
-            keeps_status: false,
+            preserve_status: false,
         },
         false,
     )
@@ -50,7 +49,7 @@ impl Timeout {
             duration_us(text).ok_or((125, try_help(format!("invalid time interval {}", marked(text)), "timeout")))
         };
         self.kill_after = args.value('k').map(time).transpose()?;
-        self.keeps_status = args.has('P');
+        self.preserve_status = args.has('P');
         let mut args = args.operands.into_iter();
         let missing = || (125, try_help("missing operand", "timeout"));
         let us = time(&args.next().ok_or_else(missing)?)?;
@@ -88,17 +87,17 @@ impl Process for Timeout {
                 }
             }
             Input::Wake => {
-                let signal = if self.over { Signal::Kill } else { self.signal };
+                let signal = if self.timed_out { Signal::Kill } else { self.signal };
                 self.until = self.kill_after.take().filter(|us| *us > 0).map(|us| cx.now() + us);
-                self.over = true;
+                self.timed_out = true;
                 if let Some(child) = self.child {
                     cx.signal(child, signal);
                 }
             }
-            Input::ChildExited { pid, status } if Some(pid) == self.child => match (self.over, status) {
-                // It dies as its command did.
+            Input::ChildExited { pid, status } if Some(pid) == self.child => match (self.timed_out, status) {
+                // If the command was killed by SIGKILL, exit by the same signal.
                 (true, ExitStatus::Signal(Signal::Kill)) => cx.signal(cx.pid(), Signal::Kill),
-                (true, _) if !self.keeps_status => cx.exit(124),
+                (true, _) if !self.preserve_status => cx.exit(124),
                 (_, status) => cx.exit(status.shell_code()),
             },
             Input::Signal(Signal::Terminate) => {

@@ -1,4 +1,4 @@
-//! `tr`, on bytes. Serves pipelines; invariant: a set means the same bytes as in the original, in their order.
+//! `tr`. Like GNU's, it operates on bytes.
 
 use super::{
     args::{self, marked, try_help},
@@ -13,7 +13,7 @@ use super::{
 pub struct Tr {
     from: Vec<u8>,
     to: Vec<u8>,
-    /// What is printed once in a row.
+    /// `-s`: the bytes whose repeats are collapsed.
     squeezed: Option<Vec<u8>>,
     delete: bool,
     complement: bool,
@@ -23,7 +23,7 @@ pub struct Tr {
 /// A part of a set.
 enum Part {
     Byte(u8),
-    /// `[x*]` and `[x*3]`: as often as it takes, or so often.
+    /// `[x*3]` repeats a byte. `[x*]`, with count 0, pads the set.
     Repeat(u8, usize),
     Class(Class),
 }
@@ -48,7 +48,7 @@ pub fn tr(args: &[String]) -> Parsed<Tr> {
     let sets = args.operands.iter().map(|set| parts(set)).collect::<Result<Vec<_>, _>>();
     let sets = sets.map_err(|message| Failure::new(1, message))?;
     let from = bytes(&sets[0], 0);
-    // A byte may stand in its set more than once.
+    // The set may contain duplicates.
     let others = (0..=255).filter(|byte| !from.contains(byte)).count();
     let length = if complement { others } else { from.len() };
     let second = sets.get(1).map(|set| bytes(set, length));
@@ -58,14 +58,14 @@ pub fn tr(args: &[String]) -> Parsed<Tr> {
         return Err(Failure::new(1, "when not truncating set1, string2 must be non-empty"));
     }
     let from = if args.has('t') { from.into_iter().take(to.len()).collect() } else { from };
-    // What is squeezed are the bytes of the last set; of a single one with -c all others.
+    // Squeeze the last set, or its complement for a single set with `-c`.
     let all_but = |set: &[u8]| (0..=255).filter(|byte| !set.contains(byte)).collect();
     let squeezed = squeeze.then(|| second.unwrap_or_else(|| if complement { all_but(&from) } else { from.clone() }));
     Ok((Tr { from, to, squeezed, delete, complement, last: None }, Vec::new()))
 }
 
 fn parts(set: &str) -> Result<Vec<Part>, String> {
-    // Letters are bytes here, too.
+    // Multibyte characters are treated as separate bytes.
     let chars: Vec<char> = set.bytes().map(char::from).collect();
     let (mut parts, mut at) = (Vec::new(), 0);
     let byte = |at: &mut usize| {
@@ -126,7 +126,7 @@ fn parts(set: &str) -> Result<Vec<Part>, String> {
     Ok(parts)
 }
 
-/// The bytes of a set; `[x*]` fills it up to a length.
+/// Expands a set. `[x*]` pads it to `length`.
 fn bytes(parts: &[Part], length: usize) -> Vec<u8> {
     let fixed: usize = parts.iter().map(|part| usize::from(!matches!(part, Part::Repeat(_, 0)))).sum();
     let mut all = Vec::new();

@@ -1,4 +1,4 @@
-//! `uniq`. Serves pipelines; invariant: only lines that stand side by side are compared.
+//! `uniq`: filters adjacent duplicate lines.
 
 use super::{
     args::{self, Args, marked},
@@ -11,7 +11,7 @@ use ottla_command::files::resolve;
 #[derive(Clone, Debug)]
 pub struct Uniq {
     args: Args,
-    /// Fields and characters that are skipped, and how many characters count.
+    /// The fields and bytes to skip, and the number of bytes to compare.
     fields: usize,
     chars: usize,
     width: usize,
@@ -35,7 +35,7 @@ pub fn uniq(args: &[String]) -> Parsed<Uniq> {
 }
 
 impl Uniq {
-    /// What counts of a line.
+    /// The part of a line that is compared.
     fn key(&self, line: &[u8]) -> Vec<u8> {
         let mut rest = line;
         for _ in 0..self.fields {

@@ -1,5 +1,4 @@
-//! `watch`: runs a command again and again and shows what it prints. Serves learners who look at lag or members as they change;
-//! invariant: one run ends before the next begins, and the terminal's own lines are there again afterwards.
+//! `watch`: reruns a command, for example to follow consumer lag. Runs never overlap, and the screen is restored on exit.
 
 use super::{
     args::{self, Args, duration_us, try_help},
@@ -14,9 +13,9 @@ use ottla_command::{
 use ottla_world::{Context, ExitStatus, Fd, Input, Pid, PipeId, Process, Signal, Sink, Source, SpawnSpec, Stdio, Time};
 use std::any::Any;
 
-/// The shortest time between two runs, in microseconds, as in the original.
+/// The minimum interval in microseconds, as in the real `watch`.
 const MIN_INTERVAL_US: u64 = 100_000;
-/// Bytes of a run that are shown, at most.
+/// The maximum output per run, in bytes.
 const MAX_SHOWN: usize = 256 * 1024;
 
 #[derive(Clone, Debug)]
@@ -29,7 +28,7 @@ struct Watch {
     wake: Option<Time>,
 }
 
-/// A run that goes on.
+/// A run in progress.
 #[derive(Clone, Debug)]
 struct Run {
     pid: Pid,
@@ -55,12 +54,12 @@ impl Watch {
             let interval = duration_us(text).ok_or_else(|| format!("failed to parse argument: '{text}'"))?;
             self.interval_us = interval.max(MIN_INTERVAL_US);
         }
-        self.other_screen(cx, true);
+        self.set_alternate_screen(cx, true);
         self.begin(cx);
         Ok(())
     }
 
-    fn other_screen(&self, cx: &mut Context<'_>, on: bool) {
+    fn set_alternate_screen(&self, cx: &mut Context<'_>, on: bool) {
         if let Sink::Terminal(_) = cx.stdio().stdout {
             cx.print(Fd::Stdout, if on { "\x1b[?1049h" } else { "\x1b[?1049l" });
         }
@@ -107,7 +106,7 @@ impl Watch {
         if let Some(run) = &self.run {
             cx.signal(run.pid, Signal::Terminate);
         }
-        self.other_screen(cx, false);
+        self.set_alternate_screen(cx, false);
         cx.exit(code);
     }
 }

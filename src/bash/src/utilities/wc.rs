@@ -1,4 +1,4 @@
-//! `wc`. Serves pipelines; invariant: columns as GNU's: bare numbers for one count of standard input, else padded.
+//! `wc`. As in GNU's, columns are padded unless there is only one count and one input.
 
 use super::{
     args,
@@ -13,7 +13,7 @@ pub struct Counts {
     words: u64,
     bytes: u64,
     chars: u64,
-    /// The longest line, and how much there is of the present one.
+    /// The length of the longest line. `column` is that of the current one.
     longest: u64,
     column: u64,
     in_word: bool,
@@ -23,7 +23,7 @@ pub struct Counts {
 #[derive(Clone, Debug)]
 pub struct Wc {
     columns: Vec<char>,
-    /// How many files it reads; one that is missing has no row, but there is a sum all the same.
+    /// The number of file operands. Missing files count when deciding whether to print a total.
     files: usize,
     counts: Vec<(Option<String>, Counts)>,
 }
@@ -66,7 +66,7 @@ impl Filter for Wc {
         }
         let counts = &mut self.counts.last_mut()?.1;
         counts.bytes += data.len() as u64;
-        // Bytes that go on with a character are no new one.
+        // Skip UTF-8 continuation bytes.
         counts.chars += data.iter().filter(|byte| **byte & 0xc0 != 0x80).count() as u64;
         for byte in data {
             counts.lines += u64::from(*byte == b'\n');

@@ -130,7 +130,7 @@ fn run(io: &mut Io<'_, '_>, inner: Invocation, note: &str) -> (Invocation, Stdio
     let is_wrapper = inner.name.rsplit('/').next().is_some_and(|name| WRAPPERS.contains(&name));
     let has_hints = inner.env.variables.get("OTTLA_HINTS").is_none_or(|value| value != "off");
     if matches!(stdio.stderr, Sink::Terminal(_)) && has_hints && !is_wrapper {
-        io.complain(format!("{note}\n"));
+        io.write_stderr(format!("{note}\n"));
     }
     (inner, stdio)
 }

@@ -1,5 +1,4 @@
-//! `xargs`: runs a command with words from standard input, one run after the other. Serves pipelines; invariant: exit code 123
-//! when a run failed, as the original.
+//! `xargs`. Commands run sequentially. As in GNU's, the exit code is 123 if any of them fails.
 
 use super::{args, io::Io, ready};
 use ottla_command::program::{Invocation, Program};
@@ -15,10 +14,10 @@ struct Xargs {
     /// The command.
     name: String,
     /// `-t`: each command is printed first.
-    says: bool,
+    verbose: bool,
 }
 
-/// What `-d` takes: a character, or an escape.
+/// Parses the `-d` value: a character or an escape.
 fn delimiter(text: &str) -> Option<char> {
     match text {
         "\\n" => Some('\n'),
@@ -32,19 +31,26 @@ fn delimiter(text: &str) -> Option<char> {
 pub fn start(invocation: &Invocation) -> Program {
     let invocation = invocation.clone();
     ready(
-        Xargs { invocation, input: Vec::new(), runs: VecDeque::new(), failed: false, name: String::new(), says: false },
+        Xargs {
+            invocation,
+            input: Vec::new(),
+            runs: VecDeque::new(),
+            failed: false,
+            name: String::new(),
+            verbose: false,
+        },
         true,
     )
 }
 
-/// Runs that are planned, at most.
+/// The maximum number of commands.
 const MAX_RUNS: usize = 10_000;
 
-fn has_room(runs: usize) -> Result<(), String> {
-    if runs > MAX_RUNS { Err(super::beyond(MAX_RUNS, super::Limit::Commands)) } else { Ok(()) }
+fn check_run_limit(runs: usize) -> Result<(), String> {
+    if runs > MAX_RUNS { Err(super::limit_message(MAX_RUNS, super::Limit::Commands)) } else { Ok(()) }
 }
 
-/// The words of the input: quotes and backslashes keep blanks, as in the original.
+/// Splits the input into words, honouring quotes and backslashes.
 fn words(input: &str) -> Result<Vec<String>, String> {
     let mut words = Vec::new();
     let mut word: Option<String> = None;
@@ -78,7 +84,7 @@ fn words(input: &str) -> Result<Vec<String>, String> {
 impl Xargs {
     fn plan(&mut self) -> Result<(), String> {
         let args = args::before_command("xargs", &self.invocation.args)?;
-        self.says = args.has('t');
+        self.verbose = args.has('t');
         let (name, fixed) = match args.operands.split_first() {
             Some((name, fixed)) => (name.clone(), fixed.to_vec()),
             None => ("echo".to_owned(), Vec::new()),
@@ -95,7 +101,7 @@ impl Xargs {
         };
         if let Some(mark) = args.value('I').filter(|mark| !mark.is_empty()) {
             let lines = input.lines().filter(|l| !l.is_empty());
-            has_room(lines.clone().count())?;
+            check_run_limit(lines.clone().count())?;
             self.runs = lines.map(|line| run(fixed.iter().map(|a| a.replace(mark, line)).collect())).collect();
             return Ok(());
         }
@@ -116,7 +122,7 @@ impl Xargs {
             (None, None) if words.is_empty() => Vec::new(),
             (None, None) => vec![words],
         };
-        has_room(chunks.len())?;
+        check_run_limit(chunks.len())?;
         self.runs = chunks.into_iter().map(|chunk| run([fixed.as_slice(), &chunk].concat())).collect();
         if self.runs.is_empty() && !args.has('r') {
             self.runs = VecDeque::from([run(fixed)]);
@@ -129,7 +135,7 @@ impl Xargs {
             return cx.exit(if self.failed { 123 } else { 0 });
         };
         let stdio = Stdio { stdin: Source::Null, ..cx.stdio().clone() };
-        if self.says {
+        if self.verbose {
             cx.print(Fd::Stderr, format!("{}\n", run.command_line()));
         }
         if run.spawn(cx, stdio).is_none() {

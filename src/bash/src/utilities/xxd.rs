@@ -1,4 +1,4 @@
-//! `xxd`: bytes as hexadecimal numbers, and back. Serves those who look at bytes; invariant: what was printed comes back as it was.
+//! `xxd`: creates and reverses hex dumps.
 
 use super::{
     args,
@@ -6,7 +6,7 @@ use super::{
     io::Io,
 };
 
-/// Bytes in a row that has their letters behind it, at most.
+/// The maximum bytes per row in formats with an ASCII column.
 const MAX_COLUMNS: usize = 256;
 
 /// `xxd`.
@@ -16,9 +16,9 @@ pub struct Xxd {
     left: usize,
     plain: bool,
     bits: bool,
-    /// `-i`: as C has it.
+    /// `-i`: prints a C array.
     source: bool,
-    capitals: bool,
+    uppercase: bool,
     reverse: bool,
     columns: usize,
     group: usize,
@@ -29,14 +29,14 @@ pub struct Xxd {
 
 /// Reads the arguments of `xxd`.
 pub fn xxd(args: &[String]) -> Parsed<Xxd> {
-    let spelt = |arg: &String| match arg.as_str() {
+    let normalize = |arg: &String| match arg.as_str() {
         "-ps" | "-postscript" | "-plain" => "-p".to_owned(),
         "-include" => "-i".to_owned(),
         "-len" => "-l".to_owned(),
         "-cols" => "-c".to_owned(),
         _ => arg.clone(),
     };
-    let args = args::parse("xxd", &args.iter().map(spelt).collect::<Vec<_>>()).map_err(|m| Failure::new(1, m))?;
+    let args = args::parse("xxd", &args.iter().map(normalize).collect::<Vec<_>>()).map_err(|m| Failure::new(1, m))?;
     let number = |letter, default| match args.value(letter) {
         None => Ok(default),
         Some(text) => match text.strip_prefix("0x") {
@@ -62,7 +62,7 @@ pub fn xxd(args: &[String]) -> Parsed<Xxd> {
         plain,
         bits,
         source,
-        capitals: args.has('u'),
+        uppercase: args.has('u'),
         reverse: args.has('r'),
         columns: if columns == 0 { usize::MAX } else { columns },
         group: number('g', if bits { 1 } else { 2 })?,
@@ -75,7 +75,7 @@ pub fn xxd(args: &[String]) -> Parsed<Xxd> {
 
 impl Xxd {
     fn byte(&self, byte: u8) -> String {
-        match (self.bits, self.capitals) {
+        match (self.bits, self.uppercase) {
             (true, _) => format!("{byte:08b}"),
             (false, true) => format!("{byte:02X}"),
             (false, false) => format!("{byte:02x}"),
@@ -97,13 +97,13 @@ impl Xxd {
         self.at += row.len();
     }
 
-    /// The bytes that lines of numbers mean.
+    /// Parses a hex dump, for `-r`.
     fn read_back(&self) -> Vec<u8> {
         let text = String::from_utf8_lossy(&self.data).into_owned();
         let digits = |line: &str| line.chars().filter_map(|c| c.to_digit(16)).map(|d| d as u8).collect::<Vec<u8>>();
         let mut all = Vec::new();
         for line in text.lines() {
-            // Behind two blanks stand the letters.
+            // The ASCII column starts after two spaces.
             let numbers = match self.plain {
                 true => line,
                 false => line.split_once(": ").map_or("", |(_, rest)| rest.split("  ").next().unwrap_or_default()),

@@ -1,11 +1,11 @@
-//! `yes`: the same line again and again. Serves pipelines; invariant: it prints so much in a moment and no more, until nobody reads.
+//! `yes`: repeats a line at a limited rate until it is signalled or its pipe closes.
 
 use super::{io::Io, ready};
 use ottla_command::program::{Invocation, Program};
 use ottla_world::{Context, Input, Process, Time};
 use std::any::Any;
 
-/// Bytes that are printed at once, about, and how long it takes, in microseconds.
+/// The approximate bytes per write, and the interval between writes in microseconds.
 const CHUNK: usize = 4096;
 const CHUNK_US: u64 = 1000;
 

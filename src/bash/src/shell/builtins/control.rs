@@ -1,4 +1,4 @@
-//! `exit`, `exec`, `return`, `shift`. Serves the shell; invariant: the last status is the exit code unless another is given.
+//! `exit`, `exec`, `return` and `shift`. The exit code defaults to the last command's status.
 
 use super::super::{
     frames::Frame,
@@ -14,12 +14,12 @@ impl Shell {
             None => self.status,
             Some(Ok(code)) => code.rem_euclid(256) as u8,
             Some(Err(_)) => {
-                self.complain(cx, format!("return: {}: numeric argument required", args[0]));
+                self.print_error(cx, format!("return: {}: numeric argument required", args[0]));
                 2
             }
         };
         if !self.unwind(|frame| matches!(frame, Frame::Call(_) | Frame::Sourced(_))) {
-            self.complain(cx, "return: can only `return' from a function or sourced script");
+            self.print_error(cx, "return: can only `return' from a function or sourced script");
             return 2;
         }
         code
@@ -38,13 +38,13 @@ impl Shell {
         let code = match args.first() {
             None => self.status,
             Some(text) if args.len() > 1 && text.parse::<i64>().is_ok() => {
-                self.complain(cx, "exit: too many arguments");
+                self.print_error(cx, "exit: too many arguments");
                 return 1;
             }
             Some(text) => match text.parse::<i64>() {
                 Ok(number) => number.rem_euclid(256) as u8,
                 Err(_) => {
-                    self.complain(cx, format!("exit: {text}: numeric argument required"));
+                    self.print_error(cx, format!("exit: {text}: numeric argument required"));
                     2
                 }
             },
@@ -69,9 +69,9 @@ impl Shell {
             return;
         }
         let invocation = self.invocation(args.remove(0), args, assignments);
-        if let Some((code, why)) = self.why_not(cx, &invocation) {
+        if let Some((code, why)) = self.launch_error(cx, &invocation) {
             let old = std::mem::replace(&mut self.streams, streams);
-            self.complain(cx, format!("exec: {}", why.replace(": command not found", ": not found")));
+            self.print_error(cx, format!("exec: {}", why.replace(": command not found", ": not found")));
             self.streams = old;
             self.exiting = (!self.interactive).then_some(code);
             self.status = code;

@@ -1,5 +1,5 @@
-//! `declare`, `local`, `export`, `readonly`, `unset`, `mapfile`: variables and what they are. Serves the shell; invariant: a list that stands
-//! behind a name (`declare -a x=(1 2)`) is assigned by the interpreter, after the name was declared here.
+//! `declare`, `local`, `export`, `readonly` and `unset`. For `declare -a x=(1 2)`, the interpreter assigns the array after this
+//! module declares the name.
 
 use super::super::{frames::Frame, state::Shell, variables::Attributes};
 use crate::lang::function_text;
@@ -10,12 +10,12 @@ fn is_name(text: &str) -> bool {
     text.chars().all(|c| c.is_ascii_alphanumeric() || c == '_') && !text.starts_with(|c: char| c.is_ascii_digit())
 }
 
-/// What the letters behind `declare` ask for.
+/// The options of `declare`.
 #[derive(Default)]
 struct Kind {
     list: bool,
     named: bool,
-    nature: Attributes,
+    attributes: Attributes,
     exported: bool,
     unexported: bool,
     print: bool,
@@ -25,17 +25,17 @@ struct Kind {
 }
 
 impl Kind {
-    /// Reads the options at the beginning of the arguments; the first letter that is none is the error.
+    /// Parses the leading options. The error is the first invalid letter.
     fn read<'a>(name: &str, args: &'a [String]) -> Result<(Kind, &'a [String]), char> {
-        let nature = Attributes { readonly: name == "readonly", ..Attributes::default() };
-        let mut kind = Kind { nature, exported: name == "export", ..Kind::default() };
+        let attributes = Attributes { readonly: name == "readonly", ..Attributes::default() };
+        let mut kind = Kind { attributes, exported: name == "export", ..Kind::default() };
         let mut rest = args;
         while let Some((first, after)) =
             rest.split_first().filter(|(first, _)| first.len() > 1 && first.starts_with(['-', '+']))
         {
             rest = after;
             if let Some(taken) = first.strip_prefix('+') {
-                // What takes a kind away again.
+                // `+` removes an attribute.
                 match taken {
                     "x" => kind.unexported = true,
                     other => return Err(other.chars().next().unwrap_or('+')),
@@ -46,11 +46,11 @@ impl Kind {
                 match letter {
                     'a' => kind.list = true,
                     'A' => kind.named = true,
-                    'r' => kind.nature.readonly = true,
-                    'i' => kind.nature.integer = true,
-                    'l' => kind.nature.capital = Some(false),
-                    'u' => kind.nature.capital = Some(true),
-                    'n' if name != "export" => kind.nature.reference = true,
+                    'r' => kind.attributes.readonly = true,
+                    'i' => kind.attributes.integer = true,
+                    'l' => kind.attributes.uppercase = Some(false),
+                    'u' => kind.attributes.uppercase = Some(true),
+                    'n' if name != "export" => kind.attributes.reference = true,
                     'f' => kind.functions = Some(false),
                     'F' => kind.functions = Some(true),
                     'x' => kind.exported = true,
@@ -70,13 +70,13 @@ impl Shell {
         let (kind, names) = match Kind::read(name, args) {
             Ok(read) => read,
             Err(letter) => {
-                self.complain(cx, format!("{name}: -{letter}: invalid option"));
+                self.print_error(cx, format!("{name}: -{letter}: invalid option"));
                 return 2;
             }
         };
         let in_function = self.frames.iter().any(|frame| matches!(frame, Frame::Call(_)));
         if name == "local" && !in_function {
-            self.complain(cx, "local: can only be used in a function");
+            self.print_error(cx, "local: can only be used in a function");
             return 1;
         }
         if let Some(only_names) = kind.functions {
@@ -91,20 +91,20 @@ impl Shell {
             let (target, value) = arg.split_once('=').map_or((arg.as_str(), None), |(n, v)| (n, Some(v)));
             let (target, append) = target.strip_suffix('+').map_or((target, false), |target| (target, true));
             if !is_name(target) || target.is_empty() {
-                self.complain(cx, format!("{name}: `{arg}': not a valid identifier"));
+                self.print_error(cx, format!("{name}: `{arg}': not a valid identifier"));
                 code = 1;
                 continue;
             }
             if own {
-                self.make_own(target);
+                self.make_local(target);
             }
-            if kind.nature.reference && value.is_some_and(|value| value == target) {
-                self.complain(cx, format!("{name}: {target}: nameref variable self references not allowed"));
+            if kind.attributes.reference && value.is_some_and(|value| value == target) {
+                self.print_error(cx, format!("{name}: {target}: nameref variable self references not allowed"));
                 code = 1;
                 continue;
             }
             if let Err(message) = self.declare_one(target, value, append, &kind) {
-                self.complain(cx, format!("{name}: {message}"));
+                self.print_error(cx, format!("{name}: {message}"));
                 code = 1;
             }
         }
@@ -115,25 +115,25 @@ impl Shell {
         if kind.list || kind.named {
             self.variables.make_list(name, kind.named);
         }
-        // A reference is one once it has its value: before that the value would go through it.
-        let before = Attributes { readonly: false, reference: false, ..kind.nature };
+        // Set the nameref attribute last, or the assignment would follow the reference.
+        let before = Attributes { readonly: false, reference: false, ..kind.attributes };
         self.variables.declare(name, before);
         if let Some(value) = value {
             let before = if append { self.parameter(name).unwrap_or_default() } else { String::new() };
             self.assign(name, before + value)?;
         }
-        self.variables.declare(name, kind.nature);
+        self.variables.declare(name, kind.attributes);
         if kind.exported {
             self.variables.export(name);
         }
         if kind.unexported {
-            self.variables.keep_back(name);
+            self.variables.unexport(name);
         }
         Ok(())
     }
 
-    /// Keeps a variable as it is until the function ends, and begins a new one of its name.
-    fn make_own(&mut self, name: &str) {
+    /// Makes a variable local, saving its outer value until the function returns.
+    fn make_local(&mut self, name: &str) {
         let before = self.variables.saved(name);
         let call = self.frames.iter_mut().rev().find_map(|frame| match frame {
             Frame::Call(call) => Some(&mut call.locals),
@@ -160,7 +160,7 @@ impl Shell {
             match self.variables.declared(Some(wanted), false) {
                 Some(row) => self.print(cx, Fd::Stdout, row),
                 None => {
-                    self.complain(cx, format!("{name}: {wanted}: not found"));
+                    self.print_error(cx, format!("{name}: {wanted}: not found"));
                     code = 1;
                 }
             }
@@ -175,7 +175,7 @@ impl Shell {
         for name in if names.is_empty() { &all } else { names } {
             let Some(function) = self.functions.get_mut(name) else {
                 if export {
-                    self.complain(cx, format!("export: {name}: not a function"));
+                    self.print_error(cx, format!("export: {name}: not a function"));
                 }
                 code = 1;
                 continue;
@@ -195,14 +195,14 @@ impl Shell {
     pub(super) fn unset(&mut self, cx: &mut Context<'_>, args: &[String]) -> u8 {
         let functions = args.first().is_some_and(|arg| arg == "-f");
         if args.first().is_some_and(|arg| arg == "-n") {
-            self.complain(cx, crate::unsupported("unset -n"));
+            self.print_error(cx, crate::unsupported("unset -n"));
             return 2;
         }
         let mut code = 0;
         for name in args.iter().filter(|arg| !arg.starts_with('-')) {
             let (list, index) = name.split_once('[').map_or((name.as_str(), None), |(list, rest)| (list, Some(rest)));
             if self.variables.is_readonly(list) {
-                self.complain(cx, format!("unset: {list}: cannot unset: readonly variable"));
+                self.print_error(cx, format!("unset: {list}: cannot unset: readonly variable"));
                 code = 1;
             } else if let Some(index) = index.and_then(|rest| rest.strip_suffix(']')) {
                 let index = self.index(list, index).unwrap_or_default();

@@ -1,4 +1,4 @@
-//! `cd`, `pushd`, `popd`, `dirs`: where the shell is. Serves the shell; invariant: `PWD` always says where the shell is.
+//! `cd`, `pushd`, `popd` and `dirs`. Every directory change updates `PWD`.
 
 use super::super::state::Shell;
 use ottla_command::files::{Files, normalize, resolve};
@@ -6,23 +6,23 @@ use ottla_world::{Context, Fd};
 
 impl Shell {
     pub(super) fn cd(&mut self, cx: &mut Context<'_>, args: &[String]) -> u8 {
-        // There are no links: both ways of following them are the same.
+        // There are no symlinks, so `-L` and `-P` are equivalent.
         let args = args.iter().skip_while(|arg| matches!(arg.as_str(), "-L" | "-P" | "--")).collect::<Vec<_>>();
         let old = self.variables.get("OLDPWD").unwrap_or_default().to_owned();
         let target = match args.first().map(|arg| arg.as_str()) {
             None => self.variables.get("HOME").unwrap_or("/").to_owned(),
             Some("-") if old.is_empty() => {
-                self.complain(cx, "cd: OLDPWD not set");
+                self.print_error(cx, "cd: OLDPWD not set");
                 return 1;
             }
             Some("-") => old,
             Some(path) => path.to_owned(),
         };
         if args.len() > 1 {
-            self.complain(cx, "cd: too many arguments");
+            self.print_error(cx, "cd: too many arguments");
             return 1;
         }
-        if !self.go_to(cx, "cd", &target) {
+        if !self.change_directory(cx, "cd", &target) {
             return 1;
         }
         if args.first().is_some_and(|arg| *arg == "-") {
@@ -31,8 +31,8 @@ impl Shell {
         0
     }
 
-    /// Changes the working directory, or says why not.
-    fn go_to(&mut self, cx: &mut Context<'_>, name: &str, target: &str) -> bool {
+    /// Changes the working directory or prints an error.
+    fn change_directory(&mut self, cx: &mut Context<'_>, name: &str, target: &str) -> bool {
         let path = resolve(&self.cwd, target);
         let home = resolve("", self.variables.get("HOME").unwrap_or("/"));
         let here = path == self.cwd || path == home || home.starts_with(&format!("{path}/"));
@@ -40,7 +40,7 @@ impl Shell {
             let why = if Files::new(cx).exists(&path) { "Not a directory" } else { "No such file or directory" };
             let target =
                 if target.contains(char::is_control) { crate::lang::escaped(target) } else { target.to_owned() };
-            self.complain(cx, format!("{name}: {target}: {why}"));
+            self.print_error(cx, format!("{name}: {target}: {why}"));
             return false;
         }
         self.variables.set("OLDPWD", format!("/{}", self.cwd));
@@ -53,30 +53,30 @@ impl Shell {
         let here = format!("/{}", self.cwd);
         match (name, args) {
             (_, [arg, ..]) if name != "pushd" || arg.starts_with(['-', '+']) => {
-                self.complain(cx, crate::unsupported(&format!("{name} {arg}")));
+                self.print_error(cx, crate::unsupported(&format!("{name} {arg}")));
                 return 2;
             }
             ("popd", _) => {
                 let Some(directory) = self.directories.pop() else {
-                    self.complain(cx, "popd: directory stack empty");
+                    self.print_error(cx, "popd: directory stack empty");
                     return 1;
                 };
-                if !self.go_to(cx, name, &directory) {
+                if !self.change_directory(cx, name, &directory) {
                     return 1;
                 }
             }
             ("pushd", []) => {
                 let Some(directory) = self.directories.pop() else {
-                    self.complain(cx, "pushd: no other directory");
+                    self.print_error(cx, "pushd: no other directory");
                     return 1;
                 };
-                if !self.go_to(cx, name, &directory) {
+                if !self.change_directory(cx, name, &directory) {
                     return 1;
                 }
                 self.directories.push(here);
             }
             ("pushd", [target, ..]) => {
-                if !self.go_to(cx, name, target) {
+                if !self.change_directory(cx, name, target) {
                     return 1;
                 }
                 self.directories.push(here);

@@ -1,4 +1,4 @@
-//! `getopts`: one option after the other. Serves scripts with options; invariant: `OPTIND` alone says where it goes on, and 1 begins anew.
+//! The `getopts` builtin. `OPTIND` is the next argument to parse; setting it to 1 restarts parsing.
 
 use super::super::state::Shell;
 use ottla_world::{Context, Fd};
@@ -11,7 +11,7 @@ impl Shell {
         };
         let words = if rest.is_empty() { self.variables.positional.clone() } else { rest.to_vec() };
         let index = self.variables.get("OPTIND").and_then(|index| index.parse().ok()).unwrap_or(1).max(1);
-        // Where the letter stands that comes next, within its word.
+        // The offset of the next option letter in its word.
         let letter = if self.option_at.0 == index { self.option_at.1.max(1) } else { 1 };
         let word = words.get(index - 1).map(String::as_str).unwrap_or_default();
         if word == "--" || !word.starts_with('-') || word.len() < 2 {
@@ -55,7 +55,7 @@ impl Shell {
         }
     }
 
-    /// An option that is none, or that lacks its value: said here, or with a `:` in front left to the script.
+    /// Handles an unknown option or a missing argument. Prints nothing if the option string starts with `:`.
     fn option_wrong(
         &mut self,
         cx: &mut Context<'_>,

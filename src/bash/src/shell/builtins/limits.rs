@@ -1,11 +1,10 @@
-//! `ulimit`, `umask`, `times`, `hash`: what a real system limits and remembers. Serves scripts that ask; invariant: what they set has nothing
-//! to act on here, and what they print is what a fresh system has.
+//! `ulimit`, `umask`, `times` and `hash`. They report a fresh system's defaults. New values are stored but have no effect.
 
 use super::super::state::Shell;
 use ottla_command::catalogue::path_of;
 use ottla_world::{Context, Fd};
 
-/// Limits by their letter, as a system without limits has them.
+/// Each limit's option letter, label and default.
 const LIMITS: &[(char, &str, &str)] = &[
     ('c', "core file size              (blocks, -c)", "0"),
     ('d', "data seg size               (kbytes, -d)", "unlimited"),
@@ -29,7 +28,7 @@ impl Shell {
                 String::new()
             }
             ("umask", [mask, ..]) => {
-                self.complain(cx, crate::unsupported(&format!("umask {mask}")));
+                self.print_error(cx, crate::unsupported(&format!("umask {mask}")));
                 return 2;
             }
             _ => return self.ulimit(cx, args),
@@ -52,7 +51,7 @@ impl Shell {
             return 0;
         }
         let Some((_, _, limit)) = LIMITS.iter().find(|(known, ..)| *known == letter) else {
-            self.complain(cx, crate::unsupported(&format!("ulimit -{letter}")));
+            self.print_error(cx, crate::unsupported(&format!("ulimit -{letter}")));
             return 2;
         };
         match value {
@@ -60,7 +59,7 @@ impl Shell {
                 self.limits.insert(letter, value.clone());
             }
             Some(value) => {
-                self.complain(cx, format!("ulimit: {value}: invalid number"));
+                self.print_error(cx, format!("ulimit: {value}: invalid number"));
                 return 1;
             }
             None => self.print(cx, Fd::Stdout, format!("{}\n", of(self, letter, limit))),
@@ -68,7 +67,7 @@ impl Shell {
         0
     }
 
-    /// `hash`: this shell finds each program anew, and remembers none.
+    /// `hash`. This shell does not cache command paths.
     pub(super) fn hash(&mut self, cx: &mut Context<'_>, args: &[String]) -> u8 {
         let names: Vec<&String> = args.iter().filter(|arg| !arg.starts_with('-')).collect();
         if args.is_empty() {
@@ -77,7 +76,7 @@ impl Shell {
         let mut code = 0;
         for name in names {
             if !self.catalogue().has(name) {
-                self.complain(cx, format!("hash: {name}: not found"));
+                self.print_error(cx, format!("hash: {name}: not found"));
                 code = 1;
             } else if args.iter().any(|arg| arg == "-t") {
                 self.print(cx, Fd::Stdout, format!("{}\n", path_of(name)));

@@ -1,5 +1,4 @@
-//! Commands that the shell runs itself. Serves the interpreter; invariant: a builtin's redirections hold for it alone, except
-//! those of `exec` without a command.
+//! Shell builtins. Redirections apply only to the builtin itself, except for `exec` without a command.
 
 mod control;
 mod declare;
@@ -11,7 +10,7 @@ mod read;
 mod test;
 mod variable;
 
-pub(super) use test::{Facts, evaluate as holds};
+pub(super) use test::{TestContext, evaluate as holds};
 
 use super::{
     BUILTINS,
@@ -28,19 +27,19 @@ use ottla_command::{
 };
 use ottla_world::{Context, Fd};
 
-/// What bash runs itself beside these, and this shell does not.
-const LEFT_OUT: &[&str] = &["bind", "caller", "compgen", "complete", "compopt", "enable", "fc", "logout", "suspend"];
+/// Bash builtins that this shell does not implement.
+const UNSUPPORTED: &[&str] = &["bind", "caller", "compgen", "complete", "compopt", "enable", "fc", "logout", "suspend"];
 
 /// Whether the shell runs this command itself.
 pub(super) fn is_builtin(name: &str) -> bool {
     BUILTINS.iter().any(|info| info.name == name)
 }
 
-pub(super) fn is_left_out(name: &str) -> bool {
-    LEFT_OUT.contains(&name)
+pub(super) fn is_unsupported(name: &str) -> bool {
+    UNSUPPORTED.contains(&name)
 }
 
-/// Words of the language, for `type` and `command -v`.
+/// Reserved words, for `type` and `command -v`.
 const KEYWORDS: &[&str] = &[
     "!", "[[", "]]", "case", "coproc", "do", "done", "elif", "else", "esac", "fi", "for", "function", "if", "in",
     "select", "then", "time", "until", "while", "{", "}",
@@ -61,18 +60,18 @@ impl Shell {
                 let args = args.strip_prefix(&["--".to_owned()][..]).unwrap_or(&args);
                 let Some((called, rest)) = args.split_first() else { return self.status = 0 };
                 if name == "builtin" && !is_builtin(called) {
-                    self.complain(cx, format!("builtin: {called}: not a shell builtin"));
+                    self.print_error(cx, format!("builtin: {called}: not a shell builtin"));
                     return self.status = 1;
                 }
                 return self.run_program(cx, called.clone(), rest.to_vec(), assignments, streams);
             }
             _ => {}
         }
-        self.set_for_now(cx, assignments);
+        self.assign_temporarily(cx, assignments);
         match name {
-            // These leave constructs, whose streams are then given back: nothing may be put in their place here.
+            // These unwind frames, which restores the frames' streams. Do not overwrite them.
             "break" | "continue" | "return" => return self.status = self.builtin(cx, name, &args),
-            // What these begin runs later, and its output goes where theirs does.
+            // These schedule commands that run later and inherit the redirections.
             "eval" | "." | "source" if streams != self.streams => {
                 self.frames.push(Frame::Restore(Box::new(std::mem::replace(&mut self.streams, streams))));
                 return self.status = self.builtin(cx, name, &args);
@@ -82,7 +81,7 @@ impl Shell {
         let outer = std::mem::replace(&mut self.streams, streams);
         self.status = self.builtin(cx, name, &args);
         if self.waiting != Waiting::No && self.streams != outer {
-            // What it waits for comes by its own streams.
+            // Keep the redirections while the builtin is blocked.
             self.frames.push(Frame::Restore(Box::new(outer)));
         } else {
             self.streams = outer;
@@ -114,7 +113,7 @@ impl Shell {
             "exit" => self.leave(cx, args),
             "break" | "continue" if !self.is_in_loop() => {
                 let message = "only meaningful in a `for', `while', or `until' loop";
-                self.complain(cx, format!("{name}: {message}"));
+                self.print_error(cx, format!("{name}: {message}"));
                 0
             }
             "break" | "continue" => {
@@ -135,26 +134,26 @@ impl Shell {
             "wait" => self.wait(cx, args),
             "type" => self.type_of(cx, args),
             "help" => self.help(cx),
-            "history" => self.tell_history(cx, args),
+            "history" => self.history_builtin(cx, args),
             "clear" => self.write_out(cx, name, b"\x1b[H\x1b[2J\x1b[3J".to_vec()),
             other => {
-                self.complain(cx, format!("{other}: not a shell builtin"));
+                self.print_error(cx, format!("{other}: not a shell builtin"));
                 1
             }
         }
     }
 
-    /// Prints what a builtin has to say, which fails where standard output is closed.
+    /// Writes a builtin's output. Fails if stdout is closed.
     fn write_out(&mut self, cx: &mut Context<'_>, name: &str, data: Vec<u8>) -> u8 {
         if self.streams.is_closed && !data.is_empty() {
-            self.complain(cx, format!("{name}: write error: Bad file descriptor"));
+            self.print_error(cx, format!("{name}: write error: Bad file descriptor"));
             return 1;
         }
         self.print(cx, Fd::Stdout, data);
         0
     }
 
-    fn tell_history(&mut self, cx: &mut Context<'_>, args: &[String]) -> u8 {
+    fn history_builtin(&mut self, cx: &mut Context<'_>, args: &[String]) -> u8 {
         if args.first().is_some_and(|arg| arg == "-c") {
             self.history.clear();
             return 0;
@@ -178,13 +177,13 @@ impl Shell {
         };
         let (out, errors) = utilities::printf(format, rest, cx.wall_ms());
         self.worked += out.len();
-        errors.iter().for_each(|error| self.complain(cx, format!("printf: {error}")));
+        errors.iter().for_each(|error| self.print_error(cx, format!("printf: {error}")));
         let code = match variable {
             None => self.write_out(cx, "printf", out),
             Some(name) => match self.assign(name, String::from_utf8_lossy(&out).into_owned()) {
                 Ok(()) => 0,
                 Err(message) => {
-                    self.complain(cx, format!("printf: {message}"));
+                    self.print_error(cx, format!("printf: {message}"));
                     1
                 }
             },
@@ -199,11 +198,11 @@ impl Shell {
             "-v" => {}
             "-V" => return self.type_of(cx, names),
             "-p" => {
-                self.complain(cx, crate::unsupported("command -p"));
+                self.print_error(cx, crate::unsupported("command -p"));
                 return 2;
             }
             _ => {
-                self.complain(cx, format!("command: {option}: invalid option"));
+                self.print_error(cx, format!("command: {option}: invalid option"));
                 return 2;
             }
         }
@@ -232,7 +231,7 @@ impl Shell {
         }
     }
 
-    /// Where the program or script of a name is.
+    /// Resolves a name to the path of a program or script.
     fn path_to(&self, cx: &Context<'_>, name: &str) -> Option<String> {
         let call = self.invocation(name.to_owned(), Vec::new(), Vec::new());
         match script_of(Files::new(cx), &call) {
@@ -253,7 +252,7 @@ impl Shell {
                 (None, true) => String::new(),
                 (None, false) if paths => String::new(),
                 (None, false) => {
-                    self.complain(cx, format!("type: {name}: not found"));
+                    self.print_error(cx, format!("type: {name}: not found"));
                     String::new()
                 }
                 (Some(Kind::File(path)), false) if paths => format!("{path}\n"),
@@ -293,7 +292,7 @@ impl Shell {
     }
 }
 
-/// What a word is where a command is called.
+/// What a command name resolves to.
 enum Kind {
     Alias(String),
     Keyword,

@@ -1,5 +1,4 @@
-//! `kill`, `jobs`, `fg`, `bg`, `wait`. Serves the shell; invariant: any process of the lab can be signalled by its number, brokers
-//! included.
+//! `kill`, `jobs`, `fg`, `bg` and `wait`. Any process in the lab can be signalled by PID, including brokers.
 
 use super::super::{
     jobs::{Awaited, with_children},
@@ -14,7 +13,7 @@ impl Shell {
             let word = args.iter().find(|arg| !matches!(arg.as_str(), "-a" | "-h" | "-r")).map(String::as_str);
             let id = self.jobs.find(word).map(|job| job.id);
             if id.is_none() {
-                self.complain(cx, format!("disown: {}: no such job", word.unwrap_or("current")));
+                self.print_error(cx, format!("disown: {}: no such job", word.unwrap_or("current")));
             }
             id.into_iter().for_each(|id| self.jobs.forget(id));
             return u8::from(id.is_none());
@@ -22,7 +21,7 @@ impl Shell {
         let wants = |flag| args.iter().any(|a| a == flag);
         let table = if wants("-p") { self.jobs.first_pids() } else { self.jobs.table(wants("-l")) };
         self.print(cx, Fd::Stdout, table);
-        self.jobs.take_news();
+        self.jobs.take_notifications();
         0
     }
 
@@ -53,7 +52,7 @@ impl Shell {
             if let Some(name) = name {
                 let name = if matches!(name, "20" | "TSTP" | "SIGTSTP") { "STOP" } else { name };
                 let Some(parsed) = Signal::parse(name) else {
-                    self.complain(
+                    self.print_error(
                         cx,
                         match signal_named(name) {
                             Some((known, _)) => crate::unsupported(&format!("kill -{known}")),
@@ -87,7 +86,7 @@ impl Shell {
                 (Some(_), Some((name, _))) => name.to_owned(),
                 (None, Some((_, number))) => number.to_string(),
                 (_, None) => {
-                    self.complain(cx, format!("kill: {word}: invalid signal specification"));
+                    self.print_error(cx, format!("kill: {word}: invalid signal specification"));
                     code = 1;
                     continue;
                 }
@@ -100,31 +99,31 @@ impl Shell {
     fn kill_one(&mut self, cx: &mut Context<'_>, target: &str, signal: Signal) -> u8 {
         if target.starts_with('%') {
             let Some(job) = self.jobs.find(Some(target)) else {
-                self.complain(cx, format!("kill: {target}: no such job"));
+                self.print_error(cx, format!("kill: {target}: no such job"));
                 return 1;
             };
-            let rests = job.stopped && matches!(signal, Signal::Terminate | Signal::HangUp);
+            let needs_continue = job.stopped && matches!(signal, Signal::Terminate | Signal::HangUp);
             let all = with_children(cx, &job.left);
             all.iter().for_each(|pid| cx.signal(*pid, signal));
-            if rests {
-                // What rests hears nothing until it goes on.
+            if needs_continue {
+                // A stopped process handles the signal only after SIGCONT.
                 all.iter().for_each(|pid| cx.signal(*pid, Signal::Continue));
             }
             return 0;
         }
         let Ok(number) = target.parse::<u32>() else {
-            self.complain(cx, format!("kill: {target}: arguments must be process or job IDs"));
+            self.print_error(cx, format!("kill: {target}: arguments must be process or job IDs"));
             return 1;
         };
         // A child started in this very moment is not in the table yet.
         let child = self.jobs.of_pid(Pid(number)).is_some_and(|job| job.left.contains(&Pid(number)));
         if !child && !cx.processes().contains_key(&Pid(number)) {
-            self.complain(cx, format!("kill: ({number}) - No such process"));
+            self.print_error(cx, format!("kill: ({number}) - No such process"));
             return 1;
         }
         cx.signal(Pid(number), signal);
         if Pid(number) == cx.pid() {
-            // Nothing more runs before the signal has come.
+            // Pause until the signal is delivered.
             self.waiting = Waiting::Rest;
             self.wake = Some(cx.now().plus_millis(1));
         }
@@ -137,11 +136,11 @@ impl Shell {
     pub(super) fn resume(&mut self, cx: &mut Context<'_>, name: &str, args: &[String]) -> u8 {
         let word = args.first().map(String::as_str);
         if !self.interactive {
-            self.complain(cx, format!("{name}: no job control"));
+            self.print_error(cx, format!("{name}: no job control"));
             return 1;
         }
         let Some(job) = self.jobs.find(word).filter(|job| !job.left.is_empty()).cloned() else {
-            self.complain(cx, format!("{name}: {}: no such job", word.unwrap_or("current")));
+            self.print_error(cx, format!("{name}: {}: no such job", word.unwrap_or("current")));
             return 1;
         };
         with_children(cx, &job.left).into_iter().for_each(|pid| cx.signal(pid, Signal::Continue));
@@ -166,7 +165,7 @@ impl Shell {
                 "-f" => {}
                 "-p" => awaited.name = words.next().cloned(),
                 option if option.starts_with('-') => {
-                    self.complain(cx, format!("wait: {option}: invalid option"));
+                    self.print_error(cx, format!("wait: {option}: invalid option"));
                     return 2;
                 }
                 word => named.push(word),
@@ -188,7 +187,7 @@ impl Shell {
         }
         match self.jobs.answer(&awaited, self.interactive) {
             Some((status, pid)) => {
-                self.tell_awaited(awaited, pid);
+                self.store_awaited_pid(awaited, pid);
                 status
             }
             None => {
@@ -198,24 +197,24 @@ impl Shell {
         }
     }
 
-    /// The job that a word of `wait` means, or the status where none is left.
+    /// Resolves an argument of `wait` to a job, or to an exit status if there is no such job.
     fn awaited_job(&self, cx: &mut Context<'_>, word: &str) -> Result<u32, u8> {
         if word.starts_with('%') {
             let job = self.jobs.find(Some(word)).map(|job| job.id);
             return job.ok_or_else(|| {
-                self.complain(cx, format!("wait: {word}: no such job"));
+                self.print_error(cx, format!("wait: {word}: no such job"));
                 127
             });
         }
         let Ok(pid) = word.parse::<u32>().map(Pid) else {
-            self.complain(cx, format!("wait: `{word}': not a pid or valid job spec"));
+            self.print_error(cx, format!("wait: `{word}': not a pid or valid job spec"));
             return Err(1);
         };
         if let Some(job) = self.jobs.of_pid(pid) {
             return Ok(job.id);
         }
         Err(self.jobs.ended(pid).unwrap_or_else(|| {
-            self.complain(cx, format!("wait: pid {word} is not a child of this shell"));
+            self.print_error(cx, format!("wait: pid {word} is not a child of this shell"));
             127
         }))
     }

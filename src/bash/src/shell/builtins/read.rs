@@ -1,4 +1,4 @@
-//! `read` and `mapfile`: their options. Serves the shell; invariant: an option that is not known takes nothing from the input.
+//! Option parsing for `read` and `mapfile`. An invalid option consumes no input.
 
 use super::super::{
     read::{Lines, ReadRequest, Target},
@@ -10,7 +10,7 @@ use ottla_world::{Context, Fd, Time};
 
 const READ_USAGE: &str = "read: usage: read [-ers] [-a array] [-d delim] [-i text] [-n nchars] [-N nchars] [-p prompt] [-t timeout] [-u fd] [name ...]\n";
 
-/// Seconds with decimals, in microseconds.
+/// Parses fractional seconds into microseconds.
 fn seconds(text: &str) -> Option<u64> {
     let (whole, decimals) = text.split_once('.').unwrap_or((text, ""));
     let digits = |text: &str| text.bytes().all(|b| b.is_ascii_digit());
@@ -22,14 +22,14 @@ fn seconds(text: &str) -> Option<u64> {
     whole.checked_mul(1_000_000)?.checked_add(micros)
 }
 
-/// What `read` was asked for.
+/// The options of `read`.
 struct Options {
     wanted: ReadRequest,
     until_us: Option<u64>,
     prompt: Option<String>,
 }
 
-/// Why the options are none: what is said, and the exit code.
+/// An error message and exit code.
 type UsageError = (String, u8);
 
 impl Shell {
@@ -37,7 +37,7 @@ impl Shell {
         let Options { wanted, until_us, prompt } = match self.read_options(args) {
             Ok(options) => options,
             Err((message, code)) => {
-                self.complain(cx, format!("read: {message}"));
+                self.print_error(cx, format!("read: {message}"));
                 if code == 2 && !message.contains("[ottla]") {
                     self.print(cx, Fd::Stderr, READ_USAGE);
                 }
@@ -70,7 +70,7 @@ impl Shell {
             let mut letters = option[1..].chars();
             while let Some(letter) = letters.next() {
                 if "ers".contains(letter) {
-                    // Typed lines are always seen, and always edited.
+                    // `-e` and `-s` have no effect: terminal input is always echoed and editable.
                     options.wanted.raw |= letter == 'r';
                     continue;
                 }
@@ -117,7 +117,7 @@ impl Shell {
                 options.until_us = Some(us);
             }
             'u' => options.wanted.from = self.descriptor(value)?,
-            // The text to begin a typed line with: terminals send whole lines.
+            // `-i` cannot prefill the line, because terminals send whole lines.
             _ if matches!(options.wanted.from, Stdin::Terminal(_)) => {
                 return Err((crate::unsupported("-i"), 2));
             }
@@ -132,7 +132,7 @@ impl Shell {
         end.map(|end| end.input).ok_or((format!("{text}: invalid file descriptor: Bad file descriptor"), 1))
     }
 
-    /// `mapfile`, `readarray`: the lines of the input as a list.
+    /// `mapfile` and `readarray`: read input lines into an array.
     pub(super) fn read_lines(&mut self, cx: &mut Context<'_>, name: &str, args: &[String]) -> u8 {
         let (from, end) = (self.streams.stdin.clone(), Some(b'\n'));
         let mut wanted = ReadRequest { from, end, ..ReadRequest::default() };
@@ -159,16 +159,16 @@ impl Shell {
                 ("u", _) => match self.descriptor(&value) {
                     Ok(from) => wanted.from = from,
                     Err((message, code)) => {
-                        self.complain(cx, format!("{name}: {message}"));
+                        self.print_error(cx, format!("{name}: {message}"));
                         return code;
                     }
                 },
                 ("C" | "c", _) => {
-                    self.complain(cx, crate::unsupported(&format!("{name} -{letter}")));
+                    self.print_error(cx, crate::unsupported(&format!("{name} -{letter}")));
                     return 2;
                 }
                 _ => {
-                    self.complain(cx, format!("{name}: {arg}: invalid option"));
+                    self.print_error(cx, format!("{name}: {arg}: invalid option"));
                     return 2;
                 }
             }

@@ -1,19 +1,19 @@
-//! `test` and `[`. Serves conditions; invariant: what is no expression is an error (2), not false (1).
+//! `test` and `[`. A malformed expression exits with 2, and a false one with 1.
 
 use super::super::{state::Shell, streams::Stdin};
-use crate::{lang::evaluate as sum_of, messages::msg};
+use crate::{lang::evaluate as evaluate_arithmetic, messages::msg};
 use ottla_command::{
     catalogue::Catalogue,
     files::{Files, resolve},
 };
 use ottla_world::{Context, Sink};
 
-/// What a condition can ask for.
-pub(in super::super) struct Facts<'a> {
+/// The shell state that a condition can query.
+pub(in super::super) struct TestContext<'a> {
     files: Files<'a>,
     catalogue: Catalogue,
     cwd: &'a str,
-    /// The value of a sum.
+    /// Evaluates an arithmetic expression.
     pub(in super::super) sum: &'a dyn Fn(&str) -> Result<i64, String>,
     is_set: &'a dyn Fn(&str) -> bool,
     /// Whether a descriptor is a terminal, or a pipe.
@@ -21,7 +21,7 @@ pub(in super::super) struct Facts<'a> {
     is_pipe: &'a dyn Fn(&str) -> bool,
 }
 
-/// Files of `/dev` that always are there.
+/// Device files that always exist.
 const DEVICES: &[&str] = &["dev/null", "dev/zero", "dev/random", "dev/urandom", "dev/tty"];
 const STREAMS: &[&str] = &["dev/stdin", "dev/stdout", "dev/stderr"];
 
@@ -30,24 +30,28 @@ impl Shell {
         let words = match (name, args.split_last()) {
             ("[", Some((last, rest))) if last == "]" => rest,
             ("[", _) => {
-                self.complain(cx, "[: missing `]'");
+                self.print_error(cx, "[: missing `]'");
                 return 2;
             }
             _ => args,
         };
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
-        match self.with_facts(cx, |facts| evaluate(facts, &words)) {
+        match self.with_test_context(cx, |facts| evaluate(facts, &words)) {
             Ok(true) => 0,
             Ok(false) => 1,
             Err(message) => {
-                self.complain(cx, format!("{name}: {message}"));
+                self.print_error(cx, format!("{name}: {message}"));
                 2
             }
         }
     }
 
-    /// Asks something about files, variables and streams as they are.
-    pub(in super::super) fn with_facts<T>(&self, cx: &Context<'_>, ask: impl FnOnce(&Facts<'_>) -> T) -> T {
+    /// Calls `ask` with the current files, variables and streams.
+    pub(in super::super) fn with_test_context<T>(
+        &self,
+        cx: &Context<'_>,
+        ask: impl FnOnce(&TestContext<'_>) -> T,
+    ) -> T {
         let end = |fd: &str| self.streams.end(fd.trim().parse().ok()?);
         let is_terminal = |fd: &str| {
             end(fd).is_some_and(|end| {
@@ -59,11 +63,11 @@ impl Shell {
                 self.inputs.pipe_of(&end.input).is_some() || matches!(end.output, Some(Sink::Pipe(_)))
             })
         };
-        ask(&Facts {
+        ask(&TestContext {
             files: Files::new(cx),
             catalogue: self.catalogue(),
             cwd: &self.cwd,
-            sum: &|text| Ok(sum_of(text, &|name| self.parameter(name).unwrap_or_default())?.value),
+            sum: &|text| Ok(evaluate_arithmetic(text, &|name| self.parameter(name).unwrap_or_default())?.value),
             is_set: &|name| self.parameter(name).is_some() || !self.variables.members(name).is_empty(),
             is_terminal: &is_terminal,
             is_pipe: &is_pipe,
@@ -71,7 +75,7 @@ impl Shell {
     }
 }
 
-/// Words of one expression, at most.
+/// The maximum number of words in an expression.
 const MAX_WORDS: usize = 100;
 const UNARY: &[&str] = &[
     "-a", "-b", "-c", "-d", "-e", "-f", "-g", "-h", "-k", "-n", "-p", "-r", "-s", "-t", "-u", "-v", "-w", "-x", "-z",
@@ -80,8 +84,8 @@ const UNARY: &[&str] = &[
 const BINARY: &[&str] =
     &["=", "==", "!=", "<", ">", "-eq", "-ne", "-lt", "-le", "-gt", "-ge", "-nt", "-ot", "-ef", "=~"];
 
-/// Whether an expression holds. How many words there are decides how they are read.
-pub(in super::super) fn evaluate(facts: &Facts<'_>, words: &[&str]) -> Result<bool, String> {
+/// Evaluates an expression. The argument count determines how it is parsed.
+pub(in super::super) fn evaluate(facts: &TestContext<'_>, words: &[&str]) -> Result<bool, String> {
     match words {
         [] => Ok(false),
         [text] => Ok(!text.is_empty()),
@@ -97,36 +101,36 @@ pub(in super::super) fn evaluate(facts: &Facts<'_>, words: &[&str]) -> Result<bo
         _ if words.len() > MAX_WORDS => Err("too many arguments".to_owned()),
         _ => {
             let mut rest = words;
-            let value = either(facts, &mut rest)?;
+            let value = or_expression(facts, &mut rest)?;
             if rest.is_empty() { Ok(value) } else { Err("too many arguments".to_owned()) }
         }
     }
 }
 
-fn either(facts: &Facts<'_>, rest: &mut &[&str]) -> Result<bool, String> {
-    let mut value = both(facts, rest)?;
+fn or_expression(facts: &TestContext<'_>, rest: &mut &[&str]) -> Result<bool, String> {
+    let mut value = and_expression(facts, rest)?;
     while let ["-o", after @ ..] = rest {
         *rest = after;
-        value |= both(facts, rest)?;
+        value |= and_expression(facts, rest)?;
     }
     Ok(value)
 }
 
-fn both(facts: &Facts<'_>, rest: &mut &[&str]) -> Result<bool, String> {
-    let mut value = one(facts, rest)?;
+fn and_expression(facts: &TestContext<'_>, rest: &mut &[&str]) -> Result<bool, String> {
+    let mut value = primary(facts, rest)?;
     while let ["-a", after @ ..] = rest {
         *rest = after;
-        value &= one(facts, rest)?;
+        value &= primary(facts, rest)?;
     }
     Ok(value)
 }
 
-fn one(facts: &Facts<'_>, rest: &mut &[&str]) -> Result<bool, String> {
+fn primary(facts: &TestContext<'_>, rest: &mut &[&str]) -> Result<bool, String> {
     let words = *rest;
     match words {
         ["!", after @ ..] => {
             *rest = after;
-            Ok(!one(facts, rest)?)
+            Ok(!primary(facts, rest)?)
         }
         [left, operator, right, after @ ..] if BINARY.contains(operator) => {
             *rest = after;
@@ -134,7 +138,7 @@ fn one(facts: &Facts<'_>, rest: &mut &[&str]) -> Result<bool, String> {
         }
         ["(", after @ ..] => {
             *rest = after;
-            let value = either(facts, rest)?;
+            let value = or_expression(facts, rest)?;
             match *rest {
                 [")", after @ ..] => *rest = after,
                 _ => return Err("`)' expected".to_owned()),
@@ -153,7 +157,7 @@ fn one(facts: &Facts<'_>, rest: &mut &[&str]) -> Result<bool, String> {
     }
 }
 
-fn unary(facts: &Facts<'_>, operator: &str, text: &str) -> Result<bool, String> {
+fn unary(facts: &TestContext<'_>, operator: &str, text: &str) -> Result<bool, String> {
     let (files, path) = (facts.files, resolve(facts.cwd, text));
     let is_device = DEVICES.contains(&path.as_str());
     let is_stream = STREAMS.contains(&path.as_str()) || path.starts_with("dev/fd/");
@@ -176,12 +180,12 @@ fn unary(facts: &Facts<'_>, operator: &str, text: &str) -> Result<bool, String> 
             let number = ["0", "1", "2"].into_iter().zip(STREAMS).find(|(_, name)| **name == path).map(|(fd, _)| fd);
             (facts.is_pipe)(number.unwrap_or_else(|| path.trim_start_matches("dev/fd/")))
         }
-        // There are no links, sockets, block devices and pipes with names here.
+        // Symlinks, sockets, block devices and named pipes are not simulated.
         _ => false,
     })
 }
 
-fn binary(facts: &Facts<'_>, left: &str, operator: &str, right: &str) -> Result<bool, String> {
+fn binary(facts: &TestContext<'_>, left: &str, operator: &str, right: &str) -> Result<bool, String> {
     match operator {
         "=" | "==" => return Ok(left == right),
         "!=" => return Ok(left != right),

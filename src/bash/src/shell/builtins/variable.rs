@@ -1,4 +1,4 @@
-//! `set`, `shopt`, `alias`, `let`, `source`. Serves the shell; invariant: an option that is left out is refused, and nothing is set by halves.
+//! `set`, `shopt`, `alias`, `let` and `source`. Unsupported options are rejected, and a failed `set` changes nothing.
 
 use super::super::{
     options::{Options, Set},
@@ -22,7 +22,7 @@ impl Shell {
             let on = arg.starts_with('-');
             let letters = arg.strip_prefix(['-', '+']).filter(|letters| !letters.is_empty());
             let Some(letters) = letters.filter(|letters| *letters != "-") else {
-                // What is no option, and what follows `--` or `-`, are the arguments.
+                // The first non-option, or the word after `--` or `-`, starts the positional parameters.
                 let first = (!matches!(arg.as_str(), "--" | "-")).then(|| arg.clone());
                 let all: Vec<String> = first.into_iter().chain(rest.cloned()).collect();
                 if arg != "-" || !all.is_empty() {
@@ -43,20 +43,20 @@ impl Shell {
                 };
                 if done != Set::Done {
                     self.options = before;
-                    return self.not_set(cx, done, &arg[..1], letter, name);
+                    return self.option_error(cx, done, &arg[..1], letter, name);
                 }
             }
         }
         0
     }
 
-    fn not_set(&mut self, cx: &mut Context<'_>, why: Set, sign: &str, letter: char, name: Option<&String>) -> u8 {
+    fn option_error(&mut self, cx: &mut Context<'_>, why: Set, sign: &str, letter: char, name: Option<&String>) -> u8 {
         match (why, name) {
-            (Set::LeftOut, Some(name)) => self.complain(cx, crate::unsupported(&format!("set {sign}o {name}"))),
-            (Set::LeftOut, None) => self.complain(cx, crate::unsupported(&format!("set {sign}{letter}"))),
-            (_, Some(name)) => self.complain(cx, format!("set: {name}: invalid option name")),
+            (Set::Unsupported, Some(name)) => self.print_error(cx, crate::unsupported(&format!("set {sign}o {name}"))),
+            (Set::Unsupported, None) => self.print_error(cx, crate::unsupported(&format!("set {sign}{letter}"))),
+            (_, Some(name)) => self.print_error(cx, format!("set: {name}: invalid option name")),
             (_, None) => {
-                self.complain(cx, format!("set: {sign}{letter}: invalid option"));
+                self.print_error(cx, format!("set: {sign}{letter}: invalid option"));
                 self.print(cx, Fd::Stderr, SET_USAGE);
             }
         }
@@ -73,7 +73,7 @@ impl Shell {
                 "-q" => quiet = true,
                 "-p" => {}
                 option if option.starts_with('-') => {
-                    self.complain(cx, crate::unsupported(&format!("shopt {option}")));
+                    self.print_error(cx, crate::unsupported(&format!("shopt {option}")));
                     return 2;
                 }
                 name => names.push(name),
@@ -82,7 +82,7 @@ impl Shell {
         let row =
             |options: &Options, name: &str| format!("{name:<15}\t{}\n", if options.has(name) { "on" } else { "off" });
         if names.is_empty() {
-            let shown = Options::more_names().filter(|name| change.is_none_or(|on| self.options.has(name) == on));
+            let shown = Options::shopt_names().filter(|name| change.is_none_or(|on| self.options.has(name) == on));
             let rows: String = shown.map(|name| row(&self.options, name)).collect();
             self.print(cx, Fd::Stdout, rows);
             return 0;
@@ -90,7 +90,7 @@ impl Shell {
         let mut code = 0;
         for name in names {
             let on = change.unwrap_or_else(|| self.options.has(name));
-            match self.options.set_more(name, on) {
+            match self.options.set_shopt(name, on) {
                 Set::Done if change.is_some() => {}
                 Set::Done => {
                     code |= u8::from(!on);
@@ -98,11 +98,11 @@ impl Shell {
                     self.print(cx, Fd::Stdout, text);
                 }
                 Set::Unknown => {
-                    self.complain(cx, format!("shopt: {name}: invalid shell option name"));
+                    self.print_error(cx, format!("shopt: {name}: invalid shell option name"));
                     code = 1;
                 }
-                Set::LeftOut => {
-                    self.complain(cx, crate::unsupported(&format!("shopt {name}")));
+                Set::Unsupported => {
+                    self.print_error(cx, crate::unsupported(&format!("shopt {name}")));
                     code = 1;
                 }
             }
@@ -123,7 +123,7 @@ impl Shell {
                 (Some((name, text)), _) => drop(self.aliases.insert(name.to_owned(), text.to_owned())),
                 (None, Some(text)) => self.print(cx, Fd::Stdout, row(arg, text)),
                 (None, None) => {
-                    self.complain(cx, format!("alias: {arg}: not found"));
+                    self.print_error(cx, format!("alias: {arg}: not found"));
                     code = 1;
                 }
             }
@@ -137,7 +137,7 @@ impl Shell {
             if name == "-a" {
                 self.aliases.clear();
             } else if self.aliases.remove(name).is_none() {
-                self.complain(cx, format!("unalias: {name}: not found"));
+                self.print_error(cx, format!("unalias: {name}: not found"));
                 code = 1;
             }
         }
@@ -146,14 +146,14 @@ impl Shell {
 
     pub(super) fn compute(&mut self, cx: &mut Context<'_>, sums: &[String]) -> u8 {
         if sums.is_empty() {
-            self.complain(cx, "let: expression expected");
+            self.print_error(cx, "let: expression expected");
         }
         let mut code = 1;
         for sum in sums {
-            match self.sum(sum) {
+            match self.arithmetic(sum) {
                 Ok(value) => code = u8::from(value == 0),
                 Err(message) => {
-                    self.complain(cx, format!("let: {message}"));
+                    self.print_error(cx, format!("let: {message}"));
                     return 1;
                 }
             }
@@ -164,7 +164,7 @@ impl Shell {
     pub(super) fn source(&mut self, cx: &mut Context<'_>, name: &str, args: &[String]) -> u8 {
         let args = args.strip_prefix(&["--".to_owned()][..]).unwrap_or(args);
         let Some((file, args)) = args.split_first() else {
-            self.complain(cx, format!("{name}: filename argument required"));
+            self.print_error(cx, format!("{name}: filename argument required"));
             self.print(cx, Fd::Stderr, format!("{name}: usage: {name} filename [arguments]\n"));
             return 2;
         };
@@ -176,7 +176,7 @@ impl Shell {
                 let directory = Files::new(cx).is_directory(&resolve(&self.cwd, file));
                 let why = if directory { "is a directory" } else { "No such file or directory" };
                 let name = if directory { format!("{name}: {file}") } else { file.clone() };
-                self.complain(cx, format!("{name}: {why}"));
+                self.print_error(cx, format!("{name}: {why}"));
                 1
             }
         }

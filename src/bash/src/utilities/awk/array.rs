@@ -1,15 +1,14 @@
-//! Arrays of `awk`. Serves its machine; invariant: `for (key in array)` goes round as `mawk` does, by the keys' hashes, which is what people see
-//! on Debian.
+//! `awk` arrays. `for (key in array)` iterates in the hash order of Debian's `mawk`.
 
 use super::value::Value;
 use std::collections::BTreeMap;
 
-/// Lists of keys that an array begins with.
-const LISTS: u32 = 64;
-/// Keys in a list, on average, before there are twice as many lists.
-const KEYS_IN_LIST: u32 = 12;
+/// The initial number of hash buckets.
+const INITIAL_BUCKETS: u32 = 64;
+/// The average bucket size above which the table doubles.
+const MAX_LOAD: u32 = 12;
 
-/// An element: its value, when it was last asked for, and whether that was by a number.
+/// An element's value, last access, and integer key if it has one.
 #[derive(Clone, Debug, Default)]
 struct Element {
     value: Value,
@@ -22,7 +21,7 @@ struct Element {
 pub struct Array {
     elements: BTreeMap<String, Element>,
     touches: u64,
-    /// Whether it was ever asked for by a text.
+    /// Whether the array has ever been indexed by a string.
     by_text: bool,
 }
 
@@ -36,14 +35,14 @@ impl Array {
         self.elements.len()
     }
 
-    /// Whether there is an element.
+    /// Whether the key exists.
     pub fn has(&mut self, key: &str) -> bool {
         self.touches += 1;
         let touched = self.touches;
         self.elements.get_mut(key).map(|element| element.touched = touched).is_some()
     }
 
-    /// An element, which is made if missing; `number` is the key where it is one.
+    /// Gets or creates an element. `number` is the key's value if it is an integer.
     pub fn at(&mut self, key: String, number: Option<i64>) -> &mut Value {
         self.touches += 1;
         self.by_text |= number.is_none();
@@ -52,20 +51,20 @@ impl Array {
         &mut element.value
     }
 
-    /// Takes an element away.
+    /// Removes an element.
     pub fn remove(&mut self, key: &str) {
         self.elements.remove(key);
     }
 
-    /// The keys in the order of a loop.
+    /// The keys in iteration order.
     pub fn keys(&self) -> Vec<String> {
-        let mut lists = LISTS;
-        while self.elements.len() as u32 > lists * KEYS_IN_LIST {
-            lists *= 2;
+        let mut buckets = INITIAL_BUCKETS;
+        while self.elements.len() as u32 > buckets * MAX_LOAD {
+            buckets *= 2;
         }
-        let mask = lists - 1;
+        let mask = buckets - 1;
         let place = |key: &str, element: &Element| match element.number.filter(|_| !self.by_text) {
-            // Numbers get their texts list by list, each before those that have one already.
+            // mawk converts integer keys to strings bucket by bucket, prepending each to its new bucket.
             Some(number) => (hash(key) & mask, u64::MAX - (number as u64 & u64::from(mask)), element.touched),
             None => (hash(key) & mask, u64::MAX - element.touched, 0),
         };
@@ -80,7 +79,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn loops_go_round_as_mawk() {
+    fn iteration_order_matches_mawk() {
         let mut array = Array::default();
         for topic in ["orders", "payments", "users", "clicks"] {
             array.at(topic.to_owned(), None);

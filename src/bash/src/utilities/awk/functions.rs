@@ -1,4 +1,4 @@
-//! The functions of `awk`. Serves its parser and machine; invariant: positions count from 1, as POSIX has them.
+//! `awk`'s built-in functions. String positions are 1-based, as in POSIX.
 
 use super::{
     io::{IoRequest, IoResult},
@@ -16,7 +16,7 @@ use crate::{
 };
 use ottla_command::calendar::DateTime;
 
-/// Each function with the fewest and the most arguments it takes.
+/// Each function's minimum and maximum argument count.
 const FUNCTIONS: &[(&str, usize, usize)] = &[
     ("atan2", 2, 2),
     ("close", 1, 1),
@@ -50,10 +50,10 @@ pub fn exists(name: &str) -> bool {
     FUNCTIONS.iter().any(|(n, ..)| *n == name)
 }
 
-/// Whether it takes so many arguments.
+/// Checks a call's argument count.
 ///
 /// # Errors
-/// It does not.
+/// The count is out of range.
 pub fn check(name: &str, count: usize) -> std::result::Result<(), String> {
     match FUNCTIONS.iter().find(|(n, ..)| *n == name) {
         Some((_, min, max)) if (*min..=*max).contains(&count) => Ok(()),
@@ -65,14 +65,14 @@ fn whole(number: usize) -> Value {
     Value::Number(number as f64)
 }
 
-/// A number as `OFMT` and `CONVFMT` have it.
+/// Formats a number with `OFMT` or `CONVFMT`.
 pub fn number(format: &str, number: f64) -> String {
     let directive = format.split_once('%').and_then(|(before, rest)| {
         Directive::read(rest, &mut || 0).map(|(directive, after)| (before, directive, after))
     });
     match directive {
         Some((before, directive, after)) if directive.is_number() => {
-            let text = if directive.is_whole() { directive.whole(number as i128) } else { directive.real(number) };
+            let text = if directive.is_integer() { directive.whole(number as i128) } else { directive.real(number) };
             format!("{before}{text}{after}")
         }
         _ => float::special(number).map_or_else(|| float::general(number, 6, false), str::to_owned),
@@ -87,7 +87,7 @@ fn by_name(machine: &mut Machine, name: &str, arguments: &[Expression]) -> Resul
             let text = machine.value(text)?;
             let text = machine.text(&text);
             let separator = match rest.first() {
-                // One character by itself would be no pattern.
+                // Parenthesize it, because a single character would be taken literally.
                 Some(Expression::Regex(regex)) => format!("({})", regex.as_str()),
                 Some(other) => {
                     let value = machine.value(other)?;
@@ -128,7 +128,7 @@ fn by_name(machine: &mut Machine, name: &str, arguments: &[Expression]) -> Resul
 /// Calls a function.
 ///
 /// # Errors
-/// A pattern is none, the work is too much, or it waits for something.
+/// A pattern is invalid, the step limit is exceeded, or the call needs I/O.
 pub fn call(machine: &mut Machine, name: &str, arguments: &[Expression]) -> Result<Value> {
     if let Some(value) = by_name(machine, name, arguments)? {
         return Ok(value);
@@ -153,7 +153,7 @@ pub fn call(machine: &mut Machine, name: &str, arguments: &[Expression]) -> Resu
             whole(text.find(&wanted).filter(|_| !wanted.is_empty()).map_or(0, |at| text[..at].chars().count() + 1))
         }
         "substr" => Value::Text(substr(&text, &values[1..])),
-        "system" => match machine.ask(IoRequest::System(text))? {
+        "system" => match machine.request(IoRequest::System(text))? {
             IoResult::Code(code) => Value::Number(f64::from(code)),
             IoResult::Data(_) => Value::Number(0.0),
         },
@@ -163,7 +163,7 @@ pub fn call(machine: &mut Machine, name: &str, arguments: &[Expression]) -> Resu
         "strftime" => {
             let ms = values.get(1).map_or(machine.now_ms, |seconds| seconds.whole().saturating_mul(1000));
             let format = if values.is_empty() { "%c".to_owned() } else { text };
-            Value::Text(crate::utilities::format::dated(ms, &format).map_err(|text| machine.run_time(text))?)
+            Value::Text(crate::utilities::format::dated(ms, &format).map_err(|text| machine.runtime_error(text))?)
         }
         "mktime" => {
             let parts: Vec<i64> = text.split_whitespace().filter_map(|part| part.parse().ok()).collect();
@@ -184,7 +184,7 @@ pub fn call(machine: &mut Machine, name: &str, arguments: &[Expression]) -> Resu
             let (text, wrong) = format(machine, &text, &values[1..]);
             machine.charge(text.len())?;
             match wrong {
-                Some(what) => return Err(machine.run_time(format!("{what} passed to sprintf"))),
+                Some(what) => return Err(machine.runtime_error(format!("{what} passed to sprintf"))),
                 None => Value::Text(text),
             }
         }
@@ -195,7 +195,7 @@ fn substr(text: &str, bounds: &[Value]) -> String {
     let number = |at: usize| bounds.get(at).map(Value::whole);
     let (mut start, mut length) = (number(0).unwrap_or(1), number(1).unwrap_or(i64::MAX));
     if start < 1 {
-        // `mawk` takes what is missing in front from behind.
+        // Like `mawk`, adjust the length when the start is below 1.
         length = length.saturating_sub(start);
         start = 1;
     }
@@ -233,7 +233,7 @@ fn replace(
     Ok(whole(found.len()))
 }
 
-/// `&` is what was found, `\&` the character itself.
+/// `&` expands to the match; `\&` is a literal ampersand.
 fn push_replacement(out: &mut String, new: &str, found: &str) {
     let mut rest = new.chars().peekable();
     while let Some(c) = rest.next() {
@@ -245,7 +245,7 @@ fn push_replacement(out: &mut String, new: &str, found: &str) {
     }
 }
 
-/// What `printf` makes of a format and its values, and what is wrong with it.
+/// Formats values as `printf` does. Returns the output and any error.
 pub fn format(machine: &Machine, format: &str, values: &[Value]) -> (String, Option<&'static str>) {
     let mut left = values.iter();
     let mut out = String::new();
@@ -264,7 +264,7 @@ pub fn format(machine: &Machine, format: &str, values: &[Value]) -> (String, Opt
             return (out + rest, None);
         };
         rest = after;
-        if directive.refusal().is_some() || out.len() > MAX_PRINTED {
+        if directive.limit_error().is_some() || out.len() > MAX_PRINTED {
             return (out, Some(msg!(unsupported_awk_width)));
         }
         let Some(value) = left.next() else { return (out, Some("not enough arguments")) };
@@ -274,8 +274,8 @@ pub fn format(machine: &Machine, format: &str, values: &[Value]) -> (String, Opt
             }
             ('c', _) => out.push_str(&directive.text(&machine.text(value).chars().next().unwrap_or('\0').to_string())),
             ('s', _) => out.push_str(&directive.text(&machine.text(value))),
-            _ if directive.is_whole() => {
-                // `mawk` has 32 bits for these.
+            _ if directive.is_integer() => {
+                // `mawk` clamps integers to 32 bits.
                 let number = value.number() as i64;
                 let max = if "di".contains(directive.letter) { i64::from(i32::MAX) } else { i64::from(u32::MAX) };
                 out.push_str(&directive.whole(i128::from(number.clamp(-i64::from(i32::MAX) - 1, max))));

@@ -1,50 +1,50 @@
-//! The input of `awk`: files and standard input, in records. Serves its process; invariant: a record is only taken once it is whole.
+//! Splits `awk`'s files and stdin into records. Only complete records are returned.
 
 use super::{io::Stop, run::Machine, value::text_of};
 use crate::utilities::io::Io;
 use ottla_command::files::{Files, resolve};
 use std::collections::VecDeque;
 
-/// What there is to read.
+/// The input state.
 #[derive(Clone, Debug, Default)]
 pub struct Input {
-    /// Files and assignments that are still to come; `-` is standard input.
+    /// The remaining file and assignment operands; `-` is stdin.
     pub files: VecDeque<String>,
-    /// Where files are.
+    /// The working directory.
     pub cwd: String,
-    /// What was read and not taken yet.
+    /// Buffered data from the current source.
     data: Vec<u8>,
-    /// Whether more may come of what is read, and whether that is standard input.
+    /// Whether the current source is stdin, so more data may arrive.
     open: bool,
-    /// What came on standard input before its turn, and whether it ended.
+    /// Data that arrived on stdin while it was not the current source.
     pub early: Vec<u8>,
     /// Whether standard input has ended.
     pub ended: bool,
     begun: bool,
 }
 
-/// What the next record is.
+/// The result of reading a record.
 pub enum Next {
     /// A record.
     Record(String),
-    /// It has not come yet.
+    /// More input is needed.
     Wait,
-    /// There is none.
+    /// The end of the input.
     End,
 }
 
 impl Input {
-    /// An input of nothing yet.
+    /// Creates an empty input.
     pub fn new(cwd: &str) -> Input {
         Input { cwd: cwd.to_owned(), ..Input::default() }
     }
 
-    /// Standard input goes on.
+    /// Buffers data from stdin.
     pub fn add(&mut self, data: &[u8]) {
         if self.open { self.data.extend_from_slice(data) } else { self.early.extend_from_slice(data) }
     }
 
-    /// The rest of this file is of no interest.
+    /// Discards the rest of the current file.
     pub fn skip_file(&mut self) {
         (self.data, self.open) = (Vec::new(), false);
     }
@@ -52,7 +52,7 @@ impl Input {
     /// The next record.
     ///
     /// # Errors
-    /// A file is not there, or what stands between records is no expression.
+    /// A file is missing, or `RS` is an invalid regex.
     pub fn next(&mut self, io: &Io<'_, '_>, machine: &mut Machine) -> Result<Next, Stop> {
         loop {
             let whole = !self.open || self.ended;
@@ -89,7 +89,7 @@ impl Input {
         }
     }
 
-    /// A record from the beginning of the data, and how much of it that takes.
+    /// The first buffered record and the number of bytes it consumes.
     fn split(&mut self, machine: &mut Machine, whole: bool) -> Result<Option<(String, usize)>, Stop> {
         let separator = machine.setting("RS");
         if separator.is_empty() {

@@ -1,90 +1,91 @@
-//! What an `awk` program needs from outside while it runs: commands, files, more input. Serves its machine; invariant: a program never waits in
-//! the middle. What is not answered yet ends the work of the line, which is done again from its beginning once the answer is there; what was
-//! printed before is not printed twice.
+//! I/O for `awk` programs: commands, files and `getline`.
+//!
+//! The interpreter never blocks. A request without a result aborts the current record, which is replayed once the result is
+//! available. Output is not repeated on replay.
 
 use std::collections::BTreeMap;
 
-/// What is asked for.
+/// An I/O request from the program.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum IoRequest {
     /// Run a command to its end.
     System(String),
-    /// All that a command prints.
+    /// Run a command and capture its output.
     Command(String),
     /// Run a command with this input.
     Feed(String, Vec<u8>),
-    /// A file.
+    /// Read a file.
     File(String),
     /// The next line of the input.
     Line,
 }
 
-/// What came of it.
+/// The result of a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum IoResult {
     /// An exit code.
     Code(u8),
-    /// Bytes; `None` if there are none to be had.
+    /// Data, or `None` at the end of the input.
     Data(Option<Vec<u8>>),
 }
 
-/// Why a program does not go on.
+/// Why execution stopped.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Stop {
     /// An error.
-    Wrong(String),
-    /// It waits.
+    Error(String),
+    /// The program needs the result of a request.
     Wait(IoRequest),
 }
 
 impl From<String> for Stop {
     fn from(message: String) -> Stop {
-        Stop::Wrong(message)
+        Stop::Error(message)
     }
 }
 
 impl From<&str> for Stop {
     fn from(message: &str) -> Stop {
-        Stop::Wrong(message.to_owned())
+        Stop::Error(message.to_owned())
     }
 }
 
-/// Where a text goes.
+/// An output destination.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Output {
     /// Standard output.
     Out,
     /// Standard error.
     Err,
-    /// A file, which is emptied before, or not.
+    /// A file, and whether to truncate it first.
     File(String, bool),
 }
 
 /// What a program reads and writes.
 #[derive(Clone, Debug, Default)]
 pub struct Streams {
-    answers: Vec<IoResult>,
+    results: Vec<IoResult>,
     asked: usize,
-    /// What was printed for this line, in its order.
+    /// The current record's output, in order.
     pub printed: Vec<(Output, Vec<u8>)>,
     /// Files that were written to.
     pub opened: Vec<String>,
-    /// Commands that are written to, with what they got.
-    pub fed: Vec<(String, Vec<u8>)>,
-    /// Files and commands that are read from, with what is left of them.
+    /// Output commands and their buffered input.
+    pub output_commands: Vec<(String, Vec<u8>)>,
+    /// Input files and commands, and their unread data.
     pub read: BTreeMap<String, Option<Vec<u8>>>,
 }
 
 impl Streams {
-    /// A line begins, or begins again.
-    pub fn begin(&mut self, answers: Vec<IoResult>) {
-        (self.answers, self.asked) = (answers, 0);
+    /// Starts or replays a record with the results so far.
+    pub fn begin(&mut self, results: Vec<IoResult>) {
+        (self.results, self.asked) = (results, 0);
         self.printed.clear();
     }
 
-    /// The answer, if it is there.
-    pub fn ask(&mut self, ask: IoRequest) -> Result<IoResult, Stop> {
+    /// Returns the recorded result, or stops to wait for it.
+    pub fn request(&mut self, request: IoRequest) -> Result<IoResult, Stop> {
         self.asked += 1;
-        self.answers.get(self.asked - 1).cloned().ok_or(Stop::Wait(ask))
+        self.results.get(self.asked - 1).cloned().ok_or(Stop::Wait(request))
     }
 }

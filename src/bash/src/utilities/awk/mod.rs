@@ -1,5 +1,4 @@
-//! `awk`: patterns and statements over the fields of each line, as Debian's `mawk`. Serves pipelines; invariant: a program is read whole before a
-//! line is touched, and each line's work is bounded.
+//! `awk`, compatible with Debian's `mawk`. The program is parsed before any input is read, and the work per record is bounded.
 
 mod array;
 mod functions;
@@ -30,25 +29,25 @@ use std::{any::Any, sync::Arc};
 use tree::{Program, When};
 use value::{bytes_of, text_of};
 
-/// What is done at the moment.
+/// The current phase of execution.
 #[derive(Clone, Debug)]
 enum Phase {
-    /// What stands under BEGIN.
+    /// The `BEGIN` rules.
     Begin,
-    /// A line of the input; `None` is still to come.
+    /// An input record; `None` until it has been read.
     Line(Option<String>),
-    /// What stands under END.
+    /// The `END` rules.
     End,
-    /// Commands that were written to run.
+    /// Running the output commands that are still open.
     Close,
 }
 
-/// A command that runs, and what it has printed.
+/// A running command and its captured output.
 #[derive(Clone, Debug)]
 struct Child {
     pid: Pid,
     pipe: Option<PipeId>,
-    /// Whether its text is wanted, rather than its exit code.
+    /// Whether the result is its output rather than its exit code.
     piped: bool,
     printed: Vec<u8>,
     status: Option<ExitStatus>,
@@ -61,11 +60,11 @@ struct Awk {
     program: Arc<Program>,
     machine: Machine,
     input: Input,
-    turn: Phase,
-    /// Which ranges (`/a/,/b/`) are open, by the rule's place.
+    phase: Phase,
+    /// Which range patterns (`/a/,/b/`) are active, by rule index.
     open: Vec<bool>,
-    /// What was answered to this turn, and how much of what it prints was printed.
-    answers: Vec<IoResult>,
+    /// The current record's I/O results. `printed` counts its writes so far.
+    results: Vec<IoResult>,
     printed: usize,
     child: Option<Child>,
     code: u8,
@@ -78,14 +77,14 @@ pub fn start(invocation: &Invocation) -> Started {
         program: Arc::default(),
         machine: Machine::default(),
         input: Input::new(&invocation.cwd),
-        turn: Phase::Begin,
+        phase: Phase::Begin,
         open: Vec::new(),
-        answers: Vec::new(),
+        results: Vec::new(),
         printed: 0,
         child: None,
         code: 0,
     };
-    // A program without anything but BEGIN leaves the input to others.
+    // A program with only `BEGIN` rules does not consume stdin.
     let typed = args::before_command("awk", &invocation.args).ok().filter(|args| !args.has('f'));
     let program = typed.and_then(|args| parse::program(args.operands.first()?).ok());
     ready(awk, program.is_none_or(|program| reads(&program)))
@@ -145,41 +144,41 @@ impl Awk {
         machine.set("ARGC", &(args.operands.len() + 1).to_string());
     }
 
-    /// Goes on until there is nothing to do; `Some` is the exit code.
-    fn go_on(&mut self, io: &mut Io<'_, '_>) -> Option<u8> {
+    /// Runs until blocked or finished; `Some` is the exit code.
+    fn advance(&mut self, io: &mut Io<'_, '_>) -> Option<u8> {
         while self.child.is_none() {
-            if matches!(self.turn, Phase::Close) {
-                if self.machine.streams.fed.is_empty() {
+            if matches!(self.phase, Phase::Close) {
+                if self.machine.streams.output_commands.is_empty() {
                     return Some(self.code);
                 }
-                let (command, data) = self.machine.streams.fed.remove(0);
+                let (command, data) = self.machine.streams.output_commands.remove(0);
                 self.answer(io, IoRequest::Feed(command, data));
                 continue;
             }
-            if matches!(self.turn, Phase::Line(None)) {
+            if matches!(self.phase, Phase::Line(None)) {
                 match self.input.next(io, &mut self.machine) {
-                    Ok(Next::Record(record)) => self.turn = Phase::Line(Some(record)),
+                    Ok(Next::Record(record)) => self.phase = Phase::Line(Some(record)),
                     Ok(Next::Wait) => return None,
-                    Ok(Next::End) => self.turn = Phase::End,
-                    Err(Stop::Wrong(message)) => return self.give_up(io, &message),
+                    Ok(Next::End) => self.phase = Phase::End,
+                    Err(Stop::Error(message)) => return self.fail(io, &message),
                     Err(Stop::Wait(_)) => return None,
                 }
             }
             let saved = self.program.waits.then(|| (self.machine.clone(), self.open.clone()));
             self.machine.now_ms = io.cx.wall_ms();
-            self.machine.begin(self.answers.clone());
+            self.machine.begin(self.results.clone());
             let flow = self.rules();
             self.print(io);
             match flow {
                 Ok(flow) => {
-                    (self.answers, self.printed) = (Vec::new(), 0);
-                    self.next_turn(flow);
+                    (self.results, self.printed) = (Vec::new(), 0);
+                    self.next_phase(flow);
                 }
-                Err(Stop::Wrong(message)) => return self.give_up(io, &message),
-                Err(Stop::Wait(ask)) => {
+                Err(Stop::Error(message)) => return self.fail(io, &message),
+                Err(Stop::Wait(request)) => {
                     (self.machine, self.open) = saved?;
-                    match self.answer(io, ask) {
-                        Some(answer) => self.answers.push(answer),
+                    match self.answer(io, request) {
+                        Some(answer) => self.results.push(answer),
                         None => return None,
                     }
                 }
@@ -188,12 +187,12 @@ impl Awk {
         None
     }
 
-    fn give_up(&mut self, io: &mut Io<'_, '_>, message: &str) -> Option<u8> {
+    fn fail(&mut self, io: &mut Io<'_, '_>, message: &str) -> Option<u8> {
         io.error(message);
         Some(2)
     }
 
-    fn next_turn(&mut self, flow: Flow) {
+    fn next_phase(&mut self, flow: Flow) {
         if flow == Flow::NextFile {
             self.input.skip_file();
         }
@@ -201,9 +200,9 @@ impl Awk {
         if let Flow::Exit(Some(code)) = flow {
             self.code = code;
         }
-        self.turn = match self.turn {
+        self.phase = match self.phase {
             Phase::End | Phase::Close => Phase::Close,
-            // `exit` still runs what stands under END.
+            // `exit` still runs the `END` rules.
             _ if exits => Phase::End,
             Phase::Begin if !reads(&self.program) => Phase::Close,
             _ => Phase::Line(None),
@@ -211,13 +210,13 @@ impl Awk {
     }
 
     fn rules(&mut self) -> Result<Flow, Stop> {
-        if let Phase::Line(Some(record)) = &self.turn {
+        if let Phase::Line(Some(record)) = &self.phase {
             self.machine.count_line();
             self.machine.set_record(record.clone())?;
         }
         let program = self.program.clone();
         for (index, rule) in program.rules.iter().enumerate() {
-            let selected = match (&rule.when, &self.turn) {
+            let selected = match (&rule.when, &self.phase) {
                 (When::Begin, Phase::Begin) | (When::End, Phase::End) | (When::Always, Phase::Line(_)) => true,
                 (When::If(expression), Phase::Line(_)) => self.machine.is_true(expression)?,
                 (When::Range(from, to), Phase::Line(_)) => {
@@ -235,14 +234,14 @@ impl Awk {
         Ok(Flow::On)
     }
 
-    /// Prints what was not printed yet.
+    /// Flushes output, skipping writes from before a replay.
     fn print(&mut self, io: &mut Io<'_, '_>) {
         let all = std::mem::take(&mut self.machine.streams.printed);
         let done = std::mem::replace(&mut self.printed, all.len());
         for (output, text) in all.into_iter().skip(done) {
             match output {
                 Output::Out => io.write(&text),
-                Output::Err => io.complain(&text),
+                Output::Err => io.write_stderr(&text),
                 Output::File(name, empty) => {
                     let path = resolve(&self.invocation.cwd, &String::from_utf8_lossy(&bytes_of(&name)));
                     let disk = io.cx.disk();
@@ -255,9 +254,9 @@ impl Awk {
         }
     }
 
-    /// What is asked for; `None` if it takes its time.
-    fn answer(&mut self, io: &mut Io<'_, '_>, ask: IoRequest) -> Option<IoResult> {
-        let (script, stdin, piped) = match ask {
+    /// Performs a request; `None` if it completes asynchronously.
+    fn answer(&mut self, io: &mut Io<'_, '_>, request: IoRequest) -> Option<IoResult> {
+        let (script, stdin, piped) = match request {
             IoRequest::Line => {
                 return match self.input.next(io, &mut self.machine) {
                     Ok(Next::Record(record)) => Some(IoResult::Data(Some(bytes_of(&record)))),
@@ -292,8 +291,8 @@ impl Awk {
         None
     }
 
-    /// What a command says.
-    fn hear(&mut self, event: Event) {
+    /// Handles a child's output or exit.
+    fn handle_child_event(&mut self, event: Event) {
         let Some(child) = &mut self.child else { return };
         match event {
             Event::Piped { pipe, data } if Some(pipe) == child.pipe => child.printed.extend_from_slice(&data),
@@ -304,8 +303,8 @@ impl Awk {
         let (None, Some(status)) = (child.pipe, child.status) else { return };
         let (printed, piped) = (std::mem::take(&mut child.printed), child.piped);
         self.child = None;
-        if !matches!(self.turn, Phase::Close) {
-            self.answers.push(if piped { IoResult::Data(Some(printed)) } else { IoResult::Code(status.shell_code()) });
+        if !matches!(self.phase, Phase::Close) {
+            self.results.push(if piped { IoResult::Data(Some(printed)) } else { IoResult::Code(status.shell_code()) });
         }
     }
 }
@@ -319,7 +318,7 @@ impl Process for Awk {
         let mut io = Io::new(cx, "awk");
         let exit = match event {
             Event::Start => match self.prepare(&mut io) {
-                Ok(()) => self.go_on(&mut io),
+                Ok(()) => self.advance(&mut io),
                 Err(message) => {
                     io.failure(&message);
                     Some(2)
@@ -327,16 +326,16 @@ impl Process for Awk {
             },
             Event::Stdin(data) => {
                 self.input.add(&data);
-                self.go_on(&mut io)
+                self.advance(&mut io)
             }
             Event::StdinClosed => {
                 self.input.ended = true;
-                self.go_on(&mut io)
+                self.advance(&mut io)
             }
             Event::Signal(signal) => Some(128 + signal.number()),
             event => {
-                self.hear(event);
-                self.go_on(&mut io)
+                self.handle_child_event(event);
+                self.advance(&mut io)
             }
         };
         io.finish();

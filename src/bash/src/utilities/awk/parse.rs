@@ -1,5 +1,4 @@
-//! Reads an `awk` program. Serves `awk`; invariant: nesting is bounded, and a function that is not there is an error before a line is
-//! touched.
+//! The `awk` parser. Nesting is bounded, and a call to an undefined function is a parse error.
 
 use super::{
     functions,
@@ -12,7 +11,7 @@ use crate::utilities::{
 };
 use std::sync::Arc;
 
-/// Statements and expressions inside others, at most.
+/// The maximum nesting of statements and expressions.
 const MAX_DEPTH: u32 = 60;
 const KEYWORDS: &[&str] = &[
     "BEGIN", "END", "if", "else", "while", "for", "do", "in", "print", "printf", "next", "exit", "break", "continue",
@@ -34,7 +33,7 @@ type Result<T> = std::result::Result<T, String>;
 /// Reads a program.
 ///
 /// # Errors
-/// Where and why it is none.
+/// The syntax error, with its location.
 pub fn program(text: &str) -> Result<Program> {
     let text = &text_of(text.as_bytes());
     let mut parser =
@@ -80,9 +79,9 @@ struct Parser<'a> {
     text: &'a str,
     rest: &'a str,
     depth: u32,
-    /// After `print` a `>` leads into a file, except in parentheses.
+    /// In a `print` statement, `>` outside parentheses is a redirection.
     in_print: bool,
-    /// Functions of the program that are called.
+    /// The user-defined functions that are called.
     called: Vec<String>,
     waits: bool,
     reads: bool,
@@ -179,7 +178,7 @@ impl<'a> Parser<'a> {
         result
     }
 
-    /// A function, whose keyword was read.
+    /// Parses a definition after the `function` keyword.
     fn function(&mut self) -> Result<(String, Function)> {
         let name = self.name()?;
         self.expect("(")?;
@@ -261,7 +260,7 @@ impl<'a> Parser<'a> {
 
     fn condition(&mut self) -> Result<Expression> {
         self.expect("(")?;
-        let condition = self.free(Self::expression)?;
+        let condition = self.in_parentheses(Self::expression)?;
         self.expect(")")?;
         Ok(condition)
     }
@@ -362,8 +361,8 @@ impl<'a> Parser<'a> {
         Ok(Statement::Print { values, format, to })
     }
 
-    /// Inside parentheses `>` compares again.
-    fn free<T>(&mut self, inside: impl FnOnce(&mut Self) -> Result<T>) -> Result<T> {
+    /// Parses inside parentheses, where `>` is a comparison.
+    fn in_parentheses<T>(&mut self, inside: impl FnOnce(&mut Self) -> Result<T>) -> Result<T> {
         let outer = std::mem::replace(&mut self.in_print, false);
         let result = inside(self);
         self.in_print = outer;
@@ -377,7 +376,7 @@ impl<'a> Parser<'a> {
         }
         loop {
             self.skip_newlines();
-            list.push(self.free(Self::expression)?);
+            list.push(self.in_parentheses(Self::expression)?);
             self.skip_newlines();
             if self.take(end) {
                 return Ok(list);
@@ -387,10 +386,10 @@ impl<'a> Parser<'a> {
     }
 
     fn expression(&mut self) -> Result<Expression> {
-        self.deeper(Self::choice)
+        self.deeper(Self::ternary)
     }
 
-    fn choice(&mut self) -> Result<Expression> {
+    fn ternary(&mut self) -> Result<Expression> {
         let left = self.or()?;
         if let Expression::Get(place) = &left {
             let before = self.rest;
@@ -486,7 +485,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// Whether an operator stands here that is not the beginning of an assignment.
+    /// Consumes one of `operators`, unless it starts an assignment or increment.
     fn operator(&mut self, operators: &[&'static str]) -> Option<&'static str> {
         self.skip();
         let found = operators.iter().copied().find(|op| self.rest.starts_with(op))?;
@@ -530,14 +529,14 @@ impl<'a> Parser<'a> {
     }
 
     fn power(&mut self) -> Result<Expression> {
-        let base = self.counted()?;
+        let base = self.increment()?;
         match self.operator(&["^", "**"]) {
             Some(_) => Ok(Expression::Binary("^", Box::new(base), Box::new(self.unary()?))),
             None => Ok(base),
         }
     }
 
-    fn counted(&mut self) -> Result<Expression> {
+    fn increment(&mut self) -> Result<Expression> {
         for (sign, up) in [("++", true), ("--", false)] {
             if self.take(sign) {
                 return match self.operand()? {
@@ -562,7 +561,7 @@ impl<'a> Parser<'a> {
             Some('"') => self.text().map(Expression::Text),
             Some('$') => {
                 self.rest = &self.rest[1..];
-                let index = self.deeper(Self::counted_index)?;
+                let index = self.deeper(Self::field_index)?;
                 Ok(Expression::Get(Place::Field(Box::new(index))))
             }
             Some('(') => {
@@ -583,8 +582,8 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// What stands behind `$`: `$NF`, `$(i+1)`, `$i++` counts the field.
-    fn counted_index(&mut self) -> Result<Expression> {
+    /// Parses the index after `$`. In `$i++`, the increment applies to the field.
+    fn field_index(&mut self) -> Result<Expression> {
         if self.take("-") {
             return Ok(Expression::Negative(Box::new(self.operand()?)));
         }
@@ -597,7 +596,7 @@ impl<'a> Parser<'a> {
         self.operand()
     }
 
-    /// What `getline` reads into, if it is named.
+    /// The optional target of `getline`.
     fn place_if(&mut self) -> Result<Option<Place>> {
         self.skip();
         let named = self.rest.starts_with(|c: char| c == '$' || c == '_' || c.is_ascii_alphabetic());
@@ -669,7 +668,7 @@ impl<'a> Parser<'a> {
                 c => {
                     match c {
                         '[' if bracket.is_none() => bracket = Some(pattern.len()),
-                        // `[]` and `[^]` go on with the bracket as a character.
+                        // A `]` directly after `[` or `[^` is literal.
                         ']' if bracket.is_some_and(|from| !matches!(&pattern[from..], "[" | "[^")) => bracket = None,
                         _ => {}
                     }
@@ -698,9 +697,9 @@ impl<'a> Parser<'a> {
     }
 }
 
-/// A text with its escapes as the characters they mean; a backslash before any other stays.
+/// Decodes escape sequences. Unknown escapes keep their backslash.
 pub fn unescaped(raw: &str) -> String {
-    // Each character is a byte, which only the escapes look at.
+    // Each `char` represents one byte.
     let chars: Vec<char> = raw.chars().collect();
     let (mut out, mut at) = (String::new(), 0);
     while let Some(c) = chars.get(at) {

@@ -1,5 +1,4 @@
-//! The state of an `awk` program and the values of its expressions. Serves `awk`; invariant: each line has so much work and no more, so that no
-//! program holds up the world or fills its memory.
+//! `awk`'s runtime state and expression evaluation. A step limit per record bounds time and memory.
 
 use super::{
     array::Array,
@@ -19,15 +18,15 @@ use std::{collections::BTreeMap, sync::Arc};
 
 /// Steps that one line (or BEGIN, or END) may take; sixteen bytes of text count as one.
 const MAX_STEPS: u64 = 1_000_000;
-/// Fields of a line, at most.
+/// The maximum number of fields.
 const MAX_FIELDS: i64 = 10_000;
-/// Calls of functions inside others, at most.
+/// The maximum call depth.
 const MAX_CALLS: usize = 100;
 
-/// What an expression gives.
+/// The result of an evaluation.
 pub type Result<T> = std::result::Result<T, Stop>;
 
-/// A variable of a function: its value, and the array that it stands for where it is used as one.
+/// A local variable: its scalar value, and the array it refers to when subscripted.
 #[derive(Clone, Debug)]
 struct Local {
     value: Value,
@@ -41,8 +40,8 @@ pub struct Machine {
     variables: BTreeMap<String, Value>,
     pub(super) arrays: BTreeMap<String, Array>,
     calls: Vec<BTreeMap<String, Local>>,
-    /// What a function gives back.
-    pub(super) given: Value,
+    /// The current function's return value.
+    pub(super) return_value: Value,
     pub(super) record: String,
     pub(super) fields: Vec<String>,
     steps: u64,
@@ -50,12 +49,12 @@ pub struct Machine {
     patterns: BTreeMap<String, Regex>,
     /// The time, in milliseconds since 1970.
     pub now_ms: i64,
-    /// What `rand` goes on with.
+    /// The state of `rand`.
     pub(super) random: u64,
 }
 
 impl Machine {
-    /// The machine of a program.
+    /// Creates a machine with the default variables.
     pub fn new(program: Arc<Program>) -> Machine {
         let mut machine = Machine { program, ..Machine::default() };
         let settings = [("FS", " "), ("OFS", " "), ("ORS", "\n"), ("RS", "\n"), ("SUBSEP", "\u{1c}")];
@@ -74,13 +73,13 @@ impl Machine {
         self.variables.insert(name.to_owned(), Value::Input(value.to_owned()));
     }
 
-    /// Fills an array from outside.
+    /// Sets an element of an array such as `ARGV`.
     pub fn set_element(&mut self, array: &str, key: &str, value: &str) {
         *self.arrays.entry(array.to_owned()).or_default().at(key.to_owned(), key.parse().ok()) =
             Value::Input(value.to_owned());
     }
 
-    /// Another file begins.
+    /// Updates `FILENAME` and `FNR` for a new file.
     pub fn begin_file(&mut self, name: &str) {
         self.set("FILENAME", name);
         self.variables.insert("FNR".to_owned(), Value::Number(0.0));
@@ -94,25 +93,25 @@ impl Machine {
         }
     }
 
-    /// The work of a line begins, with what was answered to it so far.
-    pub fn begin(&mut self, answers: Vec<IoResult>) {
+    /// Starts or replays a record with the I/O results so far.
+    pub fn begin(&mut self, results: Vec<IoResult>) {
         (self.steps, self.calls) = (0, Vec::new());
-        self.streams.begin(answers);
+        self.streams.begin(results);
     }
 
-    /// Asks for something from outside.
-    pub(super) fn ask(&mut self, ask: IoRequest) -> Result<IoResult> {
-        self.streams.ask(ask)
+    /// Makes an I/O request.
+    pub(super) fn request(&mut self, request: IoRequest) -> Result<IoResult> {
+        self.streams.request(request)
     }
 
-    /// An error while the program runs, with the line that it came from.
-    pub fn run_time(&self, message: impl std::fmt::Display) -> Stop {
+    /// A runtime error with the current input position.
+    pub fn runtime_error(&self, message: impl std::fmt::Display) -> Stop {
         let number = |name| self.get(name).shown("%.6g");
         let place = format!("FILENAME=\"{}\" FNR={} NR={}", self.setting("FILENAME"), number("FNR"), number("NR"));
-        Stop::Wrong(format!("run time error: {message}\n\t{place}"))
+        Stop::Error(format!("run time error: {message}\n\t{place}"))
     }
 
-    /// Counts work.
+    /// Charges work against the step limit.
     pub fn charge(&mut self, bytes: usize) -> Result<()> {
         self.steps += 1 + bytes as u64 / 16;
         match self.steps > MAX_STEPS {
@@ -130,12 +129,12 @@ impl Machine {
         local.or_else(|| self.variables.get(name)).cloned().unwrap_or_default()
     }
 
-    /// A variable as a text.
+    /// A global variable as a string.
     pub fn setting(&self, name: &str) -> String {
         self.variables.get(name).map_or_else(String::new, |value| value.shown("%.6g"))
     }
 
-    /// A value as a text.
+    /// Converts a value to a string with `CONVFMT`.
     pub fn text(&self, value: &Value) -> String {
         match value {
             Value::Number(_) => value.shown(&self.setting("CONVFMT")),
@@ -143,19 +142,19 @@ impl Machine {
         }
     }
 
-    /// The name of the array that a name stands for.
+    /// Resolves an array name in the current scope.
     pub(super) fn array_name(&self, name: &str) -> String {
         let local = self.calls.last().and_then(|call| call.get(name));
         local.map_or_else(|| name.to_owned(), |local| local.array.clone())
     }
 
-    /// An array, which is made if missing.
+    /// Gets or creates an array.
     pub(super) fn array(&mut self, name: &str) -> &mut Array {
         let name = self.array_name(name);
         self.arrays.entry(name).or_default()
     }
 
-    /// A text in fields, by a separator as `FS` has it.
+    /// Splits text into fields by the rules for `FS`.
     pub fn split(&mut self, text: &str, separator: &str) -> Result<Vec<String>> {
         if text.is_empty() {
             return Ok(Vec::new());
@@ -186,7 +185,7 @@ impl Machine {
         Ok(pattern)
     }
 
-    /// Makes a text the record. In paragraphs line ends stand between fields, too.
+    /// Sets `$0` and splits it. In paragraph mode, newlines also separate fields.
     pub fn set_record(&mut self, record: String) -> Result<()> {
         let separator = self.setting("FS");
         self.fields = match self.setting("RS").is_empty() && separator != " " && separator != "\n" {
@@ -204,7 +203,7 @@ impl Machine {
         self.record = self.fields.join(&self.setting("OFS"));
     }
 
-    /// The text of a key, and the number if it is one.
+    /// A subscript as a string, and as an integer if it is one.
     pub(super) fn key(&mut self, keys: &[Expression]) -> Result<(String, Option<i64>)> {
         if let [key] = keys {
             let value = self.value(key)?;
@@ -222,9 +221,9 @@ impl Machine {
     fn field_index(&mut self, index: &Expression) -> Result<usize> {
         let number = self.value(index)?.whole();
         match number {
-            ..0 => Err(self.run_time(format!("negative field index ${number}"))),
+            ..0 => Err(self.runtime_error(format!("negative field index ${number}"))),
             0..=MAX_FIELDS => Ok(number as usize),
-            _ => Err(self.run_time(format!("field ${number} is too far"))),
+            _ => Err(self.runtime_error(format!("field ${number} is too far"))),
         }
     }
 
@@ -334,7 +333,7 @@ impl Machine {
         })
     }
 
-    /// Calls a function of the program.
+    /// Calls a user-defined function.
     fn call(&mut self, name: &str, arguments: &[Expression]) -> Result<Value> {
         let function = self.program.functions[name].clone();
         if self.calls.len() >= MAX_CALLS {
@@ -343,7 +342,7 @@ impl Machine {
         let depth = self.calls.len();
         let mut locals = BTreeMap::new();
         for (at, name) in function.names.iter().enumerate() {
-            // What has no name outside is gone with the call.
+            // Local arrays are named by call depth and dropped on return.
             let own = format!("{depth} {name}");
             let local = match arguments.get(at) {
                 Some(Expression::Get(Place::Variable(outer))) => {
@@ -359,10 +358,10 @@ impl Machine {
         self.calls.pop();
         self.arrays.retain(|name, _| !name.starts_with(&format!("{depth} ")));
         done?;
-        Ok(std::mem::take(&mut self.given))
+        Ok(std::mem::take(&mut self.return_value))
     }
 
-    /// The pattern an expression stands for: itself, or its text.
+    /// A regex literal, or an expression's value compiled as a regex.
     pub fn pattern_of(&mut self, expression: &Expression) -> Result<Regex> {
         match expression {
             Expression::Regex(regex) => Ok(regex.clone()),

@@ -1,5 +1,4 @@
-//! The statements of `awk`, and what reads and writes. Serves its machine; invariant: a file is emptied when it is first written to, and no text
-//! leaves the machine but in the order it was printed.
+//! Executes `awk` statements and their I/O. `>` truncates a file on the first write, and output stays in order.
 
 use super::{
     functions,
@@ -9,27 +8,27 @@ use super::{
     value::{Value, bytes_of, text_of},
 };
 
-/// What follows a statement.
+/// The control flow after a statement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Flow {
-    /// The next one.
+    /// Continue with the next statement.
     On,
-    /// The next line.
+    /// `next`.
     Next,
-    /// The next file.
+    /// `nextfile`.
     NextFile,
-    /// The end of the loop.
+    /// `break`.
     Break,
-    /// The loop's next round.
+    /// `continue`.
     Continue,
-    /// The end of the function.
+    /// `return`.
     Return,
-    /// The end; without a code it stays as it was.
+    /// `exit`. `None` leaves the exit code unchanged.
     Exit(Option<u8>),
 }
 
-/// What a loop does after a round: `None` is the next one.
-fn after_round(flow: Flow) -> Option<Flow> {
+/// The flow that ends a loop, or `None` to keep iterating.
+fn after_iteration(flow: Flow) -> Option<Flow> {
     match flow {
         Flow::On | Flow::Continue => None,
         Flow::Break => Some(Flow::On),
@@ -37,7 +36,7 @@ fn after_round(flow: Flow) -> Option<Flow> {
     }
 }
 
-/// A line from the beginning of some data.
+/// Removes and returns the first line.
 fn take_line(data: &mut Vec<u8>) -> Option<String> {
     if data.is_empty() {
         return None;
@@ -72,7 +71,7 @@ impl Machine {
             Statement::While { condition, body, body_first } => {
                 let mut skip = *body_first;
                 while std::mem::take(&mut skip) || self.is_true(condition)? {
-                    if let Some(flow) = after_round(self.run(body)?) {
+                    if let Some(flow) = after_iteration(self.run(body)?) {
                         return Ok(flow);
                     }
                 }
@@ -80,7 +79,7 @@ impl Machine {
             Statement::For { first, condition, step, body } => {
                 self.value_if(first)?;
                 while condition.as_ref().map_or(Ok(true), |c| self.is_true(c))? {
-                    if let Some(flow) = after_round(self.run(body)?) {
+                    if let Some(flow) = after_iteration(self.run(body)?) {
                         return Ok(flow);
                     }
                     self.value_if(step)?;
@@ -89,7 +88,7 @@ impl Machine {
             Statement::ForIn { variable, array, body } => {
                 for key in self.array(array).keys() {
                     self.store(&Place::Variable(variable.clone()), Value::Input(key))?;
-                    if let Some(flow) = after_round(self.run(body)?) {
+                    if let Some(flow) = after_iteration(self.run(body)?) {
                         return Ok(flow);
                     }
                 }
@@ -105,7 +104,7 @@ impl Machine {
             Statement::Break => return Ok(Flow::Break),
             Statement::Continue => return Ok(Flow::Continue),
             Statement::Return(value) => {
-                self.given = value.as_ref().map_or(Ok(Value::Unset), |value| self.value(value))?;
+                self.return_value = value.as_ref().map_or(Ok(Value::Unset), |value| self.value(value))?;
                 return Ok(Flow::Return);
             }
             Statement::Exit(code) => {
@@ -127,13 +126,13 @@ impl Machine {
             let (format, rest) = values.split_first().ok_or("printf without a format")?;
             let format = self.text(format);
             let (text, complaint) = functions::format(self, &format, rest);
-            wrong = complaint.map(|what| self.run_time(format!("{what} passed to printf(\"{format}\")")));
+            wrong = complaint.map(|what| self.runtime_error(format!("{what} passed to printf(\"{format}\")")));
             text
         } else if values.is_empty() {
             self.record.clone() + &self.setting("ORS")
         } else {
             let format = self.setting("OFMT");
-            wrong = crate::utilities::format::refusal_of(&format).map(|text| self.run_time(text));
+            wrong = crate::utilities::format::format_limit_error(&format).map(|text| self.runtime_error(text));
             let texts: Vec<String> = values.iter().map(|value| value.shown(&format)).collect();
             texts.join(&self.setting("OFS")) + &self.setting("ORS")
         };
@@ -153,9 +152,9 @@ impl Machine {
     fn print_to(&mut self, target: Target, name: String, text: Vec<u8>) {
         let streams = &mut self.streams;
         match (target, name.as_str()) {
-            (Target::Command, _) => match streams.fed.iter_mut().find(|(command, _)| *command == name) {
+            (Target::Command, _) => match streams.output_commands.iter_mut().find(|(command, _)| *command == name) {
                 Some((_, data)) => data.extend(text),
-                None => streams.fed.push((name, text)),
+                None => streams.output_commands.push((name, text)),
             },
             (_, "/dev/stdout" | "-") => streams.printed.push((Output::Out, text)),
             (_, "/dev/stderr") => streams.printed.push((Output::Err, text)),
@@ -170,11 +169,11 @@ impl Machine {
         }
     }
 
-    /// The next line of something: 1, 0 at the end, -1 where there is nothing.
+    /// `getline`: returns 1 on success, 0 at EOF and -1 on error.
     pub(super) fn getline(&mut self, place: Option<&Place>, source: &Source) -> Result<Value> {
         let counts = !matches!(source, Source::File(_));
         let line = match source {
-            Source::Input => match self.ask(IoRequest::Line)? {
+            Source::Input => match self.request(IoRequest::Line)? {
                 IoResult::Data(data) => Ok(data.map(|data| text_of(&data))),
                 IoResult::Code(_) => Err(()),
             },
@@ -204,9 +203,9 @@ impl Machine {
         Ok(Value::Number(1.0))
     }
 
-    fn line_of(&mut self, name: String, ask: IoRequest) -> Result<std::result::Result<Option<String>, ()>> {
+    fn line_of(&mut self, name: String, request: IoRequest) -> Result<std::result::Result<Option<String>, ()>> {
         if !self.streams.read.contains_key(&name) {
-            let IoResult::Data(data) = self.ask(ask)? else { return Ok(Err(())) };
+            let IoResult::Data(data) = self.request(request)? else { return Ok(Err(())) };
             self.streams.read.insert(name.clone(), data);
         }
         Ok(match self.streams.read.get_mut(&name) {
@@ -215,14 +214,14 @@ impl Machine {
         })
     }
 
-    /// `close`: what was written to a command reaches it now.
+    /// `close`. An output command runs now, with its buffered input.
     pub(super) fn close(&mut self, name: &str) -> Result<f64> {
         let was_read = self.streams.read.remove(name).is_some();
         let was_open = self.streams.opened.contains(&name.to_owned());
         self.streams.opened.retain(|open| open != name);
-        if let Some(at) = self.streams.fed.iter().position(|(command, _)| command == name) {
-            let (command, data) = self.streams.fed.remove(at);
-            return match self.ask(IoRequest::Feed(command, data))? {
+        if let Some(at) = self.streams.output_commands.iter().position(|(command, _)| command == name) {
+            let (command, data) = self.streams.output_commands.remove(at);
+            return match self.request(IoRequest::Feed(command, data))? {
                 IoResult::Code(code) => Ok(f64::from(code)),
                 IoResult::Data(_) => Ok(0.0),
             };

@@ -1,4 +1,4 @@
-//! The tree of an `awk` program. Serves its parser and its machine; invariant: names are resolved when it runs, not before.
+//! The `awk` syntax tree. Names are resolved at runtime.
 
 use crate::utilities::regex::Regex;
 use std::{collections::BTreeMap, sync::Arc};
@@ -6,9 +6,9 @@ use std::{collections::BTreeMap, sync::Arc};
 /// A whole program.
 #[derive(Clone, Debug, Default)]
 pub struct Program {
-    /// In the order they stand.
+    /// The rules, in source order.
     pub rules: Vec<Rule>,
-    /// Functions of its own, by name.
+    /// User-defined functions by name.
     pub functions: BTreeMap<String, Arc<Function>>,
     /// Whether it may have to wait for a command or a line.
     pub waits: bool,
@@ -16,21 +16,21 @@ pub struct Program {
     pub reads: bool,
 }
 
-/// A function: the names of its arguments, and what it does.
+/// A user-defined function.
 #[derive(Clone, Debug)]
 pub struct Function {
-    /// The first of them get what it is called with; the others are its own.
+    /// The parameters. Those without an argument act as local variables.
     pub names: Vec<String>,
-    /// What it does.
+    /// The body.
     pub body: Statement,
 }
 
-/// A pattern and what is done for it.
+/// A pattern and its action.
 #[derive(Clone, Debug)]
 pub struct Rule {
-    /// When.
+    /// The pattern.
     pub when: When,
-    /// What.
+    /// The action.
     pub body: Statement,
 }
 
@@ -48,15 +48,15 @@ pub enum When {
 /// Where `print` writes to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Target {
-    /// A file, which is emptied when it is first written to.
+    /// `>`: a file, truncated on the first write.
     File,
-    /// A file that is added to.
+    /// `>>`: a file to append to.
     Append,
     /// A command.
     Command,
 }
 
-/// Something to do.
+/// A statement.
 #[derive(Clone, Debug)]
 #[allow(missing_docs, reason = "the names are awk's")]
 pub enum Statement {
@@ -76,7 +76,7 @@ pub enum Statement {
     Continue,
 }
 
-/// Something that can be assigned to.
+/// An assignment target.
 #[derive(Clone, Debug)]
 #[allow(missing_docs, reason = "the names are awk's")]
 pub enum Place {
@@ -96,7 +96,7 @@ pub enum Source {
     Command(Box<Expression>),
 }
 
-/// Something with a value.
+/// An expression.
 #[derive(Clone, Debug)]
 #[allow(missing_docs, reason = "the names are awk's")]
 pub enum Expression {
@@ -106,7 +106,7 @@ pub enum Expression {
     Regex(Regex),
     Get(Place),
     Assign(Place, Option<&'static str>, Box<Expression>),
-    /// `++` and `--`, before or after.
+    /// Prefix or postfix `++` and `--`.
     Count {
         place: Place,
         up: bool,
@@ -124,7 +124,7 @@ pub enum Expression {
     In(Box<Expression>, String),
     Call(String, Vec<Expression>),
     Getline(Option<Place>, Source),
-    /// In parentheses: no place to assign to.
+    /// A parenthesized expression, which is not assignable.
     Group(Box<Expression>),
     /// `(a, b) in c`
     List(Vec<Expression>),

@@ -1,32 +1,31 @@
-//! Values of `awk`: texts and numbers, and input that may be either. Serves its machine; invariant: what looks like a number and came
-//! from the input compares as one, as POSIX has it. A text has a character for each byte, as in `mawk`.
+//! `awk` values. As in POSIX, input that looks numeric compares as a number. As in `mawk`, strings have one character per byte.
 
 use crate::utilities::float;
 use std::cmp::Ordering;
 
-/// Whole numbers up to this one are shown with all their digits.
+/// The largest integer that is printed in full.
 const MAX_WHOLE: f64 = 2_147_483_647.0;
 
 /// A value.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Value {
-    /// Never assigned: an empty text and zero.
+    /// Uninitialized: acts as the empty string or zero.
     #[default]
     Unset,
     /// A number.
     Number(f64),
-    /// A text.
+    /// A string.
     Text(String),
-    /// A text from the input.
+    /// A string from the input, which may be numeric.
     Input(String),
 }
 
-/// Bytes as a text.
+/// Maps each byte to one character.
 pub fn text_of(bytes: &[u8]) -> String {
     bytes.iter().copied().map(char::from).collect()
 }
 
-/// A text as bytes.
+/// Maps each character back to one byte.
 pub fn bytes_of(text: &str) -> Vec<u8> {
     text.chars().map(|c| c as u8).collect()
 }
@@ -37,7 +36,7 @@ impl Value {
         Value::Number(f64::from(u8::from(value)))
     }
 
-    /// As a number: what the text begins with, or zero.
+    /// Converts to a number, using a string's numeric prefix or zero.
     pub fn number(&self) -> f64 {
         match self {
             Value::Unset => 0.0,
@@ -46,12 +45,12 @@ impl Value {
         }
     }
 
-    /// As a whole number.
+    /// Converts to an integer.
     pub fn whole(&self) -> i64 {
         self.number() as i64
     }
 
-    /// As a text: whole numbers with all their digits, others as a format such as `%.6g` has them.
+    /// Converts to a string. Small integers are exact; other numbers use `format`.
     pub fn shown(&self, format: &str) -> String {
         match self {
             Value::Unset => String::new(),
@@ -63,7 +62,7 @@ impl Value {
         }
     }
 
-    /// The number, where the value counts as one.
+    /// The number, if the value is numeric.
     fn numeric(&self) -> Option<f64> {
         match self {
             Value::Unset => Some(0.0),
@@ -73,7 +72,7 @@ impl Value {
         }
     }
 
-    /// Whether a condition holds for it.
+    /// Whether the value is truthy.
     pub fn is_true(&self) -> bool {
         match (self.numeric(), self) {
             (Some(number), _) => number != 0.0,
@@ -82,7 +81,7 @@ impl Value {
         }
     }
 
-    /// As numbers if both are, else as texts; `None` if one is no number at all.
+    /// Compares as numbers if both are numeric, otherwise as strings. `None` for NaN.
     pub fn compare(&self, other: &Value, format: &str) -> Option<Ordering> {
         match (self.numeric(), other.numeric()) {
             (Some(a), Some(b)) => a.partial_cmp(&b),

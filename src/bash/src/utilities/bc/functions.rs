@@ -1,4 +1,4 @@
-//! Functions that a `bc` program defines, and arrays. Serves `bc`; invariant: what a function calls its own is as it was once it has returned.
+//! User-defined functions in `bc`. Variables shadowed by locals are restored on return.
 
 use super::{Result, Runner, Stop, library};
 use crate::{messages::msg, utilities::decimal::BigDecimal};
@@ -9,19 +9,19 @@ use std::sync::Arc;
 pub struct Function {
     /// Names, each with whether it is an array.
     parameters: Vec<(String, bool)>,
-    /// Its commands in braces, read anew whenever it runs.
+    /// The body's source, reparsed on each call.
     body: Arc<str>,
     /// `define void`: a call prints nothing by itself.
     void: bool,
 }
 
-/// What a function is called with.
+/// A call argument.
 enum Argument {
     Number(BigDecimal),
     Array(String),
 }
 
-/// A name that a function has for itself, and what stood behind it before.
+/// A local name and the values that it shadows.
 #[derive(Debug)]
 pub struct Local {
     name: String,
@@ -30,7 +30,7 @@ pub struct Local {
 }
 
 impl Runner<'_> {
-    /// What stands behind `define`.
+    /// Parses a definition after `define`.
     pub(super) fn define(&mut self) -> Result<()> {
         let mut name = self.next_word();
         let void = name == "void";
@@ -49,7 +49,7 @@ impl Runner<'_> {
         Ok(())
     }
 
-    /// Names with commas between them.
+    /// Parses comma-separated names.
     fn names(&mut self) -> Result<Vec<(String, bool)>> {
         let mut names = Vec::new();
         loop {
@@ -79,7 +79,7 @@ impl Runner<'_> {
     }
 
     /// `return`, with a value or without.
-    pub(super) fn give_back(&mut self) -> Result<()> {
+    pub(super) fn return_statement(&mut self) -> Result<()> {
         self.skip(false);
         let bare = self.rest().is_empty() || self.rest().starts_with([';', '\n', '}']);
         let value = if bare { BigDecimal::default() } else { self.assignment()?.0 };
@@ -90,7 +90,7 @@ impl Runner<'_> {
         }
     }
 
-    /// The members of an array, or a number, by their names among all variables.
+    /// Removes and returns a scalar, or all elements of an array.
     fn take_out(&mut self, name: &str, array: bool) -> Vec<(String, BigDecimal)> {
         let start = if array { format!("{name}[") } else { name.to_owned() };
         let range = self.bc.variables.range(start.clone()..).map(|(key, _)| key.clone());
@@ -104,7 +104,7 @@ impl Runner<'_> {
         self.locals.push(Local { name, array, before });
     }
 
-    /// A call, whose name and opening parenthesis were read.
+    /// Evaluates a call after its opening parenthesis.
     pub(super) fn function(&mut self, name: &str) -> Result<BigDecimal> {
         let mut arguments = Vec::new();
         while !self.take(")") {
@@ -141,7 +141,7 @@ impl Runner<'_> {
                 None => return Err(self.error("Square root of a negative number")),
                 root => root,
             },
-            "j" if self.bc.library => return Err(Stop::Wrong(msg!(unsupported_in_tool, feature = "j()", tool = "bc"))),
+            "j" if self.bc.library => return Err(Stop::Error(msg!(unsupported_in_tool, feature = "j()", tool = "bc"))),
             _ => match library::call(name, value, scale).filter(|_| self.bc.library) {
                 Some(result) => result,
                 None => return Err(self.error(&format!("Function {name} not defined."))),
@@ -160,7 +160,7 @@ impl Runner<'_> {
         let given: Vec<Vec<(String, BigDecimal)>> = arguments.iter().map(|argument| inner.given(argument)).collect();
         for ((name, array), members) in function.parameters.iter().zip(given) {
             inner.hide(name.clone(), *array);
-            // Each keeps what stands behind the name: nothing, or the place in its array.
+            // Bind the values under the parameter's name, keeping their subscripts.
             inner.bc.variables.extend(members.into_iter().map(|(place, value)| (format!("{name}{place}"), value)));
         }
         let done = inner.statement();
@@ -177,7 +177,7 @@ impl Runner<'_> {
         }
     }
 
-    /// The numbers of an argument, each with what stands behind the name.
+    /// An argument's values, each with its subscript (empty for a scalar).
     fn given(&self, argument: &Argument) -> Vec<(String, BigDecimal)> {
         match argument {
             Argument::Number(value) => vec![(String::new(), value.clone())],
@@ -190,7 +190,7 @@ impl Runner<'_> {
     }
 }
 
-/// Where the block ends that a text begins with.
+/// The end offset of the leading block.
 fn block_end(text: &str) -> Option<usize> {
     let (mut open, mut quoted) = (0, false);
     for (at, c) in text.char_indices() {

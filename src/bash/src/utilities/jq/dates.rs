@@ -1,5 +1,4 @@
-//! Dates in `jq`: seconds since 1970, and lists of year, month, day, hour, minute, second, day of the week and of the year. Serves its functions;
-//! invariant: everything is UTC, as the lab is.
+//! `jq`'s date functions, on Unix timestamps and broken-down time arrays. All times are UTC.
 
 use super::{json::Json, run::Stop};
 use ottla_command::calendar::{DAYS, DateTime, MONTHS};
@@ -9,7 +8,7 @@ type Result<T> = std::result::Result<T, Stop>;
 /// `gmtime`
 ///
 /// # Errors
-/// It is no number.
+/// The input is not a number.
 pub fn broken_down(value: &Json) -> Result<Json> {
     let Json::Number(seconds) = value else { return Err("gmtime() requires numeric inputs".into()) };
     let whole = seconds.floor();
@@ -26,7 +25,7 @@ fn list(date: DateTime, second: f64) -> Json {
 /// `mktime`
 ///
 /// # Errors
-/// It is no such list.
+/// The input is not a broken-down time.
 pub fn seconds(value: &Json) -> Result<i64> {
     let Json::Array(parts) = value else { return Err("mktime requires array inputs".into()) };
     let number = |at: usize| match parts.get(at) {
@@ -40,7 +39,7 @@ pub fn seconds(value: &Json) -> Result<i64> {
 /// `strftime`
 ///
 /// # Errors
-/// It is no date, or the format no text.
+/// The input is not a date, or the format is not a string.
 pub fn shown(value: &Json, format: &Json, name: &str) -> Result<Json> {
     let seconds = match value {
         Json::Number(seconds) => seconds.floor() as i64,
@@ -60,14 +59,14 @@ struct Parts {
     seconds: Option<i64>,
 }
 
-/// A number of at most so many digits, and what stands behind it.
+/// Parses up to `max` digits and returns the remaining text.
 fn number(text: &str, max: usize) -> Option<(i64, &str)> {
     let text = text.trim_start();
     let end = text.bytes().take(max).take_while(u8::is_ascii_digit).count();
     Some((text[..end].parse().ok()?, &text[end..]))
 }
 
-/// A name, of which three letters are enough, by its place in a list.
+/// Parses a full or three-letter name. Returns its index and the remaining text.
 fn name<'t>(text: &'t str, names: &[&str]) -> Option<(i64, &'t str)> {
     let fits = |name: &str| text.get(..name.len()).is_some_and(|begin| begin.eq_ignore_ascii_case(name));
     let at = names.iter().position(|name| fits(&name[..3]))?;
@@ -141,7 +140,7 @@ impl Parts {
 /// `strptime`
 ///
 /// # Errors
-/// The text is not as the format says.
+/// The input does not match the format.
 pub fn read(value: &Json, format: &Json) -> Result<Json> {
     let (Json::Text(text), Json::Text(format)) = (value, format) else {
         return Err("strptime/1 requires string inputs and arguments".into());

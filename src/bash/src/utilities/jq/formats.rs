@@ -1,4 +1,4 @@
-//! `@csv`, `@tsv`, `@sh`, `@uri` and their like. Serves `jq`; invariant: what a format can't show is an error in jq's words.
+//! `jq`'s string formats, such as `@csv`, `@tsv`, `@sh` and `@uri`.
 
 use super::json::{Json, number};
 use base64::{
@@ -28,7 +28,7 @@ fn row(value: &Json, kind: &str, between: &str, text: fn(&str) -> String) -> Res
     Ok(cells.iter().map(cell).collect::<Result<Vec<_>, _>>()?.join(between))
 }
 
-/// A text with some characters written otherwise.
+/// Replaces characters according to `pairs`.
 fn replaced(text: &str, pairs: &[(char, &str)]) -> String {
     let written = |c: char| match pairs.iter().find(|(from, _)| *from == c) {
         Some((_, to)) => (*to).to_owned(),
@@ -58,10 +58,10 @@ fn decoded(value: &Json) -> Result<String, String> {
     Ok(String::from_utf8_lossy(&bytes).into_owned())
 }
 
-/// A value as a format shows it.
+/// Applies a format to a value.
 ///
 /// # Errors
-/// The format can't show it, or there is none of that name.
+/// The format is unknown or cannot represent the value.
 pub fn formatted(format: &str, value: &Json) -> Result<String, String> {
     Ok(match format {
         "@text" => plain(value),

@@ -1,18 +1,17 @@
-//! The functions of `jq` that are not written in jq, and its operators. Serves its interpreter; invariant: errors say what jq says, with the value
-//! shortened as there.
+//! `jq`'s native functions and operators. Error messages match jq's, including how values are truncated.
 
 use super::{
     cost, dates,
     json::Json,
     matching, paths,
     reader::Reader,
-    run::{Done, Item, Names, Out, Place, Run, Stop},
+    run::{Done, Item, Out, Place, Run, Scope, Stop},
     tree::Filter,
 };
 use crate::{messages::msg, utilities::math};
 use std::cmp::Ordering;
 
-/// Functions that take filters, with how many.
+/// Functions that take filters, with their arities.
 const WITH_FILTERS: &[(&str, usize)] = &[
     ("empty", 0),
     ("error", 1),
@@ -33,7 +32,7 @@ const WITH_FILTERS: &[(&str, usize)] = &[
     ("until", 2),
     ("while", 2),
 ];
-/// Functions of values, with how many they take beside the input.
+/// Functions that take values, with their arities.
 const OF_VALUES: &[(&str, usize)] = &[
     ("ascii_downcase", 0),
     ("ascii_upcase", 0),
@@ -107,7 +106,7 @@ const OF_VALUES: &[(&str, usize)] = &[
 
 type Result<T> = std::result::Result<T, Stop>;
 
-/// Whether there is a function of this name that takes so many arguments.
+/// Whether a function with this name and arity exists.
 pub fn exists(name: &str, arguments: usize) -> bool {
     WITH_FILTERS.contains(&(name, arguments)) || OF_VALUES.contains(&(name, arguments))
 }
@@ -120,10 +119,10 @@ fn cannot<T>(a: &Json, b: &Json, what: &str) -> Result<T> {
     error(format!("{} and {} cannot be {what}", a.named(), b.named()))
 }
 
-/// Comparisons and sums.
+/// Applies a comparison or arithmetic operator.
 ///
 /// # Errors
-/// The values can't be joined so.
+/// The operands are invalid for the operator.
 pub fn binary(operator: &str, left: &Json, right: &Json) -> Result<Json> {
     let order = |holds: fn(Ordering) -> bool| Ok(Json::Bool(holds(left.order(right))));
     match (operator, left, right) {
@@ -158,7 +157,7 @@ pub fn binary(operator: &str, left: &Json, right: &Json) -> Result<Json> {
             let times = times.ceil();
             match times * text.len() as f64 {
                 _ if times <= 0.0 => Ok(Json::Null),
-                size if size > 1e7 => Err(Stop::Over(msg!(unsupported_jq_string))),
+                size if size > 1e7 => Err(Stop::Fatal(msg!(unsupported_jq_string))),
                 _ => Ok(Json::Text(text.repeat(times as usize))),
             }
         }
@@ -190,8 +189,8 @@ fn split(text: &str, separator: &str) -> Json {
     Json::Array(parts.into_iter().map(Json::from).collect())
 }
 
-/// Where a row of values stands in another.
-pub fn places_of(values: &[Json], part: &[Json]) -> Json {
+/// The indices at which `part` occurs in `values`.
+pub fn indices_of(values: &[Json], part: &[Json]) -> Json {
     if part.is_empty() {
         return Json::Null;
     }
@@ -203,12 +202,12 @@ pub fn places_of(values: &[Json], part: &[Json]) -> Json {
 /// Calls a function.
 ///
 /// # Errors
-/// The value does not fit it, or whoever gets the results has enough.
+/// The input is invalid, or the consumer stops early.
 pub fn call<'p>(
     run: &mut Run<'p>,
     name: &str,
     arguments: &'p [Filter],
-    names: &Names<'p>,
+    names: &Scope<'p>,
     input: Item,
     out: Out<'_, 'p>,
 ) -> Done {
@@ -220,19 +219,19 @@ pub fn call<'p>(
         },
         ("path", [filter]) => {
             let paths = paths::paths(run, filter, names, &input.value)?;
-            paths.into_iter().try_for_each(|path| out(run, input.made(Json::Array(path))))
+            paths.into_iter().try_for_each(|path| out(run, input.derived(Json::Array(path))))
         }
         ("getpath", [path]) => getpath(run, path, names, input, out),
         ("limit", [count, filter]) => limit(run, (count, filter), names, input, out),
-        ("recurse" | "while" | "until", _) => rounds(run, name, arguments, names, input, out),
+        ("recurse" | "while" | "until", _) => iterate(run, name, arguments, names, input, out),
         ("range", [from, to, by @ ..]) => range(run, (from, to, by.first()), names, input, out),
         ("input", _) => match run.input() {
-            Some(value) => out(run, input.made(value)),
+            Some(value) => out(run, input.derived(value)),
             None => Err("break".into()),
         },
         ("inputs", _) => {
             while let Some(value) = run.input() {
-                out(run, input.made(value))?;
+                out(run, input.derived(value))?;
             }
             Ok(())
         }
@@ -241,25 +240,25 @@ pub fn call<'p>(
             for (pattern, flags) in patterns.iter().flat_map(|p| flags.iter().map(move |f| (p, f))) {
                 run.meter(|| cost::regex(&input.value, pattern, flags))?;
                 for text in matching::replaced(run, &input.value, (pattern, flags), new, names)? {
-                    out(run, input.made(text))?;
+                    out(run, input.derived(text))?;
                 }
             }
             Ok(())
         }
         ("sort_by" | "group_by" | "unique_by" | "min_by" | "max_by", [key]) => {
             let value = by_key(run, name, key, names, &input.value)?;
-            out(run, input.made(value))
+            out(run, input.derived(value))
         }
         _ => with_values(run, name, arguments, names, input, out),
     }
 }
 
-/// A function of values, for every result of one argument with every result of the others; the last goes round most slowly.
+/// Calls a function for every combination of argument values. The last argument varies slowest.
 fn with_values<'p>(
     run: &mut Run<'p>,
     name: &str,
     arguments: &'p [Filter],
-    names: &Names<'p>,
+    names: &Scope<'p>,
     input: Item,
     out: Out<'_, 'p>,
 ) -> Done {
@@ -278,17 +277,17 @@ fn with_values<'p>(
         run.charge(input.value.size())?;
         run.meter(|| cost::function(name, &input.value, &row))?;
         match (name, of_values(run, name, &input.value, &row)?) {
-            // These give one result after the other.
+            // These produce multiple outputs.
             ("match" | "tostream", Json::Array(all)) => {
-                all.into_iter().try_for_each(|value| out(run, input.made(value)))?;
+                all.into_iter().try_for_each(|value| out(run, input.derived(value)))?;
             }
-            (_, value) => out(run, input.made(value))?,
+            (_, value) => out(run, input.derived(value))?,
         }
     }
     Ok(())
 }
 
-fn getpath<'p>(run: &mut Run<'p>, path: &'p Filter, names: &Names<'p>, input: Item, out: Out<'_, 'p>) -> Done {
+fn getpath<'p>(run: &mut Run<'p>, path: &'p Filter, names: &Scope<'p>, input: Item, out: Out<'_, 'p>) -> Done {
     for path in run.all(path, names, &input.value)? {
         let Json::Array(path) = path else { return Err("Path must be specified as an array".into()) };
         run.meter(|| cost::copy(&input.value))?;
@@ -305,7 +304,7 @@ fn getpath<'p>(run: &mut Run<'p>, path: &'p Filter, names: &Names<'p>, input: It
 fn limit<'p>(
     run: &mut Run<'p>,
     (count, filter): (&'p Filter, &'p Filter),
-    names: &Names<'p>,
+    names: &Scope<'p>,
     input: Item,
     out: Out<'_, 'p>,
 ) -> Done {
@@ -331,7 +330,7 @@ fn limit<'p>(
 fn range<'p>(
     run: &mut Run<'p>,
     (from, to, by): (&'p Filter, &'p Filter, Option<&'p Filter>),
-    names: &Names<'p>,
+    names: &Scope<'p>,
     input: Item,
     out: Out<'_, 'p>,
 ) -> Done {
@@ -351,7 +350,7 @@ fn range<'p>(
             let mut at = from;
             while (*by > 0.0 && at < to) || (*by < 0.0 && at > to) {
                 run.charge(0)?;
-                out(run, input.made(Json::Number(at)))?;
+                out(run, input.derived(Json::Number(at)))?;
                 at += by;
             }
         }
@@ -359,12 +358,12 @@ fn range<'p>(
     Ok(())
 }
 
-/// `recurse(f)`, `while(c; f)`, `until(c; f)`: the same again with each result.
-fn rounds<'p>(
+/// The looping functions: `recurse(f)`, `while(c; f)` and `until(c; f)`.
+fn iterate<'p>(
     run: &mut Run<'p>,
     name: &str,
     arguments: &'p [Filter],
-    names: &Names<'p>,
+    names: &Scope<'p>,
     input: Item,
     out: Out<'_, 'p>,
 ) -> Done {
@@ -396,7 +395,7 @@ fn rounds<'p>(
     Ok(())
 }
 
-fn by_key<'p>(run: &mut Run<'p>, name: &str, key: &'p Filter, names: &Names<'p>, input: &Json) -> Result<Json> {
+fn by_key<'p>(run: &mut Run<'p>, name: &str, key: &'p Filter, names: &Scope<'p>, input: &Json) -> Result<Json> {
     let what = if name == "group_by" { "grouped" } else { "sorted" };
     let Json::Array(values) = input else {
         return error(format!("{} cannot be {what}, as it is not an array", input.named()));
@@ -445,7 +444,7 @@ fn flat(values: &[Json], depth: f64) -> Vec<Json> {
     values.iter().flat_map(part).collect()
 }
 
-/// What `tostream` gives: each leaf with its path, and where something ends.
+/// Collects the `tostream` events: each leaf with its path, and the end of each container.
 fn events(value: &Json, path: &[Json], all: &mut Vec<Json>) {
     let parts: Vec<(Json, &Json)> = match value {
         Json::Array(values) => values.iter().enumerate().map(|(at, value)| (Json::from(at), value)).collect(),
@@ -478,7 +477,7 @@ fn parsed(text: &str) -> Result<Json> {
     Ok(values.into_iter().next().unwrap_or(Json::Null))
 }
 
-/// Functions of numbers.
+/// Numeric functions.
 fn of_number(name: &str, number: f64, arguments: &[Json]) -> Result<Json> {
     Ok(Json::Number(match (name, arguments) {
         ("floor", _) => number.floor(),
@@ -503,7 +502,7 @@ fn of_number(name: &str, number: f64, arguments: &[Json]) -> Result<Json> {
     }))
 }
 
-/// Functions of texts.
+/// String functions.
 fn of_text(name: &str, text: &str, arguments: &[Json]) -> Result<Json> {
     Ok(match (name, arguments) {
         ("length", _) => Json::from(text.chars().count()),
@@ -535,7 +534,7 @@ fn of_text(name: &str, text: &str, arguments: &[Json]) -> Result<Json> {
     })
 }
 
-/// Functions of arrays.
+/// Array functions.
 fn of_array(name: &str, values: &[Json], arguments: &[Json]) -> Result<Json> {
     Ok(match (name, arguments) {
         ("length", _) => Json::from(values.len()),
@@ -553,8 +552,8 @@ fn of_array(name: &str, values: &[Json], arguments: &[Json]) -> Result<Json> {
             };
             Json::Text(values.iter().map(letter).collect::<std::result::Result<_, _>>()?)
         }
-        ("indices", [Json::Array(part)]) => places_of(values, part),
-        ("indices", [value]) => places_of(values, std::slice::from_ref(value)),
+        ("indices", [Json::Array(part)]) => indices_of(values, part),
+        ("indices", [value]) => indices_of(values, std::slice::from_ref(value)),
         ("join", [separator]) => {
             let mut sum = Json::Null;
             for value in values {
@@ -572,7 +571,7 @@ fn of_array(name: &str, values: &[Json], arguments: &[Json]) -> Result<Json> {
     })
 }
 
-/// What is left: functions of all values, and errors for the others.
+/// The remaining functions, and the errors for wrong input types.
 fn of_any(name: &str, input: &Json, arguments: &[Json]) -> Result<Json> {
     Ok(match (name, input, arguments) {
         ("not", ..) => Json::Bool(!input.is_true()),
@@ -639,11 +638,11 @@ fn of_values(run: &mut Run<'_>, name: &str, input: &Json, arguments: &[Json]) ->
         ("input_line_number", _) => return Ok(Json::Number(run.line as f64)),
         ("input_filename", _) => return Ok(run.file.clone().map_or(Json::Null, Json::Text)),
         ("debug", _) => {
-            run.said += &format!("[\"DEBUG:\",{}]\n", input.line());
+            run.stderr += &format!("[\"DEBUG:\",{}]\n", input.line());
             return Ok(input.clone());
         }
         ("stderr", _) => {
-            run.said += &input.line();
+            run.stderr += &input.line();
             return Ok(input.clone());
         }
         ("halt", _) => return Err(Stop::Halt(0, None)),

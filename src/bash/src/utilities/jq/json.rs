@@ -1,4 +1,4 @@
-//! JSON values. Serves `jq`; invariant: objects keep the order of their keys, and numbers are printed as jq 1.6 prints them.
+//! JSON values for `jq`. Objects keep their key order, and numbers are printed as in jq 1.6.
 
 use indexmap::IndexMap;
 use std::cmp::Ordering;
@@ -38,13 +38,13 @@ impl From<usize> for Json {
 pub struct Style {
     /// What each level is indented by; `None` for one line.
     pub indent: Option<(char, usize)>,
-    /// `-S`: keys in order.
+    /// `-S`: sorts keys.
     pub sorted: bool,
-    /// `-a`: nothing but ASCII.
+    /// `-a`: escapes non-ASCII characters.
     pub ascii: bool,
 }
 
-/// A number with its shortest digits.
+/// Formats a number in its shortest round-trip form.
 pub fn number(number: f64) -> String {
     if number.is_nan() {
         return "null".to_owned();
@@ -70,7 +70,7 @@ pub fn number(number: f64) -> String {
 }
 
 impl Json {
-    /// What `type` says.
+    /// The type name, as returned by `type`.
     pub fn kind(&self) -> &'static str {
         match self {
             Json::Null => "null",
@@ -82,12 +82,12 @@ impl Json {
         }
     }
 
-    /// Whether a condition holds for it.
+    /// Whether the value is truthy.
     pub fn is_true(&self) -> bool {
         !matches!(self, Json::Null | Json::Bool(false))
     }
 
-    /// How much there is of it, roughly.
+    /// The approximate size, for the step limit.
     pub fn size(&self) -> usize {
         match self {
             Json::Text(text) => 1 + text.len() / 16,
@@ -109,10 +109,10 @@ impl Json {
         }
     }
 
-    /// The order of `sort`: null, false, true, numbers, texts, arrays, objects.
+    /// The order of `sort`: null, false, true, numbers, strings, arrays, objects.
     pub fn order(&self, other: &Json) -> Ordering {
         match (self, other) {
-            // What is no number comes before all that are.
+            // Any comparison with NaN yields `Less`.
             (Json::Number(a), Json::Number(b)) => a.partial_cmp(b).unwrap_or(Ordering::Less),
             (Json::Text(a), Json::Text(b)) => a.cmp(b),
             (Json::Array(a), Json::Array(b)) => {
@@ -147,7 +147,7 @@ impl Json {
         out
     }
 
-    /// The value in an error, cut short, with its kind.
+    /// The type and truncated value, for error messages.
     pub fn named(&self) -> String {
         let text = self.line();
         let shown = match text.len() > 14 {

@@ -1,8 +1,8 @@
-//! Regular expressions in `jq`. Serves its functions; invariant: places and lengths count characters.
+//! `jq`'s regex functions. Offsets and lengths are in characters.
 
 use super::{
     json::Json,
-    run::{Names, Run, Stop},
+    run::{Run, Scope, Stop},
     tree::Filter,
 };
 use crate::{
@@ -12,9 +12,9 @@ use crate::{
 
 type Result<T> = std::result::Result<T, Stop>;
 
-/// An expression with its flags, and whether all matches are wanted.
+/// Compiles a regex. Also returns whether the `g` flag is set.
 fn compiled(pattern: &Json, flags: &Json) -> Result<(Regex, bool)> {
-    // `test(["a", "i"])` has both in one.
+    // `test(["a", "i"])` passes pattern and flags in one array.
     let (pattern, flags) = match pattern {
         Json::Array(both) => (both.first().unwrap_or(&Json::Null), both.get(1).unwrap_or(flags)),
         other => (other, flags),
@@ -69,7 +69,7 @@ fn search(input: &Json, pattern: &Json, flags: &Json) -> Result<(Regex, Vec<Foun
 /// `test`
 ///
 /// # Errors
-/// The input is no text, or the pattern none.
+/// The input is not a string, or the pattern is invalid.
 pub fn test(input: &Json, pattern: &Json, flags: &Json) -> Result<bool> {
     search(input, pattern, flags).map(|(_, found)| !found.is_empty())
 }
@@ -78,10 +78,10 @@ fn object(entries: Vec<(&str, Json)>) -> Json {
     Json::Object(entries.into_iter().map(|(key, value)| (key.to_owned(), value)).collect())
 }
 
-/// What `match` gives, as an array.
+/// The results of `match`.
 ///
 /// # Errors
-/// The input is no text, or the pattern none.
+/// The input is not a string, or the pattern is invalid.
 pub fn matches(input: &Json, pattern: &Json, flags: &Json) -> Result<Vec<Json>> {
     let (regex, all) = search(input, pattern, flags)?;
     let text = text_of(input)?;
@@ -96,7 +96,7 @@ pub fn matches(input: &Json, pattern: &Json, flags: &Json) -> Result<Vec<Json>> 
     let capture = |(found, at): (&Found, usize)| {
         let (offset, length, string) = place(found.group(at));
         let name = regex.names()[at - 1].clone().map_or(Json::Null, Json::Text);
-        // What took no part has its length last, as in the original.
+        // As in jq, an unmatched group lists `string` before `length`.
         match string {
             Json::Null => object(vec![("offset", offset), ("string", string), ("length", length), ("name", name)]),
             _ => object(vec![("offset", offset), ("length", length), ("string", string), ("name", name)]),
@@ -110,16 +110,16 @@ pub fn matches(input: &Json, pattern: &Json, flags: &Json) -> Result<Vec<Json>> 
     Ok(all.iter().map(one).collect())
 }
 
-/// `sub` and `gsub`: a text for each row of results of what takes the matches' place.
+/// `sub` and `gsub`: one string for each combination of replacement values.
 ///
 /// # Errors
-/// The input is no text, the pattern none, or a result no text.
+/// The input or a replacement is not a string, or the pattern is invalid.
 pub fn replaced<'p>(
     run: &mut Run<'p>,
     input: &Json,
     (pattern, flags): (&Json, &Json),
     new: &'p Filter,
-    names: &Names<'p>,
+    names: &Scope<'p>,
 ) -> Result<Vec<Json>> {
     let (regex, all) = search(input, pattern, flags)?;
     let text = text_of(input)?;

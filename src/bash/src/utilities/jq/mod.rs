@@ -1,5 +1,4 @@
-//! `jq`: filters over JSON, as version 1.6. Serves pipelines behind `kcat -J`, `curl` and Kafka's tools; invariant: values are printed as they come,
-//! and a filter that is none is refused before the first one.
+//! `jq`, compatible with version 1.6. The filter is compiled before any input is read, and results are streamed.
 
 mod cost;
 mod dates;
@@ -28,7 +27,7 @@ use json::Json;
 use options::Options;
 use ottla_command::program::{Invocation, Program as Started};
 use reader::Reader;
-use run::{Item, Names, Place, Run, Stop};
+use run::{Item, Place, Run, Scope, Stop};
 use std::sync::Arc;
 use tree::Program;
 
@@ -39,8 +38,8 @@ pub struct Jq {
     program: Option<Arc<Program>>,
     env: Json,
     reader: Reader,
-    /// With `-s` what is joined, with `input` what is taken one by one.
-    kept: Vec<Json>,
+    /// Values buffered for `-s` or `input`.
+    buffered: Vec<Json>,
     text: String,
     file: Option<String>,
     line: u64,
@@ -63,7 +62,7 @@ fn jq(args: &[String], env: Json) -> Parsed<Jq> {
         program: None,
         env,
         reader: Reader::default(),
-        kept: Vec::new(),
+        buffered: Vec::new(),
         text: String::new(),
         file: None,
         line: 0,
@@ -74,31 +73,31 @@ fn jq(args: &[String], env: Json) -> Parsed<Jq> {
 }
 
 impl Jq {
-    /// Runs the filter on a value; with `input` it may take more of those that are kept.
+    /// Runs the filter on a value. `input` may consume more from the buffer.
     fn apply(&mut self, io: &mut Io<'_, '_>, value: Option<Json>) -> Option<u8> {
         let program = self.program.clone()?;
         let (options, variables) = (self.options.clone(), self.options.variables.clone());
         let mut run = Run::new(&program, self.env.clone(), io.cx.wall_ms());
-        run.inputs = std::mem::take(&mut self.kept).into();
+        run.inputs = std::mem::take(&mut self.buffered).into();
         (run.file, run.line) = (self.file.clone(), self.line);
-        let names = variables.iter().fold(Names::default(), |names, (name, value)| names.set(name, value.clone()));
+        let names = variables.iter().fold(Scope::default(), |names, (name, value)| names.set(name, value.clone()));
         let names = names.set("ARGS", options.all());
         let mut next = value.or_else(|| run.input());
         let mut halted = None;
         while let Some(value) = next {
-            let item = Item { value, place: Place::Unasked };
+            let item = Item { value, place: Place::Untracked };
             let last = &mut self.last;
             let done = run.run(&program.main, &names, item, &mut |_, item| {
                 print(io, &options, &item.value);
                 *last = Some(item.value);
                 Ok(())
             });
-            io.complain(std::mem::take(&mut run.said));
+            io.write_stderr(std::mem::take(&mut run.stderr));
             self.code = 0;
             match done {
                 Ok(()) => {}
                 Err(Stop::Halt(code, text)) => {
-                    io.complain(text.unwrap_or_default());
+                    io.write_stderr(text.unwrap_or_default());
                     halted = Some(code);
                     break;
                 }
@@ -120,18 +119,18 @@ impl Jq {
             Stop::Error(Json::Null) => return,
             Stop::Error(Json::Text(message)) => format!("error (at {place}): {message}"),
             Stop::Error(other) => format!("error (at {place}) (not a string): {}", other.line()),
-            Stop::Over(message) => format!("error (at {place}): {message}"),
+            Stop::Fatal(message) => format!("error (at {place}): {message}"),
             _ => format!("error (at {place}): break"),
         };
         io.error(message);
         self.code = 5;
     }
 
-    /// A value of the input has come.
-    fn arrive(&mut self, io: &mut Io<'_, '_>, value: Json) -> Option<u8> {
+    /// Handles an input value.
+    fn handle_value(&mut self, io: &mut Io<'_, '_>, value: Json) -> Option<u8> {
         let waits = self.options.has('s') || self.options.has('n');
         if waits || self.program.as_ref().is_some_and(|program| program.reads) {
-            self.kept.push(value);
+            self.buffered.push(value);
             return None;
         }
         self.apply(io, Some(value))
@@ -140,7 +139,7 @@ impl Jq {
     fn values(&mut self, io: &mut Io<'_, '_>, values: Vec<Json>) -> Option<u8> {
         let streams = self.options.has('E');
         let parts = |value: Json| if streams { functions::stream(&value) } else { vec![value] };
-        values.into_iter().flat_map(parts).find_map(|value| self.arrive(io, value))
+        values.into_iter().flat_map(parts).find_map(|value| self.handle_value(io, value))
     }
 }
 
@@ -212,7 +211,7 @@ impl Filter for Jq {
                 self.text += &line;
                 return None;
             }
-            return self.arrive(io, Json::from(line.strip_suffix('\n').unwrap_or(&line)));
+            return self.handle_value(io, Json::from(line.strip_suffix('\n').unwrap_or(&line)));
         }
         let mut values = Vec::new();
         let read = self.reader.read(&line, &mut |value| values.push(value));
@@ -236,19 +235,19 @@ impl Filter for Jq {
                 self.apply(io, Some(Json::Text(text)))
             }
             (true, _) => {
-                let all = Json::Array(std::mem::take(&mut self.kept));
+                let all = Json::Array(std::mem::take(&mut self.buffered));
                 self.apply(io, Some(all))
             }
-            _ if self.kept.is_empty() => None,
+            _ if self.buffered.is_empty() => None,
             _ => self.apply(io, None),
         };
         code.unwrap_or_else(|| self.exit_code())
     }
 }
 
-/// Text that is no JSON ends the tool.
+/// Reports invalid JSON and returns the exit code.
 fn wrong(io: &mut Io<'_, '_>, why: &str) -> u8 {
-    io.complain(format!("parse error: {why}\n"));
+    io.write_stderr(format!("parse error: {why}\n"));
     4
 }
 

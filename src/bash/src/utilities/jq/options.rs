@@ -1,5 +1,5 @@
-//! The command line of `jq`, which is no getopt's: options may stand anywhere, and some take two values. Serves `jq`; invariant: what its page does not
-//! name is refused.
+//! Parses `jq`'s command line. It does not use getopt, because some options take two values. Options missing from the manual
+//! page are rejected.
 
 use super::{
     json::{Json, Style},
@@ -8,23 +8,23 @@ use super::{
 use crate::utilities::{filter::Failure, pages::flags_of};
 use std::collections::BTreeMap;
 
-/// What was asked for.
+/// The parsed options.
 #[derive(Clone, Debug, Default)]
 pub struct Options {
-    /// Options without values, by their letters on the page.
+    /// The flags, by their letters in the manual page.
     letters: Vec<char>,
-    /// `$name` for each name, in order.
+    /// The `$name` bindings, in order.
     pub variables: Vec<(String, Json)>,
     /// `--slurpfile` and `--rawfile`: the name, the file, and whether it is JSON.
     pub files: Vec<(String, String, bool)>,
     /// `--args`
     pub positional: Vec<Json>,
-    /// The filter, or the file with it, and then files.
+    /// The filter or its file, followed by the input files.
     pub operands: Vec<String>,
     indent: Option<usize>,
 }
 
-/// How a failure ends.
+/// The footer of usage errors.
 const MANUAL: &str = "Use jq --help for help with command-line options,\nor see the jq manpage, or online docs  at \
                       https://stedolan.github.io/jq";
 
@@ -43,7 +43,7 @@ impl Options {
     /// Reads the arguments.
     ///
     /// # Errors
-    /// An option that is none, or lacks its values.
+    /// An option is unknown or has missing or invalid values.
     pub fn read(args: &[String]) -> Result<Options, Failure> {
         let mut options = Options::default();
         let (mut rest, mut lists) = (args.iter(), None);

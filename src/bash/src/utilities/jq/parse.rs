@@ -1,4 +1,4 @@
-//! Reads a `jq` filter. Serves `jq`; invariant: nesting is bounded, and a name that means nothing is an error before a value is read.
+//! The `jq` parser. Nesting is bounded, and undefined names are compile errors.
 
 use super::{
     functions, prelude, reader,
@@ -10,24 +10,24 @@ use crate::{
 };
 use std::{collections::BTreeMap, sync::Arc};
 
-/// Filters inside filters, at most.
+/// The maximum nesting depth.
 const MAX_DEPTH: u32 = 100;
 const KEYWORDS: &[&str] = &[
     "def", "if", "then", "elif", "else", "end", "as", "reduce", "foreach", "try", "catch", "label", "import",
     "include", "and", "or", "__loc__",
 ];
 const UPDATES: &[&str] = &["|=", "//=", "+=", "-=", "*=", "/=", "%=", "="];
-/// Binary operators, from those that bind least.
+/// Binary operators by increasing precedence.
 const LEVELS: &[&[&str]] =
     &[&["//"], UPDATES, &["or"], &["and"], &["==", "!=", "<=", ">=", "<", ">"], &["+", "-"], &["*", "/", "%"]];
 
-/// Why a text is no filter, and where.
+/// An error is a message and a source offset.
 type Result<T> = std::result::Result<T, (String, usize)>;
 
-/// Reads a filter; `variables` are the names that have values from outside.
+/// Compiles a filter. `variables` are the names bound on the command line.
 ///
 /// # Errors
-/// Why it is none, as jq prints it.
+/// jq's compile error message.
 pub fn program(text: &str, variables: &[String]) -> std::result::Result<Program, String> {
     let mut parser = Parser::new(text, variables);
     let read = parser.whole();
@@ -47,9 +47,9 @@ struct Parser<'a> {
     depth: u32,
     variables: Vec<String>,
     labels: Vec<String>,
-    /// Functions of the filter's own that can be called here.
+    /// The user-defined functions in scope.
     scope: Vec<(String, usize)>,
-    /// Functions of jq's own language that are needed; `None` while one is being read.
+    /// The prelude functions parsed so far. `reading` lists those still being parsed.
     known: BTreeMap<(String, usize), Arc<Function>>,
     reading: Vec<(String, usize)>,
     reads: bool,
@@ -128,7 +128,7 @@ impl<'a> Parser<'a> {
         result
     }
 
-    /// Reads something in which more names have values.
+    /// Parses with additional variables in scope.
     fn with<T>(&mut self, names: &[String], inside: impl FnOnce(&mut Self) -> Result<T>) -> Result<T> {
         let before = self.variables.len();
         self.variables.extend_from_slice(names);
@@ -162,7 +162,7 @@ impl<'a> Parser<'a> {
         })
     }
 
-    /// A function, whose keyword was read.
+    /// Parses a definition after `def`.
     fn function(&mut self) -> Result<Function> {
         self.skip();
         let name = self.word().to_owned();
@@ -190,7 +190,7 @@ impl<'a> Parser<'a> {
         Ok(Function { name, arguments, body })
     }
 
-    /// What a function does; it can call itself and its arguments.
+    /// Parses a function body, with the function and its parameters in scope.
     fn body(&mut self, name: &str, arguments: &[String]) -> Result<Filter> {
         let before = self.scope.len();
         self.scope.push((name.to_owned(), arguments.len()));
@@ -210,18 +210,18 @@ impl<'a> Parser<'a> {
         Ok(left)
     }
 
-    /// An operator that binds at least so much, with its level.
+    /// Consumes an operator with precedence `min` or higher. Returns it and its precedence.
     fn operator(&mut self, min: usize) -> Option<(&'static str, usize)> {
         self.skip();
         let rest = self.rest();
         let all = LEVELS.iter().enumerate().flat_map(|(level, operators)| operators.iter().map(move |o| (*o, level)));
         let word = self.word();
-        let stands = |operator: &str| match operator {
+        let is_next = |operator: &str| match operator {
             "or" | "and" => word == operator,
             _ => rest.starts_with(operator),
         };
-        // The longest one counts: `//` is no division, and `+=` no sum.
-        let found = all.filter(|(operator, _)| stands(operator)).max_by_key(|(operator, _)| operator.len())?;
+        // The longest match wins: `//` over `/`, and `+=` over `+`.
+        let found = all.filter(|(operator, _)| is_next(operator)).max_by_key(|(operator, _)| operator.len())?;
         if found.1 < min || rest.starts_with("?//") {
             return None;
         }
@@ -229,12 +229,12 @@ impl<'a> Parser<'a> {
         Some(found)
     }
 
-    /// Operators from a level on, with what they join.
+    /// Parses binary operators with precedence `min` or higher.
     fn binary(&mut self, min: usize) -> Result<Filter> {
         let start = self.at;
         let mut left = self.postfix()?;
         while let Some((operator, level)) = self.operator(min) {
-            // `//` takes the rest: a // b // c is a // (b // c).
+            // `//` is right-associative: a // b // c is a // (b // c).
             let next = if operator == "//" { level } else { level + 1 };
             let right = self.deeper(|parser| parser.binary(next))?;
             if let ("/" | "%", Filter::Literal(Json::Number(_)), Filter::Literal(Json::Number(0.0))) =
@@ -250,7 +250,7 @@ impl<'a> Parser<'a> {
         Ok(left)
     }
 
-    /// A term, which `as` may give a name for all that follows.
+    /// Parses a term and an optional `as` binding.
     fn postfix(&mut self) -> Result<Filter> {
         let source = self.plain_postfix()?;
         if !self.take("as") {
@@ -305,7 +305,7 @@ impl<'a> Parser<'a> {
         })
     }
 
-    /// `reduce` and `foreach`, whose word was read.
+    /// Parses `reduce` or `foreach` after the keyword.
     fn fold(&mut self, each: bool) -> Result<Filter> {
         let source = Box::new(self.plain_postfix()?);
         self.expect("as")?;
@@ -345,7 +345,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// What stands behind a dot: a name, or a text in quotes.
+    /// Parses the name or string after a dot.
     fn field(&mut self, target: Filter) -> Result<Filter> {
         self.skip();
         let name = match self.rest().starts_with('"') {
@@ -509,7 +509,7 @@ impl<'a> Parser<'a> {
         let Some((arguments, text)) = prelude::find(name, key.1) else {
             return Err((format!("{name}/{} is not defined", key.1), start));
         };
-        // Written in jq: it is read where it is first needed, and sees nothing of the filter around it.
+        // Prelude functions are parsed on first use, in their own scope.
         self.reading.push(key.clone());
         let mut inner = Parser::new(text, &[]);
         inner.known = std::mem::take(&mut self.known);
@@ -535,7 +535,7 @@ impl<'a> Parser<'a> {
         Ok(Filter::If(condition, yes, no))
     }
 
-    /// The key of an entry: a name, a text, or a filter in parentheses.
+    /// An object key: a name, a string, or a parenthesized filter.
     fn key(&mut self) -> Result<Filter> {
         self.skip();
         let word = self.word();
@@ -594,7 +594,7 @@ impl<'a> Parser<'a> {
         Ok(Filter::Object(entries))
     }
 
-    /// A text in quotes, with `\(…)` inside.
+    /// A string literal with `\(…)` interpolation.
     fn text(&mut self, format: &str) -> Result<Filter> {
         self.at += 1;
         let (mut pieces, mut raw, start) = (Vec::new(), String::new(), self.at);
@@ -612,7 +612,7 @@ impl<'a> Parser<'a> {
                 '\\' if self.rest().starts_with('(') => {
                     self.at += 1;
                     pieces.push(Piece::Plain(plain(&mut raw)?));
-                    pieces.push(Piece::Filled(self.pipe()?));
+                    pieces.push(Piece::Interpolated(self.pipe()?));
                     self.expect(")")?;
                 }
                 '\\' => {

@@ -1,23 +1,22 @@
-//! Where in a value a filter points to: `del(.a)`, `.a.b = 1`, `.[] |= …`. Serves `jq`; invariant: what was computed stands nowhere, which is an error in
-//! jq's words.
+//! Path expressions in `jq`: `del(.a)`, `.a.b = 1`, `.[] |= …`. A computed value has no path, so using it as one is an error.
 
 use super::{
     cost, functions,
     json::Json,
-    run::{Item, Names, Place, Run, Stop},
+    run::{Item, Place, Run, Scope, Stop},
     tree::Filter,
 };
 
 type Result<T> = std::result::Result<T, Stop>;
 
-/// Elements that an array may be made to have.
+/// The largest array index that can be assigned.
 const MAX_LENGTH: usize = 100_000;
 
 fn error<T>(message: String) -> Result<T> {
     Err(Stop::from(message))
 }
 
-/// What an array or a text has between the bounds of `{start, end}`.
+/// Resolves the bounds of a `{start, end}` slice.
 fn bounds(key: &indexmap::IndexMap<String, Json>, length: usize) -> Result<(usize, usize)> {
     let bound = |name: &str, default: usize, up: bool| match key.get(name) {
         None | Some(Json::Null) => Ok(default),
@@ -40,7 +39,7 @@ fn place(at: f64, length: usize) -> Option<usize> {
 /// `.a`, `.[0]`, `.[1:3]`.
 ///
 /// # Errors
-/// The value has nothing of the kind.
+/// The value cannot be indexed with this key.
 pub fn index(target: &Json, key: &Json) -> Result<Json> {
     match (target, key) {
         (Json::Object(object), Json::Text(key)) => Ok(object.get(key).cloned().unwrap_or(Json::Null)),
@@ -55,25 +54,25 @@ pub fn index(target: &Json, key: &Json) -> Result<Json> {
             let (start, end) = bounds(key, text.chars().count())?;
             Ok(Json::Text(text.chars().skip(start).take(end - start).collect()))
         }
-        (Json::Array(values), Json::Array(part)) => Ok(functions::places_of(values, part)),
+        (Json::Array(values), Json::Array(part)) => Ok(functions::indices_of(values, part)),
         (Json::Null, Json::Text(_) | Json::Number(_) | Json::Object(_) | Json::Null) => Ok(Json::Null),
         (target, Json::Text(key)) => error(format!("Cannot index {} with string \"{key}\"", target.kind())),
         (target, key) => error(format!("Cannot index {} with {}", target.kind(), key.kind())),
     }
 }
 
-/// A part of a value that stands somewhere.
+/// Indexes an item and extends its path.
 ///
 /// # Errors
-/// There is none, or the value stands nowhere.
+/// The key is invalid, or a path is required and the item has none.
 pub fn below(item: Item, key: &Json) -> Result<Item> {
     let place = match item.place {
-        Place::Unasked => Place::Unasked,
+        Place::Untracked => Place::Untracked,
         Place::At(mut path) => {
             path.push(key.clone());
             Place::At(path)
         }
-        Place::Nowhere => {
+        Place::Computed => {
             let (key, value) = (key.line(), item.value.line());
             return error(format!("Invalid path expression near attempt to access element {key} of {value}"));
         }
@@ -81,17 +80,17 @@ pub fn below(item: Item, key: &Json) -> Result<Item> {
     Ok(Item { value: index(&item.value, key)?, place })
 }
 
-/// All parts of an array or an object.
+/// The elements of an array or object.
 ///
 /// # Errors
-/// It is neither, or it stands nowhere.
+/// The value is not iterable, or a path is required and the item has none.
 pub fn parts(item: Item) -> Result<Vec<Item>> {
     let (keys, values): (Vec<Json>, Vec<Json>) = match item.value {
         Json::Array(values) => (0..values.len()).map(Json::from).zip(values).unzip(),
         Json::Object(object) => object.into_iter().map(|(key, value)| (Json::Text(key), value)).unzip(),
         other => return error(format!("Cannot iterate over {}", other.named())),
     };
-    if item.place == Place::Nowhere {
+    if item.place == Place::Computed {
         let value = Json::Array(values).line();
         return error(format!("Invalid path expression near attempt to iterate through {value}"));
     }
@@ -105,8 +104,8 @@ pub fn parts(item: Item) -> Result<Vec<Item>> {
 /// The paths that a filter points to.
 ///
 /// # Errors
-/// It computes something.
-pub fn paths<'p>(run: &mut Run<'p>, filter: &'p Filter, names: &Names<'p>, input: &Json) -> Result<Vec<Vec<Json>>> {
+/// The filter fails or is not a path expression.
+pub fn paths<'p>(run: &mut Run<'p>, filter: &'p Filter, names: &Scope<'p>, input: &Json) -> Result<Vec<Vec<Json>>> {
     let mut all = Vec::new();
     run.run(filter, names, Item { value: input.clone(), place: Place::At(Vec::new()) }, &mut |run, item| match item
         .place
@@ -121,19 +120,19 @@ pub fn paths<'p>(run: &mut Run<'p>, filter: &'p Filter, names: &Names<'p>, input
     Ok(all)
 }
 
-/// What stands at a path; null where there is nothing.
+/// The value at a path, or null if it is missing.
 ///
 /// # Errors
-/// A part on the way has no parts of the kind.
+/// A value along the path cannot be indexed.
 pub fn get(value: &Json, path: &[Json]) -> Result<Json> {
     path.iter()
         .try_fold(value.clone(), |value, key| if value == Json::Null { Ok(Json::Null) } else { index(&value, key) })
 }
 
-/// A value with another part at a path.
+/// Sets the value at a path.
 ///
 /// # Errors
-/// It can't have one there.
+/// The path is invalid for this value.
 pub fn set(value: Json, path: &[Json], new: Json) -> Result<Json> {
     let Some((key, rest)) = path.split_first() else { return Ok(new) };
     let part = set(index(&value, key)?, rest, new)?;
@@ -171,12 +170,12 @@ fn set_in(value: Json, key: &Json, new: Json) -> Result<Json> {
     }
 }
 
-/// A value without these parts.
+/// Deletes the given paths.
 ///
 /// # Errors
-/// A path is none.
+/// A path is invalid.
 pub fn without(mut value: Json, mut paths: Vec<Vec<Json>>) -> Result<Json> {
-    // The last first: what stands before keeps its number.
+    // Delete from the end, so that earlier indices stay valid.
     paths.sort_by(|a, b| Json::Array(b.clone()).order(&Json::Array(a.clone())));
     for path in paths {
         let Some((key, above)) = path.split_last() else { return Ok(Json::Null) };
@@ -205,16 +204,16 @@ pub fn without(mut value: Json, mut paths: Vec<Vec<Json>>) -> Result<Json> {
     Ok(value)
 }
 
-/// `=`, `|=`, `+=` and their like.
+/// Applies an assignment operator such as `=`, `|=` or `+=`.
 ///
 /// # Errors
-/// The target stands nowhere, or the values can't be joined.
+/// The target is not a path, or the operands are invalid.
 pub fn update<'p>(
     run: &mut Run<'p>,
     operator: &str,
     target: &'p Filter,
     new: &'p Filter,
-    names: &Names<'p>,
+    names: &Scope<'p>,
     input: &Json,
 ) -> Result<Vec<Json>> {
     if operator == "|=" {

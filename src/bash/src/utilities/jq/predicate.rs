@@ -4,7 +4,7 @@ use super::{
     json::Json,
     parse,
     reader::Reader,
-    run::{Item, Names, Place, Run, Stop},
+    run::{Item, Place, Run, Scope, Stop},
     tree::Program,
 };
 
@@ -41,13 +41,13 @@ impl JqPredicate {
         let mut run = Run::new(&self.program, Json::Null, self.now_ms);
         run.work = Some(0);
         let mut is_match = false;
-        let item = Item { value, place: Place::Unasked };
-        let outcome = run.run(&self.program.main, &Names::default(), item, &mut |_, item| {
+        let item = Item { value, place: Place::Untracked };
+        let outcome = run.run(&self.program.main, &Scope::default(), item, &mut |_, item| {
             is_match |= item.value.is_true();
             Ok(())
         });
         match outcome {
-            Err(Stop::Over(message)) => Err(message.to_owned()),
+            Err(Stop::Fatal(message)) => Err(message.to_owned()),
             _ => Ok((is_match, run.work.unwrap_or(0))),
         }
     }

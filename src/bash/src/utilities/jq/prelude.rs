@@ -1,7 +1,6 @@
-//! Functions of `jq` that are written in its own language. Serves its parser, which reads those that a filter needs; invariant: they say no more than
-//! jq's manual does.
+//! Built-in functions defined in jq itself, following jq's manual. They are parsed on demand.
 
-/// The functions, one a line.
+/// One definition per line.
 const FUNCTIONS: &str = r#"
 abs: if type == "number" and . < 0 then -. else . end
 add: reduce .[] as $x (null; . + $x)
@@ -90,7 +89,7 @@ walk(f): . as $in | if type == "object" then reduce keys_unsorted[] as $k ({}; .
 with_entries(f): to_entries | map(f) | from_entries
 "#;
 
-/// A function's arguments and its text; `None` if there is none of this name that takes so many.
+/// Looks up a function's parameters and body by name and arity.
 pub fn find(name: &str, count: usize) -> Option<(Vec<String>, &'static str)> {
     FUNCTIONS.lines().find_map(|line| {
         let head = line.strip_prefix(name)?;

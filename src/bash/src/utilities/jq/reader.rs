@@ -1,19 +1,19 @@
-//! Reads JSON piece by piece. Serves `jq`; invariant: a value is there as soon as its last character is, nesting is bounded, and an error names
-//! its place as jq does.
+//! An incremental JSON parser. It emits each value as soon as it is complete, limits nesting, and reports error positions as jq
+//! does.
 
 use super::json::Json;
 use crate::utilities::float;
 use indexmap::IndexMap;
 
-/// Values inside values, at most.
+/// The maximum nesting depth.
 const MAX_DEPTH: usize = 256;
 
-/// A value that is not whole yet.
+/// An incomplete value on the parser's stack.
 #[derive(Clone, Debug)]
 enum Part {
     Array(Vec<Json>),
     Object(IndexMap<String, Json>),
-    /// A key whose value is to come.
+    /// A key that is waiting for its value.
     Key(String),
 }
 
@@ -25,7 +25,7 @@ enum State {
     Escape,
 }
 
-/// A reader.
+/// The parser's state.
 #[derive(Clone, Debug, Default)]
 pub struct Reader {
     parts: Vec<Part>,
@@ -39,10 +39,10 @@ pub struct Reader {
 type Step = Result<(), &'static str>;
 
 impl Reader {
-    /// All values of a text.
+    /// Parses all values in `text`.
     ///
     /// # Errors
-    /// What is wrong with it, and where.
+    /// The syntax error and its position.
     pub fn all(text: &str) -> Result<Vec<Json>, String> {
         let (mut reader, mut values) = (Reader::default(), Vec::new());
         reader.read(text, &mut |value| values.push(value))?;
@@ -54,13 +54,13 @@ impl Reader {
         format!("{why} at line {}, column {}", self.line + 1, self.column)
     }
 
-    /// Reads a piece of text; each value that it ends is handed on.
+    /// Parses a chunk and passes each completed value to `take`.
     ///
     /// # Errors
-    /// What is wrong, and where.
+    /// The syntax error and its position.
     pub fn read(&mut self, text: &str, take: &mut dyn FnMut(Json)) -> Result<(), String> {
         for c in text.chars() {
-            // Places count bytes.
+            // Columns are counted in bytes.
             self.column += c.len_utf8() as u64;
             if c == '\n' {
                 (self.line, self.column) = (self.line + 1, 0);
@@ -75,10 +75,10 @@ impl Reader {
         Ok(())
     }
 
-    /// Nothing more comes: a last value may have waited for that.
+    /// Ends the input and returns any final value.
     ///
     /// # Errors
-    /// Something is not whole.
+    /// The last value is incomplete or invalid.
     pub fn end(&mut self) -> Result<Option<Json>, String> {
         let wrong = match self.state {
             State::Plain => self.literal().err().or((!self.parts.is_empty()).then_some("Unfinished JSON term")),
@@ -117,7 +117,7 @@ impl Reader {
             (State::Plain, ' ' | '\t' | '\n' | '\r' | '\u{1e}' | '\u{feff}') => self.literal(),
             (State::Plain, '[' | '{' | ']' | '}' | ',' | ':') => {
                 self.literal()?;
-                self.sign(c)
+                self.punctuation(c)
             }
             (State::Plain, c) => {
                 self.token.push(c);
@@ -133,7 +133,7 @@ impl Reader {
         }
     }
 
-    /// What was read since the last sign: a number or a word.
+    /// Finishes the pending number or keyword.
     fn literal(&mut self) -> Step {
         let token = std::mem::take(&mut self.token);
         let value = match token.as_str() {
@@ -153,8 +153,8 @@ impl Reader {
         self.value(value)
     }
 
-    fn sign(&mut self, sign: char) -> Step {
-        match sign {
+    fn punctuation(&mut self, punctuation: char) -> Step {
+        match punctuation {
             '[' | '{' => {
                 if self.parts.len() >= MAX_DEPTH {
                     return Err("Exceeds depth limit for parsing");
@@ -162,7 +162,11 @@ impl Reader {
                 if self.next.is_some() {
                     return Err("Expected separator between values");
                 }
-                self.parts.push(if sign == '[' { Part::Array(Vec::new()) } else { Part::Object(IndexMap::new()) });
+                self.parts.push(if punctuation == '[' {
+                    Part::Array(Vec::new())
+                } else {
+                    Part::Object(IndexMap::new())
+                });
             }
             ':' => match (self.parts.last(), self.next.take()) {
                 (Some(Part::Object(_)), None) => return Err("Expected string key before ':'"),
@@ -201,7 +205,7 @@ impl Reader {
         Ok(())
     }
 
-    /// Puts a value where it belongs.
+    /// Adds a value to the enclosing array or object.
     fn add(&mut self, value: Json) -> Step {
         match self.parts.pop() {
             Some(Part::Array(mut values)) => {
@@ -220,10 +224,10 @@ impl Reader {
     }
 }
 
-/// What a text in quotes means.
+/// Decodes the escapes in a JSON string.
 ///
 /// # Errors
-/// An escape is none.
+/// An escape is invalid.
 pub fn unescaped(raw: &str) -> Result<String, &'static str> {
     let mut text = String::with_capacity(raw.len());
     let mut rest = raw;

@@ -1,5 +1,4 @@
-//! Runs a `jq` filter on a value. Serves `jq`; invariant: each result is handed on before the next is computed, and the work for one value is
-//! bounded.
+//! The `jq` interpreter. It streams results to a callback and bounds the work per input value.
 
 use super::{
     cost, formats, functions,
@@ -10,54 +9,54 @@ use super::{
 use crate::messages::msg;
 use std::{collections::VecDeque, rc::Rc};
 
-/// Steps that one value may take; what is made counts, too.
+/// The step limit per input value. Constructed values are charged by size.
 const MAX_STEPS: u64 = 2_000_000;
 /// The limit of [`Run::work`].
 const MAX_WORK: u64 = 10_000_000;
-/// Filters that wait for each other, at most.
+/// The maximum evaluation depth.
 const MAX_DEPTH: u32 = if cfg!(debug_assertions) { 120 } else { 500 };
 
-/// Where a value stands in what the filter was given.
+/// A value's path within the filter's input.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Place {
-    /// Nobody asks.
-    Unasked,
-    /// Names and numbers from the top down.
+    /// Paths are not being tracked.
+    Untracked,
+    /// Keys and indices from the root.
     At(Vec<Json>),
-    /// Nowhere: it was computed.
-    Nowhere,
+    /// A computed value, which has no path.
+    Computed,
 }
 
-/// A value and where it stands.
+/// A value and its path.
 #[derive(Clone, Debug)]
 pub struct Item {
     /// The value.
     pub value: Json,
-    /// Its place.
+    /// Its path.
     pub place: Place,
 }
 
 impl Item {
     /// A value that was computed from this one.
-    pub fn made(&self, value: Json) -> Item {
-        let place = if self.place == Place::Unasked { Place::Unasked } else { Place::Nowhere };
+    pub fn derived(&self, value: Json) -> Item {
+        let place = if self.place == Place::Untracked { Place::Untracked } else { Place::Computed };
         Item { value, place }
     }
 }
 
-/// Why a filter does not go on.
+/// Why evaluation stopped.
 #[derive(Clone, Debug)]
 pub enum Stop {
     /// An error, which `try` catches.
     Error(Json),
-    /// An error of what got a result, which `try` lets pass.
-    Beyond(Box<Stop>),
+    /// A downstream error, which `try` must not catch.
+    Downstream(Box<Stop>),
     /// `break`
     Break(u64),
     /// `halt`, with what goes to standard error.
     Halt(u8, Option<String>),
-    /// It is given up.
-    Over(&'static str),
+    /// An uncatchable error, such as an exceeded limit.
+    Fatal(&'static str),
 }
 
 impl From<String> for Stop {
@@ -72,38 +71,38 @@ impl From<&str> for Stop {
     }
 }
 
-/// Whether a filter goes on.
+/// `Ok` if evaluation should continue.
 pub type Done = Result<(), Stop>;
-/// What gets the results.
+/// The callback that receives results.
 pub type Out<'o, 'p> = &'o mut dyn FnMut(&mut Run<'p>, Item) -> Done;
 
-/// What a name means.
+/// What a name is bound to.
 #[derive(Clone)]
 enum Binding<'p> {
     Value(Json),
-    /// An argument that is a filter, with the names around it.
-    Filter(&'p Filter, Names<'p>),
+    /// A filter argument and its captured scope.
+    Filter(&'p Filter, Scope<'p>),
     Function(&'p Function),
     Label(u64),
 }
 
-/// Names, the latest first.
+/// A scope, as a linked list with the innermost binding first.
 #[derive(Clone, Default)]
-pub struct Names<'p>(Option<Rc<Name<'p>>>);
+pub struct Scope<'p>(Option<Rc<Name<'p>>>);
 
 struct Name<'p> {
     name: &'p str,
-    meaning: Binding<'p>,
-    rest: Names<'p>,
+    binding: Binding<'p>,
+    rest: Scope<'p>,
 }
 
-impl<'p> Names<'p> {
-    fn with(&self, name: &'p str, meaning: Binding<'p>) -> Names<'p> {
-        Names(Some(Rc::new(Name { name, meaning, rest: self.clone() })))
+impl<'p> Scope<'p> {
+    fn with(&self, name: &'p str, binding: Binding<'p>) -> Scope<'p> {
+        Scope(Some(Rc::new(Name { name, binding, rest: self.clone() })))
     }
 
-    /// With a value for a name.
-    pub fn set(&self, name: &'p str, value: Json) -> Names<'p> {
+    /// Returns a scope with one more variable.
+    pub fn set(&self, name: &'p str, value: Json) -> Scope<'p> {
         self.with(name, Binding::Value(value))
     }
 
@@ -119,12 +118,12 @@ impl<'p> Names<'p> {
     }
 
     fn value(&self, wanted: &str) -> Option<&Json> {
-        let found = self.find(|name| name.name == wanted && matches!(name.meaning, Binding::Value(_)));
-        found.and_then(|name| if let Binding::Value(value) = &name.meaning { Some(value) } else { None })
+        let found = self.find(|name| name.name == wanted && matches!(name.binding, Binding::Value(_)));
+        found.and_then(|name| if let Binding::Value(value) = &name.binding { Some(value) } else { None })
     }
 }
 
-/// A run: what it may still do, and what it can ask for.
+/// The interpreter's work counters, inputs and environment.
 pub struct Run<'p> {
     program: &'p Program,
     steps: u64,
@@ -132,35 +131,35 @@ pub struct Run<'p> {
     pub(super) work: Option<u64>,
     depth: u32,
     labels: u64,
-    /// `input` takes from here.
+    /// The values available to `input`.
     pub inputs: VecDeque<Json>,
-    /// Variables of the environment.
+    /// The environment variables.
     pub env: Json,
     /// The time, in milliseconds since 1970.
     pub now_ms: i64,
-    /// The file that is read, and how many of its lines.
+    /// The current input file.
     pub file: Option<String>,
-    /// Lines that were read.
+    /// The number of lines read.
     pub line: u64,
-    /// What `debug` and `stderr` say.
-    pub said: String,
+    /// The output of `debug` and `stderr`.
+    pub stderr: String,
 }
 
 impl<'p> Run<'p> {
     /// A run of a program.
     pub fn new(program: &'p Program, env: Json, now_ms: i64) -> Run<'p> {
-        let (inputs, said) = (VecDeque::new(), String::new());
-        Run { program, steps: 0, work: None, depth: 0, labels: 0, inputs, env, now_ms, file: None, line: 0, said }
+        let (inputs, stderr) = (VecDeque::new(), String::new());
+        Run { program, steps: 0, work: None, depth: 0, labels: 0, inputs, env, now_ms, file: None, line: 0, stderr }
     }
 
-    /// Counts work.
+    /// Charges work against the step limit.
     ///
     /// # Errors
-    /// Nothing is left.
+    /// The limit is exceeded.
     pub fn charge(&mut self, steps: usize) -> Done {
         self.meter(|| steps as u64 + 1)?;
         self.steps += steps as u64 + 1;
-        if self.steps > MAX_STEPS { Err(Stop::Over(msg!(unsupported_jq_work))) } else { Ok(()) }
+        if self.steps > MAX_STEPS { Err(Stop::Fatal(msg!(unsupported_jq_work))) } else { Ok(()) }
     }
 
     /// Counts work before it is done, in a metered run. The `jq` command is not metered, because saved runs depend on
@@ -168,16 +167,16 @@ impl<'p> Run<'p> {
     pub(super) fn meter(&mut self, estimate: impl FnOnce() -> u64) -> Done {
         let Some(work) = &mut self.work else { return Ok(()) };
         *work = work.saturating_add(estimate());
-        if *work > MAX_WORK { Err(Stop::Over(msg!(unsupported_jq_work))) } else { Ok(()) }
+        if *work > MAX_WORK { Err(Stop::Fatal(msg!(unsupported_jq_work))) } else { Ok(()) }
     }
 
-    /// A place to leave a loop from.
+    /// Allocates a unique label for `break`.
     pub fn label(&mut self) -> u64 {
         self.labels += 1;
         self.labels
     }
 
-    /// The next value of the input, for which there is work anew.
+    /// Takes the next input value and resets the step count.
     pub fn input(&mut self) -> Option<Json> {
         self.steps = 0;
         self.inputs.pop_front()
@@ -186,10 +185,10 @@ impl<'p> Run<'p> {
     /// All results of a filter.
     ///
     /// # Errors
-    /// It has one.
-    pub fn all(&mut self, filter: &'p Filter, names: &Names<'p>, input: &Json) -> Result<Vec<Json>, Stop> {
+    /// The filter fails.
+    pub fn all(&mut self, filter: &'p Filter, names: &Scope<'p>, input: &Json) -> Result<Vec<Json>, Stop> {
         let mut all = Vec::new();
-        let item = Item { value: input.clone(), place: Place::Unasked };
+        let item = Item { value: input.clone(), place: Place::Untracked };
         self.run(filter, names, item, &mut |run, item| {
             run.charge(item.value.size())?;
             all.push(item.value);
@@ -198,16 +197,16 @@ impl<'p> Run<'p> {
         Ok(all)
     }
 
-    /// Hands on each result of a filter.
+    /// Runs a filter and passes each result to `out`.
     ///
     /// # Errors
-    /// The filter does not fit the value, or whoever gets the results has enough.
-    pub fn run(&mut self, filter: &'p Filter, names: &Names<'p>, input: Item, out: Out<'_, 'p>) -> Done {
+    /// The filter fails, or `out` stops early.
+    pub fn run(&mut self, filter: &'p Filter, names: &Scope<'p>, input: Item, out: Out<'_, 'p>) -> Done {
         self.charge(0)?;
         self.meter(|| cost::copy(&input.value))?;
         self.depth += 1;
         let done = match self.depth > MAX_DEPTH {
-            true => Err(Stop::Over(msg!(unsupported_recursion))),
+            true => Err(Stop::Fatal(msg!(unsupported_recursion))),
             false => self.step(filter, names, input, out),
         };
         self.depth -= 1;
@@ -215,13 +214,13 @@ impl<'p> Run<'p> {
         if self.work.is_some()
             && matches!(&done, Err(Stop::Error(Json::Text(why))) if why == msg!(unsupported_regex_work))
         {
-            return Err(Stop::Over(msg!(unsupported_jq_work)));
+            return Err(Stop::Fatal(msg!(unsupported_jq_work)));
         }
         done
     }
 
-    /// Each kind of filter has its own function, so that nested ones take little of the stack.
-    fn step(&mut self, filter: &'p Filter, names: &Names<'p>, input: Item, out: Out<'_, 'p>) -> Done {
+    /// Dispatches to one function per filter kind, to keep stack frames small.
+    fn step(&mut self, filter: &'p Filter, names: &Scope<'p>, input: Item, out: Out<'_, 'p>) -> Done {
         match filter {
             Filter::Identity => out(self, input),
             Filter::Pipe(left, right) => {
@@ -255,15 +254,15 @@ impl<'p> Run<'p> {
         }
     }
 
-    fn compute(&mut self, filter: &'p Filter, names: &Names<'p>, input: Item, out: Out<'_, 'p>) -> Done {
+    fn compute(&mut self, filter: &'p Filter, names: &Scope<'p>, input: Item, out: Out<'_, 'p>) -> Done {
         for value in self.computed(filter, names, &input.value)? {
             self.charge(value.size())?;
-            out(self, input.made(value))?;
+            out(self, input.derived(value))?;
         }
         Ok(())
     }
 
-    fn index(&mut self, target: &'p Filter, key: &'p Filter, names: &Names<'p>, input: Item, out: Out<'_, 'p>) -> Done {
+    fn index(&mut self, target: &'p Filter, key: &'p Filter, names: &Scope<'p>, input: Item, out: Out<'_, 'p>) -> Done {
         for key in self.all(key, names, &input.value)? {
             self.run(target, names, input.clone(), &mut |run, item| {
                 run.meter(|| cost::binary("[]", &item.value, &key))?;
@@ -278,7 +277,7 @@ impl<'p> Run<'p> {
         &mut self,
         target: &'p Filter,
         (from, to): (&'p Option<Box<Filter>>, &'p Option<Box<Filter>>),
-        names: &Names<'p>,
+        names: &Scope<'p>,
         input: Item,
         out: Out<'_, 'p>,
     ) -> Done {
@@ -291,7 +290,7 @@ impl<'p> Run<'p> {
         self.run(target, names, input, &mut |run, item| out(run, paths::below(item, &key)?))
     }
 
-    fn iterate(&mut self, target: &'p Filter, names: &Names<'p>, input: Item, out: Out<'_, 'p>) -> Done {
+    fn iterate(&mut self, target: &'p Filter, names: &Scope<'p>, input: Item, out: Out<'_, 'p>) -> Done {
         self.run(target, names, input, &mut |run, item| {
             for part in paths::parts(item)? {
                 run.charge(0)?;
@@ -317,7 +316,7 @@ impl<'p> Run<'p> {
         &mut self,
         condition: &'p Filter,
         (yes, no): (&'p Filter, Option<&'p Filter>),
-        names: &Names<'p>,
+        names: &Scope<'p>,
         input: Item,
         out: Out<'_, 'p>,
     ) -> Done {
@@ -335,18 +334,18 @@ impl<'p> Run<'p> {
         &mut self,
         (source, pattern): (&'p Filter, &'p Pattern),
         (first, next): (&'p Filter, &'p Filter),
-        names: &Names<'p>,
+        names: &Scope<'p>,
         input: Item,
         out: Out<'_, 'p>,
     ) -> Done {
-        let mut state = input.made(Json::Null);
+        let mut state = input.derived(Json::Null);
         self.run(first, names, input.clone(), &mut |_, item| {
             state = item;
             Ok(())
         })?;
         for value in self.all(source, names, &input.value)? {
             let names = self.named(pattern, value, names)?;
-            let last = std::mem::replace(&mut state, input.made(Json::Null));
+            let last = std::mem::replace(&mut state, input.derived(Json::Null));
             self.run(next, &names, last, &mut |run, item| {
                 run.charge(item.value.size() / 16)?;
                 state = item;
@@ -356,7 +355,7 @@ impl<'p> Run<'p> {
         out(self, state)
     }
 
-    fn labelled(&mut self, name: &'p str, rest: &'p Filter, names: &Names<'p>, input: Item, out: Out<'_, 'p>) -> Done {
+    fn labelled(&mut self, name: &'p str, rest: &'p Filter, names: &Scope<'p>, input: Item, out: Out<'_, 'p>) -> Done {
         let label = self.label();
         match self.run(rest, &names.with(name, Binding::Label(label)), input, out) {
             Err(Stop::Break(id)) if id == label => Ok(()),
@@ -364,16 +363,16 @@ impl<'p> Run<'p> {
         }
     }
 
-    fn leave(&mut self, name: &str, names: &Names<'p>) -> Done {
-        let label = names.find(|n| n.name == name && matches!(n.meaning, Binding::Label(_)));
-        match label.map(|label| &label.meaning) {
+    fn leave(&mut self, name: &str, names: &Scope<'p>) -> Done {
+        let label = names.find(|n| n.name == name && matches!(n.binding, Binding::Label(_)));
+        match label.map(|label| &label.binding) {
             Some(Binding::Label(id)) => Err(Stop::Break(*id)),
-            _ => Err(Stop::Over("no label")),
+            _ => Err(Stop::Fatal("no label")),
         }
     }
 
-    /// Filters whose results are made, and stand nowhere in the input.
-    fn computed(&mut self, filter: &'p Filter, names: &Names<'p>, input: &Json) -> Result<Vec<Json>, Stop> {
+    /// Evaluates filters that construct new values, which have no path.
+    fn computed(&mut self, filter: &'p Filter, names: &Scope<'p>, input: &Json) -> Result<Vec<Json>, Stop> {
         Ok(match filter {
             Filter::Literal(value) => vec![value.clone()],
             Filter::Array(None) => vec![Json::Array(Vec::new())],
@@ -415,38 +414,38 @@ impl<'p> Run<'p> {
                 all
             }
             Filter::Update(operator, target, new) => paths::update(self, operator, target, new, names, input)?,
-            _ => return Err(Stop::Over("unknown filter")),
+            _ => return Err(Stop::Fatal("unknown filter")),
         })
     }
 
-    /// `try a catch b`: only errors of `a` itself are caught, not those of whoever gets its results.
+    /// `try a catch b`: catches errors from `a`, but not from downstream filters.
     fn attempt(
         &mut self,
         inner: &'p Filter,
         handler: Option<&'p Filter>,
-        names: &Names<'p>,
+        names: &Scope<'p>,
         input: Item,
         out: Out<'_, 'p>,
     ) -> Done {
         let done = self.run(inner, names, input.clone(), &mut |run, item| {
-            out(run, item).map_err(|stop| Stop::Beyond(Box::new(stop)))
+            out(run, item).map_err(|stop| Stop::Downstream(Box::new(stop)))
         });
         match done {
-            Err(Stop::Beyond(stop)) => Err(*stop),
+            Err(Stop::Downstream(stop)) => Err(*stop),
             Err(Stop::Error(error)) => match handler {
-                Some(handler) => self.run(handler, names, input.made(error), out),
+                Some(handler) => self.run(handler, names, input.derived(error), out),
                 None => Ok(()),
             },
             done => done,
         }
     }
 
-    /// `a // b`: what is neither false nor null, or else `b`.
+    /// `a // b`: the truthy results of `a`, or `b` if there are none.
     fn alternative(
         &mut self,
         left: &'p Filter,
         right: &'p Filter,
-        names: &Names<'p>,
+        names: &Scope<'p>,
         input: Item,
         out: Out<'_, 'p>,
     ) -> Done {
@@ -456,10 +455,10 @@ impl<'p> Run<'p> {
                 return Ok(());
             }
             any = true;
-            out(run, item).map_err(|stop| Stop::Beyond(Box::new(stop)))
+            out(run, item).map_err(|stop| Stop::Downstream(Box::new(stop)))
         });
         match done {
-            Err(Stop::Beyond(stop)) => return Err(*stop),
+            Err(Stop::Downstream(stop)) => return Err(*stop),
             Err(Stop::Error(_)) => {}
             done => done?,
         }
@@ -471,15 +470,15 @@ impl<'p> Run<'p> {
         source: &'p Filter,
         patterns: &'p [Pattern],
         body: &'p Filter,
-        names: &Names<'p>,
+        names: &Scope<'p>,
         input: Item,
         out: Out<'_, 'p>,
     ) -> Done {
         for value in self.all(source, names, &input.value)? {
             for (at, pattern) in patterns.iter().enumerate() {
-                // Names of the other patterns are there, too.
+                // The variables of all alternative patterns default to null.
                 let others = patterns.iter().filter(|_| patterns.len() > 1);
-                let empty = others.fold(names.clone(), |names, pattern| nothing(pattern, names));
+                let empty = others.fold(names.clone(), |names, pattern| bind_null(pattern, names));
                 let done = self
                     .named(pattern, value.clone(), &empty)
                     .and_then(|names| self.run(body, &names, input.clone(), out));
@@ -493,8 +492,8 @@ impl<'p> Run<'p> {
         Ok(())
     }
 
-    /// The names of a pattern with their values.
-    fn named(&mut self, pattern: &'p Pattern, value: Json, names: &Names<'p>) -> Result<Names<'p>, Stop> {
+    /// Destructures a value into a pattern's variables.
+    fn named(&mut self, pattern: &'p Pattern, value: Json, names: &Scope<'p>) -> Result<Scope<'p>, Stop> {
         Ok(match pattern {
             Pattern::Name(name) => names.set(name, value),
             Pattern::Array(parts) => {
@@ -525,7 +524,7 @@ impl<'p> Run<'p> {
         &mut self,
         (source, pattern): (&'p Filter, &'p Pattern),
         (first, next, shown): (&'p Filter, &'p Filter, Option<&'p Filter>),
-        names: &Names<'p>,
+        names: &Scope<'p>,
         input: Item,
         out: Out<'_, 'p>,
     ) -> Done {
@@ -535,7 +534,7 @@ impl<'p> Run<'p> {
             Ok(())
         })?;
         for mut state in states {
-            let item = Item { value: input.value.clone(), place: Place::Unasked };
+            let item = Item { value: input.value.clone(), place: Place::Untracked };
             self.run(source, names, item, &mut |run, value| {
                 let names = run.named(pattern, value.value, names)?;
                 let last = state.clone();
@@ -555,43 +554,43 @@ impl<'p> Run<'p> {
         &mut self,
         name: &'p str,
         arguments: &'p [Filter],
-        names: &Names<'p>,
+        names: &Scope<'p>,
         input: Item,
         out: Out<'_, 'p>,
     ) -> Done {
         let found = names.find(|known| {
             known.name == name
-                && match &known.meaning {
+                && match &known.binding {
                     Binding::Function(function) => function.arguments.len() == arguments.len(),
                     Binding::Filter(..) => arguments.is_empty(),
                     _ => false,
                 }
         });
-        let (function, around) = match found {
-            Some(Name { meaning: Binding::Filter(filter, around), .. }) => {
-                let (filter, around) = (*filter, around.clone());
-                return self.run(filter, &around, input, out);
+        let (function, scope) = match found {
+            Some(Name { binding: Binding::Filter(filter, scope), .. }) => {
+                let (filter, scope) = (*filter, scope.clone());
+                return self.run(filter, &scope, input, out);
             }
-            Some(known) => match known.meaning {
-                // A function knows itself and what was known where it stands.
+            Some(known) => match known.binding {
+                // A function's scope is its definition site plus the function itself.
                 Binding::Function(function) => (function, known.rest.with(name, Binding::Function(function))),
-                _ => return Err(Stop::Over("unknown function")),
+                _ => return Err(Stop::Fatal("unknown function")),
             },
             None => match self.program.functions.get(&(name.to_owned(), arguments.len())) {
-                Some(function) => (&**function, Names::default()),
+                Some(function) => (&**function, Scope::default()),
                 None => return functions::call(self, name, arguments, names, input, out),
             },
         };
-        self.enter(function, arguments, around, names, input, out)
+        self.enter(function, arguments, scope, names, input, out)
     }
 
-    /// Gives the arguments their meanings, one after the other, and runs the function.
+    /// Binds the arguments and runs the function.
     fn enter(
         &mut self,
         function: &'p Function,
         arguments: &'p [Filter],
-        mut around: Names<'p>,
-        names: &Names<'p>,
+        mut scope: Scope<'p>,
+        names: &Scope<'p>,
         input: Item,
         out: Out<'_, 'p>,
     ) -> Done {
@@ -599,20 +598,20 @@ impl<'p> Run<'p> {
         for (at, argument) in arguments.iter().enumerate() {
             let name = &function.arguments[done + at];
             let Some(value_name) = name.strip_prefix('$') else {
-                around = around.with(name, Binding::Filter(argument, names.clone()));
+                scope = scope.with(name, Binding::Filter(argument, names.clone()));
                 continue;
             };
-            // `$name` is a value, and a filter that gives it: the rest follows for each.
+            // `$name` binds both a variable and a filter. The function runs once per value.
             for value in self.all(argument, names, &input.value)? {
-                let around = around.with(value_name, Binding::Filter(argument, names.clone())).set(value_name, value);
-                self.enter(function, &arguments[at + 1..], around, names, input.clone(), out)?;
+                let scope = scope.with(value_name, Binding::Filter(argument, names.clone())).set(value_name, value);
+                self.enter(function, &arguments[at + 1..], scope, names, input.clone(), out)?;
             }
             return Ok(());
         }
-        self.run(&function.body, &around, input, out)
+        self.run(&function.body, &scope, input, out)
     }
 
-    fn object(&mut self, entries: &'p [(Filter, Filter)], names: &Names<'p>, input: &Json) -> Result<Vec<Json>, Stop> {
+    fn object(&mut self, entries: &'p [(Filter, Filter)], names: &Scope<'p>, input: &Json) -> Result<Vec<Json>, Stop> {
         let mut objects = vec![indexmap::IndexMap::new()];
         for (key, value) in entries {
             let (keys, values) = (self.all(key, names, input)?, self.all(value, names, input)?);
@@ -635,12 +634,12 @@ impl<'p> Run<'p> {
         Ok(objects.into_iter().map(Json::Object).collect())
     }
 
-    fn text(&mut self, pieces: &'p [Piece], format: &str, names: &Names<'p>, input: &Json) -> Result<Vec<Json>, Stop> {
+    fn text(&mut self, pieces: &'p [Piece], format: &str, names: &Scope<'p>, input: &Json) -> Result<Vec<Json>, Stop> {
         let mut texts = vec![String::new()];
         for piece in pieces {
             match piece {
                 Piece::Plain(text) => texts.iter_mut().for_each(|t| t.push_str(text)),
-                Piece::Filled(filter) => {
+                Piece::Interpolated(filter) => {
                     let mut next = Vec::new();
                     for value in self.all(filter, names, input)? {
                         let shown = formats::formatted(format, &value)?;
@@ -657,14 +656,14 @@ impl<'p> Run<'p> {
     }
 }
 
-/// All names of a pattern, with null.
-fn nothing<'p>(pattern: &'p Pattern, names: Names<'p>) -> Names<'p> {
+/// Binds all of a pattern's variables to null.
+fn bind_null<'p>(pattern: &'p Pattern, names: Scope<'p>) -> Scope<'p> {
     match pattern {
         Pattern::Name(name) => names.set(name, Json::Null),
-        Pattern::Array(parts) => parts.iter().fold(names, |names, part| nothing(part, names)),
+        Pattern::Array(parts) => parts.iter().fold(names, |names, part| bind_null(part, names)),
         Pattern::Object(entries) => entries.iter().fold(names, |names, (name, _, inner)| {
             let names = name.iter().fold(names, |names, name| names.set(name, Json::Null));
-            inner.iter().fold(names, |names, inner| nothing(inner, names))
+            inner.iter().fold(names, |names, inner| bind_null(inner, names))
         }),
     }
 }

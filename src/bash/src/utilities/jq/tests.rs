@@ -1,13 +1,13 @@
-//! What keeps a filter from doing harm.
+//! Tests of jq's resource limits.
 
 use super::*;
 
 fn results(filter: &str) -> Result<Vec<String>, String> {
     let program = parse::program(filter, &[])?;
     let mut run = Run::new(&program, Json::Null, 0);
-    match run.all(&program.main, &Names::default(), &Json::Null) {
+    match run.all(&program.main, &Scope::default(), &Json::Null) {
         Ok(values) => Ok(values.iter().map(Json::line).collect()),
-        Err(Stop::Over(why)) => Err(why.to_owned()),
+        Err(Stop::Fatal(why)) => Err(why.to_owned()),
         Err(stop) => Err(format!("{stop:?}")),
     }
 }

@@ -1,4 +1,4 @@
-//! The tree of a `jq` filter. Serves its parser and its interpreter; invariant: every name in it is known.
+//! The `jq` syntax tree. The parser has checked that every name in it is defined.
 
 use super::json::Json;
 use std::{collections::BTreeMap, sync::Arc};
@@ -19,7 +19,7 @@ pub enum Filter {
     Index(Box<Filter>, Box<Filter>),
     Slice(Box<Filter>, Option<Box<Filter>>, Option<Box<Filter>>),
     Iterate(Box<Filter>),
-    /// `try a catch b`; without `b`, and `a?`: no value instead of an error.
+    /// `try a catch b`. Without a handler, as in `a?`, errors are suppressed.
     Try(Box<Filter>, Option<Box<Filter>>),
     Array(Option<Box<Filter>>),
     Object(Vec<(Filter, Filter)>),
@@ -46,50 +46,50 @@ pub enum Filter {
     Break(String),
 }
 
-/// A part of a text.
+/// A part of a string literal.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Piece {
-    /// As it stands.
+    /// Literal text.
     Plain(String),
-    /// What a filter gives.
-    Filled(Filter),
+    /// An interpolated filter.
+    Interpolated(Filter),
 }
 
-/// What stands behind `as`.
+/// A destructuring pattern after `as`.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Pattern {
     /// `$name`
     Name(String),
     /// `[$a, $b]`
     Array(Vec<Pattern>),
-    /// `{a: $x, $b}`; a name before a pattern gets the value, too.
+    /// `{a: $x, $b}`. In `$b: pattern`, `$b` is bound too.
     Object(Vec<(Option<String>, Filter, Option<Pattern>)>),
 }
 
-/// A function: `$name` among its arguments is a value, `name` a filter.
+/// A function definition. A `$name` parameter takes a value, and a `name` parameter takes a filter.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Function {
     /// Its name.
     pub name: String,
     /// Its arguments.
     pub arguments: Vec<String>,
-    /// What it does.
+    /// Its body.
     pub body: Filter,
 }
 
-/// A filter with the functions of jq's own that it needs.
+/// A compiled filter and the prelude functions that it uses.
 #[derive(Clone, Debug)]
 pub struct Program {
-    /// What is done for each value.
+    /// The filter to apply to each input.
     pub main: Filter,
-    /// Functions, by name and how many arguments they take.
+    /// Prelude functions by name and arity.
     pub functions: BTreeMap<(String, usize), Arc<Function>>,
-    /// Whether it reads further input by itself.
+    /// Whether it calls `input` or `inputs`.
     pub reads: bool,
 }
 
 impl Pattern {
-    /// The names that it gives values to.
+    /// The variables that it binds.
     pub fn names(&self) -> Vec<String> {
         match self {
             Pattern::Name(name) => vec![name.clone()],

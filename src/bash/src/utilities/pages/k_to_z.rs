@@ -1,9 +1,9 @@
-//! The tools from k to z. Serves their pages; invariant: in order.
+//! Manual pages for the tools from k to z.
 
 use super::{Page, flag, long, page, valued};
 use crate::messages::msg;
 
-/// Their pages.
+/// The pages, sorted by name.
 pub const PAGES: &[Page] = &[
     page(
         "kubectl",

@@ -1,5 +1,4 @@
-//! What each small tool takes, as one table. Serves the parser of options, `--help`, `man` and completion; invariant: what the
-//! table does not name the tool refuses, so a page can't promise more than the tool does.
+//! The Unix tools' manual pages. One table drives option parsing, `--help`, `man` and completion, so they always agree.
 
 mod a_to_j;
 mod k_to_z;
@@ -7,16 +6,16 @@ mod k_to_z;
 use crate::messages::msg;
 use ottla_command::{getopt::Flag, manual_text::resolve};
 
-/// One small tool.
+/// A tool's manual page.
 #[derive(Clone, Copy, Debug)]
 pub struct Page {
     /// Its name.
     pub name: &'static str,
-    /// What stands behind the name in its synopsis.
+    /// The synopsis, without the tool's name.
     pub synopsis: &'static str,
     /// Its options.
     pub flags: &'static [Flag],
-    /// More to know, line by line.
+    /// Additional notes, one per line.
     pub notes: &'static [&'static str],
 }
 
@@ -41,12 +40,12 @@ pub(super) const fn page(
     Page { name, synopsis, flags, notes }
 }
 
-/// The tools, by name.
+/// All pages, sorted by name.
 fn pages() -> impl Iterator<Item = &'static Page> {
     a_to_j::PAGES.iter().chain(k_to_z::PAGES)
 }
 
-/// Other names of some tools.
+/// Tools that share another tool's page.
 const ALIASES: &[(&str, &str)] = &[
     ("docker-compose", "docker"),
     ("edit", "nano"),
@@ -62,7 +61,7 @@ const ALIASES: &[(&str, &str)] = &[
     ("vi", "nano"),
 ];
 
-/// The page of a tool; `None` for what is none of these.
+/// Looks up a tool's page.
 pub fn page_of(name: &str) -> Option<&'static Page> {
     let name = ALIASES.iter().find(|(alias, _)| *alias == name).map_or(name, |(_, name)| name);
     pages().find(|page| page.name == name)
@@ -114,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn a_page_says_how_options_are_typed() {
+    fn page_shows_option_syntax() {
         let text = page_of("head").unwrap().text("head", "print the first lines");
         assert!(
             text.starts_with("Usage: head [OPTION]... [FILE]...\nhead: print the first lines.\n\n  -n, --lines=N ")

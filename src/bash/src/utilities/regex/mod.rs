@@ -1,6 +1,6 @@
-//! Regular expressions as the tools have them: POSIX' basic and extended ones with what GNU adds, `mawk`'s, and Perl's for `grep -P` and `jq`.
-//! Serves `grep`, `sed`, `awk`, `jq`, `pgrep` and the shell's `=~`; invariant: the leftmost match wins, of several the longest (Perl's: the
-//! first), and a search that would take too long is an error.
+//! Regular expressions: POSIX basic and extended with GNU extensions, `mawk`'s dialect, and Perl's for `grep -P` and `jq`.
+//!
+//! Matching is leftmost-longest, or leftmost-first for Perl. A search that exceeds the step limit is an error.
 
 mod parse;
 mod perl;
@@ -15,40 +15,40 @@ use run::Run;
 pub use set::Class;
 use std::{fmt, ops::Range, sync::Arc};
 
-/// How expressions are written.
+/// A regex syntax.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Dialect {
-    /// `\(` groups and `(` is a character.
+    /// POSIX basic: `\(` starts a group and `(` is literal.
     Basic,
-    /// The other way round.
+    /// POSIX extended: `(` starts a group and `\(` is literal.
     Extended,
-    /// Extended, with the escapes of texts, and braces are characters.
+    /// Extended, with string escapes and literal braces.
     Awk,
     /// With `\d`, lazy repeats and look-around.
     Perl,
 }
 
-/// What an expression is to match.
+/// How much of the text a match must cover.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MatchScope {
-    /// Any part of a text.
+    /// Any substring.
     Part,
     /// Whole words.
     Word,
-    /// All of it.
+    /// The whole line.
     Line,
 }
 
-/// Options beside the expression.
+/// Regex options.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Flags {
-    /// Small and capital letters are the same.
+    /// Case-insensitive matching.
     pub ignore_case: bool,
     /// `^` and `$` match at line ends, too.
     pub lines: bool,
-    /// Perl's dot matches a line end.
+    /// In Perl syntax, `.` also matches a newline.
     pub dot_all: bool,
-    /// Perl's blanks and comments do not count.
+    /// In Perl syntax, whitespace and comments are ignored.
     pub verbose: bool,
 }
 
@@ -59,21 +59,21 @@ pub struct Regex {
     program: Arc<Program>,
 }
 
-/// Its program is a matter of its text, and no part of a state.
+/// Shows only the source, which determines the compiled program.
 impl fmt::Debug for Regex {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.text.fmt(f)
     }
 }
 
-/// Where a match and its groups stand.
+/// The spans of a match and its groups.
 #[derive(Clone, Debug)]
 pub struct Found {
     slots: Vec<usize>,
 }
 
-/// What a slot holds without a place.
-const NOWHERE: usize = usize::MAX;
+/// The value of an unset capture slot.
+const UNSET: usize = usize::MAX;
 
 impl Found {
     /// The whole match.
@@ -81,13 +81,13 @@ impl Found {
         self.slots[0]..self.slots[1]
     }
 
-    /// A group; `None` if it took no part.
+    /// A group's span; `None` if it did not participate.
     pub fn group(&self, number: usize) -> Option<Range<usize>> {
         let (start, end) = (*self.slots.get(number * 2)?, *self.slots.get(number * 2 + 1)?);
-        (start != NOWHERE && end != NOWHERE).then_some(start..end)
+        (start != UNSET && end != UNSET).then_some(start..end)
     }
 
-    /// A group's text; empty if it took no part.
+    /// A group's text; empty if it did not participate.
     pub fn text<'t>(&self, text: &'t [u8], number: usize) -> &'t [u8] {
         self.group(number).map_or(b"", |range| &text[range])
     }
@@ -97,7 +97,7 @@ impl Regex {
     /// Compiles an expression.
     ///
     /// # Errors
-    /// It is none, in the words of the tool whose dialect it is.
+    /// The pattern is invalid. The message follows the dialect's own tools.
     pub fn new(text: &str, dialect: Dialect, flags: Flags) -> Result<Regex, String> {
         Regex::whole(text, dialect, flags, MatchScope::Part)
     }
@@ -105,10 +105,10 @@ impl Regex {
     /// Compiles an expression for words or lines.
     ///
     /// # Errors
-    /// It is none.
+    /// The pattern is invalid.
     pub fn whole(text: &str, dialect: Dialect, flags: Flags, whole: MatchScope) -> Result<Regex, String> {
-        let parsed = parse::parse(text, dialect, flags).map_err(|wrong| wrong.words(text, dialect))?;
-        let program = Program::new(parsed, dialect, whole).map_err(|wrong| wrong.words(text, dialect))?;
+        let parsed = parse::parse(text, dialect, flags).map_err(|wrong| wrong.to_message(text, dialect))?;
+        let program = Program::new(parsed, dialect, whole).map_err(|wrong| wrong.to_message(text, dialect))?;
         Ok(Regex { text: text.into(), program: Arc::new(program) })
     }
 
@@ -118,7 +118,7 @@ impl Regex {
     /// It is too long.
     pub fn literal(text: &str, flags: Flags, whole: MatchScope) -> Result<Regex, String> {
         let program = Program::new(parse::literal(text, flags), Dialect::Extended, whole);
-        let program = program.map_err(|wrong| wrong.words(text, Dialect::Extended))?;
+        let program = program.map_err(|wrong| wrong.to_message(text, Dialect::Extended))?;
         Ok(Regex { text: text.into(), program: Arc::new(program) })
     }
 
@@ -127,7 +127,7 @@ impl Regex {
         &self.text
     }
 
-    /// The names of its groups, from the first on.
+    /// The group names, starting with group 1.
     pub fn names(&self) -> &[Option<String>] {
         &self.program.names
     }
@@ -135,23 +135,23 @@ impl Regex {
     /// Whether it matches somewhere.
     ///
     /// # Errors
-    /// The search was given up.
+    /// The search exceeded the step limit.
     pub fn is_match(&self, text: &[u8]) -> Result<bool, String> {
         self.find(text, 0).map(|found| found.is_some())
     }
 
-    /// The first match from a place on.
+    /// The first match at or after `from`.
     ///
     /// # Errors
-    /// The search was given up.
+    /// The search exceeded the step limit.
     pub fn find(&self, text: &[u8], from: usize) -> Result<Option<Found>, String> {
         Run::new(&self.program, text, from).find().map(|slots| slots.map(|slots| Found { slots }))
     }
 
-    /// All matches, one behind the other; an empty one does not stand right behind another.
+    /// All non-overlapping matches, except empty ones directly after another match.
     ///
     /// # Errors
-    /// The search was given up.
+    /// The search exceeded the step limit.
     pub fn find_all(&self, text: &[u8]) -> Result<Vec<Found>, String> {
         let (mut all, mut at, mut last) = (Vec::new(), 0, None);
         while let Some(found) = if at <= text.len() { self.find(text, at)? } else { None } {

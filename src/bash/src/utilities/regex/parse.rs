@@ -1,5 +1,4 @@
-//! Reads regular expressions in all dialects. Serves their compiler; invariant: nesting is bounded, and what an expression may not say is an
-//! error in the words of the tool.
+//! The regex parser for all dialects. Nesting is bounded, and error messages match the real tools'.
 
 use super::{
     Dialect, Flags,
@@ -10,12 +9,12 @@ use crate::{
     utilities::escape::{self, escape},
 };
 
-/// Groups inside others, at most.
+/// The maximum nesting of groups.
 const MAX_DEPTH: u32 = 100;
-/// What a repeat may say, at most.
+/// The maximum repetition count.
 const MAX_REPEATS: u32 = 32_767;
 
-/// A place in a text.
+/// A zero-width assertion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the names say it")]
 pub enum Assert {
@@ -23,36 +22,36 @@ pub enum Assert {
     End,
     LineStart,
     LineEnd,
-    /// The end, or before a line end that is the last character.
+    /// The end of the text, or before a final newline.
     LastEnd,
-    Edge,
-    NoEdge,
+    WordBoundary,
+    NotWordBoundary,
     WordStart,
     WordEnd,
     NoWordBefore,
-    NoWordBehind,
+    NoWordAfter,
 }
 
-/// A part of an expression.
+/// A syntax tree node.
 #[derive(Clone, Debug)]
 #[allow(missing_docs, reason = "the names say it")]
 pub enum Node {
-    /// A character, and whether its other form counts, too.
+    /// A character, and whether to ignore case.
     Char(char, bool),
-    /// Any character; also a line end.
+    /// Any character. The flag includes newlines.
     Any(bool),
     Set(Box<Set>),
     Assert(Assert),
     Group(usize, Box<Node>),
-    Row(Vec<Node>),
-    Either(Vec<Node>),
+    Concat(Vec<Node>),
+    Alternation(Vec<Node>),
     Repeat {
         node: Box<Node>,
         min: u32,
         max: Option<u32>,
         lazy: bool,
     },
-    Back(usize, bool),
+    Backreference(usize, bool),
     Look {
         node: Box<Node>,
         behind: bool,
@@ -64,29 +63,29 @@ pub enum Node {
 }
 
 impl Node {
-    /// Whether it can match without reading anything.
+    /// Whether it can match the empty string.
     pub fn may_be_empty(&self) -> bool {
         match self {
             Node::Char(..) | Node::Any(_) | Node::Set(_) => false,
             Node::Group(_, inner) | Node::Atomic(inner) => inner.may_be_empty(),
-            Node::Row(nodes) => nodes.iter().all(Node::may_be_empty),
-            Node::Either(nodes) => nodes.iter().any(Node::may_be_empty),
+            Node::Concat(nodes) => nodes.iter().all(Node::may_be_empty),
+            Node::Alternation(nodes) => nodes.iter().any(Node::may_be_empty),
             Node::Repeat { node, min, .. } => *min == 0 || node.may_be_empty(),
-            Node::Assert(_) | Node::Back(..) | Node::Look { .. } | Node::Keep => true,
+            Node::Assert(_) | Node::Backreference(..) | Node::Look { .. } | Node::Keep => true,
         }
     }
 }
 
-/// A whole expression.
+/// A parsed regex.
 #[derive(Debug)]
 pub struct Parsed {
-    /// What it says.
+    /// The root node.
     pub node: Node,
-    /// The names of its groups, from the first on.
+    /// The group names, starting with group 1.
     pub names: Vec<Option<String>>,
 }
 
-/// Why an expression is none.
+/// A regex syntax error.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the names say it")]
 pub enum ParseError {
@@ -102,13 +101,13 @@ pub enum ParseError {
     Reference,
     Range,
     Big,
-    /// It is right, but not known here.
+    /// Valid but unsupported syntax.
     Unknown(String),
 }
 
 impl ParseError {
-    /// What the tools of a dialect say.
-    pub fn words(&self, text: &str, dialect: Dialect) -> String {
+    /// The error message for a dialect.
+    pub fn to_message(&self, text: &str, dialect: Dialect) -> String {
         let posix = match self {
             ParseError::Group => r"Unmatched ( or \(",
             ParseError::Close => r"Unmatched ) or \)",
@@ -148,19 +147,19 @@ impl ParseError {
 
 type Result<T> = std::result::Result<T, ParseError>;
 
-/// An expression that is the text itself.
+/// A regex that matches `text` literally.
 pub fn literal(text: &str, flags: Flags) -> Parsed {
-    Parsed { node: Node::Row(text.chars().map(|c| Node::Char(c, flags.ignore_case)).collect()), names: Vec::new() }
+    Parsed { node: Node::Concat(text.chars().map(|c| Node::Char(c, flags.ignore_case)).collect()), names: Vec::new() }
 }
 
-/// Reads an expression.
+/// Parses a regex.
 ///
 /// # Errors
-/// It is none.
+/// The pattern is invalid.
 pub fn parse(text: &str, dialect: Dialect, flags: Flags) -> Result<Parsed> {
     let mut parser =
         Parser { chars: text.chars().collect(), at: 0, dialect, flags, names: Vec::new(), depth: 0, back: 0 };
-    let node = parser.either()?;
+    let node = parser.alternation()?;
     if parser.at < parser.chars.len() {
         return Err(ParseError::Close);
     }
@@ -177,7 +176,7 @@ pub(super) struct Parser {
     pub(super) flags: Flags,
     pub(super) names: Vec<Option<String>>,
     pub(super) depth: u32,
-    /// The highest group that a reference names.
+    /// The highest group number in a backreference.
     pub(super) back: usize,
 }
 
@@ -192,7 +191,7 @@ impl Parser {
         found
     }
 
-    /// Whether an operator stands here, which basic expressions write with a backslash.
+    /// Whether `operator` is next. Basic syntax writes it with a backslash.
     fn is_at(&self, operator: char) -> bool {
         match self.dialect {
             Dialect::Basic => self.chars[self.at..].starts_with(&['\\', operator]),
@@ -206,7 +205,7 @@ impl Parser {
         found
     }
 
-    pub(super) fn either(&mut self) -> Result<Node> {
+    pub(super) fn alternation(&mut self) -> Result<Node> {
         self.depth += 1;
         if self.depth > MAX_DEPTH {
             return Err(ParseError::Big);
@@ -216,13 +215,13 @@ impl Parser {
         while self.operator('|') {
             nodes.push(self.row()?);
         }
-        // What `(?i)` says holds up to the end of its group.
+        // Inline flags such as `(?i)` last until the end of their group.
         self.flags = flags;
         self.depth -= 1;
-        Ok(if nodes.len() == 1 { nodes.remove(0) } else { Node::Either(nodes) })
+        Ok(if nodes.len() == 1 { nodes.remove(0) } else { Node::Alternation(nodes) })
     }
 
-    /// Whether a closing parenthesis ends something here, or is a character.
+    /// Whether the next `)` closes a group rather than being literal.
     fn closes(&self) -> bool {
         self.is_at(')') && (self.depth > 1 || self.dialect != Dialect::Extended)
     }
@@ -241,10 +240,10 @@ impl Parser {
         if nodes.is_empty() && self.dialect == Dialect::Awk && self.at == start && !self.chars.is_empty() {
             return Err(ParseError::Operand);
         }
-        Ok(if nodes.len() == 1 { nodes.remove(0) } else { Node::Row(nodes) })
+        Ok(if nodes.len() == 1 { nodes.remove(0) } else { Node::Concat(nodes) })
     }
 
-    /// Perl's `x`: blanks and comments between the parts.
+    /// Skips whitespace or a comment in Perl's `x` mode.
     fn skips(&mut self) -> bool {
         let Some(c) = self.peek() else { return false };
         if c == '#' {
@@ -325,7 +324,7 @@ impl Parser {
         Node::Set(Box::new(Set { fold: self.flags.ignore_case, ..set }))
     }
 
-    /// One part; `None` for what only changes how the rest is read.
+    /// Parses an atom; `None` for syntax without a node, such as inline flags.
     fn atom(&mut self, row: usize) -> Result<Option<Node>> {
         let basic = self.dialect == Dialect::Basic;
         let begins = self.at == row;
@@ -348,19 +347,19 @@ impl Parser {
                 (false, Dialect::Perl) => Assert::LastEnd,
                 (false, _) => Assert::End,
             }),
-            // Behind nothing a star is a character, also behind the sign of the beginning.
+            // In basic syntax, `*` is literal at the start or after `^`.
             '*' | '+' | '?' if basic => self.char(c),
-            '*' | '+' | '?' if self.dialect == Dialect::Extended && begins => Node::Row(Vec::new()),
+            '*' | '+' | '?' if self.dialect == Dialect::Extended && begins => Node::Concat(Vec::new()),
             '*' | '+' | '?' => return Err(ParseError::Operand),
             c => self.char(c),
         }))
     }
 
-    /// A group that has begun, by its name if it has one.
+    /// Parses a capture group after its opening parenthesis.
     pub(super) fn group(&mut self, name: Option<String>) -> Result<Node> {
         self.names.push(name);
         let number = self.names.len();
-        let inner = self.either()?;
+        let inner = self.alternation()?;
         if self.operator(')') { Ok(Node::Group(number, Box::new(inner))) } else { Err(ParseError::Group) }
     }
 
@@ -381,8 +380,8 @@ impl Parser {
         Ok(Some(match c {
             'w' | 'W' => self.set(Set::from_class(Class::Word, c == 'W')),
             's' | 'S' => self.set(Set::from_class(Class::Space, c == 'S')),
-            'b' => Node::Assert(Assert::Edge),
-            'B' => Node::Assert(Assert::NoEdge),
+            'b' => Node::Assert(Assert::WordBoundary),
+            'B' => Node::Assert(Assert::NotWordBoundary),
             '<' => Node::Assert(Assert::WordStart),
             '>' => Node::Assert(Assert::WordEnd),
             '`' => Node::Assert(Assert::Start),
@@ -390,15 +389,15 @@ impl Parser {
             '1'..='9' => {
                 let number = c as usize - '0' as usize;
                 self.back = self.back.max(number);
-                Node::Back(number, self.flags.ignore_case)
+                Node::Backreference(number, self.flags.ignore_case)
             }
-            // An operator with nothing before it.
+            // A quantifier without an operand is literal.
             '{' | '+' | '?' if self.dialect == Dialect::Basic => self.char(c),
             c => self.char(c),
         }))
     }
 
-    /// `[…]`, whose bracket was read.
+    /// Parses a bracket expression after its `[`.
     fn bracket(&mut self) -> Result<Node> {
         let mut set = Set { negative: self.take("^"), ..Set::default() };
         let start = self.at;

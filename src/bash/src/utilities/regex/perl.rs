@@ -1,5 +1,4 @@
-//! What Perl's expressions have beyond POSIX': `\d`, `(?i)`, `(?<name>…)`, look-around. Serves the parser of expressions; invariant: what is
-//! not known is refused by its name.
+//! Perl's regex extensions: `\d`, `(?i)`, `(?<name>…)` and look-around. Errors name any unsupported construct.
 
 use super::{
     parse::{Assert, Node, ParseError, Parser},
@@ -9,7 +8,7 @@ use crate::utilities::escape::{self, escape};
 
 type Result<T> = std::result::Result<T, ParseError>;
 
-/// `\d`, `\W` and their like.
+/// The shorthand classes, such as `\d` and `\W`.
 fn class(c: char) -> Option<(Class, bool)> {
     let class = match c.to_ascii_lowercase() {
         'd' => Class::Digit,
@@ -29,7 +28,7 @@ impl Parser {
         Ok(text)
     }
 
-    /// What a parenthesis begins, which was read.
+    /// Parses a group after its opening parenthesis.
     pub(super) fn perl_group(&mut self) -> Result<Option<Node>> {
         if !self.take("?") {
             return self.group(None).map(Some);
@@ -75,13 +74,13 @@ impl Parser {
         }
     }
 
-    /// What stands up to the closing parenthesis.
+    /// Parses up to and including the closing parenthesis.
     fn closed(&mut self) -> Result<Node> {
-        let node = self.either()?;
+        let node = self.alternation()?;
         if self.take(")") { Ok(node) } else { Err(ParseError::Group) }
     }
 
-    /// `\x{1f600}`, or another character.
+    /// Parses a character escape such as `\x{1f600}`.
     fn code(&mut self) -> Option<char> {
         if self.take("x{") {
             let code = u32::from_str_radix(&self.until('}').ok()?, 16).ok()?;
@@ -92,15 +91,15 @@ impl Parser {
         char::from_u32(code)
     }
 
-    /// What stands behind a backslash.
+    /// Parses the escape after a backslash.
     pub(super) fn perl_escape(&mut self, c: char) -> Result<Option<Node>> {
         if let Some((class, negative)) = class(c) {
             self.at += 1;
             return Ok(Some(self.set(Set::from_class(class, negative))));
         }
         let assert = match c {
-            'b' => Some(Assert::Edge),
-            'B' => Some(Assert::NoEdge),
+            'b' => Some(Assert::WordBoundary),
+            'B' => Some(Assert::NotWordBoundary),
             'A' => Some(Assert::Start),
             'z' => Some(Assert::End),
             'Z' => Some(Assert::LastEnd),
@@ -118,15 +117,15 @@ impl Parser {
             'K' => Node::Keep,
             'N' => Node::Any(false),
             'R' => {
-                let both = Node::Row(vec![self.char('\r'), self.char('\n')]);
-                Node::Either(vec![both, self.set(Set { ranges: vec![('\n', '\r')], ..Set::default() })])
+                let both = Node::Concat(vec![self.char('\r'), self.char('\n')]);
+                Node::Alternation(vec![both, self.set(Set { ranges: vec![('\n', '\r')], ..Set::default() })])
             }
             'Q' => {
                 let rest = &self.chars[self.at..];
                 let length = rest.windows(2).position(|pair| pair == ['\\', 'E']).unwrap_or(rest.len());
                 let nodes = rest[..length].iter().map(|c| self.char(*c)).collect();
                 self.at = (self.at + length + 2).min(self.chars.len());
-                Node::Row(nodes)
+                Node::Concat(nodes)
             }
             'E' => return Ok(None),
             '1'..='9' => {
@@ -156,10 +155,10 @@ impl Parser {
 
     fn refer(&mut self, number: usize) -> Node {
         self.back = self.back.max(number);
-        Node::Back(number, self.flags.ignore_case)
+        Node::Backreference(number, self.flags.ignore_case)
     }
 
-    /// What stands behind a backslash in brackets; `None` if it was a class.
+    /// Parses an escape inside brackets. A class is added to `set` and returns `None`.
     pub(super) fn perl_in_bracket(&mut self, set: &mut Set) -> Result<Option<char>> {
         let c = self.peek().ok_or(ParseError::Bracket)?;
         if let Some(class) = class(c) {

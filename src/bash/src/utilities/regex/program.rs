@@ -1,4 +1,4 @@
-//! What an expression is compiled to. Serves its search; invariant: a program has so many steps and no more, whatever repeats say.
+//! Compiles a regex to instructions for the backtracking matcher. Program size is bounded, even with large repetition counts.
 
 use super::{
     Dialect, MatchScope,
@@ -6,59 +6,59 @@ use super::{
     set::Set,
 };
 
-/// Steps of a program, at most.
+/// The maximum number of instructions.
 const MAX_STEPS: usize = 50_000;
 
-/// A step.
+/// An instruction.
 #[derive(Clone, Debug)]
 pub enum Step {
-    /// This character; also the other of its two forms.
+    /// Matches a character, optionally ignoring case.
     Char(char, bool),
-    /// Any character; also a line end.
+    /// Matches any character. The flag includes newlines.
     Any(bool),
-    /// One of these.
+    /// Matches a character in the set.
     Set(Box<Set>),
-    /// Goes on at the first, and if that fails at the second.
+    /// Tries the first target, then backtracks to the second.
     Split(usize, usize),
-    /// Goes on there.
+    /// Jumps to the target.
     Jump(usize),
-    /// Remembers the place.
+    /// Saves the position in a slot.
     Save(usize),
-    /// Fails if nothing was read since the place was remembered.
+    /// Fails if no input was consumed since the slot was saved.
     Moved(usize),
-    /// A place of this kind.
+    /// A zero-width assertion.
     Assert(Assert),
-    /// What a group has found.
-    Back(usize, bool),
-    /// What follows up to `end` must match here, or must not, before or behind this place.
+    /// A backreference, optionally ignoring case.
+    Backreference(usize, bool),
+    /// A look-ahead or look-behind whose body extends to `end`.
     Look { behind: bool, negative: bool, end: usize },
-    /// What follows up to there matches in its first way only.
+    /// An atomic group whose body extends to this index.
     Atomic(usize),
-    /// The end of the expression, or of a part that stands for itself.
+    /// The end of the regex, a look-around or an atomic group.
     End,
 }
 
 /// A compiled expression.
 #[derive(Clone, Debug)]
 pub struct Program {
-    /// The steps; it begins with the first.
+    /// The instructions. Execution starts at index 0.
     pub steps: Vec<Step>,
-    /// Places that are remembered: two for each group, then those of repeats.
+    /// The number of slots: two per group, plus those for empty-loop checks.
     pub slots: usize,
     /// The names of the groups.
     pub names: Vec<Option<String>>,
-    /// Of all matches that begin at a place the longest counts.
+    /// Whether to search for the longest match at each start position.
     pub longest: bool,
-    /// What was tried once at a place needs no second try.
-    pub plain: bool,
+    /// Whether each (instruction, position) pair needs only one attempt.
+    pub memoize: bool,
     /// It only matches at the beginning of the text.
     pub anchored: bool,
-    /// Bytes that a match can begin with; `None` if it may be any, or empty.
+    /// The bytes that can start a match; `None` if unknown or if the match may be empty.
     pub first: Option<[bool; 256]>,
 }
 
 impl Program {
-    /// Compiles what was read.
+    /// Compiles a parsed regex.
     ///
     /// # Errors
     /// It is too large.
@@ -69,13 +69,13 @@ impl Program {
             slots: groups * 2 + 2,
             names: parsed.names,
             longest: false,
-            plain: true,
+            memoize: true,
             anchored: false,
             first: None,
         };
         let (before, behind) = match whole {
             MatchScope::Part => (None, None),
-            MatchScope::Word => (Some(Assert::NoWordBefore), Some(Assert::NoWordBehind)),
+            MatchScope::Word => (Some(Assert::NoWordBefore), Some(Assert::NoWordAfter)),
             MatchScope::Line => (Some(Assert::Start), Some(Assert::End)),
         };
         program.steps.extend(before.map(Step::Assert));
@@ -102,27 +102,27 @@ impl Program {
             Node::Set(set) => drop(self.push(Step::Set(set.clone()))?),
             Node::Assert(assert) => drop(self.push(Step::Assert(*assert))?),
             Node::Keep => drop(self.push(Step::Save(0))?),
-            Node::Back(group, fold) => {
-                self.plain = false;
-                self.push(Step::Back(*group, *fold))?;
+            Node::Backreference(group, fold) => {
+                self.memoize = false;
+                self.push(Step::Backreference(*group, *fold))?;
             }
             Node::Group(number, inner) => {
                 self.push(Step::Save(number * 2))?;
                 self.add(inner)?;
                 self.push(Step::Save(number * 2 + 1))?;
             }
-            Node::Row(nodes) => nodes.iter().try_for_each(|node| self.add(node))?,
-            Node::Either(nodes) => self.either(nodes)?,
+            Node::Concat(nodes) => nodes.iter().try_for_each(|node| self.add(node))?,
+            Node::Alternation(nodes) => self.alternation(nodes)?,
             Node::Repeat { node, min, max, lazy } => self.repeat(node, *min, *max, *lazy)?,
             Node::Atomic(inner) => {
-                self.plain = false;
+                self.memoize = false;
                 let start = self.push(Step::Atomic(0))?;
                 self.add(inner)?;
                 let end = self.push(Step::End)?;
                 self.steps[start] = Step::Atomic(end + 1);
             }
             Node::Look { node, behind, negative } => {
-                self.plain = false;
+                self.memoize = false;
                 let start = self.push(Step::End)?;
                 self.add(node)?;
                 let end = self.push(Step::End)? + 1;
@@ -132,7 +132,7 @@ impl Program {
         Ok(())
     }
 
-    fn either(&mut self, nodes: &[Node]) -> Result<(), ParseError> {
+    fn alternation(&mut self, nodes: &[Node]) -> Result<(), ParseError> {
         self.longest = true;
         let mut ends = Vec::new();
         for (at, node) in nodes.iter().enumerate() {
@@ -181,7 +181,7 @@ impl Program {
         Ok(())
     }
 
-    /// Marks the bytes that a match from a step on can begin with; false if that can't be told.
+    /// Marks the possible first bytes from instruction `from`. Returns false if they cannot be determined.
     fn begins(&self, from: usize, first: &mut [bool; 256], seen: &mut [bool]) -> bool {
         if std::mem::replace(&mut seen[from], true) {
             return true;
@@ -200,12 +200,12 @@ impl Program {
             Step::Jump(to) => self.begins(*to, first, seen),
             Step::Save(_) | Step::Moved(_) | Step::Assert(_) => self.begins(from + 1, first, seen),
             Step::Look { end, .. } => self.begins(*end, first, seen),
-            Step::Atomic(_) | Step::Back(..) | Step::End => false,
+            Step::Atomic(_) | Step::Backreference(..) | Step::End => false,
         }
     }
 }
 
-/// Whether two characters are the same, or the two forms of one letter.
+/// Compares two characters, ignoring case if `fold`.
 pub fn same(one: char, other: char, fold: bool) -> bool {
     one == other || (fold && super::set::lower(one) == super::set::lower(other))
 }

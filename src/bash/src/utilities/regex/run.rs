@@ -1,24 +1,24 @@
-//! The search for a match. Serves regular expressions; invariant: its work is bounded: what failed at a place is not tried there again, and
-//! where that can't be told (references, look-around) a search is given up after so many steps.
+//! The backtracking matcher. Memoization bounds its work. Patterns with backreferences, look-around or atomic groups have a
+//! step limit instead.
 
 use super::{
-    NOWHERE,
+    UNSET,
     parse::Assert,
     program::{Program, Step, same},
     set::Class,
 };
 use crate::messages::msg;
 
-/// Steps of a search that may try things twice.
+/// The step limit for searches without memoization.
 const MAX_TRIES: u64 = 20_000_000;
-/// Bytes before a place at which what is looked for behind it may begin.
+/// The maximum look-behind distance in bytes.
 const MAX_BEHIND: usize = 255;
 
-/// What is still to be tried.
+/// An entry on the backtracking stack.
 enum Job {
-    /// A step at a place.
+    /// An instruction and a position to try.
     Try(usize, usize),
-    /// A slot as it was.
+    /// A slot and the value to restore.
     Restore(usize, usize),
 }
 
@@ -28,12 +28,12 @@ pub struct Run<'r> {
     text: &'r [u8],
     from: usize,
     slots: Vec<usize>,
-    /// Steps that were tried at places, a bit for each.
+    /// A bitset of the visited (instruction, position) pairs.
     tried: Vec<u64>,
     tries: u64,
 }
 
-/// The character at a place and its length; `None` at the end and for bytes that are none.
+/// The character at `at` and its length; `None` at the end or for invalid UTF-8.
 fn character(text: &[u8], at: usize) -> Option<(char, usize)> {
     let first = *text.get(at)?;
     if first < 128 {
@@ -49,21 +49,21 @@ fn character(text: &[u8], at: usize) -> Option<(char, usize)> {
     Some((c, length))
 }
 
-/// How many bytes the character at a place has; one for a byte that is none, 0 at the end.
+/// The byte length of the character at `at`: 1 for invalid UTF-8, and 0 at the end.
 pub fn width(text: &[u8], at: usize) -> usize {
     character(text, at).map_or(usize::from(at < text.len()), |(_, length)| length)
 }
 
 impl<'r> Run<'r> {
-    /// A search from a place on.
+    /// Creates a search that starts at `from`.
     pub fn new(program: &'r Program, text: &'r [u8], from: usize) -> Run<'r> {
-        Run { program, text, from, slots: vec![NOWHERE; program.slots], tried: Vec::new(), tries: 0 }
+        Run { program, text, from, slots: vec![UNSET; program.slots], tried: Vec::new(), tries: 0 }
     }
 
-    /// The places of the first match and its groups.
+    /// The capture slots of the first match.
     ///
     /// # Errors
-    /// It was given up.
+    /// The search exceeded the step limit.
     pub fn find(mut self) -> Result<Option<Vec<usize>>, String> {
         let mut at = self.from;
         loop {
@@ -79,7 +79,7 @@ impl<'r> Run<'r> {
             if self.tried.is_empty() {
                 self.from = at;
             }
-            self.slots.fill(NOWHERE);
+            self.slots.fill(UNSET);
             self.slots[0] = at;
             if let Some(end) = self.run(0, at, self.program.longest)? {
                 self.slots[1] = end;
@@ -92,9 +92,9 @@ impl<'r> Run<'r> {
         }
     }
 
-    /// Whether a step is tried at a place for the first time.
-    fn is_news(&mut self, step: usize, at: usize) -> Result<bool, String> {
-        if !self.program.plain {
+    /// Records a visit and returns whether it is the first.
+    fn first_visit(&mut self, step: usize, at: usize) -> Result<bool, String> {
+        if !self.program.memoize {
             self.tries += 1;
             return if self.tries > MAX_TRIES { Err(msg!(unsupported_regex_work).into()) } else { Ok(true) };
         }
@@ -103,12 +103,12 @@ impl<'r> Run<'r> {
         if word >= self.tried.len() {
             self.tried.resize(word + 1 + word / 2, 0);
         }
-        let news = self.tried[word] & mask == 0;
+        let is_new = self.tried[word] & mask == 0;
         self.tried[word] |= mask;
-        Ok(news)
+        Ok(is_new)
     }
 
-    /// Where a match of the steps from one on ends.
+    /// Matches from instruction `step` and returns the end position.
     fn run(&mut self, step: usize, at: usize, longest: bool) -> Result<Option<usize>, String> {
         let program = self.program;
         let mut best: Option<(usize, Vec<usize>)> = None;
@@ -125,7 +125,7 @@ impl<'r> Run<'r> {
                 match &program.steps[step] {
                     Step::Jump(to) => step = *to,
                     Step::Split(first, second) => {
-                        if !self.is_news(step, at)? {
+                        if !self.first_visit(step, at)? {
                             break;
                         }
                         jobs.push(Job::Try(*second, at));
@@ -146,7 +146,7 @@ impl<'r> Run<'r> {
                         }
                         break;
                     }
-                    Step::Look { .. } | Step::Atomic(_) => match self.apart(step, at, &mut jobs)? {
+                    Step::Look { .. } | Step::Atomic(_) => match self.run_submatch(step, at, &mut jobs)? {
                         Some(next) => (step, at) = next,
                         None => break,
                     },
@@ -163,7 +163,7 @@ impl<'r> Run<'r> {
         }))
     }
 
-    /// Where a step that reads something, or looks at a place, goes on.
+    /// Runs a consuming instruction or an assertion, and returns the next position.
     fn eat(&self, step: &Step, at: usize) -> Option<usize> {
         let next = || character(self.text, at);
         let read = |holds: &dyn Fn(char) -> bool| next().filter(|(c, _)| holds(*c)).map(|(_, length)| at + length);
@@ -172,10 +172,10 @@ impl<'r> Run<'r> {
             Step::Any(all) => read(&|c| *all || c != '\n'),
             Step::Set(set) => read(&|c| set.has(c)),
             Step::Assert(assert) => self.holds(*assert, at).then_some(at),
-            Step::Moved(slot) => (self.program.plain || self.slots[*slot] != at).then_some(at),
-            Step::Back(group, fold) => {
+            Step::Moved(slot) => (self.program.memoize || self.slots[*slot] != at).then_some(at),
+            Step::Backreference(group, fold) => {
                 let (start, end) = (self.slots[group * 2], self.slots[group * 2 + 1]);
-                if start == NOWHERE || end == NOWHERE {
+                if start == UNSET || end == UNSET {
                     return None;
                 }
                 let wanted = self.text.get(start..end)?;
@@ -186,8 +186,8 @@ impl<'r> Run<'r> {
         }
     }
 
-    /// A part that stands for itself: look-around, or what is not tried in another way.
-    fn apart(&mut self, step: usize, at: usize, jobs: &mut Vec<Job>) -> Result<Option<(usize, usize)>, String> {
+    /// Runs a look-around or atomic group as a separate match.
+    fn run_submatch(&mut self, step: usize, at: usize, jobs: &mut Vec<Job>) -> Result<Option<(usize, usize)>, String> {
         let before = self.slots.clone();
         let (found, next) = match self.program.steps[step] {
             Step::Atomic(next) => (self.run(step + 1, at, false)?, next),
@@ -222,12 +222,12 @@ impl<'r> Run<'r> {
             Assert::LineStart => at == 0 || self.text[at - 1] == b'\n',
             Assert::LineEnd => self.text.get(at).is_none_or(|byte| *byte == b'\n'),
             Assert::LastEnd => self.text[at..] == *b"\n" || at == self.text.len(),
-            Assert::Edge => before() != behind(),
-            Assert::NoEdge => before() == behind(),
+            Assert::WordBoundary => before() != behind(),
+            Assert::NotWordBoundary => before() == behind(),
             Assert::WordStart => !before() && behind(),
             Assert::WordEnd => before() && !behind(),
             Assert::NoWordBefore => !before(),
-            Assert::NoWordBehind => !behind(),
+            Assert::NoWordAfter => !behind(),
         }
     }
 }

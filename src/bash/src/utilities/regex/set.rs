@@ -1,5 +1,5 @@
-//! Sets of characters: `[a-z_]`, `[[:digit:]]`, `\w`. Serves regular expressions and `tr`; invariant: classes know the letters of all
-//! languages, digits are 0 to 9.
+//! Character sets for regexes and `tr`: `[a-z_]`, `[[:digit:]]`, `\w`. Letter classes are Unicode-aware, but digits are ASCII
+//! only.
 
 /// A class of characters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,7 +42,7 @@ impl Class {
         NAMES.iter().find(|(known, _)| *known == name).map(|(_, class)| *class)
     }
 
-    /// Whether a character is of it.
+    /// Whether the class contains `c`.
     pub fn has(self, c: char) -> bool {
         match self {
             Class::Alnum => c.is_alphanumeric(),
@@ -65,18 +65,18 @@ impl Class {
 /// A set.
 #[derive(Clone, Debug, Default)]
 pub struct Set {
-    /// All but these.
+    /// Whether the set is negated.
     pub negative: bool,
-    /// Small and capital letters are the same.
+    /// Whether to ignore case.
     pub fold: bool,
-    /// From one character to another.
+    /// Inclusive ranges.
     pub ranges: Vec<(char, char)>,
-    /// Classes, and whether it is all but theirs.
+    /// Classes, each with a negation flag.
     pub classes: Vec<(Class, bool)>,
 }
 
 impl Set {
-    /// A class by itself.
+    /// A set of one class.
     pub fn from_class(class: Class, negative: bool) -> Set {
         Set { classes: vec![(class, negative)], ..Set::default() }
     }
@@ -93,13 +93,13 @@ impl Set {
     }
 }
 
-/// The small letter of a character, where it is one.
+/// The lowercase form if it is a single character, otherwise `c`.
 pub fn lower(c: char) -> char {
     let mut all = c.to_lowercase();
     all.next().filter(|_| all.len() == 0).unwrap_or(c)
 }
 
-/// The capital letter of a character, where it is one.
+/// The uppercase form if it is a single character, otherwise `c`.
 pub fn upper(c: char) -> char {
     let mut all = c.to_uppercase();
     all.next().filter(|_| all.len() == 0).unwrap_or(c)

@@ -1,4 +1,4 @@
-//! Expressions of each dialect and what they find, as the tools do.
+//! Tests of matching and errors in each regex dialect.
 
 use super::{Dialect::*, *};
 
@@ -12,7 +12,7 @@ fn found(pattern: &str, dialect: Dialect, text: &str) -> String {
 }
 
 #[test]
-fn what_is_found() {
+fn matches_in_each_dialect() {
     let cases = [
         ("a+b", Basic, "a+b aab", "a+b"),
         ("a+b", Extended, "a+b aab", "aab"),
@@ -52,7 +52,7 @@ fn what_is_found() {
 }
 
 #[test]
-fn a_search_ends() {
+fn search_is_bounded() {
     let text = "a".repeat(30_000);
     let linear = Regex::new("(a*)*b", Extended, Flags::default()).unwrap();
     assert!(!linear.is_match(&text.as_bytes()[..2000]).unwrap());

@@ -1,4 +1,4 @@
-//! Runs a `sed` script for each line. Serves `sed`; invariant: the last line lacks its end in the output where it lacks it in the input.
+//! Executes a `sed` script. If the input has no final newline, neither has the output.
 
 use super::script::{Action, Address, Command, Part, Substitute};
 use crate::utilities::{
@@ -9,27 +9,27 @@ use ottla_command::files::{Files, resolve};
 use ottla_world::Fd;
 use std::collections::BTreeMap;
 
-/// Commands that are run for one line, at most.
+/// The maximum number of commands per cycle.
 const MAX_STEPS: u32 = 1_000_000;
-/// Hold spaces grow no further than this.
+/// The size limit for appending with `H` and `G`.
 const MAX_HOLD: usize = 1 << 20;
-/// Columns of a line that `l` shows.
-const SHOWN: usize = 69;
+/// The line width of the `l` command.
+const LIST_WIDTH: usize = 69;
 
-/// What is printed once a line is done.
+/// Output queued for the end of the cycle.
 #[derive(Clone, Debug)]
 enum After {
     Text(Vec<u8>),
     File(String),
 }
 
-/// What a script leaves of its line.
-enum Left {
-    /// It is printed, unless `-n` says otherwise.
+/// How a cycle ends.
+enum CycleEnd {
+    /// Print the pattern space, unless `-n` is set.
     Line,
-    /// Nothing.
+    /// Discard the pattern space.
     Nothing,
-    /// `D`: the script begins again with what is left.
+    /// `D`: restart with the remaining pattern space.
     Rest,
     /// `n` or `N` waits for another line.
     Waiting,
@@ -47,24 +47,24 @@ pub struct Machine {
     /// The file it comes from.
     pub file: String,
     hold: Vec<u8>,
-    /// A line that `n` or `N` left, and where its script goes on.
+    /// The pattern space and command index at which to resume after `n` or `N`.
     suspended: Option<(Vec<u8>, usize)>,
     after: Vec<After>,
     /// How much `R` has read of its files.
     read: BTreeMap<String, usize>,
-    /// Whether something was replaced since the line came or a branch was taken.
+    /// Whether a substitution succeeded since the last input line or conditional branch.
     replaced: bool,
     regex: Option<Regex>,
-    /// Whether the line that is run has an end, and whether what was printed last lacks one.
+    /// Whether the current line had a terminator.
     ended: bool,
-    /// Reset where another file is written.
-    pub owes_end: bool,
+    /// Whether the last output lacked a terminator. Reset for each `-i` file.
+    pub missing_newline: bool,
     code: Option<u8>,
 }
 
 fn join(first: &mut Vec<u8>, second: &[u8]) -> Result<(), String> {
     if first.len() + second.len() >= MAX_HOLD {
-        return Err(crate::utilities::beyond(MAX_HOLD, crate::utilities::Limit::HeldBytes));
+        return Err(crate::utilities::limit_message(MAX_HOLD, crate::utilities::Limit::HeldBytes));
     }
     first.push(b'\n');
     first.extend_from_slice(second);
@@ -86,7 +86,7 @@ fn shown(line: &[u8]) -> Vec<u8> {
             b' '..=b'~' => char::from(*byte).to_string(),
             _ => format!("\\{byte:03o}"),
         };
-        if column + piece.len() > SHOWN {
+        if column + piece.len() > LIST_WIDTH {
             out += "\\\n";
             column = 0;
         }
@@ -96,7 +96,7 @@ fn shown(line: &[u8]) -> Vec<u8> {
     (out + "$").into_bytes()
 }
 
-/// What stands for a match; `\U`, `\L`, `\u`, `\l` change the letters behind them, up to `\E`.
+/// Builds the replacement for a match, applying `\U`, `\L`, `\u`, `\l` and `\E`.
 fn replacement(new: &[Part], line: &[u8], found: &Found) -> Vec<u8> {
     let (mut out, mut all, mut next) = (Vec::new(), None, None);
     for part in new {
@@ -140,7 +140,7 @@ impl Command {
                 Address::Step(first, step) => number >= *first && (number - first).is_multiple_of(*step),
                 Address::More(_) | Address::Multiple(_) => false,
                 Address::Last => last,
-                Address::Match(given) => used(given, regex)?.is_match(line)?,
+                Address::Match(given) => resolve_regex(given, regex)?.is_match(line)?,
             })
         };
         let selected = match (&self.from, &self.to, self.inside) {
@@ -148,7 +148,7 @@ impl Command {
             (Some(from), None, _) => hits(from)?,
             (Some(_), Some(to), Some(end)) => {
                 self.inside = (number < end && !hits(to)?).then_some(end);
-                // A range whose last line is past ends before this one.
+                // If the range's end was skipped, this line is outside it.
                 number <= end
             }
             (Some(from), Some(to), None) => {
@@ -168,8 +168,8 @@ impl Command {
     }
 }
 
-/// The expression that is meant, which is the one used last from then on.
-fn used(given: &Option<Regex>, last: &mut Option<Regex>) -> Result<Regex, String> {
+/// Resolves an empty regex to the last one used, and remembers the result.
+fn resolve_regex(given: &Option<Regex>, last: &mut Option<Regex>) -> Result<Regex, String> {
     if given.is_some() {
         last.clone_from(given);
     }
@@ -177,12 +177,12 @@ fn used(given: &Option<Regex>, last: &mut Option<Regex>) -> Result<Regex, String
 }
 
 impl Machine {
-    /// A machine at the beginning.
+    /// Creates a machine for a script.
     pub fn new(commands: Vec<Command>, silent: bool, end: u8, cwd: &str) -> Machine {
         Machine { commands, silent, end, cwd: cwd.to_owned(), file: "-".to_owned(), ..Machine::default() }
     }
 
-    /// Files that the script writes are there from the beginning.
+    /// Creates or truncates the script's output files.
     pub fn open_files(&mut self, io: &mut Io<'_, '_>) {
         for command in &self.commands {
             let name = match &command.action {
@@ -198,9 +198,9 @@ impl Machine {
         }
     }
 
-    /// Prints a line, with an end if it has one.
+    /// Prints a line, with a terminator if `ended`.
     fn put(&mut self, io: &mut Io<'_, '_>, line: &[u8], ended: bool) {
-        if std::mem::replace(&mut self.owes_end, !ended) {
+        if std::mem::replace(&mut self.missing_newline, !ended) {
             io.write(&[self.end]);
         }
         io.write(line);
@@ -232,7 +232,7 @@ impl Machine {
         Some(line.to_vec())
     }
 
-    /// Prints what waits for the end of the line.
+    /// Prints the output queued by `a`, `r` and `R`.
     fn finish_line(&mut self, io: &mut Io<'_, '_>) {
         for after in std::mem::take(&mut self.after) {
             let text = match after {
@@ -256,7 +256,7 @@ impl Machine {
         self.ended = stripped.is_some();
         let new = stripped.unwrap_or(new);
         let (mut line, mut start) = match self.suspended.take() {
-            // `N` adds the new line to what it has; `n` has nothing left.
+            // `N` appends to the saved pattern space. After `n`, it is empty.
             Some((mut line, start)) => {
                 line.extend_from_slice(new);
                 (line, start)
@@ -270,20 +270,26 @@ impl Machine {
             let left = self.script(io, &mut line, start, last).unwrap_or_else(|message| {
                 io.error(message);
                 self.code = Some(1);
-                Left::Nothing
+                CycleEnd::Nothing
             });
-            if matches!(left, Left::Line) && !self.silent {
+            if matches!(left, CycleEnd::Line) && !self.silent {
                 self.put(io, &line, self.ended);
             }
             self.finish_line(io);
-            if !matches!(left, Left::Rest) || self.code.is_some() {
+            if !matches!(left, CycleEnd::Rest) || self.code.is_some() {
                 return self.code;
             }
             start = 0;
         }
     }
 
-    fn script(&mut self, io: &mut Io<'_, '_>, line: &mut Vec<u8>, start: usize, last: bool) -> Result<Left, String> {
+    fn script(
+        &mut self,
+        io: &mut Io<'_, '_>,
+        line: &mut Vec<u8>,
+        start: usize,
+        last: bool,
+    ) -> Result<CycleEnd, String> {
         let (mut at, mut steps) = (start, 0);
         while let Some(command) = self.commands.get_mut(at) {
             at += 1;
@@ -306,7 +312,7 @@ impl Machine {
                 }
                 Action::Next { .. } if last => {
                     self.code = Some(0);
-                    return Ok(Left::Line);
+                    return Ok(CycleEnd::Line);
                 }
                 Action::Next { add } => {
                     let add = *add;
@@ -314,20 +320,20 @@ impl Machine {
                 }
                 Action::DeleteFirst if line.contains(&b'\n') => {
                     line.drain(..=first_line(line).len());
-                    return Ok(Left::Rest);
+                    return Ok(CycleEnd::Rest);
                 }
-                Action::Delete | Action::DeleteFirst => return Ok(Left::Nothing),
+                Action::Delete | Action::DeleteFirst => return Ok(CycleEnd::Nothing),
                 Action::Change(text) => {
-                    // Of a range only the last line is replaced by the text.
+                    // For a range, print the text only once, at its last line.
                     if !ranges {
                         let text = text.clone();
                         self.put(io, text.strip_suffix(b"\n").unwrap_or(&text), true);
                     }
-                    return Ok(Left::Nothing);
+                    return Ok(CycleEnd::Nothing);
                 }
                 Action::Quit(code, prints) => {
                     self.code = Some(*code);
-                    return Ok(if *prints { Left::Line } else { Left::Nothing });
+                    return Ok(if *prints { CycleEnd::Line } else { CycleEnd::Nothing });
                 }
                 action => {
                     let action = action.clone();
@@ -335,10 +341,10 @@ impl Machine {
                 }
             }
         }
-        Ok(Left::Line)
+        Ok(CycleEnd::Line)
     }
 
-    /// What a command does that goes on with the next.
+    /// Runs a command that does not affect control flow.
     fn act(&mut self, io: &mut Io<'_, '_>, line: &mut Vec<u8>, action: &Action) -> Result<(), String> {
         match action {
             Action::Substitute(substitute) => return self.substitute(io, line, substitute),
@@ -372,7 +378,7 @@ impl Machine {
     }
 
     fn substitute(&mut self, io: &mut Io<'_, '_>, line: &mut Vec<u8>, how: &Substitute) -> Result<(), String> {
-        let regex = used(&how.regex, &mut self.regex)?;
+        let regex = resolve_regex(&how.regex, &mut self.regex)?;
         let all = match how.global || how.nth > 1 {
             true => regex.find_all(line)?,
             false => regex.find(line, 0)?.into_iter().collect(),
@@ -401,8 +407,8 @@ impl Machine {
         Ok(())
     }
 
-    /// `n` and `N`: the script goes on with the next line.
-    fn suspend(&mut self, io: &mut Io<'_, '_>, line: &mut Vec<u8>, at: usize, add: bool) -> Left {
+    /// Suspends the script until the next line, for `n` and `N`.
+    fn suspend(&mut self, io: &mut Io<'_, '_>, line: &mut Vec<u8>, at: usize, add: bool) -> CycleEnd {
         if add {
             line.push(b'\n');
             self.suspended = Some((std::mem::take(line), at));
@@ -412,6 +418,6 @@ impl Machine {
             }
             self.suspended = Some((Vec::new(), at));
         }
-        Left::Waiting
+        CycleEnd::Waiting
     }
 }

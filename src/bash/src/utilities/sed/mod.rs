@@ -1,5 +1,4 @@
-//! `sed`: edits each line by a script. Serves pipelines; invariant: the whole script is read before a line is touched, and a line takes so
-//! many steps at most.
+//! `sed`. The script is parsed before any input is read, and the steps per cycle are bounded.
 
 mod machine;
 mod parse;
@@ -20,18 +19,18 @@ use script::{Action, Command};
 pub struct Sed {
     args: Args,
     machine: Machine,
-    /// One line waits, for only then is it known whether it is the last.
+    /// One line of look-ahead, to detect the last line.
     waiting: Option<Vec<u8>>,
-    /// Whether that must be known.
+    /// Whether the script needs look-ahead.
     looks_ahead: bool,
-    /// `-i`: what is added to the old file's name.
+    /// `-i`: the backup suffix.
     in_place: Option<String>,
     file: Option<String>,
     cwd: String,
 }
 
-/// `-i` may stand behind other letters, and what follows it is its value.
-fn spelt(arg: &str) -> Vec<String> {
+/// Splits a combined option such as `-ni.bak` into `-n` and `--in-place=.bak`.
+fn split_in_place_option(arg: &str) -> Vec<String> {
     let letters = arg.strip_prefix('-').filter(|letters| !letters.starts_with('-'));
     let Some((before, suffix)) = letters.and_then(|letters| letters.split_once('i')) else {
         return vec![arg.to_owned()];
@@ -46,15 +45,15 @@ fn spelt(arg: &str) -> Vec<String> {
 /// Reads the arguments of `sed`.
 pub fn sed(args: &[String]) -> Parsed<Sed> {
     let usage = "Usage: sed [OPTION]... {script-only-if-no-other-script} [input-file]...";
-    // Only the script may look like `-i` and be none.
-    let mut spelt_args = Vec::new();
+    // The value of `-e` or `-f` may look like `-i`.
+    let mut normalized = Vec::new();
     for (at, arg) in args.iter().enumerate() {
         match at > 0 && matches!(args[at - 1].as_str(), "-e" | "-f" | "--expression" | "--file") {
-            true => spelt_args.push(arg.clone()),
-            false => spelt_args.extend(spelt(arg)),
+            true => normalized.push(arg.clone()),
+            false => normalized.extend(split_in_place_option(arg)),
         }
     }
-    let mut args = args::parse("sed", &spelt_args).map_err(|message| Failure::new(1, message))?;
+    let mut args = args::parse("sed", &normalized).map_err(|message| Failure::new(1, message))?;
     let mut files = std::mem::take(&mut args.operands);
     if !args.has('e') && !args.has('f') {
         if files.is_empty() {
@@ -78,7 +77,7 @@ impl Sed {
         self.in_place.is_some() || self.args.has('s')
     }
 
-    /// What waited is the last line; with `-i` the file is written.
+    /// Processes the buffered last line and, with `-i`, writes the file.
     fn finish(&mut self, io: &mut Io<'_, '_>) -> Option<u8> {
         let code = self.waiting.take().and_then(|line| self.machine.run(io, &line, true));
         if let (Some(suffix), Some(file)) = (&self.in_place, self.file.take()) {
@@ -89,7 +88,7 @@ impl Sed {
             if let Err(error) = kept.and_then(|()| io.cx.disk().replace(&path, &new)) {
                 io.error(format!("couldn't edit {file}: {error}"));
             }
-            self.machine.owes_end = false;
+            self.machine.missing_newline = false;
         }
         code
     }
@@ -98,7 +97,7 @@ impl Sed {
 impl Filter for Sed {
     const ENDS: bool = true;
 
-    fn gives_back(&self) -> bool {
+    fn rewinds_stdin(&self) -> bool {
         true
     }
 
@@ -165,7 +164,7 @@ impl Filter for Sed {
     }
 
     fn take(&mut self, io: &mut Io<'_, '_>, line: &[u8]) -> Option<u8> {
-        // In a loop a file can double each time; it stays as it is.
+        // A shell loop could double the file each time. Over the limit, leave it unchanged.
         if self.in_place.is_some() && io.is_full() {
             io.take_out();
             return Some(4);

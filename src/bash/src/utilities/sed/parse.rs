@@ -1,5 +1,4 @@
-//! Reads a `sed` script. Serves `sed`; invariant: a command it does not know is refused before a line is touched, with the place where it
-//! stands.
+//! The `sed` parser. Invalid commands are reported with their position before any input is read.
 
 use super::script::{Action, Address, Command, Part, Substitute};
 use crate::{
@@ -14,7 +13,7 @@ use crate::{
 pub struct Parser {
     /// The script.
     pub text: Vec<char>,
-    /// How far it was read.
+    /// The current position.
     pub at: usize,
     /// `-E`
     pub extended: bool,
@@ -22,7 +21,7 @@ pub struct Parser {
 
 type Result<T> = std::result::Result<T, String>;
 
-/// An expression with the escapes of `sed` as the characters they mean; the others are those of all tools.
+/// Decodes `sed`'s character escapes and leaves the others to the regex parser.
 fn unescaped(pattern: &str) -> String {
     let chars: Vec<char> = pattern.chars().collect();
     let (mut out, mut at) = (String::new(), 0);
@@ -35,7 +34,7 @@ fn unescaped(pattern: &str) -> String {
         match escape(&chars[at..], escape::SED) {
             Some((code, _, taken)) => {
                 let c = char::from_u32(code).unwrap_or_default();
-                // A bracket or a backslash written as a number is the character itself.
+                // A bracket or backslash from a numeric escape is literal.
                 out.extend(['[', '\\'].contains(&c).then_some('\\'));
                 out.push(c);
                 at += taken;
@@ -75,10 +74,10 @@ impl Parser {
         self.text[start..self.at].iter().collect()
     }
 
-    /// All commands.
+    /// Parses the whole script.
     ///
     /// # Errors
-    /// One is none; `at` is its place.
+    /// A command is invalid; `at` is its position.
     pub fn commands(&mut self) -> Result<Vec<Command>> {
         let mut commands: Vec<Command> = Vec::new();
         let mut open = Vec::new();
@@ -204,7 +203,7 @@ impl Parser {
         Regex::new(&unescaped(pattern), dialect, flags).map(Some)
     }
 
-    /// The text up to `end`, which may stand in it behind a backslash, and in an expression in brackets.
+    /// Reads up to the delimiter `end`, which is literal when escaped or inside a regex's brackets.
     fn until(&mut self, end: char, regex: bool) -> Option<String> {
         let (mut text, mut bracket) = (String::new(), None);
         loop {
@@ -215,7 +214,7 @@ impl Parser {
                 '\n' if regex && end != '\n' && bracket.is_none() => return None,
                 '\\' if bracket.is_none() && self.peek() == Some(end) => {
                     self.at += 1;
-                    // `s,a\,b,…`: the character itself; but `\n` stays a line end, and `&` none of the match.
+                    // An escaped delimiter is literal, as in `s,a\,b,…`. In a replacement, `&` must stay escaped.
                     text.extend((!regex && end == '&').then_some('\\'));
                     text.push(end);
                     continue;
@@ -298,7 +297,7 @@ impl Parser {
         self.text[start..self.at].iter().collect()
     }
 
-    /// The text of `a`, `i` and `c`: up to a line end without a backslash.
+    /// The text of `a`, `i` or `c`, up to an unescaped newline.
     fn lines(&mut self) -> Result<Vec<u8>> {
         self.skip(&[' ', '\t']);
         if self.peek().is_none() {
@@ -343,20 +342,20 @@ impl Parser {
         let pattern = self.until(end, true).ok_or("unterminated `s' command")?;
         let new = self.until(end, false).ok_or("unterminated `s' command")?;
         let (mut flags, mut nth) = (Flags::default(), None);
-        let mut made = Substitute { regex: None, new: parts(&new), global: false, print: false, nth: 1, file: None };
+        let mut parsed = Substitute { regex: None, new: parts(&new), global: false, print: false, nth: 1, file: None };
         loop {
             let c = self.peek();
             self.at += 1;
             match c {
-                Some('g') if made.global => return Err("multiple `g' options to `s' command".into()),
-                Some('p') if made.print => return Err("multiple `p' options to `s' command".into()),
-                Some('g') => made.global = true,
-                Some('p') => made.print = true,
+                Some('g') if parsed.global => return Err("multiple `g' options to `s' command".into()),
+                Some('p') if parsed.print => return Err("multiple `p' options to `s' command".into()),
+                Some('g') => parsed.global = true,
+                Some('p') => parsed.print = true,
                 Some('i' | 'I') => flags.ignore_case = true,
                 Some('m' | 'M') => flags.lines = true,
                 Some('e') => return Err(msg!(unsupported_in_tool, feature = "`e'", tool = "sed")),
                 Some('w') => {
-                    made.file = Some(self.file()?);
+                    parsed.file = Some(self.file()?);
                     break;
                 }
                 Some(c) if c.is_ascii_digit() => {
@@ -374,19 +373,19 @@ impl Parser {
                 Some(_) => return Err("unknown option to `s'".into()),
             }
         }
-        made.nth = nth.map_or(1, |n| usize::try_from(n).unwrap_or(usize::MAX));
-        made.regex = self.regex(&pattern, flags)?;
-        let highest = made.new.iter().map(|part| if let Part::Group(number) = part { *number } else { 0 }).max();
-        match (&made.regex, highest) {
+        parsed.nth = nth.map_or(1, |n| usize::try_from(n).unwrap_or(usize::MAX));
+        parsed.regex = self.regex(&pattern, flags)?;
+        let highest = parsed.new.iter().map(|part| if let Part::Group(number) = part { *number } else { 0 }).max();
+        match (&parsed.regex, highest) {
             (Some(regex), Some(highest)) if highest > regex.names().len() => {
                 Err(format!("invalid reference \\{highest} on `s' command's RHS"))
             }
-            _ => Ok(made),
+            _ => Ok(parsed),
         }
     }
 }
 
-/// A replacement in its parts.
+/// Parses a replacement.
 fn parts(new: &str) -> Vec<Part> {
     let chars: Vec<char> = new.chars().collect();
     let (mut parts, mut text, mut at) = (Vec::new(), Vec::new(), 0);

@@ -1,48 +1,48 @@
-//! The commands of a `sed` script. Serves its parser and its machine; invariant: branches and blocks name places that are there.
+//! A parsed `sed` script. Branch and block targets are validated before it runs.
 
 use crate::utilities::regex::Regex;
 
-/// A line, or lines.
+/// A line address.
 #[derive(Clone, Debug)]
 #[allow(missing_docs, reason = "the names say it")]
 pub enum Address {
     Line(u64),
     /// `FIRST~STEP`
     Step(u64, u64),
-    /// `,+N`: so many lines more.
+    /// `,+N`: the next N lines.
     More(u64),
-    /// `,~N`: up to a line that is a multiple.
+    /// `,~N`: up to the next multiple of N.
     Multiple(u64),
     Last,
     /// `None` is the expression that was used last.
     Match(Option<Regex>),
 }
 
-/// What `s` does.
+/// An `s` command.
 #[derive(Clone, Debug)]
 pub struct Substitute {
     /// `None` is the expression that was used last.
     pub regex: Option<Regex>,
-    /// What takes the match's place.
+    /// The replacement.
     pub new: Vec<Part>,
     /// All matches, from `nth` on.
     pub global: bool,
     /// Prints the line if something was replaced.
     pub print: bool,
-    /// The first match that counts.
+    /// The first match to replace, counting from 1.
     pub nth: usize,
-    /// A file that gets the line, too.
+    /// The output file of the `w` flag.
     pub file: Option<String>,
 }
 
 /// A part of a replacement.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Part {
-    /// As it stands.
+    /// Literal text.
     Text(Vec<u8>),
-    /// What a group has found; 0 is all.
+    /// A capture group; 0 is the whole match.
     Group(usize),
-    /// `\U`, `\L`, `\E`, `\u`, `\l`: how letters are written from here on.
+    /// A case conversion: `\U`, `\L`, `\E`, `\u` or `\l`.
     Case(char),
 }
 
@@ -64,18 +64,18 @@ pub enum Action {
     Insert(Vec<u8>),
     Change(Vec<u8>),
     Read(String),
-    /// `R`: a line of a file, each time the next.
+    /// `R`: appends the next line of a file.
     ReadLine(String),
     Write(String),
-    /// `W`: the first of several lines.
+    /// `W`: writes the first line of the pattern space.
     WriteFirst(String),
-    /// `{ … }`: the commands up to this place.
+    /// `{ … }`, with the index of the command after the block.
     Block(usize),
-    /// `n` prints and reads the next line, `N` adds it.
+    /// `n` prints and reads the next line; `N` appends it.
     Next {
         add: bool,
     },
-    /// `D` and `P`: the first of several lines.
+    /// `D` and `P` act on the first line of the pattern space.
     DeleteFirst,
     PrintFirst,
     /// `h H g G x z`: the hold space.
@@ -87,9 +87,9 @@ pub enum Action {
     },
     Exchange,
     Empty,
-    /// `:name`, `}`
+    /// `:name`
     Label(String),
-    /// `b`, `t` after a replacement only, `T` without one only: goes on at the label, or at the end.
+    /// Jumps to a label or to the end: always (`b`), after a substitution (`t`), or without one (`T`).
     Branch {
         to: String,
         replaced: Option<bool>,
@@ -99,14 +99,14 @@ pub enum Action {
 /// A command.
 #[derive(Clone, Debug)]
 pub struct Command {
-    /// Where it applies, or where that begins.
+    /// The address, or the start of a range.
     pub from: Option<Address>,
-    /// Where it ends.
+    /// The end of a range.
     pub to: Option<Address>,
-    /// It applies everywhere else.
+    /// Whether `!` negates the address.
     pub negated: bool,
-    /// The last line of a range that is open, as far as it is known.
+    /// The last line of the active range; `u64::MAX` if not yet known.
     pub inside: Option<u64>,
-    /// What it does.
+    /// The action.
     pub action: Action,
 }
