@@ -1,4 +1,4 @@
-//! Copies a broker's state for pictures. Serves the lab; invariant: reading only.
+//! Builds read-only snapshots of a broker's state for the lab.
 
 use crate::{
     BrokerView, FollowerProgress, GroupView, PartitionView, ReplicaMarks, ReplicaRole,
@@ -63,12 +63,13 @@ impl Broker {
         let (role, followers) = match &p.role {
             Role::Leader(leading) => {
                 let progress = leading.followers.iter().map(|(id, f)| {
-                    // One that rests in its session is caught up as of the session's last fetch.
-                    let resting = self.sessions.resting_at(*id, (p.topic_id, p.index)).unwrap_or(f.last_caught_up);
+                    // If the partition is idle in the follower's fetch session, the follower was caught up at the session's
+                    // last fetch.
+                    let idle = self.sessions.idle_fetch_time(*id, (p.topic_id, p.index)).unwrap_or(f.last_caught_up);
                     let progress = FollowerProgress {
                         log_end_offset: f.log_end_offset,
                         log_start_offset: f.log_start_offset,
-                        last_caught_up_us: f.last_caught_up.max(resting).as_micros(),
+                        last_caught_up_us: f.last_caught_up.max(idle).as_micros(),
                     };
                     (*id, progress)
                 });

@@ -1,4 +1,4 @@
-//! What a broker is started with. Serves the lab's node factories; invariant: plain data, settings under Kafka's own names.
+//! A broker's startup configuration, with settings under their Kafka names.
 
 use ottla_wire::{
     KafkaVersion,
@@ -6,10 +6,10 @@ use ottla_wire::{
 };
 use std::collections::BTreeMap;
 
-/// A broker to start.
+/// The static configuration of a broker.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BrokerConfig {
-    /// Which Kafka it is. One of a version with ZooKeeper finds it by its setting `zookeeper.connect`, and has no voters.
+    /// The Kafka version. A ZooKeeper-based version uses `zookeeper.connect` and has no voters.
     pub version: KafkaVersion,
     /// `node.id`.
     pub node_id: i32,
@@ -26,7 +26,7 @@ pub struct BrokerConfig {
 }
 
 impl BrokerConfig {
-    /// What a setting is: as set, else Kafka's default.
+    /// Returns the configured value, or Kafka's default.
     pub fn setting(&self, key: &str) -> Option<&str> {
         self.settings.get(key).map(String::as_str).or_else(|| BrokerConfig::default_of(key))
     }
@@ -36,7 +36,7 @@ impl BrokerConfig {
         config_key(ConfigKind::Broker, key)?.default
     }
 
-    /// All that `server.properties` says: the settings, and what makes this node what it is.
+    /// The full contents of `server.properties`: the settings plus the node's ID, listeners and log directory.
     pub fn given(&self) -> BTreeMap<String, String> {
         let voters: Vec<String> = self.voters.iter().map(|(id, port)| format!("{id}@localhost:{port}")).collect();
         if self.version.has_zookeeper() {
@@ -63,29 +63,30 @@ impl BrokerConfig {
         all
     }
 
-    /// The port that clients are told: that of the first of `advertised.listeners`, or its own.
+    /// The port of the first entry in `advertised.listeners`, or the broker's own port.
     pub fn advertised_port(&self) -> u16 {
         self.advertised_listeners("").first().map_or(self.port, |endpoint| endpoint.port)
     }
 
-    /// A whole number setting; Kafka's default if what is set is no such number, 0 if there is none.
+    /// Returns a non-negative integer setting. Falls back to Kafka's default if the value is invalid, and then to 0.
     pub fn number(&self, key: &str) -> u64 {
         let parse = |value: &str| value.trim().parse().ok();
         let own = self.settings.get(key).and_then(|value| parse(value));
         own.or_else(|| BrokerConfig::default_of(key).and_then(parse)).unwrap_or(0)
     }
 
-    /// A whole number setting as a Java int; never above its range.
+    /// Returns a non-negative integer setting, capped at `i32::MAX`.
     pub fn int(&self, key: &str) -> i32 {
         i32::try_from(self.number(key)).unwrap_or(i32::MAX)
     }
 
-    /// Whether the coordinator is asked about a transaction's partitions before their first records (KIP-890, from 3.6 on).
+    /// Whether the broker verifies with the coordinator that a partition is in a transaction before the first append (KIP-890,
+    /// since 3.6).
     pub fn verifies_transactions(&self) -> bool {
         self.version > KafkaVersion::V2_8 && self.flag("transaction.partition.verification.enable")
     }
 
-    /// A yes or no setting.
+    /// Returns a boolean setting.
     pub fn flag(&self, key: &str) -> bool {
         self.setting(key).is_some_and(|value| value.trim().eq_ignore_ascii_case("true"))
     }

@@ -1,5 +1,7 @@
-//! Connections of clients and other brokers. Serves the node; invariant: of one connection one request at a time is
-//! worked on, so answers leave in the order of the requests (Kafka mutes a channel while it works on its request).
+//! Inbound connections from clients and other brokers.
+//!
+//! Each connection has at most one request in progress, so responses are sent in request order. Kafka does the same by muting
+//! the channel.
 
 use crate::{BrokerConfig, RequestMetrics, RequestType};
 use bytes::Bytes;
@@ -11,24 +13,24 @@ use ottla_wire::{
 use ottla_world::{ConnectionId, Context, Time};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-/// Names a request that is worked on.
+/// Identifies a request in progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct RequestId(pub(crate) u64);
 
-/// Where an answer goes.
+/// A request that is awaiting its response.
 #[derive(Clone, Debug)]
 pub(crate) struct Waiting {
     pub(crate) connection: ConnectionId,
     pub(crate) correlation_id: i32,
     pub(crate) version: i16,
     pub(crate) api_key: ApiKey,
-    /// The `client.id`, while there are quotas; empty for none.
+    /// The `client.id` if quotas are configured, otherwise empty.
     pub(crate) client_id: String,
     /// The size of the request.
     pub(crate) size_bytes: u64,
     /// When the broker read it.
     pub(crate) started: Time,
-    /// For a fetch, who sent it.
+    /// For a fetch, whether a consumer or a follower sent it.
     pub(crate) fetch_type: Option<RequestType>,
 }
 
@@ -40,24 +42,24 @@ struct Peer {
     other_port: Option<u16>,
 }
 
-/// Frames that one connection may have waiting; who sends more is cut off.
+/// The maximum number of queued frames per connection. A connection that exceeds it is closed.
 const MAX_QUEUED_FRAMES: usize = 1000;
 
 /// All connections.
 #[derive(Clone, Debug)]
 pub(crate) struct Connections {
     /// `socket.request.max.bytes`.
-    most_bytes: u64,
+    max_request_bytes: u64,
     idle: IdleConnections,
     peers: BTreeMap<ConnectionId, Peer>,
     waiting: BTreeMap<RequestId, Waiting>,
     ready: VecDeque<ConnectionId>,
-    /// Connections of clients that had too much, and until when they are not listened to; those without a peer are closed then.
+    /// Throttled connections and when their throttle ends. Those with no entry in `peers` are closed at that time.
     muted: BTreeMap<ConnectionId, Time>,
     next: u64,
-    /// Requests of this broker to itself, and their answers.
+    /// The broker's requests to itself, and their responses.
     own: BTreeSet<RequestId>,
-    own_answers: VecDeque<(RequestId, ResponseKind)>,
+    local_responses: VecDeque<(RequestId, ResponseKind)>,
     pub(crate) metrics: RequestMetrics,
 }
 
@@ -65,7 +67,7 @@ impl Connections {
     pub(crate) fn new(config: &BrokerConfig) -> Connections {
         let idle_ms = number_of(ConfigKind::Broker, &config.settings, "connections.max.idle.ms");
         Connections {
-            most_bytes: config.number("socket.request.max.bytes"),
+            max_request_bytes: config.number("socket.request.max.bytes"),
             idle: IdleConnections::new(idle_ms),
             peers: BTreeMap::new(),
             waiting: BTreeMap::new(),
@@ -73,7 +75,7 @@ impl Connections {
             muted: BTreeMap::new(),
             next: 0,
             own: BTreeSet::new(),
-            own_answers: VecDeque::new(),
+            local_responses: VecDeque::new(),
             metrics: RequestMetrics::default(),
         }
     }
@@ -88,8 +90,8 @@ impl Connections {
         Some(self.peers.get(&self.connection_of(id)?)?.other_port.unwrap_or(main_port))
     }
 
-    /// Does not listen to a connection, and has it closed at this time.
-    pub(crate) fn keep_out(&mut self, connection: ConnectionId, until: Time) {
+    /// Mutes a rejected connection and schedules it to be closed at `until`.
+    pub(crate) fn reject_until(&mut self, connection: ConnectionId, until: Time) {
         self.muted.insert(connection, until);
     }
 
@@ -97,7 +99,7 @@ impl Connections {
         self.peers.contains_key(&connection)
     }
 
-    /// The other end is gone: nobody waits any more.
+    /// Drops a closed connection and its pending requests.
     pub(crate) fn closed(&mut self, connection: ConnectionId) {
         self.peers.remove(&connection);
         self.idle.forget(connection);
@@ -105,11 +107,11 @@ impl Connections {
         self.waiting.retain(|_, w| w.connection != connection);
     }
 
-    /// A frame came; false if the connection has to be cut off.
+    /// Queues a received frame. Returns false if the connection must be closed.
     pub(crate) fn push(&mut self, connection: ConnectionId, frame: Bytes, now: Time) -> bool {
         let Some(peer) = self.peers.get_mut(&connection) else { return true };
         self.idle.touch(connection, now);
-        if peer.queue.len() >= MAX_QUEUED_FRAMES || frame.len() as u64 > self.most_bytes {
+        if peer.queue.len() >= MAX_QUEUED_FRAMES || frame.len() as u64 > self.max_request_bytes {
             return false;
         }
         peer.queue.push_back(frame);
@@ -119,12 +121,12 @@ impl Connections {
         true
     }
 
-    /// How many frames of a connection wait for their turn.
+    /// The number of frames queued on a connection.
     pub(crate) fn queued(&self, connection: ConnectionId) -> usize {
         self.peers.get(&connection).map_or(0, |peer| peer.queue.len())
     }
 
-    /// Whether a frame may have its turn.
+    /// Whether any connection is ready to be processed.
     pub(crate) fn has_ready(&self) -> bool {
         !self.ready.is_empty()
     }
@@ -142,7 +144,7 @@ impl Connections {
         None
     }
 
-    /// A request was read: it is worked on from now on.
+    /// Registers a decoded request and marks its connection as busy.
     pub(crate) fn begin(&mut self, waiting: Waiting) -> RequestId {
         let id = RequestId(self.next);
         self.next += 1;
@@ -153,37 +155,37 @@ impl Connections {
         id
     }
 
-    /// This broker asks itself: the same request, without a wire (Kafka's goes through the loopback device).
-    pub(crate) fn begin_own(&mut self) -> RequestId {
+    /// Registers a request from the broker to itself. It bypasses the network, where Kafka would use the loopback device.
+    pub(crate) fn begin_local(&mut self) -> RequestId {
         let id = RequestId(self.next);
         self.next += 1;
         self.own.insert(id);
         id
     }
 
-    /// An answer of this broker to itself.
-    pub(crate) fn next_own_answer(&mut self) -> Option<(RequestId, ResponseKind)> {
-        self.own_answers.pop_front()
+    /// Takes the next response to a request that the broker sent to itself.
+    pub(crate) fn next_local_response(&mut self) -> Option<(RequestId, ResponseKind)> {
+        self.local_responses.pop_front()
     }
 
-    /// Who asked, while somebody waits for the answer; none for this broker itself.
+    /// Looks up a pending request. Returns `None` for the broker's requests to itself.
     pub(crate) fn waiting(&self, id: RequestId) -> Option<&Waiting> {
         self.waiting.get(&id)
     }
 
-    /// The version in which a request came, while somebody waits for its answer.
+    /// The API version of a pending request.
     pub(crate) fn version_of(&self, id: RequestId) -> Option<i16> {
         self.waiting.get(&id).map(|waiting| waiting.version)
     }
 
-    /// Does not listen to who sent this request for so long after it is answered.
+    /// Mutes the request's connection for `ms` milliseconds.
     pub(crate) fn mute(&mut self, id: RequestId, now: Time, ms: u64) {
         if let Some(waiting) = self.waiting.get(&id).filter(|_| ms > 0) {
             self.muted.insert(waiting.connection, now.plus_millis(ms));
         }
     }
 
-    /// Listens again to those whose time is over; the connections that are to be closed.
+    /// Unmutes connections whose throttle has ended, and returns those that must be closed.
     pub(crate) fn unmute(&mut self, now: Time) -> Vec<ConnectionId> {
         let due: Vec<ConnectionId> = self.muted.iter().filter(|(_, until)| **until <= now).map(|(id, _)| *id).collect();
         for connection in &due {
@@ -195,30 +197,30 @@ impl Connections {
         due.into_iter().filter(|connection| !self.peers.contains_key(connection)).collect()
     }
 
-    /// The connections on which nothing happened for too long.
+    /// Takes the connections that have exceeded `connections.max.idle.ms`.
     pub(crate) fn take_idle(&mut self, now: Time) -> Vec<ConnectionId> {
         self.idle.take_expired(now)
     }
 
-    /// When somebody is to be listened to again, or may have been silent for too long.
+    /// The next time at which a throttle ends or an idle connection may expire.
     pub(crate) fn next_wakeup(&self) -> Option<Time> {
         self.muted.values().copied().chain(self.idle.next_wakeup()).min()
     }
 
-    /// The connection on which a request came, while somebody waits for its answer.
+    /// The connection of a pending request.
     pub(crate) fn connection_of(&self, id: RequestId) -> Option<ConnectionId> {
         self.waiting.get(&id).map(|waiting| waiting.connection)
     }
 
-    /// Whether somebody still waits for the answer.
+    /// Whether the request is still pending.
     pub(crate) fn is_waiting(&self, id: RequestId) -> bool {
         self.waiting.contains_key(&id) || self.own.contains(&id)
     }
 
-    /// Sends an answer; nothing if nobody waits for it any more.
+    /// Sends a response, unless the request is no longer pending.
     pub(crate) fn respond(&mut self, cx: &mut Context<'_>, id: RequestId, mut response: ResponseKind) {
         if self.own.remove(&id) {
-            return self.own_answers.push_back((id, response));
+            return self.local_responses.push_back((id, response));
         }
         let Some(waiting) = self.waiting.remove(&id) else { return };
         self.measure(&waiting, cx.now());
@@ -237,13 +239,13 @@ impl Connections {
         }
     }
 
-    /// A request was answered at once, without an id.
+    /// Sends an immediate response to a request that was never given an ID.
     pub(crate) fn answered(&mut self, cx: &mut Context<'_>, connection: ConnectionId, frame: Bytes) {
         cx.send(connection, frame);
         self.done(connection);
     }
 
-    /// Ends a request that gets no answer (acks=0).
+    /// Completes a request that has no response (`acks=0`).
     pub(crate) fn no_response(&mut self, id: RequestId, now: Time) {
         if let Some(waiting) = self.waiting.remove(&id) {
             self.measure(&waiting, now);
@@ -251,7 +253,7 @@ impl Connections {
         }
     }
 
-    /// Cuts off who asked for something that is not served.
+    /// Rejects a request by closing its connection.
     pub(crate) fn refuse(&mut self, cx: &mut Context<'_>, id: RequestId) {
         if let Some(waiting) = self.waiting.get(&id) {
             let connection = waiting.connection;

@@ -1,7 +1,8 @@
-//! The channel to the active controller (`NodeToControllerChannelManager`). Serves life cycle, ISR changes, forwarding.
+//! The channel to the active controller (`NodeToControllerChannelManager`), used for registration, heartbeats, ISR changes and
+//! forwarding.
 //!
-//! Invariant: a request is answered once: by the controller, or by giving up at its deadline; when the controller changes, what
-//! it had not answered goes to the next one.
+//! A request completes at most once, with a response or a timeout. When the controller changes, in-flight requests are resent
+//! to the new one.
 
 use bytes::Bytes;
 use ottla_controller::ControllerAddress;
@@ -9,7 +10,7 @@ use ottla_wire::{ApiKey, RequestKind, ResponseKind};
 use ottla_world::{ConnectionId, Context, Input, Time};
 use std::collections::{BTreeMap, VecDeque};
 
-/// What an answer of the controller is for.
+/// Why a request was sent, which determines how its response is handled.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Purpose {
     Register,
@@ -17,11 +18,11 @@ pub(crate) enum Purpose {
     /// An ISR for a partition, proposed at this partition epoch.
     AlterPartition(crate::replica::TopicIdPartition, i32),
     ProducerIds,
-    /// Where this broker's replicas lie.
+    /// Assigns this broker's replicas to its log directory.
     Directories,
-    /// A client's request, forwarded; the answer goes to it.
+    /// A forwarded request, whose response is relayed to the client.
     Forward(crate::connections::RequestId, ApiKey, i16),
-    /// A topic made because somebody asked for it.
+    /// Automatic topic creation.
     AutoCreate,
 }
 
@@ -33,9 +34,9 @@ struct Call {
     deadline: Time,
 }
 
-/// The channel.
+/// The connection to the active controller, with its queued and in-flight requests.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Uplink {
+pub(crate) struct ControllerChannel {
     client_id: String,
     target: Option<ControllerAddress>,
     connection: Option<ConnectionId>,
@@ -49,9 +50,9 @@ pub(crate) struct Uplink {
 /// Pause before a controller that could not be reached is tried again, in milliseconds (`retry.backoff.ms`).
 const BACKOFF_MS: u64 = 50;
 
-impl Uplink {
-    pub(crate) fn new(node_id: i32) -> Uplink {
-        Uplink { client_id: format!("broker-{node_id}"), ..Uplink::default() }
+impl ControllerChannel {
+    pub(crate) fn new(node_id: i32) -> ControllerChannel {
+        ControllerChannel { client_id: format!("broker-{node_id}"), ..ControllerChannel::default() }
     }
 
     /// Sends a request as soon as a controller is known; after `timeout_ms` it fails.
@@ -59,12 +60,12 @@ impl Uplink {
         self.queue.push_back(Call { purpose, version, body, deadline: now.plus_millis(timeout_ms) });
     }
 
-    /// Whether such a request waits or is under way.
+    /// Whether a request with this purpose is queued or in flight.
     pub(crate) fn has(&self, purpose: &Purpose) -> bool {
         self.queue.iter().chain(self.in_flight.values()).any(|c| c.purpose == *purpose)
     }
 
-    /// Takes an input; `None` if it is not for this channel. An answer, if it was one.
+    /// Handles an input. Returns `None` if it is not for this channel, and `Some(Some(_))` if it completes a request.
     pub(crate) fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> Option<Option<(Purpose, ResponseKind)>> {
         match input {
             Input::Connected { connection } if self.connection == Some(*connection) => {
@@ -74,19 +75,21 @@ impl Uplink {
             Input::ConnectFailed { connection, .. } | Input::Closed { connection }
                 if self.connection == Some(*connection) =>
             {
-                self.lost(cx.now());
+                self.on_disconnect(cx.now());
                 Some(None)
             }
-            Input::Frame { connection, frame } if self.connection == Some(*connection) => Some(self.answer(cx, frame)),
+            Input::Frame { connection, frame } if self.connection == Some(*connection) => {
+                Some(self.handle_response(cx, frame))
+            }
             _ => None,
         }
     }
 
-    fn answer(&mut self, cx: &mut Context<'_>, frame: &Bytes) -> Option<(Purpose, ResponseKind)> {
+    fn handle_response(&mut self, cx: &mut Context<'_>, frame: &Bytes) -> Option<(Purpose, ResponseKind)> {
         let call = ottla_wire::peek_correlation_id(frame).and_then(|id| self.in_flight.remove(&id))?;
         let api_key = ottla_wire::request_api_key(&call.body);
         match ottla_wire::decode_response(api_key, call.version, frame) {
-            Ok((_, response)) if is_refusal(&response) => {
+            Ok((_, response)) if is_not_controller(&response) => {
                 self.queue.push_front(call);
                 self.retry_at = Some(cx.now().plus_millis(BACKOFF_MS));
                 None
@@ -99,7 +102,7 @@ impl Uplink {
         }
     }
 
-    fn lost(&mut self, now: Time) {
+    fn on_disconnect(&mut self, now: Time) {
         self.connection = None;
         self.open = false;
         self.retry_at = Some(now.plus_millis(BACKOFF_MS));
@@ -108,7 +111,7 @@ impl Uplink {
         }
     }
 
-    /// Follows the active controller, sends what waits; the purposes of calls that are given up.
+    /// Connects to the active controller and sends queued requests. Returns the purposes of requests that timed out.
     pub(crate) fn poll(
         &mut self,
         cx: &mut Context<'_>,
@@ -122,16 +125,16 @@ impl Uplink {
             self.retry_at = None;
         }
         let late = self.in_flight.values().any(|c| c.deadline <= now);
-        let given_up = self.expire(now);
-        // Or the connection does not even open: what it was asked for is lost with its first segment.
-        if late || (!self.open && !given_up.is_empty()) {
+        let expired = self.expire(now);
+        // Also reconnect if the connection never opened, because its first TCP segment may have been lost.
+        if late || (!self.open && !expired.is_empty()) {
             self.disconnect(cx);
         }
         if self.retry_at.is_some_and(|at| at > now) {
-            return given_up;
+            return expired;
         }
         self.retry_at = None;
-        let Some(target) = self.target else { return given_up };
+        let Some(target) = self.target else { return expired };
         if self.connection.is_none() && !self.queue.is_empty() {
             self.connection = Some(cx.connect(&host_of(target.node_id), target.port));
         }
@@ -148,44 +151,44 @@ impl Uplink {
                 }
             }
         }
-        given_up
+        expired
     }
 
     fn disconnect(&mut self, cx: &mut Context<'_>) {
         if let Some(connection) = self.connection {
             cx.close(connection);
-            self.lost(cx.now());
+            self.on_disconnect(cx.now());
         }
     }
 
     fn expire(&mut self, now: Time) -> Vec<Purpose> {
-        let mut given_up = Vec::new();
+        let mut expired = Vec::new();
         self.queue.retain(|call| {
             let late = call.deadline <= now;
             if late {
-                given_up.push(call.purpose.clone());
+                expired.push(call.purpose.clone());
             }
             !late
         });
         self.in_flight.retain(|_, call| {
             let late = call.deadline <= now;
             if late {
-                given_up.push(call.purpose.clone());
+                expired.push(call.purpose.clone());
             }
             !late
         });
-        given_up
+        expired
     }
 
-    /// When it wants to be polled next.
+    /// When `poll` must next be called.
     pub(crate) fn next_wakeup(&self) -> Option<Time> {
         let deadlines = self.queue.iter().chain(self.in_flight.values()).map(|c| c.deadline).min();
         [self.retry_at.filter(|_| !self.queue.is_empty()), deadlines].into_iter().flatten().min()
     }
 }
 
-/// Whether the one asked is not the active controller (any more).
-fn is_refusal(response: &ResponseKind) -> bool {
+/// Whether the response has the error `NOT_CONTROLLER`.
+fn is_not_controller(response: &ResponseKind) -> bool {
     let code = match response {
         ResponseKind::Envelope(r) => r.error_code,
         ResponseKind::BrokerRegistration(r) => r.error_code,

@@ -1,6 +1,6 @@
-//! Tells the controller in which log directory this broker's replicas lie (`AssignmentsManager`, KIP-858).
+//! Reports the log directory of this broker's replicas to the controller (`AssignmentsManager`, KIP-858).
 //!
-//! Serves the node. Invariant: a directory in the metadata that is not the replica's own is put right; one request at a time.
+//! At most one request is in flight.
 
 use crate::{controller_channel::Purpose, node::Broker};
 use ottla_wire::messages::assign_replicas_to_dirs_request::{DirectoryData, PartitionData, TopicData};
@@ -8,12 +8,12 @@ use ottla_wire::{BrokerId, RequestKind, Uuid, messages::AssignReplicasToDirsRequ
 use ottla_world::Time;
 use std::collections::BTreeMap;
 
-/// How long such a request is tried, in milliseconds (`request.timeout.ms`).
+/// The request timeout in milliseconds (`request.timeout.ms`).
 const TIMEOUT_MS: u64 = 60_000;
 
 impl Broker {
-    /// Asks for the replicas whose directory the metadata have wrong: a broker that got a new disk has another one.
-    pub(crate) fn claim_directories(&mut self, now: Time) {
+    /// Sends AssignReplicasToDirs for replicas whose directory ID in the metadata is wrong, as it is after a disk replacement.
+    pub(crate) fn report_directories(&mut self, now: Time) {
         if self.lifecycle.epoch < 0 || self.uplink.has(&Purpose::Directories) {
             return;
         }

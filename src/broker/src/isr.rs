@@ -1,5 +1,6 @@
-//! ISR changes (`AlterPartitionManager`): the leader proposes, the controller decides. Serves the replica manager;
-//! invariant: one proposal a partition is under way, and until it is answered the leader counts with the larger set.
+//! ISR changes, which the leader proposes and the controller commits (`AlterPartitionManager`).
+//!
+//! A partition has at most one pending proposal. Until it is resolved, the leader uses the maximal ISR.
 
 use crate::{
     controller_channel::Purpose,
@@ -19,7 +20,7 @@ use ottla_world::mutation::{self, Mutation};
 use ottla_world::{Context, Time};
 
 const ALTER_PARTITION_VERSION: i16 = 3;
-/// How long a proposal is tried before it is made anew, in milliseconds.
+/// The timeout after which a proposal is resent, in milliseconds.
 const TIMEOUT_MS: u64 = 30_000;
 /// Pause before a proposal is sent again, in milliseconds (`AlterPartitionManager`).
 const RETRY_MS: u64 = 50;
@@ -27,7 +28,7 @@ const RETRY_MS: u64 = 50;
 impl Broker {
     /// Proposes an ISR to the controller.
     pub(crate) fn propose_isr(&mut self, cx: &mut Context<'_>, place: TopicIdPartition, mut isr: Vec<i32>) {
-        // As a Java set iterates: ascending for small ids. Brokers beside ZooKeeper keep the order in which followers came.
+        // Match Java's set order, which is ascending for small IDs. ZooKeeper mode keeps the order in which followers joined.
         if self.observer.zookeeper().is_none() {
             isr.sort_unstable();
         }
@@ -42,7 +43,7 @@ impl Broker {
         self.send_proposal(cx.now(), place, partition_epoch);
     }
 
-    /// Sends a proposal, or sends it once more, while it stands.
+    /// Sends or resends a proposal if it is still pending.
     fn send_proposal(&mut self, now: Time, place: TopicIdPartition, partition_epoch: i32) {
         let Some(partition) = self.replicas.partitions.get(&place) else { return };
         let Role::Leader(leading) = &partition.role else { return };
@@ -67,7 +68,7 @@ impl Broker {
         self.uplink.call(now, purpose, ALTER_PARTITION_VERSION, body, TIMEOUT_MS);
     }
 
-    /// The controller's answer to a proposal (`handleAlterPartitionUpdate`, `handleAlterPartitionError`).
+    /// Handles an AlterPartition response (`handleAlterPartitionUpdate`, `handleAlterPartitionError`).
     pub(crate) fn partition_altered(
         &mut self,
         cx: &mut Context<'_>,
@@ -84,7 +85,7 @@ impl Broker {
         let name = partition.name();
         let Role::Leader(leading) = &mut partition.role else { return };
         if leading.proposal.as_ref().is_none_or(|proposal| proposal.partition_epoch != proposed_at) {
-            // The metadata log was faster.
+            // The metadata update arrived before the response.
             if row.error_code == 0 && row.partition_epoch == partition.state.partition_epoch {
                 server_log::isr_updated(cx, &self.config, partition);
             }
@@ -92,7 +93,7 @@ impl Broker {
         }
         match ErrorCode::from_code(row.error_code) {
             ErrorCode::None if row.leader_epoch != partition.state.leader_epoch => {
-                // It also completed a reassignment: what else has changed stands in the metadata log only.
+                // The change also completed a reassignment. Wait for the full state from the metadata log.
             }
             ErrorCode::None if row.partition_epoch > partition.state.partition_epoch => {
                 leading.proposal = None;
@@ -106,7 +107,7 @@ impl Broker {
             }
             ErrorCode::None => leading.proposal = None,
             error @ (ErrorCode::OperationNotAttempted | ErrorCode::IneligibleReplica) => {
-                // It was surely not applied, by no controller.
+                // No controller has applied the change.
                 let isr = leading.proposal.take().map(|refused| refused.isr);
                 cx.note(Fact::Log(name, LogFact::InSyncRefused { isr, error: error.name() }));
             }
@@ -116,7 +117,7 @@ impl Broker {
             | ErrorCode::InvalidUpdateVersion
             | ErrorCode::InvalidRequest
             | ErrorCode::NewLeaderElected => {
-                // It may be in force: the metadata log will tell. Until then the larger set counts.
+                // The change may have been applied. Keep using the maximal ISR until the metadata arrives.
             }
             _ => {
                 self.isr_retries.insert((place, proposed_at), now.plus_millis(RETRY_MS));
@@ -126,12 +127,12 @@ impl Broker {
         self.replicas.advance(place, now);
     }
 
-    /// Nobody answered, or without an answer to the matter: the proposal may be in force, so it is sent again.
+    /// Schedules a retry after a timeout or inconclusive response, since the proposal may have been applied.
     pub(crate) fn proposal_unanswered(&mut self, now: Time, place: TopicIdPartition, proposed_at: i32) {
         self.isr_retries.insert((place, proposed_at), now.plus_millis(RETRY_MS));
     }
 
-    /// Sends again what is due.
+    /// Resends proposals whose backoff has elapsed.
     pub(crate) fn retry_proposals(&mut self, now: Time) {
         let due: Vec<(TopicIdPartition, i32)> =
             self.isr_retries.iter().filter(|(_, at)| **at <= now).map(|(key, _)| *key).collect();

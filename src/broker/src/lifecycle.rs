@@ -1,9 +1,8 @@
-//! A broker's life as its controller sees it (`BrokerLifecycleManager`). Serves the node; invariant: it registers once an
-//! incarnation, and serves only while unfenced.
+//! Broker registration, heartbeats and controlled shutdown (`BrokerLifecycleManager`). A broker registers once per incarnation.
 
 use crate::{
     BrokerConfig, BrokerStateName,
-    controller_channel::{Purpose, Uplink},
+    controller_channel::{ControllerChannel, Purpose},
 };
 use ottla_controller::record::Endpoint;
 use ottla_fact::{BrokerFact, Fact};
@@ -28,10 +27,10 @@ const FEATURES: [(&str, i16, i16); 7] = [
     ("transaction.version", 0, 2),
 ];
 
-/// Pause between heartbeats while it is being let in, in milliseconds.
-const EAGER_MS: u64 = 50;
+/// The short heartbeat interval used while fenced, shutting down or retrying, in milliseconds.
+const FAST_HEARTBEAT_MS: u64 = 50;
 
-/// Where it stands.
+/// The broker's lifecycle state and timers.
 #[derive(Clone, Debug)]
 pub(crate) struct Lifecycle {
     state: BrokerStateName,
@@ -42,21 +41,21 @@ pub(crate) struct Lifecycle {
     next: Option<Time>,
     interval_ms: u64,
     timeout_ms: u64,
-    /// When a controlled shutdown is given up: then it stops all the same.
+    /// When to stop even if controlled shutdown has not completed.
     shutdown_deadline: Option<Time>,
-    /// When a broker that nobody registers gives up (`initial.broker.registration.timeout.ms`).
+    /// The registration deadline (`initial.broker.registration.timeout.ms`).
     register_until: Option<Time>,
 }
 
-/// How long a broker waits for the controller's leave to stop, in milliseconds (`BrokerServer.shutdown`).
+/// The controlled shutdown timeout in milliseconds (`BrokerServer.shutdown`).
 const SHUTDOWN_MS: u64 = 300_000;
 
-/// How long a broker tries to be registered, in milliseconds.
+/// The registration timeout in milliseconds.
 fn registration_timeout_ms(config: &BrokerConfig) -> u64 {
     if !config.version.has_zookeeper() {
         return config.number("initial.broker.registration.timeout.ms");
     }
-    // The second where the first is not set.
+    // The connection timeout defaults to the session timeout.
     let keys = ["zookeeper.connection.timeout.ms", "zookeeper.session.timeout.ms"];
     let set = keys.iter().find_map(|key| config.settings.get(*key)?.trim().parse().ok());
     set.unwrap_or(18_000)
@@ -96,7 +95,7 @@ impl Lifecycle {
         self.next
     }
 
-    /// SIGTERM: hands its leaderships over first, if anybody can take them.
+    /// Starts a controlled shutdown, which moves leadership away first. Returns false if the broker has not registered.
     pub(crate) fn begin_shutdown(&mut self, now: Time) -> bool {
         if self.epoch < 0 || self.state == BrokerStateName::Starting {
             return false;
@@ -107,7 +106,7 @@ impl Lifecycle {
         true
     }
 
-    /// When it gives up, as long as it is not registered.
+    /// The registration deadline, or `None` once registered.
     pub(crate) fn registration_deadline(&self) -> Option<Time> {
         self.register_until
     }
@@ -121,8 +120,8 @@ impl Lifecycle {
         self.shutdown_deadline
     }
 
-    /// Whether it has to stop without the controller's leave.
-    pub(crate) fn waited_long_enough(&self, now: Time) -> bool {
+    /// Whether controlled shutdown has timed out.
+    pub(crate) fn has_shutdown_timed_out(&self, now: Time) -> bool {
         self.shutdown_deadline.is_some_and(|at| at <= now)
     }
 
@@ -132,7 +131,13 @@ impl Lifecycle {
     }
 
     /// Registers, or sends the next heartbeat, if it is due.
-    pub(crate) fn poll(&mut self, cx: &Context<'_>, config: &BrokerConfig, metadata_offset: i64, uplink: &mut Uplink) {
+    pub(crate) fn poll(
+        &mut self,
+        cx: &Context<'_>,
+        config: &BrokerConfig,
+        metadata_offset: i64,
+        uplink: &mut ControllerChannel,
+    ) {
         let now = cx.now();
         if self.next.is_none_or(|at| at > now) || uplink.has(&Purpose::Register) || uplink.has(&Purpose::Heartbeat) {
             return;
@@ -191,7 +196,7 @@ impl Lifecycle {
                 self.epoch = response.broker_epoch;
                 self.register_until = None;
                 self.state = BrokerStateName::Fenced;
-                self.next = Some(cx.now().plus_millis(EAGER_MS));
+                self.next = Some(cx.now().plus_millis(FAST_HEARTBEAT_MS));
                 cx.note(Fact::Broker(BrokerFact::Registered { epoch: self.epoch }));
             }
             error => {
@@ -202,8 +207,12 @@ impl Lifecycle {
         }
     }
 
-    /// The answer to a heartbeat; true if the broker may end now.
-    pub(crate) fn beaten(&mut self, cx: &mut Context<'_>, response: &BrokerHeartbeatResponse) -> bool {
+    /// Handles a heartbeat response. Returns true if the broker may shut down.
+    pub(crate) fn handle_heartbeat_response(
+        &mut self,
+        cx: &mut Context<'_>,
+        response: &BrokerHeartbeatResponse,
+    ) -> bool {
         match ErrorCode::from_code(response.error_code) {
             ErrorCode::None => {}
             ErrorCode::StaleBrokerEpoch | ErrorCode::BrokerIdNotRegistered
@@ -212,18 +221,18 @@ impl Lifecycle {
                 return true;
             }
             error @ (ErrorCode::StaleBrokerEpoch | ErrorCode::BrokerIdNotRegistered) => {
-                // It was unregistered, or another one has its id: only a new life registers again.
+                // The broker was unregistered, or another broker has its ID. It registers again only after a restart.
                 self.next = Some(cx.now().plus_millis(self.interval_ms));
                 cx.note(Fact::Broker(BrokerFact::HeartbeatRefused(error.name())));
                 return false;
             }
             _ => {
-                self.next = Some(cx.now().plus_millis(EAGER_MS));
+                self.next = Some(cx.now().plus_millis(FAST_HEARTBEAT_MS));
                 return false;
             }
         }
         if self.state == BrokerStateName::ControlledShutdown {
-            self.next = Some(cx.now().plus_millis(EAGER_MS));
+            self.next = Some(cx.now().plus_millis(FAST_HEARTBEAT_MS));
             return response.should_shut_down;
         }
         let was = self.state;
@@ -231,13 +240,13 @@ impl Lifecycle {
         if was != self.state {
             cx.note(Fact::Broker(if response.is_fenced { BrokerFact::Fenced } else { BrokerFact::Unfenced }));
         }
-        let pause = if response.is_fenced { EAGER_MS } else { self.interval_ms };
+        let pause = if response.is_fenced { FAST_HEARTBEAT_MS } else { self.interval_ms };
         self.next = Some(cx.now().plus_millis(pause));
         false
     }
 
-    /// A request to the controller was given up.
+    /// Schedules a retry after a request timed out.
     pub(crate) fn unanswered(&mut self, now: Time) {
-        self.next = Some(now.plus_millis(EAGER_MS));
+        self.next = Some(now.plus_millis(FAST_HEARTBEAT_MS));
     }
 }

@@ -1,9 +1,9 @@
-//! One broker as a process. Serves the lab; invariant: everything it knows came over the wire or from its disk.
+//! The broker process and its event loop. All its state comes from the network or its own disk.
 
 use crate::{
     BrokerConfig, BrokerStateName, BrokerView, GroupView, ReplicaMarks,
     connections::{Connections, RequestId, Waiting},
-    controller_channel::{Purpose, Uplink},
+    controller_channel::{ControllerChannel, Purpose},
     fetch_session::FetchSessions,
     group::GroupCoordinator,
     handlers::{PendingReplies, Preprocessed, Transactions},
@@ -56,7 +56,7 @@ pub(crate) struct Broker {
     pub(crate) image: Arc<MetadataImage>,
     pub(crate) observer: MetadataSource,
     pub(crate) lifecycle: Lifecycle,
-    pub(crate) uplink: Uplink,
+    pub(crate) uplink: ControllerChannel,
     pub(crate) connections: Connections,
     pub(crate) quotas: ClientQuotas,
     pub(crate) replicas: ReplicaManager,
@@ -68,9 +68,9 @@ pub(crate) struct Broker {
     pub(crate) transactions: Transactions,
     pub(crate) shares: Shares,
     pub(crate) pending_replies: Vec<PendingReplies>,
-    /// Topics that are being made because somebody asked for them.
+    /// Topics whose automatic creation is in progress.
     pub(crate) creating: BTreeSet<String>,
-    /// What this broker has decided of changes of settings whose rest is with the controller.
+    /// The local results of configuration changes that are awaiting the controller's response.
     pub(crate) preprocessed_configs: BTreeMap<RequestId, Preprocessed>,
     pub(crate) loggers: Loggers,
     /// Proposed ISRs to send again, by the partition epoch they build on.
@@ -79,16 +79,16 @@ pub(crate) struct Broker {
     next_checkpoint: Time,
     next_shrink: Time,
     /// Set once a round of work has found nothing to do.
-    rest: Option<Rest>,
-    /// Whether the metadata has been applied: before, it may be older than this broker's own logs.
+    idle: Option<Idle>,
+    /// Whether the broker has caught up and applied the metadata. Until then, the image may be older than the local logs.
     serving: bool,
     ending: bool,
     exit_code: u8,
 }
 
-/// As long as none of this changes, a round of work would find nothing to do.
+/// The broker has no work until the deadline passes or the controller changes.
 #[derive(Clone, Copy, Debug)]
-struct Rest {
+struct Idle {
     controller: Option<ControllerAddress>,
     until: Time,
 }
@@ -104,17 +104,18 @@ impl BrokerNode {
         &self.config
     }
 
-    /// Whether it is registered, not fenced, and knows what there is: before, it would deny topics that exist.
+    /// Whether the broker is registered, unfenced and caught up on metadata. Before that, it could report existing topics as
+    /// unknown.
     pub fn is_ready(&self) -> bool {
         self.running.as_ref().is_some_and(|r| r.serving && r.lifecycle.state() == BrokerStateName::Running)
     }
 
-    /// The marks of one replica; none before it has started, or if it has no such replica.
+    /// The offsets of one replica, or `None` if the broker has not started or does not host it.
     pub fn replica_marks(&self, topic: &str, partition: i32) -> Option<ReplicaMarks<'_>> {
         self.running.as_ref()?.replica_marks(topic, partition)
     }
 
-    /// The marks of its replicas; none before it has started.
+    /// The offsets of all replicas; empty before startup.
     pub fn marks(&self) -> impl Iterator<Item = ReplicaMarks<'_>> {
         self.running.iter().flat_map(|running| running.marks())
     }
@@ -124,44 +125,44 @@ impl BrokerNode {
         self.running.iter().flat_map(|running| running.groups.committed_offsets())
     }
 
-    /// The groups it coordinates, as far as it has loaded them.
+    /// The groups that this broker coordinates and has loaded.
     pub fn groups(&self) -> Vec<GroupView> {
         self.running.as_ref().map(|running| running.group_views()).unwrap_or_default()
     }
 
-    /// In which leader epoch of the group's partition it coordinates a group, whether there is such a group or not; `None` if it does not, or
-    /// has not loaded that partition yet.
+    /// The coordinator epoch for a group ID, whether or not the group exists. `None` unless this broker has loaded the group's
+    /// `__consumer_offsets` partition.
     pub fn coordinates(&self, group: &str) -> Option<i32> {
         self.running.as_ref()?.coordinates(group)
     }
 
-    /// Its copy of the metadata log; none before it has started, or if the disk refused.
+    /// The broker's replica of the metadata log; `None` before startup or after a disk error.
     pub fn raft(&self) -> Option<&ottla_controller::raft::Raft> {
         self.running.as_ref()?.observer.raft()
     }
 
-    /// The committed metadata that it works with; none before it has started.
+    /// The current metadata image; `None` before startup.
     pub fn metadata(&self) -> Option<&Arc<MetadataImage>> {
         self.running.as_ref().map(|running| &running.image)
     }
 
-    /// What it has decided as the controller of a cluster with ZooKeeper, and in which controller epoch; none if it is not that.
+    /// The controller epoch and the controller's metadata, if this broker is the ZooKeeper-mode controller.
     pub fn decided(&self) -> Option<(i32, &Arc<MetadataImage>)> {
         self.running.as_ref()?.observer.zookeeper()?.decided()
     }
 
     /// Whether this broker, as the ZooKeeper-mode controller, is waiting for offline replicas to finish deleting a topic.
     pub fn is_pending_deletion(&self, topic_id: &Uuid) -> bool {
-        let beside = || self.running.as_ref()?.observer.zookeeper();
-        beside().is_some_and(|beside| beside.is_pending_deletion(topic_id))
+        let zk_broker = || self.running.as_ref()?.observer.zookeeper();
+        zk_broker().is_some_and(|zk_broker| zk_broker.is_pending_deletion(topic_id))
     }
 
-    /// What is said of settings that were made while servers ran and ask for something that is not here.
+    /// Warnings about dynamic settings that need unsupported features.
     pub fn notices(&self) -> impl Iterator<Item = String> {
         self.running.iter().flat_map(|running| dynamic_absences(&running.image, running.config.node_id))
     }
 
-    /// How many requests of a connection wait for their turn.
+    /// The number of requests queued on a connection.
     pub fn queued_requests(&self, connection: ConnectionId) -> usize {
         self.running.as_ref().map_or(0, |running| running.connections.queued(connection))
     }
@@ -181,12 +182,12 @@ impl BrokerNode {
         self.running.as_ref()?.controller_metrics()
     }
 
-    /// Where it stands in its life.
+    /// The lifecycle state.
     pub fn state(&self) -> BrokerStateName {
         self.running.as_ref().map_or(BrokerStateName::Starting, |running| running.lifecycle.state())
     }
 
-    /// What pictures show of it.
+    /// A snapshot of the broker's state.
     pub fn view(&self) -> BrokerView {
         self.running.as_ref().map_or_else(
             || BrokerView {
@@ -212,7 +213,7 @@ impl Process for BrokerNode {
 
     fn handle(&mut self, cx: &mut Context<'_>, input: Input) {
         if input == Input::Start {
-            // What the disk refused an earlier life is not this one's business.
+            // Discard any disk error from before the restart.
             cx.disk().take_refusal();
             let mut running = Box::new(Broker::start(cx, &self.config));
             running.register_in_zookeeper(cx);
@@ -221,7 +222,7 @@ impl Process for BrokerNode {
         if let Some(running) = &mut self.running {
             let is_metadata = running.take(cx, input);
             running.work(cx, is_metadata);
-            running.look_at_disk(cx);
+            running.halt_on_disk_error(cx);
         }
     }
 
@@ -240,7 +241,7 @@ impl Process for BrokerNode {
 
 impl Broker {
     fn start(cx: &mut Context<'_>, config: &BrokerConfig) -> Broker {
-        // Refused where it is newly set; a kept cluster goes on without it.
+        // New clusters reject unsupported settings. A saved cluster warns about them and ignores them.
         server_absences_in(config.version, &config.settings).for_each(|notice| cx.note(notice));
         let dir = &config.log_dir;
         let directory_id = directory_id(cx, config);
@@ -248,7 +249,8 @@ impl Broker {
         let kept = cx.disk().read_all(&clean);
         server_log::starting(cx, config, kept.is_some());
         let previous_epoch = kept.as_ref().and_then(|text| epoch_in(text)).unwrap_or(-1);
-        // Beside a controller, whose log lies in the same directory, it is nobody the quorum counts.
+        // In combined mode, the controller uses the same node ID and log directory. The broker observes anonymously in a
+        // subdirectory.
         let has_vote = config.voters.iter().any(|(id, _)| *id == config.node_id);
         let (observer_id, metadata_dir) =
             if has_vote { (-1, format!("{dir}/.broker")) } else { (config.node_id, dir.clone()) };
@@ -272,7 +274,7 @@ impl Broker {
         Broker {
             image: Arc::default(),
             lifecycle: Lifecycle::new(cx, config, directory_id, previous_epoch),
-            uplink: Uplink::new(config.node_id),
+            uplink: ControllerChannel::new(config.node_id),
             connections: Connections::new(config),
             quotas: ClientQuotas::new(config),
             replicas: ReplicaManager::new(config, cx.disk(), kept.is_some(), now),
@@ -291,7 +293,7 @@ impl Broker {
             next_shrink: now.plus_millis(config.number("replica.lag.time.max.ms") / 2),
             log_tasks: LogTasks::new(now, config),
             isr_retries: BTreeMap::new(),
-            rest: None,
+            idle: None,
             serving: false,
             ending: false,
             exit_code: 143,
@@ -303,7 +305,7 @@ impl Broker {
         }
     }
 
-    /// Takes an input; true if it was for the copy of the metadata log alone.
+    /// Handles an input. Returns true if it concerned only the metadata observer.
     fn take(&mut self, cx: &mut Context<'_>, input: Input) -> bool {
         if self.observer.handle(cx, &input) {
             return true;
@@ -318,7 +320,7 @@ impl Broker {
         }
         if let Some(answer) = self.uplink.handle(cx, &input) {
             if let Some((purpose, response)) = answer {
-                self.controller_answered(cx, purpose, response);
+                self.on_channel_response(cx, purpose, response);
             }
             return false;
         }
@@ -327,7 +329,7 @@ impl Broker {
             Input::Frame { connection, frame } => {
                 let fits = !self.connections.has(connection) || self.connections.push(connection, frame, cx.now());
                 if !fits {
-                    self.cut_off(cx, connection);
+                    self.close_connection(cx, connection);
                 }
             }
             Input::Closed { connection } => {
@@ -347,22 +349,22 @@ impl Broker {
         false
     }
 
-    /// What was begun on a connection ends with it.
+    /// Releases the fetch and share sessions of a closed connection.
     fn connection_gone(&mut self, cx: &mut Context<'_>, connection: ConnectionId) {
         self.detach_session(connection);
         self.share_connection_closed(cx, connection);
     }
 
-    pub(crate) fn cut_off(&mut self, cx: &mut Context<'_>, connection: ConnectionId) {
+    pub(crate) fn close_connection(&mut self, cx: &mut Context<'_>, connection: ConnectionId) {
         cx.close(connection);
         self.connections.closed(connection);
     }
 
-    fn controller_answered(&mut self, cx: &mut Context<'_>, purpose: Purpose, response: ResponseKind) {
+    fn on_channel_response(&mut self, cx: &mut Context<'_>, purpose: Purpose, response: ResponseKind) {
         match (purpose, response) {
             (Purpose::Register, ResponseKind::BrokerRegistration(r)) => self.lifecycle.registered(cx, &r),
             (Purpose::Heartbeat, ResponseKind::BrokerHeartbeat(r)) => {
-                if self.lifecycle.beaten(cx, &r) {
+                if self.lifecycle.handle_heartbeat_response(cx, &r) {
                     self.end(cx);
                 }
             }
@@ -377,7 +379,7 @@ impl Broker {
         }
     }
 
-    fn given_up(&mut self, cx: &mut Context<'_>, purpose: Purpose) {
+    fn on_controller_timeout(&mut self, cx: &mut Context<'_>, purpose: Purpose) {
         let now = cx.now();
         match purpose {
             Purpose::Register | Purpose::Heartbeat => {
@@ -386,15 +388,15 @@ impl Broker {
             }
             Purpose::AlterPartition(place, at) => self.proposal_unanswered(now, place, at),
             Purpose::ProducerIds | Purpose::Directories => {}
-            Purpose::Forward(id, key, _) => self.forward_given_up(cx, id, key),
+            Purpose::Forward(id, key, _) => self.forward_timed_out(cx, id, key),
             Purpose::AutoCreate => self.creating.clear(),
         }
     }
 
-    /// Does everything that is due, after each input. A metadata log that says nothing new, as most of the time, leaves all
-    /// else at rest.
+    /// Runs pending work after each input. Most metadata fetches contain no changes, and an idle broker skips the other work
+    /// for those.
     fn work(&mut self, cx: &mut Context<'_>, is_metadata: bool) {
-        let rest = self.rest.take();
+        let idle = self.idle.take();
         if self.ending {
             return;
         }
@@ -409,9 +411,9 @@ impl Broker {
                 }
             };
             cx.note(Fact::Fatal(why.to_owned()));
-            return self.stop_at_once(cx);
+            return self.halt(cx);
         }
-        if self.lifecycle.waited_long_enough(cx.now()) {
+        if self.lifecycle.has_shutdown_timed_out(cx.now()) {
             return self.end(cx);
         }
         self.observer.poll(cx);
@@ -419,40 +421,40 @@ impl Broker {
         if let MetadataSource::ZooKeeper(_) = self.observer {
             self.follow_controller(cx);
             self.round(cx, self.observer.controller());
-            // What this broker, as controller, has told itself.
+            // Apply the updates that this broker, as controller, sent to itself.
             while self.follow_controller(cx) {
                 self.round(cx, self.observer.controller());
             }
             return;
         }
-        let is_news = self.follow_metadata(cx);
+        let has_changes = self.follow_metadata(cx);
         let (now, controller) = (cx.now(), self.observer.controller());
-        if !is_metadata || is_news {
+        if !is_metadata || has_changes {
             return self.round(cx, controller);
         }
-        if rest.is_some_and(|rest| rest.controller == controller && rest.until > now) {
-            self.rest = rest;
+        if idle.is_some_and(|idle| idle.controller == controller && idle.until > now) {
+            self.idle = idle;
             return;
         }
         let done = cx.apart(|cx| self.round(cx, controller));
         let is_idle = done.iter().all(|output| matches!(output, Output::Log { .. }));
-        self.rest = is_idle.then(|| Rest { controller, until: self.others_due() });
+        self.idle = is_idle.then(|| Idle { controller, until: self.others_due() });
         done.into_iter().for_each(|output| cx.emit(output));
     }
 
-    /// Does what is due beside the metadata log.
+    /// Runs all pending work except for the metadata log.
     fn round(&mut self, cx: &mut Context<'_>, controller: Option<ControllerAddress>) {
         let now = cx.now();
         if let MetadataSource::Quorum(observer) = &self.observer {
             self.lifecycle.poll(cx, &self.config, observer.metadata_offset(), &mut self.uplink);
         }
         for purpose in self.poll_uplink(cx, controller) {
-            self.given_up(cx, purpose);
+            self.on_controller_timeout(cx, purpose);
         }
         let mut expired = self.connections.unmute(now);
         expired.extend(self.connections.take_idle(now));
         for connection in expired {
-            self.cut_off(cx, connection);
+            self.close_connection(cx, connection);
             self.connection_gone(cx, connection);
         }
         self.housekeeping(cx);
@@ -460,54 +462,53 @@ impl Broker {
         loop {
             while let Some((connection, frame)) = self.connections.next_frame() {
                 self.request(cx, connection, &frame);
-                self.look_at_waiting(cx);
+                self.complete_delayed_requests(cx);
             }
-            self.look_at_waiting(cx);
+            self.complete_delayed_requests(cx);
             self.send_committed(cx);
             while self.work_on_transactions(cx) {
-                self.look_at_waiting(cx);
+                self.complete_delayed_requests(cx);
             }
-            self.tend_shares(cx);
-            self.look_at_waiting(cx);
-            // An answer makes room for the request behind it.
+            self.poll_shares(cx);
+            self.complete_delayed_requests(cx);
+            // Sending a response unblocks the connection's next request.
             if !self.connections.has_ready() {
                 break;
             }
         }
         self.fetch_from_leaders(cx);
-        // Proposals made while working.
+        // Send the ISR proposals made in this round.
         for purpose in self.poll_uplink(cx, controller) {
-            self.given_up(cx, purpose);
+            self.on_controller_timeout(cx, purpose);
         }
         self.poll_zookeeper(cx);
     }
 
-    /// Sends what waits for the controller.
+    /// Sends queued requests to the controller.
     fn poll_uplink(&mut self, cx: &mut Context<'_>, controller: Option<ControllerAddress>) -> Vec<Purpose> {
         let (config, image) = (&self.config, &self.image);
         self.uplink.poll(cx, controller, |controller| config.controller_host(image, controller))
     }
 
-    /// Fetches from leaders, unless the controller has said that this is over.
+    /// Polls the replica fetchers, unless the controller has stopped them.
     fn fetch_from_leaders(&mut self, cx: &mut Context<'_>) {
         let epoch = match self.observer.zookeeper() {
-            // Beside ZooKeeper nobody knows the epochs of others.
-            Some(beside) if beside.is_stopped() => return,
+            // In ZooKeeper mode, brokers do not know each other's epochs.
+            Some(zk_broker) if zk_broker.is_stopped() => return,
             Some(_) => -1,
             None => self.lifecycle.epoch,
         };
         self.fetchers.poll(cx, (&self.replicas, &self.image), &self.config, epoch);
     }
 
-    /// Ends without a word to anybody.
-    pub(crate) fn stop_at_once(&mut self, cx: &mut Context<'_>) {
+    /// Exits immediately, without a controlled shutdown.
+    pub(crate) fn halt(&mut self, cx: &mut Context<'_>) {
         self.ending = true;
         cx.exit(1);
     }
 
-    /// Ends at once when the disk refused something: a broker without a log directory that works is of no use
-    /// (`LogDirFailureHandler`; `Exit.halt(1)`).
-    fn look_at_disk(&mut self, cx: &mut Context<'_>) {
+    /// Halts after a disk error, because the broker's only log directory has failed (`LogDirFailureHandler`; `Exit.halt(1)`).
+    fn halt_on_disk_error(&mut self, cx: &mut Context<'_>) {
         let Some(error) = cx.disk().take_refusal().filter(|_| !self.ending) else { return };
         let (dir, error) = (self.config.log_dir.clone(), error.to_string());
         cx.note(Fact::Broker(BrokerFact::DirFailed { dir: dir.clone(), error }));
@@ -516,7 +517,7 @@ impl Broker {
         cx.exit(1);
     }
 
-    /// Replays what was committed; whether it says anything.
+    /// Replays newly committed metadata records, and returns whether anything changed.
     pub(crate) fn follow_metadata(&mut self, cx: &mut Context<'_>) -> bool {
         let MetadataUpdate { from_snapshot, records } = self.observer.take_committed(cx);
         if records.is_empty() && (self.serving || !self.lifecycle.is_caught_up(self.observer.metadata_offset())) {
@@ -534,13 +535,13 @@ impl Broker {
             self.replicas.reconfigured |= matches!(record, MetadataRecord::Config { .. });
             image.replay(*offset, record);
         }
-        // What a snapshot has no more was deleted meanwhile.
+        // Topics that are missing from a snapshot have been deleted.
         let known = before.iter().flat_map(|before| before.topic_ids());
         deleted
             .extend(known.filter(|(name, id)| image.topic_ids().get(*name) != Some(*id)).map(|(name, _)| name.clone()));
         image.advance(self.observer.metadata_offset());
         self.observer.snapshot_if_due(cx, &self.image);
-        // Its own registration is the first thing it has to know: what stands before it is history.
+        // The metadata is stale until it includes this broker's own registration.
         let starts = !self.serving && self.lifecycle.is_caught_up(self.observer.metadata_offset());
         if starts {
             self.serving = true;
@@ -556,7 +557,7 @@ impl Broker {
             self.follow_groups(cx, &changed);
             self.follow_transactions(cx);
             self.follow_shares(cx, &changed);
-            self.claim_directories(cx.now());
+            self.report_directories(cx.now());
             self.forget_offsets(cx, &deleted);
             if !deleted.is_empty() {
                 self.forget_share_states(cx);
@@ -581,7 +582,7 @@ impl Broker {
             }
         }
         self.retry_proposals(now);
-        self.tend_logs(cx);
+        self.run_log_tasks(cx);
     }
 
     fn request(&mut self, cx: &mut Context<'_>, connection: ConnectionId, frame: &Bytes) {
@@ -604,31 +605,37 @@ impl Broker {
                 let id = self.connections.begin(waiting);
                 self.dispatch(cx, id, request);
             }
-            // Whoever asks for versions is told, whatever version he asks in.
+            // ApiVersions gets a response even in an unsupported version.
             Ok(request) if request.api_key == ApiKey::ApiVersions => {
-                self.tell_versions(cx, connection, request.correlation_id, frame);
+                self.reject_api_versions(cx, connection, request.correlation_id, frame);
             }
             Ok(request) => {
                 cx.note(format!("{:?} in version {} is not served", request.api_key, request.version));
-                self.cut_off(cx, connection);
+                self.close_connection(cx, connection);
             }
             Err(WireError::UnsupportedVersion { api_key, correlation_id, .. })
                 if api_key == ApiKey::ApiVersions as i16 =>
             {
-                self.tell_versions(cx, connection, correlation_id, frame);
+                self.reject_api_versions(cx, connection, correlation_id, frame);
             }
             Err(error) => match ottla_wire::refuse_streams(frame, |group| self.groups.no_streams_group(group)) {
                 Ok(answer) => self.connections.answered(cx, connection, answer),
                 Err(_) => {
                     cx.note(format!("a request that can't be read: {error}"));
-                    self.cut_off(cx, connection);
+                    self.close_connection(cx, connection);
                 }
             },
         }
     }
 
-    /// The answer to a request for versions in a version that is not spoken here (KIP-511).
-    fn tell_versions(&mut self, cx: &mut Context<'_>, connection: ConnectionId, correlation_id: i32, frame: &Bytes) {
+    /// Responds to an ApiVersions request with an unsupported version (KIP-511).
+    fn reject_api_versions(
+        &mut self,
+        cx: &mut Context<'_>,
+        connection: ConnectionId,
+        correlation_id: i32,
+        frame: &Bytes,
+    ) {
         let (api_key, client_id, size_bytes) = (ApiKey::ApiVersions, String::new(), frame.len() as u64);
         let waiting = Waiting {
             connection,
@@ -645,8 +652,8 @@ impl Broker {
         self.respond(cx, id, response.into());
     }
 
-    /// Looks again at the requests that wait for partitions where something moved, or whose time is over.
-    fn look_at_waiting(&mut self, cx: &mut Context<'_>) {
+    /// Retries delayed requests whose partitions changed or whose deadline has passed.
+    fn complete_delayed_requests(&mut self, cx: &mut Context<'_>) {
         let connections = &self.connections;
         self.purgatory.keep(|id| connections.is_waiting(id));
         let now = cx.now();
@@ -654,7 +661,7 @@ impl Broker {
             self.wake_sessions();
             let moved = std::mem::take(&mut self.replicas.moved);
             self.fetchers.touch(&moved);
-            self.shares.stir(&moved);
+            self.shares.wake_requests(&moved);
             let due = self.purgatory.due(&moved, &self.sessions, now);
             due.produces.into_iter().for_each(|id| self.try_produce(cx, id));
             due.fetches.into_iter().for_each(|id| self.try_fetch(cx, id));
@@ -666,11 +673,11 @@ impl Broker {
         }
     }
 
-    /// A clean end: checkpoints, the marker, out. Logs that were not loaded are as the last life left them, and so is its marker
-    /// (`LogManager.loadLogsCompletedFlags`).
+    /// Shuts down cleanly: writes the checkpoints and the clean shutdown marker, then exits. If the logs were never loaded,
+    /// they and the marker stay as the previous run left them (`LogManager.loadLogsCompletedFlags`).
     pub(crate) fn end(&mut self, cx: &mut Context<'_>) {
         self.ending = true;
-        self.beside().into_iter().for_each(|beside| beside.close(cx));
+        self.zk_broker().into_iter().for_each(|zk_broker| zk_broker.close(cx));
         self.replicas.checkpoint_high_watermarks(cx);
         let closed = self.close_logs(cx);
         self.replicas.checkpoint_logs(cx);
@@ -684,11 +691,11 @@ impl Broker {
     }
 
     fn next_wakeup(&self) -> Option<Time> {
-        let others = self.rest.map_or_else(|| self.others_due(), |rest| rest.until);
+        let others = self.idle.map_or_else(|| self.others_due(), |idle| idle.until);
         self.observer.next_wakeup().into_iter().chain([others]).min()
     }
 
-    /// When anything but the metadata log is due.
+    /// The earliest deadline, excluding the metadata observer's.
     fn others_due(&self) -> Time {
         let others = [
             self.lifecycle
@@ -710,7 +717,7 @@ impl Broker {
         others.into_iter().flatten().fold(self.next_checkpoint.min(self.next_shrink), Time::min)
     }
 
-    /// Whether this broker answers an API in this version (`ApiVersionManager.isApiEnabled`).
+    /// Whether this broker supports the request's API and version (`ApiVersionManager.isApiEnabled`).
     fn is_served(&self, request: &Request) -> bool {
         match self.config.version {
             KafkaVersion::V4_3 => api::is_supported(api::Role::Broker, request.api_key, request.version),
@@ -718,7 +725,7 @@ impl Broker {
         }
     }
 
-    /// What it says of the APIs that it answers.
+    /// Builds the ApiVersions response.
     pub(crate) fn api_versions(&self, request: Option<(i16, &ApiVersionsRequest)>) -> ApiVersionsResponse {
         match self.config.version {
             KafkaVersion::V4_3 => api_versions(api::Role::Broker, &self.image, request),
@@ -750,7 +757,7 @@ fn directory_id(cx: &mut Context<'_>, config: &BrokerConfig) -> Uuid {
             let meta = format!("#\nbroker.id={}\nversion=0\ncluster.id={}\n", config.node_id, config.cluster_id);
             drop(cx.disk().replace(&path, meta.as_bytes()));
         }
-        // Directories have no ids there.
+        // Log directories have no IDs in ZooKeeper mode.
         return Uuid::from_bytes(cx.rng().uuid_bytes());
     }
     let kept = std::str::from_utf8(&text).ok().and_then(|text| {
@@ -759,7 +766,7 @@ fn directory_id(cx: &mut Context<'_>, config: &BrokerConfig) -> Uuid {
     });
     kept.unwrap_or_else(|| match format_directory(cx, &config.log_dir, config.node_id, &config.cluster_id) {
         Ok(id) => id,
-        // That the disk refuses is found out when the first log is written.
+        // The disk error surfaces when the first log is written.
         Err(_) => Uuid::from_bytes(cx.rng().uuid_bytes()),
     })
 }

@@ -1,13 +1,13 @@
-//! What is said of settings that a cluster was once given and that ask for something it does not have. Serves the node when it starts;
-//! invariant: newly set they are refused, so whatever is told of here was kept from earlier.
+//! Startup warnings for dynamic settings that need unsupported features. Such settings are now rejected, so they occur only in
+//! saved clusters.
 
 use ottla_controller::{MetadataImage, image::ConfigResource};
 use ottla_wire::config::{ConfigKind, absence, group_absence};
 
-/// The type of groups among the things that have settings.
+/// The configuration resource type of groups.
 const GROUP: i8 = 32;
 
-/// What was set while servers ran: for this broker, for all brokers, for groups.
+/// Warnings for this broker's, the cluster's and the groups' dynamic settings.
 pub(crate) fn dynamic_absences(image: &MetadataImage, broker: i32) -> impl Iterator<Item = String> {
     let of = move |resource: &ConfigResource| {
         let settings = image.configs(resource).into_iter().flatten();
@@ -28,7 +28,7 @@ mod tests {
     use ottla_controller::{MetadataRecord, record::Config};
 
     #[test]
-    fn what_was_set_while_servers_ran_is_told_of_where_it_counts() {
+    fn unsupported_dynamic_settings_warn_on_the_affected_broker() {
         let mut image = MetadataImage::default();
         let rows = [
             (4, "", "max.connections", "5"),

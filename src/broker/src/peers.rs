@@ -1,7 +1,7 @@
-//! Requests to other brokers, beside the fetches of followers (`InterBrokerSendThread`). Serves transactions (markers for the leaders of
-//! partitions, questions to the coordinator) and share groups (states of their partitions, ends of logs). Each has its own connections.
+//! Inter-broker requests other than replica fetches (`InterBrokerSendThread`): transaction markers and verification, share
+//! partition state, and end offsets. Each instance has its own connections.
 //!
-//! Invariant: each request is answered once: by the broker asked, or with nothing when its connection is lost or its time is over.
+//! A request completes once, with a response or with `None` after a disconnect or timeout.
 
 use crate::connections::RequestId;
 use bytes::Bytes;
@@ -28,24 +28,24 @@ struct Peer<E> {
     next_correlation_id: i32,
 }
 
-/// An answer, or `None` if there is none.
-type Answer<E> = (E, Option<ResponseKind>);
+/// A request's purpose and its response, or `None` if it failed.
+type Completion<E> = (E, Option<ResponseKind>);
 
-/// The other brokers; `E` says what an answer is for.
+/// Connections to other brokers. `E` identifies the purpose of a request.
 #[derive(Clone, Debug)]
 pub(crate) struct Peers<E> {
     me: i32,
     client_id: String,
     timeout_ms: u64,
     peers: BTreeMap<i32, Peer<E>>,
-    /// What this broker asks itself.
+    /// Requests addressed to this broker itself.
     own: VecDeque<(E, i16, RequestKind)>,
-    asked_itself: BTreeMap<RequestId, E>,
-    answers: VecDeque<Answer<E>>,
+    local_started: BTreeMap<RequestId, E>,
+    completed: VecDeque<Completion<E>>,
 }
 
 impl<E> Peers<E> {
-    /// No connections yet; `role` ends the client id.
+    /// Creates an instance with no connections. `role` is the suffix of its client ID.
     pub(crate) fn new(me: i32, role: &str, timeout_ms: u64) -> Peers<E> {
         Peers {
             me,
@@ -53,8 +53,8 @@ impl<E> Peers<E> {
             timeout_ms,
             peers: BTreeMap::new(),
             own: VecDeque::new(),
-            asked_itself: BTreeMap::new(),
-            answers: VecDeque::new(),
+            local_started: BTreeMap::new(),
+            completed: VecDeque::new(),
         }
     }
 
@@ -67,34 +67,34 @@ impl<E> Peers<E> {
         self.peers.entry(broker).or_insert_with(Peer::new).queue.push_back(Call { purpose, version, body, deadline });
     }
 
-    /// Whether a request to this broker waits or is under way.
+    /// Whether a request to `broker` is queued or in flight.
     pub(crate) fn is_busy(&self, broker: i32) -> bool {
         self.peers.get(&broker).is_some_and(|peer| !peer.queue.is_empty() || !peer.in_flight.is_empty())
     }
 
     /// The next request of this broker to itself.
-    pub(crate) fn next_own(&mut self) -> Option<(E, i16, RequestKind)> {
+    pub(crate) fn next_local(&mut self) -> Option<(E, i16, RequestKind)> {
         self.own.pop_front()
     }
 
-    /// A request to itself is worked on under this id.
-    pub(crate) fn asked_itself(&mut self, id: RequestId, purpose: E) {
-        self.asked_itself.insert(id, purpose);
+    /// Records the ID under which a local request is being handled.
+    pub(crate) fn local_started(&mut self, id: RequestId, purpose: E) {
+        self.local_started.insert(id, purpose);
     }
 
-    /// This broker answered itself.
-    pub(crate) fn answered_itself(&mut self, id: RequestId, response: ResponseKind) {
-        if let Some(purpose) = self.asked_itself.remove(&id) {
-            self.answers.push_back((purpose, Some(response)));
+    /// Completes a local request.
+    pub(crate) fn complete_local(&mut self, id: RequestId, response: ResponseKind) {
+        if let Some(purpose) = self.local_started.remove(&id) {
+            self.completed.push_back((purpose, Some(response)));
         }
     }
 
-    /// The next answer.
-    pub(crate) fn next_answer(&mut self) -> Option<Answer<E>> {
-        self.answers.pop_front()
+    /// Takes the next completed request.
+    pub(crate) fn next_response(&mut self) -> Option<Completion<E>> {
+        self.completed.pop_front()
     }
 
-    /// Takes an input; false if it is of none of these connections.
+    /// Handles an input. Returns false if it is not for one of these connections.
     pub(crate) fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> bool {
         let (Input::Connected { connection }
         | Input::ConnectFailed { connection, .. }
@@ -107,13 +107,13 @@ impl<E> Peers<E> {
         let Some(peer) = peer else { return false };
         match input {
             Input::Connected { .. } => peer.open = true,
-            Input::Frame { frame, .. } => self.answers.extend(peer.answer(cx, frame)),
-            _ => peer.lost(&mut self.answers),
+            Input::Frame { frame, .. } => self.completed.extend(peer.handle_response(cx, frame)),
+            _ => peer.fail_all(&mut self.completed),
         }
         true
     }
 
-    /// Connects and sends what waits; gives up what took too long.
+    /// Opens connections, sends queued requests and fails those that timed out.
     pub(crate) fn poll(&mut self, cx: &mut Context<'_>, image: &MetadataImage, listener: &str) {
         for (broker, peer) in &mut self.peers {
             let late = peer.queue.iter().chain(peer.in_flight.values()).any(|call| call.deadline <= cx.now());
@@ -121,7 +121,7 @@ impl<E> Peers<E> {
                 cx.close(connection);
             }
             if late {
-                peer.lost(&mut self.answers);
+                peer.fail_all(&mut self.completed);
             }
             if peer.queue.is_empty() {
                 continue;
@@ -129,14 +129,14 @@ impl<E> Peers<E> {
             if peer.connection.is_none() {
                 match image.address(*broker, listener) {
                     Some((host, port)) => peer.connection = Some(cx.connect(host, port)),
-                    None => peer.lost(&mut self.answers),
+                    None => peer.fail_all(&mut self.completed),
                 }
             }
             peer.send(cx, &self.client_id);
         }
     }
 
-    /// When it wants to be polled next.
+    /// When `poll` must next be called.
     pub(crate) fn next_wakeup(&self) -> Option<Time> {
         let calls = self.peers.values().flat_map(|peer| peer.queue.iter().chain(peer.in_flight.values()));
         calls.map(|call| call.deadline).min()
@@ -169,7 +169,7 @@ impl<E> Peer<E> {
         }
     }
 
-    fn answer(&mut self, cx: &mut Context<'_>, frame: &Bytes) -> Option<Answer<E>> {
+    fn handle_response(&mut self, cx: &mut Context<'_>, frame: &Bytes) -> Option<Completion<E>> {
         let call = ottla_wire::peek_correlation_id(frame).and_then(|id| self.in_flight.remove(&id))?;
         let api_key = ottla_wire::request_api_key(&call.body);
         match ottla_wire::decode_response(api_key, call.version, frame) {
@@ -181,10 +181,10 @@ impl<E> Peer<E> {
         }
     }
 
-    fn lost(&mut self, answers: &mut VecDeque<Answer<E>>) {
+    fn fail_all(&mut self, completed: &mut VecDeque<Completion<E>>) {
         self.connection = None;
         self.open = false;
         let calls = std::mem::take(&mut self.in_flight).into_values().chain(self.queue.drain(..));
-        answers.extend(calls.map(|call| (call.purpose, None)));
+        completed.extend(calls.map(|call| (call.purpose, None)));
     }
 }

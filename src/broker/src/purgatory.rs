@@ -1,10 +1,9 @@
-//! Requests that wait for something (`DelayedOperationPurgatory`). Serves produce and fetch; invariant: each is answered
-//! once, when its condition holds or its time is over.
+//! Delayed requests (`DelayedOperationPurgatory`). Each completes once, when its condition is met or it times out.
 
 use crate::{
     connections::RequestId,
     fetch_session::FetchSessions,
-    handlers::{DelayedMarkers, FetchScope, Terms},
+    handlers::{DelayedMarkers, FetchParams, FetchScope},
     replica::TopicIdPartition,
 };
 use ottla_wire::messages::{DeleteRecordsResponse, ProduceResponse};
@@ -18,7 +17,7 @@ pub(crate) struct DelayedProduce {
     /// The high watermark each partition has to reach.
     pub(crate) waits_for: BTreeMap<TopicIdPartition, i64>,
     pub(crate) response: ProduceResponse,
-    /// Topic and partition in the response of each place.
+    /// Each partition's topic index and partition index in the response.
     pub(crate) slots: BTreeMap<TopicIdPartition, (usize, usize)>,
 }
 
@@ -26,7 +25,7 @@ pub(crate) struct DelayedProduce {
 #[derive(Clone, Debug)]
 pub(crate) struct DelayedFetch {
     pub(crate) deadline: Time,
-    pub(crate) terms: Terms,
+    pub(crate) terms: FetchParams,
     pub(crate) what: FetchScope,
 }
 
@@ -40,16 +39,16 @@ pub(crate) struct DelayedDelete {
 }
 
 impl DelayedFetch {
-    /// Whether something moved in what it waits for.
+    /// Whether any of the fetch's partitions changed.
     fn is_woken(&self, moved: &BTreeSet<TopicIdPartition>, sessions: &FetchSessions) -> bool {
         match &self.what {
             FetchScope::Session(id) => sessions.is_woken(*id),
-            FetchScope::Alone(_) => self.what.places().any(|at| moved.contains(&at)),
+            FetchScope::Sessionless(_) => self.what.places().any(|at| moved.contains(&at)),
         }
     }
 }
 
-/// All that wait.
+/// All delayed requests.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Purgatory {
     pub(crate) produces: BTreeMap<RequestId, DelayedProduce>,
@@ -58,7 +57,7 @@ pub(crate) struct Purgatory {
     pub(crate) markers: BTreeMap<RequestId, DelayedMarkers>,
 }
 
-/// Requests to look at again.
+/// The delayed requests to retry.
 #[derive(Debug)]
 pub(crate) struct Due {
     pub(crate) produces: Vec<RequestId>,
@@ -75,7 +74,7 @@ impl Purgatory {
         produces.chain(self.fetches.values().map(|f| f.deadline)).chain(deletes).chain(markers).min()
     }
 
-    /// Forgets those nobody waits for.
+    /// Drops requests that are no longer pending.
     pub(crate) fn keep(&mut self, is_waiting: impl Fn(RequestId) -> bool) {
         self.produces.retain(|id, _| is_waiting(*id));
         self.fetches.retain(|id, _| is_waiting(*id));
@@ -83,7 +82,7 @@ impl Purgatory {
         self.markers.retain(|id, _| is_waiting(*id));
     }
 
-    /// The requests to look at again: those that wait for one of `moved`, and those whose time is over.
+    /// The requests that wait for a partition in `moved` or have timed out.
     pub(crate) fn due(&self, moved: &BTreeSet<TopicIdPartition>, sessions: &FetchSessions, now: Time) -> Due {
         let produces = self.produces.iter();
         let produces = produces.filter(|(_, p)| p.deadline <= now || p.waits_for.keys().any(|at| moved.contains(at)));

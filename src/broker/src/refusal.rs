@@ -1,28 +1,28 @@
-//! Why a request is refused. Serves coordinators and share partitions; invariant: an error always comes with Kafka's words for it.
+//! The error type of coordinators and share partitions.
 
 use ottla_wire::{ErrorCode, StrBytes, str_bytes};
 
-/// The error and Kafka's words for it.
+/// An error code with its message, in Kafka's wording.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Refusal {
+pub(crate) struct RequestError {
     pub(crate) error: ErrorCode,
     pub(crate) text: String,
 }
 
-impl Refusal {
-    pub(crate) fn new(error: ErrorCode, text: impl Into<String>) -> Refusal {
-        Refusal { error, text: text.into() }
+impl RequestError {
+    pub(crate) fn new(error: ErrorCode, text: impl Into<String>) -> RequestError {
+        RequestError { error, text: text.into() }
     }
 
-    /// The words for an answer: Kafka keeps those to itself that say no more than the error.
+    /// The message for a response. Like Kafka, omits it if it is the error code's default message.
     pub(crate) fn message(&self) -> Option<StrBytes> {
         Some(str_bytes(&self.text)).filter(|text| **text != *self.error.message())
     }
 }
 
-/// An error without words of its own.
-impl From<ErrorCode> for Refusal {
-    fn from(error: ErrorCode) -> Refusal {
-        Refusal::new(error, error.message())
+/// Uses the error code's default message.
+impl From<ErrorCode> for RequestError {
+    fn from(error: ErrorCode) -> RequestError {
+        RequestError::new(error, error.message())
     }
 }

@@ -1,5 +1,5 @@
-//! The one door for metadata: a copy of the quorum's log, or what a controller beside ZooKeeper says. Serves the node, which replays records and
-//! knows no difference.
+//! The broker's source of metadata records: the KRaft log or a ZooKeeper-mode controller. The broker replays both in the same
+//! way.
 
 use crate::zookeeper::ZkBroker;
 use ottla_controller::{ControllerAddress, MetadataImage, MetadataObserver, MetadataUpdate, raft::Raft};
@@ -13,7 +13,7 @@ pub(crate) enum MetadataSource {
 }
 
 impl MetadataSource {
-    /// Takes an input; true if it was for the copy of the metadata log.
+    /// Handles an input. Returns true if it was for the metadata observer.
     pub(crate) fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> bool {
         match self {
             MetadataSource::Quorum(observer) => observer.handle(cx, input),
@@ -30,15 +30,15 @@ impl MetadataSource {
     pub(crate) fn next_wakeup(&self) -> Option<Time> {
         match self {
             MetadataSource::Quorum(observer) => observer.next_wakeup(),
-            MetadataSource::ZooKeeper(beside) => beside.next_wakeup(),
+            MetadataSource::ZooKeeper(zk_broker) => zk_broker.next_wakeup(),
         }
     }
 
-    /// The records that are new, for the owner to replay.
+    /// Takes the newly committed records for the broker to replay.
     pub(crate) fn take_committed(&mut self, cx: &mut Context<'_>) -> MetadataUpdate {
         match self {
             MetadataSource::Quorum(observer) => observer.take_committed(cx),
-            MetadataSource::ZooKeeper(beside) => beside.take_metadata_update(),
+            MetadataSource::ZooKeeper(zk_broker) => zk_broker.take_metadata_update(),
         }
     }
 
@@ -52,19 +52,19 @@ impl MetadataSource {
     pub(crate) fn controller(&self) -> Option<ControllerAddress> {
         match self {
             MetadataSource::Quorum(observer) => observer.controller(),
-            MetadataSource::ZooKeeper(beside) => beside.controller(),
+            MetadataSource::ZooKeeper(zk_broker) => zk_broker.controller(),
         }
     }
 
-    /// Offset of the last record handed out, -1 for none.
+    /// The offset of the last record taken, or -1.
     pub(crate) fn metadata_offset(&self) -> i64 {
         match self {
             MetadataSource::Quorum(observer) => observer.metadata_offset(),
-            MetadataSource::ZooKeeper(beside) => beside.metadata_offset(),
+            MetadataSource::ZooKeeper(zk_broker) => zk_broker.metadata_offset(),
         }
     }
 
-    /// The copy of the metadata log, where there is one.
+    /// The local replica of the metadata log, in KRaft mode.
     pub(crate) fn raft(&self) -> Option<&Raft> {
         match self {
             MetadataSource::Quorum(observer) => observer.raft(),
@@ -75,14 +75,14 @@ impl MetadataSource {
     pub(crate) fn zookeeper(&self) -> Option<&ZkBroker> {
         match self {
             MetadataSource::Quorum(_) => None,
-            MetadataSource::ZooKeeper(beside) => Some(beside),
+            MetadataSource::ZooKeeper(zk_broker) => Some(zk_broker),
         }
     }
 
     pub(crate) fn zookeeper_mut(&mut self) -> Option<&mut ZkBroker> {
         match self {
             MetadataSource::Quorum(_) => None,
-            MetadataSource::ZooKeeper(beside) => Some(beside),
+            MetadataSource::ZooKeeper(zk_broker) => Some(zk_broker),
         }
     }
 }

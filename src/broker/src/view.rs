@@ -1,10 +1,10 @@
-//! What pictures and tests may know of a broker. Serves the lab; invariant: a copy of state, nothing acts through it.
+//! Read-only snapshots of a broker's state, for the lab's diagram and for tests.
 
 use ottla_controller::MetadataImage;
 use std::{collections::BTreeMap, sync::Arc};
 use uuid::Uuid;
 
-/// Where a broker stands in its life (`BrokerState`, as seen from itself).
+/// A broker's own view of its lifecycle state (`BrokerState`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BrokerStateName {
     /// Reads its logs, catches up with the metadata log; not registered.
@@ -13,14 +13,14 @@ pub enum BrokerStateName {
     Fenced,
     /// Registered and unfenced.
     Running,
-    /// Hands its leaderships over and stops.
+    /// Transferring leadership before it stops.
     ControlledShutdown,
 }
 
-/// A replica's part in its partition.
+/// A replica's role in its partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReplicaRole {
-    /// Takes appends.
+    /// Accepts writes.
     Leader,
     /// Fetches from the leader.
     Follower,
@@ -28,7 +28,7 @@ pub enum ReplicaRole {
     Offline,
 }
 
-/// How far a follower has come, as its leader knows it.
+/// A follower's replication progress, as seen by the leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FollowerProgress {
     /// Its log end offset, -1 before its first fetch.
@@ -46,9 +46,9 @@ pub struct PartitionView {
     pub topic: String,
     /// The topic's id.
     pub topic_id: Uuid,
-    /// Number within the topic.
+    /// The partition index.
     pub partition: i32,
-    /// What this replica does.
+    /// The replica's role.
     pub role: ReplicaRole,
     /// Leader as this broker knows it, -1 for none.
     pub leader: i32,
@@ -60,13 +60,13 @@ pub struct PartitionView {
     pub replicas: Vec<i32>,
     /// In-sync replicas, as committed.
     pub isr: Vec<i32>,
-    /// In-sync replicas that the leader counts with: a proposed expansion included.
+    /// The ISR plus any replicas that the leader has proposed to add.
     pub maximal_isr: Vec<i32>,
     /// First offset that can be read.
     pub log_start_offset: i64,
-    /// What consumers may read ends here.
+    /// The offset up to which consumers can read.
     pub high_watermark: i64,
-    /// What consumers may read that want committed data only ends here.
+    /// The offset up to which `read_committed` consumers can read.
     pub last_stable_offset: i64,
     /// Offset of the next record.
     pub log_end_offset: i64,
@@ -78,35 +78,35 @@ pub struct PartitionView {
     pub followers: BTreeMap<i32, FollowerProgress>,
 }
 
-/// A replica's marks: what can be asked often at no cost.
+/// A replica's offsets, as a cheap borrowed view.
 #[derive(Clone, Copy, Debug)]
 pub struct ReplicaMarks<'a> {
     /// The topic's name.
     pub topic: &'a str,
     /// The topic's id.
     pub topic_id: Uuid,
-    /// Number within the topic.
+    /// The partition index.
     pub partition: i32,
     /// Whether this broker believes itself to be the leader.
     pub is_leader: bool,
     /// Leader epoch as this broker knows it.
     pub leader_epoch: i32,
-    /// Whether all copies are in sync, as this broker was told, and it has proposed nothing else.
+    /// Whether this broker sees all replicas in the ISR and has not proposed shrinking it.
     pub is_whole: bool,
-    /// What consumers may read ends here.
+    /// The offset up to which consumers can read.
     pub high_watermark: i64,
     /// Offset of the next record.
     pub log_end_offset: i64,
-    /// The log itself, to look into.
+    /// The replica's log.
     pub log: &'a ottla_log::PartitionLog,
 }
 
-/// Which protocol a group speaks (`GroupType`).
+/// The group type (`GroupType`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum GroupKind {
-    /// An elected leader among the members assigns.
+    /// The group leader computes the assignment.
     Classic,
-    /// The coordinator assigns (KIP-848).
+    /// The coordinator computes the assignment (KIP-848).
     Consumer,
     /// Members share partitions, record by record (KIP-932).
     Share,
@@ -123,7 +123,7 @@ impl GroupKind {
     }
 }
 
-/// A member of a group, for pictures.
+/// A group member.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MemberView {
     /// Member id.
@@ -134,9 +134,9 @@ pub struct MemberView {
     pub instance_id: Option<String>,
     /// Member epoch; classic members have none.
     pub epoch: Option<i32>,
-    /// Topics and partitions it has.
+    /// The current assignment.
     pub assignment: BTreeMap<String, Vec<i32>>,
-    /// Topics and partitions that the coordinator wants it to have; classic groups have no targets.
+    /// The target assignment; empty in classic groups.
     pub target: BTreeMap<String, Vec<i32>>,
 }
 
@@ -145,7 +145,7 @@ pub struct MemberView {
 pub struct GroupView {
     /// Group id.
     pub group_id: String,
-    /// Which protocol it speaks.
+    /// The group type.
     pub kind: GroupKind,
     /// Such as `Stable`.
     pub state: String,
@@ -159,21 +159,21 @@ pub struct GroupView {
     pub offsets: BTreeMap<(String, i32), i64>,
 }
 
-/// Where records of a share partition stand (`RecordState`).
+/// The delivery state of records in a share partition (`RecordState`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ShareRecordState {
-    /// The next member that asks gets them.
+    /// Ready for delivery.
     Available,
-    /// A member has them.
+    /// Locked by a member.
     Acquired,
-    /// A member has worked on them.
+    /// Processed successfully.
     Acknowledged,
-    /// Nobody gets them any more: rejected, or handed out too often.
+    /// Rejected or at the delivery limit, and never delivered again.
     Archived,
 }
 
 impl ShareRecordState {
-    /// Kafka's word for it.
+    /// Kafka's name for the state.
     pub fn name(self) -> &'static str {
         match self {
             ShareRecordState::Available => "available",
@@ -184,44 +184,44 @@ impl ShareRecordState {
     }
 }
 
-/// Neighbouring records of a share partition that have the same fate.
+/// Consecutive records in a share partition that have the same state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ShareRunView {
-    /// Offset of the first of them.
+    /// The first offset.
     pub first: i64,
-    /// Offset of the last of them.
+    /// The last offset.
     pub last: i64,
-    /// Where they stand.
+    /// The delivery state.
     pub state: ShareRecordState,
-    /// How often they were handed out.
+    /// The delivery count.
     pub deliveries: i16,
-    /// Member id of who has them.
+    /// The ID of the member that holds the lock.
     pub member: Option<String>,
 }
 
-/// A partition as a share group reads it, on the partition's leader.
+/// A share partition on its leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SharePartitionView {
     /// The share group.
     pub group: String,
     /// The topic's name.
     pub topic: String,
-    /// Number within the topic.
+    /// The partition index.
     pub partition: i32,
-    /// The first record that is not done with.
+    /// The first offset whose delivery is not complete.
     pub start_offset: i64,
-    /// The first record that nobody got yet.
+    /// The first offset after the in-flight records.
     pub next_offset: i64,
     /// The records between the two.
     pub runs: Vec<ShareRunView>,
 }
 
-/// A broker as pictures show it.
+/// A snapshot of a broker.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BrokerView {
     /// Node id.
     pub node_id: i32,
-    /// Where it stands in its life.
+    /// The lifecycle state.
     pub state: BrokerStateName,
     /// Broker epoch of its registration, -1 before.
     pub epoch: i64,
@@ -229,12 +229,12 @@ pub struct BrokerView {
     pub controller_id: Option<i32>,
     /// Offset of the last metadata record it replayed, -1 for none.
     pub metadata_offset: i64,
-    /// The metadata as it knows it.
+    /// The broker's metadata image.
     pub metadata: Arc<MetadataImage>,
     /// Its replicas, by topic name and partition.
     pub partitions: Vec<PartitionView>,
     /// The groups it coordinates, by id.
     pub groups: Vec<GroupView>,
-    /// The partitions that it leads, as share groups read them.
+    /// The share partitions that it leads.
     pub shares: Vec<SharePartitionView>,
 }

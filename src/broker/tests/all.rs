@@ -1,4 +1,4 @@
-//! All suites of this folder as one program, which is linked once; each runs alone by its own name: `--test compaction_storm`.
+//! Builds all suites in this folder as one binary, to link only once. Each also runs alone, such as `--test compaction_storm`.
 
 #![allow(clippy::duplicate_mod, reason = "each suite brings what it shares with others")]
 

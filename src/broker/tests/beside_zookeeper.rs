@@ -1,4 +1,4 @@
-//! Brokers of versions 2.8 and 3.9 with a ZooKeeper server: topics come, records are kept, the controller dies and another one goes on.
+//! Tests for Kafka 2.8 and 3.9 in ZooKeeper mode: topic management, replication and controller failover.
 
 mod common;
 
@@ -19,7 +19,7 @@ use ottla_zookeeper::ServerNode;
 
 const VERSIONS: [KafkaVersion; 2] = [KafkaVersion::V2_8, KafkaVersion::V3_9];
 
-/// What stands in a node of ZooKeeper.
+/// The data of a znode.
 fn node(c: &Cluster, path: &str) -> Option<Vec<u8>> {
     let server = c.world.process::<ServerNode>(c.pids[&ZOOKEEPER]).expect("it runs");
     server.tree()?.node(path).map(|node| node.data.clone().unwrap_or_default().to_vec())
@@ -48,7 +48,7 @@ fn controller(c: &Cluster, seen_by: i32) -> i32 {
 }
 
 #[test]
-fn a_cluster_goes_on_without_its_controller() {
+fn cluster_survives_controller_failure() {
     for version in VERSIONS {
         let mut c = Cluster::start_beside_zookeeper(version, 3, &[]);
         let id = c.create("orders", 3, 3, &[("retention.ms", "86400000")]);
@@ -113,9 +113,9 @@ fn delete(c: &mut Cluster, topic: &str) -> ErrorCode {
     ErrorCode::from_code(response.responses[0].error_code)
 }
 
-/// As a recording of 3.9.1 has it: clients hear that it is done, and ZooKeeper keeps the topic until its last replica can go.
+/// As recorded from 3.9.1: the client sees success, but the topic stays in ZooKeeper until its last replica is deleted.
 #[test]
-fn a_topic_waits_for_those_who_have_replicas_of_it() {
+fn topic_deletion_waits_for_offline_replicas() {
     let mut c = Cluster::start_beside_zookeeper(KafkaVersion::V3_9, 3, &[]);
     c.create("payments", 1, 3, &[]);
     let away = (2..=3).find(|id| *id != controller(&c, 1)).unwrap();
@@ -132,7 +132,8 @@ fn a_topic_waits_for_those_who_have_replicas_of_it() {
     assert!((1..=3).all(|id| c.view(id).is_some_and(|view| view.partitions.is_empty())));
 }
 
-/// As a recording of 2.8.2 has it: one epoch when the move begins, two when the old replica goes.
+/// As recorded from 2.8.2: the leader epoch rises by one when the reassignment starts, and by two when the old replica is
+/// removed.
 #[test]
 fn a_partition_moves() {
     let mut c = Cluster::start_beside_zookeeper(KafkaVersion::V2_8, 3, &[]);
@@ -169,9 +170,9 @@ fn a_broker_that_stops_hands_over_first() {
     }
 }
 
-/// It asks ZooKeeper for the settings of a topic that it hears of, and follows its controller only then.
+/// A broker reads a new topic's configuration from ZooKeeper before it applies the controller's update.
 #[test]
-fn a_broker_hears_its_controller_after_a_session_that_answered_nothing() {
+fn broker_applies_controller_updates_after_session_expiry() {
     for version in VERSIONS {
         let mut c = Cluster::start_beside_zookeeper(version, 3, &[("zookeeper.session.timeout.ms", "6000")]);
         let away = (1..=3).find(|id| *id != controller(&c, 1)).unwrap();
@@ -204,9 +205,9 @@ fn a_broker_is_ready_once_it_knows_its_topics() {
     }
 }
 
-/// Whether a write was done it may never hear, and what else changed meanwhile it hears at the same time.
+/// The controller may never learn a write's outcome, and sees all other changes at once when it reconnects.
 #[test]
-fn a_controller_goes_on_whenever_zookeeper_was_away() {
+fn controller_recovers_from_a_zookeeper_restart() {
     let mut c = Cluster::start_beside_zookeeper(KafkaVersion::V2_8, 3, &[("zookeeper.session.timeout.ms", "6000")]);
     c.create("orders", 3, 3, &[]);
     let stops = (1..=3).find(|id| *id != controller(&c, 1)).unwrap();
@@ -223,7 +224,7 @@ fn a_controller_goes_on_whenever_zookeeper_was_away() {
         c.run_ms(500);
         c.start_node(ZOOKEEPER);
         c.until("it ends", 60_000, |c| !c.world.is_alive(c.pids[&stops]));
-        // Before, the node of its first life would keep it out.
+        // Wait for the previous incarnation's ephemeral znode to expire.
         c.run_ms(10_000);
         c.start_node(stops);
         c.until("it is in sync again", 60_000, |c| (0..3).all(|partition| members(c, partition) == 3));
@@ -231,14 +232,14 @@ fn a_controller_goes_on_whenever_zookeeper_was_away() {
 }
 
 #[test]
-fn time_goes_on_for_a_controller_without_zookeeper() {
+fn controller_does_not_spin_without_zookeeper() {
     let mut c = Cluster::start_beside_zookeeper(
         KafkaVersion::V2_8,
         2,
         &[("leader.imbalance.check.interval.seconds", "1"), ("zookeeper.session.timeout.ms", "6000")],
     );
     c.signal(ZOOKEEPER, Signal::Kill);
-    // A moment without end would end the run.
+    // A busy loop at one virtual instant would abort the run.
     c.run_ms(5000);
     assert!(c.world.is_alive(c.pids[&1]));
 }
@@ -247,9 +248,9 @@ fn bytes_of(hex: &str) -> Vec<u8> {
     (0..hex.len()).step_by(2).map(|at| u8::from_str_radix(&hex[at..at + 2], 16).expect("hex")).collect()
 }
 
-/// `tests/requests/beside-zookeeper.hex`: what a real broker answered.
+/// Compares with a real broker's responses in `tests/requests/beside-zookeeper.hex`.
 #[test]
-fn answers_are_those_of_their_time() {
+fn responses_match_the_recorded_broker() {
     let all =
         std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/requests/beside-zookeeper.hex"));
     let settings = [("offsets.topic.num.partitions", "3"), ("offsets.topic.replication.factor", "1")];
@@ -272,7 +273,7 @@ fn answers_are_those_of_their_time() {
         }
     }
     assert!(wrong.is_empty(), "{wrong}");
-    // Offsets of version 0 stand in ZooKeeper, those of version 1 with the coordinator.
+    // Version 0 stores offsets in ZooKeeper, and version 1 with the coordinator.
     assert_eq!(node(&c, "/consumers/g0/offsets/old/0").as_deref(), Some(&b"5"[..]));
     assert_eq!(node(&c, "/consumers/g1/offsets/old/0"), None);
 }

@@ -1,5 +1,4 @@
-//! Compaction while brokers lose power one after the other: each replica's log goes on holding the last value of each key. Serves the
-//! broker's developers.
+//! Checks that every replica of a compacted log keeps the latest value of each key through repeated power cuts.
 
 mod common;
 
@@ -17,7 +16,7 @@ fn keyed(cluster: &Cluster, key: u64, value: u64) -> Bytes {
     builder.build(0, -1)
 }
 
-/// The table that a replica's segments make, and how many records they hold.
+/// The latest value of each key in a replica's segments, and the total record count.
 fn table(cluster: &Cluster, id: i32) -> (BTreeMap<String, u64>, u64) {
     let disk = cluster.world.disk(cluster.host(id));
     let prefix = format!("node-{id}/salaries-0/");
@@ -39,7 +38,7 @@ fn table(cluster: &Cluster, id: i32) -> (BTreeMap<String, u64>, u64) {
     (table, count)
 }
 
-/// Who leads the partition, by his own word.
+/// The broker that considers itself the leader.
 fn leader(cluster: &Cluster) -> Option<i32> {
     let leads = |id: &i32| {
         let partitions = cluster.view(*id).map(|view| view.partitions).unwrap_or_default();
@@ -76,7 +75,7 @@ fn storm(seed: u64) {
         cluster.run_ms(rng.below(12_000));
         cluster.world.cause(&Fault::PowerOn { host });
         cluster.start_node(id);
-        // Its earlier life's session may have to end first.
+        // The previous incarnation's session may have to expire first.
         cluster.run_ms(15_000);
         cluster.until("all are in sync again", 40_000, |c| {
             let leading = (1..=3).filter_map(|id| c.view(id)).flat_map(|view| view.partitions);
@@ -87,7 +86,7 @@ fn storm(seed: u64) {
     for id in 1..=3 {
         let (found, count) = table(&cluster, id);
         for (key, value) in &acknowledged {
-            // What was refused or not answered may be there too.
+            // Unacknowledged records may also be present.
             assert!(found.get(key).is_some_and(|last| last >= value), "seed {seed}, broker {id}: {key} in {found:?}");
         }
         assert!(count < written, "seed {seed}, broker {id}: nothing was compacted of {written}");

@@ -1,5 +1,4 @@
-//! Requests that can be read and make no sense: each is answered or cut off, and the broker goes on. Serves the broker's
-//! developers.
+//! Sends well-formed requests with nonsensical values. The broker must respond or disconnect, and keep running.
 
 mod common;
 

@@ -1,5 +1,4 @@
-//! What becomes of records as time passes: retention, compaction and deleted files on a running cluster. Serves the broker's
-//! developers.
+//! Tests for retention, compaction and file deletion on a running cluster.
 
 mod common;
 
@@ -29,7 +28,7 @@ fn keyed(cluster: &Cluster, key: &str, value: Option<&str>) -> Bytes {
     builder.build(0, -1)
 }
 
-/// Files of a broker's disk under a partition's directory, or under one that begins like it.
+/// The files in a broker's log directory whose paths start with `prefix`.
 fn files(cluster: &Cluster, id: i32, prefix: &str) -> Vec<String> {
     let prefix = format!("node-{id}/{prefix}");
     cluster.world.disk(cluster.host(id)).list(&prefix).map(str::to_owned).collect()
@@ -51,7 +50,7 @@ fn alter(cluster: &mut Cluster, topic: &str, name: &str, value: &str) {
 }
 
 #[test]
-fn old_segments_go_on_every_replica_and_their_files_later() {
+fn retention_runs_on_every_replica_and_delays_file_deletion() {
     let settings = [("log.retention.check.interval.ms", "1000"), ("log.initial.task.delay.ms", "1000")];
     let mut cluster = Cluster::start(1, 3, &settings);
     let configs = [("retention.ms", "20000"), ("segment.ms", "1000"), ("file.delete.delay.ms", "5000")];
@@ -69,13 +68,13 @@ fn old_segments_go_on_every_replica_and_their_files_later() {
     let deleted = |c: &Cluster, id| files(c, id, "clicks-0/").iter().any(|path| path.ends_with(".deleted"));
     assert!((1..=3).all(|id| deleted(&cluster, id)));
     cluster.until("the files go", 6000, |c| (1..=3).all(|id| !deleted(c, id)));
-    // At last the active segment goes too, and the offsets go on.
+    // The active segment is eventually deleted too, and offsets continue from its end.
     cluster.until("the log is empty", 20_000, |c| (1..=3).all(|id| c.partition(id, "clicks", 0).log_start_offset == 2));
     assert_eq!(cluster.produce(leader, "clicks", 0, &["c"], -1).base_offset, 2);
 }
 
 #[test]
-fn a_changed_setting_is_in_force_at_the_next_look() {
+fn changed_retention_applies_at_the_next_check() {
     let settings = [("log.retention.check.interval.ms", "1000"), ("log.initial.task.delay.ms", "1000")];
     let mut cluster = Cluster::start(1, 1, &settings);
     cluster.create("clicks", 1, 1, &[]);
@@ -87,7 +86,7 @@ fn a_changed_setting_is_in_force_at_the_next_look() {
 }
 
 #[test]
-fn every_replica_compacts_by_itself_and_remembers_how_far() {
+fn every_replica_compacts_and_checkpoints_independently() {
     let mut cluster = Cluster::start(1, 2, &[("log.cleaner.backoff.ms", "500")]);
     let configs = [
         ("cleanup.policy", "compact"),
@@ -119,7 +118,7 @@ fn every_replica_compacts_by_itself_and_remembers_how_far() {
         let text = cluster.world.disk(cluster.host(id)).read_all(&path).unwrap();
         assert_eq!(text, &b"0\n1\nsalaries 0 4\n"[..]);
     }
-    // A restart changes nothing of it.
+    // The compacted log survives a restart.
     cluster.signal(leader, Signal::Kill);
     cluster.start_node(leader);
     let size = before - 2 * one + one - 1;
@@ -129,7 +128,7 @@ fn every_replica_compacts_by_itself_and_remembers_how_far() {
 }
 
 #[test]
-fn a_deleted_topic_leaves_its_name_at_once_and_its_files_later() {
+fn deleted_topic_name_is_reusable_before_its_files_are_removed() {
     let mut cluster = Cluster::start(1, 1, &[("log.segment.delete.delay.ms", "5000")]);
     let old = cluster.create("orders", 1, 1, &[]);
     cluster.produce(1, "orders", 0, &["a"], 1);
@@ -146,7 +145,7 @@ fn a_deleted_topic_leaves_its_name_at_once_and_its_files_later() {
     assert_ne!(old, new);
     assert_eq!(cluster.partition(1, "orders", 0).log_end_offset, 0);
     cluster.until("the files go", 6000, |c| files(c, 1, "orders-0.").is_empty());
-    // Those that a crash leaves behind go as well.
+    // Files left behind by a crash are deleted too.
     delete(&mut cluster);
     cluster.until("it is renamed", 1000, |c| !files(c, 1, "orders-0.").is_empty());
     cluster.signal(1, Signal::Kill);
@@ -155,7 +154,7 @@ fn a_deleted_topic_leaves_its_name_at_once_and_its_files_later() {
 }
 
 #[test]
-fn recovery_points_are_kept_and_a_clean_stop_is_known() {
+fn recovery_points_and_clean_shutdown_marker_are_written() {
     let mut cluster = Cluster::start(1, 1, &[("log.flush.offset.checkpoint.interval.ms", "1000")]);
     cluster.create("orders", 1, 1, &[("segment.ms", "1000")]);
     let read = |c: &Cluster, name: &str| {
@@ -176,7 +175,7 @@ fn recovery_points_are_kept_and_a_clean_stop_is_known() {
 }
 
 #[test]
-fn logs_that_were_not_loaded_are_as_clean_as_the_last_life_left_them() {
+fn shutdown_before_loading_logs_leaves_the_marker_unchanged() {
     for (signal, clean) in [(Signal::Kill, false), (Signal::Terminate, true)] {
         let mut cluster = Cluster::start(1, 1, &[]);
         cluster.create("orders", 1, 1, &[]);
@@ -189,7 +188,7 @@ fn logs_that_were_not_loaded_are_as_clean_as_the_last_life_left_them() {
         };
         let marker = stop(&mut cluster, signal);
         assert_eq!(marker.is_some(), clean, "{signal:?}");
-        // It learns of no metadata, opens no log, and stops in order.
+        // The broker gets no metadata, so it shuts down without loading its logs.
         let (from, to) = (cluster.host(11), cluster.host(1));
         cluster.world.cause(&Fault::CutLink { from, to });
         cluster.start_node(1);

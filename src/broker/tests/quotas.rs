@@ -1,6 +1,7 @@
-//! Client quotas: who is above them is told how long to wait, and is not listened to meanwhile. Serves the broker's developers.
+//! Tests for client quotas, throttle times and connection muting.
 //!
-//! The figures follow from Kafka's window: eleven samples of a second, of which ten are free at first.
+//! The expected values follow from Kafka's window of eleven 1-second samples, which allows an initial burst of ten seconds'
+//! quota.
 
 mod common;
 
@@ -35,7 +36,7 @@ fn set(cluster: &mut Cluster, entity: &[(&str, Option<&str>)], key: &str, value:
     cluster.run_ms(600);
 }
 
-/// Sends requests at once on one connection: of each answer, after how long it came and for how long it holds the client back, in milliseconds.
+/// Pipelines requests on one connection, and returns each response's latency and throttle time in milliseconds.
 fn times(cluster: &mut Cluster, client: &str, version: i16, requests: &[RequestKind]) -> Vec<(u64, i32)> {
     let frame = |request| encode_request(version, 1, Some(client), request).unwrap();
     let from = cluster.world.now();
@@ -62,7 +63,7 @@ fn fetch(topic: Uuid) -> RequestKind {
     request.with_topics(vec![topic]).into()
 }
 
-/// Equal but for a few milliseconds on the way.
+/// Compares times, allowing for network latency.
 fn about(found: &[(u64, i32)], expected: &[(u64, i32)]) -> bool {
     let near = |a: i64, b: i64| (a - b).abs() <= 20 + b / 50;
     found.len() == expected.len()
@@ -73,7 +74,7 @@ fn about(found: &[(u64, i32)], expected: &[(u64, i32)]) -> bool {
 }
 
 #[test]
-fn who_sends_too_much_is_held_back() {
+fn producer_over_quota_is_throttled() {
     let mut cluster = Cluster::start(1, 1, &[]);
     cluster.create_at("orders", &[1]);
     let all = [produce(60_000), produce(60_000), produce(60_000), produce(10)];
@@ -87,24 +88,24 @@ fn who_sends_too_much_is_held_back() {
 }
 
 #[test]
-fn windows_are_as_long_as_the_broker_is_told() {
+fn window_length_follows_the_configuration() {
     let settings = [("quota.window.num", "3"), ("quota.window.size.seconds", "2")];
     let mut cluster = Cluster::start(1, 1, &settings);
     cluster.create_at("orders", &[1]);
     set(&mut cluster, &[("user", None)], "producer_byte_rate", 10_000.0);
-    // Two windows of two seconds are free.
+    // The initial burst allowance is two samples of two seconds.
     let found = times(&mut cluster, "app", 9, &[produce(39_000), produce(21_000), produce(10)]);
     assert!(about(&found, &[(0, 0), (0, 2000), (2000, 2000)]), "{found:?}");
 }
 
 #[test]
-fn who_reads_too_much_gets_nothing_for_a_while() {
+fn consumer_over_quota_gets_empty_responses() {
     let mut cluster = Cluster::start(1, 1, &[]);
     let topic = cluster.create_at("orders", &[1]);
     times(&mut cluster, "app", 9, &[produce(70_000)]);
     set(&mut cluster, &[("user", Some("ANONYMOUS")), ("client-id", None)][..], "consumer_byte_rate", 10_000.0);
     let found = times(&mut cluster, "reader", 17, &[fetch(topic), fetch(topic), fetch(topic)]);
-    // The second answer is empty and does not count.
+    // The second response is empty and is not charged.
     assert!(about(&found, &[(0, 0), (0, 4000), (4000, 4000)]), "{found:?}");
     cluster.run_ms(11_000);
     let found = times(&mut cluster, "reader", 17, &[fetch(topic)]);
@@ -112,17 +113,17 @@ fn who_reads_too_much_gets_nothing_for_a_while() {
 }
 
 #[test]
-fn who_asks_too_often_is_held_back_for_a_window_at_most() {
+fn request_throttle_is_capped_at_one_window() {
     let mut cluster = Cluster::start(1, 1, &[]);
     set(&mut cluster, &[("client-id", None)], "request_percentage", 0.01);
     let beat: RequestKind = HeartbeatRequest::default().into();
-    // Each takes a hundredth of a percent of a second.
+    // Each request is charged 0.01% of a second.
     let found = times(&mut cluster, "app", 4, &vec![beat; 13]);
     assert!(about(&found[..9], &[(0, 0); 9]) && found[12].1 == 1000 && found[12].0 >= 1000, "{found:?}");
 }
 
 #[test]
-fn who_makes_too_many_partitions_is_refused_until_the_debt_is_paid() {
+fn mutation_quota_rejects_requests_until_it_recovers() {
     let mut cluster = Cluster::start(1, 1, &[]);
     set(&mut cluster, &[("client-id", Some("test"))], "controller_mutation_rate", 1.0);
     let mut create = |name: &str, partitions: i32| {
@@ -144,37 +145,37 @@ fn who_makes_too_many_partitions_is_refused_until_the_debt_is_paid() {
 }
 
 #[test]
-fn who_connects_too_often_is_kept_out_for_a_moment() {
+fn connections_over_the_creation_rate_are_closed() {
     let mut cluster = Cluster::start(1, 1, &[]);
     set(&mut cluster, &[("ip", None)], "connection_creation_rate", 5.0);
     let frame = || encode_request(4, 1, Some("app"), &HeartbeatRequest::default().into()).unwrap();
-    // Ten seconds are free at first.
+    // The initial burst allowance is ten seconds' quota.
     assert!((0..50).all(|_| !cluster.ask_in_a_row(1, vec![frame()]).is_empty()));
     let from = cluster.world.now();
     assert_eq!(cluster.ask_in_a_row(1, vec![frame()]).len(), 0);
     let waited_ms = cluster.world.now().millis_since(from);
     assert!((100..=200).contains(&waited_ms), "closed after {waited_ms} ms");
     assert_eq!(cluster.ask_in_a_row(1, vec![frame()]).len(), 1);
-    // An address's own quota counts more.
+    // A quota for a specific address overrides the default.
     cluster.run_ms(11_000);
     set(&mut cluster, &[("ip", Some("127.0.0.1"))], "connection_creation_rate", 1000.0);
     assert!((0..60).all(|_| !cluster.ask_in_a_row(1, vec![frame()]).is_empty()));
 }
 
 #[test]
-fn silent_connections_and_large_requests_are_cut_off() {
+fn idle_connections_and_oversized_requests_are_disconnected() {
     let settings = [("connections.max.idle.ms", "5000"), ("socket.request.max.bytes", "2000")];
     let mut cluster = Cluster::start(1, 1, &settings);
     let beat: RequestKind = HeartbeatRequest::default().into();
     let frame = |request: &RequestKind| encode_request(4, 1, Some("app"), request).unwrap();
     for (node, request) in [(1, &beat), (11, &ApiVersionsRequest::default().into())] {
         assert_eq!(cluster.ask_in_a_row(node, vec![frame(request)]).len(), 1);
-        // A second answer is never sent: the connection is closed for it.
+        // After one response, the idle connection is closed.
         let from = cluster.world.now();
         assert_eq!(cluster.wait_after(node, frame(request)), 1, "node {node}");
         let waited_ms = cluster.world.now().millis_since(from);
         assert!((5000..5100).contains(&waited_ms), "node {node}: {waited_ms}");
-        // The name of a client has room for any size.
+        // Pad the client ID to control the request size.
         for (length, answers) in [(1900, 1), (2000, 0)] {
             let named = encode_request(4, 1, Some(&"a".repeat(length)), request).unwrap();
             assert_eq!(cluster.ask_in_a_row(node, vec![named]).len(), answers, "node {node}: {length}");

@@ -1,6 +1,6 @@
-//! Raw requests, and what Apache Kafka answered to them: ours answers the same. Serves whoever changes what brokers and controllers say.
+//! Checks that our brokers and controllers respond to raw requests as Apache Kafka did.
 //!
-//! The requests stand in `tests/requests`, whose README tells how to write and record them.
+//! The scripts are in `tests/requests`, whose README explains how to write and record them.
 
 mod common;
 #[allow(dead_code, reason = "shared with `examples/record_requests.rs`")]
@@ -13,7 +13,7 @@ use raw::{
     script::{Script, Step, names},
 };
 
-/// What the recorded clusters were started with.
+/// The settings of the recorded clusters.
 const SETTINGS: &[(&str, &str)] = &[
     ("offsets.topic.num.partitions", "3"),
     ("offsets.topic.replication.factor", "3"),
@@ -26,12 +26,12 @@ const SETTINGS: &[(&str, &str)] = &[
     ("group.initial.rebalance.delay.ms", "0"),
 ];
 
-/// Whether an explanation is about what stands at `path`.
+/// Whether a known difference covers `path`.
 fn covers(known: &str, path: &str) -> bool {
     known == "answer" || path.strip_prefix(known).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
-/// Asks our brokers; all differences that are not explained, and explanations of none.
+/// Runs a script, and fails on unexplained differences and on explanations that no longer apply.
 fn check(name: &str) {
     let script = Script::read(name);
     let mut comparison = Comparison::new(&script);
@@ -61,7 +61,7 @@ macro_rules! files {
         })*
 
         #[test]
-        fn no_file_is_forgotten() {
+        fn every_script_has_a_test() {
             assert_eq!(names(), [$(stringify!($name)),*]);
         }
     };

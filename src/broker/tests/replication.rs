@@ -1,4 +1,4 @@
-//! Replication end to end: acknowledgements, visibility, elections, rejoining. Serves the broker's developers.
+//! End-to-end replication tests: acknowledgements, visibility, elections and rejoining the ISR.
 
 mod common;
 
@@ -52,20 +52,20 @@ fn a_killed_leader_is_replaced_and_rejoins() {
 }
 
 #[test]
-fn a_diverging_tail_is_cut_off() {
+fn a_diverging_tail_is_truncated() {
     let mut cluster = Cluster::start(1, 2, &[]);
     let topic = cluster.create("orders", 1, 2, &[("min.insync.replicas", "1")]);
     let old = cluster.leader("orders", 0);
     let other = 3 - old;
     assert_eq!(error(cluster.produce(old, "orders", 0, &["a"], -1).error_code), ErrorCode::None);
-    // Nothing gets from one to the other; the leader appends what nobody else gets, and dies.
+    // Cut the link, so that the leader appends an unreplicated record before it is killed.
     let (from, to) = (cluster.host(old), cluster.host(other));
     cluster.world.cause(&Fault::CutLink { from, to });
     assert_eq!(error(cluster.produce(old, "orders", 0, &["lost"], 1).error_code), ErrorCode::None);
     assert_eq!(cluster.partition(old, "orders", 0).log_end_offset, 2);
     cluster.signal(old, Signal::Kill);
     cluster.until("the other leads", 15_000, |c| c.leader("orders", 0) == other);
-    // What was held back until now comes too late.
+    // The delayed fetch response arrives too late to be applied.
     cluster.world.cause(&Fault::HealLink { from, to });
     cluster.until("it knows", 1000, |c| c.partition(other, "orders", 0).role == ReplicaRole::Leader);
     assert_eq!(error(cluster.produce(other, "orders", 0, &["b", "c"], -1).error_code), ErrorCode::None);
@@ -115,7 +115,7 @@ fn too_few_in_sync_replicas_refuse_acks_all_and_hold_the_high_watermark() {
 
 #[test]
 fn a_silent_follower_leaves_the_isr_by_lag() {
-    // A session so long that only the leader notices.
+    // Use a long session timeout, so that only the leader detects the failure.
     let mut cluster = Cluster::start(1, 2, &[("broker.session.timeout.ms", "600000")]);
     cluster.create("orders", 1, 2, &[]);
     let leader = cluster.leader("orders", 0);
@@ -135,7 +135,7 @@ fn a_follower_tries_again_when_its_request_for_a_connection_is_lost() {
     let mut cluster = Cluster::start(1, 2, &settings);
     cluster.create("orders", 1, 2, &[("min.insync.replicas", "1")]);
     let leader = cluster.leader("orders", 0);
-    // Its fetch is lost, and then what asks for another connection.
+    // Drop the follower's fetch, and then its attempt to reconnect.
     let (from, to) = (cluster.host(3 - leader), cluster.host(leader));
     cluster.world.cause(&Fault::LossyLink { from, to, percent: 100 });
     assert_eq!(error(cluster.produce(leader, "orders", 0, &["a"], 1).error_code), ErrorCode::None);
@@ -198,7 +198,7 @@ fn a_replica_moves_to_another_broker() {
 }
 
 #[test]
-fn a_broker_with_a_new_disk_says_where_its_replicas_lie_and_leads_again() {
+fn broker_with_a_new_disk_reports_its_directory_and_leads_again() {
     let mut cluster = Cluster::start(1, 3, &[("leader.imbalance.check.interval.seconds", "5")]);
     let topic = cluster.create("orders", 1, 3, &[]);
     let old = cluster.leader("orders", 0);
@@ -217,7 +217,7 @@ fn a_broker_with_a_new_disk_says_where_its_replicas_lie_and_leads_again() {
 }
 
 #[test]
-fn without_a_controller_a_new_broker_gives_up_and_an_old_one_serves_on() {
+fn without_a_controller_startup_fails_but_running_brokers_continue() {
     let mut cluster = Cluster::start(1, 2, &[]);
     let topic = cluster.create("orders", 1, 2, &[]);
     let leader = cluster.leader("orders", 0);

@@ -1,4 +1,4 @@
-//! Single requests: versions, bounds, deletions, descriptions. Serves the broker's developers.
+//! Tests for individual requests: API versions, limits, deletions and describe calls.
 
 mod common;
 
@@ -49,13 +49,13 @@ fn records_are_deleted_on_every_replica() {
 }
 
 #[test]
-fn a_request_has_its_turn_as_soon_as_the_one_before_it_is_answered() {
+fn pipelined_request_starts_right_after_the_previous_response() {
     let mut cluster =
         Cluster::start(1, 2, &[("offsets.topic.num.partitions", "1"), ("offsets.topic.replication.factor", "2")]);
     cluster.create("orders", 1, 2, &[]);
     let find = FindCoordinatorRequest::default().with_coordinator_keys(vec![str_bytes("g")]);
     let find = RequestKind::FindCoordinator(find);
-    // The first time it makes the topic that it needs.
+    // The first request creates `__consumer_offsets`.
     cluster.ask(1, 4, &find);
     cluster.run_ms(2000);
     let ResponseKind::FindCoordinator(found) = cluster.ask(1, 4, &find) else { panic!("another answer") };
@@ -69,12 +69,12 @@ fn a_request_has_its_turn_as_soon_as_the_one_before_it_is_answered() {
     let next = encode_request(0, 2, None, &RequestKind::ApiVersions(next)).expect("it can be written");
     let answers = cluster.ask_in_a_row(coordinator, vec![commit, next]);
     let [(first, _), (second, _)] = answers[..] else { panic!("{answers:?}") };
-    // Less than the way of the next frame from anywhere.
+    // Less than one network hop, so no other frame can have triggered the second response.
     assert!(second.since(first) < 200, "{first:?}, {second:?}");
 }
 
 #[test]
-fn topics_come_in_pages() {
+fn topic_descriptions_are_paginated() {
     let mut cluster = Cluster::start(1, 1, &[]);
     cluster.create("a", 3, 1, &[]);
     cluster.create("b", 2, 1, &[]);
@@ -107,7 +107,7 @@ fn log_dirs_list_the_partitions() {
 }
 
 #[test]
-fn versions_and_features_are_told_and_others_refused() {
+fn api_versions_are_reported_and_invalid_requests_disconnect() {
     let mut cluster = Cluster::start(1, 1, &[]);
     let request = ApiVersionsRequest::default().with_client_software_name(str_bytes("tests"));
     let request = RequestKind::ApiVersions(request.with_client_software_version(str_bytes("1")));
@@ -118,7 +118,7 @@ fn versions_and_features_are_told_and_others_refused() {
     frame[3] = 99;
     let answer = cluster.ask_frame(1, frame.into()).expect("answered");
     assert_eq!(&answer[..6], &[0, 0, 0, 5, 0, 35]);
-    // Everything else is cut off: an API of controllers, an old version, noise.
+    // Anything else closes the connection: a controller API, garbage or a truncated request.
     let heartbeat = ottla_wire::messages::BrokerHeartbeatRequest::default();
     let frame = encode_request(0, 1, None, &RequestKind::BrokerHeartbeat(heartbeat)).unwrap();
     assert_eq!(cluster.ask_frame(1, frame), None);
@@ -128,14 +128,14 @@ fn versions_and_features_are_told_and_others_refused() {
     let mut cut_short = encode_request(12, 1, None, &RequestKind::Metadata(MetadataRequest::default())).unwrap();
     cut_short.truncate(cut_short.len() - 1);
     assert_eq!(cluster.ask_frame(1, cut_short), None);
-    // It is none the worse for it.
+    // The broker still works.
     let ResponseKind::ApiVersions(again) = cluster.ask(1, 4, &request) else { panic!() };
     assert_eq!(again.api_keys, response.api_keys);
     assert!(again.api_keys.iter().any(|k| k.api_key == ApiKey::Fetch as i16));
 }
 
 #[test]
-fn a_missing_topic_is_made_on_demand() {
+fn missing_topic_is_auto_created() {
     let mut cluster = Cluster::start(1, 1, &[("num.partitions", "3")]);
     let mut ask = |name: &str, allow: bool| {
         let topic = MetadataRequestTopic::default().with_name(Some(topic_name(name)));
@@ -167,7 +167,7 @@ fn acks_0_gets_no_answer_and_a_failed_one_loses_its_connection() {
 }
 
 #[test]
-fn producer_ids_are_given_once_and_repeated_batches_are_known() {
+fn producer_ids_are_unique_and_retries_are_deduplicated() {
     use ottla_records::{BatchBuilder, Compression, TimestampType};
     use ottla_wire::messages::InitProducerIdRequest;
     let mut cluster = Cluster::start(1, 2, &[]);

@@ -1,5 +1,4 @@
-//! Replication rule by rule: epochs that do not fit, what moves a high watermark and what does not, who may read where,
-//! what is left of a deleted topic. Serves the broker's developers.
+//! Tests for individual replication rules: epoch validation, high watermark advancement, follower fetching and topic deletion.
 
 mod common;
 
@@ -21,7 +20,7 @@ use ottla_wire::{
 };
 use ottla_world::Signal;
 
-/// One fetch of one partition without a session; a follower's where its id and broker epoch are given.
+/// Fetches one partition without a session, as a follower if a replica ID and broker epoch are given.
 fn fetch(
     cluster: &mut Cluster,
     node: i32,
@@ -76,7 +75,7 @@ fn epoch_end(cluster: &mut Cluster, node: i32, known: i32, wanted: i32) -> (i16,
 }
 
 #[test]
-fn epochs_have_to_fit() {
+fn epochs_are_validated() {
     let mut cluster = Cluster::start(1, 3, &[]);
     let topic = cluster.create("orders", 1, 2, &[]);
     let first = cluster.leader("orders", 0);
@@ -136,14 +135,14 @@ fn epochs_have_to_fit() {
     }
     let elsewhere = ErrorCode::from_code(list_offsets(&mut cluster, first, epoch));
     assert_eq!(elsewhere, ErrorCode::NotLeaderOrFollower);
-    // Where each epoch ends, as the leader has it; the one to come is not known.
+    // The leader returns the end offset of each epoch, and -1 for a future one.
     let ends: Vec<_> = (0..=epoch + 1).map(|n| epoch_end(&mut cluster, leader, epoch, n)).collect();
     assert_eq!(ends.first(), Some(&(0, 0, 2)));
     assert_eq!(ends[epoch as usize..], [(0, epoch, 3), (0, -1, -1)]);
 }
 
 #[test]
-fn a_diverging_follower_is_told_where() {
+fn diverging_follower_gets_the_diverging_epoch() {
     let mut cluster = Cluster::start(1, 2, &[]);
     let topic = cluster.create("orders", 1, 2, &[]);
     let old = cluster.leader("orders", 0);
@@ -155,7 +154,7 @@ fn a_diverging_follower_is_told_where() {
     cluster.produce(leader, "orders", 0, &["c"], 1);
     let epoch = cluster.partition(leader, "orders", 0).leader_epoch;
     let broker_epoch = cluster.view(leader).unwrap().metadata.broker(old).unwrap().epoch;
-    // Fetch offset and last epoch: where the leader's log parts from it, or the error.
+    // Maps (fetch offset, last fetched epoch) to the expected diverging epoch or error.
     let table = [
         ((2, 0), Ok(None)),
         ((3, epoch), Ok(None)),
@@ -204,7 +203,7 @@ fn a_lower_min_insync_replicas_moves_nothing_by_itself() {
 }
 
 #[test]
-fn consumers_read_near_them_if_the_brokers_let_them() {
+fn rack_aware_selector_prefers_a_replica_in_the_same_rack() {
     let settings = [("replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector")];
     let mut cluster = Cluster::start_in_racks(3, &settings, &["a", "b", "b"]);
     let topic = cluster.create_at("orders", &[1, 2, 3]);
@@ -218,7 +217,7 @@ fn consumers_read_near_them_if_the_brokers_let_them() {
     }
     let near = fetch(&mut cluster, 3, topic, from(0, -1), (None, "b"));
     assert_eq!(common::values_of(near.records.unwrap_or_default()), ["x"]);
-    // One that has left the ISR is not named.
+    // A replica outside the ISR is never preferred.
     cluster.signal(3, Signal::Kill);
     cluster.until("it is out", 12_000, |c| c.partition(1, "orders", 0).isr == [1, 2]);
     assert_eq!(fetch(&mut cluster, 1, topic, from(0, -1), (None, "b")).preferred_read_replica.0, 2);
@@ -240,7 +239,7 @@ fn a_deleted_topics_directory_is_renamed_and_goes_a_minute_later() {
     cluster.until("it is renamed", 2000, |c| !dirs(c).contains("orders-0"));
     let left = dirs(&cluster);
     assert!(left.len() == 1 && left.iter().all(|dir| dir.ends_with("-delete")), "{left:?}");
-    // A restart in between does not save it.
+    // The directory is still deleted after a restart.
     cluster.run_ms(30_000);
     cluster.signal(1, Signal::Kill);
     cluster.start_node(1);

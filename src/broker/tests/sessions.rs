@@ -1,5 +1,4 @@
-//! Fetch sessions end to end: what an idle follower says, and what a fetcher of one's own is told. Serves the broker's
-//! developers.
+//! End-to-end tests of fetch sessions for followers and consumers.
 
 mod common;
 
@@ -13,7 +12,7 @@ use ottla_wire::{
 };
 use ottla_world::{Pid, TraceEvent};
 
-/// Fetches between two brokers in `ms` milliseconds: of each request the partitions it names, of each answer those it has.
+/// Runs for `ms` milliseconds, and returns the partition counts of the fetch requests and responses between two brokers.
 fn fetches(cluster: &mut Cluster, (follower, leader): (Pid, Pid), ms: u64) -> (Vec<usize>, Vec<usize>) {
     cluster.world.take_trace();
     cluster.run_ms(ms);
@@ -39,7 +38,7 @@ fn fetches(cluster: &mut Cluster, (follower, leader): (Pid, Pid), ms: u64) -> (V
 }
 
 #[test]
-fn an_idle_follower_says_nothing_and_a_record_moves_one_partition() {
+fn follower_fetches_include_only_changed_partitions() {
     let mut cluster = Cluster::start(1, 2, &[]);
     cluster.create("orders", 50, 2, &[]);
     let leader = cluster.leader("orders", 7);
@@ -51,14 +50,14 @@ fn an_idle_follower_says_nothing_and_a_record_moves_one_partition() {
     let row = cluster.produce(leader, "orders", 7, &["a"], -1);
     assert_eq!(ErrorCode::from_code(row.error_code), ErrorCode::None);
     assert_eq!(cluster.partition(3 - leader, "orders", 7).log_end_offset, 1);
-    // The mark comes with the next answer, and then it is quiet again.
+    // The next response carries the new high watermark, and then the session is idle again.
     let (asked, reported) = fetches(&mut cluster, pair, 3000);
     assert_eq!((asked.iter().sum::<usize>(), reported.iter().sum::<usize>()), (0, 1));
     assert_eq!(cluster.partition(3 - leader, "orders", 7).high_watermark, 1);
 }
 
 #[test]
-fn who_rested_for_long_is_caught_up_as_of_the_last_fetch() {
+fn idle_follower_is_caught_up_as_of_its_last_fetch() {
     let settings = [("broker.session.timeout.ms", "600000"), ("replica.lag.time.max.ms", "10000")];
     let mut cluster = Cluster::start(1, 2, &settings);
     cluster.create("orders", 1, 2, &[]);
@@ -70,7 +69,7 @@ fn who_rested_for_long_is_caught_up_as_of_the_last_fetch() {
     cluster.produce(leader, "orders", 0, &["a"], 1);
     assert_eq!(cluster.partition(leader, "orders", 0).isr.len(), 2);
     cluster.until("it is out", 20_000, |c| c.partition(leader, "orders", 0).isr == [leader]);
-    // A lag of ten seconds, looked at each five.
+    // The lag limit is ten seconds, checked every five.
     let lag_ms = cluster.world.now().millis_since(silent_since);
     assert!((9_400..=15_100).contains(&lag_ms), "{lag_ms}");
 }
@@ -118,18 +117,18 @@ fn a_consumers_session_step_by_step() {
     assert_eq!(rows(&fetch(&mut cluster, at, (id, 1), (vec![], vec![]))), []);
     cluster.produce(1, "orders", 1, &["a"], -1);
     assert_eq!(rows(&fetch(&mut cluster, at, (id, 2), (vec![], vec![]))), [(1, 0, 1)]);
-    // Not taken further: it comes again, and is served last. An unknown partition is an error each time.
+    // The fetch offset did not advance, so the records are returned again, and last. An unknown partition fails every time.
     let unknown = (vec![asked(9, 0)], vec![]);
     assert_eq!(rows(&fetch(&mut cluster, at, (id, 3), unknown)), [(1, 0, 1), (9, 3, -1)]);
     assert_eq!(rows(&fetch(&mut cluster, at, (id, 4), (vec![], vec![]))), [(9, 3, -1), (1, 0, 1)]);
     let moved_on = (vec![asked(1, 1)], vec![9]);
     assert_eq!(rows(&fetch(&mut cluster, at, (id, 5), moved_on)), []);
-    // An old epoch, and another session.
+    // A stale epoch and an unknown session ID.
     let old = fetch(&mut cluster, at, (id, 5), (vec![], vec![]));
     assert_eq!(ErrorCode::from_code(old.error_code), ErrorCode::InvalidFetchSessionEpoch);
     let other = fetch(&mut cluster, at, (id ^ 1, 6), (vec![], vec![]));
     assert_eq!(ErrorCode::from_code(other.error_code), ErrorCode::FetchSessionIdNotFound);
-    // The session still stands; with nothing left in it it ends.
+    // The session is still valid, and closes when its last partition is removed.
     cluster.produce(1, "orders", 2, &["b"], -1);
     assert_eq!(rows(&fetch(&mut cluster, at, (id, 6), (vec![], vec![0, 1]))), [(2, 0, 1)]);
     assert_eq!(fetch(&mut cluster, at, (id, 7), (vec![], vec![2])).session_id, 0);

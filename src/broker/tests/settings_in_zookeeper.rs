@@ -1,5 +1,5 @@
-//! Brokers beside ZooKeeper read the settings of topics and the quotas from there whenever a client asks, as 2.8.2 and 3.9.1 do; their own
-//! they have in memory.
+//! As in Kafka 2.8.2 and 3.9.1, brokers read topic configurations and quotas from ZooKeeper for every request, but describe
+//! broker configurations from memory.
 
 mod common;
 
@@ -25,7 +25,7 @@ type Resource = (i8, &'static str);
 const ORDERS: Resource = (2, "orders");
 const ALL_BROKERS: Resource = (4, "");
 
-/// The broker that hears ZooKeeper late, and by how much.
+/// The broker with a slow link from ZooKeeper, and the link's delay.
 const LATE: i32 = 2;
 const LATE_MS: u64 = 500;
 
@@ -47,7 +47,7 @@ fn set(c: &mut Cluster, broker: i32, (kind, name): Resource, key: &str, value: &
     }
 }
 
-/// What was set for a resource, as `key=value`.
+/// A resource's dynamic settings, as `key=value`.
 fn settings(c: &mut Cluster, broker: i32, (kind, name): Resource) -> Vec<String> {
     let resource = DescribeConfigsResource::default().with_resource_type(kind).with_resource_name(str_bytes(name));
     let request = DescribeConfigsRequest::default().with_resources(vec![resource.with_configuration_keys(None)]);
@@ -80,7 +80,7 @@ fn quotas(c: &mut Cluster, broker: i32) -> Vec<String> {
 }
 
 #[test]
-fn what_one_broker_has_set_the_next_describes() {
+fn config_change_is_visible_through_another_broker() {
     for version in VERSIONS {
         let mut c = cluster(version);
         set(&mut c, 1, ORDERS, "retention.ms", "1234");
@@ -89,7 +89,7 @@ fn what_one_broker_has_set_the_next_describes() {
 }
 
 #[test]
-fn a_change_keeps_the_one_before() {
+fn incremental_alter_keeps_a_recent_change() {
     let cases =
         [(ORDERS, ["retention.bytes", "retention.ms"]), (ALL_BROKERS, ["log.retention.bytes", "log.retention.ms"])];
     for version in VERSIONS {
@@ -104,7 +104,7 @@ fn a_change_keeps_the_one_before() {
 }
 
 #[test]
-fn all_that_was_set_just_before_is_replaced() {
+fn legacy_alter_replaces_a_recent_change() {
     for version in VERSIONS {
         let mut c = cluster(version);
         set(&mut c, 1, ORDERS, "retention.ms", "1234");
@@ -116,7 +116,7 @@ fn all_that_was_set_just_before_is_replaced() {
 }
 
 #[test]
-fn so_it_is_with_quotas() {
+fn quota_change_is_visible_through_another_broker() {
     let entities: [&[_]; 3] = [&[("client-id", "shop")], &[("user", "me")], &[("user", "me"), ("client-id", "shop")]];
     for version in VERSIONS {
         for entity in entities {
@@ -142,7 +142,7 @@ fn only_a_brokers_own_settings_are_described_without_zookeeper() {
 }
 
 #[test]
-fn the_next_session_reads_what_the_last_was_asked() {
+fn pending_reads_resume_after_session_expiry() {
     let mut c = cluster(KafkaVersion::V3_9);
     let ways = [(c.host(LATE), c.host(ZOOKEEPER)), (c.host(ZOOKEEPER), c.host(LATE))];
     ways.iter().for_each(|(from, to)| c.world.cause(&Fault::CutLink { from: *from, to: *to }));

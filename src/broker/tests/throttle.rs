@@ -1,5 +1,4 @@
-//! Throttled reassignment: it takes as long as the bytes at the rate, and hurts nobody who is in sync. Serves the broker's
-//! developers.
+//! Checks that a throttled reassignment runs at the configured rate and does not slow in-sync replicas.
 
 mod common;
 
@@ -44,7 +43,7 @@ fn batch() -> Bytes {
     builder.build(0, -1)
 }
 
-/// Milliseconds a move of eight megabytes from broker 1 to broker 2 takes at a rate on each side.
+/// The time in milliseconds to replicate 8 MB from broker 1 to broker 2 at the given rates.
 fn move_takes_ms(leader_rate: &str, follower_rate: &str) -> u64 {
     let mut cluster = Cluster::start(1, 2, &[]);
     cluster.create_at("orders", &[1]);
@@ -68,7 +67,7 @@ fn move_takes_ms(leader_rate: &str, follower_rate: &str) -> u64 {
     let from = cluster.world.now();
     cluster.ask(1, 0, &RequestKind::AlterPartitionReassignments(request));
     cluster.run_ms(200);
-    // A replica that is in sync is not held back.
+    // An in-sync replica is not throttled.
     let asked_at = cluster.world.now();
     assert_eq!(cluster.produce(1, "others", 0, &["a"], -1).error_code, 0);
     assert!(cluster.world.now().millis_since(asked_at) < 1000);
@@ -77,12 +76,12 @@ fn move_takes_ms(leader_rate: &str, follower_rate: &str) -> u64 {
 }
 
 #[test]
-fn a_throttled_move_takes_as_long_as_its_bytes() {
+fn throttled_reassignment_runs_at_the_configured_rate() {
     let unthrottled = move_takes_ms("", "");
     assert!(unthrottled < 1500, "{unthrottled}");
     for rates in [("500000", ""), ("", "500000"), ("500000", "500000")] {
         let took = move_takes_ms(rates.0, rates.1);
-        // Sixteen seconds; the last of the bytes need not be waited for.
+        // About 16 seconds, or slightly less because no throttling follows the last fetch.
         assert!((13_600..=17_600).contains(&took), "{rates:?}: {took}");
     }
 }

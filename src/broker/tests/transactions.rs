@@ -1,4 +1,4 @@
-//! Transactions of raw requests: what they hide, what ends them, who is fenced (KIP-98, KIP-890).
+//! Tests transactions with raw requests: isolation, commits, aborts and fencing (KIP-98, KIP-890).
 
 mod common;
 
@@ -84,7 +84,7 @@ fn a_transaction_that_takes_too_long_is_aborted() {
     assert_eq!(committed(&mut cluster, "payments").0, 0);
     cluster.run_ms(12_000);
     assert_eq!(committed(&mut cluster, "payments"), (2, 2, 1));
-    // It can't commit any more; but it may abort what is aborted, and go on in the next epoch.
+    // The producer can no longer commit, but it can repeat the abort and continue in the next epoch.
     assert_eq!(producer.end(&mut cluster, true), Err(ErrorCode::InvalidTxnState));
     producer.end(&mut cluster, false).unwrap();
     assert_eq!(producer.epoch, 1);
@@ -122,17 +122,17 @@ fn transactions_outlive_their_coordinator() {
 }
 
 #[test]
-fn offsets_count_with_their_transaction() {
+fn offsets_commit_with_their_transaction() {
     let mut cluster = cluster(1);
     cluster.create("orders", 1, 1, &[]);
     let at = ("shop", "orders");
     let mut producer = Transactional::begin(&mut cluster, "bank", 60_000);
-    // The topic of offsets is made when somebody looks for the group's coordinator.
+    // FindCoordinator would normally create this topic.
     cluster.create("__consumer_offsets", 1, 1, &[("cleanup.policy", "compact")]);
     producer.commit_offset(&mut cluster, (1, 5), at, 3).unwrap();
     assert_eq!(committed_offset(&mut cluster, 1, at, false), Ok(-1));
     assert_eq!(committed_offset(&mut cluster, 1, at, true), Err(ErrorCode::UnstableOffsetCommit));
-    // The broker starts anew: the transaction is still open, as its log says.
+    // After a restart, the open transaction is restored from the log.
     cluster.signal(1, Signal::Terminate);
     cluster.run_ms(3000);
     cluster.start_node(1);
@@ -145,13 +145,13 @@ fn offsets_count_with_their_transaction() {
     producer.end(&mut cluster, false).unwrap();
     cluster.run_ms(50);
     assert_eq!(committed_offset(&mut cluster, 1, at, true), Ok(3));
-    // Older producers add the partition themselves; who has not is refused.
+    // Older producers must add the partition themselves, or the commit is rejected.
     let refused = producer.commit_offset(&mut cluster, (1, 3), at, 4);
     assert_eq!(refused, Err(ErrorCode::InvalidTxnState));
 }
 
-/// A coordinator of groups whose follower's fetches are held back: what it writes is on its disk alone. With its broker.
-fn lonely_coordinator() -> (Cluster, i32) {
+/// A cluster whose group coordinator cannot replicate its writes, and that coordinator's broker ID.
+fn isolated_coordinator() -> (Cluster, i32) {
     let mut cluster = cluster(2);
     cluster.create("orders", 1, 1, &[]);
     cluster.create("__consumer_offsets", 1, 2, &[("cleanup.policy", "compact")]);
@@ -162,8 +162,8 @@ fn lonely_coordinator() -> (Cluster, i32) {
 }
 
 #[test]
-fn stable_offsets_are_those_that_no_new_coordinator_can_miss() {
-    let (mut cluster, leader) = lonely_coordinator();
+fn stable_offset_fetch_waits_for_replication() {
+    let (mut cluster, leader) = isolated_coordinator();
     let partition = OffsetCommitRequestPartition::default().with_committed_offset(3);
     let topic = OffsetCommitRequestTopic::default().with_name(topic_name("orders")).with_partitions(vec![partition]);
     let commit = OffsetCommitRequest::default()
@@ -184,15 +184,15 @@ fn stable_offsets_are_those_that_no_new_coordinator_can_miss() {
 }
 
 #[test]
-fn no_member_hears_of_an_epoch_that_a_new_coordinator_may_not_know() {
-    let (mut cluster, leader) = lonely_coordinator();
+fn heartbeat_does_not_return_an_uncommitted_epoch() {
+    let (mut cluster, leader) = isolated_coordinator();
     let beat = ConsumerGroupHeartbeatRequest::default()
         .with_group_id(group_id("shop"))
         .with_member_id(str_bytes("till"))
         .with_rebalance_timeout_ms(60_000)
         .with_subscribed_topic_names(Some(vec![topic_name("orders")]))
         .with_topic_partitions(Some(Vec::new()));
-    // The second one finds the member that the first one wrote down, and has nothing to write itself.
+    // The second heartbeat writes nothing, because the first already added the member.
     for _ in 0..2 {
         let body = RequestKind::ConsumerGroupHeartbeat(beat.clone());
         let ResponseKind::ConsumerGroupHeartbeat(response) = cluster.ask(leader, 1, &body) else {
@@ -213,7 +213,7 @@ fn near_and_far(setting: (&str, &str)) -> Cluster {
 }
 
 #[test]
-fn who_begins_before_the_last_transaction_has_ended_waits_for_a_moment() {
+fn produce_retries_while_the_previous_transaction_completes() {
     let (max, pause) = ("add.partitions.to.txn.retry.backoff.max.ms", "add.partitions.to.txn.retry.backoff.ms");
     for (name, value, waits_ms) in [(max, "100", 100..130), (max, "1000", 1000..1030), (pause, "300", 300..310)] {
         let mut cluster = near_and_far((name, value));
@@ -234,7 +234,7 @@ fn who_begins_before_the_last_transaction_has_ended_waits_for_a_moment() {
 }
 
 #[test]
-fn partitions_that_were_not_added_are_refused_unless_nobody_looks() {
+fn verification_rejects_partitions_that_were_not_added() {
     for (verifies, outcome) in [("true", Err(ErrorCode::TransactionAbortable)), ("false", Ok(0))] {
         let mut cluster = near_and_far(("transaction.partition.verification.enable", verifies));
         let mut producer = Transactional::begin(&mut cluster, "bank", 60_000);

@@ -1,5 +1,5 @@
-//! Every version of every request that clients of any age send is answered. Serves the broker's developers: an answer that its
-//! version can't say would cut the client off, and only old clients would see it.
+//! Checks that every supported request version gets a response. A response that cannot be encoded in an old version would
+//! disconnect only old clients, and is easy to miss.
 
 mod common;
 
@@ -46,7 +46,7 @@ fn batch(timestamp: i64) -> Bytes {
     builder.build(0, -1)
 }
 
-/// A sensible request of each kind, in the fields that its version has; the topic `orders` is there.
+/// Builds a valid request for an API version. The topic `orders` must exist.
 fn request(api_key: ApiKey, version: i16, topic: Uuid) -> Option<RequestKind> {
     about_records(api_key, version, topic)
         .or_else(|| about_groups(api_key, version, topic))
@@ -54,7 +54,7 @@ fn request(api_key: ApiKey, version: i16, topic: Uuid) -> Option<RequestKind> {
         .or_else(|| about_security(api_key))
 }
 
-/// What this cluster has not: the answer is an error, but it is an answer.
+/// Requests that are expected to get an error response, mostly for unsupported features.
 fn about_security(api_key: ApiKey) -> Option<RequestKind> {
     Some(match api_key {
         ApiKey::SaslHandshake => SaslHandshakeRequest::default().into(),
@@ -112,7 +112,7 @@ fn about_records(api_key: ApiKey, version: i16, topic: Uuid) -> Option<RequestKi
     })
 }
 
-/// The topic's id where the codec has its name.
+/// The tagged field that carries a topic ID where the codec has only a name.
 fn by_id(topic: Uuid) -> TaggedFields {
     let mut fields = TaggedFields::new();
     TOPIC_ID.set_uuid(&mut fields, topic);
@@ -206,14 +206,14 @@ fn about_the_cluster(api_key: ApiKey, version: i16) -> Option<RequestKind> {
 fn every_version_is_answered() {
     let mut cluster = Cluster::start(1, 2, &[("offsets.topic.replication.factor", "1")]);
     let topic = cluster.create_at("orders", &[1]);
-    // Its records need keys, so that it refuses those that come.
+    // A compacted topic rejects the keyless test records.
     cluster.create("keyed", 1, 2, &[("cleanup.policy", "compact")]);
     let mut wrong = Vec::new();
     for &(api_key, first, last) in api::table(Role::Broker) {
         for version in first..=last {
             let Some(request) = request(api_key, version, topic) else { continue };
             let frame = encode_request(version, 5, Some("old"), &request).expect("it can be written");
-            // One leads and the other does not.
+            // Send to both the leader and a non-leader.
             for broker in [1, 2] {
                 cluster.notes();
                 let answer = cluster.ask_frame(broker, frame.clone());
@@ -231,7 +231,7 @@ fn every_version_is_answered() {
 fn streams_groups_are_refused() {
     let mut cluster = Cluster::start(1, 1, &[("offsets.topic.replication.factor", "1")]);
     for api_key in [88, 89] {
-        // Version 0, correlation id 5, no client id, no tagged fields; then the group `g`, for a description in a list.
+        // Version 0, correlation ID 5, no client ID and no tagged fields, then a list with the group `g`.
         let frame = Bytes::from(vec![0, api_key, 0, 0, 0, 0, 0, 5, 255, 255, 0, 2, 2, b'g', 0, 0]);
         let answer = cluster.ask_frame(1, frame).expect("an answer, not a closed connection");
         assert_eq!(answer[..4], [0, 0, 0, 5]);

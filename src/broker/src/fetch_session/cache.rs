@@ -1,5 +1,6 @@
-//! All fetch sessions of a broker (`FetchSessionCache`). Serves the fetch handler; invariant: never more sessions than
-//! slots, and a session in use goes only for a follower or for a larger one.
+//! A broker's fetch sessions (`FetchSessionCache`).
+//!
+//! The cache has a fixed number of slots. An active session is evicted only for a follower's session or a larger one.
 
 use super::{Session, next_epoch};
 use crate::replica::TopicIdPartition;
@@ -9,33 +10,33 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// No session (`FetchMetadata.INVALID_SESSION_ID`).
 pub(crate) const NO_SESSION: i32 = 0;
-/// A full fetch that wants a session (`FetchMetadata.INITIAL_EPOCH`).
+/// A full fetch that creates a session (`FetchMetadata.INITIAL_EPOCH`).
 const INITIAL_EPOCH: i32 = 0;
-/// A full fetch that wants none, or ends one (`FetchMetadata.FINAL_EPOCH`).
+/// A full fetch that uses no session, or closes one (`FetchMetadata.FINAL_EPOCH`).
 const FINAL_EPOCH: i32 = -1;
-/// How long a session is safe from larger ones, in milliseconds (`MIN_INCREMENTAL_FETCH_SESSION_EVICTION_MS`).
-const SAFE_MS: u64 = 120_000;
+/// How long a session is protected from eviction by larger ones (`MIN_INCREMENTAL_FETCH_SESSION_EVICTION_MS`).
+const MIN_EVICTION_MS: u64 = 120_000;
 
-/// What a request wants of the cache.
+/// How a fetch request uses the cache.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Kind {
-    /// Everything is in the request, nothing is kept.
+    /// The request lists all partitions and creates no session.
     Sessionless,
-    /// Everything is in the request, and is to be kept.
+    /// The request lists all partitions and creates a session.
     Full,
-    /// Only what changed is in the request.
+    /// The request lists only the partitions that changed.
     Incremental(i32),
 }
 
-/// The sessions, and which of them have partitions where something moved.
+/// The session cache. It also tracks which sessions have changed partitions.
 #[derive(Clone, Debug)]
 pub(crate) struct FetchSessions {
     /// `max.incremental.fetch.session.cache.slots`.
     slots: usize,
     sessions: BTreeMap<i32, Session>,
     woken: BTreeSet<i32>,
-    /// By the connection of its last request. In a session without one nothing rests, so it need not be woken: sessions
-    /// that were left behind cost their slot and nothing else.
+    /// Session IDs by the connection of their last request. A detached session has no idle partitions and never needs waking,
+    /// so an abandoned session costs only its slot.
     attached: BTreeMap<ConnectionId, i32>,
 }
 
@@ -49,23 +50,23 @@ impl FetchSessions {
         self.sessions.get_mut(&id)
     }
 
-    /// When the session in which a follower's replica rests last fetched.
-    pub(crate) fn resting_at(&self, follower: i32, place: TopicIdPartition) -> Option<Time> {
+    /// The last fetch time of the follower's session, if the partition is idle in it.
+    pub(crate) fn idle_fetch_time(&self, follower: i32, place: TopicIdPartition) -> Option<Time> {
         let own = self.sessions.values().filter(|session| session.follower == Some(follower));
-        own.filter(|session| session.rests(place)).map(|session| session.last_fetch).max()
+        own.filter(|session| session.is_idle(place)).map(|session| session.last_fetch).max()
     }
 
-    /// Whether something moved in a session since it was last looked at.
+    /// Whether any of the session's partitions changed since it was last read.
     pub(crate) fn is_woken(&self, id: i32) -> bool {
         self.woken.contains(&id)
     }
 
-    /// The session was looked at.
-    pub(crate) fn looked_at(&mut self, id: i32) {
+    /// Clears the session's woken flag.
+    pub(crate) fn clear_woken(&mut self, id: i32) {
         self.woken.remove(&id);
     }
 
-    /// Which kind of fetch a request is, in this version; an incremental one must be the next of a known session
+    /// Classifies a fetch request. An incremental fetch must have the next epoch of a known session
     /// (`FetchManager.newContext`).
     pub(crate) fn kind(&self, request: &FetchRequest, by_id: bool) -> Result<Kind, ErrorCode> {
         match request.session_epoch {
@@ -83,7 +84,7 @@ impl FetchSessions {
         Ok(Kind::Incremental(session.id))
     }
 
-    /// A request of a session came on a connection, for which another session was detached if there was one.
+    /// Attaches a session to a connection. The connection's previous session must already be detached.
     pub(crate) fn attach(&mut self, connection: ConnectionId, id: i32) {
         self.attached.retain(|_, other| *other != id);
         let before = self.attached.insert(connection, id);
@@ -95,26 +96,26 @@ impl FetchSessions {
         self.attached.get(&connection).copied()
     }
 
-    /// A connection is closed: the followers' partitions that rested in its session, with the moment of its last fetch.
+    /// Detaches a connection's session. For a follower, returns each idle partition with the follower's ID and last fetch time.
     pub(crate) fn detach(&mut self, connection: ConnectionId) -> Vec<(TopicIdPartition, i32, Time)> {
         let session = self.attached.remove(&connection).and_then(|id| self.sessions.get_mut(&id));
         let Some(session) = session else { return Vec::new() };
-        let resting: Vec<TopicIdPartition> = session.resting().collect();
-        for place in &resting {
+        let idle: Vec<TopicIdPartition> = session.idle().collect();
+        for place in &idle {
             session.wake(*place);
         }
         let (follower, at) = (session.follower, session.last_fetch);
-        resting.into_iter().filter_map(|place| follower.map(|follower| (place, follower, at))).collect()
+        idle.into_iter().filter_map(|place| follower.map(|follower| (place, follower, at))).collect()
     }
 
-    /// Ends a session: what rested in it, to be noted as caught up with its last fetch.
+    /// Removes and returns a session, so that the caller can mark its idle partitions as caught up at its last fetch.
     pub(crate) fn end(&mut self, id: i32) -> Option<Session> {
         self.woken.remove(&id);
         self.attached.retain(|_, other| *other != id);
         self.sessions.remove(&id)
     }
 
-    /// Begins a session if there is a slot for it; with it the session that had to go.
+    /// Creates a session if a slot is available. Returns its ID and the evicted session, if any.
     pub(crate) fn begin(
         &mut self,
         rng: &mut Rng,
@@ -124,7 +125,7 @@ impl FetchSessions {
     ) -> (i32, Option<Session>) {
         let evicted = match self.sessions.len() < self.slots {
             true => None,
-            false => match self.weakest(follower.is_some(), size, now) {
+            false => match self.eviction_candidate(follower.is_some(), size, now) {
                 Some(id) => self.end(id),
                 None => return (NO_SESSION, None),
             },
@@ -140,39 +141,40 @@ impl FetchSessions {
         (id, evicted)
     }
 
-    /// The next request of a session came.
+    /// Increments the session's epoch.
     pub(crate) fn advance(&mut self, id: i32) {
         if let Some(session) = self.sessions.get_mut(&id) {
             session.epoch = next_epoch(session.epoch);
         }
     }
 
-    /// The session that gives its slot to a new one, if any has to (`FetchSessionCacheShard.tryEvict`): one that was
-    /// silent for two minutes; else the smallest of consumers for a follower's, or one that is smaller and older.
-    fn weakest(&self, privileged: bool, size: usize, now: Time) -> Option<i32> {
+    /// Picks a session to evict (`FetchSessionCacheShard.tryEvict`). A session unused for two minutes goes first. Otherwise a
+    /// follower evicts the smallest consumer session, and a larger session evicts a smaller one that is old enough.
+    fn eviction_candidate(&self, privileged: bool, size: usize, now: Time) -> Option<i32> {
         let oldest = self.sessions.values().min_by_key(|session| (session.last_fetch, session.id))?;
-        if now.millis_since(oldest.last_fetch) > SAFE_MS {
+        if now.millis_since(oldest.last_fetch) > MIN_EVICTION_MS {
             return Some(oldest.id);
         }
         let rank = |session: &Session| (session.follower.is_some(), session.len(), session.id);
-        let safe = |session: &&Session| now.millis_since(session.created) <= SAFE_MS;
+        let safe = |session: &&Session| now.millis_since(session.created) <= MIN_EVICTION_MS;
         let by_followers = self.sessions.values().filter(|session| session.follower.is_none() || !safe(session));
         let by_all = self.sessions.values().filter(|session| !safe(session));
-        let weakest = if privileged { by_followers.min_by_key(|s| rank(s)) } else { by_all.min_by_key(|s| rank(s)) }?;
-        let (privileged_too, length, _) = rank(weakest);
-        ((privileged_too, length) < (privileged, size)).then_some(weakest.id)
+        let eviction_candidate =
+            if privileged { by_followers.min_by_key(|s| rank(s)) } else { by_all.min_by_key(|s| rank(s)) }?;
+        let (privileged_too, length, _) = rank(eviction_candidate);
+        ((privileged_too, length) < (privileged, size)).then_some(eviction_candidate.id)
     }
 
-    /// Something moved in a partition: the followers it rested for, each with the moment of its last fetch.
+    /// Marks a partition as changed. Returns the followers for which it was idle, with their last fetch times.
     pub(crate) fn wake(&mut self, place: TopicIdPartition) -> Vec<(i32, Time)> {
-        let mut rested = Vec::new();
+        let mut idle_followers = Vec::new();
         for id in self.attached.values() {
             let Some(session) = self.sessions.get_mut(id).filter(|session| session.holds(place)) else { continue };
             self.woken.insert(session.id);
             if session.wake(place) {
-                rested.extend(session.follower.map(|follower| (follower, session.last_fetch)));
+                idle_followers.extend(session.follower.map(|follower| (follower, session.last_fetch)));
             }
         }
-        rested
+        idle_followers
     }
 }

@@ -1,9 +1,9 @@
-//! Incremental fetch sessions (`FetchSession`, KIP-227): what a leader remembers of one fetcher, so that a fetch names
-//! only what changed and an answer holds only what is new. Serves the fetch handler.
+//! Incremental fetch sessions (`FetchSession`, KIP-227). The leader caches each fetcher's partitions, so that requests and
+//! responses contain only changes.
 //!
-//! Invariant: a partition of a session that is not in `active` rests: nothing has moved there since it was looked at, the
-//! fetcher had all of it and knows its marks, and if the fetcher is a follower, it is in the ISR. So a fetch costs nothing
-//! for it, and the moment of the session's last fetch is the moment it was last caught up.
+//! A partition that is not in `active` is idle: it has not changed since it was last read, the fetcher has all its records and
+//! current offsets, and a fetching follower is in the ISR. Fetches skip idle partitions, whose last caught-up time is the time
+//! of the session's last fetch.
 
 mod cache;
 
@@ -14,16 +14,16 @@ use ottla_wire::messages::{fetch_request::FetchPartition, fetch_response::Partit
 use ottla_world::Time;
 use std::collections::BTreeMap;
 
-/// What a session holds of one partition (`CachedPartition`).
+/// A session's state for one partition (`CachedPartition`).
 #[derive(Clone, Debug)]
 pub(crate) struct Cached {
-    /// As asked for last.
+    /// The most recent fetch parameters.
     pub(crate) wanted: FetchPartition,
     /// Whether its topic was ever known here.
     known: bool,
-    /// High watermark and log start offset as the fetcher was last told; nothing after an error.
-    told: Option<(i64, i64)>,
-    /// Its place in the order in which partitions are served: one that gave records goes to the end.
+    /// The high watermark and log start offset last sent to the fetcher; `None` after an error.
+    last_sent: Option<(i64, i64)>,
+    /// The position in the read order. A partition that returned records moves to the end.
     turn: u64,
 }
 
@@ -33,18 +33,18 @@ pub(crate) struct Session {
     pub(crate) id: i32,
     /// The epoch its next request must have.
     pub(crate) epoch: i32,
-    /// The follower that fetches, if it is one.
+    /// The replica ID, if the fetcher is a follower.
     pub(crate) follower: Option<i32>,
     created: Time,
     /// When its last request came.
     pub(crate) last_fetch: Time,
     partitions: BTreeMap<TopicIdPartition, Cached>,
-    /// What does not rest, by turn.
+    /// The partitions that are not idle, in read order.
     active: BTreeMap<u64, TopicIdPartition>,
     next_turn: u64,
 }
 
-/// The epoch after `epoch` (`FetchMetadata.nextEpoch`): 0 stands for a full fetch and does not come again.
+/// The epoch after `epoch` (`FetchMetadata.nextEpoch`). It wraps to 1, because 0 means a full fetch.
 pub(crate) fn next_epoch(epoch: i32) -> i32 {
     match epoch {
         ..0 => -1,
@@ -67,17 +67,17 @@ impl Session {
         self.partitions.contains_key(&place)
     }
 
-    /// Partitions that rest.
-    pub(crate) fn resting(&self) -> impl Iterator<Item = TopicIdPartition> {
+    /// The idle partitions.
+    pub(crate) fn idle(&self) -> impl Iterator<Item = TopicIdPartition> {
         self.partitions.iter().filter(|(_, cached)| !self.active.contains_key(&cached.turn)).map(|(place, _)| *place)
     }
 
-    /// Whether a partition rests.
-    pub(crate) fn rests(&self, place: TopicIdPartition) -> bool {
+    /// Whether a partition is idle.
+    pub(crate) fn is_idle(&self, place: TopicIdPartition) -> bool {
         self.partitions.get(&place).is_some_and(|cached| !self.active.contains_key(&cached.turn))
     }
 
-    /// Partitions to look at, in their turn, with whether their topic was ever known.
+    /// The partitions to read, in order, each with whether its topic was ever known.
     pub(crate) fn active(&self) -> Vec<(TopicIdPartition, FetchPartition, bool)> {
         let wanted = |place: &TopicIdPartition| {
             let cached = self.partitions.get(place)?;
@@ -86,18 +86,18 @@ impl Session {
         self.active.values().filter_map(wanted).collect()
     }
 
-    /// Takes what a request says of a partition, of a topic that is known now or not. It has to be looked at.
-    pub(crate) fn ask(&mut self, place: TopicIdPartition, wanted: FetchPartition, known: bool) {
+    /// Adds or updates a partition from a request and marks it active. `known` is whether its topic is in the metadata.
+    pub(crate) fn update_partition(&mut self, place: TopicIdPartition, wanted: FetchPartition, known: bool) {
         let turn = self.next_turn;
         let cached = self.partitions.entry(place).or_insert_with(|| {
             self.next_turn += 1;
-            Cached { wanted: wanted.clone(), known, told: None, turn }
+            Cached { wanted: wanted.clone(), known, last_sent: None, turn }
         });
-        let goes_on = cached.wanted.current_leader_epoch == wanted.current_leader_epoch
+        let continues = cached.wanted.current_leader_epoch == wanted.current_leader_epoch
             && cached.wanted.fetch_offset <= wanted.fetch_offset;
-        if !goes_on {
-            // A fetcher that begins anew may have thrown the answer away.
-            cached.told = None;
+        if !continues {
+            // A fetcher that rewinds or changes leader epoch may have discarded the last response.
+            cached.last_sent = None;
         }
         cached.wanted = wanted;
         cached.known |= known;
@@ -110,23 +110,23 @@ impl Session {
         }
     }
 
-    /// Something moved there; true if it rested.
+    /// Marks a partition active. Returns true if it was idle.
     fn wake(&mut self, place: TopicIdPartition) -> bool {
         let Some(cached) = self.partitions.get(&place) else { return false };
         self.active.insert(cached.turn, place).is_none()
     }
 
-    /// Whether a row says anything new (`CachedPartition.maybeUpdateResponseData`).
-    pub(crate) fn is_news(&self, place: TopicIdPartition, row: &PartitionData) -> bool {
-        let told = self.partitions.get(&place).and_then(|cached| cached.told);
-        !is_quiet(row) || told != Some((row.high_watermark, row.log_start_offset))
+    /// Whether the response must include this partition (`CachedPartition.maybeUpdateResponseData`).
+    pub(crate) fn has_changes(&self, place: TopicIdPartition, row: &PartitionData) -> bool {
+        let last_sent = self.partitions.get(&place).and_then(|cached| cached.last_sent);
+        !is_quiet(row) || last_sent != Some((row.high_watermark, row.log_start_offset))
     }
 
-    /// A row is in the answer: it will be known, and what gave records is served last the next time.
+    /// Records the offsets sent for a partition, and moves it to the end of the read order if it returned records.
     pub(crate) fn mark_sent(&mut self, place: TopicIdPartition, row: &PartitionData) {
         let Some(cached) = self.partitions.get_mut(&place) else { return };
         cached.known |= row.error_code == 0;
-        cached.told = (row.error_code == 0).then_some((row.high_watermark, row.log_start_offset));
+        cached.last_sent = (row.error_code == 0).then_some((row.high_watermark, row.log_start_offset));
         if row.records.as_ref().is_some_and(|records| !records.is_empty()) {
             self.active.remove(&cached.turn);
             cached.turn = self.next_turn;
@@ -135,9 +135,9 @@ impl Session {
         }
     }
 
-    /// Lets a partition rest until something moves, as there is nothing new to say of it.
-    pub(crate) fn rest(&mut self, place: TopicIdPartition, row: &PartitionData) {
-        if self.is_news(place, row) {
+    /// Marks a partition idle, unless it has changes to send.
+    pub(crate) fn mark_idle(&mut self, place: TopicIdPartition, row: &PartitionData) {
+        if self.has_changes(place, row) {
             return;
         }
         if let Some(cached) = self.partitions.get(&place) {
@@ -151,7 +151,7 @@ impl Session {
     }
 }
 
-/// No records, no error, no word about other replicas.
+/// Whether the partition has no records, error, preferred read replica or diverging epoch.
 fn is_quiet(row: &PartitionData) -> bool {
     row.error_code == 0
         && row.records.as_ref().is_none_or(|records| records.is_empty())

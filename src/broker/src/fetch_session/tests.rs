@@ -1,4 +1,4 @@
-//! The session cache's rules as tables. Serves the broker's developers.
+//! Tests for fetch sessions and their cache.
 
 use super::*;
 use bytes::Bytes;
@@ -17,12 +17,12 @@ fn row(high_watermark: i64, records: &'static [u8]) -> PartitionData {
         .with_records(Some(Bytes::from_static(records)))
 }
 
-fn asked(n: i32, offset: i64) -> FetchPartition {
+fn fetch_partition(n: i32, offset: i64) -> FetchPartition {
     FetchPartition::default().with_partition(n).with_fetch_offset(offset)
 }
 
 #[test]
-fn requests_are_full_next_or_refused() {
+fn requests_are_full_incremental_or_rejected() {
     let mut sessions = FetchSessions::new(10);
     let (id, _) = sessions.begin(&mut Rng::new(1), None, 1, Time::ZERO);
     sessions.advance(id);
@@ -47,7 +47,7 @@ fn requests_are_full_next_or_refused() {
 
 #[test]
 fn slots_go_to_followers_and_to_larger_sessions() {
-    // Who is there (follower, partitions), after how many seconds who else comes, and whether there is room.
+    // Columns: the existing session (follower, size), seconds elapsed, the new session, and whether it gets the slot.
     let table = [
         ("a consumer's for a follower's", (None, 5), 1, (Some(2), 1), true),
         ("a follower's not for a consumer's", (Some(2), 5), 119, (None, 50), false),
@@ -59,12 +59,12 @@ fn slots_go_to_followers_and_to_larger_sessions() {
         let (mut sessions, mut rng) = (FetchSessions::new(1), Rng::new(1));
         let (old, _) = sessions.begin(&mut rng, follower, size, Time::ZERO);
         let session = sessions.get_mut(old).unwrap();
-        (0..i32::try_from(size).unwrap()).for_each(|n| session.ask(place(n), asked(n, 0), true));
+        (0..i32::try_from(size).unwrap()).for_each(|n| session.update_partition(place(n), fetch_partition(n, 0), true));
         let (new, evicted) = sessions.begin(&mut rng, newcomer, new_size, Time::from_millis(secs * 1000));
         assert_eq!((new != NO_SESSION, evicted.is_some()), (expected, expected), "{what}");
         assert_eq!(sessions.get_mut(old).is_some(), !expected, "{what}");
     }
-    // A larger one gets the slot of one that is old enough, though in use.
+    // A larger session evicts an active one that is old enough.
     let (mut sessions, mut rng) = (FetchSessions::new(1), Rng::new(1));
     let (old, _) = sessions.begin(&mut rng, None, 1, Time::ZERO);
     sessions.get_mut(old).unwrap().last_fetch = Time::from_millis(130_000);
@@ -72,67 +72,67 @@ fn slots_go_to_followers_and_to_larger_sessions() {
 }
 
 #[test]
-fn only_news_is_said_and_what_is_quiet_rests() {
+fn only_changes_are_sent_and_unchanged_partitions_go_idle() {
     let mut session = Session::new(1, Some(2), Time::ZERO);
-    (0..3).for_each(|n| session.ask(place(n), asked(n, 0), true));
+    (0..3).for_each(|n| session.update_partition(place(n), fetch_partition(n, 0), true));
     for n in 0..3 {
-        assert!(session.is_news(place(n), &row(0, b"")), "said for the first time");
+        assert!(session.has_changes(place(n), &row(0, b"")), "said for the first time");
         session.mark_sent(place(n), &row(0, b""));
-        assert!(!session.is_news(place(n), &row(0, b"")));
-        session.rest(place(n), &row(0, b""));
+        assert!(!session.has_changes(place(n), &row(0, b"")));
+        session.mark_idle(place(n), &row(0, b""));
     }
     assert!(session.active().is_empty());
     let error = row(-1, b"").with_error_code(3);
     for news in [row(1, b""), row(0, b"x"), error.clone(), row(0, b"").with_log_start_offset(1)] {
-        assert!(session.is_news(place(0), &news), "{news:?}");
+        assert!(session.has_changes(place(0), &news), "{news:?}");
     }
-    // After an error the good state is news again.
+    // After an error, the offsets are sent again.
     session.mark_sent(place(0), &error);
-    assert!(session.is_news(place(0), &row(0, b"")));
-    // Something moved: it does not rest, and it is told of once.
+    assert!(session.has_changes(place(0), &row(0, b"")));
+    // A changed partition wakes only once and stays active.
     assert!(session.wake(place(1)) && !session.wake(place(1)) && !session.wake(place(9)));
-    session.rest(place(1), &row(5, b""));
+    session.mark_idle(place(1), &row(5, b""));
     assert_eq!(session.active().len(), 1, "there is news of it");
 }
 
 #[test]
-fn what_gave_records_is_served_last() {
+fn partition_that_returned_records_is_read_last() {
     let mut session = Session::new(1, None, Time::ZERO);
-    (0..3).for_each(|n| session.ask(place(n), asked(n, 0), true));
+    (0..3).for_each(|n| session.update_partition(place(n), fetch_partition(n, 0), true));
     session.mark_sent(place(0), &row(1, b"x"));
     let order: Vec<i32> = session.active().iter().map(|(place, ..)| place.1).collect();
     assert_eq!(order, [1, 2, 0]);
     session.forget(place(2));
-    session.ask(place(2), asked(2, 0), true);
+    session.update_partition(place(2), fetch_partition(2, 0), true);
     let order: Vec<i32> = session.active().iter().map(|(place, ..)| place.1).collect();
     assert_eq!(order, [1, 0, 2]);
-    // Who goes back has to be told all again.
+    // A fetcher that rewinds is sent the offsets again.
     session.mark_sent(place(1), &row(1, b""));
-    session.ask(place(1), asked(1, 4), true);
-    assert!(!session.is_news(place(1), &row(1, b"")));
-    session.ask(place(1), asked(1, 2), true);
-    assert!(session.is_news(place(1), &row(1, b"")));
+    session.update_partition(place(1), fetch_partition(1, 4), true);
+    assert!(!session.has_changes(place(1), &row(1, b"")));
+    session.update_partition(place(1), fetch_partition(1, 2), true);
+    assert!(session.has_changes(place(1), &row(1, b"")));
 }
 
 #[test]
-fn sessions_left_behind_are_awake_and_are_not_woken() {
+fn detached_sessions_stay_active_and_are_not_woken() {
     let (mut sessions, mut rng) = (FetchSessions::new(10), Rng::new(1));
     let (id, _) = sessions.begin(&mut rng, Some(2), 1, Time::from_millis(7));
     let mut ids = Ids::default();
     let [first, second] = [ids.connection(), ids.connection()];
     sessions.attach(first, id);
     let session = sessions.get_mut(id).unwrap();
-    session.ask(place(0), asked(0, 0), true);
+    session.update_partition(place(0), fetch_partition(0, 0), true);
     session.mark_sent(place(0), &row(0, b""));
-    session.rest(place(0), &row(0, b""));
+    session.mark_idle(place(0), &row(0, b""));
     assert!(sessions.wake(place(1)).is_empty() && !sessions.is_woken(id));
     // Its connection is gone: the follower was caught up at its last fetch.
     assert_eq!(sessions.detach(first), [(place(0), 2, Time::from_millis(7))]);
     assert_eq!(sessions.get_mut(id).unwrap().active().len(), 1);
     assert!(sessions.wake(place(0)).is_empty() && !sessions.is_woken(id));
-    // It goes on over another.
+    // The session resumes on another connection.
     sessions.attach(second, id);
-    sessions.get_mut(id).unwrap().rest(place(0), &row(0, b""));
+    sessions.get_mut(id).unwrap().mark_idle(place(0), &row(0, b""));
     assert_eq!(sessions.wake(place(0)), [(2, Time::from_millis(7))]);
     assert!(sessions.is_woken(id));
     assert!(sessions.detach(first).is_empty());

@@ -1,5 +1,5 @@
-//! Fields of records in Kafka's serialization, classic and flexible. Serves `record` and `consumer_protocol`; invariant: bytes
-//! that end too early or are no text are an error, never a panic.
+//! Reads and writes record fields in Kafka's classic and flexible encodings. Truncated or invalid input returns an error and
+//! never panics.
 
 use bytes::{Buf, BufMut, Bytes, BytesMut};
 use ottla_wire::Uuid;
@@ -11,10 +11,10 @@ pub(crate) enum RecordError {
     /// The bytes end before the field does.
     #[error("a field ends too early")]
     Truncated,
-    /// A text is not UTF-8, or null where it may not be.
+    /// A string is not UTF-8, or a non-nullable string is null.
     #[error("a field holds no text")]
     BadText,
-    /// A length that cannot be.
+    /// An invalid length.
     #[error("a field has a wrong length")]
     BadLength,
     /// A key of a type that this coordinator does not know.
@@ -56,7 +56,7 @@ pub(crate) fn put_varint(out: &mut BytesMut, mut value: u32) {
     out.put_u8(value as u8);
 }
 
-/// A text of the flexible versions: its length plus one, then its bytes.
+/// Writes a compact string: its length plus one, then its bytes.
 pub(crate) fn put_compact_string(out: &mut BytesMut, text: &str) {
     put_varint(out, text.len() as u32 + 1);
     out.put_slice(text.as_bytes());
@@ -130,7 +130,7 @@ pub(crate) fn get_compact_bytes(from: &mut Bytes) -> Read<Bytes> {
     take(from, len as usize)
 }
 
-/// Reads tagged fields; gives the one with tag 0 if it is there.
+/// Reads the tagged fields and returns the one with tag 0, if present.
 pub(crate) fn get_tag_0(from: &mut Bytes) -> Read<Option<Bytes>> {
     let mut found = None;
     for _ in 0..get_varint(from)? {
@@ -148,7 +148,7 @@ pub(crate) fn uuid_of(field: &Bytes) -> Read<Uuid> {
     Uuid::from_slice(field).map_err(|_| RecordError::BadLength)
 }
 
-/// A text of the flexible versions that may be null.
+/// Writes a nullable compact string.
 pub(crate) fn put_compact_nullable(out: &mut BytesMut, text: Option<&str>) {
     match text {
         Some(text) => put_compact_string(out, text),
@@ -156,22 +156,22 @@ pub(crate) fn put_compact_nullable(out: &mut BytesMut, text: Option<&str>) {
     }
 }
 
-/// Bytes of the flexible versions.
+/// Writes compact bytes.
 pub(crate) fn put_compact_bytes(out: &mut BytesMut, bytes: &[u8]) {
     put_varint(out, bytes.len() as u32 + 1);
     out.put_slice(bytes);
 }
 
-/// A list of the flexible versions: how many there are plus one, then each.
+/// Writes a compact array: its length plus one, then its elements.
 pub(crate) fn put_list<T>(out: &mut BytesMut, items: impl ExactSizeIterator<Item = T>, put: impl Fn(&mut BytesMut, T)) {
     put_varint(out, items.len() as u32 + 1);
     items.for_each(|item| put(out, item));
 }
 
-/// Reads a list of the flexible versions; null is an empty one.
+/// Reads a compact array. Null is read as empty.
 pub(crate) fn get_list<T>(from: &mut Bytes, mut get: impl FnMut(&mut Bytes) -> Read<T>) -> Read<Vec<T>> {
     let count = get_varint(from)?.saturating_sub(1);
-    // No room is made for more than the bytes can hold.
+    // The count is untrusted, so do not preallocate.
     let mut all = Vec::new();
     for _ in 0..count {
         if from.is_empty() {
@@ -182,7 +182,7 @@ pub(crate) fn get_list<T>(from: &mut Bytes, mut get: impl FnMut(&mut Bytes) -> R
     Ok(all)
 }
 
-/// The end of a structure: its field with tag 0, if it has one.
+/// Writes the tagged fields that end a structure: either tag 0 or none.
 pub(crate) fn put_tag_0(out: &mut BytesMut, field: Option<&[u8]>) {
     put_varint(out, u32::from(field.is_some()));
     if let Some(field) = field {

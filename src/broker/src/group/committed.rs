@@ -1,5 +1,4 @@
-//! What groups have committed, whatever their kind (`OffsetMetadataManager.Offsets`). Serves the coordinator; invariant: an offset is
-//! what the last replayed record says.
+//! Committed offsets for all group types (`OffsetMetadataManager.Offsets`). They change only by replaying records.
 
 use super::codec::{
     RecordError, get_compact_string, get_i16, get_i32, get_i64, get_string, get_tag_0, put_compact_string, put_string,
@@ -21,7 +20,7 @@ pub(crate) struct Committed {
     pub(crate) leader_epoch: i32,
     pub(crate) metadata: String,
     pub(crate) timestamp_ms: i64,
-    /// When it is forgotten; old clients alone name such a moment.
+    /// An explicit expiry time, which only old clients set.
     pub(crate) expire_timestamp_ms: Option<i64>,
     /// The topic's id; nil if it was not known.
     pub(crate) topic_id: Uuid,
@@ -37,7 +36,7 @@ pub(crate) struct Offsets {
 }
 
 impl Offsets {
-    /// Remembers an offset, or forgets it.
+    /// Stores an offset, or removes it for a tombstone.
     pub(crate) fn replay(&mut self, group: &str, place: (String, i32), committed: Option<Committed>) {
         if let Some(committed) = committed {
             self.by_group.entry(group.to_owned()).or_default().insert(place, committed);
@@ -49,7 +48,7 @@ impl Offsets {
         }
     }
 
-    /// What a group has committed.
+    /// A group's committed offsets.
     pub(crate) fn for_group(&self, group: &str) -> &GroupOffsets {
         static NONE: GroupOffsets = GroupOffsets::new();
         self.by_group.get(group).unwrap_or(&NONE)

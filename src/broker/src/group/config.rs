@@ -1,12 +1,12 @@
-//! Settings of the coordinator. Serves it alone; invariant: Kafka's names and defaults come from `BrokerConfig`.
+//! The group coordinator's configuration, read from `BrokerConfig`.
 
 use super::share::ShareGroupConfig;
 use crate::BrokerConfig;
 
-/// How long a newcomer's parked JoinGroup counts (`classicGroupNewMemberJoinTimeoutMs`).
+/// How long a new member's JoinGroup may stay pending (`classicGroupNewMemberJoinTimeoutMs`).
 pub(crate) const NEW_MEMBER_JOIN_TIMEOUT_MS: i32 = 300_000;
 
-/// What the coordinator lives by (`GroupCoordinatorConfig`).
+/// The coordinator's settings (`GroupCoordinatorConfig`).
 #[derive(Clone, Debug)]
 pub(crate) struct GroupConfig {
     /// `offsets.topic.num.partitions`, at least 1.
@@ -25,9 +25,9 @@ pub(crate) struct GroupConfig {
     pub(crate) offsets_retention_ms: i64,
     /// `offsets.retention.check.interval.ms`, at least 1.
     pub(crate) retention_check_interval_ms: u64,
-    /// What consumer groups live by.
+    /// Consumer group settings.
     pub(crate) consumer: ConsumerGroupConfig,
-    /// What share groups live by.
+    /// Share group settings.
     pub(crate) share: ShareGroupConfig,
 }
 

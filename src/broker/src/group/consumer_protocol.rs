@@ -1,5 +1,5 @@
-//! What consumers write into a classic group's opaque bytes (`ConsumerProtocol`). Serves views, the check for subscribed topics, and groups
-//! that change their protocol; invariant: bytes of a stranger are an error at worst.
+//! The subscriptions and assignments that consumers embed in classic group messages (`ConsumerProtocol`). The bytes are
+//! untrusted, so decoding never panics.
 
 use super::codec::{RecordError, get_bytes, get_i16, get_i32, get_nullable, get_string, put_string};
 use bytes::{Buf, BufMut, Bytes, BytesMut};
@@ -14,7 +14,7 @@ type TopicPartitions = Vec<(String, Vec<i32>)>;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Subscribed {
     pub(crate) topics: Vec<String>,
-    /// What it had until now.
+    /// The partitions that the member currently owns.
     pub(crate) owned: TopicPartitions,
     pub(crate) rack_id: Option<String>,
 }
@@ -25,7 +25,7 @@ impl Subscribed {
         let version = get_i16(from)?;
         let topics = list(from, get_string)?;
         get_nullable_bytes(from)?;
-        let owned = if version >= 1 { get_places(from)? } else { Vec::new() };
+        let owned = if version >= 1 { get_topic_partitions(from)? } else { Vec::new() };
         if version >= 2 {
             get_i32(from)?;
         }
@@ -47,11 +47,11 @@ fn get_nullable_bytes(from: &mut Bytes) -> Result<Bytes, RecordError> {
     get_bytes(from)
 }
 
-fn get_places(from: &mut Bytes) -> Result<TopicPartitions, RecordError> {
+fn get_topic_partitions(from: &mut Bytes) -> Result<TopicPartitions, RecordError> {
     list(from, |from| Ok((get_string(from)?, list(from, get_i32)?)))
 }
 
-/// The version that a member's bytes are in; 0 if there are none.
+/// The version of a member's metadata, or 0 if there is none.
 pub(crate) fn version(metadata: Option<&Bytes>) -> i16 {
     metadata.and_then(|metadata| get_i16(&mut metadata.clone()).ok()).unwrap_or(0)
 }
@@ -63,20 +63,20 @@ pub(crate) fn subscribed(bytes: &Bytes) -> Result<Vec<String>, RecordError> {
     list(from, get_string)
 }
 
-/// The topics and partitions of an assignment (`ConsumerProtocolAssignment`); nothing if it is not one.
+/// The partitions of an assignment (`ConsumerProtocolAssignment`); empty if it is malformed.
 pub(crate) fn assigned(bytes: &Bytes) -> TopicPartitions {
     let from = &mut bytes.clone();
-    get_i16(from).and_then(|_| get_places(from)).unwrap_or_default()
+    get_i16(from).and_then(|_| get_topic_partitions(from)).unwrap_or_default()
 }
 
-/// An assignment with the assignor's own data.
+/// Reads an assignment and its user data.
 pub(crate) fn read_assignment(bytes: &Bytes) -> Result<(TopicPartitions, Bytes), RecordError> {
     let from = &mut bytes.clone();
     get_i16(from)?;
-    Ok((get_places(from)?, get_nullable_bytes(from)?))
+    Ok((get_topic_partitions(from)?, get_nullable_bytes(from)?))
 }
 
-/// Writes an assignment, without data of an assignor.
+/// Writes an assignment with no user data.
 pub(crate) fn write_assignment(version: i16, assigned: &[(String, Vec<i32>)]) -> Bytes {
     let mut out = BytesMut::new();
     out.put_i16(version);

@@ -1,7 +1,7 @@
-//! What a step of the coordinator comes to. Serves its handlers and the broker that carries decisions out; invariant: records come first,
-//! answers and ticket follow once they are committed.
+//! The result of a group coordinator operation. The broker appends its records, then sends the responses and runs the follow-up
+//! action once they are committed.
 
-pub(super) use crate::refusal::Refusal;
+pub(super) use crate::refusal::RequestError;
 
 use super::{record::GroupRecord, share::StateWork};
 use crate::connections::RequestId;
@@ -10,7 +10,7 @@ use ottla_fact::{MemberFact, MissedDeadline};
 use ottla_wire::ResponseKind;
 use std::collections::BTreeMap;
 
-/// Records to write and answers that follow.
+/// Records to append and the responses that depend on them.
 #[derive(Clone, Debug)]
 pub(crate) struct Decision {
     /// The partition of `__consumer_offsets`.
@@ -18,31 +18,31 @@ pub(crate) struct Decision {
     pub(crate) records: Vec<GroupRecord>,
     /// To be sent once the records are committed; at once if there are none.
     pub(crate) replies: Vec<(RequestId, ResponseKind)>,
-    /// To be handed to `written` once the records are committed or could not be.
+    /// A follow-up action to run when the write commits or fails.
     pub(crate) ticket: Option<AfterWrite>,
     /// Messages for `server.log`, in Kafka's wording.
     pub(crate) log: Vec<String>,
 }
 
-/// What has to happen to a group once records are in the log.
+/// An action that follows a write.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum AfterWrite {
-    /// Its leader's assignment reaches the members.
+    /// Send the leader's assignment to the members.
     Assignment { partition: i32, group: String, generation: i32, assignments: BTreeMap<String, Bytes> },
-    /// It was a consumer group until now: sessions start, and members join anew if need be.
+    /// Complete a downgrade to a classic group: start the sessions, and rebalance if needed.
     Downgrade { partition: i32, group: String, rebalances: bool },
-    /// Share coordinators are asked something.
+    /// Send requests to share coordinators.
     States(StateWork),
 }
 
-/// What a step of a group comes to.
+/// The accumulated effects of an operation on a group.
 #[derive(Debug, Default)]
 pub(super) struct Outcome {
     pub(super) records: Vec<GroupRecord>,
     pub(super) replies: Vec<(RequestId, ResponseKind)>,
     pub(super) ticket: Option<AfterWrite>,
     pub(super) log: Vec<String>,
-    /// Members that are put out because they did not do something in time.
+    /// Members that were removed for missing a deadline.
     pub(super) late: Vec<MemberFact>,
 }
 
@@ -57,7 +57,7 @@ impl Outcome {
         self.replies.push((id, response));
     }
 
-    /// As a decision on a partition of `__consumer_offsets`; none if nothing came of it.
+    /// Converts this into a decision for a partition of `__consumer_offsets`, or `None` if there is nothing to do.
     pub(super) fn decision(self, partition: i32) -> Option<Decision> {
         let Outcome { records, replies, ticket, log, .. } = self;
         let something = !records.is_empty() || !replies.is_empty() || !log.is_empty();

@@ -1,5 +1,4 @@
-//! Groups as tools see them: list, describe, delete. Serves admin clients; invariant: only groups of partitions led here are
-//! told about.
+//! Lists, describes and deletes the groups that this broker coordinates.
 
 use super::{
     Decision, GroupCoordinator, RequestContext,
@@ -25,30 +24,30 @@ use ottla_wire::{
 };
 use std::collections::BTreeMap;
 
-/// From this version on DescribeGroups says that a group is not there (KIP-1043).
+/// From this version on, DescribeGroups returns `GROUP_ID_NOT_FOUND` for an unknown group (KIP-1043).
 const NOT_FOUND_VERSION: i16 = 6;
 
 impl GroupCoordinator {
-    /// A group and where it is kept.
+    /// Looks up a group and its shard.
     pub(super) fn group(&self, id: &str) -> Result<(&Shard, &Group), ErrorCode> {
         let shard = self.shards.get(&self.partition_for(id)).ok_or(ErrorCode::NotCoordinator)?;
         shard.groups.get(id).map(|group| (shard, group)).ok_or(ErrorCode::GroupIdNotFound)
     }
 
-    /// Groups in the order in which their coordinators' partitions are asked, a Java hash table.
+    /// Sorts groups as Kafka does: by the Java hash map order of their `__consumer_offsets` partitions.
     pub(super) fn by_partition<'a>(&self, groups: impl IntoIterator<Item = &'a GroupId>) -> Vec<&'a GroupId> {
         let mut groups: Vec<&GroupId> = groups.into_iter().collect();
         order_by_hash(&mut groups, |id| topic_partition_hash(OFFSETS_TOPIC, self.partition_for(id)), 16);
         groups
     }
 
-    /// Groups that are to be described: those without a name come first.
+    /// Sorts groups for a describe response, with empty IDs first.
     pub(super) fn to_describe<'a>(&self, groups: &'a [GroupId]) -> Vec<&'a GroupId> {
         let (nameless, named): (Vec<&GroupId>, Vec<&GroupId>) = groups.iter().partition(|id| id.is_empty());
         nameless.into_iter().chain(self.by_partition(named)).collect()
     }
 
-    pub(super) fn list(&mut self, asked: &RequestContext<'_>, r: &ListGroupsRequest) -> Vec<Decision> {
+    pub(super) fn list(&mut self, ctx: &RequestContext<'_>, r: &ListGroupsRequest) -> Vec<Decision> {
         let allows = |filter: &[ottla_wire::StrBytes], value: &str| {
             filter.is_empty() || filter.iter().any(|f| f.trim().eq_ignore_ascii_case(value))
         };
@@ -69,10 +68,10 @@ impl GroupCoordinator {
         let shown = groups
             .filter(|(_, g)| allows(&r.states_filter, g.state_name()) && allows(&r.types_filter, g.kind().name()));
         let response = ListGroupsResponse::default().with_groups(shown.map(row).collect());
-        Self::answer(0, asked.id, ResponseKind::ListGroups(response))
+        Self::answer(0, ctx.id, ResponseKind::ListGroups(response))
     }
 
-    pub(super) fn describe(&mut self, asked: &RequestContext<'_>, r: &DescribeGroupsRequest) -> Vec<Decision> {
+    pub(super) fn describe(&mut self, ctx: &RequestContext<'_>, r: &DescribeGroupsRequest) -> Vec<Decision> {
         let row = |id: &GroupId| {
             let row = DescribedGroup::default().with_group_id(id.clone()).with_authorized_operations(i32::MIN);
             let text = match self.group(id) {
@@ -85,19 +84,19 @@ impl GroupCoordinator {
                 Err(error) => return row.with_error_code(error.code()),
             };
             let row = row.with_group_state(str_bytes("Dead"));
-            if asked.version < NOT_FOUND_VERSION {
+            if ctx.version < NOT_FOUND_VERSION {
                 return row;
             }
             row.with_error_code(ErrorCode::GroupIdNotFound.code()).with_error_message(Some(str_bytes(&text)))
         };
         let groups = self.by_partition(&r.groups).into_iter().map(row).collect();
         let response = DescribeGroupsResponse::default().with_groups(groups);
-        Self::answer(0, asked.id, ResponseKind::DescribeGroups(response))
+        Self::answer(0, ctx.id, ResponseKind::DescribeGroups(response))
     }
 
     pub(super) fn describe_consumer_groups(
         &mut self,
-        asked: &RequestContext<'_>,
+        ctx: &RequestContext<'_>,
         r: &ConsumerGroupDescribeRequest,
     ) -> Vec<Decision> {
         let assignor = self.config.consumer.assignors.first().map_or("", String::as_str);
@@ -106,7 +105,7 @@ impl GroupCoordinator {
                 _ if id.is_empty() => (ErrorCode::InvalidGroupId, None),
                 Ok((_, Group::Consumer(group))) => {
                     let operations = acl_ops::if_asked(r.include_authorized_operations, acl_ops::ON_GROUP);
-                    return group.described(assignor, asked.topics).with_authorized_operations(operations);
+                    return group.described(assignor, ctx.topics).with_authorized_operations(operations);
                 }
                 Ok(_) => (ErrorCode::GroupIdNotFound, Some(format!("Group {} is not a consumer group.", &**id))),
                 Err(ErrorCode::GroupIdNotFound) => {
@@ -122,18 +121,18 @@ impl GroupCoordinator {
         };
         let groups = self.to_describe(&r.group_ids).into_iter().map(row).collect();
         let response = ConsumerGroupDescribeResponse::default().with_groups(groups);
-        Self::answer(0, asked.id, ResponseKind::ConsumerGroupDescribe(response))
+        Self::answer(0, ctx.id, ResponseKind::ConsumerGroupDescribe(response))
     }
 
-    /// States of share groups go first.
-    pub(super) fn delete(&mut self, asked: &RequestContext<'_>, r: &DeleteGroupsRequest) -> Vec<Decision> {
+    /// Handles DeleteGroups. Share partition state is deleted before the groups.
+    pub(super) fn delete(&mut self, ctx: &RequestContext<'_>, r: &DeleteGroupsRequest) -> Vec<Decision> {
         let names: IndexSet<&GroupId> = r.groups_names.iter().collect();
         let names: Vec<GroupId> = self.by_partition(names).into_iter().cloned().collect();
-        let decisions = self.delete_states(asked, &names);
-        decisions.unwrap_or_else(|| self.delete_now(asked.id, &names, &BTreeMap::new()))
+        let decisions = self.delete_states(ctx, &names);
+        decisions.unwrap_or_else(|| self.delete_now(ctx.id, &names, &BTreeMap::new()))
     }
 
-    /// Deletes groups but those that `failed` names with their errors.
+    /// Deletes the groups, except those that have an error in `failed`.
     pub(super) fn delete_now(
         &self,
         request: RequestId,
@@ -151,7 +150,7 @@ impl GroupCoordinator {
                     let pending = shard.pending.for_group(id).filter(|place| !offsets.contains_key(*place));
                     let offsets = offsets.keys().chain(pending);
                     let all = records.entry(self.partition_for(id)).or_default();
-                    all.extend(offsets.map(|(topic, p)| GroupRecord::no_offset(id, topic, *p)));
+                    all.extend(offsets.map(|(topic, p)| GroupRecord::offset_tombstone(id, topic, *p)));
                     all.extend(group.tombstones());
                     ErrorCode::None
                 }

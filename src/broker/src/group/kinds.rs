@@ -1,5 +1,4 @@
-//! A group of any kind (`Group`, `GroupType`). Serves the coordinator; invariant: what is asked of every group is answered here, and
-//! what is special to a kind stays with it.
+//! The operations common to all group types (`Group`, `GroupType`).
 
 use super::{
     Clock, Outcome, TopicLookup,
@@ -13,12 +12,12 @@ use crate::{GroupKind, GroupView};
 use ottla_wire::ErrorCode;
 use ottla_world::Time;
 
-/// A group: one variant a protocol.
+/// A group, with one variant per protocol.
 #[derive(Clone, Debug)]
 pub(super) enum Group {
-    /// Members elect a leader that assigns. Also what is there because somebody committed offsets without being a member.
+    /// The group leader computes the assignment. Also used for simple groups, which only store offsets.
     Classic(ClassicGroup),
-    /// The coordinator assigns (KIP-848).
+    /// The coordinator computes the assignment (KIP-848).
     Consumer(ConsumerGroup),
     /// Members share partitions, record by record (KIP-932).
     Share(ShareGroup),
@@ -57,7 +56,7 @@ impl Group {
         match self {
             Group::Classic(group) => group.is_subscribed(topic),
             Group::Consumer(group) => group.is_subscribed(topic),
-            Group::Share(group) => group.members.values().any(|member| member.about.topics.contains(topic)),
+            Group::Share(group) => group.members.values().any(|member| member.metadata.topics.contains(topic)),
         }
     }
 
@@ -71,22 +70,22 @@ impl Group {
         if empty { Ok(()) } else { Err(ErrorCode::NonEmptyGroup) }
     }
 
-    /// Whether it is forgotten once nobody is in it and it has no offsets (`shouldExpire`).
+    /// Whether the group can be removed once it has no offsets (`shouldExpire`).
     pub(super) fn may_expire(&self) -> bool {
         !matches!(self, Group::Share(_)) && self.check_delete().is_ok()
     }
 
-    /// Whether offsets of topics that nobody reads may be deleted (`validateOffsetDelete`).
+    /// Whether offsets of unsubscribed topics may be deleted (`validateOffsetDelete`).
     pub(super) fn check_offset_delete(&self) -> Result<(), ErrorCode> {
         match self {
-            Group::Classic(group) if !group.is_empty() && !group.is_of_consumers() => Err(ErrorCode::NonEmptyGroup),
+            Group::Classic(group) if !group.is_empty() && !group.is_consumer_type() => Err(ErrorCode::NonEmptyGroup),
             Group::Classic(_) | Group::Consumer(_) => Ok(()),
-            // It commits no offsets: where it stands is with share coordinators.
+            // Share groups commit no offsets; share coordinators store their progress.
             Group::Share(_) => Err(ErrorCode::GroupIdNotFound),
         }
     }
 
-    /// Whether an offset's time is over (`offsetExpirationCondition`).
+    /// Whether an offset has expired (`offsetExpirationCondition`).
     pub(super) fn is_outdated(&self, committed: &Committed, wall_ms: i64, config: &GroupConfig) -> bool {
         let counts_from = match self {
             Group::Classic(group) => group.retention_counts_from(committed),
@@ -100,7 +99,7 @@ impl Group {
         }
     }
 
-    /// The next moment something is due.
+    /// The earliest timer deadline.
     pub(super) fn next_deadline(&self) -> Option<Time> {
         match self {
             Group::Classic(group) => group.next_deadline(),
@@ -108,7 +107,7 @@ impl Group {
         }
     }
 
-    /// Does what is due.
+    /// Runs expired timers.
     pub(super) fn expire(&mut self, clock: Clock, config: &GroupConfig, out: &mut Outcome) {
         match self {
             Group::Classic(group) => group.expire(clock, config.initial_rebalance_delay_ms, out),
@@ -116,7 +115,7 @@ impl Group {
         }
     }
 
-    /// The records that forget an empty group, without its offsets (`createGroupTombstoneRecords`).
+    /// The tombstones that delete an empty group, excluding its offsets (`createGroupTombstoneRecords`).
     pub(super) fn tombstones(&self) -> Vec<GroupRecord> {
         match self {
             Group::Classic(group) => vec![GroupRecord::Classic { group: group.id.clone(), value: None }],
@@ -125,15 +124,15 @@ impl Group {
         }
     }
 
-    /// Sends away all who wait: the coordinator is elsewhere now.
+    /// Fails all pending requests with `NOT_COORDINATOR`.
     pub(super) fn abandon(mut self, out: &mut Outcome) {
         match &mut self {
-            Group::Classic(group) => group.send_away(ErrorCode::NotCoordinator, out),
+            Group::Classic(group) => group.fail_pending_requests(ErrorCode::NotCoordinator, out),
             Group::Consumer(_) | Group::Share(_) => {}
         }
     }
 
-    /// What pictures show, but for offsets.
+    /// A snapshot of the group, without offsets.
     pub(super) fn view(&self, topics: &dyn TopicLookup) -> GroupView {
         match self {
             Group::Classic(group) => group.view(),

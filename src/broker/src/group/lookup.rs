@@ -1,4 +1,4 @@
-//! What the coordinator has to know of the cluster's metadata. Serves all kinds of groups and their tests; invariant: reading only.
+//! The group coordinator's read-only view of cluster metadata.
 
 use ottla_controller::{MetadataImage, image::ConfigResource};
 use ottla_wire::Uuid;
@@ -20,9 +20,9 @@ pub(crate) trait TopicLookup {
     fn topic_names(&self) -> Vec<String>;
     /// The racks of a partition's replicas, in order.
     fn racks(&self, id: Uuid, partition: i32) -> Vec<String>;
-    /// Which state of the metadata this is.
+    /// The metadata offset.
     fn version(&self) -> i64;
-    /// A setting that was made for this group alone.
+    /// A group-level configuration override.
     fn group_setting(&self, group: &str, key: &str) -> Option<String>;
 }
 

@@ -1,12 +1,12 @@
-//! A number that stands for the topics that a group reads (`Utils.computeGroupHash`, KIP-1101). Serves groups without a leader; invariant:
-//! it changes when a topic comes, goes, or gets other partitions or racks, and is the number that Kafka computes.
+//! The hash of a group's subscribed topics, identical to Kafka's (`Utils.computeGroupHash`, KIP-1101). It changes when a topic
+//! is created or deleted, or its partition count or racks change.
 
 use super::lookup::TopicLookup;
 use ottla_wire::Uuid;
 use std::collections::BTreeSet;
 use twox_hash::XxHash3_64;
 
-/// 0 if none of the topics is there.
+/// Returns 0 if none of the topics exists.
 pub(super) fn metadata_hash(topics: &BTreeSet<String>, lookup: &dyn TopicLookup) -> i64 {
     let known = topics.iter().filter_map(|name| Some((name, lookup.topic_id(name)?)));
     let bytes: Vec<u8> = known.flat_map(|(name, id)| topic_hash(name, id, lookup).to_le_bytes()).collect();
@@ -36,7 +36,7 @@ fn put_number(bytes: &mut Vec<u8>, number: i32) {
     bytes.extend(number.to_le_bytes());
 }
 
-/// Java's characters, then how many.
+/// Writes the UTF-16 code units, then their count.
 fn put_text(bytes: &mut Vec<u8>, text: &str) {
     bytes.extend(text.encode_utf16().flat_map(u16::to_le_bytes));
     put_number(bytes, text.encode_utf16().count() as i32);

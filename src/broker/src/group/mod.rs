@@ -1,9 +1,8 @@
-//! The group coordinator of a broker (`GroupCoordinator`). Serves consumers; pure: it gets requests and moments, and gives records and
-//! answers. Groups of all kinds stand in one map a shard: `classic/`, `consumer/`,
-//! `share/`.
+//! The group coordinator (`GroupCoordinator`). It does no I/O: it takes requests and the current time, and returns records and
+//! responses. Each shard holds its classic, consumer and share groups in one map.
 //!
-//! Invariant: what must outlive this broker is a record first; offsets change by `replay` alone, and a group that is loaded is
-//! what its records say.
+//! All state that must survive a failover is written as records. Offsets change only through replay, and groups are loaded from
+//! their records.
 
 mod assignor;
 mod classic;
@@ -36,14 +35,14 @@ pub(crate) use share::{Continuation, StateWork};
 use crate::{BrokerConfig, GroupView, connections::RequestId};
 use bytes::Bytes;
 use config::GroupConfig;
-use decision::{Outcome, Refusal};
+use decision::{Outcome, RequestError};
 use ottla_wire::{ErrorCode, RequestKind, ResponseKind, java};
 use ottla_world::{Rng, Time};
 use record::GroupRecord;
 use shard::Shard;
 use std::collections::BTreeMap;
 
-/// Who asks, and when.
+/// The sender, time and environment of a request.
 pub(crate) struct RequestContext<'a> {
     pub(crate) id: RequestId,
     pub(crate) now: Time,
@@ -51,7 +50,7 @@ pub(crate) struct RequestContext<'a> {
     pub(crate) rng: &'a mut Rng,
     pub(crate) client_id: &'a str,
     pub(crate) version: i16,
-    /// By whose rules it is answered.
+    /// The Kafka version whose behaviour applies.
     pub(crate) kafka: ottla_wire::KafkaVersion,
     pub(crate) topics: &'a dyn TopicLookup,
 }
@@ -62,14 +61,14 @@ impl RequestContext<'_> {
     }
 }
 
-/// A moment: of the run, for timers, and of the calendar, for what is stored.
+/// The current time: virtual time for timers, and wall-clock time for stored timestamps.
 #[derive(Clone, Copy, Debug)]
 struct Clock {
     now: Time,
     wall_ms: i64,
 }
 
-/// What a step of a group may look at.
+/// The read-only context of an operation on a group.
 #[derive(Clone, Copy)]
 struct StepContext<'a> {
     clock: Clock,
@@ -84,7 +83,7 @@ pub(crate) struct GroupCoordinator {
     shards: BTreeMap<i32, Shard>,
 }
 
-/// Where all clients are.
+/// The host address reported for every client.
 pub(crate) const CLIENT_HOST: &str = "/127.0.0.1";
 
 impl GroupCoordinator {
@@ -97,19 +96,19 @@ impl GroupCoordinator {
         java::partition_for(group, self.config.offsets_topic_partitions)
     }
 
-    /// Leads a partition from now on; its records are replayed next, then `loaded`.
+    /// Starts loading a partition. The caller then replays its records and calls `loaded`.
     pub(crate) fn load(&mut self, partition: i32) {
         self.shards.insert(partition, Shard::default());
     }
 
-    /// All records are replayed: sessions start now.
+    /// Finishes loading a partition and starts its session timers.
     pub(crate) fn loaded(&mut self, partition: i32, now: Time, wall_ms: i64, topics: &dyn TopicLookup) {
         let Some(shard) = self.shards.get_mut(&partition) else { return };
         shard.next_cleanup = Some(now.plus_millis(self.config.retention_check_interval_ms));
         shard.loaded(StepContext { clock: Clock { now, wall_ms }, topics, config: &self.config });
     }
 
-    /// Leads it no more: those who wait are sent away.
+    /// Unloads a partition and returns error responses for its pending requests.
     pub(crate) fn unload(&mut self, partition: i32) -> Vec<(RequestId, ResponseKind)> {
         let mut out = Outcome::default();
         let groups = self.shards.remove(&partition).map(|shard| shard.groups).unwrap_or_default();
@@ -117,37 +116,37 @@ impl GroupCoordinator {
         out.replies
     }
 
-    /// Takes in a record of a partition's log; Kafka passes over keys that it does not know, too.
+    /// Applies a record from a partition's log. Undecodable records are skipped, as Kafka skips unknown keys.
     pub(crate) fn replay(&mut self, partition: i32, key: &Bytes, value: Option<&Bytes>, loading: bool) {
         if let (Some(shard), Ok(record)) = (self.shards.get_mut(&partition), GroupRecord::decode(key, value)) {
             shard.replay(record, loading);
         }
     }
 
-    /// Works on a request of one group, whose coordinator this broker is or is not.
-    pub(crate) fn handle(&mut self, mut asked: RequestContext<'_>, body: &RequestKind) -> Option<Vec<Decision>> {
+    /// Handles a group request. Returns `None` for any other API.
+    pub(crate) fn handle(&mut self, mut ctx: RequestContext<'_>, body: &RequestKind) -> Option<Vec<Decision>> {
         Some(match body {
-            RequestKind::JoinGroup(r) => self.join(asked, r),
-            RequestKind::SyncGroup(r) => self.sync(&mut asked, r),
-            RequestKind::Heartbeat(r) => self.heartbeat(&mut asked, r),
-            RequestKind::LeaveGroup(r) => self.leave(&mut asked, r),
-            RequestKind::OffsetCommit(r) => self.commit(&asked, r),
-            RequestKind::OffsetFetch(r) => self.fetch_offsets(&asked, r),
-            RequestKind::OffsetDelete(r) => self.delete_offsets(&asked, r),
-            RequestKind::ListGroups(r) => self.list(&asked, r),
-            RequestKind::DescribeGroups(r) => self.describe(&asked, r),
-            RequestKind::DeleteGroups(r) => self.delete(&asked, r),
-            RequestKind::ConsumerGroupDescribe(r) => self.describe_consumer_groups(&asked, r),
-            RequestKind::ConsumerGroupHeartbeat(r) => self.consumer_heartbeat(&mut asked, r),
-            RequestKind::ShareGroupHeartbeat(r) => self.share_heartbeat(&asked, r),
-            RequestKind::ShareGroupDescribe(r) => self.describe_share_groups(&asked, r),
-            RequestKind::AlterShareGroupOffsets(r) => self.alter_share_offsets(&asked, r),
-            RequestKind::DeleteShareGroupOffsets(r) => self.delete_share_offsets(&asked, r),
+            RequestKind::JoinGroup(r) => self.join(ctx, r),
+            RequestKind::SyncGroup(r) => self.sync(&mut ctx, r),
+            RequestKind::Heartbeat(r) => self.heartbeat(&mut ctx, r),
+            RequestKind::LeaveGroup(r) => self.leave(&mut ctx, r),
+            RequestKind::OffsetCommit(r) => self.commit(&ctx, r),
+            RequestKind::OffsetFetch(r) => self.fetch_offsets(&ctx, r),
+            RequestKind::OffsetDelete(r) => self.delete_offsets(&ctx, r),
+            RequestKind::ListGroups(r) => self.list(&ctx, r),
+            RequestKind::DescribeGroups(r) => self.describe(&ctx, r),
+            RequestKind::DeleteGroups(r) => self.delete(&ctx, r),
+            RequestKind::ConsumerGroupDescribe(r) => self.describe_consumer_groups(&ctx, r),
+            RequestKind::ConsumerGroupHeartbeat(r) => self.consumer_heartbeat(&mut ctx, r),
+            RequestKind::ShareGroupHeartbeat(r) => self.share_heartbeat(&ctx, r),
+            RequestKind::ShareGroupDescribe(r) => self.describe_share_groups(&ctx, r),
+            RequestKind::AlterShareGroupOffsets(r) => self.alter_share_offsets(&ctx, r),
+            RequestKind::DeleteShareGroupOffsets(r) => self.delete_share_offsets(&ctx, r),
             _ => return None,
         })
     }
 
-    /// Why a group can't be described as a streams group: there are none.
+    /// The error for describing a streams group, since none exist here.
     pub(crate) fn no_streams_group(&self, group: &str) -> (ErrorCode, Option<String>) {
         match self.shards.get(&self.partition_for(group)) {
             _ if group.is_empty() => (ErrorCode::InvalidGroupId, None),
@@ -159,24 +158,24 @@ impl GroupCoordinator {
         }
     }
 
-    /// An answer without records.
+    /// A decision that only sends a response.
     fn answer(partition: i32, id: RequestId, response: ResponseKind) -> Vec<Decision> {
         vec![Decision { partition, records: Vec::new(), replies: vec![(id, response)], ticket: None, log: Vec::new() }]
     }
 
-    /// Group, topic and partition, next offset to read.
+    /// All committed offsets as (group, topic partition, offset).
     pub(crate) fn committed_offsets(&self) -> impl Iterator<Item = (&str, &(String, i32), i64)> {
         let groups = self.shards.values().flat_map(|shard| shard.offsets.groups());
         groups.flat_map(|(id, offsets)| offsets.iter().map(|(place, at)| (id.as_str(), place, at.offset)))
     }
 
-    /// The partition of a group, if its records are all replayed here.
+    /// A group's `__consumer_offsets` partition, if this broker has finished loading it.
     pub(crate) fn loaded_partition_of(&self, group: &str) -> Option<i32> {
         let partition = self.partition_for(group);
         self.shards.get(&partition).filter(|shard| shard.is_loaded()).map(|_| partition)
     }
 
-    /// What pictures show: groups whose records are not all replayed are not there yet.
+    /// Snapshots of the groups in all fully loaded shards.
     pub(crate) fn views(&self, topics: &dyn TopicLookup) -> Vec<GroupView> {
         let of_shard = |shard: &Shard| {
             let view = |(id, group): (&String, &kinds::Group)| GroupView {

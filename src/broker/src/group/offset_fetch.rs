@@ -1,5 +1,5 @@
-//! OffsetFetch (`OffsetMetadataManager.fetchOffsets`). Serves consumers and tools; invariant: who has committed nothing is told -1,
-//! whether there is such a group or not.
+//! Handles OffsetFetch (`OffsetMetadataManager.fetchOffsets`). A partition with no committed offset returns -1, whether or not
+//! the group exists.
 
 use super::{Decision, GroupCoordinator, RequestContext, kinds::Group, record::Committed};
 use ottla_wire::{
@@ -19,8 +19,8 @@ use std::collections::BTreeMap;
 type TopicPartitions = Vec<(String, Vec<i32>)>;
 
 impl GroupCoordinator {
-    pub(super) fn fetch_offsets(&mut self, asked: &RequestContext<'_>, r: &OffsetFetchRequest) -> Vec<Decision> {
-        if asked.version < 8 {
+    pub(super) fn fetch_offsets(&mut self, ctx: &RequestContext<'_>, r: &OffsetFetchRequest) -> Vec<Decision> {
+        if ctx.version < 8 {
             let partition = self.partition_for(&r.group_id);
             let wanted: Option<TopicPartitions> = r
                 .topics
@@ -28,8 +28,8 @@ impl GroupCoordinator {
                 .map(|all| all.iter().map(|t| (t.name.to_string(), t.partition_indexes.clone())).collect());
             let response = match self.offsets_of(&r.group_id, None, wanted, r.require_stable) {
                 Ok(found) => OffsetFetchResponse::default().with_topics(found.into_iter().map(old_topic).collect()),
-                // Version 1 has an error for each partition only.
-                Err(error) if asked.version < 2 => {
+                // Version 1 has no top-level error code.
+                Err(error) if ctx.version < 2 => {
                     let topic = |topic: &OffsetFetchRequestTopic| {
                         let rows = topic.partition_indexes.iter().map(|index| (*index, Err(error))).collect();
                         old_topic(Found { topic: topic.name.to_string(), rows })
@@ -38,12 +38,12 @@ impl GroupCoordinator {
                 }
                 Err(error) => OffsetFetchResponse::default().with_error_code(error.code()),
             };
-            return Self::answer(partition, asked.id, ResponseKind::OffsetFetch(response));
+            return Self::answer(partition, ctx.id, ResponseKind::OffsetFetch(response));
         }
         let mut groups = Vec::new();
         for g in &r.groups {
-            // From version 10 on requests have ids; a topic without a name is not there.
-            let by_id = asked.version >= 10;
+            // From version 10, requests use topic IDs. An empty name means that the ID is unknown.
+            let by_id = ctx.version >= 10;
             let (known, unknown): (Vec<_>, Vec<_>) =
                 g.topics.iter().flatten().partition(|topic| !by_id || !topic.name.is_empty());
             let known = known.into_iter().map(|t| (t.name.to_string(), t.partition_indexes.clone()));
@@ -52,7 +52,7 @@ impl GroupCoordinator {
             let member = g.member_id.as_deref().map(|id| (id, g.member_epoch));
             groups.push(match self.offsets_of(&g.group_id, member, wanted, r.require_stable) {
                 Ok(found) if by_id => {
-                    let row_of = |found: Found| Some((asked.topics.topic_id(&found.topic)?, found));
+                    let row_of = |found: Found| Some((ctx.topics.topic_id(&found.topic)?, found));
                     let known = found.into_iter().filter_map(row_of).map(|(id, row)| topic_row(row).with_topic_id(id));
                     row.with_topics(known.chain(unknown.into_iter().map(unknown_topic)).collect())
                 }
@@ -61,11 +61,11 @@ impl GroupCoordinator {
             });
         }
         let response = ResponseKind::OffsetFetch(OffsetFetchResponse::default().with_groups(groups));
-        Self::answer(0, asked.id, response)
+        Self::answer(0, ctx.id, response)
     }
 
-    /// The offsets asked for, or all; `member` says who asks and in which epoch. With `require_stable` those that an open transaction
-    /// may change are refused for now (KIP-447).
+    /// Returns the requested offsets, or all of them. `member` is the sender's member ID and epoch. With `require_stable`,
+    /// offsets pending in a transaction return `UNSTABLE_OFFSET_COMMIT` (KIP-447).
     fn offsets_of(
         &self,
         group: &str,

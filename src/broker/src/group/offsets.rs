@@ -1,5 +1,5 @@
-//! OffsetCommit and OffsetDelete (`OffsetMetadataManager`). Serves consumers and tools; invariant: an offset is what the last
-//! replayed record says.
+//! Handles OffsetCommit and OffsetDelete (`OffsetMetadataManager`). Both produce records, which change the offsets when
+//! replayed.
 
 use super::{
     Decision, GroupCoordinator, RequestContext, TopicLookup,
@@ -18,13 +18,13 @@ use ottla_wire::{
 };
 use ottla_world::mutation::{self, Mutation};
 
-/// From this version on a member of a group that is not there is told so.
+/// From this version on, a member's commit to an unknown group returns `GROUP_ID_NOT_FOUND`.
 const GROUP_ID_NOT_FOUND_VERSION: i16 = 9;
 
 impl GroupCoordinator {
-    pub(super) fn commit(&mut self, asked: &RequestContext<'_>, r: &OffsetCommitRequest) -> Vec<Decision> {
+    pub(super) fn commit(&mut self, ctx: &RequestContext<'_>, r: &OffsetCommitRequest) -> Vec<Decision> {
         let partition = self.partition_for(&r.group_id);
-        let (verdict, check) = match self.may_commit(asked, partition, r) {
+        let (verdict, check) = match self.may_commit(ctx, partition, r) {
             Ok(check) => (Ok(()), check),
             Err(error) => (Err(error), CommitCheck::All),
         };
@@ -33,11 +33,11 @@ impl GroupCoordinator {
         for topic in &r.topics {
             let mut rows = Vec::new();
             for p in &topic.partitions {
-                let checked = match self.check_offset(asked.topics, &topic.name, p) {
-                    // Its id is that of no topic.
+                let checked = match self.check_offset(ctx.topics, &topic.name, p) {
+                    // The topic ID did not resolve to a name.
                     _ if topic.name.is_empty() && !topic.topic_id.is_nil() => Err(ErrorCode::UnknownTopicId),
                     Ok(()) => verdict.and_then(|()| {
-                        check.allows(asked.topics.topic_id(&topic.name).unwrap_or_default(), p.partition_index)
+                        check.allows(ctx.topics.topic_id(&topic.name).unwrap_or_default(), p.partition_index)
                     }),
                     Err(error) => {
                         Err(verdict.err().filter(|_| error != ErrorCode::UnknownTopicOrPartition).unwrap_or(error))
@@ -48,7 +48,7 @@ impl GroupCoordinator {
                         group: r.group_id.to_string(),
                         topic: topic.name.to_string(),
                         partition: p.partition_index,
-                        value: Some(committed(asked, r.retention_time_ms, &topic.name, p)),
+                        value: Some(committed(ctx, r.retention_time_ms, &topic.name, p)),
                     });
                 }
                 let code = checked.err().unwrap_or(ErrorCode::None).code();
@@ -59,10 +59,10 @@ impl GroupCoordinator {
             rows.sort_by_key(|row| !is_missing(row.error_code));
             topics.push(row.with_partitions(rows));
         }
-        // What is not there is told first.
+        // Unknown topics and partitions come first in the response.
         topics.sort_by_key(|topic| !topic.partitions.iter().any(|row| is_missing(row.error_code)));
         let response = ResponseKind::OffsetCommit(OffsetCommitResponse::default().with_topics(topics));
-        vec![Decision { partition, records, replies: vec![(asked.id, response)], ticket: None, log: Vec::new() }]
+        vec![Decision { partition, records, replies: vec![(ctx.id, response)], ticket: None, log: Vec::new() }]
     }
 
     pub(super) fn check_offset(
@@ -80,7 +80,7 @@ impl GroupCoordinator {
 
     fn may_commit(
         &mut self,
-        asked: &RequestContext<'_>,
+        ctx: &RequestContext<'_>,
         partition: i32,
         r: &OffsetCommitRequest,
     ) -> Result<CommitCheck, ErrorCode> {
@@ -90,21 +90,21 @@ impl GroupCoordinator {
         }
         let generation = r.generation_id_or_member_epoch;
         match shard.groups.get_mut(&*r.group_id.0) {
-            Some(Group::Classic(group)) => group.may_commit(asked, r).map(|()| CommitCheck::All),
-            Some(Group::Consumer(group)) => group.may_commit(&r.member_id, generation, asked.version),
+            Some(Group::Classic(group)) => group.may_commit(ctx, r).map(|()| CommitCheck::All),
+            Some(Group::Consumer(group)) => group.may_commit(&r.member_id, generation, ctx.version),
             Some(Group::Share(_)) => Err(ErrorCode::GroupIdNotFound),
-            // The group of a tool, or of a consumer that assigns by itself, comes with its first offset.
+            // For admin clients and manually assigned consumers, the first commit creates the group.
             None if generation < 0 => Ok(CommitCheck::All),
-            None if asked.version >= GROUP_ID_NOT_FOUND_VERSION => Err(ErrorCode::GroupIdNotFound),
+            None if ctx.version >= GROUP_ID_NOT_FOUND_VERSION => Err(ErrorCode::GroupIdNotFound),
             None => Err(ErrorCode::IllegalGeneration),
         }
     }
 
-    pub(super) fn delete_offsets(&mut self, asked: &RequestContext<'_>, r: &OffsetDeleteRequest) -> Vec<Decision> {
+    pub(super) fn delete_offsets(&mut self, ctx: &RequestContext<'_>, r: &OffsetDeleteRequest) -> Vec<Decision> {
         let partition = self.partition_for(&r.group_id);
         let refuse = |error: ErrorCode| {
             let response = OffsetDeleteResponse::default().with_error_code(error.code());
-            Self::answer(partition, asked.id, ResponseKind::OffsetDelete(response))
+            Self::answer(partition, ctx.id, ResponseKind::OffsetDelete(response))
         };
         if r.group_id.is_empty() {
             return refuse(ErrorCode::InvalidGroupId);
@@ -119,13 +119,13 @@ impl GroupCoordinator {
         for topic in &r.topics {
             let mut rows = Vec::new();
             for p in &topic.partitions {
-                let error = if !asked.topics.has_partition(&topic.name, p.partition_index) {
+                let error = if !ctx.topics.has_partition(&topic.name, p.partition_index) {
                     ErrorCode::UnknownTopicOrPartition
                 } else if group.is_subscribed(&topic.name) {
                     ErrorCode::GroupSubscribedToTopic
                 } else {
                     if offsets.contains_key(&(topic.name.to_string(), p.partition_index)) {
-                        records.push(GroupRecord::no_offset(&r.group_id, &topic.name, p.partition_index));
+                        records.push(GroupRecord::offset_tombstone(&r.group_id, &topic.name, p.partition_index));
                     }
                     ErrorCode::None
                 };
@@ -135,23 +135,23 @@ impl GroupCoordinator {
             rows.sort_by_key(|row| !is_missing(row.error_code));
             topics.push(OffsetDeleteResponseTopic::default().with_name(topic.name.clone()).with_partitions(rows));
         }
-        // Before Kafka 4 a group without members goes with its last offset.
-        if asked.kafka.has_zookeeper() && records.len() == offsets.len() && group.check_delete().is_ok() {
+        // In ZooKeeper mode, an empty group is deleted with its last offset.
+        if ctx.kafka.has_zookeeper() && records.len() == offsets.len() && group.check_delete().is_ok() {
             records.extend(group.tombstones());
         }
         topics.sort_by_key(|topic| !topic.partitions.iter().any(|row| is_missing(row.error_code)));
         let response = ResponseKind::OffsetDelete(OffsetDeleteResponse::default().with_topics(topics));
-        vec![Decision { partition, records, replies: vec![(asked.id, response)], ticket: None, log: Vec::new() }]
+        vec![Decision { partition, records, replies: vec![(ctx.id, response)], ticket: None, log: Vec::new() }]
     }
 }
 
-/// Whether a row is about a topic or partition that is not there.
+/// Whether the error code means an unknown topic or partition.
 pub(super) fn is_missing(code: i16) -> bool {
     [ErrorCode::UnknownTopicOrPartition, ErrorCode::UnknownTopicId].iter().any(|error| error.code() == code)
 }
 
 pub(super) fn committed(
-    asked: &RequestContext<'_>,
+    ctx: &RequestContext<'_>,
     retention_ms: i64,
     topic: &str,
     p: &OffsetCommitRequestPartition,
@@ -160,8 +160,8 @@ pub(super) fn committed(
         offset: p.committed_offset,
         leader_epoch: p.committed_leader_epoch,
         metadata: p.committed_metadata.as_ref().map(|m| m.to_string()).unwrap_or_default(),
-        timestamp_ms: asked.wall_ms,
-        expire_timestamp_ms: (retention_ms >= 0).then(|| asked.wall_ms.saturating_add(retention_ms)),
-        topic_id: asked.topics.topic_id(topic).unwrap_or_default(),
+        timestamp_ms: ctx.wall_ms,
+        expire_timestamp_ms: (retention_ms >= 0).then(|| ctx.wall_ms.saturating_add(retention_ms)),
+        topic_id: ctx.topics.topic_id(topic).unwrap_or_default(),
     }
 }

@@ -1,5 +1,4 @@
-//! Partitions of topics by the topics' ids, as the protocols without a leader assign them. Serves consumer and share groups; invariant: a
-//! topic without partitions is not there.
+//! Partition sets keyed by topic ID, as used in consumer and share group assignments. Topics with no partitions are omitted.
 
 use super::codec::{RecordError, get_i32, get_list, get_tag_0, get_uuid, put_list, put_tag_0};
 use bytes::{BufMut, Bytes, BytesMut};
@@ -9,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Partitions by topic id.
 pub(crate) type Partitions = BTreeMap<Uuid, BTreeSet<i32>>;
 
-/// Writes them as records hold them: each topic with its partitions, no tagged fields.
+/// Encodes each topic ID with its partitions and no tagged fields.
 pub(crate) fn put_partitions(out: &mut BytesMut, all: &Partitions) {
     put_list(out, all.iter(), |out, (topic, partitions)| {
         out.put_slice(topic.as_bytes());

@@ -1,5 +1,6 @@
-//! Offsets committed in transactions that are still open (`OffsetMetadataManager.pendingTransactionalOffsets`, KIP-98, KIP-447). Serves the
-//! coordinator; invariant: they count once the marker says that the transaction is committed, and never over a later commit.
+//! Offsets committed in open transactions (`OffsetMetadataManager.pendingTransactionalOffsets`, KIP-98, KIP-447).
+//!
+//! They take effect when the commit marker is written, and never overwrite a later commit.
 
 use super::{
     GroupCoordinator, RequestContext,
@@ -24,10 +25,10 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug)]
 struct Pending {
     committed: Committed,
-    /// Records of later transactions have greater ones.
+    /// A sequence number that increases in log order.
     order: u64,
-    /// A later commit counts already.
-    is_overtaken: bool,
+    /// Whether a later commit has already taken effect.
+    is_superseded: bool,
 }
 
 /// A group, and the partition of which it committed an offset.
@@ -43,30 +44,30 @@ pub(super) struct PendingOffsets {
 impl PendingOffsets {
     fn add(&mut self, producer_id: i64, group: String, place: (String, i32), committed: Committed) {
         self.next += 1;
-        let pending = Pending { committed, order: self.next, is_overtaken: false };
+        let pending = Pending { committed, order: self.next, is_superseded: false };
         self.by_producer.entry(producer_id).or_default().insert((group, place), pending);
     }
 
-    /// A commit counts now: of those that were written before this, none will.
-    pub(super) fn overtake(&mut self, group: &str, place: &(String, i32), before: u64) {
+    /// Marks pending offsets with a sequence number below `before` as superseded.
+    pub(super) fn supersede(&mut self, group: &str, place: &(String, i32), before: u64) {
         for pending in self.by_producer.values_mut().flat_map(|all| all.iter_mut()) {
             let ((of, at), pending) = pending;
-            pending.is_overtaken |= of == group && at == place && pending.order < before;
+            pending.is_superseded |= of == group && at == place && pending.order < before;
         }
     }
 
-    /// An offset is forgotten, whoever wrote it.
+    /// Removes every producer's pending offset for this group and partition.
     pub(super) fn forget(&mut self, group: &str, place: &(String, i32)) {
         self.by_producer.values_mut().for_each(|all| all.retain(|(of, at), _| of != group || at != place));
         self.by_producer.retain(|_, all| !all.is_empty());
     }
 
-    /// Whether an open transaction has committed here.
+    /// Whether this group and partition have a pending offset.
     pub(super) fn has(&self, group: &str, place: &(String, i32)) -> bool {
         self.for_group(group).any(|at| at == place) && !mutation::is(Mutation::PendingOffsetsIgnored)
     }
 
-    /// Where open transactions have committed for a group.
+    /// The partitions for which a group has pending offsets.
     pub(super) fn for_group(&self, group: &str) -> impl Iterator<Item = &(String, i32)> {
         let all = self.by_producer.values().flat_map(|all| all.keys());
         all.filter(move |(of, _)| of == group).map(|(_, at)| at)
@@ -74,23 +75,24 @@ impl PendingOffsets {
 }
 
 impl GroupCoordinator {
-    /// TxnOffsetCommit: the records to write, and the answer once they are committed (`commitTransactionalOffset`).
+    /// Handles TxnOffsetCommit. Returns the records and the response to send once they are committed
+    /// (`commitTransactionalOffset`).
     pub(crate) fn commit_in_transaction(
         &mut self,
-        asked: &RequestContext<'_>,
+        ctx: &RequestContext<'_>,
         r: &TxnOffsetCommitRequest,
     ) -> (Vec<GroupRecord>, TxnOffsetCommitResponse) {
         let check = match r.group_id.is_empty() {
             true => Err(ErrorCode::InvalidGroupId),
-            false => self.may_commit_in_transaction(asked, r),
+            false => self.may_commit_in_transaction(ctx, r),
         };
         let (mut records, mut topics) = (Vec::new(), Vec::new());
         for topic in &r.topics {
             let mut rows = Vec::new();
             for p in &topic.partitions {
                 let plain = as_plain(p);
-                let topic_id = asked.topics.topic_id(&topic.name).unwrap_or_default();
-                let checked = match self.check_offset(asked.topics, &topic.name, &plain) {
+                let topic_id = ctx.topics.topic_id(&topic.name).unwrap_or_default();
+                let checked = match self.check_offset(ctx.topics, &topic.name, &plain) {
                     Err(ErrorCode::UnknownTopicOrPartition) => Err(ErrorCode::UnknownTopicOrPartition),
                     other => check.as_ref().map_err(|error| *error).and_then(|check| {
                         check.allows(topic_id, p.partition_index).map_err(without_epochs)?;
@@ -102,7 +104,7 @@ impl GroupCoordinator {
                         group: r.group_id.to_string(),
                         topic: topic.name.to_string(),
                         partition: p.partition_index,
-                        value: Some(super::offsets::committed(asked, -1, &topic.name, &plain)),
+                        value: Some(super::offsets::committed(ctx, -1, &topic.name, &plain)),
                     });
                 }
                 let code = checked.err().unwrap_or(ErrorCode::None).code();
@@ -114,10 +116,10 @@ impl GroupCoordinator {
         (records, TxnOffsetCommitResponse::default().with_topics(topics))
     }
 
-    /// Who a member is has to be right only if the producer says it (`validateTransactionalOffsetCommit`).
+    /// Validates the member, but only if the producer supplied one (`validateTransactionalOffsetCommit`).
     fn may_commit_in_transaction(
         &mut self,
-        asked: &RequestContext<'_>,
+        ctx: &RequestContext<'_>,
         r: &TxnOffsetCommitRequest,
     ) -> Result<CommitCheck, ErrorCode> {
         let partition = self.partition_for(&r.group_id);
@@ -136,7 +138,7 @@ impl GroupCoordinator {
                     .with_generation_id_or_member_epoch(r.generation_id)
                     .with_member_id(r.member_id.clone())
                     .with_group_instance_id(r.group_instance_id.clone());
-                match group.may_commit(asked, &plain) {
+                match group.may_commit(ctx, &plain) {
                     Ok(()) | Err(ErrorCode::RebalanceInProgress) => Ok(CommitCheck::All),
                     Err(error) => Err(error),
                 }
@@ -147,7 +149,7 @@ impl GroupCoordinator {
         }
     }
 
-    /// Takes in a record that was written in a transaction.
+    /// Applies a transactional record.
     pub(crate) fn replay_in_transaction(
         &mut self,
         partition: i32,
@@ -164,20 +166,20 @@ impl GroupCoordinator {
         }
     }
 
-    /// A marker is in the log: the offsets of the producer's transaction count, or are dropped.
+    /// Applies a transaction marker by committing or discarding the producer's pending offsets.
     pub(crate) fn end_transaction(&mut self, partition: i32, producer_id: i64, commit: bool) {
         let Some(shard) = self.shards.get_mut(&partition) else { return };
         let ended = shard.pending.by_producer.remove(&producer_id).unwrap_or_default();
         for ((group, place), pending) in ended {
-            if (commit || mutation::is(Mutation::OffsetsIgnoreAbort)) && !pending.is_overtaken {
-                shard.pending.overtake(&group, &place, pending.order);
+            if (commit || mutation::is(Mutation::OffsetsIgnoreAbort)) && !pending.is_superseded {
+                shard.pending.supersede(&group, &place, pending.order);
                 shard.offsets.replay(&group, place, Some(pending.committed));
             }
         }
     }
 }
 
-/// The same as a commit without a transaction has it.
+/// Converts to the non-transactional request type.
 fn as_plain(p: &TxnOffsetCommitRequestPartition) -> OffsetCommitRequestPartition {
     OffsetCommitRequestPartition::default()
         .with_partition_index(p.partition_index)
@@ -186,7 +188,7 @@ fn as_plain(p: &TxnOffsetCommitRequestPartition) -> OffsetCommitRequestPartition
         .with_committed_metadata(p.committed_metadata.clone())
 }
 
-/// Producers know no member epochs.
+/// Maps `STALE_MEMBER_EPOCH`, which producers do not handle, to `ILLEGAL_GENERATION`.
 fn without_epochs(error: ErrorCode) -> ErrorCode {
     if error == ErrorCode::StaleMemberEpoch { ErrorCode::IllegalGeneration } else { error }
 }

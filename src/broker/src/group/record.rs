@@ -1,5 +1,5 @@
-//! Records of `__consumer_offsets` in Kafka's own bytes (`CoordinatorRecordSerde`): keys here, values by kind of group. Serves the
-//! coordinator; invariant: what is written here Kafka can read, and what can't be read is an error, never trusted.
+//! Encodes and decodes `__consumer_offsets` records in Kafka's format (`CoordinatorRecordSerde`). Each group type encodes its
+//! own values. Malformed input returns an error.
 
 pub(crate) use super::committed::Committed;
 use super::{
@@ -10,16 +10,16 @@ use super::{
 };
 use bytes::{BufMut, Bytes, BytesMut};
 
-/// What a record says.
+/// A decoded record.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum GroupRecord {
-    /// An offset, of a group of any kind; `None` forgets it.
+    /// A committed offset; `None` is a tombstone.
     Offset { group: String, topic: String, partition: i32, value: Option<Committed> },
-    /// A classic group; `None` forgets it.
+    /// A classic group; `None` is a tombstone.
     Classic { group: String, value: Option<StoredGroup> },
-    /// A part of a consumer group.
+    /// A consumer group record.
     Consumer { group: String, record: ConsumerRecord },
-    /// A part of a share group.
+    /// A share group record.
     Share { group: String, record: ShareGroupRecord },
 }
 
@@ -27,12 +27,12 @@ const OFFSET_KEY: i16 = 1;
 const CLASSIC_KEY: i16 = 2;
 
 impl GroupRecord {
-    /// The record that forgets an offset.
-    pub(crate) fn no_offset(group: &str, topic: &str, partition: i32) -> GroupRecord {
+    /// The tombstone for an offset.
+    pub(crate) fn offset_tombstone(group: &str, topic: &str, partition: i32) -> GroupRecord {
         GroupRecord::Offset { group: group.to_owned(), topic: topic.to_owned(), partition, value: None }
     }
 
-    /// Key and value.
+    /// Encodes the key and value.
     pub(crate) fn encode(&self) -> (Bytes, Option<Bytes>) {
         let mut key = BytesMut::new();
         let value = match self {

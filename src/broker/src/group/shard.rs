@@ -1,8 +1,9 @@
-//! The groups of one partition of `__consumer_offsets` (`GroupCoordinatorShard`). Serves the coordinator; invariant: a group that has
-//! offsets is there, and of one name there is one group, of one kind.
+//! The groups of one `__consumer_offsets` partition (`GroupCoordinatorShard`).
+//!
+//! Every committed offset belongs to an existing group, and group IDs are unique across group types.
 
 use super::{
-    Refusal, StepContext,
+    RequestError, StepContext,
     classic::ClassicGroup,
     committed::Offsets,
     consumer::{ConsumerGroup, migration::check_upgrade, record::ConsumerRecord, step::Step},
@@ -28,13 +29,13 @@ type Replies = Vec<(RequestId, ResponseKind)>;
 pub(super) struct Shard {
     pub(super) groups: BTreeMap<String, Group>,
     pub(super) offsets: Offsets,
-    /// What open transactions have committed.
+    /// Offsets in open transactions.
     pub(super) pending: PendingOffsets,
-    /// What members of groups without a leader have to do in time.
+    /// The timers of consumer and share groups.
     pub(super) timers: Timers,
-    /// When states that share groups wait for are asked for again.
+    /// When each share group may retry initializing its share partition state.
     pub(super) states_due: BTreeMap<String, Time>,
-    /// When outdated offsets are looked for; `None` while loading.
+    /// When to next check for expired offsets; `None` while loading.
     pub(super) next_cleanup: Option<Time>,
 }
 
@@ -52,44 +53,45 @@ impl Shard {
         }
     }
 
-    /// All records are replayed: sessions start now.
-    pub(super) fn loaded(&mut self, scene: StepContext<'_>) {
+    /// Starts the members' timers after loading.
+    pub(super) fn loaded(&mut self, env: StepContext<'_>) {
         for (id, group) in &mut self.groups {
             match group {
-                Group::Classic(group) => group.members.values_mut().for_each(|member| member.renew(scene.clock)),
+                Group::Classic(group) => group.members.values_mut().for_each(|member| member.renew(env.clock)),
                 Group::Share(group) => {
-                    let timeout_ms = scene.config.share.session_timeout_ms;
+                    let timeout_ms = env.config.share.session_timeout_ms;
                     for member in group.members.keys() {
                         let change = TimerChange::Start(member.clone(), Due::Session, timeout_ms);
-                        self.timers.apply(id, change, scene.clock.now);
+                        self.timers.apply(id, change, env.clock.now);
                     }
                 }
                 Group::Consumer(group) => {
-                    let mut step = Step::for_group(scene, group);
+                    let mut step = Step::for_group(env, group);
                     step.start_timers();
-                    step.finish().1.into_iter().for_each(|change| self.timers.apply(id, change, scene.clock.now));
+                    step.finish().1.into_iter().for_each(|change| self.timers.apply(id, change, env.clock.now));
                 }
             }
         }
     }
 
     /// Whether it is a consumer group.
-    pub(super) fn is_of_consumers(&self, id: &str) -> bool {
+    pub(super) fn is_consumer_type(&self, id: &str) -> bool {
         matches!(self.groups.get(id), Some(Group::Consumer(_)))
     }
 
-    /// A member of the consumer protocol wants to join: a classic group with members may have to change its protocol. Those who wait
-    /// there are sent away, to join again.
-    pub(super) fn make_way_for_consumers(&mut self, id: &str, scene: StepContext<'_>) -> Result<Replies, Refusal> {
+    /// Prepares a non-empty classic group for an upgrade when a consumer protocol member joins. Its pending requests fail with
+    /// `REBALANCE_IN_PROGRESS`, so that their senders rejoin.
+    pub(super) fn prepare_upgrade(&mut self, id: &str, env: StepContext<'_>) -> Result<Replies, RequestError> {
         let mut out = Outcome::default();
         if let Some(group) = self.classic_mut(id).filter(|group| !group.is_empty()) {
-            check_upgrade(group, scene.config)?;
-            group.send_away(ErrorCode::RebalanceInProgress, &mut out);
+            check_upgrade(group, env.config)?;
+            group.fail_pending_requests(ErrorCode::RebalanceInProgress, &mut out);
         }
         Ok(out.replies)
     }
 
-    /// Takes in a record. Those of classic groups count while loading, and when a group becomes a classic one: a living one knows more.
+    /// Applies a record. Classic group records apply only during loading or a downgrade, because the in-memory group is
+    /// otherwise more current.
     pub(super) fn replay(&mut self, record: GroupRecord, loading: bool) {
         match record {
             GroupRecord::Offset { .. } if loading && mutation::is(Mutation::OffsetsNotLoaded) => {}
@@ -98,7 +100,7 @@ impl Shard {
                 match &value {
                     Some(committed) => {
                         self.ensure_group(&group, committed.timestamp_ms);
-                        self.pending.overtake(&group, &place, u64::MAX);
+                        self.pending.supersede(&group, &place, u64::MAX);
                     }
                     None => self.pending.forget(&group, &place),
                 }
@@ -116,7 +118,7 @@ impl Shard {
                 }
             }
             GroupRecord::Consumer { group, record: ConsumerRecord::Group(None) } => {
-                if self.is_of_consumers(&group) {
+                if self.is_consumer_type(&group) {
                     self.groups.remove(&group);
                 }
             }
@@ -129,14 +131,14 @@ impl Shard {
         }
     }
 
-    /// A group that has offsets is there.
+    /// Creates a simple group to hold offsets, unless the group exists.
     pub(super) fn ensure_group(&mut self, id: &str, wall_ms: i64) {
         if !self.groups.contains_key(id) {
             self.groups.insert(id.to_owned(), Group::Classic(ClassicGroup::new(id, wall_ms)));
         }
     }
 
-    /// Takes in a record of a share group.
+    /// Applies a share group record.
     fn replay_shares(&mut self, id: String, record: ShareGroupRecord) {
         let is_share = matches!(self.groups.get(&id), Some(Group::Share(_)));
         if record == ShareGroupRecord::Group(None) {
@@ -147,7 +149,7 @@ impl Shard {
             return;
         }
         if !is_share && !record.is_tombstone() {
-            // What is there for its offsets only makes room for it.
+            // Only a simple group, which just stores offsets, can be replaced.
             if self.groups.get(&id).is_some_and(|group| !matches!(group, Group::Classic(group) if group.is_simple())) {
                 return;
             }
@@ -158,7 +160,7 @@ impl Shard {
         }
     }
 
-    /// The consumer group that a record is for. What is there for its offsets only makes room for it
+    /// Gets or creates the consumer group for a record, replacing a simple group if necessary
     /// (`getOrMaybeCreatePersistedConsumerGroup`).
     fn consumer_group(&mut self, id: &str, create: bool) -> Option<&mut ConsumerGroup> {
         let vacant = match self.groups.get(id) {

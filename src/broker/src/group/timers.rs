@@ -1,21 +1,22 @@
-//! What members of groups without a leader have to do in time (`CoordinatorTimer`). Serves consumer and share groups; invariant: a member
-//! has one timer of a kind at most, and one that is no member any more may still have timers: they come to nothing.
+//! Timers for consumer and share groups (`CoordinatorTimer`).
+//!
+//! A member has at most one timer of each kind. Leftover timers of removed members have no effect.
 
 use ottla_world::Time;
 use std::collections::BTreeMap;
 
-/// What is due.
+/// The kind of timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Due {
-    /// A sign of life.
+    /// The session timeout.
     Session,
-    /// The end of a member epoch in which partitions have to be given back.
+    /// The deadline for revoking partitions in this member epoch.
     Rebalance { epoch: i32 },
-    /// A JoinGroup of a member that was told to join again.
+    /// The deadline for a classic member to rejoin.
     Join,
-    /// A SyncGroup of a member that joined.
+    /// The deadline for a classic member to send SyncGroup.
     Sync,
-    /// To find the topics that the group's patterns stand for; it belongs to the group, not to a member.
+    /// A regex refresh. This timer belongs to the group, not to a member.
     Patterns,
 }
 
@@ -32,12 +33,12 @@ impl Due {
     }
 }
 
-/// A wish to change a member's timers.
+/// A change to a member's timers.
 #[derive(Clone, Debug)]
 pub(crate) enum TimerChange {
-    /// Due so many milliseconds from now, whatever was before.
+    /// Starts or restarts a timer, with a delay in milliseconds.
     Start(String, Due, i32),
-    /// The same, unless such a timer runs.
+    /// Starts a timer unless it is already running.
     StartIfNone(String, Due, i32),
     Cancel(String, Due),
     CancelAll(String),
@@ -67,7 +68,8 @@ impl Timers {
         self.all.values().map(|(at, _)| *at).min()
     }
 
-    /// Takes out one that is due: group, member, and what. What comes of it may stop others.
+    /// Removes the earliest expired timer and returns its group, member and kind. Timers are taken one at a time, because
+    /// handling one may cancel others.
     pub(crate) fn take_due(&mut self, now: Time) -> Option<(String, String, Due)> {
         let (key, _) = self.all.iter().filter(|(_, (at, _))| *at <= now).min_by_key(|(_, (at, _))| *at)?;
         let ((group, member, kind), (_, due)) = (key.clone(), self.all[key]);
@@ -75,7 +77,7 @@ impl Timers {
         Some((group, member, due))
     }
 
-    /// Whether the group's patterns are being looked at.
+    /// Whether a regex refresh is scheduled for the group.
     pub(crate) fn resolves_patterns(&self, group: &str) -> bool {
         self.all.contains_key(&(group.to_owned(), String::new(), Due::Patterns.kind()))
     }

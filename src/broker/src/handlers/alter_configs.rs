@@ -1,10 +1,10 @@
-//! Changes of settings, before the controller sees them (`ConfigAdminManager.preprocess`): IncrementalAlterConfigs, and AlterConfigs, which
-//! replaces all that a resource has.
+//! Preprocesses IncrementalAlterConfigs and AlterConfigs before forwarding them (`ConfigAdminManager.preprocess`). AlterConfigs
+//! replaces a resource's whole configuration.
 //!
-//! Serves admin clients. Invariant: a broker refuses what brokers could not live by, and sets what is its own affair; all else the controller
-//! decides. The answer has a row for each resource, in the order of the request.
+//! The broker validates broker configurations and applies logger changes itself; the controller handles the rest. The response
+//! lists the resources in request order.
 
-use crate::{connections::RequestId, node::Broker, refusal::Refusal};
+use crate::{connections::RequestId, node::Broker, refusal::RequestError};
 use ottla_controller::{answers::Change, image::ConfigResource};
 use ottla_wire::{
     ErrorCode, KafkaVersion, Request, RequestKind, ResponseKind, StrBytes,
@@ -20,20 +20,20 @@ use std::collections::BTreeMap;
 
 const BROKER: i8 = 4;
 const BROKER_LOGGER: i8 = 8;
-/// Topics, client metrics, groups: the controller's alone.
-const OTHERS: [i8; 3] = [2, 16, 32];
+/// The resource types that only the controller handles: topics, client metrics and groups.
+const CONTROLLER_RESOURCES: [i8; 3] = [2, 16, 32];
 
 const SET: i8 = 0;
 const DELETE: i8 = 1;
 const APPEND: i8 = 2;
 const SUBTRACT: i8 = 3;
 
-type Outcome = Result<(), Refusal>;
+type Outcome = Result<(), RequestError>;
 
-/// A resource as both requests name it.
+/// A resource's type and name.
 type Key = (i8, StrBytes);
 
-/// The resources of a request in their order, with what this broker has decided already.
+/// A request's resources in order, with the results that were determined locally.
 #[derive(Clone, Debug)]
 pub(crate) struct Preprocessed {
     rows: Vec<(Key, Option<Outcome>)>,
@@ -83,7 +83,7 @@ impl Broker {
         self.forward(cx, id, request);
     }
 
-    /// The controller's answer, and what was decided here.
+    /// Merges the local results into the controller's response.
     pub(crate) fn with_preprocessed(&mut self, id: RequestId, response: ResponseKind) -> ResponseKind {
         match self.preprocessed_configs.remove(&id) {
             Some(preprocessed) => preprocessed.reassemble(response),
@@ -97,20 +97,20 @@ impl Broker {
         replaces: bool,
         validate_only: bool,
     ) -> Vec<(Key, Option<Outcome>)> {
-        let invalid = |text: String| Err(Refusal::new(ErrorCode::InvalidRequest, text));
-        let is_twice = |key: &Key| resources.iter().filter(|(other, _)| other == key).count() > 1;
+        let invalid = |text: String| Err(RequestError::new(ErrorCode::InvalidRequest, text));
+        let is_duplicate = |key: &Key| resources.iter().filter(|(other, _)| other == key).count() > 1;
         let mut rows = Vec::new();
         for (key, changes) in &resources {
             let outcome = match check_changes(changes) {
-                _ if is_twice(key) => Some(invalid("Each resource must appear at most once.".to_owned())),
+                _ if is_duplicate(key) => Some(invalid("Each resource must appear at most once.".to_owned())),
                 Err(text) => Some(invalid(text)),
                 Ok(()) => match key.0 {
                     BROKER_LOGGER if !replaces => {
                         let done = self.loggers.alter(self.config.node_id, &key.1, changes, validate_only);
-                        Some(done.map_err(|error| Refusal::new(error.code, error.message)))
+                        Some(done.map_err(|error| RequestError::new(error.code, error.message)))
                     }
                     BROKER => self.check_broker(&key.1, changes, replaces).err().map(Err),
-                    other if OTHERS.contains(&other) => None,
+                    other if CONTROLLER_RESOURCES.contains(&other) => None,
                     other => Some(invalid(format!("Unknown resource type {other}"))),
                 },
             };
@@ -119,9 +119,9 @@ impl Broker {
         rows
     }
 
-    /// Whether this broker, or any, could live by all settings that are there after these changes.
+    /// Validates the per-broker or cluster-wide configuration that these changes would produce.
     fn check_broker(&self, name: &str, changes: &[Change<'_>], replaces: bool) -> Outcome {
-        let invalid = |text: String| Refusal::new(ErrorCode::InvalidRequest, text);
+        let invalid = |text: String| RequestError::new(ErrorCode::InvalidRequest, text);
         let me = self.config.node_id;
         let target = match (name, name.parse::<i32>()) {
             ("", _) => ConfigResource::DefaultBroker,
@@ -153,7 +153,7 @@ impl Broker {
     }
 }
 
-/// What is wrong with the changes of any resource.
+/// Rejects duplicate keys and null values.
 fn check_changes(changes: &[Change<'_>]) -> Result<(), String> {
     if changes.iter().enumerate().any(|(at, change)| changes[..at].iter().any(|other| other.0 == change.0)) {
         return Err("Error due to duplicate config keys".to_owned());
@@ -163,9 +163,9 @@ fn check_changes(changes: &[Change<'_>]) -> Result<(), String> {
     if empty.is_empty() { Ok(()) } else { Err(format!("Null value not supported for : {}", empty.join(", "))) }
 }
 
-/// Only lists can be added to; the controller puts them together.
+/// Checks that an append or subtract targets a list setting. The controller applies the operation.
 fn check_list(name: &str, operation: i8) -> Outcome {
-    let invalid = |text: String| Err(Refusal::new(ErrorCode::InvalidConfig, text));
+    let invalid = |text: String| Err(RequestError::new(ErrorCode::InvalidConfig, text));
     let what = if operation == APPEND { "append" } else { "subtract" };
     match config_key(ConfigKind::Broker, name) {
         None => invalid(format!("Unknown config name: {name}")),
@@ -177,7 +177,7 @@ fn check_list(name: &str, operation: i8) -> Outcome {
 }
 
 impl Preprocessed {
-    /// The rows of the request, each with what was decided here or by the controller, whose answer has only the others.
+    /// Combines the local results and the controller's results in request order.
     fn reassemble(self, theirs: ResponseKind) -> ResponseKind {
         let is_legacy = matches!(theirs, ResponseKind::AlterConfigs(_));
         let decided: BTreeMap<Key, (i16, Option<StrBytes>)> = match theirs {
@@ -196,7 +196,7 @@ impl Preprocessed {
         let rows = self.rows.into_iter().map(|(key, outcome)| {
             let (code, text) = match outcome {
                 Some(Ok(())) => (0, None),
-                Some(Err(Refusal { error, text })) => (error.code(), Some(str_bytes(&text))),
+                Some(Err(RequestError { error, text })) => (error.code(), Some(str_bytes(&text))),
                 None => decided.get(&key).cloned().unwrap_or((ErrorCode::UnknownServerError.code(), None)),
             };
             (key, code, text)

@@ -1,5 +1,4 @@
-//! The cluster as a whole (`DescribeCluster`). Serves admin clients; invariant: fenced brokers are shown only to those who
-//! ask for them.
+//! Handles DescribeCluster. Fenced brokers are included only on request.
 
 use crate::{connections::RequestId, node::Broker};
 use ottla_controller::wrong_endpoint;

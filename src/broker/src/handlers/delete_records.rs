@@ -1,5 +1,5 @@
-//! DeleteRecords (`ReplicaManager.deleteRecords`, KIP-107): raises log start offsets. Serves admin clients; invariant: it is
-//! answered when every living replica has forgotten the records, with the lowest start among them.
+//! Handles DeleteRecords (`ReplicaManager.deleteRecords`, KIP-107). The response waits until every live replica has advanced
+//! its log start offset, and reports the low watermark.
 
 use super::order::by_topic;
 use crate::{
@@ -45,7 +45,7 @@ impl Broker {
         self.try_delete(cx, id);
     }
 
-    /// Raises the start of one partition; where it is now to be on every replica.
+    /// Advances a partition's log start offset, and returns the offset that all replicas must reach.
     fn delete_before(
         &mut self,
         cx: &mut Context<'_>,
@@ -78,7 +78,7 @@ impl Broker {
         Ok((place, offset))
     }
 
-    /// Answers if all replicas have followed, or the time is over.
+    /// Completes the request if all live replicas have caught up or it has timed out.
     pub(crate) fn try_delete(&mut self, cx: &mut Context<'_>, id: RequestId) {
         let Some(mut delayed) = self.purgatory.deletes.remove(&id) else { return };
         let late = delayed.deadline <= cx.now();
@@ -108,7 +108,7 @@ impl Broker {
         self.purgatory.deletes.insert(id, delayed);
     }
 
-    /// The lowest log start offset of a partition's living replicas (`Partition.lowWatermarkIfLeader`).
+    /// The lowest log start offset among the live replicas (`Partition.lowWatermarkIfLeader`).
     fn low_watermark(&self, place: TopicIdPartition) -> Result<i64, ErrorCode> {
         let Some(Partition { log, role: Role::Leader(leading), .. }) = self.replicas.partitions.get(&place) else {
             return Err(ErrorCode::NotLeaderOrFollower);

@@ -1,5 +1,5 @@
-//! Topics in pages (`DescribeTopicPartitionsRequestHandler`, KIP-966). Serves admin clients; invariant: a page holds at most as
-//! many partitions as asked for, and the cursor names the next one.
+//! Handles DescribeTopicPartitions (`DescribeTopicPartitionsRequestHandler`, KIP-966). Each page respects the partition limit,
+//! and its cursor points to the next partition.
 
 use super::metadata::{ids, is_internal, is_valid_name};
 use crate::{connections::RequestId, node::Broker};
@@ -37,7 +37,7 @@ impl Broker {
         if let Some(cursor) = &request.cursor
             && (cursor.partition_index < 0 || !(everything || names.contains(&from)))
         {
-            return self.respond(cx, id, refused(request));
+            return self.respond(cx, id, invalid_cursor_response(request));
         }
         let max = self.config.int("max.request.partition.size.limit");
         let mut left = request.response_partition_limit.min(max).max(1) as usize;
@@ -60,7 +60,7 @@ impl Broker {
         self.respond(cx, id, ResponseKind::DescribeTopicPartitions(response));
     }
 
-    /// At most `max` partitions of a topic, and the one that comes next.
+    /// Describes at most `max` partitions of a topic, and returns the next partition's index.
     fn described_topic(
         &self,
         name: &str,
@@ -90,12 +90,12 @@ impl Broker {
         state: &PartitionState,
         listener: &str,
     ) -> DescribeTopicPartitionsResponsePartition {
-        let lives = state.has_leader() && self.is_reachable(state.leader, listener);
-        let error = if lives { ErrorCode::None } else { ErrorCode::LeaderNotAvailable };
+        let has_live_leader = state.has_leader() && self.is_reachable(state.leader, listener);
+        let error = if has_live_leader { ErrorCode::None } else { ErrorCode::LeaderNotAvailable };
         DescribeTopicPartitionsResponsePartition::default()
             .with_error_code(error.code())
             .with_partition_index(index)
-            .with_leader_id(BrokerId(if lives { state.leader } else { -1 }))
+            .with_leader_id(BrokerId(if has_live_leader { state.leader } else { -1 }))
             .with_leader_epoch(state.leader_epoch)
             .with_replica_nodes(ids(&state.replicas))
             .with_isr_nodes(ids(&state.isr))
@@ -105,8 +105,8 @@ impl Broker {
     }
 }
 
-/// A cursor that points at no topic of the request, or before its first partition.
-fn refused(request: &DescribeTopicPartitionsRequest) -> ResponseKind {
+/// The error response for a cursor with a negative partition or a topic that is not in the request.
+fn invalid_cursor_response(request: &DescribeTopicPartitionsRequest) -> ResponseKind {
     let row = |topic: &TopicRequest| {
         DescribeTopicPartitionsResponseTopic::default()
             .with_error_code(ErrorCode::InvalidRequest.code())

@@ -1,5 +1,4 @@
-//! What a broker can take while it runs (`DynamicBrokerConfig.validate`). Serves changes of brokers' settings; invariant: what passes here, a
-//! broker could also have been started with.
+//! Validates dynamic broker configuration (`DynamicBrokerConfig.validate`). Any accepted value is also valid at startup.
 
 use crate::{BrokerConfig, node::Broker};
 use ottla_controller::image::ConfigResource;
@@ -12,7 +11,7 @@ use std::collections::BTreeMap;
 
 type Settings = BTreeMap<String, String>;
 
-/// Numbers of threads that may at most double or halve while a broker runs.
+/// Thread counts that one dynamic update may at most double or halve.
 const THREADS: [&str; 5] = [
     "background.threads",
     "num.io.threads",
@@ -24,15 +23,17 @@ const CLEANER_THREADS: &str = "log.cleaner.threads";
 const CLEANER_BUFFER: &str = "log.cleaner.dedupe.buffer.size";
 
 impl Broker {
-    /// Checks all settings that this broker, or all of them, will have been given while running.
+    /// Validates the full set of dynamic settings for this broker or for the cluster default.
     pub(super) fn check_dynamic(&self, all: &Settings, target: &ConfigResource) -> Result<(), String> {
         check_each(self.config.version, all, *target != ConfigResource::DefaultBroker)?;
-        let after = |name: &str| self.after(all, target, name).and_then(|value| value.trim().parse::<i64>().ok());
-        let (threads, buffer) = (after(CLEANER_THREADS).unwrap_or(1), after(CLEANER_BUFFER).unwrap_or(i64::MAX));
+        let new_value =
+            |name: &str| self.new_value(all, target, name).and_then(|value| value.trim().parse::<i64>().ok());
+        let (threads, buffer) =
+            (new_value(CLEANER_THREADS).unwrap_or(1), new_value(CLEANER_BUFFER).unwrap_or(i64::MAX));
         if buffer.checked_div(threads).ok_or("/ by zero")? <= 1 << 20 {
             return Err(format!("requirement failed: {CLEANER_BUFFER} must be at least 1MB per cleaner thread."));
         }
-        let fault = self.thread_fault(all, &after);
+        let fault = self.thread_count_error(all, &new_value);
         fault.map_or(Ok(()), |fault| {
             Err(format!(
                 "Invalid value org.apache.kafka.common.config.ConfigException: {fault} for configuration Invalid dynamic \
@@ -41,8 +42,8 @@ impl Broker {
         })
     }
 
-    /// The value that a setting will have here: this broker's own goes before that of all brokers, and both before what it was started with.
-    fn after<'a>(&'a self, all: &'a Settings, target: &ConfigResource, name: &str) -> Option<&'a str> {
+    /// A setting's value after the change. The order of precedence is per-broker, cluster default, then static.
+    fn new_value<'a>(&'a self, all: &'a Settings, target: &ConfigResource, name: &str) -> Option<&'a str> {
         let own = ConfigResource::Broker(self.config.node_id);
         let layer = |resource: &ConfigResource| match resource == target {
             true => all.get(name).map(String::as_str),
@@ -51,12 +52,12 @@ impl Broker {
         layer(&own).or_else(|| layer(&ConfigResource::DefaultBroker)).or_else(|| self.config.setting(name))
     }
 
-    /// What is wrong with numbers of threads.
-    fn thread_fault(&self, all: &Settings, after: &dyn Fn(&str) -> Option<i64>) -> Option<String> {
+    /// Returns an error message if a thread count change is invalid.
+    fn thread_count_error(&self, all: &Settings, new_value: &dyn Fn(&str) -> Option<i64>) -> Option<String> {
         let now = |name: &str| self.broker_setting(name).and_then(|now| now.trim().parse::<i64>().ok());
         let pools = THREADS.iter().filter(|name| all.contains_key(**name));
         let fault = pools.filter_map(|name| {
-            let (now, new) = (now(name)?, after(name)?);
+            let (now, new) = (now(name)?, new_value(name)?);
             let wrong = match new {
                 _ if new == now => return None,
                 ..=0 => "value should be at least 1".to_owned(),
@@ -66,7 +67,7 @@ impl Broker {
             };
             Some(format!("Dynamic thread count update validation failed for {name}={new}, {wrong}"))
         });
-        let cleaners = || match (after(CLEANER_THREADS)?, now(CLEANER_THREADS)?) {
+        let cleaners = || match (new_value(CLEANER_THREADS)?, now(CLEANER_THREADS)?) {
             (..1, _) => Some("Log cleaner threads should be at least 1".to_owned()),
             (new, now) if new < now / 2 => {
                 Some(format!("Log cleaner threads cannot be reduced to less than half the current value {now}"))
@@ -79,7 +80,7 @@ impl Broker {
         fault.into_iter().next().or_else(cleaners)
     }
 
-    /// The value in force of one of this broker's own settings: changed, given at the start, or built in.
+    /// The effective value of a broker setting: dynamic, static or default.
     pub(crate) fn broker_setting(&self, name: &str) -> Option<&str> {
         let own = ConfigResource::Broker(self.config.node_id);
         let changed = self.image.config(&own, name).or_else(|| self.image.config(&ConfigResource::DefaultBroker, name));
@@ -92,7 +93,7 @@ fn check_each(version: KafkaVersion, all: &Settings, per_broker: bool) -> Result
     let mode = |name: &str| config_key_in(version, ConfigKind::Broker, name).map(|key| key.update);
     let refuse = |why: &str, wrong: &dyn Fn(&str) -> bool| {
         let names = hash_map_order(all.keys().map(String::as_str).filter(|name| wrong(name)));
-        // The sets were Scala's.
+        // ZooKeeper-era brokers print Scala sets.
         let (open, close) = if version.has_zookeeper() { ("Set(", ")") } else { ("[", "]") };
         if names.is_empty() { Ok(()) } else { Err(format!("{why}: {open}{}{close}", names.join(", "))) }
     };

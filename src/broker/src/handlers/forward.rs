@@ -1,5 +1,4 @@
-//! Forwarding (`ForwardingManager`): what the controller decides goes to it in an envelope, its answer comes back as it is.
-//! Serves admin clients; invariant: the broker changes nothing in request or answer.
+//! Forwards admin requests to the controller in an Envelope and relays the responses (`ForwardingManager`).
 
 use crate::{connections::RequestId, controller_channel::Purpose, node::Broker};
 use bytes::Bytes;
@@ -18,7 +17,7 @@ use ottla_wire::{
 };
 use ottla_world::{Context, Time};
 
-/// How long a forwarded request is tried, in milliseconds (`request.timeout.ms`).
+/// The timeout of a forwarded request in milliseconds (`request.timeout.ms`).
 const FORWARD_MS: u64 = 60_000;
 
 impl Broker {
@@ -47,7 +46,7 @@ impl Broker {
         self.uplink.call(now, purpose, 0, RequestKind::Envelope(envelope), timeout_ms);
     }
 
-    /// The controller's answer to a forwarded request.
+    /// Relays the controller's response to the client.
     pub(crate) fn forwarded(
         &mut self,
         cx: &mut Context<'_>,
@@ -65,14 +64,14 @@ impl Broker {
         self.respond(cx, id, response);
     }
 
-    /// No controller answered in time.
-    pub(crate) fn forward_given_up(&mut self, cx: &mut Context<'_>, id: RequestId, key: ApiKey) {
+    /// Fails a forwarded request that timed out.
+    pub(crate) fn forward_timed_out(&mut self, cx: &mut Context<'_>, id: RequestId, key: ApiKey) {
         let response = self.with_preprocessed(id, failure(key, ErrorCode::RequestTimedOut));
         self.respond(cx, id, response);
     }
 }
 
-/// An answer that says only that it failed.
+/// Builds a minimal error response for a forwarded API.
 pub(crate) fn failure(key: ApiKey, error: ErrorCode) -> ResponseKind {
     let code = error.code();
     match key {

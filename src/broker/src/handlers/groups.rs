@@ -1,5 +1,5 @@
-//! Groups on a broker: finding the coordinator, feeding it, writing its records. Serves consumers; invariant: an answer that
-//! depends on records leaves when the high watermark has passed them.
+//! Handles FindCoordinator, passes group requests to the coordinator and appends its records. A response that depends on
+//! records is sent once the high watermark has passed them.
 
 use super::{topic_ids::name_topics, transactions::TRANSACTION_TOPIC};
 use crate::{
@@ -29,10 +29,10 @@ use std::collections::BTreeSet;
 pub(crate) const OFFSETS_TOPIC: &str = "__consumer_offsets";
 /// The kind of coordinator that keeps share partitions' states (`CoordinatorType.SHARE`).
 pub(crate) const SHARE_KEY_TYPE: i8 = 2;
-/// How long answers of the transaction coordinator wait for their records' replicas.
+/// The replication timeout for a response created with `PendingReplies::one`.
 const COMMIT_TIMEOUT_MS: u64 = 5000;
 
-/// Answers that wait for records.
+/// Responses that are waiting for records to be committed.
 #[derive(Clone, Debug)]
 pub(crate) struct PendingReplies {
     place: TopicIdPartition,
@@ -43,7 +43,7 @@ pub(crate) struct PendingReplies {
 }
 
 impl PendingReplies {
-    /// An answer that leaves when the high watermark has reached `required`.
+    /// A single response, sent when the high watermark reaches `required`.
     pub(crate) fn one(
         now: Time,
         place: TopicIdPartition,
@@ -79,7 +79,7 @@ impl Broker {
         };
         match self.groups.handle(asked, &request.body) {
             Some(decisions) => {
-                let awaited = self.unwritten(&request.body);
+                let awaited = self.uncommitted_end_offset(&request.body);
                 for decision in decisions {
                     match awaited {
                         Some((place, required)) if decision.records.is_empty() => {
@@ -99,7 +99,7 @@ impl Broker {
         }
     }
 
-    /// What brokers beside ZooKeeper say to members of the consumer protocol: their coordinator is the old one.
+    /// Rejects consumer protocol requests in ZooKeeper mode, whose coordinator supports only classic groups.
     fn classic_only(&self, body: &RequestKind) -> Option<ResponseKind> {
         let code = ErrorCode::UnsupportedVersion.code();
         Some(match body {
@@ -116,10 +116,10 @@ impl Broker {
         })
     }
 
-    /// What an answer has to wait for that no record of its own holds back: all that is written of the group is to be committed
-    /// first. A coordinator that was replaced and does not know it would tell what nobody else knows, or no more. So it is for whatever
-    /// may write, and for stable offsets (`CoordinatorRuntime`: a write without records waits for the last one with some).
-    fn unwritten(&self, body: &RequestKind) -> Option<(TopicIdPartition, i64)> {
+    /// The offset that must be committed before responding to a request that wrote no records itself. Without this wait, a
+    /// deposed coordinator could expose uncommitted state. This applies to consumer and share heartbeats and to stable offset
+    /// fetches (in `CoordinatorRuntime`, an empty write waits for the previous write).
+    fn uncommitted_end_offset(&self, body: &RequestKind) -> Option<(TopicIdPartition, i64)> {
         let group = match body {
             RequestKind::OffsetFetch(r) if r.require_stable => r.groups.first().map_or(&r.group_id, |g| &g.group_id),
             RequestKind::ConsumerGroupHeartbeat(r) => &r.group_id,
@@ -188,7 +188,7 @@ impl Broker {
         Ok(broker.id)
     }
 
-    /// Carries a decision out: records first, answers when they are committed.
+    /// Appends a decision's records, and sends its responses once they are committed.
     pub(crate) fn decide(&mut self, cx: &mut Context<'_>, decision: Decision) {
         let Decision { partition, records, replies, ticket, log } = decision;
         server_log::groups(cx, self.config.node_id, partition, log);
@@ -235,7 +235,7 @@ impl Broker {
         }
     }
 
-    /// Sends the answers whose records are committed, or that waited too long.
+    /// Sends the responses whose writes have committed, failed or timed out.
     pub(crate) fn send_committed(&mut self, cx: &mut Context<'_>) {
         let (now, mut left, mut tickets) = (cx.now(), Vec::new(), Vec::new());
         for pending in std::mem::take(&mut self.pending_replies) {
@@ -278,13 +278,13 @@ impl Broker {
         self.send_committed(cx);
     }
 
-    /// Leadership of partitions changed: groups come and go with those of `__consumer_offsets`.
+    /// Loads or unloads groups when the leadership of `__consumer_offsets` partitions changes.
     pub(crate) fn follow_groups(&mut self, cx: &mut Context<'_>, changed: &[TopicIdPartition]) {
         for place in changed {
             let partition = self.replicas.partitions.get(place);
             let is_offsets = match (partition, self.image.topic(OFFSETS_TOPIC)) {
                 (Some(p), _) => p.topic == OFFSETS_TOPIC,
-                // Gone from here: deleted with its topic, or moved away.
+                // The replica was deleted with its topic or reassigned.
                 (None, topic) => topic.is_none_or(|topic| topic.id == place.0),
             };
             if !is_offsets {
@@ -300,7 +300,7 @@ impl Broker {
         }
     }
 
-    /// Topics were deleted: what groups committed of them goes, too.
+    /// Deletes the groups' offsets and state metadata for deleted topics.
     pub(crate) fn forget_offsets(&mut self, cx: &mut Context<'_>, topics: &BTreeSet<String>) {
         if !topics.is_empty() {
             let image = self.image.clone();
@@ -334,7 +334,7 @@ impl Broker {
     }
 }
 
-/// The same answer, but it failed.
+/// Turns a response into an error response.
 fn failed(reply: ResponseKind, error: ErrorCode) -> ResponseKind {
     let code = error.code();
     match reply {

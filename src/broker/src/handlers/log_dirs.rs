@@ -1,5 +1,5 @@
-//! What lies in the log directory (`ReplicaManager.describeLogDirs`, `alterReplicaLogDirs`). Serves admin clients; invariant: a broker has
-//! one directory, so no log ever moves.
+//! Handles DescribeLogDirs and AlterReplicaLogDirs (`ReplicaManager.describeLogDirs`, `alterReplicaLogDirs`). A broker has one
+//! log directory, so logs never move.
 
 use crate::{connections::RequestId, node::Broker, replica::Partition};
 use ottla_wire::{
@@ -15,7 +15,7 @@ use ottla_wire::{
 use ottla_world::Context;
 use std::collections::BTreeMap;
 
-/// Size of the volume, where the disk has no bounds of its own: what a laptop might have.
+/// The volume size reported for a disk with no capacity limit, typical of a laptop.
 const VOLUME_BYTES: i64 = 512 << 30;
 
 impl Broker {
@@ -50,16 +50,16 @@ impl Broker {
     }
 
     pub(crate) fn describe_log_dirs(&mut self, cx: &mut Context<'_>, id: RequestId, request: &DescribeLogDirsRequest) {
-        let asked = |p: &Partition| match &request.topics {
+        let is_requested = |p: &Partition| match &request.topics {
             None => true,
             Some(topics) => topics.iter().any(|t| *t.topic.0 == *p.topic && t.partitions.contains(&p.index)),
         };
         let mut topics: BTreeMap<&str, Vec<DescribeLogDirsPartition>> = BTreeMap::new();
-        // Logs are in a hash table, and groups of them in a map.
+        // Match Kafka's order: it iterates a hash table of logs and groups them into a map.
         let mut logs: Vec<&Partition> = self.replicas.partitions.values().collect();
         order_by_hash(&mut logs, |p| topic_partition_hash(&p.topic, p.index), 16);
-        for p in logs.into_iter().filter(|p| asked(p)) {
-            // How far this log is behind its high watermark: nothing, but for a log that is being moved.
+        for p in logs.into_iter().filter(|p| is_requested(p)) {
+            // The lag behind the high watermark. In Kafka it is non-zero only for a log that is being moved.
             let lag = (p.log.high_watermark() - p.log.log_end_offset()).max(0);
             let row = DescribeLogDirsPartition::default()
                 .with_partition_index(p.index)

@@ -1,5 +1,5 @@
-//! Quotas, users' credentials, and names of what has settings. Serves admin clients; invariant: all is read from this broker's copy of the
-//! metadata; beside ZooKeeper, quotas from there.
+//! Handles DescribeClientQuotas, DescribeUserScramCredentials and ListConfigResources from the broker's metadata image. In
+//! ZooKeeper mode, quotas are read from ZooKeeper.
 
 use crate::{connections::RequestId, node::Broker};
 use ottla_controller::image::{ConfigResource, MetadataImage, quota_entity_hash};
@@ -57,20 +57,20 @@ impl Broker {
         self.respond(cx, id, ResponseKind::DescribeClientQuotas(response));
     }
 
-    /// `ScramImage.describe`: how users' passwords are hashed, never what is kept of them.
+    /// Returns each user's SCRAM mechanisms and iterations, but never the stored keys (`ScramImage.describe`).
     pub(crate) fn describe_credentials(
         &mut self,
         cx: &mut Context<'_>,
         id: RequestId,
         request: &DescribeUserScramCredentialsRequest,
     ) {
-        let asked: Vec<&str> = request.users.iter().flatten().map(|user| &*user.name).collect();
+        let requested: Vec<&str> = request.users.iter().flatten().map(|user| &*user.name).collect();
         let mut found: BTreeMap<&str, Vec<CredentialInfo>> = BTreeMap::new();
         for credential in self.image.credentials().values() {
             let info = CredentialInfo::default().with_mechanism(credential.mechanism);
             found.entry(&credential.name).or_default().push(info.with_iterations(credential.iterations));
         }
-        let users: BTreeSet<&str> = match asked.as_slice() {
+        let users: BTreeSet<&str> = match requested.as_slice() {
             [] => found.keys().copied().collect(),
             some => some.iter().copied().collect(),
         };
@@ -82,7 +82,7 @@ impl Broker {
             let twice = "Cannot describe SCRAM credentials for the same user twice in a single request";
             let missing = "Attempt to describe a user credential that does not exist";
             match found.get(user) {
-                _ if asked.iter().filter(|other| **other == user).count() > 1 => {
+                _ if requested.iter().filter(|other| **other == user).count() > 1 => {
                     refused(ErrorCode::DuplicateResource, format!("{twice}: {user}"))
                 }
                 None => refused(ErrorCode::ResourceNotFound, format!("{missing}: {user}")),
@@ -109,12 +109,12 @@ impl Broker {
             let response = ListConfigResourcesResponse::default().with_error_code(ErrorCode::UnsupportedVersion.code());
             return self.respond(cx, id, response.into());
         }
-        let is_asked = |kind: &&i8| request.resource_types.is_empty() || request.resource_types.contains(kind);
+        let is_requested = |kind: &&i8| request.resource_types.is_empty() || request.resource_types.contains(kind);
         let mut found: Vec<(i8, String)> = Vec::new();
-        for kind in known.iter().filter(is_asked) {
+        for kind in known.iter().filter(is_requested) {
             match kind {
                 2 => {
-                    // A tree of their hashes.
+                    // Kafka stores topics in a tree ordered by hash code.
                     let mut names: Vec<&String> = self.image.topic_ids().keys().collect();
                     names.sort_by_key(|name| string_hash(name));
                     found.extend(names.into_iter().map(|name| (2, name.clone())));
@@ -134,7 +134,7 @@ impl Broker {
     }
 }
 
-/// What is wrong with what is looked for (`ClientQuotasImage.describe`).
+/// Validates a quota filter (`ClientQuotasImage.describe`).
 fn check(components: &[ComponentData]) -> Result<(), (ErrorCode, String)> {
     let invalid = |text: &str| Err((ErrorCode::InvalidRequest, text.to_owned()));
     for (at, component) in components.iter().enumerate() {
@@ -167,7 +167,7 @@ fn check(components: &[ComponentData]) -> Result<(), (ErrorCode, String)> {
     }
 }
 
-/// Whether an entity has a part that a component asks for: exactly (0), the default (1), any (2).
+/// Whether an entity matches a filter component. The match types are exact (0), default (1) and any (2).
 fn matches(component: &ComponentData, entity: &Entity) -> bool {
     let part = entity.iter().find(|(entity_type, _)| *entity_type == *component.entity_type);
     match (component.match_type, part) {

@@ -1,5 +1,4 @@
-//! Metadata of topics (`MetadataRequest`) and automatic creation. Serves clients; invariant:
-//! only unfenced brokers are shown, and a topic is made by the controller alone.
+//! Handles Metadata requests and automatic topic creation. Responses list only unfenced brokers.
 
 use super::transactions::TRANSACTION_TOPIC;
 use crate::{connections::RequestId, controller_channel::Purpose, node::Broker};
@@ -20,7 +19,7 @@ use ottla_wire::{
 };
 use ottla_world::{Context, Time};
 
-/// Kafka's own topics.
+/// Whether this is one of Kafka's internal topics.
 pub(crate) fn is_internal(name: &str) -> bool {
     matches!(name, "__consumer_offsets" | "__transaction_state" | "__share_group_state")
 }
@@ -34,22 +33,22 @@ pub(crate) fn is_valid_name(name: &str) -> bool {
 /// The first version whose clients know the error `LISTENER_NOT_FOUND`.
 const LISTENER_NOT_FOUND: i16 = 6;
 
-/// The first version that can ask by id.
+/// The first version that supports topic IDs in the request.
 const BY_ID: i16 = 12;
 
-/// What is wrong with the topics that are asked for.
-fn fault(version: i16, topics: &[MetadataRequestTopic]) -> Option<ErrorCode> {
+/// Validates the requested topics and returns any error.
+fn validation_error(version: i16, topics: &[MetadataRequestTopic]) -> Option<ErrorCode> {
     let has_id = |topic: &MetadataRequestTopic| !topic.topic_id.is_nil();
     if version < BY_ID {
         return topics.iter().any(|topic| topic.name.is_none() || has_id(topic)).then_some(ErrorCode::InvalidRequest);
     }
-    // Neither a name nor an id: Kafka's broker stumbles over it.
+    // Kafka throws an unexpected exception for a topic with neither a name nor an ID.
     let is_nothing = !topics.iter().any(has_id) && topics.iter().any(|topic| topic.name.is_none());
     is_nothing.then_some(ErrorCode::UnknownServerError)
 }
 
-/// An answer that is nothing but an error (`MetadataRequest.getErrorResponse`).
-fn refused(version: i16, request: &MetadataRequest, error: ErrorCode) -> ResponseKind {
+/// Builds an error response (`MetadataRequest.getErrorResponse`).
+fn error_response(version: i16, request: &MetadataRequest, error: ErrorCode) -> ResponseKind {
     let row = |topic: &MetadataRequestTopic| {
         MetadataResponseTopic::default()
             .with_error_code(error.code())
@@ -74,11 +73,11 @@ fn hide_missing_listeners(topics: &mut [MetadataResponseTopic]) {
     }
 }
 
-/// The first version whose answer has an error of its own.
+/// The first version with a top-level error code.
 const ERROR_CODE: i16 = 13;
 
-/// Where Scala's `LongMap` has an id while it has eight places: brokers 2, 3, 1.
-fn place_in_long_map(id: i32) -> u32 {
+/// An ID's slot in a Scala `LongMap` with eight slots, which orders brokers as 2, 3, 1.
+fn long_map_slot(id: i32) -> u32 {
     let id = id.cast_unsigned();
     let mixed = (id ^ (id >> 16)).wrapping_mul(0x85eb_ca6b);
     (mixed ^ (mixed >> 13)) & 7
@@ -97,23 +96,23 @@ impl Broker {
         };
         let mut brokers: Vec<MetadataResponseBroker> = self.image.alive_brokers().filter_map(broker).collect();
         if self.config.version.has_zookeeper() && brokers.len() <= 3 {
-            brokers.sort_by_key(|broker| place_in_long_map(broker.node_id.0));
+            brokers.sort_by_key(|broker| long_map_slot(broker.node_id.0));
         }
         let everything =
             request.topics.is_none() || (version == 0 && request.topics.as_ref().is_some_and(Vec::is_empty));
         if version == 0 && request.topics.is_none() {
-            // There the list can't be null.
+            // The topic list is not nullable in version 0.
             return self.connections.refuse(cx, id);
         }
-        if let Some(error) = fault(version, request.topics.as_deref().unwrap_or_default()) {
-            return self.respond(cx, id, refused(version, request, error));
+        if let Some(error) = validation_error(version, request.topics.as_deref().unwrap_or_default()) {
+            return self.respond(cx, id, error_response(version, request, error));
         }
         let creates = request.allow_auto_topic_creation && self.config.flag("auto.create.topics.enable");
         let mut missing = Vec::new();
         let mut topics: Vec<MetadataResponseTopic> = match &request.topics {
             Some(wanted) if !everything => self.wanted_topics(wanted, listener, &mut missing),
             _ => {
-                // Java's hash table has its own order.
+                // Match the iteration order of Java's hash map.
                 let names = unsized_hash_map_order(self.image.topic_ids().keys().map(String::as_str));
                 names
                     .into_iter()
@@ -130,14 +129,14 @@ impl Broker {
             known.for_each(|topic| topic.topic_authorized_operations = acl_ops::ON_TOPIC);
         }
         if creates {
-            // What can't be created is told before what is being created.
+            // Invalid topics come before topics that are being created.
             topics.sort_by_key(|topic| match ErrorCode::from_code(topic.error_code) {
                 ErrorCode::InvalidTopicException => 1,
                 ErrorCode::UnknownTopicOrPartition => 2,
                 _ => 0,
             });
             for name in missing {
-                // Beside ZooKeeper brokers say so of topics that they have just written down.
+                // In ZooKeeper mode, a newly created topic returns `LEADER_NOT_AVAILABLE`.
                 let is_new = self.observer.zookeeper().is_some() && !self.creating.contains(&name);
                 if let Some(row) =
                     topics.iter_mut().find(|row| is_new && row.name.as_ref().is_some_and(|n| **n == *name))
@@ -158,21 +157,22 @@ impl Broker {
         self.respond(cx, id, ResponseKind::Metadata(response));
     }
 
-    /// The broker that clients are told is the controller: with KRaft a random living one stands for it.
+    /// The controller ID reported to clients. In KRaft mode it is a random live broker.
     pub(super) fn named_controller(
         &self,
         cx: &mut Context<'_>,
-        mut living: impl ExactSizeIterator<Item = BrokerId>,
+        mut live: impl ExactSizeIterator<Item = BrokerId>,
     ) -> BrokerId {
         if self.observer.zookeeper().is_some() {
             let controller = self.controller_id().map(BrokerId);
-            return living.find(|id| Some(*id) == controller).unwrap_or(BrokerId(-1));
+            return live.find(|id| Some(*id) == controller).unwrap_or(BrokerId(-1));
         }
-        let n = living.len() as u64;
-        living.nth(cx.rng().below(n) as usize).unwrap_or(BrokerId(-1))
+        let n = live.len() as u64;
+        live.nth(cx.rng().below(n) as usize).unwrap_or(BrokerId(-1))
     }
 
-    /// The topics that are asked for, each once: by their ids if there is any, else by their names, those that are there first.
+    /// Describes each requested topic once. Uses IDs if the request has any; otherwise uses names and lists existing topics
+    /// first.
     fn wanted_topics(
         &self,
         wanted: &[MetadataRequestTopic],
@@ -188,16 +188,16 @@ impl Broker {
                     .with_topic_id(*id)
                     .with_topic_authorized_operations(NOT_ASKED_FOR)
             };
-            let strangers = ids.iter().filter(|id| self.image.topic_by_id(**id).is_none()).map(unknown);
+            let not_found = ids.iter().filter(|id| self.image.topic_by_id(**id).is_none()).map(unknown);
             let known =
                 ids.iter().filter_map(|id| self.image.topic_by_id(*id)).map(|topic| self.topic_row(topic, listener));
-            return strangers.chain(known).collect();
+            return not_found.chain(known).collect();
         }
         let names: IndexSet<&TopicName> = wanted.iter().filter_map(|topic| topic.name.as_ref()).collect();
-        let (known, strangers): (Vec<_>, Vec<_>) = names.into_iter().partition(|name| self.image.topic(name).is_some());
+        let (known, not_found): (Vec<_>, Vec<_>) = names.into_iter().partition(|name| self.image.topic(name).is_some());
         let known =
             known.into_iter().filter_map(|name| self.image.topic(name)).map(|topic| self.topic_row(topic, listener));
-        known.chain(strangers.into_iter().map(|name| missing_row(name, missing))).collect()
+        known.chain(not_found.into_iter().map(|name| missing_row(name, missing))).collect()
     }
 
     fn topic_row(&self, topic: &TopicImage, listener: &str) -> MetadataResponseTopic {
@@ -212,8 +212,8 @@ impl Broker {
     }
 
     fn partition_row(&self, index: i32, state: &PartitionState, listener: &str) -> MetadataResponsePartition {
-        let lives = state.has_leader() && self.is_reachable(state.leader, listener);
-        let error = match lives {
+        let has_live_leader = state.has_leader() && self.is_reachable(state.leader, listener);
+        let error = match has_live_leader {
             true => ErrorCode::None,
             false if state.has_leader() && self.image.is_alive(state.leader) => ErrorCode::ListenerNotFound,
             false => ErrorCode::LeaderNotAvailable,
@@ -221,7 +221,7 @@ impl Broker {
         MetadataResponsePartition::default()
             .with_error_code(error.code())
             .with_partition_index(index)
-            .with_leader_id(BrokerId(if lives { state.leader } else { -1 }))
+            .with_leader_id(BrokerId(if has_live_leader { state.leader } else { -1 }))
             .with_leader_epoch(state.leader_epoch)
             .with_replica_nodes(ids(&state.replicas))
             .with_isr_nodes(ids(&state.isr))
@@ -232,7 +232,7 @@ impl Broker {
         state.replicas.iter().filter(|id| !self.is_reachable(**id, listener)).map(|id| BrokerId(*id)).collect()
     }
 
-    /// Asks the controller for a topic that somebody wants to use (`AutoTopicCreationManager`).
+    /// Requests automatic creation of a topic (`AutoTopicCreationManager`).
     pub(crate) fn auto_create(&mut self, now: Time, name: &str) {
         if !self.creating.insert(name.to_owned()) {
             return;
@@ -279,7 +279,7 @@ impl Broker {
         let request = CreateTopicsRequest::default().with_topics(vec![topic]).with_timeout_ms(30_000);
         let request = RequestKind::CreateTopics(request);
         match self.observer.zookeeper_mut() {
-            Some(beside) => beside.want_created(request),
+            Some(zk_broker) => zk_broker.queue_creation(request),
             None => self.send_forwarded(now, Purpose::AutoCreate, (CREATE_TOPICS_VERSION, None), &request, 30_000),
         }
     }

@@ -1,5 +1,5 @@
-//! What a broker answers (`KafkaApis`): one file a concern. Serves the node; invariant: an answer is decided from this broker's
-//! own state, its copy of the metadata, what it reads in ZooKeeper, or by the controller it forwards to.
+//! The broker's request handlers (`KafkaApis`). They use only the broker's own state, its metadata image, ZooKeeper, or the
+//! controller's response to a forwarded request.
 
 mod alter_configs;
 mod cluster;
@@ -22,7 +22,7 @@ mod topic_ids;
 mod transactions;
 
 pub(crate) use alter_configs::Preprocessed;
-pub(crate) use fetch::{FetchScope, Terms};
+pub(crate) use fetch::{FetchParams, FetchScope};
 pub(crate) use forward::failure;
 pub(crate) use groups::{OFFSETS_TOPIC, PendingReplies, SHARE_KEY_TYPE};
 pub(crate) use share::{AcknowledgeStatus, ShareRequest};
@@ -37,7 +37,7 @@ use ottla_wire::{Request, RequestKind, ResponseKind, messages::DescribeConfigsRe
 use ottla_world::Context;
 
 impl Broker {
-    /// Works on a request: answers at once, parks it, or passes it on.
+    /// Routes a request to its handler, which responds, delays it or forwards it.
     pub(crate) fn dispatch(&mut self, cx: &mut Context<'_>, id: RequestId, request: Request) {
         let version = request.version;
         match request.body {
@@ -49,7 +49,7 @@ impl Broker {
             RequestKind::DescribeTopicPartitions(body) => self.describe_topic_partitions(cx, id, &body),
             RequestKind::DescribeCluster(body) => self.describe_cluster(cx, id, version, &body),
             RequestKind::Produce(mut body) => {
-                old_messages::lift_produce(version, &mut body);
+                old_messages::up_convert_produce(version, &mut body);
                 self.produce(cx, id, version, body);
             }
             RequestKind::Fetch(body) => self.fetch(cx, id, version, body),
@@ -80,7 +80,7 @@ impl Broker {
             RequestKind::IncrementalAlterConfigs(_) | RequestKind::AlterConfigs(_) => {
                 self.alter_configs(cx, id, request);
             }
-            // Only brokers beside ZooKeeper speak this version.
+            // Version 0 stores offsets in ZooKeeper and is supported only in ZooKeeper mode.
             RequestKind::OffsetCommit(body) if version == 0 => self.commit_in_zookeeper(cx, id, body),
             RequestKind::OffsetFetch(body) if version == 0 => self.fetch_from_zookeeper(cx, id, body),
             RequestKind::DescribeClientQuotas(body) => self.describe_client_quotas(cx, id, &self.image.clone(), &body),

@@ -1,5 +1,5 @@
-//! Offsets by time and by leader epoch (`ListOffsets`, `OffsetForLeaderEpoch`). Serves consumers, tools and followers;
-//! invariant: a client's latest offset is the high watermark, or the last stable offset where it asks for committed data.
+//! Handles ListOffsets and OffsetForLeaderEpoch. For a consumer, the latest offset is the high watermark, or the last stable
+//! offset under `read_committed`.
 
 use super::order::by_topic;
 use crate::{
@@ -20,7 +20,7 @@ use ottla_world::Context;
 use std::collections::BTreeMap;
 
 impl Broker {
-    /// The partition, if this broker leads it; `any_replica` will do for those who look for faults.
+    /// Returns the partition if this broker is its leader. Debugging requests set `any_replica` to accept a follower too.
     fn leading(&self, topic: &str, index: i32, epoch: i32, any_replica: bool) -> Result<&Partition, ErrorCode> {
         let Some(state) = self.image.partition(topic, index) else { return Err(ErrorCode::UnknownTopicOrPartition) };
         let partition = self.replicas.by_name(&self.image, topic, index);
@@ -53,7 +53,7 @@ impl Broker {
             let mut times: BTreeMap<i32, usize> = BTreeMap::new();
             topic.partitions.iter().for_each(|wanted| *times.entry(wanted.partition_index).or_default() += 1);
             for wanted in &topic.partitions {
-                // Only the first of those that ask for the same has an answer.
+                // A duplicated partition appears only once in the response.
                 let Some(times) = times.remove(&wanted.partition_index) else { continue };
                 let found = match () {
                     () if times > 1 => Err(ErrorCode::InvalidRequest),
@@ -113,11 +113,11 @@ impl Broker {
 
 /// The replica id of consumers; followers and debugging consumers see the whole log.
 const CONSUMER: i32 = -1;
-/// Whoever asks any replica, not only the leader (`ListOffsetsRequest.DEBUGGING_REPLICA_ID`).
+/// The replica ID that allows querying followers too (`ListOffsetsRequest.DEBUGGING_REPLICA_ID`).
 const DEBUGGING: i32 = -2;
 
-/// Whether a version knows a timestamp that stands for something else (`ReplicaManager.timestampMinSupportedVersion`): the latest and the
-/// earliest offset, that of the greatest timestamp, and those of tiered storage.
+/// Whether a request version supports a special timestamp: latest, earliest, max timestamp or one for tiered storage
+/// (`ReplicaManager.timestampMinSupportedVersion`).
 fn is_known(timestamp: i64, version: i16) -> bool {
     match timestamp {
         -2.. => true,
@@ -129,7 +129,7 @@ fn is_known(timestamp: i64, version: i16) -> bool {
     }
 }
 
-/// Where the last segment begins that was not written to after a time; -1 if there is none (`legacyFetchOffsetsBefore`).
+/// The base offset of the last segment with no records after `time`, or -1 (`legacyFetchOffsetsBefore`).
 fn last_segment_before(p: &Partition, time: i64) -> i64 {
     let is_before = |segment: &SegmentView| segment.size_bytes > 0 && segment.max_timestamp <= time;
     p.log.segments().filter(is_before).last().map_or(-1, |segment| segment.base_offset)
@@ -143,14 +143,14 @@ fn lookup(
     bound: i64,
     is_client: bool,
 ) -> Result<(i64, i64, i32), ErrorCode> {
-    // A new leader that does not know yet what is committed of the records before its epoch.
+    // A new leader's high watermark may be stale until it reaches the start of the leader's epoch.
     let lags = is_client && matches!(&p.role, Role::Leader(l) if l.epoch_start_offset > p.log.high_watermark());
     let lookup = match timestamp {
         -1 if lags => return Err(ErrorCode::OffsetNotAvailable),
         -1 => return Ok((-1, bound, p.log.latest_epoch().unwrap_or(-1))),
         -2 | -4 => Lookup::Earliest,
         -3 => Lookup::MaxTimestamp,
-        // Tiered storage is not there.
+        // Tiered storage is not supported.
         -5 | -6 => return Ok((-1, -1, -1)),
         time if time >= 0 => Lookup::At(time),
         _ => return Err(ErrorCode::UnsupportedVersion),

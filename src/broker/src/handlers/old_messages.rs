@@ -1,5 +1,5 @@
-//! Produce and Fetch of clients from before record batches, which beside ZooKeeper are still served (`LogValidator`, `RecordsUtil.downConvert`).
-//! Invariant: logs hold batches only; what is older stands on the wire alone.
+//! Converts between record batches and the legacy message formats for old clients in ZooKeeper mode (`LogValidator`,
+//! `RecordsUtil.downConvert`). Logs always store record batches.
 
 use ottla_records::{Limits, MessageFormat, batch_of_messages, messages_of_batches};
 use ottla_wire::{
@@ -7,14 +7,14 @@ use ottla_wire::{
     messages::{FetchResponse, ProduceRequest},
 };
 
-/// The first versions of Produce and Fetch whose clients know batches.
+/// The first Produce and Fetch versions that use record batches.
 const BATCHES_PRODUCED: i16 = 3;
 const BATCHES_FETCHED: i16 = 4;
-/// The first version of Fetch whose clients know timestamps.
+/// The first Fetch version that supports timestamps.
 const TIMESTAMPS_FETCHED: i16 = 2;
 
-/// Makes batches of what an old producer sent. What can't be read stays as it is, and is refused as any other bytes that are no batch.
-pub(super) fn lift_produce(version: i16, request: &mut ProduceRequest) {
+/// Up-converts legacy message sets. Malformed data is left unchanged for batch validation to reject.
+pub(super) fn up_convert_produce(version: i16, request: &mut ProduceRequest) {
     if version >= BATCHES_PRODUCED {
         return;
     }
@@ -25,8 +25,8 @@ pub(super) fn lift_produce(version: i16, request: &mut ProduceRequest) {
     }
 }
 
-/// Makes messages of what an old consumer is to read.
-pub(super) fn fit_fetch(version: i16, response: &mut FetchResponse) {
+/// Down-converts record batches for an old consumer.
+pub(super) fn down_convert_fetch(version: i16, response: &mut FetchResponse) {
     if version >= BATCHES_FETCHED {
         return;
     }

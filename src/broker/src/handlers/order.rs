@@ -1,9 +1,8 @@
-//! The order of topics and partitions in answers that Kafka's brokers put together by partition. Serves ListOffsets, DeleteRecords and
-//! AddPartitionsToTxn; invariant: a row is moved with all that it says.
+//! Reproduces Kafka's order of topics and partitions in responses such as ListOffsets and DeleteRecords.
 
 use ottla_wire::java::{order_as_map, order_as_mutable_map, string_hash, topic_partition_hash};
 
-/// Puts topics, and the partitions of each, in the order in which a broker answers (`Map.groupBy`).
+/// Sorts topics and their partitions into the order that Scala's `Map.groupBy` produces.
 pub(super) fn by_topic<T, P>(
     mut topics: Vec<T>,
     name: impl Fn(&T) -> &str,

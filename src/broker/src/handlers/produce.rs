@@ -1,5 +1,5 @@
-//! Produce (`ReplicaManager.appendRecords`). Serves producers; invariant: acks=all is answered when the high watermark has
-//! passed the records, and refused before the append while the ISR is too small.
+//! Handles Produce (`ReplicaManager.appendRecords`). With `acks=all`, a request is rejected before the append if the ISR is too
+//! small, and acknowledged once the high watermark has passed its records.
 
 use super::{metadata::is_internal, transactions::Verified};
 use crate::{
@@ -26,11 +26,11 @@ use ottla_world::Context;
 use ottla_world::mutation::{self, Mutation};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The first version of Produce that goes by topic ids (KIP-516).
+/// The first Produce version that uses topic IDs (KIP-516).
 const BY_ID_VERSION: i16 = 13;
 
 impl Broker {
-    /// Appends what a producer sent; of its transactional batches those that `verified` has no error for.
+    /// Appends a request's batches, except for partitions that failed transaction verification.
     pub(crate) fn produce_verified(
         &mut self,
         cx: &mut Context<'_>,
@@ -46,7 +46,7 @@ impl Broker {
         for topic in self.known_first(request.topic_data, by_id) {
             let known = if by_id { self.image.topic_by_id(topic.topic_id) } else { self.image.topic(&topic.name) };
             let topic_id = known.map(|t| t.id);
-            // Only brokers write there (`ReplicaManager.appendRecordsToLocalLog`).
+            // Clients cannot produce to internal topics (`ReplicaManager.appendRecordsToLocalLog`).
             let internal = known.is_some_and(|topic| is_internal(&topic.name));
             let mut rows = Vec::new();
             for data in topic.partition_data {
@@ -54,19 +54,19 @@ impl Broker {
                 let fault = check_batch(version, data.records.as_deref().unwrap_or_default()).err();
                 let appended = match place {
                     Some(place) if self.image.partition_by_id(place.0, place.1).is_none() => {
-                        Err(Box::new(refusal(ErrorCode::UnknownTopicOrPartition)))
+                        Err(Box::new(error_response(ErrorCode::UnknownTopicOrPartition)))
                     }
-                    Some(_) if let Some(fault) = fault => Err(Box::new(refusal(fault))),
-                    _ if !matches!(acks, -1..=1) => Err(Box::new(refusal(ErrorCode::InvalidRequiredAcks))),
-                    Some(_) if internal => Err(Box::new(refusal(ErrorCode::InvalidTopicException))),
+                    Some(_) if let Some(fault) = fault => Err(Box::new(error_response(fault))),
+                    _ if !matches!(acks, -1..=1) => Err(Box::new(error_response(ErrorCode::InvalidRequiredAcks))),
+                    Some(_) if internal => Err(Box::new(error_response(ErrorCode::InvalidTopicException))),
                     Some(place) if verified.errors.contains_key(&place) => {
-                        Err(Box::new(refusal(verified.errors[&place])))
+                        Err(Box::new(error_response(verified.errors[&place])))
                     }
                     Some(place) => {
                         let guard = verified.guards.get(&place).copied();
                         self.append_metered(cx, place, data.records.unwrap_or_default(), (acks, guard))
                     }
-                    None => Err(Box::new(refusal(unknown))),
+                    None => Err(Box::new(error_response(unknown))),
                 };
                 let row = match appended {
                     Ok((row, required)) => {
@@ -86,7 +86,7 @@ impl Broker {
         let response = ProduceResponse::default().with_responses(responses);
         let failed = |topic: &TopicProduceResponse| topic.partition_responses.iter().any(|row| row.error_code != 0);
         match acks {
-            // The only way to tell that something went wrong (`KafkaApis.handleProduceRequest`).
+            // With `acks=0`, closing the connection is the only way to report an error (`KafkaApis.handleProduceRequest`).
             0 if response.responses.iter().any(failed) => self.connections.refuse(cx, id),
             0 => self.no_response(cx, id),
             -1 if !waits_for.is_empty() && !mutation::is(Mutation::AcksAllAfterLeaderAppend) => {
@@ -99,7 +99,7 @@ impl Broker {
         }
     }
 
-    /// Topics that are not there are told last.
+    /// Moves unknown topics to the end.
     fn known_first(&self, mut topics: Vec<TopicProduceData>, by_id: bool) -> Vec<TopicProduceData> {
         if topics.len() > 1 {
             topics.sort_by_key(|topic| match by_id {
@@ -110,7 +110,7 @@ impl Broker {
         topics
     }
 
-    /// Answers; a producer that asked the wrong broker is told who leads, and where that is (KIP-951).
+    /// Sends the response, adding the current leader and its endpoint to `NOT_LEADER_OR_FOLLOWER` errors (KIP-951).
     fn respond_produce(&mut self, cx: &mut Context<'_>, id: RequestId, mut response: ProduceResponse) {
         let mut leaders = BTreeSet::new();
         let moved = |row: &PartitionProduceResponse| row.error_code == ErrorCode::NotLeaderOrFollower.code();
@@ -136,7 +136,7 @@ impl Broker {
         self.respond(cx, id, ResponseKind::Produce(response));
     }
 
-    /// Refuses all that a producer sent.
+    /// Rejects every partition of a request.
     pub(crate) fn refuse_produce(
         &mut self,
         cx: &mut Context<'_>,
@@ -145,7 +145,7 @@ impl Broker {
         error: ErrorCode,
     ) {
         let topic = |topic: &TopicProduceData| {
-            let rows = topic.partition_data.iter().map(|data| refusal(error).with_index(data.index)).collect();
+            let rows = topic.partition_data.iter().map(|data| error_response(error).with_index(data.index)).collect();
             let row = TopicProduceResponse::default().with_name(topic.name.clone()).with_topic_id(topic.topic_id);
             row.with_partition_responses(rows)
         };
@@ -174,7 +174,7 @@ impl Broker {
         appended
     }
 
-    /// Appends to one partition: the row of the answer, and the high watermark that acks=all waits for.
+    /// Appends to one partition. Returns its response and the high watermark that `acks=all` must wait for.
     fn append(
         &mut self,
         cx: &mut Context<'_>,
@@ -185,12 +185,12 @@ impl Broker {
         let Some(partition) = self.replicas.partitions.get_mut(&place) else {
             let exists = self.image.partition_by_id(place.0, place.1).is_some();
             let error = if exists { ErrorCode::NotLeaderOrFollower } else { ErrorCode::UnknownTopicOrPartition };
-            return Err(Box::new(refusal(error)));
+            return Err(Box::new(error_response(error)));
         };
         match partition.role {
             Role::Leader(_) => {}
-            Role::Follower => return Err(Box::new(refusal(ErrorCode::NotLeaderOrFollower))),
-            Role::Offline => return Err(Box::new(refusal(ErrorCode::KafkaStorageError))),
+            Role::Follower => return Err(Box::new(error_response(ErrorCode::NotLeaderOrFollower))),
+            Role::Offline => return Err(Box::new(error_response(ErrorCode::KafkaStorageError))),
         }
         if acks == -1 && partition.state.isr.len() < partition.min_isr(self.config.version) {
             let (isr, needed) = (partition.state.isr.clone(), partition.min_isr(self.config.version));
@@ -198,11 +198,13 @@ impl Broker {
             server_log::append_failed(cx, self.config.node_id, partition, ErrorCode::NotEnoughReplicas, &fact);
             cx.note(fact);
             let start = partition.log.log_start_offset();
-            return Err(Box::new(refusal(ErrorCode::NotEnoughReplicas).with_log_start_offset(start)));
+            return Err(Box::new(error_response(ErrorCode::NotEnoughReplicas).with_log_start_offset(start)));
         }
         // Clients would retry KAFKA_STORAGE_ERROR for minutes and then report only a timeout.
         if let Some(message) = cx.own_disk().memory_error() {
-            return Err(Box::new(refusal(ErrorCode::PolicyViolation).with_error_message(Some(str_bytes(message)))));
+            return Err(Box::new(
+                error_response(ErrorCode::PolicyViolation).with_error_message(Some(str_bytes(message))),
+            ));
         }
         let at = (partition.state.leader_epoch, cx.wall_ms());
         let verification = match self.config.verifies_transactions() {
@@ -230,7 +232,7 @@ impl Broker {
         Ok((row, info.last_offset + 1))
     }
 
-    /// Answers a waiting produce request if all its partitions are done, or failed.
+    /// Completes a delayed produce once every partition has succeeded or failed.
     pub(crate) fn try_produce(&mut self, cx: &mut Context<'_>, id: RequestId) {
         let Some(delayed) = self.purgatory.produces.get_mut(&id) else { return };
         let late = delayed.deadline <= cx.now();
@@ -253,7 +255,7 @@ impl Broker {
         });
         for (place, error) in errors {
             if let Some((topic, row)) = delayed.slots.get(&place) {
-                // Offsets stay: the records are in the log.
+                // Keep the offsets in the response, because the records were appended.
                 delayed.response.responses[*topic].partition_responses[*row].error_code = error.code();
             }
         }
@@ -265,17 +267,17 @@ impl Broker {
     }
 }
 
-/// The first version whose readers know zstd (KIP-110).
+/// The first Produce version that supports zstd (KIP-110).
 const ZSTD_VERSION: i16 = 7;
-/// Where a batch says how many bytes follow, of which format it is, and how it is compressed.
+/// The byte positions of the length, magic and compression codec in a batch.
 const SIZE_AT: usize = 8;
 const MAGIC_AT: usize = 16;
 const CODEC_AT: usize = 22;
-/// What stands before the size ends, and the least that follows.
+/// The size of the offset and length fields, and the minimum size of the rest.
 const LOG_OVERHEAD: usize = 12;
 const MIN_MESSAGE_SIZE: i32 = 14;
 
-/// Whether there is exactly one batch, in a form that its sender's version has (`ProduceRequest.validateRecords`).
+/// Checks that there is exactly one batch, in a format that the request version allows (`ProduceRequest.validateRecords`).
 fn check_batch(version: i16, records: &[u8]) -> Result<(), ErrorCode> {
     let end = end_of_batch(records)?.ok_or(ErrorCode::InvalidRecord)?;
     let codec = records.get(CODEC_AT).map(|attributes| i16::from(attributes & 7));
@@ -288,7 +290,7 @@ fn check_batch(version: i16, records: &[u8]) -> Result<(), ErrorCode> {
     }
 }
 
-/// Where the first batch ends; none if there is no whole one (`ByteBufferLogInputStream.nextBatch`).
+/// The end position of the first batch, or `None` if it is incomplete (`ByteBufferLogInputStream.nextBatch`).
 fn end_of_batch(records: &[u8]) -> Result<Option<usize>, ErrorCode> {
     let Some(size) = records.get(SIZE_AT..LOG_OVERHEAD) else { return Ok(None) };
     let size = i32::from_be_bytes([size[0], size[1], size[2], size[3]]);
@@ -299,11 +301,11 @@ fn end_of_batch(records: &[u8]) -> Result<Option<usize>, ErrorCode> {
     Ok((records.len() >= end).then_some(end))
 }
 
-fn refusal(error: ErrorCode) -> PartitionProduceResponse {
+fn error_response(error: ErrorCode) -> PartitionProduceResponse {
     PartitionProduceResponse::default().with_error_code(error.code()).with_base_offset(-1).with_log_append_time_ms(-1)
 }
 
-/// What a log has refused (`ReplicaManager.appendRecordsToLocalLog`): words stand only where they tell of single records.
+/// The response for a failed append (`ReplicaManager.appendRecordsToLocalLog`). Only record-level errors include a message.
 fn rejected(error: &LogError, log_start_offset: i64) -> PartitionProduceResponse {
     let rows = error.record_errors().iter().map(|r| {
         BatchIndexAndErrorMessage::default()
@@ -311,7 +313,7 @@ fn rejected(error: &LogError, log_start_offset: i64) -> PartitionProduceResponse
             .with_batch_index_error_message(Some(str_bytes(&r.message)))
     });
     let code = error.error_code();
-    let row = refusal(code).with_record_errors(rows.collect());
+    let row = error_response(code).with_record_errors(rows.collect());
     let row = match code {
         ErrorCode::MessageTooLarge
         | ErrorCode::RecordListTooLarge

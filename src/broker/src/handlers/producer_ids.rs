@@ -1,5 +1,5 @@
-//! Producer ids (`ProducerIdManager`): blocks from the controller, dealt out one by one. Serves idempotent producers;
-//! invariant: an id is given once in the life of a cluster.
+//! Allocates producer IDs from blocks obtained from the controller or ZooKeeper (`ProducerIdManager`). An ID is never reused in
+//! a cluster.
 
 use crate::{connections::RequestId, controller_channel::Purpose, node::Broker};
 use ottla_wire::{
@@ -12,24 +12,24 @@ use ottla_world::{Context, Time};
 
 impl Broker {
     pub(crate) fn init_producer_id(&mut self, cx: &mut Context<'_>, id: RequestId, request: &InitProducerIdRequest) {
-        // Both, or neither.
+        // The producer ID and epoch must be set together.
         if (request.producer_id.0 == -1) != (request.producer_epoch == -1) {
-            return self.respond(cx, id, answer(ErrorCode::InvalidRequest, -1, -1));
+            return self.respond(cx, id, init_response(ErrorCode::InvalidRequest, -1, -1));
         }
         if let Some(transactional_id) = &request.transactional_id {
             return self.init_transactional(cx, id, transactional_id, request);
         }
-        // The client asks again until a block is there.
+        // The client retries until a block is available.
         let (error, given) = match self.producer_ids.next() {
             Some(given) => (ErrorCode::None, given),
             None => (ErrorCode::CoordinatorLoadInProgress, -1),
         };
-        self.want_producer_ids(cx.now());
-        self.respond(cx, id, answer(error, given, if error.is_none() { 0 } else { -1 }));
+        self.request_producer_ids(cx.now());
+        self.respond(cx, id, init_response(error, given, if error.is_none() { 0 } else { -1 }));
     }
 
     /// Asks the controller, or ZooKeeper, for a block of ids when none is left.
-    pub(crate) fn want_producer_ids(&mut self, now: Time) {
+    pub(crate) fn request_producer_ids(&mut self, now: Time) {
         if self.observer.zookeeper().is_some() {
             return if self.producer_ids.is_empty() {
                 self.take_producer_ids()
@@ -51,7 +51,7 @@ impl Broker {
     }
 }
 
-pub(super) fn answer(error: ErrorCode, producer_id: i64, epoch: i16) -> ResponseKind {
+pub(super) fn init_response(error: ErrorCode, producer_id: i64, epoch: i16) -> ResponseKind {
     let response = InitProducerIdResponse::default()
         .with_error_code(error.code())
         .with_producer_id(ProducerId(producer_id))

@@ -1,13 +1,13 @@
-//! Names for the topic ids in OffsetCommit and OffsetFetch requests (`KafkaApis.handleOffsetCommitRequest`). Serves the group coordinator, which
-//! knows topics by name; invariant: the name of a topic that is not there stays empty.
+//! Resolves topic IDs in OffsetCommit and OffsetFetch requests, because the group coordinator uses names
+//! (`KafkaApis.handleOffsetCommitRequest`). An unknown ID gets an empty name.
 
 use ottla_controller::MetadataImage;
 use ottla_wire::{RequestKind, TopicName, Uuid, later::TOPIC_ID, topic_name};
 
-/// The first versions with ids.
+/// The first version of both APIs that uses topic IDs.
 const BY_ID: i16 = 10;
 
-/// Puts names, and the ids at their place, into a request of these versions.
+/// Fills in each topic's `topic_id` and `name` from the ID in its tagged fields.
 pub(super) fn name_topics(image: &MetadataImage, version: i16, request: &mut RequestKind) {
     if version < BY_ID {
         return;

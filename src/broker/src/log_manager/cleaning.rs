@@ -1,5 +1,5 @@
-//! The cleaner (`LogCleaner`, `LogCleanerManager`): the filthiest log first, until none is filthy. Serves the log tasks;
-//! invariant: a broker without compacted logs never wakes for it, and what was cleaned is in `cleaner-offset-checkpoint`.
+//! The log cleaner (`LogCleaner`, `LogCleanerManager`). It compacts the dirtiest log first and saves its progress in
+//! `cleaner-offset-checkpoint`. It is scheduled only if the broker has compacted logs.
 
 use crate::{node::Broker, replica::TopicIdPartition};
 use ottla_fact::{Fact, LogFact};
@@ -10,7 +10,7 @@ use ottla_world::{Context, Time};
 const BYTES_PER_KEY: u64 = 24;
 
 impl Broker {
-    /// Sets the cleaner's next date if there is something to clean now and then, and its pause is not what it was.
+    /// Schedules the cleaner if there are compacted logs, and reschedules it if `log.cleaner.backoff.ms` changed.
     pub(crate) fn arm_cleaner(&mut self, now: Time) {
         let compacted = self.replicas.partitions.values().any(|p| p.log.config().cleanup_policy.compact);
         if !compacted || !self.config.flag("log.cleaner.enable") {
@@ -19,7 +19,7 @@ impl Broker {
         }
         let backoff_ms = self.live_number("log.cleaner.backoff.ms").max(1);
         if self.log_tasks.next_cleaning.is_none() || self.log_tasks.backoff_ms != backoff_ms {
-            // The cleaner's thread has looked every so often since the broker started.
+            // Align to a multiple of the backoff, as if the cleaner thread had been polling all along.
             let past_ms = now.millis_since(Time::ZERO);
             let at = Time::ZERO.plus_millis((past_ms / backoff_ms + 1).saturating_mul(backoff_ms));
             self.log_tasks.next_cleaning = Some(at);
@@ -27,7 +27,7 @@ impl Broker {
         }
     }
 
-    /// Cleans what is filthy enough, each log once at most.
+    /// Compacts the cleanable logs, with at most as many passes as there are logs.
     pub(super) fn clean_logs(&mut self, cx: &mut Context<'_>) {
         let wall_ms = cx.wall_ms();
         let max_keys = self.max_keys();
@@ -41,7 +41,7 @@ impl Broker {
         }
     }
 
-    /// The log with the greatest share of dirty bytes, of those that have to be cleaned.
+    /// The cleanable log with the highest dirty ratio.
     fn filthiest(&self, wall_ms: i64) -> Option<TopicIdPartition> {
         let may = |place: &TopicIdPartition| !self.log_tasks.uncleanable.contains(place);
         let logs = self.replicas.partitions.iter().filter(|(place, _)| may(place));
@@ -56,7 +56,7 @@ impl Broker {
         let Some(cleanable) = log.cleanable(wall_ms) else { return false };
         let result = log.clean(cx.disk(), &cleanable, wall_ms, max_keys);
         let (delay_ms, files) = (log.config().file_delete_delay_ms, log.take_files_to_delete());
-        self.log_tasks.doom(cx.now(), delay_ms, files);
+        self.log_tasks.schedule_deletion(cx.now(), delay_ms, files);
         match result {
             Ok(cleaned) => {
                 cx.note(Fact::Log(partition.name(), to_fact(&cleaned)));
@@ -73,11 +73,12 @@ impl Broker {
         }
     }
 
-    /// How many keys fit the cleaner's map, which is not filled whole.
+    /// The capacity of the cleaner's offset map after applying its load factor.
     fn max_keys(&self) -> u64 {
-        let filled = self.broker_setting("log.cleaner.io.buffer.load.factor").and_then(|part| part.trim().parse().ok());
-        let places = self.live_number("log.cleaner.dedupe.buffer.size") / BYTES_PER_KEY;
-        (places as f64 * filled.unwrap_or(1.0_f64)) as u64
+        let load_factor =
+            self.broker_setting("log.cleaner.io.buffer.load.factor").and_then(|part| part.trim().parse().ok());
+        let slots = self.live_number("log.cleaner.dedupe.buffer.size") / BYTES_PER_KEY;
+        (slots as f64 * load_factor.unwrap_or(1.0_f64)) as u64
     }
 }
 

@@ -1,5 +1,5 @@
-//! What a broker does to its logs by itself (`LogManager`, `LogCleaner`): retention, compaction, removal of files that are
-//! no longer needed. Serves the node; invariant: nothing here runs before it is due, and an idle broker has few dates.
+//! Periodic log maintenance (`LogManager`, `LogCleaner`): retention, compaction, checkpoints, producer expiry and delayed file
+//! deletion.
 
 mod cleaning;
 mod retention;
@@ -14,18 +14,18 @@ pub(crate) struct LogTasks {
     next_retention: Time,
     next_checkpoint: Time,
     next_expiry: Time,
-    /// Nothing while no log is compacted.
+    /// `None` while there are no compacted logs.
     next_cleaning: Option<Time>,
-    /// `log.cleaner.backoff.ms` as it was when the date was set.
+    /// The value of `log.cleaner.backoff.ms` when the cleaner was scheduled.
     backoff_ms: u64,
     /// Logs that could not be cleaned, because they are damaged (`maintainUncleanablePartitions`).
     uncleanable: BTreeSet<TopicIdPartition>,
-    /// Files to remove, by date (`file.delete.delay.ms` after they were given up).
-    doomed: BTreeMap<Time, Vec<String>>,
+    /// Files to delete, by the time at which their `file.delete.delay.ms` ends.
+    files_to_delete: BTreeMap<Time, Vec<String>>,
 }
 
 impl LogTasks {
-    /// The tasks of a broker that starts now; the first look comes after `log.initial.task.delay.ms`.
+    /// Schedules the tasks at startup. Retention and checkpoints first run after `log.initial.task.delay.ms`.
     pub(crate) fn new(now: Time, config: &BrokerConfig) -> LogTasks {
         let first = now.plus_millis(config.number("log.initial.task.delay.ms"));
         LogTasks {
@@ -35,31 +35,31 @@ impl LogTasks {
             next_cleaning: None,
             backoff_ms: 0,
             uncleanable: BTreeSet::new(),
-            doomed: BTreeMap::new(),
+            files_to_delete: BTreeMap::new(),
         }
     }
 
     /// When the next task is due.
     pub(crate) fn next_wakeup(&self) -> Option<Time> {
-        let removal = self.doomed.first_key_value().map(|(at, _)| *at);
+        let removal = self.files_to_delete.first_key_value().map(|(at, _)| *at);
         [Some(self.next_retention), Some(self.next_checkpoint), Some(self.next_expiry), self.next_cleaning, removal]
             .into_iter()
             .flatten()
             .min()
     }
 
-    /// Takes files that go `delay_ms` from now.
-    pub(crate) fn doom(&mut self, now: Time, delay_ms: i64, files: Vec<String>) {
+    /// Schedules files for deletion after `delay_ms`.
+    pub(crate) fn schedule_deletion(&mut self, now: Time, delay_ms: i64, files: Vec<String>) {
         if !files.is_empty() {
             let at = now.plus_millis(u64::try_from(delay_ms).unwrap_or(0));
-            self.doomed.entry(at).or_default().extend(files);
+            self.files_to_delete.entry(at).or_default().extend(files);
         }
     }
 }
 
 impl Broker {
-    /// Does what is due.
-    pub(crate) fn tend_logs(&mut self, cx: &mut Context<'_>) {
+    /// Runs the log tasks that are due.
+    pub(crate) fn run_log_tasks(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
         if self.log_tasks.next_retention <= now {
             let interval_ms = self.config.number("log.retention.check.interval.ms").max(1);
@@ -81,19 +81,19 @@ impl Broker {
             self.log_tasks.next_expiry = now.plus_millis(interval_ms);
             self.expire_producers(cx.wall_ms());
         }
-        if !self.replicas.doomed.is_empty() {
+        if !self.replicas.files_to_delete.is_empty() {
             let delay_ms = i64::try_from(self.config.number("log.segment.delete.delay.ms")).unwrap_or(i64::MAX);
-            let files = std::mem::take(&mut self.replicas.doomed);
-            self.log_tasks.doom(now, delay_ms, files);
+            let files = std::mem::take(&mut self.replicas.files_to_delete);
+            self.log_tasks.schedule_deletion(now, delay_ms, files);
         }
-        while let Some(entry) = self.log_tasks.doomed.first_entry().filter(|entry| *entry.key() <= now) {
+        while let Some(entry) = self.log_tasks.files_to_delete.first_entry().filter(|entry| *entry.key() <= now) {
             for path in entry.remove() {
                 cx.disk().remove(&path);
             }
         }
     }
 
-    /// Forgets producers that wrote nothing for `producer.id.expiration.ms`.
+    /// Expires producers that have been inactive for `producer.id.expiration.ms`.
     fn expire_producers(&mut self, wall_ms: i64) {
         let expiration_ms = i64::try_from(self.live_number("producer.id.expiration.ms")).unwrap_or(i64::MAX);
         for partition in self.replicas.partitions.values_mut() {
@@ -101,7 +101,7 @@ impl Broker {
         }
     }
 
-    /// Brings all logs in order for a clean end; true if the disk took everything.
+    /// Flushes and closes all logs for a clean shutdown. Returns true on success.
     pub(crate) fn close_logs(&mut self, cx: &mut Context<'_>) -> bool {
         let mut failures = Vec::new();
         for partition in self.replicas.partitions.values_mut() {
@@ -113,11 +113,11 @@ impl Broker {
         for (name, error) in failures {
             self.replicas.note_error(cx, &name, &error);
         }
-        // Other files of this broker.
+        // Flush the broker's other files too.
         all && cx.disk().flush_all().is_ok()
     }
 
-    /// A setting that may be changed while the broker runs, else as it was started with.
+    /// A numeric setting's dynamic value, falling back to its static value.
     fn live_number(&self, key: &str) -> u64 {
         let live = self.image.broker_config(self.config.node_id, key);
         live.and_then(|(value, _)| value.trim().parse().ok()).unwrap_or_else(|| self.config.number(key))

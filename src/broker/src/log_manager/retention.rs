@@ -1,5 +1,5 @@
-//! The retention task (`LogManager.cleanupLogs`): old segments of every log here, led or followed. Serves the log tasks;
-//! invariant: a replica deletes by its own clock and its own configs, below its own high watermark.
+//! The retention task (`LogManager.cleanupLogs`). Leaders and followers delete old segments independently, each using its own
+//! clock, configuration and high watermark.
 
 use crate::{node::Broker, server_log};
 use ottla_fact::{DeletedSegment, DeletionCause, Fact, LogFact, PartitionName};
@@ -7,13 +7,13 @@ use ottla_log::{Deleted, DeletionReason, LogConfig};
 use ottla_world::Context;
 
 impl Broker {
-    /// Lets old segments go in the logs whose configs are meant.
-    pub(super) fn retain(&mut self, cx: &mut Context<'_>, meant: impl Fn(&LogConfig) -> bool) {
+    /// Deletes old segments from the logs whose configuration satisfies `applies_to`.
+    pub(super) fn retain(&mut self, cx: &mut Context<'_>, applies_to: impl Fn(&LogConfig) -> bool) {
         let (now, wall_ms) = (cx.now(), cx.wall_ms());
         let mut failures = Vec::new();
         for (place, partition) in &mut self.replicas.partitions {
             let (log, name) = (&mut partition.log, || PartitionName::new(&partition.topic, partition.index));
-            if !meant(log.config()) {
+            if !applies_to(log.config()) {
                 continue;
             }
             match log.delete_old_segments(cx.disk(), wall_ms) {
@@ -28,7 +28,7 @@ impl Broker {
             }
             if log.has_files_to_delete() {
                 let (delay_ms, files) = (log.config().file_delete_delay_ms, log.take_files_to_delete());
-                self.log_tasks.doom(now, delay_ms, files);
+                self.log_tasks.schedule_deletion(now, delay_ms, files);
             }
         }
         for (name, error) in failures {

@@ -1,7 +1,7 @@
-//! Client quotas (`ClientQuotaManager`): who sends, fetches or asks more than is allowed is told for how long to wait, and is not
-//! listened to meanwhile (KIP-219). Serves whatever answers clients.
+//! Client quotas (`ClientQuotaManager`). A client that exceeds its quota gets a throttle time, and its connection is muted for
+//! that long (KIP-219).
 //!
-//! Invariants: where there is no quota nothing is measured; an answer leaves at once, what is held back is the next request.
+//! The response is sent immediately; throttling delays the next request. Clients without a quota are not measured.
 
 mod rate;
 
@@ -12,24 +12,24 @@ use ottla_world::{ConnectionId, Context, Time};
 use rate::{Rate, Window};
 use std::collections::BTreeMap;
 
-/// Who all clients are, without authentication.
+/// The principal of every client, since there is no authentication.
 const USER: &str = "ANONYMOUS";
-/// Where they all are: machines have no addresses of their own.
+/// The IP address used for every client's connection quota.
 const ADDRESS: &str = "127.0.0.1";
-/// After so long without use, in milliseconds, a measurement is forgotten.
+/// How long an unused rate is retained, in milliseconds.
 const UNUSED_MS: u64 = 3_600_000;
-/// Virtual time stands still while a broker works. For `request_percentage` each request is taken to have kept a thread busy for so
-/// many nanoseconds, and each byte of it or its answer for one more.
+/// Handling a request takes no virtual time. For `request_percentage`, each request is charged this many nanoseconds, plus one
+/// per byte.
 const REQUEST_NANOS: f64 = 100_000.0;
 
-/// What is measured.
+/// The quota type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Quota {
-    /// Bytes of requests with records.
+    /// Bytes produced.
     Produce,
-    /// Bytes of answers with records.
+    /// Bytes fetched.
     Fetch,
-    /// Time of the broker's threads, in percent of one.
+    /// Request handling time, as a percentage of one thread.
     Request,
     /// Connections from an address.
     Connect,
@@ -46,7 +46,7 @@ impl Quota {
     }
 }
 
-/// What came from those who have a quota.
+/// The measured rates of clients that have a quota.
 #[derive(Clone, Debug)]
 pub(crate) struct ClientQuotas {
     window: Window,
@@ -60,7 +60,7 @@ impl ClientQuotas {
         ClientQuotas { window: Window { samples, sample_ms }, rates: BTreeMap::new() }
     }
 
-    /// Counts an amount; how long the client is to be held back for it, in milliseconds.
+    /// Records usage and returns the throttle time in milliseconds.
     fn charge(&mut self, image: &MetadataImage, quota: Quota, client: &str, amount: f64, now: Time) -> u64 {
         let found = match quota {
             Quota::Connect => image.address_quota(quota.key(), ADDRESS).map(|limit| (QuotaShare::default(), limit)),
@@ -74,13 +74,13 @@ impl ClientQuotas {
         let rate = self.rates.entry(key).or_default();
         rate.record(self.window, amount, now);
         let ms = rate.excess_ms(self.window, limit, now);
-        // Threads are free again soon, and nobody is kept out for long.
+        // Request and connection throttling is capped at one sample window.
         if matches!(quota, Quota::Request | Quota::Connect) { ms.min(self.window.sample_ms) } else { ms }
     }
 }
 
 impl Broker {
-    /// Takes up a connection. One too many is not listened to, does not count, and is closed after a while (KIP-612).
+    /// Accepts a connection. One that exceeds the creation rate is not counted, and is muted and later closed (KIP-612).
     pub(crate) fn accept(&mut self, cx: &Context<'_>, connection: ConnectionId, port: u16) {
         let now = cx.now();
         let mut charge = |amount| match self.image.quotas().is_empty() {
@@ -91,16 +91,16 @@ impl Broker {
             0 => self.connections.accepted(connection, (port != self.config.port).then_some(port), now),
             ms => {
                 charge(-1.0);
-                self.connections.keep_out(connection, now.plus_millis(ms));
+                self.connections.reject_until(connection, now.plus_millis(ms));
             }
         }
     }
 
-    /// Counts an answer that is about to leave. Its client is told how long it is held back: for this, or by the controller that gave
-    /// the answer.
+    /// Charges a request to its quotas and sets the response's throttle time. A longer throttle time from the controller takes
+    /// precedence.
     pub(crate) fn charge(&mut self, cx: &mut Context<'_>, id: RequestId, response: &mut ResponseKind) {
-        let is_judged = matches!(response, ResponseKind::Fetch(_) | ResponseKind::WriteTxnMarkers(_));
-        let Some(waiting) = self.connections.waiting(id).filter(|_| !is_judged) else { return };
+        let is_exempt = matches!(response, ResponseKind::Fetch(_) | ResponseKind::WriteTxnMarkers(_));
+        let Some(waiting) = self.connections.waiting(id).filter(|_| !is_exempt) else { return };
         let (now, mut ms) = (cx.now(), 0);
         if !self.image.quotas().is_empty() {
             let bytes = waiting.size_bytes as f64;
@@ -120,7 +120,7 @@ impl Broker {
         self.connections.mute(id, now, ms);
     }
 
-    /// Ends a produce request that wants no answer; it counts all the same.
+    /// Completes an `acks=0` produce request, which still counts towards the quota.
     pub(crate) fn no_response(&mut self, cx: &Context<'_>, id: RequestId) {
         if let Some(waiting) = self.connections.waiting(id).filter(|_| !self.image.quotas().is_empty()) {
             let (now, bytes) = (cx.now(), waiting.size_bytes as f64);
@@ -130,8 +130,8 @@ impl Broker {
         self.connections.no_response(id, cx.now());
     }
 
-    /// Counts what a consumer is about to get. One that had too much gets nothing but the time for which it is held back, and asks for
-    /// the same again.
+    /// Charges a fetch to its quotas. If it is throttled, returns an empty response with the throttle time; the consumer then
+    /// repeats the fetch.
     pub(crate) fn throttled_fetch(&mut self, cx: &Context<'_>, id: RequestId, bytes: u64) -> Option<FetchResponse> {
         let waiting = self.connections.waiting(id).filter(|_| !self.image.quotas().is_empty())?;
         let (now, bytes) = (cx.now(), bytes as f64);
@@ -146,7 +146,7 @@ impl Broker {
         Some(FetchResponse::default().with_throttle_time_ms(i32::try_from(ms).unwrap_or(i32::MAX)))
     }
 
-    /// The most that a consumer can get at once: more than a whole window allows would be held back for ever.
+    /// The largest fetch that fits into a quota window. A larger one would be throttled forever.
     pub(crate) fn max_fetch_bytes(&self, id: RequestId) -> u64 {
         let waiting = self.connections.waiting(id).filter(|_| !self.image.quotas().is_empty());
         let quota = waiting.and_then(|w| self.image.client_quota(Quota::Fetch.key(), USER, &w.client_id));
@@ -156,7 +156,7 @@ impl Broker {
     }
 }
 
-/// How busy a request made one thread, in percent of a second.
+/// A request's handling time as a percentage of one second.
 fn busy_percent(bytes: f64) -> f64 {
     (REQUEST_NANOS + bytes) / 10_000_000.0
 }

@@ -1,11 +1,11 @@
-//! How much came in the last windows (`Rate` over `SampledStat`). Serves client quotas.
+//! A sliding-window rate for client quotas (`Rate` over `SampledStat`).
 //!
-//! Invariant: times before the first event count as windows without any, so that a burst is judged by a whole window.
+//! The time before the first event counts as empty samples, so a burst is averaged over a full window.
 
 use ottla_world::Time;
 use std::collections::VecDeque;
 
-/// How long is measured: so many samples of so many milliseconds.
+/// The number and duration of the samples.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Window {
     pub(crate) samples: u64,
@@ -19,12 +19,12 @@ struct Sample {
     sum: f64,
 }
 
-/// What was recorded, by sample.
+/// The recorded samples.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Rate(VecDeque<Sample>);
 
 impl Rate {
-    /// Adds an amount; a negative one takes back what was added too much.
+    /// Records an amount. A negative amount undoes an earlier one.
     pub(crate) fn record(&mut self, window: Window, amount: f64, now: Time) {
         match self.0.back_mut() {
             Some(sample) if now.millis_since(sample.start) < window.sample_ms => {
@@ -36,7 +36,7 @@ impl Rate {
         self.0.retain(|sample| now.millis_since(sample.last) < window.samples * window.sample_ms);
     }
 
-    /// How long nothing may come for the rate to be `limit` a second again, in milliseconds; 0 if it is not above it.
+    /// The throttle time in milliseconds that brings the rate down to `limit` per second, or 0 if it is within the limit.
     pub(crate) fn excess_ms(&self, window: Window, limit: f64, now: Time) -> u64 {
         let elapsed_ms = self.0.front().map_or(0, |oldest| now.millis_since(oldest.start));
         let missing = window.samples.saturating_sub(1).saturating_sub(elapsed_ms / window.sample_ms);
@@ -59,10 +59,10 @@ mod tests {
     const WINDOW: Window = Window { samples: 11, sample_ms: 1000 };
 
     #[test]
-    fn a_burst_of_a_whole_window_is_free_and_what_is_above_is_waited_for() {
+    fn only_usage_above_a_full_window_is_throttled() {
         let at = Time::from_millis;
         let mut rate = Rate::default();
-        // When, how much, and how long to wait at a thousand a second.
+        // Columns: time, amount, and the throttle time at a limit of 1,000 per second.
         let table = [
             (0, 10_000.0, 0),
             (0, 500.0, 500),
@@ -70,7 +70,7 @@ mod tests {
             (2500, 1000.0, 500),
             (5000, 0.0, 1000),
             (10_500, 1000.0, 1500),
-            // What came first is forgotten.
+            // The earlier samples have expired.
             (30_000, 10_000.0, 0),
         ];
         for (ms, amount, expected) in table {

@@ -1,5 +1,4 @@
-//! Makes partitions follow the metadata (`applyDelta`). Serves the node; invariant: an older partition epoch never undoes
-//! a newer one.
+//! Applies metadata changes to local replicas (`applyDelta`). Updates with a stale partition epoch are ignored.
 
 use super::{Partition, ReplicaManager, Role, TopicIdPartition};
 use crate::server_log;
@@ -14,17 +13,17 @@ use ottla_world::Context;
 use ottla_world::mutation::{self, Mutation};
 use std::collections::BTreeSet;
 
-/// The metadata log lives beside the partitions and is not one of them.
+/// The metadata log shares the log directory but is not managed here.
 const METADATA_TOPIC: &str = "__cluster_metadata";
 
-/// What makes the new name of a log's directory one of its own: an id in 32 digits.
+/// A random suffix of 32 hex digits for a renamed log directory.
 fn unique_name(cx: &mut Context<'_>) -> String {
     cx.rng().uuid_bytes().map(|byte| format!("{byte:02x}")).concat()
 }
 
 impl ReplicaManager {
-    /// Brings all partitions in line with an image. The partitions whose leadership here began or ended. `keeps_strays`: the first image may
-    /// not name every topic yet.
+    /// Applies an image to all replicas, and returns those that gained or lost leadership or were removed. Set `keeps_strays`
+    /// if the first image may be incomplete.
     pub(crate) fn apply(
         &mut self,
         cx: &mut Context<'_>,
@@ -34,10 +33,10 @@ impl ReplicaManager {
         let active = image.brokers().values().filter(|b| image.is_active(b.id));
         self.eligible.epochs = active.map(|b| (b.id, b.epoch)).collect();
         if !std::mem::replace(&mut self.started, true) {
-            // From here on the logs change: until they are closed in order they are not clean (`LogManager.loadLogs`).
+            // The logs are about to change, so remove the clean shutdown marker (`LogManager.loadLogs`).
             cx.disk().remove(&format!("{}/{CLEAN_SHUTDOWN_FILE}", self.log_dir));
             if !keeps_strays {
-                self.set_strays_aside(cx, image);
+                self.rename_stray_logs(cx, image);
             }
         }
         let mut changed = Vec::new();
@@ -50,7 +49,7 @@ impl ReplicaManager {
                 if !self.partitions.contains_key(&place) && !self.open(cx, image, place, &topic.name, state) {
                     continue;
                 }
-                if self.follow(cx, place, state) {
+                if self.apply_state(cx, place, state) {
                     changed.push(place);
                 }
             }
@@ -60,7 +59,7 @@ impl ReplicaManager {
             if let Some(partition) = self.partitions.remove(&place) {
                 let unique = unique_name(cx);
                 match partition.log.delete_later(cx.disk(), &unique) {
-                    Ok(files) => self.doomed.extend(files),
+                    Ok(files) => self.files_to_delete.extend(files),
                     Err(error) => self.note_error(cx, &partition.topic, &error),
                 }
                 self.moved.insert(place);
@@ -72,16 +71,16 @@ impl ReplicaManager {
         changed
     }
 
-    /// Puts the logs aside of topics that were deleted, or of replicas moved away, while this broker was down
-    /// (`LogManager.isStrayReplica`). They stay until somebody removes them by hand.
-    fn set_strays_aside(&mut self, cx: &mut Context<'_>, image: &MetadataImage) {
+    /// Renames stray logs, whose topics were deleted or replicas reassigned while this broker was down
+    /// (`LogManager.isStrayReplica`). They remain until an operator deletes them.
+    fn rename_stray_logs(&mut self, cx: &mut Context<'_>, image: &MetadataImage) {
         let prefix = format!("{}/", self.log_dir);
         let in_directory = |path: &str| path.strip_prefix(&prefix)?.split_once('/').map(|(dir, _)| dir.to_owned());
         let dirs: BTreeSet<String> = cx.disk().list(&prefix).filter_map(in_directory).collect();
         for dir in dirs {
             if dir.ends_with(DELETE_DIR_SUFFIX) {
-                // Deleted before the crash, and still here.
-                self.doomed.extend(cx.disk().list(&format!("{prefix}{dir}/")).map(str::to_owned));
+                // Finish a deletion that the crash interrupted.
+                self.files_to_delete.extend(cx.disk().list(&format!("{prefix}{dir}/")).map(str::to_owned));
             }
             let Some((topic, index)) = parse_log_dir_name(&dir).filter(|(topic, _)| *topic != METADATA_TOPIC) else {
                 continue;
@@ -158,7 +157,7 @@ impl ReplicaManager {
             self.note_error(cx, &dir, &error);
             return false;
         }
-        // A state older than any: `follow` takes the role.
+        // Start at epoch -1, so that `apply_state` assigns the role.
         let mut state = state.clone();
         (state.leader_epoch, state.partition_epoch) = (-1, -1);
         let (topic, topic_id, index) = (name.to_owned(), place.0, place.1);
@@ -166,7 +165,7 @@ impl ReplicaManager {
         true
     }
 
-    /// Takes over what the checkpoints say of a log that was here before.
+    /// Restores an existing log's offsets from the checkpoint files.
     fn restore(&self, cx: &mut Context<'_>, log: &mut PartitionLog, key: &(String, i32)) -> Result<(), LogError> {
         if let Some(start) = self.checkpoints.log_starts.get(key) {
             log.restore_log_start(cx.disk(), *start)?;
@@ -176,8 +175,8 @@ impl ReplicaManager {
         Ok(())
     }
 
-    /// Takes over a partition's state; true if leadership here began or ended.
-    fn follow(&mut self, cx: &mut Context<'_>, place: TopicIdPartition, state: &PartitionState) -> bool {
+    /// Applies a partition's new state. Returns true if this broker gained or lost leadership.
+    fn apply_state(&mut self, cx: &mut Context<'_>, place: TopicIdPartition, state: &PartitionState) -> bool {
         let (me, now) = (self.me, cx.now());
         let Some(partition) = self.partitions.get_mut(&place) else { return false };
         if state.partition_epoch <= partition.state.partition_epoch {
@@ -213,7 +212,7 @@ impl ReplicaManager {
                 cx.note(Fact::Log(partition.name(), LogFact::Leads { epoch: state.leader_epoch }));
             }
         } else {
-            partition.go_on_leading(me);
+            partition.update_followers(me);
         }
         self.advance(place, now);
         !was_leader

@@ -1,14 +1,13 @@
-//! The offsets that a broker keeps for all its logs in the log directory (`OffsetCheckpointFile`). Serves the replica manager.
+//! The offset checkpoint files in the log directory (`OffsetCheckpointFile`).
 //!
-//! Invariant: a file is written only when it would say something else, and not before the logs of the last life are open,
-//! so that no log's offsets are lost.
+//! A file is rewritten only when its contents change, and never before the logs are loaded, which would lose their offsets.
 
 use super::{Partition, ReplicaManager};
 use ottla_log::{CleanerOffsets, HighWatermarks, LogError, LogStartOffsets, PartitionOffsets, RecoveryPoints};
 use ottla_world::{Context, Disk};
 use std::sync::Arc;
 
-/// What the files say.
+/// The contents of the checkpoint files.
 #[derive(Clone, Debug)]
 pub(crate) struct Checkpoints {
     pub(super) high_watermarks: Arc<PartitionOffsets>,
@@ -18,12 +17,12 @@ pub(crate) struct Checkpoints {
 }
 
 impl Checkpoints {
-    /// Reads the files of a log directory; a damaged one counts as missing, a missing one is made, empty as Kafka makes it.
+    /// Reads the checkpoint files. A corrupt file is treated as empty, and a missing one is created empty, as in Kafka.
     pub(super) fn load(disk: &mut Disk, log_dir: &str) -> Checkpoints {
         for file in [HighWatermarks::FILE, LogStartOffsets::FILE, RecoveryPoints::FILE, CleanerOffsets::FILE] {
             let path = format!("{log_dir}/{file}");
             if !disk.exists(&path) {
-                // A disk that refuses is found out when there is something to write.
+                // A disk error surfaces on the next write.
                 drop(disk.replace(&path, &[]));
             }
         }
@@ -61,8 +60,8 @@ impl ReplicaManager {
         }
     }
 
-    /// Writes recovery points and log starts (`log.flush.offset.checkpoint.interval.ms`). The start of a log that is its
-    /// first segment's needs no word.
+    /// Writes recovery points and log start offsets (`log.flush.offset.checkpoint.interval.ms`). A log start offset that equals
+    /// the first segment's base offset is omitted.
     pub(crate) fn checkpoint_logs(&mut self, cx: &mut Context<'_>) {
         let now = self.offsets(|p| Some(p.log.recovery_point()));
         if self.is_new(&self.checkpoints.recovery_points, &now) {
@@ -78,7 +77,7 @@ impl ReplicaManager {
         }
     }
 
-    /// Writes up to where logs are cleaned.
+    /// Writes the cleaner's offsets.
     pub(crate) fn checkpoint_cleaned(&mut self, cx: &mut Context<'_>) {
         let now = self.offsets(|p| p.log.cleaned_to());
         if self.is_new(&self.checkpoints.cleaned, &now) {

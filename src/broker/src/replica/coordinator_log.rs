@@ -1,5 +1,5 @@
-//! Logs of coordinators (`CoordinatorPartitionWriter`, `CoordinatorLoader`): appending their batches, reading them all when a partition is
-//! taken over. Serves the group and the transaction coordinator; invariant: a batch is refused where the ISR is too small to keep it.
+//! Appends to and loads the coordinators' logs (`CoordinatorPartitionWriter`, `CoordinatorLoader`). An append fails if the ISR
+//! is below `min.insync.replicas`.
 
 use super::{ReplicaManager, TopicIdPartition};
 use bytes::Bytes;
@@ -12,7 +12,7 @@ use ottla_world::Context;
 const LOAD_BYTES: u64 = 1 << 20;
 
 impl ReplicaManager {
-    /// Appends a batch as a coordinator. What the high watermark has to reach for it to be committed.
+    /// Appends a coordinator's batch, and returns the high watermark at which it is committed.
     pub(crate) fn append_for_coordinator(
         &mut self,
         cx: &mut Context<'_>,
@@ -23,7 +23,7 @@ impl ReplicaManager {
         self.append_from(cx, place, batch, (AppendOrigin::Coordinator, verification))
     }
 
-    /// The same, telling which coordinator appends.
+    /// Like `append_for_coordinator`, with an explicit append origin.
     pub(crate) fn append_from(
         &mut self,
         cx: &mut Context<'_>,
@@ -55,7 +55,7 @@ impl ReplicaManager {
         Ok(info.last_offset + 1)
     }
 
-    /// Gives every batch of a log to `each`, in order, up to its end.
+    /// Calls `each` for every batch, in order, up to the log end offset.
     pub(crate) fn read_coordinator_log(
         &self,
         cx: &mut Context<'_>,
@@ -78,7 +78,7 @@ impl ReplicaManager {
     }
 }
 
-/// What a coordinator's client is told of a failed append (`CoordinatorOperationExceptionHelper`,
+/// Maps an append error to the error that the client receives (`CoordinatorOperationExceptionHelper`,
 /// `TransactionStateManager.appendTransactionToLog`).
 pub(crate) fn coordinator_error(error: ErrorCode) -> ErrorCode {
     match error {

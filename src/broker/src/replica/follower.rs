@@ -1,9 +1,9 @@
-//! A follower as its leader sees it (`Replica`, `ReplicaState`). Serves the partition; invariant: it is caught up at a moment
-//! only if it had by then everything the leader had when it fetched.
+//! The leader's view of a follower (`Replica`, `ReplicaState`). A follower was caught up at a given time if it has fetched up
+//! to the leader's log end offset of that time.
 
 use ottla_world::Time;
 
-/// How far a follower has come.
+/// A follower's replication progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct FollowerState {
     /// -1 before its first fetch.
@@ -18,7 +18,7 @@ pub(crate) struct FollowerState {
     leader_end_at_last_fetch: i64,
 }
 
-/// One fetch of a follower, as its leader notes it.
+/// The progress that a follower reports in a fetch.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct FollowerFetch {
     pub(crate) offset: i64,
@@ -39,8 +39,8 @@ impl FollowerState {
         }
     }
 
-    /// Its leader leads another epoch, from `leader_end` on: the clocks of those in sync start now, the others' never
-    /// ran, so that nobody waits for them (`resetReplicaState`).
+    /// Resets the state for a new leader epoch. In-sync followers count as caught up now, and others as never caught up, so
+    /// that the high watermark does not wait for them (`resetReplicaState`).
     pub(crate) fn reset(&mut self, leader_end: i64, in_sync: bool, now: Time) {
         let clock = if in_sync { now } else { Time::ZERO };
         (self.last_caught_up, self.last_fetch) = (clock, clock);
@@ -52,7 +52,7 @@ impl FollowerState {
         self.log_end_offset == leader_end || now.millis_since(self.last_caught_up) <= lag_ms
     }
 
-    /// It fetched while the leader's log ended at `leader_end` (`updateFetchStateOrThrow`).
+    /// Records a fetch made while the leader's log end offset was `leader_end` (`updateFetchStateOrThrow`).
     pub(crate) fn fetched(&mut self, fetch: FollowerFetch, leader_end: i64, now: Time) {
         let FollowerFetch { offset, log_start_offset, broker_epoch } = fetch;
         if offset >= leader_end {
@@ -67,8 +67,8 @@ impl FollowerState {
         self.last_fetch = now;
     }
 
-    /// It fetched up to `last_fetch` from where it is, while the leader's log ended there.
-    pub(crate) fn rested(&mut self, last_fetch: Time) {
+    /// Accounts for the fetches up to `last_fetch`, during which the partition was idle and the follower caught up.
+    pub(crate) fn record_idle_fetches(&mut self, last_fetch: Time) {
         self.last_caught_up = self.last_caught_up.max(last_fetch);
         self.last_fetch = self.last_fetch.max(last_fetch);
         self.leader_end_at_last_fetch = self.leader_end_at_last_fetch.max(self.log_end_offset);
@@ -79,7 +79,7 @@ impl FollowerState {
 mod tests {
     use super::*;
 
-    /// Moment in ms, what happens, the leader's end then: and when the follower was last caught up, in ms.
+    /// Each case lists fetches as (time in ms, fetch offset, leader's end offset), then the expected last caught-up time.
     #[test]
     fn last_caught_up_follows_the_rules() {
         let fetch = |offset| FollowerFetch { offset, log_start_offset: 0, broker_epoch: 5 };
@@ -104,19 +104,19 @@ mod tests {
     }
 
     #[test]
-    fn resting_in_a_session_is_fetching_all_the_time() {
+    fn idle_partition_counts_as_continuously_fetched() {
         let at = Time::from_millis;
         let fetch = FollowerFetch { offset: 7, log_start_offset: 0, broker_epoch: 5 };
         let mut awake = FollowerState::new(Time::ZERO);
         awake.fetched(fetch, 7, at(100));
-        let mut resting = awake.clone();
+        let mut idle = awake.clone();
         (2..9).for_each(|n| awake.fetched(fetch, 7, at(100 * n)));
-        resting.rested(at(800));
-        assert_eq!(awake, resting);
+        idle.record_idle_fetches(at(800));
+        assert_eq!(awake, idle);
     }
 
     #[test]
-    fn a_lag_counts_only_where_something_is_missing() {
+    fn lag_time_applies_only_when_records_are_missing() {
         let at = Time::from_millis;
         let mut state = FollowerState::new(Time::ZERO);
         state.fetched(FollowerFetch { offset: 7, log_start_offset: 0, broker_epoch: 5 }, 7, at(1000));

@@ -1,7 +1,6 @@
-//! The partitions on this broker (`ReplicaManager`). Serves requests, fetchers and metadata changes.
+//! The replicas on this broker (`ReplicaManager`).
 //!
-//! Invariant: what a partition is follows the metadata log alone; records reach a log as leader's append or as fetched from
-//! the leader, nothing else.
+//! The metadata determines each replica's role. Records enter a log only through a leader append or a fetch from the leader.
 
 mod apply;
 mod checkpoints;
@@ -36,18 +35,18 @@ pub(crate) struct ReplicaManager {
     log_dir: String,
     pub(crate) partitions: BTreeMap<TopicIdPartition, Partition>,
     checkpoints: Checkpoints,
-    /// Files of logs that were deleted, to be removed in a while.
-    pub(crate) doomed: Vec<String>,
+    /// Files of deleted logs that are awaiting removal.
+    pub(crate) files_to_delete: Vec<String>,
     clean: bool,
-    /// Partitions where something moved since the last look: what waits for them is looked at again.
+    /// Partitions that changed since delayed requests were last checked.
     pub(crate) moved: BTreeSet<TopicIdPartition>,
     /// Broker-wide log settings by the topic setting's name.
     broker_defaults: BTreeMap<String, String>,
-    /// Who may be in sync.
+    /// The brokers that are eligible for the ISR.
     pub(crate) eligible: Eligible,
-    /// How fast replicas may catch up.
+    /// The replication quotas.
     pub(crate) throttles: Throttles,
-    /// Settings changed in the metadata since they were looked at.
+    /// Whether the metadata has configuration changes that are not yet applied.
     pub(crate) reconfigured: bool,
     /// Whether an image was applied since the start.
     started: bool,
@@ -72,7 +71,7 @@ impl ReplicaManager {
             log_dir: log_dir.to_owned(),
             partitions: BTreeMap::new(),
             checkpoints: Checkpoints::load(disk, log_dir),
-            doomed: Vec::new(),
+            files_to_delete: Vec::new(),
             clean,
             moved: BTreeSet::new(),
             broker_defaults,
@@ -84,7 +83,7 @@ impl ReplicaManager {
         }
     }
 
-    /// Whether the logs on the disk were opened: before the first image nothing is known of them.
+    /// Whether the logs have been loaded, which happens with the first metadata image.
     pub(crate) fn is_loaded(&self) -> bool {
         self.started
     }
@@ -120,14 +119,14 @@ impl ReplicaManager {
         LogConfig::from_configs(&all).unwrap_or_default()
     }
 
-    /// A follower rested in its fetch session up to `last_fetch`.
-    pub(crate) fn rested(&mut self, place: TopicIdPartition, follower: Option<i32>, last_fetch: Time) {
+    /// Records that the partition was idle in a follower's fetch session until `last_fetch`.
+    pub(crate) fn record_idle_fetches(&mut self, place: TopicIdPartition, follower: Option<i32>, last_fetch: Time) {
         if let (Some(follower), Some(partition)) = (follower, self.partitions.get_mut(&place)) {
-            partition.rested(follower, last_fetch);
+            partition.record_idle_fetches(follower, last_fetch);
         }
     }
 
-    /// Moves a partition's high watermark if its followers allow.
+    /// Advances a partition's high watermark if possible.
     pub(crate) fn advance(&mut self, place: TopicIdPartition, now: Time) {
         let Some(partition) = self.partitions.get_mut(&place) else { return };
         if partition.advance_high_watermark(now, &self.eligible) {
@@ -136,16 +135,16 @@ impl ReplicaManager {
         partition.assert_marks();
     }
 
-    /// Notes why a log refused.
+    /// Reports a log error.
     pub(crate) fn note_error(&mut self, cx: &mut Context<'_>, name: &str, error: &LogError) {
         cx.note(format!("{name}: {error}"));
     }
 
-    /// Followers that fell behind: the ISRs to propose.
+    /// Returns a smaller ISR to propose for each partition with out-of-sync followers.
     pub(crate) fn shrink(&self, cx: &mut Context<'_>, allowed_ms: u64) -> Vec<(TopicIdPartition, Vec<i32>)> {
         let mut smaller = Vec::new();
         for (place, partition) in &self.partitions {
-            let late = partition.laggards(self.me, allowed_ms, cx.now());
+            let late = partition.out_of_sync_followers(self.me, allowed_ms, cx.now());
             if late.is_empty() {
                 continue;
             }

@@ -1,5 +1,4 @@
-//! One partition on this broker (`Partition`). Serves the replica manager; invariant: roles are variants with their own
-//! state, and only the leader's variant knows followers.
+//! A partition's local replica (`Partition`): its log, role, ISR and high watermark. Only the leader tracks followers.
 
 use super::{FollowerFetch, FollowerState};
 use ottla_controller::image::PartitionState;
@@ -10,30 +9,30 @@ use ottla_world::Time;
 use ottla_world::mutation::{self, Mutation};
 use std::collections::BTreeMap;
 
-/// An ISR that the controller was asked for (`PendingPartitionChange`).
+/// An ISR change proposed to the controller (`PendingPartitionChange`).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Proposal {
     pub(crate) isr: Vec<i32>,
-    /// The partition epoch it builds on: it stands for as long as that does not change, or until it surely failed.
+    /// The partition epoch that it is based on. The proposal is pending until that epoch changes or it has definitely failed.
     pub(crate) partition_epoch: i32,
 }
 
-/// What a leader knows.
+/// The leader's state.
 #[derive(Clone, Debug)]
-pub(crate) struct Leading {
+pub(crate) struct LeaderState {
     pub(crate) followers: BTreeMap<i32, FollowerState>,
-    /// The ISR proposed to the controller and perhaps in force there already.
+    /// The proposed ISR, which the controller may already have committed.
     pub(crate) proposal: Option<Proposal>,
     /// Where this leader's epoch began.
     pub(crate) epoch_start_offset: i64,
-    /// The high watermark of this epoch as it was seen last: it never goes back.
+    /// The last high watermark seen in this epoch, used to assert that it never decreases.
     high_watermark: i64,
 }
 
-/// What this replica does.
+/// The replica's role.
 #[derive(Clone, Debug)]
 pub(crate) enum Role {
-    Leader(Leading),
+    Leader(LeaderState),
     Follower,
     /// Its disk failed.
     Offline,
@@ -55,7 +54,7 @@ impl Partition {
         matches!(self.role, Role::Leader(_))
     }
 
-    /// Followers of this log count as in sync only if all wait for them: the ISR and what is proposed to join it.
+    /// The ISR plus any replicas proposed to join it. The high watermark waits for all of them.
     pub(crate) fn maximal_isr(&self) -> Vec<i32> {
         let mut all = self.state.isr.clone();
         if let Role::Leader(leading) = &self.role
@@ -66,8 +65,8 @@ impl Partition {
         all
     }
 
-    /// Leads an epoch from now on. A new leader knows nothing of its followers; one that led before knows their ends. The
-    /// clocks of those in sync start now (`Partition.makeLeader`).
+    /// Becomes leader for a new epoch (`Partition.makeLeader`). Follower offsets carry over only if this replica was already
+    /// leader. In-sync followers count as caught up now.
     pub(crate) fn lead(&mut self, me: i32, now: Time) {
         let mut known = match &mut self.role {
             Role::Leader(leading) => std::mem::take(&mut leading.followers),
@@ -87,11 +86,11 @@ impl Partition {
             followers.insert(*id, state);
         }
         let high_watermark = self.log.high_watermark();
-        self.role = Role::Leader(Leading { followers, proposal: None, epoch_start_offset, high_watermark });
+        self.role = Role::Leader(LeaderState { followers, proposal: None, epoch_start_offset, high_watermark });
     }
 
-    /// Goes on leading the same epoch with other replicas, or another ISR.
-    pub(crate) fn go_on_leading(&mut self, me: i32) {
+    /// Applies a change of replicas or ISR within the same leader epoch.
+    pub(crate) fn update_followers(&mut self, me: i32) {
         let Role::Leader(leading) = &mut self.role else { return };
         leading.proposal = None;
         let replicas = &self.state.replicas;
@@ -101,7 +100,7 @@ impl Partition {
         }
     }
 
-    /// What the metadata says of it must fit together.
+    /// Asserts that the ISR is a subset of the replicas.
     pub(crate) fn assert_isr(&self) {
         let (isr, replicas) = (&self.state.isr, &self.state.replicas);
         assert!(
@@ -112,7 +111,8 @@ impl Partition {
         );
     }
 
-    /// Its marks stand in order, and within a leader epoch the high watermark does not go back.
+    /// Asserts that log start offset <= high watermark <= log end offset, and that a leader's high watermark never decreases
+    /// within an epoch.
     pub(crate) fn assert_marks(&mut self) {
         let log = &self.log;
         let (start, mark, end) = (log.log_start_offset(), log.high_watermark(), log.log_end_offset());
@@ -139,7 +139,7 @@ impl Partition {
         leading.followers.get(&follower).map(|f| (f.log_end_offset, f.log_start_offset))
     }
 
-    /// A follower fetched.
+    /// Records a follower's fetch.
     pub(crate) fn follower_fetched(&mut self, follower: i32, fetch: FollowerFetch, now: Time) {
         let leader_end = self.log.log_end_offset();
         if let Some(state) = self.follower_mut(follower) {
@@ -147,14 +147,14 @@ impl Partition {
         }
     }
 
-    /// A follower rested in its fetch session up to `last_fetch`.
-    pub(crate) fn rested(&mut self, follower: i32, last_fetch: Time) {
+    /// Records that the partition was idle in a follower's fetch session until `last_fetch`.
+    pub(crate) fn record_idle_fetches(&mut self, follower: i32, last_fetch: Time) {
         if let Some(state) = self.follower_mut(follower) {
-            state.rested(last_fetch);
+            state.record_idle_fetches(last_fetch);
         }
     }
 
-    /// Whether a follower's next fetches change nothing until something moves: it is in the ISR and has all.
+    /// Whether the follower is in the ISR and fully caught up, with no ISR change pending.
     pub(crate) fn is_settled(&self, follower: i32) -> bool {
         let Role::Leader(leading) = &self.role else { return false };
         leading.proposal.is_none()
@@ -162,8 +162,8 @@ impl Partition {
             && leading.followers.get(&follower).is_some_and(|f| f.log_end_offset == self.log.log_end_offset())
     }
 
-    /// Whether a follower may join the ISR: it has everything up to the high watermark and of this leader's epoch, and
-    /// its broker is as the metadata has it (`isFollowerInSync`, `isReplicaIsrEligible`).
+    /// Whether a follower may join the ISR: it has reached both the high watermark and the start of this leader epoch, and its
+    /// broker is eligible (`isFollowerInSync`, `isReplicaIsrEligible`).
     pub(crate) fn may_join_isr(&self, follower: i32, eligible: &Eligible) -> bool {
         let Role::Leader(leading) = &self.role else { return false };
         let Some(state) = leading.followers.get(&follower) else { return false };
@@ -174,13 +174,13 @@ impl Partition {
             && eligible.allows(follower, state.broker_epoch)
     }
 
-    /// Its name, for people.
+    /// The display name.
     pub(crate) fn name(&self) -> PartitionName {
         PartitionName::new(&self.topic, self.index)
     }
 
-    /// Followers of the ISR that did not keep up for so long, and for how long, in milliseconds.
-    pub(crate) fn laggards(&self, me: i32, lag_ms: u64, now: Time) -> Vec<(i32, u64)> {
+    /// ISR members that have not caught up within `lag_ms`, each with its lag in milliseconds.
+    pub(crate) fn out_of_sync_followers(&self, me: i32, lag_ms: u64, now: Time) -> Vec<(i32, u64)> {
         let Role::Leader(leading) = &self.role else { return Vec::new() };
         if leading.proposal.is_some() {
             return Vec::new();
@@ -194,8 +194,8 @@ impl Partition {
         self.state.isr.iter().filter(|id| **id != me).filter_map(late).collect()
     }
 
-    /// Moves the high watermark to what all in-sync replicas have, and those about to join them; true if it moved. It
-    /// stands while the ISR is smaller than the partition needs (`maybeIncrementLeaderHW`), but not in 2.8.
+    /// Advances the high watermark to the lowest end offset among in-sync replicas and those about to join, and returns whether
+    /// it moved. Except in 2.8, it does not advance while the ISR is below its minimum size (`maybeIncrementLeaderHW`).
     pub(crate) fn advance_high_watermark(&mut self, now: Time, eligible: &Eligible) -> bool {
         let Role::Leader(leading) = &self.role else { return false };
         let waits = eligible.version > KafkaVersion::V2_8 && !mutation::is(Mutation::HighWatermarkIgnoresMinIsr);
@@ -223,8 +223,7 @@ impl Partition {
         lowest > before && self.log.set_high_watermark(lowest) > before
     }
 
-    /// In-sync replicas it needs before it takes acks=all and moves its high watermark (`effectiveMinIsr`). In 2.8 that
-    /// may be more than it has.
+    /// The effective `min.insync.replicas` (`effectiveMinIsr`). It is capped at the replication factor, except in 2.8.
     pub(crate) fn min_isr(&self, version: KafkaVersion) -> usize {
         let wanted = self.log.config().min_insync_replicas.max(1) as usize;
         if version == KafkaVersion::V2_8 { wanted } else { wanted.min(self.state.replicas.len()) }
@@ -237,7 +236,7 @@ pub(crate) struct Eligible {
     pub(crate) epochs: BTreeMap<i32, i64>,
     /// `replica.lag.time.max.ms`.
     pub(crate) lag_ms: u64,
-    /// By whose rules.
+    /// The Kafka version whose behaviour applies.
     pub(crate) version: KafkaVersion,
 }
 
@@ -247,7 +246,7 @@ impl Eligible {
         epoch != -1 && self.epochs.get(&broker).is_some_and(|current| *current > epoch)
     }
 
-    /// Whether a broker is, in the incarnation that fetched; -1 stands for any (`isBrokerEpochIsrEligible`).
+    /// Whether a broker is eligible and `epoch` is its current epoch or -1 (`isBrokerEpochIsrEligible`).
     pub(crate) fn allows(&self, broker: i32, epoch: i64) -> bool {
         self.epochs.get(&broker).is_some_and(|current| epoch == -1 || epoch == *current)
     }

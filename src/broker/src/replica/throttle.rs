@@ -1,8 +1,8 @@
-//! How fast replicas may catch up (`ReplicationQuotaManager`): a rate for what this broker gives as leader and one for what it
-//! takes as follower, and the partitions they hold for. Serves fetches on both sides.
+//! Replication quotas (`ReplicationQuotaManager`). The leader and follower sides each have a rate limit and a list of throttled
+//! replicas.
 //!
-//! Invariant: nothing is held back but for replicas that are marked and not in sync; the rate is that of the last eleven
-//! windows (`replication.quota.window.num`, `replication.quota.window.size.seconds`), eleven seconds unless it is told otherwise.
+//! Only listed replicas that are out of sync are throttled. The rate is measured over `replication.quota.window.num` samples of
+//! `replication.quota.window.size.seconds`, 11 seconds by default.
 
 use super::TopicIdPartition;
 use ottla_controller::{MetadataImage, image::ConfigResource};
@@ -13,11 +13,11 @@ use ottla_wire::{
 use ottla_world::Time;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-/// Bytes by second (`SimpleRate`).
+/// A sliding-window byte rate (`SimpleRate`).
 #[derive(Clone, Debug)]
 struct Window {
-    /// Samples that count.
-    most: u64,
+    /// The number of samples in the window.
+    max_samples: u64,
     /// How long a sample is.
     sample_ms: u64,
     /// When each sample began, and its bytes.
@@ -28,26 +28,27 @@ impl Window {
     fn new(settings: &BTreeMap<String, String>) -> Window {
         let number = |key: &str| u64::try_from(number_of(ConfigKind::Broker, settings, key)).unwrap_or(0).max(1);
         let sample_ms = number("replication.quota.window.size.seconds").saturating_mul(1000);
-        Window { most: number("replication.quota.window.num"), sample_ms, samples: VecDeque::new() }
+        Window { max_samples: number("replication.quota.window.num"), sample_ms, samples: VecDeque::new() }
     }
 
-    fn forget_old(&mut self, now: Time) {
-        while self.samples.front().is_some_and(|(at, _)| now.millis_since(*at) >= self.most * self.sample_ms) {
+    fn expire_samples(&mut self, now: Time) {
+        while self.samples.front().is_some_and(|(at, _)| now.millis_since(*at) >= self.max_samples * self.sample_ms) {
             self.samples.pop_front();
         }
     }
 
     fn record(&mut self, bytes: u64, now: Time) {
-        self.forget_old(now);
+        self.expire_samples(now);
         match self.samples.back_mut() {
             Some((at, sum)) if now.millis_since(*at) < self.sample_ms => *sum += bytes,
             _ => self.samples.push_back((now, bytes)),
         }
     }
 
-    /// Whether more than `rate` bytes a second came since the oldest sample began, or in the last second if that is longer.
+    /// Whether the rate since the oldest sample exceeds `rate` bytes per second. The elapsed time counts as at least one
+    /// sample.
     fn exceeds(&self, rate: u64, now: Time) -> bool {
-        let recent = || self.samples.iter().filter(|(at, _)| now.millis_since(*at) < self.most * self.sample_ms);
+        let recent = || self.samples.iter().filter(|(at, _)| now.millis_since(*at) < self.max_samples * self.sample_ms);
         let bytes: u64 = recent().map(|(_, bytes)| bytes).sum();
         let elapsed_ms = recent().next().map_or(0, |(at, _)| now.millis_since(*at)).max(self.sample_ms);
         u128::from(bytes) * 1000 > u128::from(rate) * u128::from(elapsed_ms)
@@ -56,17 +57,17 @@ impl Window {
 
 /// Which partitions of a topic are throttled here.
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Marked {
+enum ThrottledReplicas {
     All,
     Some(BTreeSet<i32>),
 }
 
-/// One direction.
+/// The quota for the leader or follower side.
 #[derive(Clone, Debug)]
 pub(crate) struct ReplicationQuota {
-    /// Bytes a second; without one there is no limit.
+    /// The limit in bytes per second, if any.
     rate: Option<u64>,
-    topics: BTreeMap<Uuid, Marked>,
+    topics: BTreeMap<Uuid, ThrottledReplicas>,
     window: Window,
 }
 
@@ -75,21 +76,21 @@ impl ReplicationQuota {
         ReplicationQuota { rate: None, topics: BTreeMap::new(), window: Window::new(settings) }
     }
 
-    /// Whether a partition is marked for it.
+    /// Whether a partition is in the throttled replicas list.
     pub(crate) fn is_throttled(&self, place: TopicIdPartition) -> bool {
         match self.topics.get(&place.0) {
-            Some(Marked::All) => true,
-            Some(Marked::Some(partitions)) => partitions.contains(&place.1),
+            Some(ThrottledReplicas::All) => true,
+            Some(ThrottledReplicas::Some(partitions)) => partitions.contains(&place.1),
             None => false,
         }
     }
 
     /// Whether a replica that is not in sync has to wait.
-    pub(crate) fn holds_back(&self, place: TopicIdPartition, now: Time) -> bool {
+    pub(crate) fn should_throttle(&self, place: TopicIdPartition, now: Time) -> bool {
         self.is_throttled(place) && self.rate.is_some_and(|rate| self.window.exceeds(rate, now))
     }
 
-    /// Counts what went over the wire for a partition, if it is marked.
+    /// Records replicated bytes if the partition is throttled.
     pub(crate) fn record(&mut self, place: TopicIdPartition, bytes: u64, now: Time) {
         if bytes > 0 && self.is_throttled(place) {
             self.window.record(bytes, now);
@@ -103,23 +104,23 @@ impl ReplicationQuota {
             let ConfigResource::Topic(name) = resource else { continue };
             let Some(list) = image.config(resource, replicas_key) else { continue };
             if let Some(topic) = image.topic(name) {
-                self.topics.insert(topic.id, marked(list, me));
+                self.topics.insert(topic.id, parse_throttled(list, me));
             }
         }
     }
 }
 
 /// Reads `partition:broker,…`, or `*` for all (`TopicConfigHandler.parseThrottledPartitions`).
-fn marked(list: &str, me: i32) -> Marked {
+fn parse_throttled(list: &str, me: i32) -> ThrottledReplicas {
     if list.trim() == "*" {
-        return Marked::All;
+        return ThrottledReplicas::All;
     }
     let pairs = list.split(',').filter_map(|pair| pair.trim().split_once(':'));
     let mine = pairs.filter(|(_, broker)| broker.parse() == Ok(me)).filter_map(|(partition, _)| partition.parse().ok());
-    Marked::Some(mine.collect())
+    ThrottledReplicas::Some(mine.collect())
 }
 
-/// Both directions.
+/// The leader and follower quotas.
 #[derive(Clone, Debug)]
 pub(crate) struct Throttles {
     pub(crate) leader: ReplicationQuota,
@@ -132,7 +133,7 @@ impl Throttles {
         Throttles { leader: ReplicationQuota::new(settings), follower: ReplicationQuota::new(settings) }
     }
 
-    /// Takes over the settings of the metadata.
+    /// Reads the rates and throttled replicas from the metadata.
     pub(crate) fn configure(&mut self, me: i32, image: &MetadataImage) {
         let of = |role: &str| {
             [format!("{role}.replication.throttled.rate"), format!("{role}.replication.throttled.replicas")]
@@ -149,21 +150,21 @@ mod tests {
 
     #[test]
     fn lists_name_partitions_of_brokers() {
-        let some = |all: &[i32]| Marked::Some(all.iter().copied().collect());
+        let some = |all: &[i32]| ThrottledReplicas::Some(all.iter().copied().collect());
         let table = [
-            ("*", Marked::All),
+            ("*", ThrottledReplicas::All),
             ("0:1,3:2,7:1", some(&[0, 7])),
             ("0:2", some(&[])),
             ("", some(&[])),
             ("x:1,2:1", some(&[2])),
         ];
         for (list, expected) in table {
-            assert_eq!(marked(list, 1), expected, "{list}");
+            assert_eq!(parse_throttled(list, 1), expected, "{list}");
         }
     }
 
     #[test]
-    fn windows_are_as_long_as_the_broker_is_told() {
+    fn window_length_follows_the_configuration() {
         let (num, size) = ("replication.quota.window.num", "replication.quota.window.size.seconds");
         for (name, value, remembered_ms) in [(num, "11", 11_000), (num, "5", 5000), (size, "2", 22_000)] {
             let mut window = Window::new(&BTreeMap::from([(name.to_owned(), value.to_owned())]));
@@ -174,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn the_rate_is_that_of_the_last_seconds() {
+    fn rate_uses_a_sliding_window() {
         let at = Time::from_millis;
         let mut window = Window::new(&BTreeMap::new());
         assert!(!window.exceeds(0, at(0)), "nothing came");
@@ -182,10 +183,10 @@ mod tests {
         window.record(1_000_000, at(500));
         let allowed_again = (0..30_000).step_by(100).find(|ms| !window.exceeds(100_000, at(500 + ms)));
         assert_eq!(allowed_again, Some(10_000));
-        // At a lower limit it is forgotten before it is allowed.
+        // At a lower limit, throttling ends only when the sample expires.
         let forgotten = (0..30_000).step_by(100).find(|ms| !window.exceeds(10, at(500 + ms)));
         assert_eq!(forgotten, Some(11_000));
-        // What comes at the limit may come.
+        // Traffic exactly at the limit is allowed.
         let mut window = Window::new(&BTreeMap::new());
         for second in 0..60 {
             window.record(1000, at(second * 1000));

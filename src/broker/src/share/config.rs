@@ -1,20 +1,20 @@
-//! A share group's settings: its own, else the broker's, else Kafka's defaults (`ShareGroupConfigProvider`). Serves share partitions and
-//! the group coordinator.
+//! Resolves a share group's settings from the group's configuration, then the broker's, then Kafka's defaults
+//! (`ShareGroupConfigProvider`).
 
 use super::partition::Rules;
 use crate::BrokerConfig;
 use ottla_controller::{MetadataImage, image::ConfigResource};
 use ottla_wire::{config::group_config, java::parse_duration_ms};
 
-/// The type of groups among the things that have settings.
+/// The configuration resource type of groups.
 const GROUP: i8 = 32;
 
-/// Where a share group begins that has read nothing (`ShareGroupAutoOffsetResetStrategy`).
+/// Where a share partition with no start offset begins (`ShareGroupAutoOffsetResetStrategy`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum AutoOffsetReset {
     Earliest,
     Latest,
-    /// So many milliseconds ago.
+    /// A duration before now, in milliseconds (`by_duration`).
     Ago(i64),
 }
 
@@ -38,12 +38,12 @@ impl ShareConfig<'_> {
         self.image.config(&resource, name).or_else(of_broker).or(config.key.default)
     }
 
-    /// A number; 0 if what is set is none.
+    /// Returns an integer setting, or 0 if it is invalid.
     pub(crate) fn number(&self, name: &str) -> i64 {
         self.text(name).and_then(|text| text.trim().parse().ok()).unwrap_or(0)
     }
 
-    /// What its members may do with records.
+    /// The group's lock and delivery limits.
     pub(crate) fn rules(&self) -> Rules {
         Rules {
             lock_ms: self.number("share.record.lock.duration.ms").unsigned_abs(),

@@ -1,18 +1,18 @@
-//! The share coordinator (`ShareCoordinatorShard`): keeps the states of share partitions in `__share_group_state`. Serves the
-//! partitions' leaders and the groups' coordinators.
+//! The share coordinator (`ShareCoordinatorShard`), which stores share partition state in `__share_group_state` for partition
+//! leaders and group coordinators.
 //!
-//! Invariant: decide, then replay. A state changes by records alone, so what another broker reads after a failover is the same.
+//! State changes only by replaying records, so another broker rebuilds the same state after a failover.
 
 use super::{
     record::{ShareRecord, Snapshot},
-    state::{Refusal, ShareKey, ShareState, StateOp, UNKNOWN, combine},
+    state::{RequestError, ShareKey, ShareState, StateOp, UNKNOWN, combine},
 };
 use crate::BrokerConfig;
 use ottla_wire::{ErrorCode, Uuid, java};
 use ottla_world::Time;
 use std::collections::BTreeMap;
 
-/// What is known of a share partition.
+/// A share partition's current state.
 #[derive(Clone, Debug)]
 struct StoredState {
     snapshot: Snapshot,
@@ -24,7 +24,7 @@ struct StoredState {
 #[derive(Clone, Debug, Default)]
 struct Shard {
     states: BTreeMap<ShareKey, StoredState>,
-    /// Where the last record of each share partition stands: what lies before all of them is of no use any more.
+    /// The offset of each share partition's latest snapshot. Records before the lowest are redundant.
     offsets: BTreeMap<ShareKey, i64>,
 }
 
@@ -34,7 +34,7 @@ pub(crate) struct ShareCoordinator {
     partitions: i32,
     updates_per_snapshot: u64,
     cold_after_ms: i64,
-    /// When states that did not change for long are written anew.
+    /// When to next snapshot cold partitions.
     next_round: Option<Time>,
     shards: BTreeMap<i32, Shard>,
 }
@@ -42,8 +42,8 @@ pub(crate) struct ShareCoordinator {
 /// Records to be written.
 type Records = Vec<(ShareKey, ShareRecord)>;
 
-/// A record to be written, if there is one, and what to answer.
-pub(crate) type Decided = Result<(Option<ShareRecord>, ShareState), Refusal>;
+/// The record to write, if any, and the state to return.
+pub(crate) type Decided = Result<(Option<ShareRecord>, ShareState), RequestError>;
 
 impl ShareCoordinator {
     pub(crate) fn new(config: &BrokerConfig) -> ShareCoordinator {
@@ -61,13 +61,13 @@ impl ShareCoordinator {
         java::partition_for(&key.coordinator_key(), self.partitions)
     }
 
-    /// Leads a partition from now on; its records are replayed next.
+    /// Starts loading a partition. The caller then replays its records.
     pub(crate) fn load(&mut self, partition: i32, now: Time) {
         self.shards.insert(partition, Shard::default());
         self.next_round.get_or_insert(now.plus_millis(u64::try_from(self.cold_after_ms).unwrap_or(0)));
     }
 
-    /// Leads it no more.
+    /// Unloads a partition after losing its leadership.
     pub(crate) fn unload(&mut self, partition: i32) {
         self.shards.remove(&partition);
     }
@@ -76,7 +76,7 @@ impl ShareCoordinator {
     pub(crate) fn decide(&self, key: &ShareKey, op: &StateOp, exists: bool, wall_ms: i64) -> Decided {
         let shard = self.shards.get(&self.partition_for(key)).ok_or(ErrorCode::NotCoordinator)?;
         if key.place.1 < 0 {
-            return Err(Refusal::new(ErrorCode::InvalidRequest, "The partition id cannot be a negative number."));
+            return Err(RequestError::new(ErrorCode::InvalidRequest, "The partition id cannot be a negative number."));
         }
         let stored = shard.states.get(key);
         check(stored.map(|stored| &stored.snapshot.state), op)?;
@@ -101,35 +101,35 @@ impl ShareCoordinator {
             }
             (StateOp::Write(state), Some(stored)) => {
                 let leader_epoch = stored.snapshot.state.leader_epoch;
-                done(self.written(stored, &ShareState { leader_epoch, ..state.clone() }, wall_ms))
+                done(self.update_record(stored, &ShareState { leader_epoch, ..state.clone() }, wall_ms))
             }
             (StateOp::Read { leader_epoch }, Some(stored)) => {
                 let state = stored.snapshot.state.clone();
                 if matches!(*leader_epoch, -1) || *leader_epoch == state.leader_epoch {
                     return Ok((None, state));
                 }
-                let news = ShareState { leader_epoch: *leader_epoch, batches: Vec::new(), ..state.clone() };
-                Ok((Some(self.written(stored, &news, wall_ms)), state))
+                let update = ShareState { leader_epoch: *leader_epoch, batches: Vec::new(), ..state.clone() };
+                Ok((Some(self.update_record(stored, &update, wall_ms)), state))
             }
             (_, None) => Ok((None, ShareState::default())),
         }
     }
 
-    /// An update, or from time to time a snapshot.
-    fn written(&self, stored: &StoredState, news: &ShareState, wall_ms: i64) -> ShareRecord {
+    /// Builds an update record, or a snapshot after `updates_per_snapshot` updates.
+    fn update_record(&self, stored: &StoredState, update: &ShareState, wall_ms: i64) -> ShareRecord {
         let Snapshot { epoch, state: known, .. } = &stored.snapshot;
         if stored.updates < self.updates_per_snapshot {
-            let batches = combine(&[], &news.batches, news.start_offset);
-            return ShareRecord::Update(*epoch, ShareState { state_epoch: 0, batches, ..news.clone() });
+            let batches = combine(&[], &update.batches, update.start_offset);
+            return ShareRecord::Update(*epoch, ShareState { state_epoch: 0, batches, ..update.clone() });
         }
-        let start_offset = if news.start_offset == UNKNOWN { known.start_offset } else { news.start_offset };
-        let batches = combine(&known.batches, &news.batches, start_offset);
-        let state = ShareState { state_epoch: known.state_epoch, start_offset, batches, ..news.clone() };
+        let start_offset = if update.start_offset == UNKNOWN { known.start_offset } else { update.start_offset };
+        let batches = combine(&known.batches, &update.batches, start_offset);
+        let state = ShareState { state_epoch: known.state_epoch, start_offset, batches, ..update.clone() };
         let (created_ms, written_ms) = (wall_ms, wall_ms);
         ShareRecord::Snapshot(Some(Snapshot { epoch: epoch + 1, created_ms, written_ms, state }))
     }
 
-    /// Takes in a record of a partition's log.
+    /// Applies a record from a partition's log.
     pub(crate) fn replay(&mut self, partition: i32, offset: i64, key: ShareKey, record: ShareRecord) {
         let updates_per_snapshot = self.updates_per_snapshot;
         let Some(shard) = self.shards.get_mut(&partition) else { return };
@@ -144,28 +144,28 @@ impl ShareCoordinator {
                 let updates = if updates >= updates_per_snapshot { 0 } else { updates };
                 shard.states.insert(key, StoredState { snapshot, updates });
             }
-            ShareRecord::Update(epoch, news) => {
+            ShareRecord::Update(epoch, update) => {
                 let empty = Snapshot { epoch, created_ms: 0, written_ms: 0, state: ShareState::default() };
                 let stored = shard.states.entry(key).or_insert_with(|| StoredState { snapshot: empty, updates: 0 });
                 stored.updates += 1;
                 let state = &mut stored.snapshot.state;
-                if news.start_offset != UNKNOWN {
-                    state.start_offset = news.start_offset;
+                if update.start_offset != UNKNOWN {
+                    state.start_offset = update.start_offset;
                 }
-                state.leader_epoch = state.leader_epoch.max(news.leader_epoch);
-                state.complete = news.complete;
-                state.batches = combine(&state.batches, &news.batches, state.start_offset);
+                state.leader_epoch = state.leader_epoch.max(update.leader_epoch);
+                state.complete = update.complete;
+                state.batches = combine(&state.batches, &update.batches, state.start_offset);
             }
         }
     }
 
-    /// When states are looked through again.
+    /// When to next snapshot cold partitions.
     pub(crate) fn next_round(&self) -> Option<Time> {
         self.next_round.filter(|_| !self.shards.is_empty())
     }
 
-    /// Snapshots of states that did not change for long, while others do (`snapshotColdPartitions`), so that the log before them can
-    /// go; and the offset before which nothing counts any more, by partition.
+    /// Snapshots cold share partitions so that the log can be pruned, unless all of a shard's are already cold
+    /// (`snapshotColdPartitions`). Returns each shard's records and the offset before which its log is redundant.
     pub(crate) fn round(&mut self, now: Time, wall_ms: i64) -> Vec<(i32, Records, i64)> {
         if self.next_round().is_none_or(|at| at > now) {
             return Vec::new();
@@ -180,13 +180,13 @@ impl ShareCoordinator {
                     Snapshot { epoch: stored.snapshot.epoch + 1, written_ms: wall_ms, ..stored.snapshot.clone() };
                 (key.clone(), ShareRecord::Snapshot(Some(snapshot)))
             });
-            let useless = shard.offsets.values().min().copied().unwrap_or(0);
-            (*partition, again.collect(), useless)
+            let prune_offset = shard.offsets.values().min().copied().unwrap_or(0);
+            (*partition, again.collect(), prune_offset)
         };
         self.shards.iter().map(of_shard).collect()
     }
 
-    /// Topics were deleted: the records that forget their states, by partition (`maybeCleanupShareState`).
+    /// Tombstones for the state of deleted topics, by partition (`maybeCleanupShareState`).
     pub(crate) fn topics_deleted(&self, is_deleted: impl Fn(Uuid) -> bool) -> Vec<(i32, Records)> {
         let of_shard = |(partition, shard): (&i32, &Shard)| {
             let gone = shard.states.keys().filter(|key| is_deleted(key.place.0));
@@ -197,11 +197,11 @@ impl ShareCoordinator {
     }
 }
 
-/// What a leader or a group of yesterday may not do any more.
-fn check(known: Option<&ShareState>, op: &StateOp) -> Result<(), Refusal> {
+/// Rejects stale leader and state epochs, and reads or writes of uninitialized share partitions.
+fn check(known: Option<&ShareState>, op: &StateOp) -> Result<(), RequestError> {
     let unknown = |verb: &str| {
         let message = format!("{verb} operation on uninitialized share partition not allowed.");
-        Err(Refusal::new(ErrorCode::InvalidRequest, message))
+        Err(RequestError::new(ErrorCode::InvalidRequest, message))
     };
     let fenced = |theirs: i32, ours: i32| theirs != -1 && theirs < ours;
     match (op, known) {

@@ -1,7 +1,7 @@
-//! Requests between brokers about share partitions' states, and their answers (`InitializeShareGroupState` … `ReadShareGroupStateSummary`).
-//! Serves the share coordinator and whoever asks it; invariant: what is read here is what the other side wrote.
+//! Builds and parses the inter-broker requests and responses for share partition state (`InitializeShareGroupState` …
+//! `ReadShareGroupStateSummary`).
 
-use super::state::{DeliveryState, Refusal, ShareState, StateBatch, StateOp};
+use super::state::{DeliveryState, RequestError, ShareState, StateBatch, StateOp};
 use crate::replica::TopicIdPartition;
 use ottla_wire::{
     ErrorCode, RequestKind, ResponseKind, Uuid,
@@ -21,13 +21,13 @@ use ottla_wire::{
 };
 use std::collections::BTreeMap;
 
-/// What the answer says of one share partition.
-pub(crate) type StateResult = Result<ShareState, Refusal>;
+/// The result for one share partition.
+pub(crate) type StateResult = Result<ShareState, RequestError>;
 
-/// What is asked about share partitions of one group.
+/// Operations on the share partitions of one group.
 pub(crate) type StateOps = Vec<(TopicIdPartition, StateOp)>;
 
-/// Which request.
+/// The share state APIs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum StateApi {
     Initialize,
@@ -50,13 +50,13 @@ impl StateOp {
 }
 
 impl StateApi {
-    /// The version in which brokers of 4.3 ask each other.
+    /// The API version that Kafka 4.3 brokers send.
     pub(crate) fn version(self) -> i16 {
         i16::from(matches!(self, StateApi::Write | StateApi::Summary))
     }
 }
 
-/// Rows by topic, made into the rows of a message.
+/// Groups per-partition values into a message's topic entries.
 fn by_topic<T, P, M>(
     rows: impl IntoIterator<Item = (TopicIdPartition, T)>,
     partition: impl Fn(i32, T) -> P,
@@ -116,7 +116,7 @@ pub(crate) fn request(api: StateApi, group: &str, ops: StateOps) -> RequestKind 
 fn write_row(index: i32, state: &ShareState) -> write::PartitionData {
     let batch = |batch: &StateBatch| {
         let row = write::StateBatch::default().with_first_offset(batch.first).with_last_offset(batch.last);
-        row.with_delivery_state(batch.fate as i8).with_delivery_count(batch.deliveries)
+        row.with_delivery_state(batch.delivery_state as i8).with_delivery_count(batch.deliveries)
     };
     let mut row = write::PartitionData::default()
         .with_partition(index)
@@ -128,7 +128,7 @@ fn write_row(index: i32, state: &ShareState) -> write::PartitionData {
     row
 }
 
-/// Kind, group and rows of such a request; `None` for any other, and for batches that can't be.
+/// Parses a state request into its API, group and operations. Returns `None` for other requests or an invalid delivery state.
 pub(crate) fn read_request(body: &RequestKind) -> Option<(StateApi, String, StateOps)> {
     let mut ops = Vec::new();
     let (api, group) = match body {
@@ -176,9 +176,9 @@ pub(crate) fn read_request(body: &RequestKind) -> Option<(StateApi, String, Stat
 
 fn read_write_row(row: &write::PartitionData) -> Option<ShareState> {
     let batch = |batch: &write::StateBatch| {
-        let fate = DeliveryState::of_id(batch.delivery_state)?;
+        let delivery_state = DeliveryState::of_id(batch.delivery_state)?;
         let deliveries = batch.delivery_count;
-        Some(StateBatch { first: batch.first_offset, last: batch.last_offset, fate, deliveries })
+        Some(StateBatch { first: batch.first_offset, last: batch.last_offset, delivery_state, deliveries })
     };
     Some(ShareState {
         state_epoch: row.state_epoch,
@@ -189,18 +189,18 @@ fn read_write_row(row: &write::PartitionData) -> Option<ShareState> {
     })
 }
 
-/// Code and message of a row.
-fn fault(result: &StateResult) -> (i16, Option<ottla_wire::StrBytes>) {
+/// The error code and message of a result.
+fn error_fields(result: &StateResult) -> (i16, Option<ottla_wire::StrBytes>) {
     let refusal = result.as_ref().err();
     (refusal.map_or(0, |refusal| refusal.error.code()), refusal.map(|refusal| str_bytes(&refusal.text)))
 }
 
-/// The answer to such a request.
+/// Builds the response to a state request.
 pub(crate) fn response(api: StateApi, rows: Vec<(TopicIdPartition, StateResult)>) -> ResponseKind {
     match api {
         StateApi::Initialize => {
             let row = |index, result| {
-                let (code, message) = fault(&result);
+                let (code, message) = error_fields(&result);
                 let row = initialized::PartitionResult::default().with_partition(index);
                 row.with_error_code(code).with_error_message(message)
             };
@@ -214,7 +214,7 @@ pub(crate) fn response(api: StateApi, rows: Vec<(TopicIdPartition, StateResult)>
         }
         StateApi::Write => {
             let row = |index, result| {
-                let (code, message) = fault(&result);
+                let (code, message) = error_fields(&result);
                 let row = written::PartitionResult::default().with_partition(index);
                 row.with_error_code(code).with_error_message(message)
             };
@@ -223,7 +223,7 @@ pub(crate) fn response(api: StateApi, rows: Vec<(TopicIdPartition, StateResult)>
         }
         StateApi::Delete => {
             let row = |index, result| {
-                let (code, message) = fault(&result);
+                let (code, message) = error_fields(&result);
                 let row = deleted::PartitionResult::default().with_partition(index);
                 row.with_error_code(code).with_error_message(message)
             };
@@ -238,10 +238,10 @@ pub(crate) fn response(api: StateApi, rows: Vec<(TopicIdPartition, StateResult)>
 }
 
 fn state_row(index: i32, result: StateResult) -> was_read::PartitionResult {
-    let (code, message) = fault(&result);
+    let (code, message) = error_fields(&result);
     let batch = |batch: &StateBatch| {
         let row = was_read::StateBatch::default().with_first_offset(batch.first).with_last_offset(batch.last);
-        row.with_delivery_state(batch.fate as i8).with_delivery_count(batch.deliveries)
+        row.with_delivery_state(batch.delivery_state as i8).with_delivery_count(batch.deliveries)
     };
     let state = result.unwrap_or_default();
     was_read::PartitionResult::default()
@@ -254,7 +254,7 @@ fn state_row(index: i32, result: StateResult) -> was_read::PartitionResult {
 }
 
 fn summary_row(index: i32, result: StateResult) -> summed::PartitionResult {
-    let (code, message) = fault(&result);
+    let (code, message) = error_fields(&result);
     let state = result.unwrap_or_default();
     let mut row = summed::PartitionResult::default()
         .with_partition(index)
@@ -267,12 +267,14 @@ fn summary_row(index: i32, result: StateResult) -> summed::PartitionResult {
     row
 }
 
-/// The rows of such an answer; none for any other.
+/// Parses a state response into per-partition results. Returns an empty map for other responses.
 pub(crate) fn read_response(body: &ResponseKind) -> BTreeMap<TopicIdPartition, StateResult> {
     fn row(code: i16, message: Option<&ottla_wire::StrBytes>, state: ShareState) -> StateResult {
         match ErrorCode::from_code(code) {
             ErrorCode::None => Ok(state),
-            error => Err(Refusal::new(error, message.map_or_else(|| error.message().to_owned(), ToString::to_string))),
+            error => {
+                Err(RequestError::new(error, message.map_or_else(|| error.message().to_owned(), ToString::to_string)))
+            }
         }
     }
     macro_rules! rows {
@@ -293,9 +295,9 @@ pub(crate) fn read_response(body: &ResponseKind) -> BTreeMap<TopicIdPartition, S
         ResponseKind::DeleteShareGroupState(r) => rows!(r, |_: &deleted::PartitionResult| ShareState::default()),
         ResponseKind::ReadShareGroupState(r) => rows!(r, |p: &was_read::PartitionResult| {
             let batch = |batch: &was_read::StateBatch| {
-                let fate = DeliveryState::of_id(batch.delivery_state)?;
+                let delivery_state = DeliveryState::of_id(batch.delivery_state)?;
                 let deliveries = batch.delivery_count;
-                Some(StateBatch { first: batch.first_offset, last: batch.last_offset, fate, deliveries })
+                Some(StateBatch { first: batch.first_offset, last: batch.last_offset, delivery_state, deliveries })
             };
             let batches = p.state_batches.iter().filter_map(batch).collect();
             ShareState { state_epoch: p.state_epoch, start_offset: p.start_offset, batches, ..ShareState::default() }

@@ -1,9 +1,7 @@
-//! Share groups' records on a broker (KIP-932): the share coordinator with its topic, the share partitions of the partitions that this
-//! broker leads, and the sessions of members that read from them. The groups themselves are with the group coordinator, what members ask for with the
-//! handlers.
+//! Record delivery for share groups (KIP-932): the share coordinator, the share partitions that this broker leads, and share
+//! sessions. Membership is in `group`, and the ShareFetch handlers are in `handlers`.
 //!
-//! Serves those and the requests between brokers; invariant: what a member is told to be done stands in
-//! `__share_group_state`.
+//! An acknowledgement succeeds only after it is stored in `__share_group_state`.
 
 mod config;
 mod coordinator;
@@ -22,7 +20,7 @@ mod view;
 pub(crate) use config::ShareConfig;
 pub(crate) use messages::StateResult;
 pub(crate) use persister::Purpose;
-pub(crate) use state::{Refusal, ShareKey, StateOp, UNKNOWN};
+pub(crate) use state::{RequestError, ShareKey, StateOp, UNKNOWN};
 
 use crate::{
     BrokerConfig, connections::RequestId, handlers::ShareRequest, node::Broker, peers::Peers, replica::TopicIdPartition,
@@ -33,9 +31,9 @@ use ottla_world::{Context, Time};
 use partitions::SharePartitions;
 use persister::Persister;
 use session::ShareSessions;
-use state_requests::StateAnswer;
+use state_requests::PendingStateResponse;
 use std::collections::{BTreeMap, BTreeSet};
-use tasks::Works;
+use tasks::StateTasks;
 
 /// The topic that share coordinators write to.
 pub(crate) const STATE_TOPIC: &str = "__share_group_state";
@@ -52,24 +50,24 @@ pub(crate) fn topic_settings(config: &BrokerConfig) -> [(&'static str, String); 
     ]
 }
 
-/// All that a broker knows of share groups' records.
+/// A broker's share group delivery state.
 #[derive(Clone, Debug)]
 pub(crate) struct Shares {
     coordinator: ShareCoordinator,
-    /// Answers about states that wait for their records to be committed.
-    answers: Vec<StateAnswer>,
+    /// State responses that are waiting for their records to be committed.
+    answers: Vec<PendingStateResponse>,
     persister: Persister,
     pub(crate) partitions: SharePartitions,
     pub(crate) sessions: ShareSessions,
     /// Share fetches and acknowledgements that are not answered yet.
     pub(crate) requests: BTreeMap<RequestId, ShareRequest>,
-    /// Whether something changed for which they wait.
-    pub(crate) stirred: bool,
-    works: Works,
-    /// Answers to DescribeShareGroupOffsets in the making.
+    /// Whether pending requests should be retried.
+    pub(crate) needs_retry: bool,
+    state_tasks: StateTasks,
+    /// Pending DescribeShareGroupOffsets requests.
     described: BTreeMap<u64, PendingDescribe>,
     last_described: u64,
-    /// Where partitions end that others lead.
+    /// The client that fetches end offsets from other leaders.
     ends: Peers<EndOffsetsCall>,
 }
 
@@ -82,21 +80,21 @@ impl Shares {
             partitions: SharePartitions::default(),
             sessions: ShareSessions::new(config.number("group.share.max.share.sessions")),
             requests: BTreeMap::new(),
-            stirred: false,
-            works: Works::default(),
+            needs_retry: false,
+            state_tasks: StateTasks::default(),
             described: BTreeMap::new(),
             last_described: 0,
             ends: Peers::new(config.node_id, "partition-metadata-client", config.number("request.timeout.ms")),
         }
     }
 
-    /// Records of a partition can be read now, or its leader changed.
-    pub(crate) fn stir(&mut self, moved: &BTreeSet<TopicIdPartition>) {
+    /// Marks pending requests for retry if any of their partitions changed.
+    pub(crate) fn wake_requests(&mut self, moved: &BTreeSet<TopicIdPartition>) {
         let waits = |request: &ShareRequest| request.places().any(|place| moved.contains(&place));
-        self.stirred |= !self.requests.is_empty() && self.requests.values().any(waits);
+        self.needs_retry |= !self.requests.is_empty() && self.requests.values().any(waits);
     }
 
-    /// When something is due.
+    /// The earliest deadline.
     pub(crate) fn next_wakeup(&self) -> Option<Time> {
         let answers = self.answers.iter().map(|answer| answer.deadline);
         let requests = self.requests.values().filter_map(ShareRequest::deadline);
@@ -107,29 +105,29 @@ impl Shares {
 }
 
 impl Broker {
-    /// Does all that is due for share groups, until nothing more follows from it.
-    pub(crate) fn tend_shares(&mut self, cx: &mut Context<'_>) {
+    /// Runs pending share group work until none is left.
+    pub(crate) fn poll_shares(&mut self, cx: &mut Context<'_>) {
         self.expire_share_locks(cx);
-        self.tend_share_states(cx);
-        self.tend_ends(cx);
+        self.maintain_share_states(cx);
+        self.poll_end_offsets(cx);
         loop {
             self.send_states(cx);
             self.send_state_responses(cx);
             for (key, purpose, result) in self.shares.persister.take_ended() {
-                self.state_came(cx, key, purpose, result);
+                self.handle_state_result(cx, key, purpose, result);
             }
-            self.look_at_share_requests(cx);
-            if !self.shares.stirred && !self.shares.persister.has_work() {
+            self.retry_share_requests(cx);
+            if !self.shares.needs_retry && !self.shares.persister.has_work() {
                 return;
             }
         }
     }
 
-    fn state_came(&mut self, cx: &mut Context<'_>, key: ShareKey, purpose: Purpose, result: StateResult) {
+    fn handle_state_result(&mut self, cx: &mut Context<'_>, key: ShareKey, purpose: Purpose, result: StateResult) {
         match purpose {
             Purpose::Load => self.share_partition_loaded(cx, &key, result),
             Purpose::Write(write) => self.share_state_written(cx, &key, write, result.map(drop)),
-            Purpose::Work(id) => self.work_goes_on(cx, id, key, result),
+            Purpose::Work(id) => self.handle_task_result(cx, id, key, result),
         }
     }
 }

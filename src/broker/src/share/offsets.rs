@@ -1,6 +1,6 @@
-//! DescribeShareGroupOffsets (`describeShareGroupOffsets`): where share groups stand, and how much lies before them. Serves tools.
+//! Handles DescribeShareGroupOffsets (`describeShareGroupOffsets`), which returns start offsets and lag.
 //!
-//! Invariant: the lag counts records from the start offset to the end of the partition that are not done with.
+//! The lag is the number of records between the start offset and the high watermark whose delivery is not complete.
 
 use super::{ShareKey, StateOp, StateResult, state::UNKNOWN, tasks::TaskPurpose};
 use crate::{connections::RequestId, node::Broker, replica::TopicIdPartition};
@@ -21,27 +21,27 @@ use ottla_wire::{
 use ottla_world::{Context, Input};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The version of ListOffsets in which brokers ask each other here.
+/// The ListOffsets version sent to other brokers.
 const LIST_OFFSETS_VERSION: i16 = 10;
 /// The end of a partition (`ListOffsetsRequest.LATEST_TIMESTAMP`).
 const LATEST: i64 = -1;
-/// From this version on the answer has the lag (KIP-1226).
+/// From this version on, the response includes the lag (KIP-1226).
 const LAG_VERSION: i16 = 1;
 
-/// An answer in the making.
+/// A request in progress.
 #[derive(Clone, Debug)]
 pub(super) struct PendingDescribe {
     id: RequestId,
     version: i16,
-    /// Each group, with the topics asked for that are not there, and where it is to be looked for.
+    /// Each group's response entry, prefilled with unknown topics, and the partitions to describe.
     groups: Vec<(GroupRow, BTreeSet<TopicIdPartition>)>,
     answers: Vec<(ShareKey, StateResult)>,
     ends: BTreeMap<TopicIdPartition, Result<i64, ErrorCode>>,
-    /// Brokers that were asked for ends of partitions and have not answered.
+    /// The number of outstanding ListOffsets requests.
     open: usize,
 }
 
-/// A question for ends of partitions: whose, and which.
+/// The ID of the pending describe, and the partitions whose end offsets it needs.
 pub(super) type EndOffsetsCall = (u64, Vec<TopicIdPartition>);
 
 fn row(partition: i32, start_offset: i64, lag: i64, version: i16) -> PartitionRow {
@@ -93,11 +93,11 @@ impl Broker {
             groups.push((of_group.with_topics(missing), places));
         }
         let described = PendingDescribe { id, version, groups, answers: Vec::new(), ends: BTreeMap::new(), open: 0 };
-        self.ask_all(cx, ops, TaskPurpose::Describe(described));
+        self.start_state_task(cx, ops, TaskPurpose::Describe(described));
     }
 
-    /// Share coordinators have answered: the ends of the partitions are asked for, where a lag can be told.
-    pub(super) fn summaries_came(
+    /// Handles the state summaries, and requests the end offsets needed to compute lag.
+    pub(super) fn handle_summaries(
         &mut self,
         cx: &mut Context<'_>,
         mut described: PendingDescribe,
@@ -152,15 +152,15 @@ impl Broker {
         RequestKind::ListOffsets(request)
     }
 
-    /// Takes an input if it was for a question about ends of partitions.
+    /// Handles an input if it is for a ListOffsets connection.
     pub(crate) fn handle_ends_answer(&mut self, cx: &mut Context<'_>, input: &Input) -> bool {
         self.shares.ends.handle(cx, input)
     }
 
-    /// Sends questions about ends of partitions, and takes the answers.
-    pub(super) fn tend_ends(&mut self, cx: &mut Context<'_>) {
+    /// Sends queued ListOffsets requests and handles their responses.
+    pub(super) fn poll_end_offsets(&mut self, cx: &mut Context<'_>) {
         self.shares.ends.poll(cx, &self.image, self.config.inter_broker_listener());
-        while let Some(((number, places), answer)) = self.shares.ends.next_answer() {
+        while let Some(((number, places), answer)) = self.shares.ends.next_response() {
             let ends = match &answer {
                 Some(ResponseKind::ListOffsets(response)) => self.read_ends(response),
                 _ => BTreeMap::new(),
@@ -199,9 +199,9 @@ impl Broker {
         let mut rows = Vec::new();
         for (mut group, places) in groups {
             let mut topics: BTreeMap<Uuid, Vec<PartitionRow>> = BTreeMap::new();
-            let is_of_it = |key: &ShareKey| key.group == *group.group_id.0 && places.contains(&key.place);
+            let is_in_group = |key: &ShareKey| key.group == *group.group_id.0 && places.contains(&key.place);
             let answers: BTreeMap<TopicIdPartition, &StateResult> =
-                answers.iter().filter(|(key, _)| is_of_it(key)).map(|(key, result)| (key.place, result)).collect();
+                answers.iter().filter(|(key, _)| is_in_group(key)).map(|(key, result)| (key.place, result)).collect();
             for (place, result) in answers {
                 topics.entry(place.0).or_default().push(described_partition(place, result, &ends, version));
             }
@@ -217,7 +217,7 @@ impl Broker {
     }
 }
 
-/// What is told of a share partition. One that nobody knows is like one that nobody read.
+/// A share partition's response entry. If its state could not be read, its start offset is reported as unknown.
 fn described_partition(
     place: TopicIdPartition,
     result: &StateResult,

@@ -1,8 +1,8 @@
-//! The share partitions of the partitions that this broker leads (`SharePartitionCache`). Serves share fetches and acknowledgements;
-//! invariant: one is there only while this broker leads its partition, and serves only after its state was read.
+//! The cache of share partitions (`SharePartitionCache`). An entry exists only while this broker leads the partition, and is
+//! usable once its state has been read.
 
 use super::{
-    Purpose, Refusal, STATE_TOPIC, ShareConfig, ShareKey, StateOp, StateResult,
+    Purpose, RequestError, STATE_TOPIC, ShareConfig, ShareKey, StateOp, StateResult,
     config::AutoOffsetReset,
     partition::{Rules, SharePartition},
     session::Member,
@@ -14,7 +14,7 @@ use ottla_wire::ErrorCode;
 use ottla_world::{ConnectionId, Context, Time};
 use std::collections::BTreeMap;
 
-/// A share partition, or the wish for one.
+/// A share partition that is loading or ready.
 #[derive(Clone, Debug)]
 pub(crate) enum Entry {
     /// Its state is being read, for this leader epoch.
@@ -37,7 +37,7 @@ impl SharePartitions {
         }
     }
 
-    /// A number for a write.
+    /// Allocates a write ID.
     pub(crate) fn next_write(&mut self) -> u64 {
         self.last_write += 1;
         self.last_write
@@ -57,7 +57,7 @@ impl Broker {
         ShareConfig { image: &self.image, broker: &self.config, group }
     }
 
-    /// The share partition if it can serve; none while its state is read, which begins now if nobody wanted it before.
+    /// Returns the share partition, or `None` while it loads. The first call starts loading it.
     pub(crate) fn share_partition(
         &mut self,
         now: Time,
@@ -70,7 +70,7 @@ impl Broker {
             let leads = self.replicas.partitions.get(&key.place).filter(|p| p.is_leader());
             let leader_epoch = leads.ok_or(missing)?.state.leader_epoch;
             self.shares.partitions.all.insert(key.clone(), Entry::Loading(leader_epoch));
-            self.ask_state(now, key.clone(), StateOp::Read { leader_epoch }, Purpose::Load);
+            self.queue_state_op(now, key.clone(), StateOp::Read { leader_epoch }, Purpose::Load);
         }
         Ok(self.shares.partitions.ready(key).map(|partition| (partition, rules)))
     }
@@ -80,7 +80,7 @@ impl Broker {
         let leader_epoch = *leader_epoch;
         let loaded = result.map_err(from_coordinator).and_then(|state| {
             let start = match state.start_offset {
-                UNKNOWN => self.first_shared(cx, key)?,
+                UNKNOWN => self.initial_start_offset(cx, key)?,
                 known => known,
             };
             Ok(SharePartition::load(leader_epoch, &state, start))
@@ -96,11 +96,11 @@ impl Broker {
                 }
             }
         }
-        self.shares.stirred = true;
+        self.shares.needs_retry = true;
     }
 
-    /// Where a group begins that has read nothing (`startOffsetDuringInitialization`).
-    fn first_shared(&self, cx: &mut Context<'_>, key: &ShareKey) -> Result<i64, Refusal> {
+    /// The initial start offset, from `share.auto.offset.reset` (`startOffsetDuringInitialization`).
+    fn initial_start_offset(&self, cx: &mut Context<'_>, key: &ShareKey) -> Result<i64, RequestError> {
         let partition = self.replicas.partitions.get(&key.place).filter(|p| p.is_leader());
         let log = &partition.ok_or(ErrorCode::NotLeaderOrFollower)?.log;
         Ok(match self.share_config(&key.group).begin() {
@@ -115,11 +115,11 @@ impl Broker {
         })
     }
 
-    /// Has what changed in a share partition kept.
-    pub(crate) fn keep_changes(&mut self, now: Time, key: &ShareKey, write: u64, batches: Vec<StateBatch>) {
+    /// Sends a share partition's changes to the share coordinator.
+    pub(crate) fn persist_changes(&mut self, now: Time, key: &ShareKey, write: u64, batches: Vec<StateBatch>) {
         if let Some(partition) = self.shares.partitions.ready(key) {
             let state = partition.change(batches);
-            self.ask_state(now, key.clone(), StateOp::Write(state), Purpose::Write(write));
+            self.queue_state_op(now, key.clone(), StateOp::Write(state), Purpose::Write(write));
         }
     }
 
@@ -128,7 +128,7 @@ impl Broker {
         cx: &mut Context<'_>,
         key: &ShareKey,
         write: u64,
-        result: Result<(), Refusal>,
+        result: Result<(), RequestError>,
     ) {
         let (now, rules) = (cx.now(), self.share_config(&key.group).rules());
         let result = result.map_err(from_coordinator);
@@ -140,16 +140,16 @@ impl Broker {
             self.shares.partitions.all.remove(key);
         }
         for request in self.shares.requests.values_mut() {
-            if let Some(said) = request.said.get_mut(&key.place)
-                && matches!(said, AcknowledgeStatus::Writing(of) if *of == write)
+            if let Some(acks) = request.acks.get_mut(&key.place)
+                && matches!(acks, AcknowledgeStatus::Writing(of) if *of == write)
             {
-                *said = AcknowledgeStatus::Done(refusal.clone());
+                *acks = AcknowledgeStatus::Done(refusal.clone());
             }
         }
-        self.shares.stirred = true;
+        self.shares.needs_retry = true;
     }
 
-    /// Gives back the records whose locks are over.
+    /// Releases records whose locks have expired.
     pub(crate) fn expire_share_locks(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
         if self.shares.partitions.next_deadline().is_none_or(|at| at > now) {
@@ -162,14 +162,15 @@ impl Broker {
             let changed = partition.expire(now, &rules);
             if !changed.is_empty() {
                 let write = self.shares.partitions.next_write();
-                self.keep_changes(now, &key, write, changed);
-                self.shares.stirred = true;
+                self.persist_changes(now, &key, write, changed);
+                self.shares.needs_retry = true;
             }
         }
     }
 
-    /// Ends a member's session here: what it holds comes back (`SharePartitionManager.releaseSession`). A group without a session here is
-    /// forgotten (`onGroupEmpty`): its state is read anew when somebody comes back, for tools may have changed it.
+    /// Closes a member's session and releases its records (`SharePartitionManager.releaseSession`). After a group's last
+    /// session, its share partitions are evicted, because admin tools may change their state before they are next used
+    /// (`onGroupEmpty`).
     pub(crate) fn end_share_session(&mut self, cx: &mut Context<'_>, member: &Member) {
         let now = cx.now();
         for place in self.shares.sessions.end(member) {
@@ -178,23 +179,23 @@ impl Broker {
             let Some(partition) = self.shares.partitions.ready(&key) else { continue };
             let changed = partition.release(&member.id, &rules, write);
             if !changed.is_empty() {
-                self.keep_changes(now, &key, write, changed);
+                self.persist_changes(now, &key, write, changed);
             }
         }
         if !self.shares.sessions.has_group(&member.group) {
             self.shares.partitions.all.retain(|key, _| key.group != member.group);
         }
-        self.shares.stirred = true;
+        self.shares.needs_retry = true;
     }
 
-    /// A connection is closed, and with it the sessions that were begun on it.
+    /// Closes the sessions that were opened on a closed connection.
     pub(crate) fn share_connection_closed(&mut self, cx: &mut Context<'_>, connection: ConnectionId) {
         for member in self.shares.sessions.of_connection(connection) {
             self.end_share_session(cx, &member);
         }
     }
 
-    /// Leadership of partitions began or ended here: states and share partitions come and go with them.
+    /// After leadership changes, loads or unloads coordinator state and evicts the affected share partitions.
     pub(crate) fn follow_shares(&mut self, cx: &mut Context<'_>, changed: &[TopicIdPartition]) {
         for place in changed {
             let topic = self.replicas.partitions.get(place).map(|p| p.topic.clone());
@@ -206,13 +207,13 @@ impl Broker {
                 self.follow_state_partition(cx, *place);
             }
             self.shares.partitions.all.retain(|key, _| key.place != *place);
-            self.shares.stirred = true;
+            self.shares.needs_retry = true;
         }
     }
 }
 
-/// What a share coordinator's refusal means to members (`SharePartition.fetchPersisterError`).
-fn from_coordinator(refusal: Refusal) -> Refusal {
+/// Maps a share coordinator's error to the error that members receive (`SharePartition.fetchPersisterError`).
+fn from_coordinator(refusal: RequestError) -> RequestError {
     use ErrorCode::{
         CoordinatorLoadInProgress, CoordinatorNotAvailable, FencedLeaderEpoch, FencedStateEpoch, GroupIdNotFound,
         NotCoordinator, NotLeaderOrFollower, UnknownServerError, UnknownTopicOrPartition,
@@ -223,10 +224,10 @@ fn from_coordinator(refusal: Refusal) -> Refusal {
         error @ (GroupIdNotFound | UnknownTopicOrPartition | NotLeaderOrFollower) => error,
         _ => UnknownServerError,
     };
-    Refusal { error, ..refusal }
+    RequestError { error, ..refusal }
 }
 
-/// Whether the share partition is of no use any more (`fencedSharePartitionHandler`).
+/// Whether the error requires evicting the share partition (`fencedSharePartitionHandler`).
 fn is_fenced(error: ErrorCode) -> bool {
     use ErrorCode::{GroupIdNotFound, NotLeaderOrFollower, UnknownTopicOrPartition};
     matches!(error, GroupIdNotFound | NotLeaderOrFollower | UnknownTopicOrPartition)

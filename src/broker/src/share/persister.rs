@@ -1,10 +1,10 @@
-//! Asks share coordinators (`DefaultStatePersister`, `PersisterStateManager`). Serves share partitions and the group coordinator.
+//! The client for share coordinators (`DefaultStatePersister`, `PersisterStateManager`).
 //!
-//! Invariant: each question ends once; a coordinator that can't answer now is looked for again, five times at most. Questions about one
-//! share partition reach its coordinator in their order.
+//! Each operation completes once, after at most five attempts to reach the coordinator. Queued operations for one share
+//! partition are sent in order.
 
 use super::{
-    Refusal, ShareKey, StateOp, StateResult,
+    RequestError, ShareKey, StateOp, StateResult,
     messages::{StateApi, read_response, request},
 };
 use crate::{BrokerConfig, handlers::SHARE_KEY_TYPE, node::Broker, peers::Peers};
@@ -12,24 +12,24 @@ use ottla_wire::{ErrorCode, ResponseKind, java::uuid_from_text};
 use ottla_world::{Context, Input, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How long the first pause is, and the longest (`REQUEST_BACKOFF_MS`, `REQUEST_BACKOFF_MAX_MS`).
+/// The initial and maximum backoff (`REQUEST_BACKOFF_MS`, `REQUEST_BACKOFF_MAX_MS`).
 const BACKOFF_MS: (u64, u64) = (1000, 30_000);
 /// `MAX_FIND_COORD_ATTEMPTS`.
 const MAX_ATTEMPTS: u32 = 5;
 const TIMEOUT_MS: u64 = 30_000;
 
-/// What a question is for.
+/// Why an operation was requested.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Purpose {
-    /// A leader begins to serve a share partition.
+    /// A leader is loading a share partition.
     Load,
-    /// A leader keeps what changed, under a number.
+    /// A leader is persisting changes, with this write ID.
     Write(u64),
-    /// The group coordinator or a tool wants it, for a piece of work.
+    /// Part of the group coordinator or admin task with this ID.
     Work(u64),
 }
 
-/// A question about one share partition.
+/// An operation on one share partition.
 #[derive(Clone, Debug)]
 pub(super) struct StateCall {
     pub(super) key: ShareKey,
@@ -39,11 +39,11 @@ pub(super) struct StateCall {
     not_before: Time,
 }
 
-/// The questions.
+/// The queued, in-flight and completed operations.
 #[derive(Clone, Debug)]
 pub(super) struct Persister {
     waiting: Vec<StateCall>,
-    /// Whether there are questions that nobody looked at yet.
+    /// Whether operations were queued since the last send.
     has_new: bool,
     peers: Peers<Vec<StateCall>>,
     ended: Vec<(ShareKey, Purpose, StateResult)>,
@@ -55,8 +55,8 @@ impl Persister {
         Persister { waiting: Vec::new(), has_new: false, peers, ended: Vec::new() }
     }
 
-    /// Asks; answered once by `take_ended`.
-    pub(super) fn ask(&mut self, now: Time, key: ShareKey, op: StateOp, purpose: Purpose) {
+    /// Queues an operation. `take_ended` returns its result.
+    pub(super) fn enqueue(&mut self, now: Time, key: ShareKey, op: StateOp, purpose: Purpose) {
         self.waiting.push(StateCall { key, op, purpose, attempts: 0, not_before: now });
         self.has_new = true;
     }
@@ -65,7 +65,7 @@ impl Persister {
         std::mem::take(&mut self.ended)
     }
 
-    /// Whether there is something to send or to take that nobody looked at yet.
+    /// Whether there are new operations or results to process.
     pub(super) fn has_work(&self) -> bool {
         self.has_new || !self.ended.is_empty()
     }
@@ -75,17 +75,17 @@ impl Persister {
         waiting.chain(self.peers.next_wakeup()).min()
     }
 
-    /// Answers came; those that only say that the coordinator is not to be had now are no answers yet.
+    /// Completes operations, retrying those whose coordinator was unavailable.
     pub(super) fn answered(&mut self, now: Time, answers: Vec<(StateCall, StateResult)>) {
         for (call, result) in answers {
             match result {
-                Err(refusal) if is_lost(refusal.error) => self.try_later(now, call, refusal),
+                Err(refusal) if is_coordinator_error(refusal.error) => self.try_later(now, call, refusal),
                 result => self.ended.push((call.key, call.purpose, result)),
             }
         }
     }
 
-    fn try_later(&mut self, now: Time, call: StateCall, refusal: Refusal) {
+    fn try_later(&mut self, now: Time, call: StateCall, refusal: RequestError) {
         let attempts = call.attempts + 1;
         if attempts >= MAX_ATTEMPTS {
             return self.ended.push((call.key, call.purpose, Err(refusal)));
@@ -95,29 +95,29 @@ impl Persister {
     }
 }
 
-fn is_lost(error: ErrorCode) -> bool {
+fn is_coordinator_error(error: ErrorCode) -> bool {
     use ErrorCode::{CoordinatorLoadInProgress, CoordinatorNotAvailable, NotCoordinator};
     matches!(error, CoordinatorLoadInProgress | CoordinatorNotAvailable | NotCoordinator)
 }
 
 impl Broker {
-    /// Takes an input of a connection to a share coordinator.
+    /// Handles an input if it is for a share coordinator connection.
     pub(crate) fn handle_state_answer(&mut self, cx: &mut Context<'_>, input: &Input) -> bool {
         self.shares.persister.peers.handle(cx, input)
     }
 
-    /// Asks a share coordinator.
-    pub(crate) fn ask_state(&mut self, now: Time, key: ShareKey, op: StateOp, purpose: Purpose) {
-        self.shares.persister.ask(now, key, op, purpose);
+    /// Queues an operation for a share coordinator.
+    pub(crate) fn queue_state_op(&mut self, now: Time, key: ShareKey, op: StateOp, purpose: Purpose) {
+        self.shares.persister.enqueue(now, key, op, purpose);
     }
 
-    /// Sends what waits, and takes what came.
+    /// Handles responses and sends queued operations.
     pub(super) fn send_states(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
         self.shares.persister.has_new = false;
-        self.take_state_answers(now);
+        self.handle_state_responses(now);
         let mut by_node: BTreeMap<i32, Vec<StateCall>> = BTreeMap::new();
-        // A question waits behind an earlier one about the same share partition.
+        // An operation waits behind earlier ones for the same share partition.
         let mut held: BTreeSet<ShareKey> = BTreeSet::new();
         for call in std::mem::take(&mut self.shares.persister.waiting) {
             if call.not_before > now || held.contains(&call.key) {
@@ -125,7 +125,7 @@ impl Broker {
                 self.shares.persister.waiting.push(call);
                 continue;
             }
-            match self.state_keeper(now, &call.key) {
+            match self.find_share_coordinator(now, &call.key) {
                 Ok(node) if self.shares.persister.peers.is_busy(node) => {
                     held.insert(call.key.clone());
                     self.shares.persister.waiting.push(call);
@@ -139,7 +139,7 @@ impl Broker {
         }
         for (node, calls) in by_node {
             if node == self.config.node_id {
-                self.keep_own(cx, calls);
+                self.handle_local_state_calls(cx, calls);
                 continue;
             }
             let mut requests: Vec<((StateApi, String), Vec<StateCall>)> = Vec::new();
@@ -160,8 +160,8 @@ impl Broker {
         self.shares.persister.peers.poll(cx, &self.image, self.config.inter_broker_listener());
     }
 
-    fn take_state_answers(&mut self, now: Time) {
-        while let Some((calls, response)) = self.shares.persister.peers.next_answer() {
+    fn handle_state_responses(&mut self, now: Time) {
+        while let Some((calls, response)) = self.shares.persister.peers.next_response() {
             let mut rows = response.as_ref().map(|body: &ResponseKind| read_response(body)).unwrap_or_default();
             let missing = || Err(ErrorCode::CoordinatorNotAvailable.into());
             let result = |call: StateCall| {
@@ -173,7 +173,7 @@ impl Broker {
         }
     }
 
-    /// The partition of the topic for a key as FindCoordinator has it: group, topic id and partition with colons between them.
+    /// The `__share_group_state` partition for a FindCoordinator key of the form `group:topicId:partition`.
     pub(crate) fn share_state_partition(&self, key: &str) -> Option<i32> {
         let mut parts = key.rsplitn(3, ':');
         let (partition, topic, group) = (parts.next()?, parts.next()?, parts.next()?);
@@ -182,7 +182,7 @@ impl Broker {
     }
 
     /// The broker whose share coordinator keeps a share partition's state.
-    fn state_keeper(&mut self, now: Time, key: &ShareKey) -> Result<i32, ErrorCode> {
+    fn find_share_coordinator(&mut self, now: Time, key: &ShareKey) -> Result<i32, ErrorCode> {
         self.coordinator(now, SHARE_KEY_TYPE, &key.coordinator_key())
     }
 }

@@ -1,5 +1,5 @@
-//! Records of `__share_group_state` in Kafka's own bytes (`ShareSnapshotValue`, `ShareUpdateValue`). Serves the share coordinator;
-//! invariant: what is written here Kafka can read, and what can't be read is an error, never trusted.
+//! Encodes and decodes `__share_group_state` records in Kafka's format (`ShareSnapshotValue`, `ShareUpdateValue`). Malformed
+//! input returns an error.
 
 use super::state::{DeliveryState, ShareKey, ShareState, StateBatch};
 use crate::group::codec::{
@@ -14,24 +14,24 @@ const UPDATE: i16 = 1;
 /// All of a share partition's state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Snapshot {
-    /// Counts the snapshots.
+    /// Incremented for each snapshot.
     pub(crate) epoch: i32,
     pub(crate) created_ms: i64,
     pub(crate) written_ms: i64,
     pub(crate) state: ShareState,
 }
 
-/// What a record says of a share partition.
+/// A share partition's state record.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum ShareRecord {
-    /// Everything; `None` forgets it.
+    /// The full state; `None` is a tombstone.
     Snapshot(Option<Snapshot>),
-    /// What changed since the snapshot of this epoch. It has no state epoch.
+    /// An incremental update to the snapshot with this epoch. It has no state epoch.
     Update(i32, ShareState),
 }
 
 impl ShareRecord {
-    /// Key and value.
+    /// Encodes the key and value.
     pub(crate) fn encode(&self, of: &ShareKey) -> (Bytes, Option<Bytes>) {
         let mut key = BytesMut::new();
         key.put_i16(if matches!(self, ShareRecord::Snapshot(_)) { SNAPSHOT } else { UPDATE });
@@ -94,12 +94,12 @@ impl ShareRecord {
     }
 }
 
-/// The batches, and as a tagged field how many records are done with.
+/// Writes the state batches, and the delivery complete count as a tagged field.
 fn put_batches(out: &mut BytesMut, state: &ShareState) {
     put_list(out, state.batches.iter(), |out, batch| {
         out.put_i64(batch.first);
         out.put_i64(batch.last);
-        out.put_i8(batch.fate as i8);
+        out.put_i8(batch.delivery_state as i8);
         out.put_i16(batch.deliveries);
         put_tag_0(out, None);
     });
@@ -109,10 +109,10 @@ fn put_batches(out: &mut BytesMut, state: &ShareState) {
 
 fn get_batch(from: &mut Bytes) -> Result<StateBatch, RecordError> {
     let (first, last) = (get_i64(from)?, get_i64(from)?);
-    let fate = DeliveryState::of_id(get_i8(from)?).ok_or(RecordError::BadLength)?;
+    let delivery_state = DeliveryState::of_id(get_i8(from)?).ok_or(RecordError::BadLength)?;
     let deliveries = get_i16(from)?;
     get_tag_0(from)?;
-    Ok(StateBatch { first, last, fate, deliveries })
+    Ok(StateBatch { first, last, delivery_state, deliveries })
 }
 
 #[cfg(test)]
@@ -121,9 +121,9 @@ mod tests {
     use ottla_wire::Uuid;
 
     #[test]
-    fn records_come_back() {
+    fn records_round_trip() {
         let of = ShareKey::new("workers", (Uuid::from_u128(7), 2));
-        let batch = StateBatch { first: 3, last: 9, fate: DeliveryState::Acknowledged, deliveries: 2 };
+        let batch = StateBatch { first: 3, last: 9, delivery_state: DeliveryState::Acknowledged, deliveries: 2 };
         let state = ShareState { state_epoch: 4, leader_epoch: 1, start_offset: 3, complete: 7, batches: vec![batch] };
         let snapshot = Snapshot { epoch: 5, created_ms: 10, written_ms: 11, state: state.clone() };
         let update = ShareState { state_epoch: 0, complete: -1, ..state };

@@ -1,14 +1,14 @@
-//! Share sessions (`ShareSessionCache`): which partitions a member reads from this broker. Serves ShareFetch and ShareAcknowledge;
-//! invariant: a member has one session here, and each request has the epoch that follows the last one's.
+//! Share sessions (`ShareSessionCache`), which list the partitions that each member fetches from this broker. A member has at
+//! most one session, and each request must have the next session epoch.
 
 use crate::replica::TopicIdPartition;
 use ottla_wire::ErrorCode;
 use ottla_world::ConnectionId;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Of a request that begins a session.
+/// The epoch that opens a session.
 pub(crate) const INITIAL_EPOCH: i32 = 0;
-/// Of a request that ends it.
+/// The epoch that closes a session.
 pub(crate) const FINAL_EPOCH: i32 = -1;
 
 /// A member of a group.
@@ -20,7 +20,7 @@ pub(crate) struct Member {
 
 #[derive(Clone, Debug)]
 struct Session {
-    /// Of the next request.
+    /// The epoch expected in the next request.
     epoch: i32,
     partitions: Vec<TopicIdPartition>,
     connection: Option<ConnectionId>,
@@ -29,7 +29,7 @@ struct Session {
 /// All sessions.
 #[derive(Clone, Debug)]
 pub(crate) struct ShareSessions {
-    most: u64,
+    max_sessions: u64,
     sessions: BTreeMap<Member, Session>,
 }
 
@@ -38,11 +38,11 @@ fn next_epoch(epoch: i32) -> i32 {
 }
 
 impl ShareSessions {
-    pub(crate) fn new(most: u64) -> ShareSessions {
-        ShareSessions { most, sessions: BTreeMap::new() }
+    pub(crate) fn new(max_sessions: u64) -> ShareSessions {
+        ShareSessions { max_sessions, sessions: BTreeMap::new() }
     }
 
-    /// Begins a session, in place of the one there may be.
+    /// Opens a session, replacing any existing one.
     pub(crate) fn begin(
         &mut self,
         member: &Member,
@@ -50,15 +50,15 @@ impl ShareSessions {
         connection: Option<ConnectionId>,
     ) -> Result<(), ErrorCode> {
         self.sessions.remove(member);
-        if self.sessions.len() as u64 >= self.most {
+        if self.sessions.len() as u64 >= self.max_sessions {
             return Err(ErrorCode::ShareSessionLimitReached);
         }
         self.sessions.insert(member.clone(), Session { epoch: next_epoch(INITIAL_EPOCH), partitions, connection });
         Ok(())
     }
 
-    /// A request of a session that goes on, or ends.
-    pub(crate) fn go_on(&mut self, member: &Member, epoch: i32) -> Result<(), ErrorCode> {
+    /// Validates a request's epoch and advances the session's, unless it is the final request.
+    pub(crate) fn advance_epoch(&mut self, member: &Member, epoch: i32) -> Result<(), ErrorCode> {
         let session = self.sessions.get_mut(member).ok_or(ErrorCode::ShareSessionNotFound)?;
         match epoch {
             FINAL_EPOCH => Ok(()),
@@ -70,7 +70,7 @@ impl ShareSessions {
         }
     }
 
-    /// Partitions come and go.
+    /// Adds and removes partitions.
     pub(crate) fn update(
         &mut self,
         member: &Member,
@@ -85,12 +85,12 @@ impl ShareSessions {
         }
     }
 
-    /// The partitions of a session, the one that had records last at the end.
+    /// A session's partitions. The one that most recently returned records is last.
     pub(crate) fn partitions(&self, member: &Member) -> &[TopicIdPartition] {
         self.sessions.get(member).map_or(&[], |session| &session.partitions)
     }
 
-    /// A partition had records: others come first next time.
+    /// Moves a partition that returned records to the end, for fairness.
     pub(crate) fn had_records(&mut self, member: &Member, place: TopicIdPartition) {
         if let Some(session) = self.sessions.get_mut(member)
             && let Some(at) = session.partitions.iter().position(|of| *of == place)
@@ -100,7 +100,7 @@ impl ShareSessions {
         }
     }
 
-    /// Ends a session; its partitions.
+    /// Closes a session and returns its partitions.
     pub(crate) fn end(&mut self, member: &Member) -> Vec<TopicIdPartition> {
         self.sessions.remove(member).map(|session| session.partitions).unwrap_or_default()
     }

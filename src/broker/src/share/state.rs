@@ -1,7 +1,7 @@
-//! What is kept of a share partition: where it starts, and which records behind that have which fate (KIP-932). Serves leaders
-//! and share coordinators; invariant: batches of one state do not overlap and stand in the order of their offsets.
+//! The persisted state of a share partition: its start offset and the delivery states of later records (KIP-932). State batches
+//! are sorted by offset and do not overlap.
 
-pub(crate) use crate::refusal::Refusal;
+pub(crate) use crate::refusal::RequestError;
 
 use crate::replica::TopicIdPartition;
 use ottla_wire::java::uuid_text;
@@ -19,13 +19,13 @@ impl ShareKey {
         ShareKey { group: group.to_owned(), place }
     }
 
-    /// The text whose hash names the partition of `__share_group_state` (`asCoordinatorKey`).
+    /// The key that is hashed to choose the `__share_group_state` partition (`asCoordinatorKey`).
     pub(crate) fn coordinator_key(&self) -> String {
         format!("{}:{}:{}", self.group, uuid_text(self.place.0), self.place.1)
     }
 }
 
-/// What became of records, as it is stored (`RecordState.id`). Who holds a record is not: after a failover it is available.
+/// A persisted delivery state (`RecordState.id`). Locks are not persisted, so acquired records are available after a failover.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum DeliveryState {
     Available = 0,
@@ -37,36 +37,36 @@ impl DeliveryState {
     pub(crate) fn of_id(id: i8) -> Option<DeliveryState> {
         [DeliveryState::Available, DeliveryState::Acknowledged, DeliveryState::Archived]
             .into_iter()
-            .find(|fate| *fate as i8 == id)
+            .find(|delivery_state| *delivery_state as i8 == id)
     }
 
-    /// Whether nobody will get the record any more.
+    /// Whether the record will never be delivered again.
     pub(crate) fn is_final(self) -> bool {
         self != DeliveryState::Available
     }
 }
 
-/// Records one after the other with the same fate (`PersisterStateBatch`).
+/// Consecutive records with the same state and delivery count (`PersisterStateBatch`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct StateBatch {
     pub(crate) first: i64,
     pub(crate) last: i64,
-    pub(crate) fate: DeliveryState,
+    pub(crate) delivery_state: DeliveryState,
     pub(crate) deliveries: i16,
 }
 
-/// Nothing is known of where the group starts, or of how much is done.
+/// An unknown start offset or delivery complete count.
 pub(crate) const UNKNOWN: i64 = -1;
 
 /// A share partition's state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ShareState {
-    /// Rises when the state is begun anew.
+    /// Increases when the state is reinitialized.
     pub(crate) state_epoch: i32,
     pub(crate) leader_epoch: i32,
-    /// -1 as long as nobody has read.
+    /// -1 until a start offset has been set.
     pub(crate) start_offset: i64,
-    /// Records from there on that are done with; -1 if that is not known.
+    /// The number of acknowledged or archived records from the start offset on, or -1 if unknown.
     pub(crate) complete: i32,
     pub(crate) batches: Vec<StateBatch>,
 }
@@ -77,10 +77,10 @@ impl Default for ShareState {
     }
 }
 
-/// Something asked of a share coordinator about one share partition.
+/// A share coordinator operation on one share partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum StateOp {
-    /// Begins the state, or begins it anew.
+    /// Initializes or resets the state.
     Initialize {
         state_epoch: i32,
         start_offset: i64,
@@ -89,15 +89,15 @@ pub(crate) enum StateOp {
     Read {
         leader_epoch: i32,
     },
-    /// Takes over what changed.
+    /// Applies an update.
     Write(ShareState),
     Delete,
     /// Reads it without the batches.
     Summary,
 }
 
-/// Joins what was known with what is new, from `start_offset` on. Where both speak of a record, the later state counts: that with
-/// more deliveries, or the further one (`PersisterStateBatchCombiner`).
+/// Merges existing and new batches from `start_offset` on. Where they overlap, the higher delivery count wins, then the more
+/// advanced state (`PersisterStateBatchCombiner`).
 pub(crate) fn combine(known: &[StateBatch], new: &[StateBatch], start_offset: i64) -> Vec<StateBatch> {
     let mut all: Vec<StateBatch> = known.iter().chain(new).copied().collect();
     all.retain(|batch| batch.last >= start_offset && batch.first <= batch.last);
@@ -111,10 +111,11 @@ pub(crate) fn combine(known: &[StateBatch], new: &[StateBatch], start_offset: i6
         let (first, last) = (pair[0], pair[1] - 1);
         here.retain(|batch| batch.last >= first);
         here.extend(std::iter::from_fn(|| coming.next_if(|batch| batch.first <= first)));
-        let Some(latest) = here.iter().max_by_key(|batch| (batch.deliveries, batch.fate)) else { continue };
+        let Some(latest) = here.iter().max_by_key(|batch| (batch.deliveries, batch.delivery_state)) else { continue };
         match joined.last_mut() {
             Some(before)
-                if before.last + 1 == first && (before.deliveries, before.fate) == (latest.deliveries, latest.fate) =>
+                if before.last + 1 == first
+                    && (before.deliveries, before.delivery_state) == (latest.deliveries, latest.delivery_state) =>
             {
                 before.last = last;
             }
@@ -128,8 +129,8 @@ pub(crate) fn combine(known: &[StateBatch], new: &[StateBatch], start_offset: i6
 mod tests {
     use super::*;
 
-    fn batch(first: i64, last: i64, fate: DeliveryState, deliveries: i16) -> StateBatch {
-        StateBatch { first, last, fate, deliveries }
+    fn batch(first: i64, last: i64, delivery_state: DeliveryState, deliveries: i16) -> StateBatch {
+        StateBatch { first, last, delivery_state, deliveries }
     }
 
     #[test]

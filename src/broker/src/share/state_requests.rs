@@ -1,5 +1,5 @@
-//! The share coordinator's part of a broker: it takes requests about states, writes their records and answers when those are committed.
-//! Serves other brokers and this one; invariant: records first, answers when the high watermark has passed them.
+//! Runs the share coordinator on a broker. It handles state requests, appends their records, and responds once the high
+//! watermark has passed them.
 
 use super::{
     STATE_TOPIC, ShareKey, StateOp, StateResult,
@@ -19,7 +19,7 @@ use ottla_records::{BatchBuilder, Compression, Limits, TimestampType};
 use ottla_wire::{ErrorCode, RequestKind};
 use ottla_world::{Context, Time};
 
-/// Who asked.
+/// The sender of a state request.
 #[derive(Clone, Debug)]
 enum Requester {
     Peer(RequestId, StateApi),
@@ -27,7 +27,7 @@ enum Requester {
     Own(Vec<StateCall>),
 }
 
-/// What is to be said of one share partition, and the record that has to be committed first.
+/// One share partition's result, and the offset that must be committed before it is sent.
 #[derive(Clone, Debug)]
 struct Row {
     place: TopicIdPartition,
@@ -35,30 +35,30 @@ struct Row {
     waits: Option<(TopicIdPartition, i64)>,
 }
 
-/// An answer in the making.
+/// A response that is waiting for its records to be committed.
 #[derive(Clone, Debug)]
-pub(super) struct StateAnswer {
-    asker: Requester,
+pub(super) struct PendingStateResponse {
+    requester: Requester,
     rows: Vec<Row>,
     pub(super) deadline: Time,
 }
 
 impl Broker {
-    /// Takes a request of another broker; false if it is none about states.
+    /// Handles another broker's state request. Returns false for any other request.
     pub(crate) fn state_request(&mut self, cx: &mut Context<'_>, id: RequestId, body: &RequestKind) -> bool {
         let Some((api, group, ops)) = read_request(body) else { return false };
         let ops = ops.into_iter().map(|(place, op)| (ShareKey::new(&group, place), op)).collect();
-        self.keep(cx, Requester::Peer(id, api), ops);
+        self.apply_state_ops(cx, Requester::Peer(id, api), ops);
         true
     }
 
-    /// Takes what this broker asks itself.
-    pub(super) fn keep_own(&mut self, cx: &mut Context<'_>, calls: Vec<StateCall>) {
+    /// Handles this broker's own state operations.
+    pub(super) fn handle_local_state_calls(&mut self, cx: &mut Context<'_>, calls: Vec<StateCall>) {
         let ops = calls.iter().map(|call| (call.key.clone(), call.op.clone())).collect();
-        self.keep(cx, Requester::Own(calls), ops);
+        self.apply_state_ops(cx, Requester::Own(calls), ops);
     }
 
-    fn keep(&mut self, cx: &mut Context<'_>, asker: Requester, ops: Vec<(ShareKey, StateOp)>) {
+    fn apply_state_ops(&mut self, cx: &mut Context<'_>, requester: Requester, ops: Vec<(ShareKey, StateOp)>) {
         let wall_ms = cx.wall_ms();
         let mut rows = Vec::new();
         for (key, op) in ops {
@@ -79,10 +79,10 @@ impl Broker {
             rows.push(Row { place, result, waits });
         }
         let timeout_ms = self.config.number("share.coordinator.write.timeout.ms");
-        self.shares.answers.push(StateAnswer { asker, rows, deadline: cx.now().plus_millis(timeout_ms) });
+        self.shares.answers.push(PendingStateResponse { requester, rows, deadline: cx.now().plus_millis(timeout_ms) });
     }
 
-    /// Appends records to a partition of the topic and replays them; where the log has to be committed to.
+    /// Appends and replays records. Returns the partition and the high watermark at which they are committed.
     fn write_states(
         &mut self,
         cx: &mut Context<'_>,
@@ -104,7 +104,7 @@ impl Broker {
         Ok((place, end))
     }
 
-    /// Answers what is committed, or waited too long.
+    /// Sends the responses whose writes have committed, failed or timed out.
     pub(super) fn send_state_responses(&mut self, cx: &mut Context<'_>) {
         let (now, mut left) = (cx.now(), Vec::new());
         for mut answer in std::mem::take(&mut self.shares.answers) {
@@ -126,7 +126,7 @@ impl Broker {
                 continue;
             }
             let rows = answer.rows.into_iter().map(|row| (row.place, row.result));
-            match answer.asker {
+            match answer.requester {
                 Requester::Peer(id, api) => self.respond(cx, id, response(api, rows.collect())),
                 Requester::Own(calls) => {
                     let ended = calls.into_iter().zip(rows).map(|(call, (_, result))| (call, result));
@@ -137,7 +137,7 @@ impl Broker {
         self.shares.answers.append(&mut left);
     }
 
-    /// Leadership of a partition of the topic began or ended here.
+    /// Loads or unloads a `__share_group_state` partition after a leadership change.
     pub(super) fn follow_state_partition(&mut self, cx: &mut Context<'_>, place: TopicIdPartition) {
         self.shares.coordinator.unload(place.1);
         if self.replicas.partitions.get(&place).is_none_or(|p| !p.is_leader()) {
@@ -148,7 +148,7 @@ impl Broker {
         self.replicas.read_coordinator_log(cx, place, |batch| {
             for record in batch.records(&Limits::default()).unwrap_or_default() {
                 let Some(key) = &record.key else { continue };
-                // Kafka passes over what it does not know, too.
+                // Skip unknown records, as Kafka does.
                 if let Ok((key, state)) = ShareRecord::decode(key, record.value.as_ref()) {
                     coordinator.replay(place.1, record.offset, key, state);
                 }
@@ -157,14 +157,14 @@ impl Broker {
         cx.note(Fact::Log(PartitionName::new(STATE_TOPIC, place.1), LogFact::Loaded(CoordinatorState::ShareStates)));
     }
 
-    /// Writes old states anew from time to time, and lets go of what the log holds before them.
-    pub(super) fn tend_share_states(&mut self, cx: &mut Context<'_>) {
-        for (partition, records, useless) in self.shares.coordinator.round(cx.now(), cx.wall_ms()) {
+    /// Periodically snapshots cold share partitions and prunes redundant records.
+    pub(super) fn maintain_share_states(&mut self, cx: &mut Context<'_>) {
+        for (partition, records, prune_offset) in self.shares.coordinator.round(cx.now(), cx.wall_ms()) {
             let Some(place) = self.image.topic(STATE_TOPIC).map(|topic| (topic.id, partition)) else { continue };
             if let Some(p) = self.replicas.partitions.get_mut(&place)
-                && useless > p.log.log_start_offset()
-                && useless <= p.log.high_watermark()
-                && let Err(error) = p.log.advance_log_start(cx.disk(), useless)
+                && prune_offset > p.log.log_start_offset()
+                && prune_offset <= p.log.high_watermark()
+                && let Err(error) = p.log.advance_log_start(cx.disk(), prune_offset)
             {
                 self.replicas.note_error(cx, STATE_TOPIC, &error);
             }
@@ -175,7 +175,7 @@ impl Broker {
         }
     }
 
-    /// Topics were deleted: their states go, too.
+    /// Deletes the state of deleted topics.
     pub(crate) fn forget_share_states(&mut self, cx: &mut Context<'_>) {
         let image = self.image.clone();
         let records = self.shares.coordinator.topics_deleted(|topic| image.topic_by_id(topic).is_none());

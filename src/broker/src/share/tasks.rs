@@ -1,7 +1,7 @@
-//! What share groups' coordinator wants from share coordinators, and where share groups stand. Serves the group coordinator and tools;
-//! invariant: each piece of work ends once, with an answer for each of its questions.
+//! Groups several share coordinator operations into a task, for the group coordinator and DescribeShareGroupOffsets. A task
+//! completes once every operation has a result.
 
-use super::{Purpose, Refusal, ShareKey, StateOp, StateResult, offsets::PendingDescribe};
+use super::{Purpose, RequestError, ShareKey, StateOp, StateResult, offsets::PendingDescribe};
 use crate::{
     group::{Continuation, StateWork},
     node::Broker,
@@ -10,73 +10,83 @@ use ottla_wire::ErrorCode;
 use ottla_world::Context;
 use std::collections::BTreeMap;
 
-/// What the answers are for.
+/// What to do with a task's results.
 #[derive(Clone, Debug)]
 pub(super) enum TaskPurpose {
     Group(Continuation),
     Describe(PendingDescribe),
 }
 
-/// A piece of work.
+/// A task in progress.
 #[derive(Clone, Debug)]
 struct StateTask {
-    goal: TaskPurpose,
+    purpose: TaskPurpose,
     open: usize,
     answers: Vec<(ShareKey, StateResult)>,
 }
 
-/// All of it.
+/// The pending tasks, by ID.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Works {
+pub(super) struct StateTasks {
     all: BTreeMap<u64, StateTask>,
     last: u64,
 }
 
 impl Broker {
-    /// The group's records are committed, or could not be written: its share coordinators are asked, or it ends here.
+    /// Sends a group's operations once its records are committed, or fails them if the write failed.
     pub(crate) fn group_states(&mut self, cx: &mut Context<'_>, work: StateWork, written: Result<(), ErrorCode>) {
         match written {
-            Ok(()) => self.ask_all(cx, work.ops, TaskPurpose::Group(work.then)),
+            Ok(()) => self.start_state_task(cx, work.ops, TaskPurpose::Group(work.then)),
             Err(error) => {
-                let failed = work.ops.into_iter().map(|(key, _)| (key, Err(Refusal::from(error))));
+                let failed = work.ops.into_iter().map(|(key, _)| (key, Err(RequestError::from(error))));
                 let failed = failed.collect();
-                self.reached(cx, TaskPurpose::Group(work.then), failed);
+                self.complete_state_task(cx, TaskPurpose::Group(work.then), failed);
             }
         }
     }
 
-    pub(super) fn ask_all(&mut self, cx: &mut Context<'_>, ops: Vec<(ShareKey, StateOp)>, goal: TaskPurpose) {
+    pub(super) fn start_state_task(
+        &mut self,
+        cx: &mut Context<'_>,
+        ops: Vec<(ShareKey, StateOp)>,
+        purpose: TaskPurpose,
+    ) {
         if ops.is_empty() {
-            return self.reached(cx, goal, Vec::new());
+            return self.complete_state_task(cx, purpose, Vec::new());
         }
-        let works = &mut self.shares.works;
-        works.last += 1;
-        let id = works.last;
-        works.all.insert(id, StateTask { goal, open: ops.len(), answers: Vec::new() });
+        let state_tasks = &mut self.shares.state_tasks;
+        state_tasks.last += 1;
+        let id = state_tasks.last;
+        state_tasks.all.insert(id, StateTask { purpose, open: ops.len(), answers: Vec::new() });
         for (key, op) in ops {
-            self.ask_state(cx.now(), key, op, Purpose::Work(id));
+            self.queue_state_op(cx.now(), key, op, Purpose::Work(id));
         }
     }
 
-    pub(super) fn work_goes_on(&mut self, cx: &mut Context<'_>, id: u64, key: ShareKey, result: StateResult) {
-        let Some(work) = self.shares.works.all.get_mut(&id) else { return };
+    pub(super) fn handle_task_result(&mut self, cx: &mut Context<'_>, id: u64, key: ShareKey, result: StateResult) {
+        let Some(work) = self.shares.state_tasks.all.get_mut(&id) else { return };
         work.answers.push((key, result));
         work.open -= 1;
         if work.open == 0
-            && let Some(work) = self.shares.works.all.remove(&id)
+            && let Some(work) = self.shares.state_tasks.all.remove(&id)
         {
-            self.reached(cx, work.goal, work.answers);
+            self.complete_state_task(cx, work.purpose, work.answers);
         }
     }
 
-    fn reached(&mut self, cx: &mut Context<'_>, goal: TaskPurpose, answers: Vec<(ShareKey, StateResult)>) {
-        match goal {
-            TaskPurpose::Describe(described) => self.summaries_came(cx, described, answers),
+    fn complete_state_task(
+        &mut self,
+        cx: &mut Context<'_>,
+        purpose: TaskPurpose,
+        answers: Vec<(ShareKey, StateResult)>,
+    ) {
+        match purpose {
+            TaskPurpose::Describe(described) => self.handle_summaries(cx, described, answers),
             TaskPurpose::Group(then) => {
                 let answers = answers.into_iter().map(|(key, result)| (key, result.map(drop))).collect();
                 let image = self.image.clone();
                 let scene = (cx.now(), cx.wall_ms(), image.as_ref() as &dyn crate::group::TopicLookup);
-                for decision in self.groups.states_answered(scene, then, answers) {
+                for decision in self.groups.handle_state_results(scene, then, answers) {
                     self.decide(cx, decision);
                 }
             }

@@ -1,10 +1,10 @@
-//! Copies share partitions for pictures. Serves the lab; invariant: reading only.
+//! Builds read-only snapshots of share partitions for the lab.
 
 use super::{partition::RecordState, partition::Run, partitions::Entry, state::DeliveryState};
 use crate::{SharePartitionView, ShareRecordState, ShareRunView, node::Broker};
 
 fn run_view((first, run): (i64, &Run)) -> ShareRunView {
-    let of_fate = |fate: DeliveryState| match fate {
+    let to_view = |delivery_state: DeliveryState| match delivery_state {
         DeliveryState::Available => ShareRecordState::Available,
         DeliveryState::Acknowledged => ShareRecordState::Acknowledged,
         DeliveryState::Archived => ShareRecordState::Archived,
@@ -12,8 +12,8 @@ fn run_view((first, run): (i64, &Run)) -> ShareRunView {
     let (state, member) = match &run.state {
         RecordState::Available => (ShareRecordState::Available, None),
         RecordState::Acquired(hold) => (ShareRecordState::Acquired, Some(hold.member.to_string())),
-        // What is on its way into the log is shown as what it will be.
-        RecordState::Changing { to, .. } => (of_fate(*to), None),
+        // A pending transition is shown as its target state.
+        RecordState::Changing { to, .. } => (to_view(*to), None),
         RecordState::Acknowledged => (ShareRecordState::Acknowledged, None),
         RecordState::Archived => (ShareRecordState::Archived, None),
     };

@@ -1,6 +1,5 @@
-//! Adding partitions to a transaction, and telling whether they are in it (`handleAddPartitionsToTransaction`,
-//! `handleVerifyPartitionsInTransaction`). Serves producers and the leaders of partitions; invariant: a partition is in the transaction
-//! before a record of the transaction is in the partition.
+//! Adds partitions to a transaction and verifies them (`handleAddPartitionsToTransaction`,
+//! `handleVerifyPartitionsInTransaction`). A partition must be added before the transaction writes to it.
 
 use super::{
     Step, TransactionCoordinator, Write,
@@ -33,7 +32,7 @@ impl TransactionCoordinator {
         Ok(Step::Write(Write { partition, coordinator_epoch, transactional_id: id.to_owned(), next: Some(next) }))
     }
 
-    /// Tells of each partition whether it is in the transaction.
+    /// Checks whether each partition is in the transaction.
     pub(crate) fn verify_partitions(
         &mut self,
         id: &str,
@@ -54,10 +53,10 @@ impl TransactionCoordinator {
     }
 }
 
-fn check_producer(current: Producer, asking: Producer) -> Result<(), ErrorCode> {
-    match asking {
-        _ if current.id != asking.id => Err(ErrorCode::InvalidProducerIdMapping),
-        _ if current.epoch != asking.epoch => Err(ErrorCode::ProducerFenced),
+fn check_producer(current: Producer, requested: Producer) -> Result<(), ErrorCode> {
+    match requested {
+        _ if current.id != requested.id => Err(ErrorCode::InvalidProducerIdMapping),
+        _ if current.epoch != requested.epoch => Err(ErrorCode::ProducerFenced),
         _ => Ok(()),
     }
 }

@@ -1,5 +1,5 @@
-//! EndTxn and what ends transactions without their producers (`endTransaction`, `endTransactionWithTV1`; KIP-890). Serves producers,
-//! timeouts, fencing; invariant: a transaction is decided once, and a repeated request is told what was decided.
+//! Handles EndTxn, and aborts after a timeout or fencing (`endTransaction`, `endTransactionWithTV1`; KIP-890). The outcome is
+//! decided once, and a retry gets the same result.
 
 use super::{
     DecisionContext, Step, TransactionCoordinator, Write,
@@ -8,10 +8,10 @@ use super::{
 use ottla_wire::ErrorCode;
 
 impl TransactionCoordinator {
-    /// A producer commits or aborts, speaking `version`.
+    /// Commits or aborts for a producer that uses transaction protocol `version`.
     pub(crate) fn end(
         &mut self,
-        moment: &mut DecisionContext<'_>,
+        context: &mut DecisionContext<'_>,
         id: &str,
         producer: Producer,
         commit: bool,
@@ -51,38 +51,38 @@ impl TransactionCoordinator {
             _ => return Err(ErrorCode::InvalidTxnState),
         }
         let next_id = match version.bumps_epoch() && current.is_exhausted() {
-            true => Some(moment.producer_id()?),
+            true => Some(context.producer_id()?),
             false => None,
         };
-        let next = current.ending(commit, version, next_id, moment.wall_ms);
+        let next = current.ending(commit, version, next_id, context.wall_ms);
         transaction.is_writing = true;
         Ok(Step::Write(Write { partition, coordinator_epoch, transactional_id: id.to_owned(), next: Some(next) }))
     }
 
-    /// Aborts an open transaction whose producer took too long, or is replaced; its epoch is fenced.
-    pub(super) fn abort_for_server(&mut self, moment: &mut DecisionContext<'_>, id: &str) -> Result<Step, ErrorCode> {
-        let version = moment.version;
+    /// Aborts a transaction that timed out or whose producer was replaced, and fences the old epoch.
+    pub(super) fn abort_for_server(&mut self, context: &mut DecisionContext<'_>, id: &str) -> Result<Step, ErrorCode> {
+        let version = context.version;
         let (partition, coordinator_epoch, transaction) = self.find_known(id)?;
         if transaction.is_busy() || transaction.current.state != TransactionState::Ongoing {
             return Err(ErrorCode::ConcurrentTransactions);
         }
         let mut current = transaction.current.clone();
         if !version.bumps_epoch() {
-            // The end does not change the epoch, so it has to change before.
+            // This version does not bump the epoch on abort, so bump it here.
             let epoch = current.producer.epoch.saturating_add(1);
             (current.producer.epoch, current.last_epoch) = (epoch, -1);
         }
         let next_id = match version.bumps_epoch() && current.is_exhausted() {
-            true => Some(moment.producer_id()?),
+            true => Some(context.producer_id()?),
             false => None,
         };
-        let next = current.ending(false, version, next_id, moment.wall_ms);
+        let next = current.ending(false, version, next_id, context.wall_ms);
         transaction.is_writing = true;
         Ok(Step::Write(Write { partition, coordinator_epoch, transactional_id: id.to_owned(), next: Some(next) }))
     }
 }
 
-/// Whether a producer asks for what was done already: its epoch is one behind, or was the last of its id.
+/// Whether the request is a retry: its epoch is one behind, or is the last epoch of the previous producer ID.
 fn is_repeated(current: &Metadata, producer: Producer) -> bool {
     let one_behind = current.producer.id == producer.id && current.producer.epoch == producer.epoch.saturating_add(1);
     let last_of_id = current.previous_producer_id == producer.id && producer.epoch == LAST_EPOCH;

@@ -1,5 +1,5 @@
-//! What is due: transactions that take too long, transactional ids that nobody uses (`abortTimedOutTransactions`,
-//! `removeExpiredTransactionalIds`). Serves the broker's timers; invariant: without transactions there are no timers.
+//! Aborts timed-out transactions and expires unused transactional IDs (`abortTimedOutTransactions`,
+//! `removeExpiredTransactionalIds`). The timers are set only while there is something to check.
 
 use super::{
     DecisionContext, Step, TransactionCoordinator, Write,
@@ -11,12 +11,12 @@ use ottla_world::{
 };
 
 impl TransactionCoordinator {
-    /// The next moment something is due.
+    /// The earliest timer deadline.
     pub(crate) fn next_deadline(&self) -> Option<Time> {
         [self.again_at, self.next_abort, self.next_expiry].into_iter().flatten().min()
     }
 
-    /// Sets the timers that are needed and not set.
+    /// Starts any required timers that are not running.
     pub(super) fn arm(&mut self, now: Time) {
         let mut all = self.shards.values().flat_map(|shard| shard.transactions.values()).peekable();
         if self.next_expiry.is_none() && all.peek().is_some() {
@@ -27,10 +27,10 @@ impl TransactionCoordinator {
         }
     }
 
-    /// Does what is due: the records to write.
-    pub(crate) fn on_timer(&mut self, now: Time, moment: &mut DecisionContext<'_>) -> Vec<Write> {
+    /// Runs expired timers and returns the records to write.
+    pub(crate) fn on_timer(&mut self, now: Time, context: &mut DecisionContext<'_>) -> Vec<Write> {
         let mut writes = Vec::new();
-        let wall_ms = moment.wall_ms;
+        let wall_ms = context.wall_ms;
         if self.next_abort.is_some_and(|at| at <= now) {
             self.next_abort = None;
             let is_late = |m: &Metadata| {
@@ -39,7 +39,7 @@ impl TransactionCoordinator {
                     && m.start_ms.saturating_add(i64::from(m.timeout_ms)) < wall_ms
             };
             for (_, id) in self.idle_where(is_late) {
-                if let Ok(Step::Write(write)) = self.abort_for_server(moment, &id) {
+                if let Ok(Step::Write(write)) = self.abort_for_server(context, &id) {
                     writes.push(write);
                 }
             }
@@ -63,7 +63,7 @@ impl TransactionCoordinator {
         writes
     }
 
-    /// The transactional ids of which this holds and no record is on its way.
+    /// The transactional IDs that match the predicate and have no pending write.
     fn idle_where(&self, holds: impl Fn(&Metadata) -> bool) -> Vec<(i32, String)> {
         let of_shard = |(partition, shard): (&i32, &super::Shard)| {
             let found = shard.transactions.iter().filter(|(_, t)| !t.is_writing && holds(&t.current));
@@ -73,7 +73,7 @@ impl TransactionCoordinator {
     }
 }
 
-/// The next multiple of an interval: the broker looks at fixed moments, whenever a transaction began.
+/// The next multiple of the interval. Checks run on a fixed schedule, regardless of when a transaction began.
 fn next_tick(now: Time, interval_ms: u64) -> Time {
     Time::ZERO.plus_millis((now.as_millis() / interval_ms + 1) * interval_ms)
 }

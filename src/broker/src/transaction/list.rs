@@ -1,5 +1,4 @@
-//! What transactions there are (`listTransactionStates`, `handleDescribeTransactions`). Serves admin clients; invariant: only committed
-//! records count.
+//! Lists and describes transactions, ignoring pending writes (`listTransactionStates`, `handleDescribeTransactions`).
 
 use super::{
     TransactionCoordinator,
@@ -8,20 +7,20 @@ use super::{
 use ottla_wire::ErrorCode;
 use regex::Regex;
 
-/// Which transactions are wanted; what is empty or missing lets all pass.
+/// The filters of ListTransactions. An empty filter matches everything.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Filter {
     pub(crate) producer_ids: Vec<i64>,
     pub(crate) states: Vec<TransactionState>,
-    /// Whether states were named, known or not.
+    /// Whether the request named any states, even unknown ones.
     pub(crate) by_state: bool,
-    /// Those that began longer ago than this, in milliseconds; negative for all.
+    /// Matches transactions that have run for longer than this; negative to match all.
     pub(crate) running_longer_than_ms: i64,
     pub(crate) pattern: Option<Regex>,
 }
 
 impl Filter {
-    fn lets_pass(&self, id: &str, of: &Metadata, wall_ms: i64) -> bool {
+    fn matches(&self, id: &str, of: &Metadata, wall_ms: i64) -> bool {
         let ran_ms = wall_ms.saturating_sub(of.start_ms);
         (self.producer_ids.is_empty() || self.producer_ids.contains(&of.producer.id))
             && (!self.by_state || self.states.contains(&of.state))
@@ -30,20 +29,20 @@ impl Filter {
     }
 }
 
-/// A pattern that holds for whole ids only, as Java's `matches`.
+/// Compiles a regex that must match the whole ID, like Java's `matches`.
 pub(crate) fn whole(pattern: &str) -> Result<Regex, ErrorCode> {
     Regex::new(&format!(r"\A(?:{pattern})\z")).map_err(|_| ErrorCode::InvalidRegularExpression)
 }
 
 impl TransactionCoordinator {
-    /// The transactional ids that this broker coordinates and that are wanted.
+    /// This coordinator's transactions that match the filter.
     pub(crate) fn list(&self, filter: &Filter, wall_ms: i64) -> Vec<(String, Metadata)> {
         let all = self.shards.values().flat_map(|shard| &shard.transactions);
-        let wanted = all.filter(|(id, transaction)| filter.lets_pass(id, &transaction.current, wall_ms));
+        let wanted = all.filter(|(id, transaction)| filter.matches(id, &transaction.current, wall_ms));
         wanted.map(|(id, transaction)| (id.clone(), transaction.current.clone())).collect()
     }
 
-    /// Everything about one; partitions that have their marker are left out.
+    /// Describes a transaction, omitting partitions whose marker is already written.
     pub(crate) fn describe(&mut self, id: &str) -> Result<Metadata, ErrorCode> {
         if id.is_empty() {
             return Err(ErrorCode::InvalidRequest);

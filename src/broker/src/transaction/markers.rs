@@ -1,5 +1,5 @@
-//! Bringing decided transactions to their end (`TransactionMarkerChannelManager`): a marker in each partition, then the last record.
-//! Serves the broker's work; invariant: a transaction is complete when each of its partitions has its marker, or is no more.
+//! Completes prepared transactions (`TransactionMarkerChannelManager`). The final record is written once every partition has
+//! its marker or has been deleted.
 
 use super::{
     TransactionCoordinator, Write,
@@ -9,14 +9,14 @@ use ottla_wire::{ErrorCode, TopicPartition};
 use ottla_world::Time;
 use std::collections::BTreeMap;
 
-/// Who can write a partition's marker.
+/// Where to send a partition's marker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum MarkerDestination {
-    /// There is no such partition any more.
+    /// The partition was deleted.
     Gone,
-    /// It has no leader now.
+    /// The partition has no leader.
     Nowhere,
-    /// This broker leads it.
+    /// The ID of the partition's leader.
     At(i32),
 }
 
@@ -33,21 +33,21 @@ pub(crate) struct TxnMarkers {
     pub(crate) places: Vec<TopicPartition>,
 }
 
-/// What became of a partition's marker.
+/// The result of writing a marker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum MarkerResult {
-    /// It is there, or need not be.
+    /// The marker was written or is not needed.
     Done,
-    /// It has to be asked for again.
+    /// The write must be retried.
     Again,
 }
 
 impl MarkerResult {
-    /// What a leader's answer means (`TransactionMarkerRequestCompletionHandler`).
+    /// Classifies a leader's error code (`TransactionMarkerRequestCompletionHandler`).
     pub(crate) fn from_error(error: ErrorCode) -> MarkerResult {
         match error {
             ErrorCode::None
-            // The producer writes there in a newer epoch, which it got after this transaction had ended.
+            // The partition has seen a newer producer epoch, which was issued after this transaction ended.
             | ErrorCode::InvalidProducerEpoch
             | ErrorCode::UnsupportedForMessageFormat
             | ErrorCode::UnsupportedVersion => MarkerResult::Done,
@@ -56,47 +56,47 @@ impl MarkerResult {
     }
 }
 
-/// Pause before a leader is asked again, in milliseconds.
-const AGAIN_MS: u64 = 50;
+/// The retry backoff in milliseconds.
+const RETRY_BACKOFF_MS: u64 = 50;
 
 impl TransactionCoordinator {
-    /// What is to be done now for transactions that end: markers by broker, and records of those that have all theirs.
+    /// Returns the markers to send, by broker, and the final records of transactions whose markers are all written.
     pub(crate) fn next_steps(
         &mut self,
         now: Time,
         wall_ms: i64,
-        home: impl Fn(&TopicPartition) -> MarkerDestination,
+        destination: impl Fn(&TopicPartition) -> MarkerDestination,
     ) -> (BTreeMap<i32, Vec<TxnMarkers>>, Vec<Write>) {
         if self.again_at.is_some_and(|at| at <= now) {
             self.again_at = None;
             self.due.append(&mut self.later);
         }
-        let (mut markings, mut writes) = (BTreeMap::new(), Vec::new());
+        let (mut txn_markers, mut writes) = (BTreeMap::new(), Vec::new());
         for (partition, id) in std::mem::take(&mut self.due) {
             let Some(shard) = self.shards.get_mut(&partition) else { continue };
             let coordinator_epoch = shard.epoch;
             let Some(transaction) = shard.transactions.get_mut(&id).filter(|t| t.current.state.is_ending()) else {
                 continue;
             };
-            let mut homeless = false;
-            let mut asked: BTreeMap<i32, Vec<TopicPartition>> = BTreeMap::new();
-            transaction.unmarked.retain(|at, is_asked| {
-                if *is_asked {
+            let mut leaderless = false;
+            let mut by_leader: BTreeMap<i32, Vec<TopicPartition>> = BTreeMap::new();
+            transaction.unmarked.retain(|at, is_sent| {
+                if *is_sent {
                     return true;
                 }
-                match home(at) {
+                match destination(at) {
                     MarkerDestination::Gone => return false,
-                    MarkerDestination::Nowhere => homeless = true,
+                    MarkerDestination::Nowhere => leaderless = true,
                     MarkerDestination::At(broker) => {
-                        *is_asked = true;
-                        asked.entry(broker).or_default().push(at.clone());
+                        *is_sent = true;
+                        by_leader.entry(broker).or_default().push(at.clone());
                     }
                 }
                 true
             });
             let current = &transaction.current;
-            for (broker, places) in asked {
-                let marking = TxnMarkers {
+            for (broker, places) in by_leader {
+                let pending_markers = TxnMarkers {
                     partition,
                     coordinator_epoch,
                     transactional_id: id.clone(),
@@ -105,49 +105,55 @@ impl TransactionCoordinator {
                     version: current.client_version,
                     places,
                 };
-                markings.entry(broker).or_insert_with(Vec::new).push(marking);
+                txn_markers.entry(broker).or_insert_with(Vec::new).push(pending_markers);
             }
             if transaction.unmarked.is_empty() && !transaction.is_writing {
                 transaction.is_writing = true;
                 let next = Some(current.complete(wall_ms));
                 writes.push(Write { partition, coordinator_epoch, transactional_id: id.clone(), next });
             }
-            if homeless {
-                self.look_again(partition, &id, now);
+            if leaderless {
+                self.schedule_retry(partition, &id, now);
             }
         }
-        (markings, writes)
+        (txn_markers, writes)
     }
 
-    /// A broker answered for markers, or did not.
-    pub(crate) fn marked(&mut self, marking: &TxnMarkers, now: Time, result: impl Fn(&TopicPartition) -> MarkerResult) {
-        let shard = self.shards.get_mut(&marking.partition).filter(|s| s.epoch == marking.coordinator_epoch);
-        let transaction = shard.and_then(|shard| shard.transactions.get_mut(&marking.transactional_id));
-        let is_same = |producer: Producer| producer == marking.producer;
+    /// Records the results of a WriteTxnMarkers request.
+    pub(crate) fn marked(
+        &mut self,
+        pending_markers: &TxnMarkers,
+        now: Time,
+        result: impl Fn(&TopicPartition) -> MarkerResult,
+    ) {
+        let shard =
+            self.shards.get_mut(&pending_markers.partition).filter(|s| s.epoch == pending_markers.coordinator_epoch);
+        let transaction = shard.and_then(|shard| shard.transactions.get_mut(&pending_markers.transactional_id));
+        let is_same = |producer: Producer| producer == pending_markers.producer;
         let Some(transaction) = transaction.filter(|t| t.current.state.is_ending() && is_same(t.current.producer))
         else {
             return;
         };
         let mut again = false;
-        for at in &marking.places {
+        for at in &pending_markers.places {
             match result(at) {
                 MarkerResult::Done => drop(transaction.unmarked.remove(at)),
                 MarkerResult::Again => {
                     again = true;
-                    transaction.unmarked.entry(at.clone()).and_modify(|is_asked| *is_asked = false);
+                    transaction.unmarked.entry(at.clone()).and_modify(|is_sent| *is_sent = false);
                 }
             }
         }
         if again {
-            self.look_again(marking.partition, &marking.transactional_id, now);
+            self.schedule_retry(pending_markers.partition, &pending_markers.transactional_id, now);
         } else {
-            self.due.insert((marking.partition, marking.transactional_id.clone()));
+            self.due.insert((pending_markers.partition, pending_markers.transactional_id.clone()));
         }
     }
 
-    /// Looks at a transaction that ends again in a while.
-    pub(super) fn look_again(&mut self, partition: i32, id: &str, now: Time) {
+    /// Schedules a prepared transaction for retry after the backoff.
+    pub(super) fn schedule_retry(&mut self, partition: i32, id: &str, now: Time) {
         self.later.insert((partition, id.to_owned()));
-        self.again_at.get_or_insert(now.plus_millis(AGAIN_MS));
+        self.again_at.get_or_insert(now.plus_millis(RETRY_BACKOFF_MS));
     }
 }

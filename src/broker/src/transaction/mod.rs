@@ -1,8 +1,8 @@
-//! The transaction coordinator of a broker (`TransactionCoordinator`, `TransactionStateManager`; KIP-98, KIP-890). Serves
-//! transactional producers; pure: it gets questions and moments, and gives records to write.
+//! The transaction coordinator (`TransactionCoordinator`, `TransactionStateManager`; KIP-98, KIP-890). It does no I/O: it takes
+//! requests and the current time, and returns records to write.
 //!
-//! Invariant: what is known of a transactional id changes by `replay` alone, once the record is committed; while a record is on its
-//! way, nothing else is decided about that id.
+//! A state transition takes effect only through `replay`, once its record is committed. While a write is pending, no other
+//! transition starts for that transactional ID.
 
 mod add;
 mod end;
@@ -29,7 +29,7 @@ use state::{Metadata, Producer, TransactionState, TransactionVersion};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-/// A record to write; what it says counts once it is committed.
+/// A record to append, which takes effect once committed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Write {
     /// The partition of `__transaction_state`.
@@ -37,30 +37,30 @@ pub(crate) struct Write {
     /// The leader epoch in which it was decided.
     pub(crate) coordinator_epoch: i32,
     pub(crate) transactional_id: String,
-    /// `None` forgets the id.
+    /// The new state; `None` is a tombstone.
     pub(crate) next: Option<Metadata>,
 }
 
-/// What a question leads to.
+/// The outcome of a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Step {
-    /// Nothing has to be written: the producer as it is.
+    /// No write is needed; respond with this producer ID and epoch.
     Unchanged(Producer),
-    /// The answer waits for this record.
+    /// Respond once this record is committed.
     Write(Write),
 }
 
-/// What a decision may need to know.
+/// The context of a coordinator operation.
 pub(crate) struct DecisionContext<'a> {
     pub(crate) wall_ms: i64,
     /// The cluster's `transaction.version`.
     pub(crate) version: TransactionVersion,
-    /// Producer ids to give away.
+    /// The unused producer IDs in the current block.
     pub(crate) producer_ids: &'a mut Range<i64>,
 }
 
 impl DecisionContext<'_> {
-    /// A new producer id; the client asks again while there is none (`ProducerIdManager.generateProducerId`).
+    /// Allocates a producer ID, or returns a retriable error if the block is empty (`ProducerIdManager.generateProducerId`).
     fn producer_id(&mut self) -> Result<i64, ErrorCode> {
         self.producer_ids.next().ok_or(ErrorCode::CoordinatorLoadInProgress)
     }
@@ -69,11 +69,11 @@ impl DecisionContext<'_> {
 /// One transactional id.
 #[derive(Clone, Debug)]
 struct Transaction {
-    /// As its last committed record has it.
+    /// The last committed state.
     current: Metadata,
-    /// A record of it is on its way.
+    /// Whether a write is pending.
     is_writing: bool,
-    /// While it ends: the partitions without a marker yet, and whether their leader was asked for one.
+    /// For a prepared transaction, the partitions that still need a marker, and whether it has been sent.
     unmarked: BTreeMap<TopicPartition, bool>,
 }
 
@@ -82,7 +82,7 @@ impl Transaction {
         Transaction { current, is_writing: false, unmarked: BTreeMap::new() }
     }
 
-    /// Whether the client has to wait for what is going on.
+    /// Whether a write is pending or the transaction is completing.
     fn is_busy(&self) -> bool {
         self.is_writing || self.current.state.is_ending()
     }
@@ -95,7 +95,7 @@ struct Shard {
     transactions: BTreeMap<String, Transaction>,
 }
 
-/// What the coordinator lives by (`TransactionConfig`).
+/// The coordinator's settings (`TransactionConfig`).
 #[derive(Clone, Debug)]
 struct Settings {
     partitions: i32,
@@ -110,12 +110,12 @@ struct Settings {
 pub(crate) struct TransactionCoordinator {
     settings: Settings,
     shards: BTreeMap<i32, Shard>,
-    /// Transactions that end and have something to be done for, by partition and id.
+    /// Prepared transactions that are ready for their next step, by partition and ID.
     due: BTreeSet<(i32, String)>,
-    /// Those that have to wait a little, and until when.
+    /// Prepared transactions that are backing off until `again_at`.
     later: BTreeSet<(i32, String)>,
     again_at: Option<Time>,
-    /// When transactions that take too long, and ids that nobody uses, are looked for; `None` while there are none.
+    /// When to next check for timed-out transactions and expired IDs; `None` while there is nothing to check.
     next_abort: Option<Time>,
     next_expiry: Option<Time>,
 }
@@ -145,25 +145,25 @@ impl TransactionCoordinator {
         java::partition_for(transactional_id, self.settings.partitions)
     }
 
-    /// The partitions that it coordinates, with the leader epochs in which it took them over.
+    /// The loaded partitions with their coordinator epochs.
     pub(crate) fn led(&self) -> BTreeMap<i32, i32> {
         self.shards.iter().map(|(partition, shard)| (*partition, shard.epoch)).collect()
     }
 
-    /// Leads a partition from now on; its records are replayed next, then `loaded`.
+    /// Starts loading a partition. The caller then replays its records and calls `loaded`.
     pub(crate) fn load(&mut self, partition: i32, epoch: i32) {
         self.unload(partition);
         self.shards.insert(partition, Shard { epoch, transactions: BTreeMap::new() });
     }
 
-    /// Leads it no more.
+    /// Unloads a partition after losing its leadership.
     pub(crate) fn unload(&mut self, partition: i32) {
         self.shards.remove(&partition);
         self.due.retain(|(of, _)| *of != partition);
         self.later.retain(|(of, _)| *of != partition);
     }
 
-    /// Takes over what a committed record says.
+    /// Applies a committed record.
     pub(crate) fn replay(&mut self, partition: i32, transactional_id: &str, state: Option<Metadata>) {
         let Some(shard) = self.shards.get_mut(&partition) else { return };
         match state {
@@ -174,7 +174,7 @@ impl TransactionCoordinator {
         }
     }
 
-    /// All records are replayed: decided transactions are brought to their end.
+    /// Finishes loading a partition, and resumes its prepared transactions.
     pub(crate) fn loaded(&mut self, partition: i32, now: Time) {
         let Some(shard) = self.shards.get_mut(&partition) else { return };
         if mutation::is(Mutation::DecisionForgotten) {
@@ -186,7 +186,7 @@ impl TransactionCoordinator {
         ids.iter().for_each(|id| self.settle(partition, id, now));
     }
 
-    /// A record is committed, or could not be. Who the producer is now, for the one who waits.
+    /// Completes a write that committed or failed. Returns the producer ID and epoch for the response.
     pub(crate) fn written(
         &mut self,
         write: Write,
@@ -200,19 +200,19 @@ impl TransactionCoordinator {
             if let Some(transaction) = shard.transactions.get_mut(&id) {
                 transaction.is_writing = false;
                 if transaction.current.state.is_ending() {
-                    self.look_again(partition, &id, now);
+                    self.schedule_retry(partition, &id, now);
                 }
             }
             return Err(error);
         }
-        // What the client is told of an ended transaction is who it is after the end.
+        // EndTxn returns the producer ID and epoch that apply after completion.
         let resulting = next.as_ref().map(|next| if next.state.is_ending() { next.complete(0) } else { next.clone() });
         self.replay(partition, &id, next);
         self.settle(partition, &id, now);
         Ok(resulting.map_or(Producer::NONE, |resulting| resulting.producer))
     }
 
-    /// After a change of state: markers to write, timers to set.
+    /// Schedules markers and timers after a state change.
     fn settle(&mut self, partition: i32, id: &str, now: Time) {
         let shard = self.shards.get_mut(&partition);
         let Some(transaction) = shard.and_then(|shard| shard.transactions.get_mut(id)) else { return };
@@ -225,14 +225,14 @@ impl TransactionCoordinator {
         self.arm(now);
     }
 
-    /// A transactional id that is here, if this broker coordinates it.
+    /// Looks up a transactional ID, with its partition and coordinator epoch. Fails if this broker is not its coordinator.
     fn find(&mut self, id: &str) -> Result<(i32, i32, Option<&mut Transaction>), ErrorCode> {
         let partition = self.partition_for(id);
         let shard = self.shards.get_mut(&partition).ok_or(ErrorCode::NotCoordinator)?;
         Ok((partition, shard.epoch, shard.transactions.get_mut(id)))
     }
 
-    /// As [`Self::find`], for questions that only a known producer may ask.
+    /// Like [`Self::find`], but fails for an empty or unknown ID.
     fn find_known(&mut self, id: &str) -> Result<(i32, i32, &mut Transaction), ErrorCode> {
         if id.is_empty() {
             return Err(ErrorCode::InvalidRequest);

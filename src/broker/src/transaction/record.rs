@@ -1,5 +1,5 @@
-//! Records of `__transaction_state` in Kafka's own bytes (`TransactionLogKey`, `TransactionLogValue`). Serves the coordinator;
-//! invariant: what is written here Kafka can read, and what can't be read is an error, never trusted.
+//! Encodes and decodes `__transaction_state` records in Kafka's format (`TransactionLogKey`, `TransactionLogValue`). Malformed
+//! input returns an error.
 
 use super::state::{Metadata, Producer, TransactionState, TransactionVersion};
 use crate::group::codec::{
@@ -11,14 +11,14 @@ use ottla_wire::TopicPartition;
 use std::collections::{BTreeMap, BTreeSet};
 
 const KEY: i16 = 0;
-/// The form without tagged fields, of `transaction.version` 0.
+/// The value version without tagged fields, used by `transaction.version` 0.
 const OLD_VALUE: i16 = 0;
 const VALUE: i16 = 1;
 const PREVIOUS_PRODUCER_ID: u32 = 0;
 const NEXT_PRODUCER_ID: u32 = 1;
 const CLIENT_VERSION: u32 = 2;
 
-/// Key and value; without a state the value is missing, and the id is forgotten.
+/// Encodes the key and value. A state of `None` produces a tombstone.
 pub(crate) fn encode(
     transactional_id: &str,
     state: Option<&Metadata>,
@@ -88,7 +88,7 @@ fn put_tags(out: &mut BytesMut, state: &Metadata) {
     }
 }
 
-/// Reads a record: the transactional id, and its state unless it is forgotten.
+/// Decodes the transactional ID and its state, which is `None` for a tombstone.
 pub(crate) fn decode(key: &Bytes, value: Option<&Bytes>) -> Result<(String, Option<Metadata>), RecordError> {
     let mut key = key.clone();
     match get_i16(&mut key)? {

@@ -1,11 +1,12 @@
-//! One transactional id as its records have it (`TransactionMetadata`), and what each step makes of it. Serves the coordinator;
-//! invariant: a step gives the next state and changes nothing; the coordinator takes it over once its record is committed.
+//! The state of a transactional ID and its transitions (`TransactionMetadata`). Each transition returns a new state, which the
+//! coordinator applies once its record is committed.
 
 use ottla_wire::{ErrorCode, TopicPartition};
 use ottla_world::mutation::{self, Mutation};
 use std::collections::BTreeSet;
 
-/// Where a transaction stands (`TransactionState`). Kafka's `Dead` and `PrepareEpochFence` are never stored: here they are steps.
+/// A transaction's state (`TransactionState`). Kafka's `Dead` and `PrepareEpochFence` are omitted, because they are never
+/// stored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum TransactionState {
     Empty,
@@ -17,7 +18,7 @@ pub(crate) enum TransactionState {
 }
 
 impl TransactionState {
-    /// All of them, by their number in the log.
+    /// All states, indexed by their ID in the log.
     pub(crate) const ALL: [TransactionState; 6] = [
         TransactionState::Empty,
         TransactionState::Ongoing,
@@ -39,7 +40,7 @@ impl TransactionState {
         }
     }
 
-    /// Whether its end is decided and its markers are being written.
+    /// Whether the transaction is prepared and its markers are being written.
     pub(crate) fn is_ending(self) -> bool {
         matches!(self, TransactionState::PrepareCommit | TransactionState::PrepareAbort)
     }
@@ -48,11 +49,11 @@ impl TransactionState {
 /// How the epoch of a producer changes (`transaction.version`, KIP-890).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum TransactionVersion {
-    /// With each InitProducerId.
+    /// InitProducerId bumps the epoch.
     V0,
-    /// The same, with a newer form of the records.
+    /// Like `V0`, with flexible state records.
     V1,
-    /// With each end of a transaction, too.
+    /// Every commit or abort also bumps the epoch.
     V2,
 }
 
@@ -74,7 +75,7 @@ impl TransactionVersion {
     }
 }
 
-/// A producer: its id and the epoch that fences those before it.
+/// A producer ID and epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Producer {
     pub(crate) id: i64,
@@ -86,10 +87,10 @@ impl Producer {
     pub(crate) const NONE: Producer = Producer { id: -1, epoch: -1 };
 }
 
-/// The last epoch that a client gets: one is left to fence it.
+/// The highest epoch given to a client. One more is reserved for fencing.
 pub(crate) const LAST_EPOCH: i16 = i16::MAX - 1;
 
-/// What is known of a transactional id.
+/// The state of a transactional ID.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Metadata {
     pub(crate) producer: Producer,
@@ -97,7 +98,7 @@ pub(crate) struct Metadata {
     pub(crate) previous_producer_id: i64,
     /// The producer id that follows once the transaction has ended, because the epochs are used up; -1 for none.
     pub(crate) next_producer_id: i64,
-    /// The epoch before the current one, by which a repeated request is known; -1 for none. It is not stored.
+    /// The previous epoch, used to recognize retries, or -1. It is not stored.
     pub(crate) last_epoch: i16,
     pub(crate) timeout_ms: i32,
     pub(crate) state: TransactionState,
@@ -105,12 +106,12 @@ pub(crate) struct Metadata {
     /// When the transaction began; -1 without one.
     pub(crate) start_ms: i64,
     pub(crate) last_update_ms: i64,
-    /// What the client spoke that brought it here.
+    /// The transaction protocol version of the client that caused this state.
     pub(crate) client_version: TransactionVersion,
 }
 
 impl Metadata {
-    /// An id that nobody has used yet.
+    /// The initial state of a new transactional ID.
     pub(crate) fn new(producer_id: i64, timeout_ms: i32, wall_ms: i64) -> Metadata {
         Metadata {
             producer: Producer { id: producer_id, epoch: -1 },
@@ -126,18 +127,18 @@ impl Metadata {
         }
     }
 
-    /// Whether no client may get another epoch of this producer id.
+    /// Whether this producer ID has run out of epochs.
     pub(crate) fn is_exhausted(&self) -> bool {
         self.producer.epoch >= LAST_EPOCH
     }
 
-    /// As it is, in another state.
+    /// A copy in the given state.
     fn step(&self, state: TransactionState, wall_ms: i64) -> Metadata {
         let previous_producer_id = self.producer.id;
         Metadata { state, previous_producer_id, last_update_ms: wall_ms, ..self.clone() }
     }
 
-    /// The next epoch, for a producer that begins or, naming what it `expected`, begins anew
+    /// Bumps the epoch for a new producer, or for a recovering one that passes its `expected` epoch
     /// (`prepareIncrementProducerEpoch`).
     pub(crate) fn with_next_epoch(
         &self,
@@ -150,7 +151,7 @@ impl Metadata {
             None if current >= 0 && mutation::is(Mutation::ProducerEpochStands) => (current, -1),
             None => (current + 1, -1),
             Some(expected) if current == -1 || expected == current => (current + 1, current),
-            // It was told so before, and the answer was lost.
+            // A retry after a lost response.
             Some(expected) if expected == self.last_epoch => (current, self.last_epoch),
             Some(_) => return Err(ErrorCode::ProducerFenced),
         };
@@ -169,7 +170,7 @@ impl Metadata {
         Metadata { timeout_ms, partitions: BTreeSet::new(), start_ms: -1, ..next }
     }
 
-    /// With more partitions in its transaction, which begins if there was none (`prepareAddPartitions`).
+    /// Adds partitions, starting a transaction if none is ongoing (`prepareAddPartitions`).
     pub(crate) fn with_partitions(
         &self,
         added: &BTreeSet<TopicPartition>,
@@ -185,7 +186,7 @@ impl Metadata {
         next
     }
 
-    /// Decided: to be committed or aborted (`prepareAbortOrCommit`). `next_producer_id` follows if the epochs are used up.
+    /// Prepares to commit or abort (`prepareAbortOrCommit`). `next_producer_id` is set if the epochs are exhausted.
     pub(crate) fn ending(
         &self,
         commit: bool,
@@ -200,7 +201,7 @@ impl Metadata {
             next.producer.epoch = self.producer.epoch.saturating_add(1);
         }
         if self.state != TransactionState::Ongoing {
-            // Nothing was written: it begins and ends now.
+            // An empty transaction starts and ends now.
             next.start_ms = wall_ms;
         }
         next.next_producer_id = next_producer_id.unwrap_or(-1);
@@ -208,7 +209,7 @@ impl Metadata {
         next
     }
 
-    /// With all its markers written (`prepareComplete`).
+    /// Completes the transaction after all markers are written (`prepareComplete`).
     pub(crate) fn complete(&self, wall_ms: i64) -> Metadata {
         let committed = self.state == TransactionState::PrepareCommit;
         let state = if committed { TransactionState::CompleteCommit } else { TransactionState::CompleteAbort };

@@ -1,4 +1,4 @@
-//! The coordinator as a table: what each question leads to in each state, and what its records say.
+//! Tests for the transaction coordinator's state transitions and record format.
 
 use super::{
     DecisionContext, InitOutcome, MarkerDestination, MarkerResult, Step, TransactionCoordinator, record,
@@ -35,7 +35,7 @@ impl Fixture {
         Fixture { coordinator, producer_ids: 1000..2000, wall_ms: 5000 }
     }
 
-    /// One whose transactional id `bank` stands so.
+    /// A coordinator in which the transactional ID `bank` has this state and epoch.
     fn with(state: TransactionState, epoch: i16) -> Fixture {
         let mut fixture = Fixture::new();
         let (start_ms, partitions) = match state {
@@ -51,11 +51,11 @@ impl Fixture {
 
     fn ask<T>(&mut self, ask: impl FnOnce(&mut TransactionCoordinator, &mut DecisionContext<'_>) -> T) -> T {
         let version = TransactionVersion::V2;
-        let mut moment = DecisionContext { wall_ms: self.wall_ms, version, producer_ids: &mut self.producer_ids };
-        ask(&mut self.coordinator, &mut moment)
+        let mut context = DecisionContext { wall_ms: self.wall_ms, version, producer_ids: &mut self.producer_ids };
+        ask(&mut self.coordinator, &mut context)
     }
 
-    /// Ends the transaction of `bank`: the error, or the state it goes to, if it changes.
+    /// Sends EndTxn for `bank`, and returns the new state if it changes.
     fn end(
         &mut self,
         epoch: i16,
@@ -63,15 +63,15 @@ impl Fixture {
         version: TransactionVersion,
     ) -> Result<Option<TransactionState>, ErrorCode> {
         let producer = Producer { id: 1, epoch };
-        match self.ask(|coordinator, moment| coordinator.end(moment, "bank", producer, commit, version))? {
+        match self.ask(|coordinator, context| coordinator.end(context, "bank", producer, commit, version))? {
             Step::Unchanged(_) => Ok(None),
             Step::Write(write) => Ok(write.next.map(|next| next.state)),
         }
     }
 
-    /// Begins with `bank`; the record is committed at once.
+    /// Sends InitProducerId for `bank` and commits the record immediately.
     fn begin(&mut self, expected: Option<Producer>) -> Result<Producer, ErrorCode> {
-        match self.ask(|coordinator, moment| coordinator.init_producer(moment, "bank", 60_000, expected))? {
+        match self.ask(|coordinator, context| coordinator.init_producer(context, "bank", 60_000, expected))? {
             InitOutcome::Write(write) => self.coordinator.written(write, Ok(()), NOW),
             InitOutcome::Fences(write) => {
                 self.coordinator.written(write, Ok(()), NOW).unwrap();
@@ -82,11 +82,11 @@ impl Fixture {
 }
 
 #[test]
-fn an_end_is_decided_once() {
+fn end_txn_outcome_is_decided_once() {
     use ErrorCode::{InvalidTxnState as Invalid, ProducerFenced as Fenced};
     use TransactionState::{CompleteAbort, CompleteCommit, Empty, Ongoing, PrepareAbort, PrepareCommit};
     let abort = Ok(Some(PrepareAbort));
-    // State, then: abort again and now, commit again and now; "again" is one epoch behind.
+    // Columns: state, retried abort, new abort, retried commit, new commit. A retry is one epoch behind.
     let table = [
         (Empty, Err(Fenced), abort, Err(Fenced), Err(Invalid)),
         (Ongoing, Err(Fenced), abort, Err(Fenced), Ok(Some(PrepareCommit))),
@@ -100,7 +100,7 @@ fn an_end_is_decided_once() {
             assert_eq!(found, expected, "{state:?}, epoch {epoch}, commit {commit}");
         }
     }
-    // Older clients keep their epoch, and may ask again with it.
+    // Older clients keep their epoch and retry with it.
     let table = [
         (Empty, Err(Invalid), Err(Invalid)),
         (Ongoing, abort, Ok(Some(PrepareCommit))),
@@ -119,22 +119,22 @@ fn epochs_that_are_used_up_lead_to_another_producer_id() {
     let mut fixture = Fixture::with(TransactionState::Ongoing, LAST_EPOCH);
     let producer = Producer { id: 1, epoch: LAST_EPOCH };
     let version = TransactionVersion::V2;
-    let step = fixture.ask(|coordinator, moment| coordinator.end(moment, "bank", producer, true, version));
+    let step = fixture.ask(|coordinator, context| coordinator.end(context, "bank", producer, true, version));
     let Ok(Step::Write(write)) = step else { panic!("{step:?}") };
     let next = write.next.clone().unwrap();
     assert_eq!((next.producer.epoch, next.next_producer_id), (i16::MAX, 1000));
-    // The client is told who it is after the end.
+    // The client receives the producer ID and epoch that apply after completion.
     let new = Producer { id: 1000, epoch: 0 };
     assert_eq!(fixture.coordinator.written(write, Ok(()), NOW), Ok(new));
-    let (markings, writes) = fixture.coordinator.next_steps(NOW, 5000, |_| MarkerDestination::At(3));
-    let marking = &markings[&3][0];
-    assert!(writes.is_empty() && marking.commit);
-    assert_eq!(marking.producer, Producer { id: 1, epoch: i16::MAX });
-    fixture.coordinator.marked(marking, NOW, |_| MarkerResult::Done);
+    let (txn_markers, writes) = fixture.coordinator.next_steps(NOW, 5000, |_| MarkerDestination::At(3));
+    let pending_markers = &txn_markers[&3][0];
+    assert!(writes.is_empty() && pending_markers.commit);
+    assert_eq!(pending_markers.producer, Producer { id: 1, epoch: i16::MAX });
+    fixture.coordinator.marked(pending_markers, NOW, |_| MarkerResult::Done);
     let (_, writes) = fixture.coordinator.next_steps(NOW, 5000, |_| MarkerDestination::At(3));
     fixture.coordinator.written(writes[0].clone(), Ok(()), NOW).unwrap();
     assert_eq!(fixture.coordinator.describe("bank").unwrap().producer, new);
-    // A repeated request is known by the id before.
+    // A retry is recognized by the previous producer ID.
     assert_eq!(fixture.end(LAST_EPOCH, true, TransactionVersion::V2), Ok(None));
 
     let mut fixture = Fixture::with(TransactionState::Empty, LAST_EPOCH);
@@ -142,11 +142,11 @@ fn epochs_that_are_used_up_lead_to_another_producer_id() {
 }
 
 #[test]
-fn a_producer_goes_on_only_as_long_as_nobody_replaced_it() {
+fn producer_can_bump_its_epoch_until_fenced() {
     let producer = |id, epoch| Some(Producer { id, epoch });
     let mut fixture = Fixture::with(TransactionState::Empty, 5);
     assert_eq!(fixture.begin(producer(1, 5)), Ok(Producer { id: 1, epoch: 6 }));
-    // The answer was lost: the same again.
+    // A retry after a lost response gets the same epoch.
     assert_eq!(fixture.begin(producer(1, 5)), Ok(Producer { id: 1, epoch: 6 }));
     assert_eq!(fixture.begin(None), Ok(Producer { id: 1, epoch: 7 }));
     assert_eq!(fixture.begin(producer(1, 6)), Err(ErrorCode::ProducerFenced));
@@ -154,7 +154,7 @@ fn a_producer_goes_on_only_as_long_as_nobody_replaced_it() {
 }
 
 #[test]
-fn nothing_is_decided_while_a_record_is_on_its_way() {
+fn pending_write_blocks_other_transitions() {
     let mut fixture = Fixture::with(TransactionState::Ongoing, 5);
     assert_eq!(fixture.end(5, true, TransactionVersion::V2), Ok(Some(TransactionState::PrepareCommit)));
     assert_eq!(fixture.end(5, false, TransactionVersion::V2), Err(ErrorCode::ConcurrentTransactions));
@@ -163,27 +163,27 @@ fn nothing_is_decided_while_a_record_is_on_its_way() {
     let producer = Producer { id: 1, epoch: 5 };
     let added = fixture.coordinator.add_partitions(0, "bank", producer, &partitions, version);
     assert_eq!(added, Err(ErrorCode::ConcurrentTransactions));
-    // Until then the transaction is as it was, and so are its partitions.
+    // The transaction and its partitions are unchanged until the write commits.
     let verified = fixture.coordinator.verify_partitions("bank", producer, &partitions).unwrap();
     assert_eq!(verified, [(TopicPartition::new("other", 1), ErrorCode::TransactionAbortable)]);
 }
 
 #[test]
-fn ids_that_nobody_uses_are_forgotten() {
+fn unused_transactional_ids_expire() {
     let mut fixture = Fixture::with(TransactionState::CompleteCommit, 5);
     let hour = Time::from_millis(3_600_000);
     assert_eq!(fixture.coordinator.next_deadline(), Some(hour));
-    assert!(fixture.ask(|coordinator, moment| coordinator.on_timer(hour, moment)).is_empty());
+    assert!(fixture.ask(|coordinator, context| coordinator.on_timer(hour, context)).is_empty());
     fixture.wall_ms = 4000 + 604_800_000;
     let later = fixture.coordinator.next_deadline().unwrap();
-    let writes = fixture.ask(|coordinator, moment| coordinator.on_timer(later, moment));
+    let writes = fixture.ask(|coordinator, context| coordinator.on_timer(later, context));
     assert_eq!((writes.len(), &writes[0].next), (1, &None));
     fixture.coordinator.written(writes[0].clone(), Ok(()), later).unwrap();
     assert_eq!(fixture.coordinator.describe("bank"), Err(ErrorCode::TransactionalIdNotFound));
 }
 
 #[test]
-fn records_are_kafkas() {
+fn record_format_matches_kafka() {
     let known = Metadata::new(1000, 60_000, 1_700_000_000_000);
     let ongoing = Metadata {
         producer: Producer { id: 1000, epoch: 3 },

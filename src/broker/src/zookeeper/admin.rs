@@ -19,7 +19,7 @@ use ottla_controller::{
 };
 use ottla_wire::{ApiKey, ErrorCode, Request, RequestKind, ResponseKind, messages::AlterPartitionResponse};
 use ottla_world::{ConnectionId, Context, Time};
-use ottla_zookeeper::{Answer, CreateMode, Request as Question, ZkError, parent_of};
+use ottla_zookeeper::{Answer, CreateMode, Request as ZkRequest, ZkError, parent_of};
 use std::sync::Arc;
 
 /// The connection, API version and correlation id for a response to a broker, and whether the request was
@@ -41,7 +41,7 @@ pub(super) enum Requester {
 #[derive(Clone, Debug)]
 pub(super) struct Task {
     /// The client's request, or `None` if this broker initiated it.
-    asker: Option<RequestId>,
+    requester: Option<RequestId>,
     body: RequestKind,
     response: ResponseKind,
     left: usize,
@@ -88,7 +88,7 @@ impl Broker {
     pub(super) fn change_cluster(
         &mut self,
         cx: &mut Context<'_>,
-        asker: Option<RequestId>,
+        requester: Option<RequestId>,
         image: &Arc<MetadataImage>,
         mut body: RequestKind,
     ) {
@@ -115,7 +115,7 @@ impl Broker {
             RequestKind::AlterConfigs(r) => controller.legacy_alter_configs(r).map(ResponseKind::AlterConfigs),
             RequestKind::AlterClientQuotas(r) => controller.alter_client_quotas(r).map(ResponseKind::AlterClientQuotas),
             _ => {
-                asker.into_iter().for_each(|id| self.refuse_client(cx, id, ErrorCode::UnsupportedVersion));
+                requester.into_iter().for_each(|id| self.refuse_client(cx, id, ErrorCode::UnsupportedVersion));
                 return;
             }
         };
@@ -135,26 +135,26 @@ impl Broker {
             RequestKind::CreatePartitions(r) => r.timeout_ms,
             _ => DEFAULT_TIMEOUT_MS as i32,
         };
-        let awaited = if asker.is_some() { self.awaited(&records) } else { Vec::new() };
+        let awaited = if requester.is_some() { self.awaited(&records) } else { Vec::new() };
         let deadline = cx.now().plus_millis(u64::try_from(timeout_ms).unwrap_or(0));
-        self.begin_task((asker, body), response, awaited, deadline, writes.into_iter().map(written).collect());
+        self.begin_task((requester, body), response, awaited, deadline, writes.into_iter().map(written).collect());
     }
 
     /// Sends a request's ZooKeeper operations. The response is sent once they and their effects are complete.
     fn begin_task(
         &mut self,
-        (asker, body): (Option<RequestId>, RequestKind),
+        (requester, body): (Option<RequestId>, RequestKind),
         response: ResponseKind,
         awaited: Vec<(String, usize)>,
         deadline: Time,
-        questions: Vec<Question>,
+        zk_requests: Vec<ZkRequest>,
     ) {
-        let task = Task { asker, response, left: questions.len(), refused: None, awaited, deadline, body };
-        let Some(beside) = self.observer.zookeeper_mut() else { return };
-        let number = beside.next_task;
-        beside.next_task += 1;
-        beside.tasks.insert(number, task);
-        beside.ask_all(&PendingRequest::Administered(number), questions);
+        let task = Task { requester, response, left: zk_requests.len(), refused: None, awaited, deadline, body };
+        let Some(zk_broker) = self.observer.zookeeper_mut() else { return };
+        let number = zk_broker.next_task;
+        zk_broker.next_task += 1;
+        zk_broker.tasks.insert(number, task);
+        zk_broker.send_all(&PendingRequest::Administered(number), zk_requests);
     }
 
     /// Starts a request for offsets that are stored in ZooKeeper.
@@ -164,9 +164,9 @@ impl Broker {
         id: RequestId,
         body: RequestKind,
         response: ResponseKind,
-        questions: Vec<Question>,
+        zk_requests: Vec<ZkRequest>,
     ) {
-        self.begin_task((Some(id), body), response, Vec::new(), now.plus_millis(DEFAULT_TIMEOUT_MS), questions);
+        self.begin_task((Some(id), body), response, Vec::new(), now.plus_millis(DEFAULT_TIMEOUT_MS), zk_requests);
     }
 
     /// The topics that these records create, extend or delete, with their resulting partition counts.
@@ -191,36 +191,36 @@ impl Broker {
         &mut self,
         _: &mut Context<'_>,
         number: u64,
-        request: &Question,
+        request: &ZkRequest,
         answer: Result<Answer, ZkError>,
     ) {
-        let Some(beside) = self.observer.zookeeper_mut() else { return };
+        let Some(zk_broker) = self.observer.zookeeper_mut() else { return };
         let refused = match (request, answer) {
-            (Question::GetData { path, .. }, answer) => {
-                if let (Some(task), Ok(Answer::Data { data, .. })) = (beside.tasks.get_mut(&number), answer) {
+            (ZkRequest::GetData { path, .. }, answer) => {
+                if let (Some(task), Ok(Answer::Data { data, .. })) = (zk_broker.tasks.get_mut(&number), answer) {
                     offsets::found(&task.body, &mut task.response, path, &data.unwrap_or_default());
                 }
                 None
             }
             (_, Ok(_)) => None,
             // The znode for a config or an offset does not exist yet, and its parents may not either.
-            (Question::SetData { path, data, version: -1 }, Err(ZkError::NoNode)) => {
+            (ZkRequest::SetData { path, data, version: -1 }, Err(ZkError::NoNode)) => {
                 let mut above = parent_of(path);
                 let mut missing = Vec::new();
                 while let Some(parent) = above.filter(|parent| parent.matches('/').count() > 1) {
-                    missing.push(Question::create(parent, None, CreateMode::Persistent));
+                    missing.push(ZkRequest::create(parent, None, CreateMode::Persistent));
                     above = parent_of(parent);
                 }
                 missing.reverse();
-                beside.ask_all(&PendingRequest::Nothing, missing);
-                let create = Question::create(path.clone(), data.clone(), CreateMode::Persistent);
-                beside.ask(PendingRequest::Administered(number), create);
+                zk_broker.send_all(&PendingRequest::Nothing, missing);
+                let create = ZkRequest::create(path.clone(), data.clone(), CreateMode::Persistent);
+                zk_broker.send(PendingRequest::Administered(number), create);
                 return;
             }
             (_, Err(ZkError::NodeExists)) => Some(ErrorCode::TopicAlreadyExists),
             (_, Err(_)) => Some(ErrorCode::UnknownServerError),
         };
-        if let Some(task) = beside.tasks.get_mut(&number) {
+        if let Some(task) = zk_broker.tasks.get_mut(&number) {
             task.left -= 1;
             task.refused = task.refused.or(refused);
         }
@@ -228,7 +228,7 @@ impl Broker {
 
     /// Responds to the requests that have completed or timed out.
     pub(super) fn poll_admin_tasks(&mut self, cx: &mut Context<'_>) {
-        let Some(beside) = self.observer.zookeeper_mut() else { return };
+        let Some(zk_broker) = self.observer.zookeeper_mut() else { return };
         let (image, now) = (&self.image, cx.now());
         let is_there = |(name, partitions): &(String, usize)| match image.topic(name) {
             None => *partitions == 0,
@@ -241,8 +241,9 @@ impl Broker {
             let is_written = task.left == 0 && (task.refused.is_some() || task.awaited.iter().all(is_there));
             is_written || task.deadline <= now
         };
-        let done: Vec<u64> = beside.tasks.iter().filter(|(_, task)| is_done(task)).map(|(number, _)| *number).collect();
-        let done: Vec<Task> = done.into_iter().filter_map(|number| beside.tasks.remove(&number)).collect();
+        let done: Vec<u64> =
+            zk_broker.tasks.iter().filter(|(_, task)| is_done(task)).map(|(number, _)| *number).collect();
+        let done: Vec<Task> = done.into_iter().filter_map(|number| zk_broker.tasks.remove(&number)).collect();
         let ended: Vec<(Task, bool)> = done
             .into_iter()
             .map(|task| {
@@ -258,19 +259,19 @@ impl Broker {
 
     /// Fails all pending requests, because nothing can be written without a session.
     pub(super) fn fail_tasks(&mut self, cx: &mut Context<'_>) {
-        let tasks = self.beside().map(|beside| std::mem::take(&mut beside.tasks)).unwrap_or_default();
+        let tasks = self.zk_broker().map(|zk_broker| std::mem::take(&mut zk_broker.tasks)).unwrap_or_default();
         tasks.into_values().for_each(|task| self.task_ended(cx, task, Some(ErrorCode::RequestTimedOut)));
     }
 
     fn task_ended(&mut self, cx: &mut Context<'_>, task: Task, refused: Option<ErrorCode>) {
-        let Some(id) = task.asker else {
+        let Some(id) = task.requester else {
             return self.creating.clear();
         };
         let mut refusal = refused.and_then(|code| {
             error_response(&task.body, &ApiError::from(code)).or_else(|| offsets::refused(&task.response, code))
         });
         if let Some(ResponseKind::CreateTopics(response)) = &mut refusal {
-            let zk_controller = self.observer.zookeeper().and_then(|beside| beside.zk_controller.as_ref());
+            let zk_controller = self.observer.zookeeper().and_then(|zk_broker| zk_broker.zk_controller.as_ref());
             let is_marked = |topic: &str| {
                 zk_controller
                     .is_some_and(|zk_controller| zk_controller.mirror.names(DELETED_TOPICS).any(|name| name == topic))

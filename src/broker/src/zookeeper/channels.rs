@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, VecDeque};
 /// The backoff before reconnecting to a broker, in milliseconds.
 const BACKOFF_MS: u64 = 100;
 /// `controller.socket.timeout.ms`.
-const SILENCE_MS: u64 = 30_000;
+const SOCKET_TIMEOUT_MS: u64 = 30_000;
 
 /// A request and the context for its response.
 #[derive(Clone, Debug)]
@@ -30,7 +30,7 @@ struct Channel<E> {
     open: bool,
     queue: VecDeque<Call<E>>,
     /// When the request at the head of the queue was sent, or the connection attempt started.
-    asked: Option<Time>,
+    pending_since: Option<Time>,
     not_before: Option<Time>,
     correlation_id: i32,
 }
@@ -56,7 +56,7 @@ impl<E> Channels<E> {
             connection: None,
             open: false,
             queue: VecDeque::new(),
-            asked: None,
+            pending_since: None,
             not_before: None,
             correlation_id: 0,
         };
@@ -70,12 +70,12 @@ impl<E> Channels<E> {
     /// requests.
     pub(super) fn keep(&mut self, cx: &mut Context<'_>, brokers: impl Fn(i32) -> bool) -> Vec<E> {
         let gone: Vec<i32> = self.channels.keys().copied().filter(|id| !brokers(*id)).collect();
-        let mut given_up = Vec::new();
+        let mut dropped = Vec::new();
         for channel in gone.into_iter().filter_map(|id| self.channels.remove(&id)) {
             channel.connection.into_iter().for_each(|connection| cx.close(connection));
-            given_up.extend(channel.queue.into_iter().map(|call| call.purpose));
+            dropped.extend(channel.queue.into_iter().map(|call| call.purpose));
         }
-        given_up
+        dropped
     }
 
     /// Handles an input. Returns `None` if it is not for one of these connections, and otherwise the response if it was
@@ -92,7 +92,7 @@ impl<E> Channels<E> {
         match input {
             Input::Connected { .. } => {
                 channel.open = true;
-                channel.asked = None;
+                channel.pending_since = None;
             }
             Input::Frame { frame, .. } => return Some(channel.answered(cx, self.version, frame)),
             _ => channel.lost(cx.now()),
@@ -104,14 +104,14 @@ impl<E> Channels<E> {
     pub(super) fn poll(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
         for channel in self.channels.values_mut().filter(|channel| !channel.queue.is_empty()) {
-            if let (true, Some(connection)) = (channel.is_silent(now), channel.connection) {
+            if let (true, Some(connection)) = (channel.has_timed_out(now), channel.connection) {
                 cx.close(connection);
                 channel.lost(now);
             }
-            if channel.not_before.is_some_and(|at| at > now) || (channel.asked.is_some()) {
+            if channel.not_before.is_some_and(|at| at > now) || (channel.pending_since.is_some()) {
                 continue;
             }
-            channel.asked = Some(now);
+            channel.pending_since = Some(now);
             match channel.connection {
                 None => channel.connection = Some(cx.connect(&channel.host, channel.port)),
                 Some(connection) => {
@@ -127,8 +127,8 @@ impl<E> Channels<E> {
     /// The time of the next poll.
     pub(super) fn next_wakeup(&self) -> Option<Time> {
         let busy = self.channels.values().filter(|channel| !channel.queue.is_empty());
-        let due = |channel: &Channel<E>| match channel.asked {
-            Some(at) => at.plus_millis(SILENCE_MS),
+        let due = |channel: &Channel<E>| match channel.pending_since {
+            Some(at) => at.plus_millis(SOCKET_TIMEOUT_MS),
             None => channel.not_before.unwrap_or(Time::ZERO),
         };
         busy.map(due).min()
@@ -136,19 +136,19 @@ impl<E> Channels<E> {
 }
 
 impl<E> Channel<E> {
-    fn is_silent(&self, now: Time) -> bool {
-        self.asked.is_some_and(|at| at.plus_millis(SILENCE_MS) <= now)
+    fn has_timed_out(&self, now: Time) -> bool {
+        self.pending_since.is_some_and(|at| at.plus_millis(SOCKET_TIMEOUT_MS) <= now)
     }
 
     fn lost(&mut self, now: Time) {
         self.connection = None;
         self.open = false;
-        self.asked = None;
+        self.pending_since = None;
         self.not_before = Some(now.plus_millis(BACKOFF_MS));
     }
 
     fn answered(&mut self, cx: &mut Context<'_>, kafka: KafkaVersion, frame: &Bytes) -> Option<(E, Response)> {
-        self.asked = None;
+        self.pending_since = None;
         let call = self.queue.pop_front()?;
         let api_key = call.request.api_key();
         let version = zk::spoken(kafka, api_key).unwrap_or_default();

@@ -2,7 +2,7 @@
 //!
 //! These requests use the contents of `/config` rather than the broker's cached configs. A change is therefore visible
 //! through every broker at once, and there is no response without ZooKeeper. Values read here do not take effect; only
-//! a change notification applies them (see `news`).
+//! a change notification applies them (see `metadata_updates`).
 
 use super::PendingRequest;
 use crate::{connections::RequestId, node::Broker};
@@ -14,7 +14,7 @@ use ottla_controller::{
 };
 use ottla_wire::RequestKind;
 use ottla_world::Context;
-use ottla_zookeeper::{Answer, Request as Question, ZkError, child_of};
+use ottla_zookeeper::{Answer, Request as ZkRequest, ZkError, child_of};
 use std::{collections::BTreeMap, sync::Arc};
 
 const USERS: &str = "/config/users";
@@ -24,7 +24,7 @@ const QUOTAS: [&str; 3] = [USERS, "/config/clients", "/config/ips"];
 /// A request that waits for ZooKeeper.
 #[derive(Clone, Debug)]
 pub(super) struct PendingRead {
-    asker: RequestId,
+    requester: RequestId,
     body: RequestKind,
     /// The number of pending reads.
     left: usize,
@@ -34,55 +34,57 @@ pub(super) struct PendingRead {
 
 impl Broker {
     /// Reads the relevant znodes, then handles a config or quota request.
-    pub(crate) fn read_settings_for(&mut self, cx: &mut Context<'_>, asker: RequestId, body: RequestKind) {
-        let mut reading = PendingRead { asker, body, left: 0, nodes: BTreeMap::new() };
-        let questions = match &reading.body {
+    pub(crate) fn read_settings_for(&mut self, cx: &mut Context<'_>, requester: RequestId, body: RequestKind) {
+        let mut reading = PendingRead { requester, body, left: 0, nodes: BTreeMap::new() };
+        let zk_requests = match &reading.body {
             RequestKind::DescribeClientQuotas(_) | RequestKind::AlterClientQuotas(_) => {
                 // Cached quotas count as deleted unless their znodes are found.
                 for entity in self.image.quotas().keys() {
                     reading.nodes.insert(Entity::Quota(entity.clone()), None);
                 }
-                QUOTAS.map(|parent| Question::children(parent, false)).to_vec()
+                QUOTAS.map(|parent| ZkRequest::children(parent, false)).to_vec()
             }
             body => {
                 let paths = resources(&self.image, body).into_iter().filter_map(|of| Entity::Resource(of).path());
-                paths.map(|path| Question::get(format!("/config/{path}"), false)).collect()
+                paths.map(|path| ZkRequest::get(format!("/config/{path}"), false)).collect()
             }
         };
-        self.read_on(cx, reading, questions);
+        self.continue_config_read(cx, reading, zk_requests);
     }
 
     /// Issues further reads, or handles the request if none is pending.
-    fn read_on(&mut self, cx: &mut Context<'_>, mut reading: PendingRead, questions: Vec<Question>) {
-        reading.left += questions.len();
+    fn continue_config_read(&mut self, cx: &mut Context<'_>, mut reading: PendingRead, zk_requests: Vec<ZkRequest>) {
+        reading.left += zk_requests.len();
         if reading.left == 0 {
-            return self.all_is_read(cx, reading);
+            return self.finish_config_read(cx, reading);
         }
-        let Some(beside) = self.beside() else { return };
-        beside.ask_all(&PendingRequest::Read(reading.asker), questions);
-        beside.readings.insert(reading.asker, reading);
+        let Some(zk_broker) = self.zk_broker() else { return };
+        zk_broker.send_all(&PendingRequest::Read(reading.requester), zk_requests);
+        zk_broker.readings.insert(reading.requester, reading);
     }
 
     pub(super) fn reading_answered(
         &mut self,
         cx: &mut Context<'_>,
-        asker: RequestId,
-        question: &Question,
+        requester: RequestId,
+        zk_request: &ZkRequest,
         answer: Result<Answer, ZkError>,
     ) {
-        let Some(mut reading) = self.beside().and_then(|beside| beside.readings.remove(&asker)) else { return };
+        let Some(mut reading) = self.zk_broker().and_then(|zk_broker| zk_broker.readings.remove(&requester)) else {
+            return;
+        };
         reading.left -= 1;
         let mut next = Vec::new();
-        match (question, answer) {
-            (Question::GetChildren { path: parent, .. }, Ok(Answer::Children { names, .. })) => {
+        match (zk_request, answer) {
+            (ZkRequest::GetChildren { path: parent, .. }, Ok(Answer::Children { names, .. })) => {
                 for path in names.iter().map(|name| child_of(parent, name)) {
                     if parent == USERS {
-                        next.push(Question::children(child_of(&path, "clients"), false));
+                        next.push(ZkRequest::children(child_of(&path, "clients"), false));
                     }
-                    next.push(Question::get(path, false));
+                    next.push(ZkRequest::get(path, false));
                 }
             }
-            (Question::GetData { path, .. }, answer) => {
+            (ZkRequest::GetData { path, .. }, answer) => {
                 let data = if let Ok(Answer::Data { data, .. }) = answer { data } else { None };
                 if let Some(entity) = path.strip_prefix("/config/").and_then(Entity::parse) {
                     reading.nodes.insert(entity, data);
@@ -90,16 +92,16 @@ impl Broker {
             }
             _ => {}
         }
-        self.read_on(cx, reading, next);
+        self.continue_config_read(cx, reading, next);
     }
 
     /// Restarts the pending reads after the session has expired.
     pub(super) fn read_again(&mut self, cx: &mut Context<'_>) {
-        let readings = self.beside().map(|beside| std::mem::take(&mut beside.readings)).unwrap_or_default();
-        readings.into_values().for_each(|reading| self.read_settings_for(cx, reading.asker, reading.body));
+        let readings = self.zk_broker().map(|zk_broker| std::mem::take(&mut zk_broker.readings)).unwrap_or_default();
+        readings.into_values().for_each(|reading| self.read_settings_for(cx, reading.requester, reading.body));
     }
 
-    fn all_is_read(&mut self, cx: &mut Context<'_>, PendingRead { asker, body, nodes, .. }: PendingRead) {
+    fn finish_config_read(&mut self, cx: &mut Context<'_>, PendingRead { requester, body, nodes, .. }: PendingRead) {
         let mut image = self.image.clone();
         for (entity, data) in &nodes {
             for record in config_records(&self.image, entity, data.as_deref()) {
@@ -107,9 +109,9 @@ impl Broker {
             }
         }
         match body {
-            RequestKind::DescribeConfigs(body) => self.describe_configs(cx, asker, &image, &body),
-            RequestKind::DescribeClientQuotas(body) => self.describe_client_quotas(cx, asker, &image, &body),
-            body => self.change_cluster(cx, Some(asker), &image, body),
+            RequestKind::DescribeConfigs(body) => self.describe_configs(cx, requester, &image, &body),
+            RequestKind::DescribeClientQuotas(body) => self.describe_client_quotas(cx, requester, &image, &body),
+            body => self.change_cluster(cx, Some(requester), &image, body),
         }
     }
 }

@@ -92,14 +92,14 @@ pub(super) struct ZkController {
     /// its departure must still be processed.
     known: Vec<MetadataRecord>,
     /// Whether the cache and the image are unchanged since planning last found nothing to do.
-    is_content: bool,
+    is_up_to_date: bool,
     queue: VecDeque<(Requester, ControllerRequest)>,
     step: Option<Step>,
     pub(super) orders: Channels<()>,
     /// The pending requests to its own broker.
     own_orders: Vec<zk::Request>,
     /// Topics that brokers were told are deleted but that are still in ZooKeeper.
-    doomed: BTreeSet<Uuid>,
+    pending_deletions: BTreeSet<Uuid>,
     /// The time of the next preferred leader rebalance, and the interval in milliseconds.
     balance: Option<(Time, u64)>,
     offset: i64,
@@ -115,12 +115,12 @@ impl ZkController {
             mirror: ZnodeCache::default(),
             stage: Stage::Nodes,
             known: Vec::new(),
-            is_content: false,
+            is_up_to_date: false,
             queue: VecDeque::new(),
             step: None,
             orders: Channels::new(config.version, config.node_id),
             own_orders: Vec::new(),
-            doomed: BTreeSet::new(),
+            pending_deletions: BTreeSet::new(),
             balance: balances.then(|| (now.plus_millis(every_ms), every_ms)),
             offset: 0,
         }
@@ -136,7 +136,7 @@ impl ZkController {
 
     /// Whether a topic is reported as deleted while some brokers still have its replicas.
     pub(super) fn is_pending_deletion(&self, topic_id: &Uuid) -> bool {
-        self.doomed.contains(topic_id)
+        self.pending_deletions.contains(topic_id)
     }
 
     pub(super) fn next_wakeup(&self) -> Option<Time> {
@@ -152,13 +152,13 @@ impl ZkController {
 
     /// Handles a watch event and returns the follow-up reads.
     pub(super) fn watched(&mut self, event: &WatchedEvent) -> Vec<Request> {
-        self.is_content = false;
+        self.is_up_to_date = false;
         self.mirror.watched(event)
     }
 
     /// Applies config records, which leader elections depend on.
     pub(super) fn learn(&mut self, now: Time, records: &[MetadataRecord]) {
-        self.is_content = false;
+        self.is_up_to_date = false;
         if let Stage::Ready(controller) = &mut self.stage {
             for record in records.iter().filter(|record| matches!(record, MetadataRecord::Config(_))) {
                 controller.replay(now, self.offset, record);
@@ -211,7 +211,7 @@ impl ZkController {
 }
 
 /// The error of a failed write, if any. Its first operation is always the epoch check.
-fn refusal(request: &Request, answer: &Result<Answer, ZkError>) -> Option<ZkError> {
+fn write_error(request: &Request, answer: &Result<Answer, ZkError>) -> Option<ZkError> {
     let error = match answer {
         Ok(Answer::Multi(parts)) => {
             parts.iter().find_map(|part| part.as_ref().err().filter(|e| **e != ZkError::RolledBack))
@@ -226,43 +226,51 @@ fn refusal(request: &Request, answer: &Result<Answer, ZkError>) -> Option<ZkErro
 impl Broker {
     /// Whether this broker is the controller and has finished initializing.
     pub(super) fn is_controller(&self) -> bool {
-        let zk_controller = self.observer.zookeeper().and_then(|beside| beside.zk_controller.as_ref());
+        let zk_controller = self.observer.zookeeper().and_then(|zk_broker| zk_broker.zk_controller.as_ref());
         zk_controller.is_some_and(|zk_controller| matches!(zk_controller.stage, Stage::Ready(_)))
     }
 
     /// Queues a request for the controller in this broker. Returns `false` if this broker is not the controller.
-    pub(super) fn submit_to_zk_controller(&mut self, asker: Requester, controller_request: ControllerRequest) -> bool {
-        let zk_controller = self.beside().and_then(|beside| beside.zk_controller.as_mut());
-        zk_controller.map(|zk_controller| zk_controller.queue.push_back((asker, controller_request))).is_some()
+    pub(super) fn submit_to_zk_controller(
+        &mut self,
+        requester: Requester,
+        controller_request: ControllerRequest,
+    ) -> bool {
+        let zk_controller = self.zk_broker().and_then(|zk_broker| zk_broker.zk_controller.as_mut());
+        zk_controller.map(|zk_controller| zk_controller.queue.push_back((requester, controller_request))).is_some()
     }
 
     /// Resigns as the controller.
     pub(super) fn resign(&mut self, cx: &mut Context<'_>) {
-        let Some(mut zk_controller) = self.beside().and_then(|beside| beside.zk_controller.take()) else { return };
-        self.beside().into_iter().for_each(ZkBroker::forget_controller_requests);
+        let Some(mut zk_controller) = self.zk_broker().and_then(|zk_broker| zk_broker.zk_controller.take()) else {
+            return;
+        };
+        self.zk_broker().into_iter().for_each(ZkBroker::forget_controller_requests);
         cx.note(Fact::Controller(self.config.node_id, ControllerFact::NoLongerActive));
         zk_controller.orders.keep(cx, |_| false);
-        let step = zk_controller.step.and_then(|step| step.reply).map(|(asker, _)| asker);
-        for asker in step.into_iter().chain(zk_controller.queue.into_iter().map(|(asker, _)| asker)) {
-            self.reject_request(cx, asker, ErrorCode::NotController);
+        let step = zk_controller.step.and_then(|step| step.reply).map(|(requester, _)| requester);
+        for requester in step.into_iter().chain(zk_controller.queue.into_iter().map(|(requester, _)| requester)) {
+            self.reject_request(cx, requester, ErrorCode::NotController);
         }
     }
 
     /// Runs the controller until it has to wait.
     pub(super) fn poll_zk_controller(&mut self, cx: &mut Context<'_>) {
-        while let Some(mut zk_controller) = self.beside().and_then(|beside| beside.zk_controller.take()) {
-            let goes_on = self.step_zk_controller(cx, &mut zk_controller);
-            if let Some(beside) = self.beside() {
-                beside.zk_controller = Some(zk_controller);
+        while let Some(mut zk_controller) = self.zk_broker().and_then(|zk_broker| zk_broker.zk_controller.take()) {
+            let made_progress = self.step_zk_controller(cx, &mut zk_controller);
+            if let Some(zk_broker) = self.zk_broker() {
+                zk_broker.zk_controller = Some(zk_controller);
             }
-            if !goes_on {
+            if !made_progress {
                 break;
             }
         }
-        let Some(zk_controller) = self.beside().and_then(|beside| beside.zk_controller.as_mut()) else { return };
+        let Some(zk_controller) = self.zk_broker().and_then(|zk_broker| zk_broker.zk_controller.as_mut()) else {
+            return;
+        };
         zk_controller.orders.poll(cx);
         for order in std::mem::take(&mut zk_controller.own_orders) {
-            self.take_order(order);
+            self.handle_control_request(order);
         }
     }
 
@@ -281,7 +289,8 @@ impl Broker {
                 zk_controller.stage = Stage::States { open: states.len(), read: BTreeMap::new() };
                 for (topic, id) in states {
                     let path = state_path(&topic, id);
-                    self.beside().map(|beside| beside.ask(PendingRequest::State(topic, id), Request::get(path, false)));
+                    self.zk_broker()
+                        .map(|zk_broker| zk_broker.send(PendingRequest::State(topic, id), Request::get(path, false)));
                 }
                 true
             }
@@ -293,25 +302,27 @@ impl Broker {
             }
             Stage::Ready(controller) => {
                 let draw = || plan::topic_id(|| cx.rng().uuid_bytes());
-                if !zk_controller.is_content
+                if !zk_controller.is_up_to_date
                     && let Some(plan) = plan::next(controller, &zk_controller.mirror, draw)
                 {
                     self.begin_step(cx, zk_controller, plan, None);
                     return true;
                 }
-                zk_controller.is_content = true;
+                zk_controller.is_up_to_date = true;
                 if let Some(topic_id) =
-                    plan::next_pending_deletion(controller, &zk_controller.mirror, &zk_controller.doomed)
+                    plan::next_pending_deletion(controller, &zk_controller.mirror, &zk_controller.pending_deletions)
                 {
                     let gone = [MetadataRecord::RemoveTopic { topic_id }];
                     let (before, mut after) = (controller.image().clone(), controller.image().as_ref().clone());
                     after.replay(after.offset(), &gone[0]);
                     let requests = orders(&before, &after, (self.config.node_id, zk_controller.epoch), &gone);
                     queue_broker_requests(zk_controller, &self.config, &after, requests);
-                    zk_controller.doomed.insert(topic_id);
+                    zk_controller.pending_deletions.insert(topic_id);
                     return true;
                 }
-                if let Some(plan) = plan::take_offline(controller, &zk_controller.mirror, &zk_controller.doomed) {
+                if let Some(plan) =
+                    plan::take_offline(controller, &zk_controller.mirror, &zk_controller.pending_deletions)
+                {
                     self.begin_step(cx, zk_controller, plan, None);
                     return true;
                 }
@@ -322,8 +333,8 @@ impl Broker {
                     self.begin_step(cx, zk_controller, plan, None);
                     return true;
                 }
-                let Some((asker, controller_request)) = zk_controller.queue.pop_front() else { return false };
-                self.grant(cx, zk_controller, asker, &controller_request);
+                let Some((requester, controller_request)) = zk_controller.queue.pop_front() else { return false };
+                self.process_controller_request(cx, zk_controller, requester, &controller_request);
                 true
             }
         }
@@ -345,18 +356,18 @@ impl Broker {
     }
 
     /// Processes a request from a broker or a client.
-    fn grant(
+    fn process_controller_request(
         &mut self,
         cx: &mut Context<'_>,
         zk_controller: &mut ZkController,
-        asker: Requester,
+        requester: Requester,
         controller_request: &ControllerRequest,
     ) {
         let Stage::Ready(controller) = &zk_controller.stage else { return };
         let (reason, records, reply) = match controller_request {
             ControllerRequest::Stop { broker, epoch } => match controller.check_broker_epoch(*broker, *epoch) {
                 Ok(()) => (Reason::Broker, controller.broker_stops(*broker), Reply::Remaining(*broker)),
-                Err(error) => return self.reject_request(cx, asker, error.code),
+                Err(error) => return self.reject_request(cx, requester, error.code),
             },
             ControllerRequest::Kafka(body) => {
                 let decided = match &**body {
@@ -375,7 +386,7 @@ impl Broker {
                         let response = controller.list_reassignments(request);
                         Ok(ottla_controller::controller::ControllerResult::unchanged(response.into()))
                     }
-                    _ => return self.reject_request(cx, asker, ErrorCode::UnsupportedVersion),
+                    _ => return self.reject_request(cx, requester, ErrorCode::UnsupportedVersion),
                 };
                 let is_isr = matches!(**body, RequestKind::AlterPartition(_));
                 match decided {
@@ -383,12 +394,12 @@ impl Broker {
                         let reason = if is_isr { Reason::Leader } else { Reason::Client };
                         (reason, controller.with_moves(decided.records), Reply::Kafka(Box::new(decided.response)))
                     }
-                    Err(error) => return self.reject_request(cx, asker, error.code),
+                    Err(error) => return self.reject_request(cx, requester, error.code),
                 }
             }
         };
         let plan = plan::Plan { reason, records, writes: Vec::new() };
-        self.begin_step(cx, zk_controller, plan, Some((asker, reply)));
+        self.begin_step(cx, zk_controller, plan, Some((requester, reply)));
     }
 
     fn begin_step(
@@ -409,7 +420,9 @@ impl Broker {
             true => self.finish_step(cx, zk_controller, step),
             false => {
                 zk_controller.step = Some(step);
-                self.beside().into_iter().for_each(|beside| beside.ask_all(&PendingRequest::Decided, requests.clone()));
+                self.zk_broker()
+                    .into_iter()
+                    .for_each(|zk_broker| zk_broker.send_all(&PendingRequest::Decided, requests.clone()));
             }
         }
     }
@@ -417,7 +430,7 @@ impl Broker {
     /// Completes a step after its writes: updates the image, notifies the brokers and sends the response.
     fn finish_step(&mut self, cx: &mut Context<'_>, zk_controller: &mut ZkController, step: Step) {
         let Stage::Ready(controller) = &mut zk_controller.stage else { return };
-        zk_controller.is_content = false;
+        zk_controller.is_up_to_date = false;
         let before = controller.image().clone();
         if let Some(decision) = decision_of(&before, step.reason, &step.records) {
             cx.note(Fact::Decided(decision));
@@ -437,14 +450,14 @@ impl Broker {
             matches!(record, MetadataRecord::RegisterBroker(_) | MetadataRecord::RemoveTopic { .. })
         };
         if step.records.iter().any(renews) {
-            zk_controller.doomed.clear();
+            zk_controller.pending_deletions.clear();
         }
         queue_broker_requests(zk_controller, &self.config, &after, requests);
         let again = zk_controller.mirror.written(step.paths.iter().map(String::as_str));
-        self.beside().into_iter().for_each(|beside| beside.ask_all(&PendingRequest::Mirrored, again.clone()));
+        self.zk_broker().into_iter().for_each(|zk_broker| zk_broker.send_all(&PendingRequest::Mirrored, again.clone()));
         match step.reply {
-            Some((asker, Reply::Kafka(response))) => self.respond_to_requester(cx, &after, asker, *response),
-            Some((asker, Reply::Remaining(broker))) => {
+            Some((requester, Reply::Kafka(response))) => self.respond_to_requester(cx, &after, requester, *response),
+            Some((requester, Reply::Remaining(broker))) => {
                 let of = |topic: &ottla_controller::image::TopicImage| {
                     let led = topic.partitions.iter().filter(|(_, state)| state.leader == broker);
                     led.map(|(index, _)| RemainingPartition { topic: topic.name.clone(), index: *index })
@@ -453,7 +466,7 @@ impl Broker {
                 let remaining = after.topics().flat_map(of).collect();
                 let response =
                     zk::Response::ControlledShutdown(ControlledShutdownResponse { error_code: 0, remaining });
-                match asker {
+                match requester {
                     Requester::Broker(to) => self.answer_broker(cx, to, &response),
                     Requester::Own(purpose) => self.handle_controller_response(cx, purpose, response),
                     Requester::Client(_) => {}
@@ -470,13 +483,17 @@ impl Broker {
         request: &Request,
         answer: Result<Answer, ZkError>,
     ) {
-        let Some(mut zk_controller) = self.beside().and_then(|beside| beside.zk_controller.take()) else { return };
-        zk_controller.is_content = false;
-        let mut is_over = false;
+        let Some(mut zk_controller) = self.zk_broker().and_then(|zk_broker| zk_broker.zk_controller.take()) else {
+            return;
+        };
+        zk_controller.is_up_to_date = false;
+        let mut is_fenced = false;
         match purpose {
             PendingRequest::Mirrored => {
                 let next = zk_controller.mirror.answered(request, answer);
-                self.beside().into_iter().for_each(|beside| beside.ask_all(&PendingRequest::Mirrored, next.clone()));
+                self.zk_broker()
+                    .into_iter()
+                    .for_each(|zk_broker| zk_broker.send_all(&PendingRequest::Mirrored, next.clone()));
             }
             PendingRequest::State(topic, id) => {
                 if let Stage::States { open, read } = &mut zk_controller.stage {
@@ -491,10 +508,10 @@ impl Broker {
             _ => {
                 if let Some(step) = &mut zk_controller.step {
                     step.left -= 1;
-                    let refused = refusal(request, &answer);
+                    let refused = write_error(request, &answer);
                     step.failed |= refused.is_some();
                     // The epoch check failed, so there is another controller.
-                    is_over = matches!(&answer, Ok(Answer::Multi(parts)) if parts.first().is_some_and(|part| {
+                    is_fenced = matches!(&answer, Ok(Answer::Multi(parts)) if parts.first().is_some_and(|part| {
                         matches!(part, Err(ZkError::BadVersion | ZkError::NoNode))
                     }));
                 }
@@ -506,12 +523,12 @@ impl Broker {
                 }
             }
         }
-        if let Some(beside) = self.beside() {
-            beside.zk_controller = Some(zk_controller);
+        if let Some(zk_broker) = self.zk_broker() {
+            zk_broker.zk_controller = Some(zk_controller);
         }
-        if is_over {
+        if is_fenced {
             self.resign(cx);
-            self.look_for_controller(cx);
+            self.watch_controller(cx);
         }
     }
 
@@ -522,17 +539,17 @@ impl Broker {
             zk_controller.known.retain(|record| matches!(record, MetadataRecord::RegisterBroker(_)));
         }
         let first = zk_controller.mirror.begin();
-        self.beside().into_iter().for_each(|beside| {
-            beside.forget_controller_requests();
-            beside.ask_all(&PendingRequest::Mirrored, first.clone());
+        self.zk_broker().into_iter().for_each(|zk_broker| {
+            zk_broker.forget_controller_requests();
+            zk_broker.send_all(&PendingRequest::Mirrored, first.clone());
         });
-        if let Some((asker, _)) = step.reply {
-            self.reject_request(cx, asker, ErrorCode::RequestTimedOut);
+        if let Some((requester, _)) = step.reply {
+            self.reject_request(cx, requester, ErrorCode::RequestTimedOut);
         }
     }
 
     /// Handles a broker's request that only the controller can serve.
-    pub(super) fn asked_as_controller(
+    pub(super) fn handle_broker_request(
         &mut self,
         cx: &mut Context<'_>,
         to: (ConnectionId, i16, i32),
@@ -549,11 +566,11 @@ impl Broker {
             }
             _ => None,
         };
-        let asker = Requester::Broker((to, matches!(controller_request, Some(ControllerRequest::Stop { .. }))));
+        let requester = Requester::Broker((to, matches!(controller_request, Some(ControllerRequest::Stop { .. }))));
         let asked = controller_request
-            .is_some_and(|controller_request| self.submit_to_zk_controller(asker, controller_request));
+            .is_some_and(|controller_request| self.submit_to_zk_controller(requester, controller_request));
         if !asked {
-            self.reject_request(cx, asker, ErrorCode::NotController);
+            self.reject_request(cx, requester, ErrorCode::NotController);
         }
     }
 
@@ -573,10 +590,10 @@ impl Broker {
         &mut self,
         cx: &mut Context<'_>,
         image: &MetadataImage,
-        asker: Requester,
+        requester: Requester,
         response: ResponseKind,
     ) {
-        match (asker, response) {
+        match (requester, response) {
             (Requester::Client(id), response) => self.respond(cx, id, response),
             (Requester::Broker(to), ResponseKind::AlterPartition(response)) => {
                 let response = to_controller::alter_isr_answer(image, &response);
@@ -590,8 +607,8 @@ impl Broker {
     }
 
     /// Rejects a request with an error.
-    pub(super) fn reject_request(&mut self, cx: &mut Context<'_>, asker: Requester, error: ErrorCode) {
-        match asker {
+    pub(super) fn reject_request(&mut self, cx: &mut Context<'_>, requester: Requester, error: ErrorCode) {
+        match requester {
             Requester::Client(id) => self.refuse_client(cx, id, error),
             Requester::Own(ControllerCall::Isr(place, at)) => self.proposal_unanswered(cx.now(), place, at),
             Requester::Own(ControllerCall::Stop) => {}
@@ -637,10 +654,10 @@ fn queue_broker_requests(
     for (broker, mut request) in orders {
         match &mut request {
             zk::Request::LeaderAndIsr(request) => {
-                request.topics.retain(|topic| !zk_controller.doomed.contains(&topic.id))
+                request.topics.retain(|topic| !zk_controller.pending_deletions.contains(&topic.id))
             }
             zk::Request::UpdateMetadata(request) => {
-                request.topics.retain(|topic| !zk_controller.doomed.contains(&topic.id))
+                request.topics.retain(|topic| !zk_controller.pending_deletions.contains(&topic.id))
             }
             _ => {}
         }

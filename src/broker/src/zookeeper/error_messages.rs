@@ -19,14 +19,14 @@ pub(super) fn put(
     version: KafkaVersion,
     image: &MetadataImage,
     default_factor: i32,
-    asked: &RequestKind,
+    request: &RequestKind,
     answer: &mut ResponseKind,
 ) {
-    match (asked, answer) {
-        (RequestKind::CreateTopics(asked), ResponseKind::CreateTopics(answer)) => {
+    match (request, answer) {
+        (RequestKind::CreateTopics(request), ResponseKind::CreateTopics(answer)) => {
             let living = image.alive_brokers().count();
             for row in &mut answer.topics {
-                let topic = asked.topics.iter().find(|topic| topic.name == row.name);
+                let topic = request.topics.iter().find(|topic| topic.name == row.name);
                 let factor = topic.map_or(0, |topic| i32::from(topic.replication_factor));
                 let factor = if factor == -1 { default_factor } else { factor };
                 let is_too_much =
@@ -43,9 +43,9 @@ pub(super) fn put(
                 }
             }
         }
-        (RequestKind::CreatePartitions(asked), ResponseKind::CreatePartitions(answer)) => {
+        (RequestKind::CreatePartitions(request), ResponseKind::CreatePartitions(answer)) => {
             for row in &mut answer.results {
-                let count = asked.topics.iter().find(|topic| topic.name == row.name).map_or(0, |topic| topic.count);
+                let count = request.topics.iter().find(|topic| topic.name == row.name).map_or(0, |topic| topic.count);
                 let existing = image.topic(&row.name).map_or(0, |topic| topic.partitions.len() as i32);
                 if row.error_code != ErrorCode::InvalidPartitions.code() || existing < count {
                     continue;

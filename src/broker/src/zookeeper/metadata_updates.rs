@@ -30,43 +30,43 @@ pub(super) enum MetadataChange {
     /// An entity's configs, with the znode's data once it has been read.
     Settings {
         of: Entity,
-        asked: RequestId,
+        request_id: RequestId,
         read: Option<Option<Bytes>>,
     },
 }
 
 impl ZkBroker {
     /// Lists the config change notifications and watches for the next one.
-    pub(super) fn look_for_changes(&mut self) {
-        self.ask(PendingRequest::Changes, Request::children(CONFIG_CHANGES, true));
+    pub(super) fn watch_config_changes(&mut self) {
+        self.send(PendingRequest::Changes, Request::children(CONFIG_CHANGES, true));
     }
 
     fn read_settings(&mut self, of: Entity) {
         let Some(path) = of.path() else { return };
-        let asked = self.ask(PendingRequest::Config, Request::get(format!("/config/{path}"), false));
-        self.news.push_back(MetadataChange::Settings { of, asked, read: None });
+        let request_id = self.send(PendingRequest::Config, Request::get(format!("/config/{path}"), false));
+        self.updates.push_back(MetadataChange::Settings { of, request_id, read: None });
     }
 
     /// Reissues the pending config reads on a new session, because later updates are waiting behind them.
-    pub(super) fn ask_for_settings_again(&mut self) {
-        let mut news = std::mem::take(&mut self.news);
-        for news in &mut news {
-            if let MetadataChange::Settings { of, asked, read: None } = news
+    pub(super) fn retry_config_reads(&mut self) {
+        let mut updates = std::mem::take(&mut self.updates);
+        for updates in &mut updates {
+            if let MetadataChange::Settings { of, request_id, read: None } = updates
                 && let Some(path) = of.path()
             {
-                *asked = self.ask(PendingRequest::Config, Request::get(format!("/config/{path}"), false));
+                *request_id = self.send(PendingRequest::Config, Request::get(format!("/config/{path}"), false));
             }
         }
-        self.news = news;
+        self.updates = updates;
     }
 
     /// Updates the id of a request that was retried.
-    pub(super) fn asked_again(&mut self, before: RequestId, now: RequestId) {
-        for news in &mut self.news {
-            if let MetadataChange::Settings { asked, .. } = news
-                && *asked == before
+    pub(super) fn replace_request_id(&mut self, before: RequestId, now: RequestId) {
+        for updates in &mut self.updates {
+            if let MetadataChange::Settings { request_id, .. } = updates
+                && *request_id == before
             {
-                *asked = now;
+                *request_id = now;
             }
         }
     }
@@ -84,7 +84,7 @@ impl ZkBroker {
                 let is_first = self.broker_epoch < 0;
                 let known = std::mem::replace(&mut self.changes, names.clone());
                 for name in names.iter().filter(|name| !is_first && !known.contains(*name)) {
-                    self.ask(PendingRequest::Change, Request::get(child_of(CONFIG_CHANGES, name), false));
+                    self.send(PendingRequest::Change, Request::get(child_of(CONFIG_CHANGES, name), false));
                 }
             }
             (PendingRequest::Change, Ok(Answer::Data { data, .. })) => {
@@ -100,7 +100,7 @@ impl ZkBroker {
                     }
                     if parent == "/config/users" {
                         let below = child_of(&path, "clients");
-                        self.ask(PendingRequest::Configured(below.clone()), Request::children(below, false));
+                        self.send(PendingRequest::Configured(below.clone()), Request::children(below, false));
                     }
                 }
             }
@@ -109,9 +109,9 @@ impl ZkBroker {
                     Ok(Answer::Data { data, .. }) => Some(data.unwrap_or_default()),
                     _ => None,
                 };
-                for news in &mut self.news {
-                    if let MetadataChange::Settings { asked, read, .. } = news
-                        && *asked == id
+                for updates in &mut self.updates {
+                    if let MetadataChange::Settings { request_id, read, .. } = updates
+                        && *request_id == id
                     {
                         *read = Some(data.clone());
                     }
@@ -123,7 +123,7 @@ impl ZkBroker {
 
     /// Takes the next update, unless its read is still pending.
     fn next_update(&mut self) -> Option<MetadataChange> {
-        self.news.pop_front_if(|news| !matches!(news, MetadataChange::Settings { read: None, .. }))
+        self.updates.pop_front_if(|updates| !matches!(updates, MetadataChange::Settings { read: None, .. }))
     }
 
     /// Checks a request's controller epoch and broker epoch for staleness.
@@ -143,31 +143,34 @@ impl ZkBroker {
 impl Broker {
     /// Applies the pending updates to the image. Returns whether there were any changes.
     pub(crate) fn follow_controller(&mut self, cx: &mut Context<'_>) -> bool {
-        let mut is_news = false;
-        while let MetadataSource::ZooKeeper(beside) = &mut self.observer
-            && let Some(news) = beside.next_update()
+        let mut changed_any = false;
+        while let MetadataSource::ZooKeeper(zk_broker) = &mut self.observer
+            && let Some(updates) = zk_broker.next_update()
         {
-            let records = match &news {
+            let records = match &updates {
                 MetadataChange::Leaders(request) => heard_leaders(&self.image, request),
                 MetadataChange::Metadata(request) => heard_metadata(&self.image, request),
                 MetadataChange::Settings { of, read, .. } => {
                     let records = config_records(&self.image, of, read.clone().flatten().as_deref());
-                    beside.zk_controller.iter_mut().for_each(|zk_controller| zk_controller.learn(cx.now(), &records));
+                    zk_broker
+                        .zk_controller
+                        .iter_mut()
+                        .for_each(|zk_controller| zk_controller.learn(cx.now(), &records));
                     records
                 }
             };
-            beside.has_metadata |= !matches!(news, MetadataChange::Settings { .. });
-            beside.heard = records;
-            is_news |= self.follow_metadata(cx);
+            zk_broker.has_metadata |= !matches!(updates, MetadataChange::Settings { .. });
+            zk_broker.unapplied = records;
+            changed_any |= self.follow_metadata(cx);
         }
-        is_news
+        changed_any
     }
 
     /// Handles a request between a broker and its controller. Returns `false` for any other request.
     pub(crate) fn control_request(&mut self, cx: &mut Context<'_>, connection: ConnectionId, frame: &Bytes) -> bool {
-        let Some(beside) = self.observer.zookeeper_mut() else { return false };
+        let Some(zk_broker) = self.observer.zookeeper_mut() else { return false };
         let Some((api_key, version, _)) = peek_api(frame) else { return false };
-        if !zk::can_read(api_key, version) || !is_served_beside_zookeeper(beside.version, api_key, version) {
+        if !zk::can_read(api_key, version) || !is_served_beside_zookeeper(zk_broker.version, api_key, version) {
             return false;
         }
         let (version, correlation_id, request) = match zk::decode_request(frame) {
@@ -179,10 +182,10 @@ impl Broker {
         };
         match request {
             zk::Request::ControlledShutdown(_) | zk::Request::AlterIsr(_) => {
-                self.asked_as_controller(cx, (connection, version, correlation_id), request);
+                self.handle_broker_request(cx, (connection, version, correlation_id), request);
             }
             order => {
-                if let Some(response) = self.take_order(order) {
+                if let Some(response) = self.handle_control_request(order) {
                     let frame = zk::encode_response(version, correlation_id, &response);
                     self.connections.answered(cx, connection, frame);
                 }
@@ -192,7 +195,7 @@ impl Broker {
     }
 
     /// Handles a request from the controller.
-    pub(super) fn take_order(&mut self, order: zk::Request) -> Option<Response> {
+    pub(super) fn handle_control_request(&mut self, order: zk::Request) -> Option<Response> {
         Some(match order {
             zk::Request::LeaderAndIsr(request) => Response::LeaderAndIsr(self.leader_and_isr(request)),
             zk::Request::UpdateMetadata(request) => Response::UpdateMetadata(self.update_metadata(request)),
@@ -203,13 +206,13 @@ impl Broker {
 
     fn unreadable(&mut self, cx: &mut Context<'_>, connection: ConnectionId, error: &WireError) {
         cx.note(format!("a request that can't be read: {error}"));
-        self.cut_off(cx, connection);
+        self.close_connection(cx, connection);
     }
 
     fn leader_and_isr(&mut self, request: LeaderAndIsrRequest) -> LeaderAndIsrResponse {
         let image = self.image.clone();
-        let Some(beside) = self.beside() else { return LeaderAndIsrResponse::default() };
-        let error = beside.check(request.controller_epoch, request.broker_epoch);
+        let Some(zk_broker) = self.zk_broker() else { return LeaderAndIsrResponse::default() };
+        let error = zk_broker.check(request.controller_epoch, request.broker_epoch);
         if error != ErrorCode::None {
             return LeaderAndIsrResponse { error_code: error.code(), topics: Vec::new() };
         }
@@ -219,22 +222,22 @@ impl Broker {
         });
         let response = LeaderAndIsrResponse { error_code: 0, topics: topics.collect() };
         for topic in request.topics.iter().filter(|topic| image.topic_by_id(topic.id).is_none()) {
-            beside.read_settings(Entity::topic(&topic.name));
+            zk_broker.read_settings(Entity::topic(&topic.name));
         }
-        beside.news.push_back(MetadataChange::Leaders(request));
+        zk_broker.updates.push_back(MetadataChange::Leaders(request));
         response
     }
 
     fn update_metadata(&mut self, request: UpdateMetadataRequest) -> UpdateMetadataResponse {
         let image = self.image.clone();
-        let Some(beside) = self.beside() else { return UpdateMetadataResponse::default() };
-        let error = beside.check(request.controller_epoch, request.broker_epoch);
+        let Some(zk_broker) = self.zk_broker() else { return UpdateMetadataResponse::default() };
+        let error = zk_broker.check(request.controller_epoch, request.broker_epoch);
         if error == ErrorCode::None {
             for topic in request.topics.iter().filter(|topic| image.topic_by_id(topic.id).is_none()) {
-                beside.read_settings(Entity::topic(&topic.name));
+                zk_broker.read_settings(Entity::topic(&topic.name));
             }
-            beside.controller_id = Some(request.controller_id);
-            beside.news.push_back(MetadataChange::Metadata(request));
+            zk_broker.controller_id = Some(request.controller_id);
+            zk_broker.updates.push_back(MetadataChange::Metadata(request));
         }
         UpdateMetadataResponse { error_code: error.code() }
     }
@@ -242,10 +245,10 @@ impl Broker {
     /// Handles `StopReplica`. Removed replicas are already known from `LeaderAndIsr` and `UpdateMetadata`, so this only
     /// stops fetching before a shutdown.
     fn stop_replica(&mut self, request: &StopReplicaRequest) -> StopReplicaResponse {
-        let Some(beside) = self.beside() else { return StopReplicaResponse::default() };
-        let error = beside.check(request.controller_epoch, request.broker_epoch);
+        let Some(zk_broker) = self.zk_broker() else { return StopReplicaResponse::default() };
+        let error = zk_broker.check(request.controller_epoch, request.broker_epoch);
         let stops = request.topics.iter().flat_map(|topic| &topic.partitions).any(|partition| !partition.delete);
-        beside.upward.is_stopped |= error == ErrorCode::None && stops;
+        zk_broker.controller_client.is_stopped |= error == ErrorCode::None && stops;
         let partitions = request.topics.iter().flat_map(|topic| {
             let of = |partition: &zk::StopReplicaPartition| StopReplicaError {
                 topic: topic.name.clone(),

@@ -57,7 +57,7 @@ enum PendingRequest {
     Nothing,
     Registered,
     RegisteredBefore,
-    WhoControls,
+    CurrentController,
     Epoch,
     /// An attempt to become the controller with this epoch.
     Elected(i32),
@@ -91,9 +91,9 @@ pub(crate) struct ZkBroker {
     pending: BTreeMap<RequestId, (PendingRequest, Request)>,
     /// The names of the config change notifications that have been seen.
     changes: Vec<String>,
-    news: VecDeque<MetadataChange>,
+    updates: VecDeque<MetadataChange>,
     /// Metadata records that have not been applied to the image yet.
-    heard: Vec<MetadataRecord>,
+    unapplied: Vec<MetadataRecord>,
     offset: i64,
     /// Whether the controller has sent the cluster's metadata.
     has_metadata: bool,
@@ -105,7 +105,7 @@ pub(crate) struct ZkBroker {
     /// The highest controller epoch seen.
     controller_epoch: i32,
     zk_controller: Option<Box<ZkController>>,
-    upward: ControllerClient,
+    controller_client: ControllerClient,
     tasks: BTreeMap<u64, Task>,
     next_task: u64,
     readings: BTreeMap<connections::RequestId, PendingRead>,
@@ -120,7 +120,7 @@ impl ZkBroker {
         let connect = ConnectString::parse(connect).unwrap_or(ConnectString { servers: Vec::new(), chroot: None });
         let session_ms = config.settings.get("zookeeper.session.timeout.ms").and_then(|text| text.trim().parse().ok());
         let session_ms = session_ms.unwrap_or(SESSION_MS as u32);
-        let mut beside = ZkBroker {
+        let mut zk_broker = ZkBroker {
             version: config.version,
             me: config.node_id,
             session: Session::from_connect_string(connect.clone(), session_ms),
@@ -128,8 +128,8 @@ impl ZkBroker {
             session_ms,
             pending: BTreeMap::new(),
             changes: Vec::new(),
-            news: VecDeque::new(),
-            heard: Vec::new(),
+            updates: VecDeque::new(),
+            unapplied: Vec::new(),
             offset: 0,
             has_metadata: false,
             broker_epoch: -1,
@@ -137,25 +137,25 @@ impl ZkBroker {
             controller: None,
             controller_epoch: 0,
             zk_controller: None,
-            upward: ControllerClient::new(config),
+            controller_client: ControllerClient::new(config),
             tasks: BTreeMap::new(),
             next_task: 0,
             readings: BTreeMap::new(),
             wanted: Vec::new(),
         };
-        beside.begin(config);
-        beside
+        zk_broker.begin(config);
+        zk_broker
     }
 
-    fn ask(&mut self, purpose: PendingRequest, request: Request) -> RequestId {
+    fn send(&mut self, purpose: PendingRequest, request: Request) -> RequestId {
         let id = self.session.send(request.clone());
         self.pending.insert(id, (purpose, request));
         id
     }
 
-    fn ask_all(&mut self, purpose: &PendingRequest, requests: Vec<Request>) {
+    fn send_all(&mut self, purpose: &PendingRequest, requests: Vec<Request>) {
         for request in requests {
-            self.ask(purpose.clone(), request);
+            self.send(purpose.clone(), request);
         }
     }
 
@@ -175,7 +175,7 @@ impl ZkBroker {
 
     /// Takes the pending metadata records, assigning each an offset.
     pub(crate) fn take_metadata_update(&mut self) -> MetadataUpdate {
-        let records = std::mem::take(&mut self.heard);
+        let records = std::mem::take(&mut self.unapplied);
         let first = self.offset + 1;
         self.offset += records.len() as i64;
         MetadataUpdate { from_snapshot: false, records: (first..).zip(records).collect() }
@@ -188,7 +188,7 @@ impl ZkBroker {
     }
 
     /// Queues an automatic topic creation.
-    pub(crate) fn want_created(&mut self, request: RequestKind) {
+    pub(crate) fn queue_creation(&mut self, request: RequestKind) {
         self.wanted.push(request);
     }
 
@@ -196,7 +196,10 @@ impl ZkBroker {
     pub(crate) fn next_wakeup(&self) -> Option<Time> {
         let zk_controller = self.zk_controller.as_ref().and_then(|zk_controller| zk_controller.next_wakeup());
         let tasks = self.tasks.values().map(|task| task.deadline).min();
-        [self.session.next_wakeup(), zk_controller, self.upward.next_wakeup(), tasks].into_iter().flatten().min()
+        [self.session.next_wakeup(), zk_controller, self.controller_client.next_wakeup(), tasks]
+            .into_iter()
+            .flatten()
+            .min()
     }
 
     /// Closes the session, which deletes the broker's ephemeral znodes immediately.
@@ -206,21 +209,25 @@ impl ZkBroker {
 }
 
 impl Broker {
-    pub(crate) fn beside(&mut self) -> Option<&mut ZkBroker> {
+    pub(crate) fn zk_broker(&mut self) -> Option<&mut ZkBroker> {
         self.observer.zookeeper_mut()
     }
 
     /// Handles an input if it is for a connection to ZooKeeper or between a broker and its controller.
     pub(crate) fn zookeeper_input(&mut self, cx: &mut Context<'_>, input: &Input) -> bool {
-        let MetadataSource::ZooKeeper(beside) = &mut self.observer else { return false };
-        if let Some(events) = beside.session.handle(cx, input) {
+        let MetadataSource::ZooKeeper(zk_broker) = &mut self.observer else { return false };
+        if let Some(events) = zk_broker.session.handle(cx, input) {
             self.handle_session_events(cx, events);
             return true;
         }
-        if beside.zk_controller.as_mut().is_some_and(|zk_controller| zk_controller.orders.handle(cx, input).is_some()) {
+        if zk_broker
+            .zk_controller
+            .as_mut()
+            .is_some_and(|zk_controller| zk_controller.orders.handle(cx, input).is_some())
+        {
             return true;
         }
-        match beside.upward.channels.handle(cx, input) {
+        match zk_broker.controller_client.channels.handle(cx, input) {
             Some(answer) => {
                 answer
                     .into_iter()
@@ -239,42 +246,42 @@ impl Broker {
         self.find_controller();
         self.poll_zk_controller(cx);
         self.poll_controller_link(cx);
-        let wanted = self.beside().map(|beside| std::mem::take(&mut beside.wanted)).unwrap_or_default();
+        let wanted = self.zk_broker().map(|zk_broker| std::mem::take(&mut zk_broker.wanted)).unwrap_or_default();
         wanted.into_iter().for_each(|request| self.change_cluster(cx, None, &self.image.clone(), request));
         self.poll_admin_tasks(cx);
-        let Some(beside) = self.beside() else { return };
-        let events = beside.session.poll(cx);
+        let Some(zk_broker) = self.zk_broker() else { return };
+        let events = zk_broker.session.poll(cx);
         self.handle_session_events(cx, events);
     }
 
     fn handle_session_events(&mut self, cx: &mut Context<'_>, events: Vec<SessionEvent>) {
         match events.contains(&SessionEvent::Expired) {
             // Ignore the other events. Pending work is restarted on the next session.
-            true => self.session_over(cx),
+            true => self.on_session_expired(cx),
             false => events.into_iter().for_each(|event| self.handle_session_event(cx, event)),
         }
     }
 
     fn handle_session_event(&mut self, cx: &mut Context<'_>, event: SessionEvent) {
-        let Some(beside) = self.observer.zookeeper_mut() else { return };
+        let Some(zk_broker) = self.observer.zookeeper_mut() else { return };
         match event {
             SessionEvent::Connected | SessionEvent::Disconnected | SessionEvent::Closed | SessionEvent::Expired => {}
             SessionEvent::Watched(event) => self.handle_watch_event(cx, &event),
             SessionEvent::Answered(id, answer) => {
-                let Some((purpose, request)) = beside.pending.remove(&id) else { return };
+                let Some((purpose, request)) = zk_broker.pending.remove(&id) else { return };
                 match answer {
                     // The outcome is unknown, so retry on the next connection (`retryRequestsUntilConnected`).
                     Err(ZkError::ConnectionLoss) => {
-                        let again = beside.ask(purpose, request);
-                        beside.asked_again(id, again);
+                        let again = zk_broker.send(purpose, request);
+                        zk_broker.replace_request_id(id, again);
                     }
-                    answer => self.zookeeper_answers(cx, id, purpose, &request, answer),
+                    answer => self.handle_zk_response(cx, id, purpose, &request, answer),
                 }
             }
         }
     }
 
-    fn zookeeper_answers(
+    fn handle_zk_response(
         &mut self,
         cx: &mut Context<'_>,
         id: RequestId,
@@ -286,7 +293,7 @@ impl Broker {
             PendingRequest::Nothing => {}
             PendingRequest::Registered
             | PendingRequest::RegisteredBefore
-            | PendingRequest::WhoControls
+            | PendingRequest::CurrentController
             | PendingRequest::Epoch
             | PendingRequest::Elected(_) => {
                 self.registration_answered(cx, &purpose, answer);
@@ -295,8 +302,8 @@ impl Broker {
             | PendingRequest::Change
             | PendingRequest::Configured(_)
             | PendingRequest::Config => {
-                if let Some(beside) = self.beside() {
-                    beside.settings_answered(id, purpose, answer);
+                if let Some(zk_broker) = self.zk_broker() {
+                    zk_broker.settings_answered(id, purpose, answer);
                 }
             }
             PendingRequest::ProducerIds | PendingRequest::ProducerIdsTaken(_) => {
@@ -306,19 +313,19 @@ impl Broker {
                 self.on_zk_controller_response(cx, purpose, request, answer);
             }
             PendingRequest::Administered(task) => self.task_answered(cx, task, request, answer),
-            PendingRequest::Read(asker) => self.reading_answered(cx, asker, request, answer),
+            PendingRequest::Read(requester) => self.reading_answered(cx, requester, request, answer),
         }
     }
 
     fn handle_watch_event(&mut self, cx: &mut Context<'_>, event: &WatchedEvent) {
-        let Some(beside) = self.observer.zookeeper_mut() else { return };
-        if let Some(zk_controller) = &mut beside.zk_controller {
+        let Some(zk_broker) = self.observer.zookeeper_mut() else { return };
+        if let Some(zk_controller) = &mut zk_broker.zk_controller {
             let next = zk_controller.watched(event);
-            beside.ask_all(&PendingRequest::Mirrored, next);
+            zk_broker.send_all(&PendingRequest::Mirrored, next);
         }
         match event.path.as_str() {
-            ottla_controller::znodes::CONTROLLER => self.look_for_controller(cx),
-            ottla_controller::znodes::CONFIG_CHANGES => beside.look_for_changes(),
+            ottla_controller::znodes::CONTROLLER => self.watch_controller(cx),
+            ottla_controller::znodes::CONFIG_CHANGES => zk_broker.watch_config_changes(),
             _ => {}
         }
     }

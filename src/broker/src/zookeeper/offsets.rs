@@ -15,7 +15,7 @@ use ottla_wire::{
     str_bytes,
 };
 use ottla_world::Context;
-use ottla_zookeeper::Request as Question;
+use ottla_zookeeper::Request as ZkRequest;
 
 /// `ConsumerOffset.path`.
 fn path_of(group: &str, topic: &str, partition: i32) -> String {
@@ -26,17 +26,17 @@ impl Broker {
     /// Writes each offset to its own znode. The offset metadata is not stored.
     pub(crate) fn commit_in_zookeeper(&mut self, cx: &mut Context<'_>, id: RequestId, request: OffsetCommitRequest) {
         let max_metadata_bytes = self.config.number("offset.metadata.max.bytes");
-        let mut questions = Vec::new();
+        let mut zk_requests = Vec::new();
         let topics = request.topics.iter().map(|topic| {
             let rows = topic.partitions.iter().map(|row| {
-                let noted = row.committed_metadata.as_ref().map_or(0, |text| text.len() as u64);
+                let metadata_bytes = row.committed_metadata.as_ref().map_or(0, |text| text.len() as u64);
                 let error = if self.image.partition(&topic.name, row.partition_index).is_none() {
                     ErrorCode::UnknownTopicOrPartition
-                } else if noted > max_metadata_bytes {
+                } else if metadata_bytes > max_metadata_bytes {
                     ErrorCode::OffsetMetadataTooLarge
                 } else {
                     let path = path_of(&request.group_id, &topic.name, row.partition_index);
-                    questions.push(super::written(Write::Put { path, data: row.committed_offset.to_string() }));
+                    zk_requests.push(super::written(Write::Put { path, data: row.committed_offset.to_string() }));
                     ErrorCode::None
                 };
                 let answer = OffsetCommitResponsePartition::default().with_partition_index(row.partition_index);
@@ -45,16 +45,16 @@ impl Broker {
             OffsetCommitResponseTopic::default().with_name(topic.name.clone()).with_partitions(rows.collect())
         });
         let response = OffsetCommitResponse::default().with_topics(topics.collect());
-        self.begin_offsets(cx.now(), id, request.into(), response.into(), questions);
+        self.begin_offsets(cx.now(), id, request.into(), response.into(), zk_requests);
     }
 
     /// Reads offsets from ZooKeeper. A partition without one gets `UNKNOWN_TOPIC_OR_PARTITION`.
     pub(crate) fn fetch_from_zookeeper(&mut self, cx: &mut Context<'_>, id: RequestId, request: OffsetFetchRequest) {
-        let mut questions = Vec::new();
+        let mut zk_requests = Vec::new();
         let topics = request.topics.iter().flatten().map(|topic| {
             let rows = topic.partition_indexes.iter().map(|index| {
                 if self.image.partition(&topic.name, *index).is_some() {
-                    questions.push(Question::get(path_of(&request.group_id, &topic.name, *index), false));
+                    zk_requests.push(ZkRequest::get(path_of(&request.group_id, &topic.name, *index), false));
                 }
                 OffsetFetchResponsePartition::default()
                     .with_partition_index(*index)
@@ -65,7 +65,7 @@ impl Broker {
             OffsetFetchResponseTopic::default().with_name(topic.name.clone()).with_partitions(rows.collect())
         });
         let response = OffsetFetchResponse::default().with_topics(topics.collect());
-        self.begin_offsets(cx.now(), id, request.into(), response.into(), questions);
+        self.begin_offsets(cx.now(), id, request.into(), response.into(), zk_requests);
     }
 }
 

@@ -47,7 +47,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn as_a_broker_of_2_8_placed_them() {
+    fn placement_matches_kafka_2_8() {
         assert_eq!(added(&[1, 2, 3], &[2, 3], 1..3), [[3, 2], [1, 3]]);
         assert_eq!(added(&[1], &[1], 1..3), [[1], [1]]);
     }

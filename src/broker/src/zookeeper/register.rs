@@ -21,13 +21,13 @@ impl ZkBroker {
     /// Queues the initial requests: creates the persistent znodes and reads all configs.
     pub(super) fn begin(&mut self, config: &BrokerConfig) {
         for path in PERSISTENT {
-            self.ask(PendingRequest::Nothing, Request::create(path, None, CreateMode::Persistent));
+            self.send(PendingRequest::Nothing, Request::create(path, None, CreateMode::Persistent));
         }
         let cluster = Bytes::from(cluster_json(&config.cluster_id));
-        self.ask(PendingRequest::Nothing, Request::create(CLUSTER_ID, Some(cluster), CreateMode::Persistent));
-        self.look_for_changes();
+        self.send(PendingRequest::Nothing, Request::create(CLUSTER_ID, Some(cluster), CreateMode::Persistent));
+        self.watch_config_changes();
         for path in CONFIGURED {
-            self.ask(PendingRequest::Configured(path.to_owned()), Request::children(path, false));
+            self.send(PendingRequest::Configured(path.to_owned()), Request::children(path, false));
         }
     }
 
@@ -37,28 +37,28 @@ impl ZkBroker {
         let rack = config.setting("broker.rack").map(str::to_owned);
         let data = BrokerNode { endpoints, rack }.to_json(cx.wall_ms());
         let path = format!("{BROKER_IDS}/{}", self.me);
-        self.ask(PendingRequest::Registered, Request::create(path, Some(data.into()), CreateMode::Ephemeral));
+        self.send(PendingRequest::Registered, Request::create(path, Some(data.into()), CreateMode::Ephemeral));
     }
 }
 
 impl Broker {
     /// Registers this broker in ZooKeeper. The request is sent once there is a session.
     pub(crate) fn register_in_zookeeper(&mut self, cx: &mut Context<'_>) {
-        if let Some(beside) = self.observer.zookeeper_mut() {
-            beside.register(&self.config, cx);
+        if let Some(zk) = self.observer.zookeeper_mut() {
+            zk.register(&self.config, cx);
         }
     }
 
     /// Handles session expiry, which deletes the broker's ephemeral znodes: resigns as controller and registers again
     /// (`reinitialize`).
-    pub(super) fn session_over(&mut self, cx: &mut Context<'_>) {
+    pub(super) fn on_session_expired(&mut self, cx: &mut Context<'_>) {
         self.resign(cx);
-        let Some(beside) = self.observer.zookeeper_mut() else { return };
+        let Some(zk) = self.observer.zookeeper_mut() else { return };
         cx.note("the session with ZooKeeper is over; another one begins");
-        beside.pending.clear();
-        beside.session = Session::from_connect_string(beside.connect.clone(), beside.session_ms);
-        beside.ask_for_settings_again();
-        beside.begin(&self.config);
+        zk.pending.clear();
+        zk.session = Session::from_connect_string(zk.connect.clone(), zk.session_ms);
+        zk.retry_config_reads();
+        zk.begin(&self.config);
         self.register_in_zookeeper(cx);
         self.fail_tasks(cx);
         self.read_again(cx);
@@ -70,14 +70,14 @@ impl Broker {
         purpose: &PendingRequest,
         answer: Result<Answer, ZkError>,
     ) {
-        let Some(beside) = self.observer.zookeeper_mut() else { return };
-        let (session, path) = (beside.session.id(), format!("{BROKER_IDS}/{}", beside.me));
+        let Some(zk) = self.observer.zookeeper_mut() else { return };
+        let (session, path) = (zk.session.id(), format!("{BROKER_IDS}/{}", zk.me));
         match (purpose, answer) {
             (PendingRequest::Registered, Ok(Answer::Created { stat: Some(stat), .. })) => {
                 self.registered_in_zookeeper(cx, stat)
             }
             (PendingRequest::Registered, Err(ZkError::NodeExists)) => {
-                beside.ask(PendingRequest::RegisteredBefore, Request::get(path, false));
+                zk.send(PendingRequest::RegisteredBefore, Request::get(path, false));
             }
             (PendingRequest::RegisteredBefore, Ok(Answer::Data { stat, .. })) if stat.ephemeral_owner == session => {
                 self.registered_in_zookeeper(cx, stat);
@@ -90,36 +90,36 @@ impl Broker {
                 }
                 let why = other.err().unwrap_or(ZkError::NodeExists);
                 cx.note(Fact::Fatal(format!("Fatal error during KafkaServer startup. Prepare to shutdown: {why}")));
-                self.stop_at_once(cx);
+                self.halt(cx);
             }
-            (PendingRequest::WhoControls, Ok(Answer::Data { data, stat })) => {
+            (PendingRequest::CurrentController, Ok(Answer::Data { data, stat })) => {
                 let id = broker_of_controller(&data.unwrap_or_default());
-                let is_me = id == Some(beside.me) && stat.ephemeral_owner == session;
-                beside.controller_id = id;
-                match (is_me, beside.zk_controller.is_some()) {
+                let is_me = id == Some(zk.me) && stat.ephemeral_owner == session;
+                zk.controller_id = id;
+                match (is_me, zk.zk_controller.is_some()) {
                     // This broker created the znode but the response was lost. Delete it and run the election again
                     // with a new epoch.
                     (true, false) => {
-                        beside.ask(PendingRequest::Nothing, Request::delete(CONTROLLER, stat.version));
+                        zk.send(PendingRequest::Nothing, Request::delete(CONTROLLER, stat.version));
                     }
                     (false, true) => self.resign(cx),
                     _ => {}
                 }
             }
-            (PendingRequest::WhoControls, Err(_)) => {
-                beside.controller_id = None;
-                beside.ask(PendingRequest::Epoch, Request::get(CONTROLLER_EPOCH, false));
+            (PendingRequest::CurrentController, Err(_)) => {
+                zk.controller_id = None;
+                zk.send(PendingRequest::Epoch, Request::get(CONTROLLER_EPOCH, false));
             }
             (PendingRequest::Epoch, Ok(Answer::Data { data, stat })) => {
                 let epoch =
                     std::str::from_utf8(&data.unwrap_or_default()).ok().and_then(|text| text.trim().parse().ok());
                 let epoch = epoch.unwrap_or(0) + 1;
-                beside.run_for_controller(epoch, stat.version, cx.wall_ms());
+                zk.run_for_controller(epoch, stat.version, cx.wall_ms());
             }
             (PendingRequest::Epoch, Err(_)) => {
                 let first = Some(Bytes::from_static(b"0"));
-                beside.ask(PendingRequest::Nothing, Request::create(CONTROLLER_EPOCH, first, CreateMode::Persistent));
-                beside.ask(PendingRequest::Epoch, Request::get(CONTROLLER_EPOCH, false));
+                zk.send(PendingRequest::Nothing, Request::create(CONTROLLER_EPOCH, first, CreateMode::Persistent));
+                zk.send(PendingRequest::Epoch, Request::get(CONTROLLER_EPOCH, false));
             }
             (PendingRequest::Elected(epoch), Ok(Answer::Multi(parts))) if parts.iter().all(Result::is_ok) => {
                 let version = parts.iter().find_map(|part| match part {
@@ -129,53 +129,53 @@ impl Broker {
                 self.elected(cx, *epoch, version.unwrap_or_default());
             }
             // Another broker won the election.
-            _ => self.look_for_controller(cx),
+            _ => self.watch_controller(cx),
         }
     }
 
     fn registered_in_zookeeper(&mut self, cx: &mut Context<'_>, stat: Stat) {
         let is_first = self.lifecycle.epoch < 0;
-        if let Some(beside) = self.observer.zookeeper_mut() {
-            beside.broker_epoch = stat.czxid;
+        if let Some(zk) = self.observer.zookeeper_mut() {
+            zk.broker_epoch = stat.czxid;
         }
         self.lifecycle.registered_in_zookeeper(cx, stat.czxid);
         if is_first {
             self.bind_listeners(cx);
         }
-        self.look_for_controller(cx);
-        self.want_producer_ids(cx.now());
+        self.watch_controller(cx);
+        self.request_producer_ids(cx.now());
     }
 
     /// Reads and watches `/controller`. If it does not exist, this broker runs for controller.
-    pub(super) fn look_for_controller(&mut self, _: &mut Context<'_>) {
-        let Some(beside) = self.observer.zookeeper_mut() else { return };
+    pub(super) fn watch_controller(&mut self, _: &mut Context<'_>) {
+        let Some(zk) = self.observer.zookeeper_mut() else { return };
         // Only `exists` can set a watch on a znode that does not exist.
-        beside.ask(PendingRequest::Nothing, Request::exists(CONTROLLER, true));
-        beside.ask(PendingRequest::WhoControls, Request::get(CONTROLLER, false));
+        zk.send(PendingRequest::Nothing, Request::exists(CONTROLLER, true));
+        zk.send(PendingRequest::CurrentController, Request::get(CONTROLLER, false));
     }
 
     fn elected(&mut self, cx: &mut Context<'_>, epoch: i32, epoch_version: i32) {
         cx.note(Fact::Controller(self.config.node_id, ControllerFact::Active { epoch }));
-        let Some(beside) = self.observer.zookeeper_mut() else { return };
-        beside.controller_id = Some(beside.me);
-        let feature = Some(Bytes::from(feature_json(beside.version)));
-        beside.ask(PendingRequest::Nothing, Request::create(FEATURE, feature, CreateMode::Persistent));
+        let Some(zk) = self.observer.zookeeper_mut() else { return };
+        zk.controller_id = Some(zk.me);
+        let feature = Some(Bytes::from(feature_json(zk.version)));
+        zk.send(PendingRequest::Nothing, Request::create(FEATURE, feature, CreateMode::Persistent));
         let mut zk_controller = ZkController::new(&self.config, epoch, epoch_version, cx.now());
         let first = zk_controller.mirror.begin();
-        beside.zk_controller = Some(Box::new(zk_controller));
-        beside.ask_all(&PendingRequest::Mirrored, first);
-        self.look_for_controller(cx);
+        zk.zk_controller = Some(Box::new(zk_controller));
+        zk.send_all(&PendingRequest::Mirrored, first);
+        self.watch_controller(cx);
     }
 
     /// Looks up the controller's address in the metadata.
     pub(super) fn find_controller(&mut self) {
-        let Some(beside) = self.observer.zookeeper_mut() else { return };
-        let port = beside.controller_id.and_then(|id| match id == beside.me {
+        let Some(zk) = self.observer.zookeeper_mut() else { return };
+        let port = zk.controller_id.and_then(|id| match id == zk.me {
             true => Some(self.config.port),
             false => self.image.address(id, self.config.inter_broker_listener()).map(|address| address.1),
         });
-        beside.controller = beside.controller_id.zip(port).map(|(node_id, port)| {
-            let epoch = beside.controller_epoch;
+        zk.controller = zk.controller_id.zip(port).map(|(node_id, port)| {
+            let epoch = zk.controller_epoch;
             ControllerAddress { node_id, port, epoch }
         });
     }
@@ -190,6 +190,6 @@ impl ZkBroker {
             Request::create(CONTROLLER, Some(data), CreateMode::Ephemeral),
             Request::set(CONTROLLER_EPOCH, epoch.to_string(), epoch_version),
         ];
-        self.ask(PendingRequest::Elected(epoch), Request::Multi(both));
+        self.send(PendingRequest::Elected(epoch), Request::Multi(both));
     }
 }

@@ -22,7 +22,7 @@ use ottla_wire::{
     },
 };
 use ottla_world::{Context, Time};
-use ottla_zookeeper::{Answer, Request as Question, ZkError};
+use ottla_zookeeper::{Answer, Request as ZkRequest, ZkError};
 
 /// The purpose of a pending request to the controller.
 #[derive(Clone, Copy, Debug)]
@@ -66,7 +66,7 @@ impl ControllerClient {
 impl ZkBroker {
     /// Whether this broker is shutting down and has stopped fetching.
     pub(crate) fn is_stopped(&self) -> bool {
-        self.upward.is_stopped
+        self.controller_client.is_stopped
     }
 }
 
@@ -80,18 +80,23 @@ impl Broker {
         request: AlterPartitionRequest,
     ) -> Option<AlterPartitionRequest> {
         let purpose = ControllerCall::Isr(place, partition_epoch);
-        let Some(beside) = self.observer.zookeeper_mut() else { return Some(request) };
-        let is_asked = match beside.controller {
+        let Some(zk_broker) = self.observer.zookeeper_mut() else { return Some(request) };
+        let is_asked = match zk_broker.controller {
             None => false,
-            Some(controller) if controller.node_id == beside.me => self.submit_to_zk_controller(
+            Some(controller) if controller.node_id == zk_broker.me => self.submit_to_zk_controller(
                 Requester::Own(purpose),
                 ControllerRequest::Kafka(Box::new(RequestKind::AlterPartition(request))),
             ),
-            Some(_) if beside.version != KafkaVersion::V2_8 => return Some(request),
+            Some(_) if zk_broker.version != KafkaVersion::V2_8 => return Some(request),
             Some(controller) => {
                 let request = Request::AlterIsr(alter_isr(&self.image, &request));
                 let host = self.config.controller_host(&self.image, controller.node_id);
-                beside.upward.channels.call(controller.node_id, (&host, controller.port), purpose, request);
+                zk_broker.controller_client.channels.call(
+                    controller.node_id,
+                    (&host, controller.port),
+                    purpose,
+                    request,
+                );
                 true
             }
         };
@@ -104,23 +109,23 @@ impl Broker {
     /// Tracks controller changes and sends controlled shutdown requests.
     pub(super) fn poll_controller_link(&mut self, cx: &mut Context<'_>) {
         let (now, stops) = (cx.now(), self.lifecycle.state() == BrokerStateName::ControlledShutdown);
-        let Some(beside) = self.observer.zookeeper_mut() else { return };
-        let controller = beside.controller;
-        let given_up = beside.upward.channels.keep(cx, |id| controller.is_some_and(|c| c.node_id == id));
-        if stops && beside.upward.stop_at.is_none_or(|at| at <= now) {
-            if beside.upward.tries_left == 0 {
+        let Some(zk_broker) = self.observer.zookeeper_mut() else { return };
+        let controller = zk_broker.controller;
+        let given_up = zk_broker.controller_client.channels.keep(cx, |id| controller.is_some_and(|c| c.node_id == id));
+        if stops && zk_broker.controller_client.stop_at.is_none_or(|at| at <= now) {
+            if zk_broker.controller_client.tries_left == 0 {
                 return self.end(cx);
             }
-            beside.upward.tries_left -= 1;
-            beside.upward.stop_at = Some(now.plus_millis(beside.upward.backoff_ms));
-            let (broker_id, broker_epoch) = (beside.me, beside.broker_epoch);
+            zk_broker.controller_client.tries_left -= 1;
+            zk_broker.controller_client.stop_at = Some(now.plus_millis(zk_broker.controller_client.backoff_ms));
+            let (broker_id, broker_epoch) = (zk_broker.me, zk_broker.broker_epoch);
             if controller.is_some_and(|controller| controller.node_id == broker_id) {
                 let controller_request = ControllerRequest::Stop { broker: broker_id, epoch: broker_epoch };
                 self.submit_to_zk_controller(Requester::Own(ControllerCall::Stop), controller_request);
             } else if let Some(controller) = controller {
                 let request = Request::ControlledShutdown(ControlledShutdownRequest { broker_id, broker_epoch });
                 let host = self.config.controller_host(&self.image, controller.node_id);
-                beside.upward.channels.call(
+                zk_broker.controller_client.channels.call(
                     controller.node_id,
                     (&host, controller.port),
                     ControllerCall::Stop,
@@ -128,7 +133,7 @@ impl Broker {
                 );
             }
         }
-        self.beside().into_iter().for_each(|beside| beside.upward.channels.poll(cx));
+        self.zk_broker().into_iter().for_each(|zk_broker| zk_broker.controller_client.channels.poll(cx));
         for purpose in given_up {
             if let ControllerCall::Isr(place, at) = purpose {
                 self.proposal_unanswered(now, place, at);
@@ -158,28 +163,29 @@ impl Broker {
 
     /// Allocates the next block of producer ids (`ZkProducerIdManager`).
     pub(crate) fn take_producer_ids(&mut self) {
-        let Some(beside) = self.observer.zookeeper_mut() else { return };
+        let Some(zk_broker) = self.observer.zookeeper_mut() else { return };
         let is_asked = |purpose: &PendingRequest| {
             matches!(purpose, PendingRequest::ProducerIds | PendingRequest::ProducerIdsTaken(_))
         };
-        if !beside.pending.values().any(|(purpose, _)| is_asked(purpose)) {
-            beside.ask(PendingRequest::ProducerIds, Question::get(PRODUCER_IDS, false));
+        if !zk_broker.pending.values().any(|(purpose, _)| is_asked(purpose)) {
+            zk_broker.send(PendingRequest::ProducerIds, ZkRequest::get(PRODUCER_IDS, false));
         }
     }
 
     pub(super) fn producer_ids_answered(&mut self, purpose: &PendingRequest, answer: Result<Answer, ZkError>) {
-        let Some(beside) = self.observer.zookeeper_mut() else { return };
+        let Some(zk_broker) = self.observer.zookeeper_mut() else { return };
         let size = i64::from(PRODUCER_ID_BLOCK_SIZE);
         match (purpose, answer) {
             (PendingRequest::ProducerIds, Ok(Answer::Data { data, stat })) => {
                 let first = producer_ids(&data.unwrap_or_default());
-                let block = Bytes::from(producer_ids_json(beside.me, first, size));
-                beside.ask(PendingRequest::ProducerIdsTaken(first), Question::set(PRODUCER_IDS, block, stat.version));
+                let block = Bytes::from(producer_ids_json(zk_broker.me, first, size));
+                zk_broker
+                    .send(PendingRequest::ProducerIdsTaken(first), ZkRequest::set(PRODUCER_IDS, block, stat.version));
             }
             (PendingRequest::ProducerIdsTaken(first), Ok(_)) => self.producer_ids = *first..*first + size,
             // Another broker took this block.
             (PendingRequest::ProducerIdsTaken(_), Err(_)) => {
-                beside.ask(PendingRequest::ProducerIds, Question::get(PRODUCER_IDS, false));
+                zk_broker.send(PendingRequest::ProducerIds, ZkRequest::get(PRODUCER_IDS, false));
             }
             _ => {}
         }

@@ -1,6 +1,6 @@
-//! A mini world for the broker's tests: controllers, brokers, and a client that asks one question.
+//! A simulated cluster for the broker's integration tests, with a minimal client.
 //!
-//! Serves the suites of this folder. Invariant: everything goes over the wire.
+//! All requests use the wire protocol.
 
 #![allow(dead_code, reason = "each suite uses its part")]
 
@@ -29,7 +29,7 @@ use ottla_world::{
 use ottla_zookeeper::{ServerConfig, ServerNode};
 use std::{any::Any, collections::BTreeMap};
 
-/// Sends requests at once, keeps the answers with their times.
+/// A client that sends all its requests at once and records each response with its arrival time.
 #[derive(Clone, Debug)]
 struct Ask {
     port: u16,
@@ -63,7 +63,7 @@ impl Process for Ask {
     }
 }
 
-/// The world of a test.
+/// A test cluster.
 pub struct Cluster {
     version: KafkaVersion,
     pub world: World,
@@ -94,12 +94,12 @@ impl Cluster {
         Cluster::start_with(KafkaVersion::default(), (11..11 + controllers).collect(), brokers, settings, &[])
     }
 
-    /// A running cluster with one controller whose brokers stand in these racks.
+    /// Starts one controller, and brokers in the given racks.
     pub fn start_in_racks(brokers: i32, settings: &[(&str, &str)], racks: &[&str]) -> Cluster {
         Cluster::start_with(KafkaVersion::default(), vec![11], brokers, settings, racks)
     }
 
-    /// A running cluster of a version with ZooKeeper, and one server of it.
+    /// Starts a ZooKeeper-mode cluster with one ZooKeeper server.
     pub fn start_beside_zookeeper(version: KafkaVersion, brokers: i32, settings: &[(&str, &str)]) -> Cluster {
         let settings: Vec<_> = settings.iter().copied().chain([("zookeeper.connect", "localhost:2181")]).collect();
         Cluster::start_with(version, vec![ZOOKEEPER], brokers, &settings, &[])
@@ -144,7 +144,7 @@ impl Cluster {
         cluster
     }
 
-    /// Starts a node, anew if it ran before.
+    /// Starts or restarts a node.
     pub fn start_node(&mut self, id: i32) {
         let (cluster_id, log_dir) = ("MkU3OEVBNTcwNTJENDM2Qk".to_owned(), format!("node-{id}"));
         let (voters, mut settings) = (self.voters.clone(), self.settings.clone());
@@ -212,7 +212,7 @@ impl Cluster {
         }
     }
 
-    /// What the nodes noted since the last time.
+    /// The nodes' trace notes since the last call.
     pub fn notes(&mut self) -> String {
         let mut text = String::new();
         for event in self.world.take_trace() {
@@ -224,18 +224,18 @@ impl Cluster {
         text
     }
 
-    /// Sends a frame; the answer's frame, or nothing if the connection was closed.
+    /// Sends a frame and returns the response, or `None` if the connection was closed.
     pub fn ask_frame(&mut self, node_id: i32, frame: Bytes) -> Option<Bytes> {
         self.ask_in_a_row(node_id, vec![frame]).pop().map(|(_, answer)| answer)
     }
 
-    /// Sends frames on one connection without waiting; the answers with their times, fewer if the connection was closed.
+    /// Pipelines frames on one connection, and returns the responses received before any close, with their times.
     pub fn ask_in_a_row(&mut self, node_id: i32, frames: Vec<Bytes>) -> Vec<(Time, Bytes)> {
         let count = frames.len();
         self.ask_for(node_id, frames, count)
     }
 
-    /// Sends a frame and waits until the other side has closed the connection; how many answers came.
+    /// Sends a frame, waits for the node to close the connection, and returns the number of responses.
     pub fn wait_after(&mut self, node_id: i32, frame: Bytes) -> usize {
         self.ask_for(node_id, vec![frame], usize::MAX).len()
     }
@@ -321,7 +321,7 @@ impl Cluster {
         self.pids.iter().filter(|(id, pid)| **id < 10 && self.world.is_alive(**pid)).map(|(id, _)| *id).collect()
     }
 
-    /// Who takes requests about topics: the controller where it has to be that one.
+    /// The broker for topic admin requests, which must be the controller in ZooKeeper mode.
     fn any(&self) -> i32 {
         let first = self.running()[0];
         let controller = || self.view(first).and_then(|view| view.controller_id);

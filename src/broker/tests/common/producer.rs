@@ -1,5 +1,4 @@
-//! A transactional producer that speaks raw requests. Serves the suites on transactions; invariant: it sends what it is told, right or
-//! wrong.
+//! A transactional test producer that sends raw requests without validating them.
 
 #![allow(dead_code, reason = "each suite uses its part")]
 
@@ -30,7 +29,7 @@ pub struct Transactional {
     pub sequence: i32,
 }
 
-/// The coordinator of a transactional id, asked for until there is one.
+/// Finds a transactional ID's coordinator, retrying until one is available.
 pub fn coordinator(cluster: &mut Cluster, name: &str) -> i32 {
     loop {
         let request = FindCoordinatorRequest::default().with_key_type(1).with_coordinator_keys(vec![str_bytes(name)]);
@@ -45,7 +44,7 @@ pub fn coordinator(cluster: &mut Cluster, name: &str) -> i32 {
 }
 
 impl Transactional {
-    /// Begins, asking again for as long as a client would.
+    /// Initializes the producer, retrying after retriable errors.
     pub fn begin(cluster: &mut Cluster, name: &str, timeout_ms: i32) -> Transactional {
         let coordinator = coordinator(cluster, name);
         loop {
@@ -57,7 +56,7 @@ impl Transactional {
         }
     }
 
-    /// Asks once for an epoch.
+    /// Sends one InitProducerId request.
     pub fn try_begin(
         cluster: &mut Cluster,
         coordinator: i32,
@@ -143,7 +142,7 @@ impl Transactional {
         }
     }
 
-    /// Ends the transaction and takes over the next epoch.
+    /// Ends the transaction and adopts the new epoch.
     pub fn end(&mut self, cluster: &mut Cluster, commit: bool) -> Result<(), ErrorCode> {
         let request = EndTxnRequest::default()
             .with_transactional_id(transactional_id(&self.name))
@@ -162,7 +161,7 @@ impl Transactional {
     }
 }
 
-/// What a group has committed of partition 0; with `stable` only what no open transaction may change.
+/// A group's committed offset for partition 0. `stable` sets `require_stable`.
 pub fn committed_offset(
     cluster: &mut Cluster,
     broker: i32,
@@ -181,7 +180,7 @@ pub fn committed_offset(
     }
 }
 
-/// Fetches once, as a consumer that reads what is committed.
+/// Fetches once with `read_committed`.
 pub fn fetch_committed(cluster: &mut Cluster, broker: i32, topic: &str, offset: i64) -> PartitionData {
     let wanted =
         FetchPartition::default().with_partition(0).with_fetch_offset(offset).with_partition_max_bytes(1 << 20);

@@ -1,5 +1,4 @@
-//! Where two answers to the same request differ. Serves the comparison with Apache Kafka; invariant: an id stands for one thing in all
-//! answers of a run.
+//! Compares our responses with Apache Kafka's. Generated IDs may differ, but must map consistently throughout a run.
 
 use super::{script::Script, value::Value};
 use std::collections::BTreeMap;
@@ -9,11 +8,11 @@ pub struct Comparison {
     any: Vec<String>,
     ids: Vec<String>,
     unordered: Vec<String>,
-    /// Their ids, and ours for the same things.
+    /// Maps Kafka's IDs to ours.
     same: BTreeMap<String, String>,
 }
 
-/// A path, what is expected there, and what is found.
+/// A field path with its expected and actual values.
 pub type Difference = (String, String, String);
 
 impl Comparison {
@@ -62,7 +61,7 @@ impl Comparison {
     }
 
     fn is_same(&mut self, theirs: &str, ours: &str) -> bool {
-        // No id at all is told apart from one.
+        // A missing ID never matches a real one.
         let none = |id: &str| matches!(id, "" | "null" | "-1" | "AAAAAAAAAAAAAAAAAAAAAA");
         !none(theirs) && !none(ours) && self.same.entry(theirs.to_owned()).or_insert_with(|| ours.to_owned()) == ours
     }

@@ -1,18 +1,18 @@
-//! The layouts of all messages, from the table that explains frames to people. Serves the writing and reading of raw messages.
+//! Message schemas for the raw encoder and decoder, parsed from the wire crate's `layouts.txt`.
 
 const LAYOUTS: &str = include_str!("../../../wire/src/guide/layouts.txt");
 
 #[derive(Clone, Debug, Default)]
 pub struct Field {
     pub name: String,
-    /// Without `[]`; empty for structures.
+    /// The type name without `[]`; empty for structs.
     pub ty: String,
     pub is_list: bool,
     pub null_since: Option<i16>,
     since: i16,
     until: i16,
     pub tag: Option<u32>,
-    /// What clients send if nobody says anything, where it is not nothing.
+    /// The default value, unless it is zero or empty.
     pub default: Option<String>,
     pub fields: Vec<Field>,
 }

@@ -1,5 +1,5 @@
-//! Raw requests as text, sent to our brokers and to Apache Kafka's. Serves `raw_requests`; invariant: nothing here knows the codec that our
-//! brokers use, so that it is tested, too.
+//! Runs request scripts against our brokers or Apache Kafka. It has its own message codec, so that the brokers' codec is tested
+//! too.
 
 pub mod compare;
 pub mod layout;
@@ -10,29 +10,29 @@ pub mod script;
 pub mod value;
 pub mod write;
 
-use place::{Outcome, To, TopicIdPartition};
+use place::{Outcome, Target, To};
 use script::{Ask, Script, Step};
 use std::collections::BTreeMap;
 use value::Value;
 
-/// How long an answer may take, in milliseconds.
+/// The response timeout in milliseconds.
 const TIMEOUT_MS: u64 = 7_000;
-/// How long a producer that wants no answer is listened to: long enough for a closed connection.
+/// How long to wait after an `acks=0` produce request, which is enough to detect a disconnect.
 const NO_ANSWER_MS: u64 = 300;
 
 /// Sends a script's requests in their order.
 pub struct Session<'a> {
-    place: &'a mut dyn TopicIdPartition,
+    place: &'a mut dyn Target,
     names: BTreeMap<String, String>,
     correlation_id: i32,
 }
 
-/// A request on its way: its step, where it went, its correlation id, and how long to wait.
+/// An in-flight request: its step, destination, correlation ID and timeout.
 type Sent = (usize, To, i32, u64);
 
 impl Session<'_> {
-    /// All answers, each with the number of its step.
-    pub fn run(place: &mut dyn TopicIdPartition, script: &Script) -> Vec<(usize, Value)> {
+    /// Runs the script and returns each response with its step index.
+    pub fn run(place: &mut dyn Target, script: &Script) -> Vec<(usize, Value)> {
         let mut session = Session { place, names: BTreeMap::new(), correlation_id: 0 };
         let (mut answers, mut waiting) = (Vec::new(), Vec::new());
         for (at, step) in script.steps.iter().enumerate() {
@@ -82,7 +82,7 @@ impl Session<'_> {
                 .unwrap_or_else(|error| Value::Text(format!("unreadable: {error}"))),
             Outcome::Closed => Value::Text("closed".to_owned()),
             Outcome::Nothing => {
-                // Who owes an answer reads nothing more on that connection.
+                // The broker reads nothing more from a connection with a pending request, so drop it.
                 if *limit_ms == TIMEOUT_MS {
                     self.place.forget(to);
                 }

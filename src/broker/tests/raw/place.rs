@@ -1,4 +1,4 @@
-//! Where requests go: brokers in a world, or a real cluster on this machine. Serves the comparison and its recorder.
+//! The targets of a request script: a simulated cluster, or a real one on this machine.
 
 #![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "a real cluster has real time and sockets")]
 
@@ -12,7 +12,7 @@ use std::{
     time::{Duration, UNIX_EPOCH},
 };
 
-/// What came of a request.
+/// The result of waiting for a response.
 #[derive(Clone, Debug)]
 pub enum Outcome {
     Frame(Bytes),
@@ -23,17 +23,17 @@ pub enum Outcome {
 /// Node and label of a connection.
 pub type To = (usize, String);
 
-pub trait TopicIdPartition {
+pub trait Target {
     fn now_ms(&self) -> i64;
     fn send(&mut self, to: &To, frame: Bytes);
     fn answer(&mut self, to: &To, limit_ms: u64) -> Outcome;
     fn sleep(&mut self, ms: u64);
-    /// The next request there travels on another connection.
+    /// Closes a connection, so that the next request opens a new one.
     fn forget(&mut self, to: &To);
     fn close(&mut self);
 }
 
-/// Brokers in a world of their own.
+/// A simulated cluster.
 pub struct Simulated {
     cluster: Cluster,
     connections: BTreeMap<To, ConnectionId>,
@@ -47,7 +47,7 @@ impl Simulated {
     }
 }
 
-impl TopicIdPartition for Simulated {
+impl Target for Simulated {
     fn now_ms(&self) -> i64 {
         self.cluster.world.wall_ms(self.cluster.laptop)
     }
@@ -108,7 +108,7 @@ pub struct Real {
     pub connections: BTreeMap<To, TcpStream>,
 }
 
-impl TopicIdPartition for Real {
+impl Target for Real {
     fn now_ms(&self) -> i64 {
         UNIX_EPOCH.elapsed().expect("after 1970").as_millis() as i64
     }
@@ -117,7 +117,7 @@ impl TopicIdPartition for Real {
         let port = self.ports[to.0 - 1];
         let connect = || TcpStream::connect(("127.0.0.1", port)).expect("somebody listens");
         let stream = self.connections.entry(to.clone()).or_insert_with(connect);
-        // Who has closed says so when the answer is read.
+        // A closed connection is detected when the response is read.
         drop(stream.write_all(&ottla_wire::length_prefixed(&frame)));
     }
 

@@ -1,5 +1,4 @@
-//! Answers from their bytes, by their layout alone. Serves the comparison; invariant: as strict as Kafka's own clients, so that a null where
-//! none may be or a byte too many is an error.
+//! Decodes responses from their schemas. Like Kafka's clients, it rejects unexpected nulls and trailing bytes.
 
 use super::{
     layout::{Field, find},
@@ -15,13 +14,13 @@ struct Reader<'a> {
     flexible: bool,
 }
 
-/// Reads the answer to a request.
+/// Decodes a response frame.
 pub fn response(api: &str, version: i16, correlation_id: i32, frame: &[u8]) -> Read<Value> {
-    // Who does not know the version says so in version 0 (KIP-511).
+    // An `UNSUPPORTED_VERSION` response to ApiVersions uses version 0 (KIP-511).
     let version = if api == "ApiVersions" && frame.get(4..6) == Some(&[0, 35]) { 0 } else { version };
     let (flexible, fields) = find(&format!("response {api}"));
     let mut reader = Reader { cursor: Cursor { rest: frame }, version, flexible: version >= flexible };
-    if reader.whole(4)? != i64::from(correlation_id) {
+    if reader.integer(4)? != i64::from(correlation_id) {
         return Err("another correlation id".to_owned());
     }
     if reader.flexible && api != "ApiVersions" && reader.varint()? != 0 {
@@ -43,7 +42,7 @@ impl<'a> Reader<'a> {
         self.cursor.varint().map(|number| number as usize).map_err(|error| error.to_string())
     }
 
-    fn whole(&mut self, size: usize) -> Read<i64> {
+    fn integer(&mut self, size: usize) -> Read<i64> {
         let bytes = self.take(size)?;
         let start = if bytes[0] >= 0x80 { -1 } else { 0 };
         Ok(bytes.iter().fold(start, |number, byte| (number << 8) | i64::from(*byte)))
@@ -68,7 +67,7 @@ impl<'a> Reader<'a> {
     }
 
     fn length(&mut self, field: &Field, size: usize) -> Read<Option<usize>> {
-        let length = if self.flexible { self.varint()? as i64 - 1 } else { self.whole(size)? };
+        let length = if self.flexible { self.varint()? as i64 - 1 } else { self.integer(size)? };
         match length {
             -1 if field.may_be_null(self.version) => Ok(None),
             0.. => Ok(Some(length as usize)),
@@ -76,7 +75,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// A field with its name; of records only their size is told, as Kafka's tools do.
+    /// Reads a field and returns it with its name. Records are reported by size only, as in Kafka's tools.
     fn field(&mut self, field: &Field) -> Read<(String, Value)> {
         let name = field.name.clone();
         if !field.is_list {
@@ -92,15 +91,15 @@ impl<'a> Reader<'a> {
     fn value(&mut self, field: &Field) -> Read<Value> {
         Ok(match field.ty.as_str() {
             "" if !field.may_be_null(self.version) => self.structure(&field.fields)?,
-            "" if self.whole(1)? < 0 => Value::Null,
+            "" if self.integer(1)? < 0 => Value::Null,
             "" => self.structure(&field.fields)?,
-            "bool" => Value::Bool(self.whole(1)? != 0),
-            "int8" => Value::number(self.whole(1)?),
-            "int16" => Value::number(self.whole(2)?),
-            "uint16" => Value::number(self.whole(2)? as u16),
-            "int32" => Value::number(self.whole(4)?),
-            "int64" => Value::number(self.whole(8)?),
-            "float64" => Value::number(f64::from_bits(self.whole(8)? as u64)),
+            "bool" => Value::Bool(self.integer(1)? != 0),
+            "int8" => Value::number(self.integer(1)?),
+            "int16" => Value::number(self.integer(2)?),
+            "uint16" => Value::number(self.integer(2)? as u16),
+            "int32" => Value::number(self.integer(4)?),
+            "int64" => Value::number(self.integer(8)?),
+            "float64" => Value::number(f64::from_bits(self.integer(8)? as u64)),
             "uuid" => {
                 let id = ottla_wire::Uuid::from_slice(self.take(16)?).map_err(|error| error.to_string())?;
                 Value::Text(uuid_text(id))

@@ -1,8 +1,8 @@
-//! Record batches from a description: `{r:[{k:'key',v:'value'}],pid:5,epoch:0,seq:0}`. Serves Produce requests.
+//! Builds record batches for Produce requests from a description such as `{r:[{k:'key',v:'value'}],pid:5,epoch:0,seq:0}`.
 //!
-//! A record has a key `k`, a value `v` (`x` if nothing is said; `size` for so many zeros), a timestamp `ts` or `dt` milliseconds from now. A
-//! batch has `codec`, `pid`, `epoch`, `seq`, `txn`, `control`, `tt:'append'`, `base`, `corrupt`, `magic` (below 2 an old message), and
-//! `times` to send it more than once.
+//! A record has a key `k`, a value `v` (default `x`, or `size` zero bytes), and a timestamp `ts` or `dt` milliseconds from now.
+//! A batch has `codec`, `pid`, `epoch`, `seq`, `txn`, `control`, `tt:'append'`, `base`, `corrupt`, `magic` (below 2 for a
+//! legacy message), and a repeat count `times`.
 
 use super::value::Value;
 use bytes::{BufMut, Bytes, BytesMut};
@@ -46,7 +46,7 @@ fn batch(spec: &Value, records: &[Value], now_ms: i64) -> Result<Bytes, String> 
     Ok(bytes.into())
 }
 
-/// A message of the time before batches; nobody looks at its checksum.
+/// Builds a legacy message. Its checksum is never verified, so it is left as zero.
 fn old_message(magic: i64, now_ms: i64) -> Bytes {
     let mut body = BytesMut::new();
     body.put_i32(0);

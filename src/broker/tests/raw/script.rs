@@ -1,4 +1,5 @@
-//! The files of `tests/requests`: requests, and what Apache Kafka answered. `tests/requests/README.md` says how they are written.
+//! Reads and writes the scripts in `tests/requests`, which hold requests and Apache Kafka's responses. See the README there for
+//! the format.
 
 use super::value::Value;
 use std::path::PathBuf;
@@ -7,20 +8,20 @@ use std::path::PathBuf;
 #[derive(Clone, Debug, Default)]
 pub struct Ask {
     pub line: String,
-    /// Broker 1 to 3, or the controller, 4; `$NAME$` before it is known.
+    /// Broker 1 to 3, 4 for the controller, or a `$NAME$` variable.
     pub node: String,
-    /// Requests with different labels travel on connections of their own.
+    /// Requests with different labels use separate connections.
     pub label: String,
-    /// Its answer is read at the next `wait`.
+    /// Whether the response is read only at the next `wait`.
     pub later: bool,
     pub api: String,
     pub version: i16,
     pub body: String,
-    /// Names for parts of the answer, by their paths.
+    /// Variables to capture from the response, with their paths.
     pub names: Vec<(String, String)>,
-    /// What Apache Kafka answered.
+    /// Apache Kafka's recorded response.
     pub answer: String,
-    /// Paths at which the answers differ, each with the reason.
+    /// Paths with known differences, each with its reason.
     pub explained: Vec<(String, String)>,
 }
 
@@ -30,16 +31,16 @@ pub enum Step {
     Sleep(u64),
     Wait,
     Close,
-    /// A comment, an empty line, or a word about fields.
+    /// A comment, a blank line, or an `any`, `id` or `unordered` directive.
     Other(String),
 }
 
 #[derive(Clone, Debug, Default)]
 pub struct Script {
     pub steps: Vec<Step>,
-    /// Fields that have other values in each run.
+    /// Fields whose values vary between runs.
     pub any: Vec<String>,
-    /// Fields that hold ids: another in each run, but always the same one for the same thing.
+    /// Fields with IDs that vary between runs but are consistent within one.
     pub ids: Vec<String>,
     /// Lists whose order is an accident of Java's hash tables.
     pub unordered: Vec<String>,
@@ -140,7 +141,7 @@ impl Ask {
         ask
     }
 
-    /// What Apache Kafka answered.
+    /// Parses the recorded response.
     pub fn expected(&self) -> Value {
         Value::parse(&self.answer).unwrap_or_else(|_| Value::Text(self.answer.clone()))
     }

@@ -1,5 +1,5 @@
-//! Requests and answers as text: JSON whose names need no quotation marks and whose texts may stand between single ones. Serves the
-//! reading of `tests/requests`; invariant: what is written can be read again, and no number loses a digit.
+//! The text format of `tests/requests`: JSON that also allows unquoted keys and single-quoted strings. Values round-trip, and
+//! numbers keep their full precision.
 
 use ottla_wire::schema::quoted;
 use std::{
@@ -20,9 +20,9 @@ pub enum Value {
 
 impl Value {
     pub fn parse(text: &str) -> Result<Value, String> {
-        let mut letters = text.chars().peekable();
-        let value = parse(&mut letters)?;
-        match after_blanks(&mut letters) {
+        let mut input = text.chars().peekable();
+        let value = parse(&mut input)?;
+        match skip_whitespace(&mut input) {
             None => Ok(value),
             Some(letter) => Err(format!("{letter} behind the value")),
         }
@@ -37,7 +37,7 @@ impl Value {
         fields.iter().find(|(other, _)| other == name).map(|(_, value)| value)
     }
 
-    /// A field of a field: `topics/0/topicId`.
+    /// Looks up a nested value by a path such as `topics/0/topicId`.
     pub fn at(&self, path: &str) -> Option<&Value> {
         path.split('/').try_fold(self, |value, step| match value {
             Value::List(items) => items.get(step.parse::<usize>().ok()?),
@@ -45,7 +45,7 @@ impl Value {
         })
     }
 
-    /// A whole number; 0 if there is none.
+    /// Returns an integer field, or `default` if there is none.
     pub fn whole(&self, name: &str, default: i64) -> i64 {
         match self.get(name) {
             Some(Value::Number(number)) => number.parse().expect("a whole number"),
@@ -53,7 +53,7 @@ impl Value {
         }
     }
 
-    /// As it stands in another text: without quotation marks.
+    /// Formats the value, without quotes if it is a string.
     pub fn plain(&self) -> String {
         match self {
             Value::Text(text) => text.clone(),
@@ -62,30 +62,30 @@ impl Value {
     }
 }
 
-fn after_blanks(letters: &mut Peekable<Chars<'_>>) -> Option<char> {
-    while letters.next_if(|letter| letter.is_whitespace()).is_some() {}
-    letters.peek().copied()
+fn skip_whitespace(input: &mut Peekable<Chars<'_>>) -> Option<char> {
+    while input.next_if(|letter| letter.is_whitespace()).is_some() {}
+    input.peek().copied()
 }
 
-fn parse(letters: &mut Peekable<Chars<'_>>) -> Result<Value, String> {
-    match after_blanks(letters).ok_or("the text ends too early")? {
+fn parse(input: &mut Peekable<Chars<'_>>) -> Result<Value, String> {
+    match skip_whitespace(input).ok_or("the text ends too early")? {
         '{' => {
-            let field = |letters: &mut Peekable<Chars<'_>>| {
-                let name = match after_blanks(letters) {
-                    Some('"' | '\'') => parse_text(letters)?,
-                    _ => word(letters),
+            let field = |input: &mut Peekable<Chars<'_>>| {
+                let name = match skip_whitespace(input) {
+                    Some('"' | '\'') => parse_text(input)?,
+                    _ => word(input),
                 };
-                match after_blanks(letters) {
-                    Some(':') => letters.next(),
+                match skip_whitespace(input) {
+                    Some(':') => input.next(),
                     _ => return Err(format!("no colon behind {name}")),
                 };
-                Ok((name, parse(letters)?))
+                Ok((name, parse(input)?))
             };
-            items(letters, '}', field).map(Value::Fields)
+            items(input, '}', field).map(Value::Fields)
         }
-        '[' => items(letters, ']', parse).map(Value::List),
-        '"' | '\'' => parse_text(letters).map(Value::Text),
-        _ => match word(letters).as_str() {
+        '[' => items(input, ']', parse).map(Value::List),
+        '"' | '\'' => parse_text(input).map(Value::Text),
+        _ => match word(input).as_str() {
             "null" => Ok(Value::Null),
             "true" => Ok(Value::Bool(true)),
             "false" => Ok(Value::Bool(false)),
@@ -96,41 +96,41 @@ fn parse(letters: &mut Peekable<Chars<'_>>) -> Result<Value, String> {
 }
 
 fn items<T>(
-    letters: &mut Peekable<Chars<'_>>,
+    input: &mut Peekable<Chars<'_>>,
     end: char,
     item: impl Fn(&mut Peekable<Chars<'_>>) -> Result<T, String>,
 ) -> Result<Vec<T>, String> {
-    letters.next();
+    input.next();
     let mut all = Vec::new();
     loop {
-        match after_blanks(letters).ok_or(format!("no {end}"))? {
+        match skip_whitespace(input).ok_or(format!("no {end}"))? {
             letter if letter == end => {
-                letters.next();
+                input.next();
                 return Ok(all);
             }
-            ',' => drop(letters.next()),
-            _ => all.push(item(letters)?),
+            ',' => drop(input.next()),
+            _ => all.push(item(input)?),
         }
     }
 }
 
-fn word(letters: &mut Peekable<Chars<'_>>) -> String {
+fn word(input: &mut Peekable<Chars<'_>>) -> String {
     let fits = |letter: &char| letter.is_alphanumeric() || "_.+-$".contains(*letter);
-    std::iter::from_fn(|| letters.next_if(fits)).collect()
+    std::iter::from_fn(|| input.next_if(fits)).collect()
 }
 
-fn parse_text(letters: &mut Peekable<Chars<'_>>) -> Result<String, String> {
-    let end = letters.next();
+fn parse_text(input: &mut Peekable<Chars<'_>>) -> Result<String, String> {
+    let end = input.next();
     let mut text = String::new();
     loop {
-        match letters.next().ok_or("a text does not end")? {
+        match input.next().ok_or("a text does not end")? {
             letter if Some(letter) == end => return Ok(text),
-            '\\' => text.push(match letters.next().ok_or("a text does not end")? {
+            '\\' => text.push(match input.next().ok_or("a text does not end")? {
                 'n' => '\n',
                 't' => '\t',
                 'r' => '\r',
                 'u' => {
-                    let code: String = letters.by_ref().take(4).collect();
+                    let code: String = input.by_ref().take(4).collect();
                     u32::from_str_radix(&code, 16).ok().and_then(char::from_u32).ok_or("no such letter")?
                 }
                 letter => letter,

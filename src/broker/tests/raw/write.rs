@@ -1,4 +1,4 @@
-//! Requests as bytes, by their layout alone. Serves what is sent raw; invariant: whatever the text says is written, null and nonsense too.
+//! Encodes requests from their schemas. Invalid values and nulls are written as given.
 
 use super::{
     layout::{Field, find},
@@ -18,7 +18,7 @@ struct Writer {
     now_ms: i64,
 }
 
-/// A frame without its length. `now_ms` is the time of records that have none.
+/// Encodes a frame without its length prefix. `now_ms` is the default record timestamp.
 pub fn request(api: &str, version: i16, correlation_id: i32, body: &Value, now_ms: i64) -> Result<Bytes, String> {
     let key = (0..100).find(|key| api_name(*key) == api).ok_or_else(|| format!("no API {api}"))?;
     let (flexible, fields) = find(&format!("request {api}"));
@@ -87,7 +87,7 @@ impl Writer {
         Ok(())
     }
 
-    /// A length or null, in so many bytes where lengths are not compact.
+    /// Writes a length or null, as a varint in flexible versions and otherwise in `size` bytes.
     fn length(&mut self, size: u8, length: Option<usize>) {
         let length = length.map_or(-1, |length| length as i32);
         match size {
@@ -136,7 +136,7 @@ impl Writer {
     }
 }
 
-/// What clients send for a field that nobody names.
+/// The default value of an omitted field.
 fn default(field: &Field) -> Value {
     match (&field.default, field.ty.as_str()) {
         (Some(null), _) if null == "null" => Value::Null,

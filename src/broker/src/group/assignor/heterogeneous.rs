@@ -1,5 +1,6 @@
-//! Balance among members that read different topics (`UniformHeterogeneousAssignmentBuilder`). Serves `assignor`; invariant: a partition
-//! moves only if that brings its old and its new member closer together.
+//! The uniform assignor for members with different subscriptions (`UniformHeterogeneousAssignmentBuilder`).
+//!
+//! A partition moves only if that reduces the load difference between its old and new owner.
 
 use super::{GroupSpec, Partitions};
 use ottla_wire::Uuid;
@@ -11,10 +12,10 @@ use std::{
 /// Overlapping subscriptions can take long to settle; Kafka stops here, too.
 const ROUNDS: usize = 16;
 
-/// Members by number, in the order of their ids.
+/// An assignment in progress. Members are indexed in member ID order.
 struct Balance<'a> {
     spec: &'a GroupSpec,
-    readers: BTreeMap<Uuid, Vec<usize>>,
+    subscribers: BTreeMap<Uuid, Vec<usize>>,
     owners: BTreeMap<Uuid, Vec<Option<usize>>>,
     loads: Vec<usize>,
 }
@@ -23,11 +24,11 @@ pub(super) fn assign(spec: &GroupSpec) -> BTreeMap<String, Partitions> {
     let mut balance = Balance::new(spec);
     let topics = balance.topics_in_order();
     for topic in &topics {
-        balance.give_free(*topic);
+        balance.assign_unowned(*topic);
     }
     for _ in 0..ROUNDS {
         // All topics have to be tried, not only those before the first that moved.
-        let moved = topics.iter().filter(|topic| balance.even_out(**topic)).count();
+        let moved = topics.iter().filter(|topic| balance.balance_topic(**topic)).count();
         if moved == 0 {
             break;
         }
@@ -36,15 +37,15 @@ pub(super) fn assign(spec: &GroupSpec) -> BTreeMap<String, Partitions> {
 }
 
 impl Balance<'_> {
-    /// Everybody keeps what it still reads.
+    /// Starts from the previous assignment, limited to topics that each member still subscribes to.
     fn new(spec: &GroupSpec) -> Balance<'_> {
-        let mut readers: BTreeMap<Uuid, Vec<usize>> = BTreeMap::new();
+        let mut subscribers: BTreeMap<Uuid, Vec<usize>> = BTreeMap::new();
         let mut owners: BTreeMap<Uuid, Vec<Option<usize>>> =
             spec.counts.iter().map(|(topic, count)| (*topic, vec![None; *count as usize])).collect();
         let mut loads = vec![0; spec.members.len()];
         for (index, member) in spec.members.values().enumerate() {
             for topic in &member.topics {
-                readers.entry(*topic).or_default().push(index);
+                subscribers.entry(*topic).or_default().push(index);
                 let Some(owners) = owners.get_mut(topic) else { continue };
                 for partition in member.had.get(topic).into_iter().flatten() {
                     if let Some(owner) = owners.get_mut(*partition as usize).filter(|owner| owner.is_none()) {
@@ -54,15 +55,15 @@ impl Balance<'_> {
                 }
             }
         }
-        Balance { spec, readers, owners, loads }
+        Balance { spec, subscribers, owners, loads }
     }
 
-    /// Most partitions a reader first, then those with fewer readers.
+    /// Sorts topics by most partitions per subscriber, then by fewest subscribers.
     fn topics_in_order(&self) -> Vec<Uuid> {
         let mut topics: Vec<(&Uuid, usize)> =
-            self.readers.iter().map(|(topic, readers)| (topic, readers.len())).collect();
+            self.subscribers.iter().map(|(topic, subscribers)| (topic, subscribers.len())).collect();
         topics.sort_by(|(a, of_a), (b, of_b)| {
-            // Compared crosswise: no fractions.
+            // Cross-multiply to avoid fractions.
             let (left, right) = (self.spec.count(**a) as usize * of_b, self.spec.count(**b) as usize * of_a);
             Reverse(left).cmp(&Reverse(right)).then(of_a.cmp(of_b)).then(a.cmp(b))
         });
@@ -70,29 +71,29 @@ impl Balance<'_> {
     }
 
     fn least_loaded(&self, topic: Uuid) -> Option<usize> {
-        self.readers.get(&topic)?.iter().copied().min_by_key(|reader| (self.loads[*reader], *reader))
+        self.subscribers.get(&topic)?.iter().copied().min_by_key(|subscriber| (self.loads[*subscriber], *subscriber))
     }
 
-    fn give_free(&mut self, topic: Uuid) {
+    fn assign_unowned(&mut self, topic: Uuid) {
         let free: BTreeSet<usize> =
             (0..self.owners[&topic].len()).filter(|p| self.owners[&topic][*p].is_none()).collect();
         for partition in free {
-            if let Some(reader) = self.least_loaded(topic) {
-                self.give(topic, partition, reader);
+            if let Some(subscriber) = self.least_loaded(topic) {
+                self.assign_partition(topic, partition, subscriber);
             }
         }
     }
 
-    fn give(&mut self, topic: Uuid, partition: usize, reader: usize) {
+    fn assign_partition(&mut self, topic: Uuid, partition: usize, subscriber: usize) {
         let Some(owner) = self.owners.get_mut(&topic).and_then(|owners| owners.get_mut(partition)) else { return };
-        if let Some(before) = owner.replace(reader) {
+        if let Some(before) = owner.replace(subscriber) {
             self.loads[before] -= 1;
         }
-        self.loads[reader] += 1;
+        self.loads[subscriber] += 1;
     }
 
-    /// Moves partitions of a topic from who has most to who has least; whether any moved.
-    fn even_out(&mut self, topic: Uuid) -> bool {
+    /// Moves a topic's partitions from the most loaded to the least loaded subscriber. Returns whether any moved.
+    fn balance_topic(&mut self, topic: Uuid) -> bool {
         let mut moved = false;
         while let Some(min) = self.least_loaded(topic) {
             let owned =
@@ -105,7 +106,7 @@ impl Balance<'_> {
             if self.loads[max] <= self.loads[min] + 1 {
                 break;
             }
-            self.give(topic, partition, min);
+            self.assign_partition(topic, partition, min);
             moved = true;
         }
         moved

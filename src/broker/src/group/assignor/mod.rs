@@ -1,5 +1,6 @@
-//! Who gets which partitions, decided by the coordinator (`ConsumerGroupPartitionAssignor`). Serves groups without a leader; invariant:
-//! every partition of a subscribed topic goes to one member that subscribes to it.
+//! Server-side partition assignors (`ConsumerGroupPartitionAssignor`).
+//!
+//! Every partition of a subscribed topic is assigned to exactly one of its subscribers.
 
 mod heterogeneous;
 mod range;
@@ -12,13 +13,13 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The names that clients and settings use; the first is the default (`group.consumer.assignors`).
 pub(crate) const BUILT_IN: &[&str] = &["uniform", "range"];
 
-/// What an assignor has to know of a member (`MemberSubscription`).
+/// The assignor's input for one member (`MemberSubscription`).
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Candidate {
     pub(crate) instance_id: Option<String>,
-    /// The topics it reads; all of them exist.
+    /// The subscribed topics, all of which exist.
     pub(crate) topics: BTreeSet<Uuid>,
-    /// Its target until now.
+    /// The previous target assignment.
     pub(crate) had: Partitions,
 }
 
@@ -31,8 +32,8 @@ pub(crate) struct GroupSpec {
 }
 
 impl GroupSpec {
-    /// Whether all members read the same topics (`SubscriptionType.HOMOGENEOUS`).
-    fn is_even(&self) -> bool {
+    /// Whether all members have the same subscription (`SubscriptionType.HOMOGENEOUS`).
+    fn is_homogeneous(&self) -> bool {
         let mut topics = self.members.values().map(|m| &m.topics);
         topics.next().is_none_or(|first| topics.all(|other| other == first))
     }
@@ -42,12 +43,12 @@ impl GroupSpec {
     }
 }
 
-/// The new target of every member. An unknown name stands for the default.
+/// Computes each member's target assignment. An unknown name selects the default assignor.
 pub(crate) fn assign(name: &str, spec: &GroupSpec) -> BTreeMap<String, Partitions> {
     match name {
         _ if spec.members.is_empty() => BTreeMap::new(),
         "range" => range::assign(spec),
-        _ if spec.is_even() => uniform::assign(spec),
+        _ if spec.is_homogeneous() => uniform::assign(spec),
         _ => heterogeneous::assign(spec),
     }
 }

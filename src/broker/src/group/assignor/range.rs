@@ -1,11 +1,11 @@
-//! Ranges of each topic, so that equal numbers of several topics meet (`RangeAssignor`). Serves `assignor`; invariant: a member's
-//! partitions of a topic are neighbours.
+//! The range assignor (`RangeAssignor`). Each member gets a contiguous range of each topic, which keeps co-partitioned topics
+//! together.
 
 use super::{GroupSpec, Partitions};
 use ottla_wire::Uuid;
 use std::collections::BTreeMap;
 
-/// What is left of a topic.
+/// A topic's unassigned partitions.
 struct RemainingPartitions {
     next: i32,
     quota: i32,
@@ -17,8 +17,8 @@ pub(super) fn assign(spec: &GroupSpec) -> BTreeMap<String, Partitions> {
     let mut members: Vec<_> = spec.members.iter().collect();
     members.sort_by_key(|(id, m)| (m.instance_id.is_none(), m.instance_id.as_ref(), *id));
     let rest = |(topic, count): (&Uuid, &i32)| {
-        let readers = spec.members.values().filter(|m| m.topics.contains(topic)).count().max(1) as i32;
-        (*topic, RemainingPartitions { next: 0, quota: count / readers, extra: count % readers })
+        let subscribers = spec.members.values().filter(|m| m.topics.contains(topic)).count().max(1) as i32;
+        (*topic, RemainingPartitions { next: 0, quota: count / subscribers, extra: count % subscribers })
     };
     let mut left: BTreeMap<Uuid, RemainingPartitions> = spec.counts.iter().map(rest).collect();
     let mut target = BTreeMap::new();

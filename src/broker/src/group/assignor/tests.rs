@@ -1,4 +1,4 @@
-//! Assignments as tables: who had what, who reads what, who gets what.
+//! Table-driven tests for the assignors.
 
 use super::{Candidate, GroupSpec, assign};
 use ottla_wire::Uuid;
@@ -29,7 +29,8 @@ fn show(all: &BTreeMap<Uuid, BTreeSet<i32>>) -> String {
     all.iter().map(one).collect()
 }
 
-/// Members are `topics` or `topics:what it had`; `name=` before it makes it a static one. Topics are `a3` for a with three partitions.
+/// A member is written `topics` or `topics:previous assignment`; the prefix `name=` makes it static. In `counts`, `a3` is topic
+/// a with three partitions.
 fn check(assignor: &str, counts: &str, members: &[&str], expected: &[&str]) {
     let pairs: Vec<char> = counts.chars().collect();
     let counts = pairs.chunks(2).map(|pair| (topic(pair[0]), pair[1].to_digit(10).unwrap() as i32)).collect();
@@ -58,11 +59,11 @@ fn uniform_is_balanced_and_keeps_what_it_can() {
     check("uniform", "a3b3", &["ab", "ab"], &["a012", "b012"]);
     check("uniform", "a6", &["a:a012345", "a"], &["a012", "a345"]);
     check("uniform", "a6", &["a:a012", "a:a345", "a"], &["a01", "a34", "a25"]);
-    // Who has the extra one keeps it.
+    // The member with the extra partition keeps it.
     check("uniform", "a3", &["a:a0", "a:a12"], &["a0", "a12"]);
     // A member left.
     check("uniform", "a6", &["a:a01", "a:a45"], &["a012", "a345"]);
-    // Partitions came, a topic went.
+    // Partitions were added and a topic was removed.
     check("uniform", "a5", &["a:a02b0", "a:a1"], &["a02", "a134"]);
     check("uniform", "a1", &["", ""], &[]);
 }

@@ -1,5 +1,6 @@
-//! Equal numbers for members that read the same topics (`UniformHomogeneousAssignmentBuilder`). Serves `assignor`; invariant: members'
-//! counts differ by one at most, and who is within its quota keeps what it had.
+//! The uniform assignor for members with identical subscriptions (`UniformHomogeneousAssignmentBuilder`).
+//!
+//! Partition counts differ by at most one, and each member keeps its previous partitions up to its quota.
 
 use super::{GroupSpec, Partitions};
 use ottla_wire::Uuid;
@@ -13,7 +14,7 @@ pub(super) fn assign(spec: &GroupSpec) -> BTreeMap<String, Partitions> {
     let had: BTreeSet<(Uuid, i32)> = spec.members.values().flat_map(|m| places(&m.had)).collect();
     let mut free: Vec<(Uuid, i32)> = all.iter().filter(|place| !had.contains(*place)).copied().collect();
     let quota = all.len() / spec.members.len();
-    // How many members get one more.
+    // The number of members that get an extra partition.
     let mut extras = all.len() % spec.members.len();
     let (mut target, mut unfilled) = (BTreeMap::new(), Vec::new());
     for (index, (id, member)) in spec.members.iter().enumerate() {
@@ -28,7 +29,7 @@ pub(super) fn assign(spec: &GroupSpec) -> BTreeMap<String, Partitions> {
                 free.push((topic, partition));
             }
         }
-        // One that has room left leaves the extra one to others, unless all that follow have to take one.
+        // A member below its quota leaves the extra partition to later members, unless they all have to take one.
         if room > 0 && takes_extra && spec.members.len() - index > extras {
             room -= 1;
             takes_extra = false;

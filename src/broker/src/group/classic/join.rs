@@ -1,4 +1,4 @@
-//! JoinGroup (`classicGroupJoin`). Serves consumers; invariant: every request is answered at once or parked with its member.
+//! Handles JoinGroup (`classicGroupJoin`). A request either gets an immediate response or waits for the join phase to complete.
 
 use super::{
     super::{
@@ -15,13 +15,13 @@ use ottla_wire::{
 };
 use std::collections::BTreeMap;
 
-/// From this version on a newcomer has to come back with the id it is given (KIP-394).
+/// From this version on, a new member must rejoin with the member ID that it is given (KIP-394).
 pub(in crate::group) const MEMBER_ID_REQUIRED_VERSION: i16 = 4;
-/// From this version on a static leader that is back is told to skip the assignment (KIP-814).
+/// From this version on, a rejoining static leader is told to skip the assignment (KIP-814).
 const SKIP_ASSIGNMENT_VERSION: i16 = 9;
 
-/// An answer that refuses.
-pub(in crate::group) fn refusal(error: ErrorCode, member_id: &str) -> ResponseKind {
+/// Builds a JoinGroup error response.
+pub(in crate::group) fn error_response(error: ErrorCode, member_id: &str) -> ResponseKind {
     ResponseKind::JoinGroup(
         JoinGroupResponse::default()
             .with_error_code(error.code())
@@ -36,7 +36,7 @@ pub(super) fn client_reason(reason: Option<&str>) -> &str {
     reason.filter(|reason| !reason.is_empty()).unwrap_or("not provided")
 }
 
-/// What a request says of its member.
+/// The member's parameters from a JoinGroup request.
 struct JoinParams {
     protocol_type: String,
     protocols: Vec<(String, Bytes)>,
@@ -62,9 +62,9 @@ impl JoinParams {
 }
 
 impl GroupCoordinator {
-    pub(in crate::group) fn join(&mut self, asked: RequestContext<'_>, r: &JoinGroupRequest) -> Vec<Decision> {
+    pub(in crate::group) fn join(&mut self, ctx: RequestContext<'_>, r: &JoinGroupRequest) -> Vec<Decision> {
         let partition = self.partition_for(&r.group_id);
-        let refuse = |error| Self::answer(partition, asked.id, refusal(error, &r.member_id));
+        let refuse = |error| Self::answer(partition, ctx.id, error_response(error, &r.member_id));
         if r.group_id.is_empty() {
             return refuse(ErrorCode::InvalidGroupId);
         }
@@ -76,8 +76,8 @@ impl GroupCoordinator {
         let name = r.group_id.to_string();
         let mut before = Vec::new();
         match shard.groups.get(&name) {
-            Some(Group::Consumer(group)) if !group.members.is_empty() => return self.join_consumer_group(asked, r),
-            // Nobody is in it: it makes room.
+            Some(Group::Consumer(group)) if !group.members.is_empty() => return self.join_consumer_group(ctx, r),
+            // An empty consumer group is replaced by a classic group.
             Some(Group::Consumer(group)) if r.member_id.is_empty() => {
                 before = group.tombstones();
                 shard.groups.remove(&name);
@@ -88,114 +88,115 @@ impl GroupCoordinator {
         if !r.member_id.is_empty() && is_new {
             return refuse(ErrorCode::UnknownMemberId);
         }
-        let wall_ms = asked.wall_ms;
+        let wall_ms = ctx.wall_ms;
         let group = shard.groups.entry(name).or_insert_with(|| Group::Classic(ClassicGroup::new(&r.group_id, wall_ms)));
         let Group::Classic(group) = group else { return refuse(ErrorCode::UnknownMemberId) };
-        // A group that comes into being is written down as such, before anybody joined.
+        // A new group is written to the log as empty, before its first member joins.
         before.push(group.record(&BTreeMap::new()));
-        let birth = Outcome { records: before, ..Outcome::default() };
+        let creation = Outcome { records: before, ..Outcome::default() };
         let mut out = Outcome::default();
-        let joining = JoinParams::new(asked.version, r);
+        let joining = JoinParams::new(ctx.version, r);
         if !group.has_room_for(&r.member_id, max_size) {
             group.remove(&r.member_id);
-            out.reply(asked.id, refusal(ErrorCode::GroupMaxSizeReached, ""));
+            out.reply(ctx.id, error_response(ErrorCode::GroupMaxSizeReached, ""));
         } else if !group.fits(&joining.protocol_type, &joining.protocols) {
-            out.reply(asked.id, refusal(ErrorCode::InconsistentGroupProtocol, &r.member_id));
+            out.reply(ctx.id, error_response(ErrorCode::InconsistentGroupProtocol, &r.member_id));
         } else if r.member_id.is_empty() {
-            group.join_new(asked, joining, delay_ms, &mut out);
+            group.join_new(ctx, joining, delay_ms, &mut out);
         } else {
-            group.join_known(&asked, joining, &r.member_id, delay_ms, &mut out);
+            group.join_known(&ctx, joining, &r.member_id, delay_ms, &mut out);
         }
-        let birth = birth.decision(partition).filter(|_| is_new && out.records.is_empty());
-        birth.into_iter().chain(out.decision(partition)).collect()
+        let creation = creation.decision(partition).filter(|_| is_new && out.records.is_empty());
+        creation.into_iter().chain(out.decision(partition)).collect()
     }
 }
 
 impl ClassicGroup {
-    fn join_new(&mut self, asked: RequestContext<'_>, joining: JoinParams, delay_ms: u64, out: &mut Outcome) {
-        let base = joining.instance_id.as_deref().unwrap_or(asked.client_id);
-        let uuid = ottla_wire::Uuid::from_bytes(asked.rng.uuid_bytes());
+    fn join_new(&mut self, ctx: RequestContext<'_>, joining: JoinParams, delay_ms: u64, out: &mut Outcome) {
+        let base = joining.instance_id.as_deref().unwrap_or(ctx.client_id);
+        let uuid = ottla_wire::Uuid::from_bytes(ctx.rng.uuid_bytes());
         let id = format!("{base}-{uuid}");
         let old = joining.instance_id.as_deref().and_then(|instance| self.static_member(instance)).map(str::to_owned);
         if let Some(old) = old {
-            self.replace_static(&asked, joining, &old, &id, delay_ms, out);
-        } else if asked.version >= MEMBER_ID_REQUIRED_VERSION && joining.instance_id.is_none() {
-            let ends = asked.now.plus_millis(joining.session_timeout_ms.max(0) as u64);
-            self.promised.insert(id.clone(), ends);
-            out.reply(asked.id, refusal(ErrorCode::MemberIdRequired, &id));
+            self.replace_static(&ctx, joining, &old, &id, delay_ms, out);
+        } else if ctx.version >= MEMBER_ID_REQUIRED_VERSION && joining.instance_id.is_none() {
+            let ends = ctx.now.plus_millis(joining.session_timeout_ms.max(0) as u64);
+            self.pending_members.insert(id.clone(), ends);
+            out.reply(ctx.id, error_response(ErrorCode::MemberIdRequired, &id));
         } else {
-            self.admit(&asked, joining, &id, delay_ms, out);
+            self.admit(&ctx, joining, &id, delay_ms, out);
         }
     }
 
     fn join_known(
         &mut self,
-        asked: &RequestContext<'_>,
+        ctx: &RequestContext<'_>,
         joining: JoinParams,
         id: &str,
         delay_ms: u64,
         out: &mut Outcome,
     ) {
-        if joining.instance_id.is_none() && self.promised.contains_key(id) {
-            return self.admit(asked, joining, id, delay_ms, out);
+        if joining.instance_id.is_none() && self.pending_members.contains_key(id) {
+            return self.admit(ctx, joining, id, delay_ms, out);
         }
         if let Err(error) = self.check_member(id, joining.instance_id.as_deref()) {
-            return out.reply(asked.id, refusal(error, id));
+            return out.reply(ctx.id, error_response(error, id));
         }
         let unchanged = self.members.get(id).is_some_and(|m| m.protocols == joining.protocols);
-        let leads = self.leader.as_deref() == Some(id);
+        let is_leader = self.leader.as_deref() == Some(id);
         match self.state {
-            ClassicGroupState::Empty => out.reply(asked.id, refusal(ErrorCode::UnknownMemberId, id)),
-            // It may not have got the first answer.
-            ClassicGroupState::CompletingRebalance if unchanged => out.reply(asked.id, self.joined_answer(id)),
-            ClassicGroupState::Stable if unchanged && !leads => out.reply(asked.id, self.joined_answer(id)),
+            ClassicGroupState::Empty => out.reply(ctx.id, error_response(ErrorCode::UnknownMemberId, id)),
+            // The member may have missed the first response.
+            ClassicGroupState::CompletingRebalance if unchanged => out.reply(ctx.id, self.join_response(id)),
+            ClassicGroupState::Stable if unchanged && !is_leader => out.reply(ctx.id, self.join_response(id)),
             _ => {
-                let change = if leads && self.state == ClassicGroupState::Stable {
+                let change = if is_leader && self.state == ClassicGroupState::Stable {
                     format!("Leader {id} re-joining group")
                 } else {
                     format!("Updating metadata for member {id}")
                 };
                 let reason = format!("{change} during {}; client reason: {}", self.state.name(), joining.reason);
-                self.update(asked, joining, id);
-                self.rebalance(asked.clock(), delay_ms, &reason, out);
+                self.update(ctx, joining, id);
+                self.rebalance(ctx.clock(), delay_ms, &reason, out);
             }
         }
     }
 
-    fn update(&mut self, asked: &RequestContext<'_>, joining: JoinParams, id: &str) {
+    fn update(&mut self, ctx: &RequestContext<'_>, joining: JoinParams, id: &str) {
         let Some(member) = self.members.get_mut(id) else { return };
         member.protocols = joining.protocols;
         member.session_timeout_ms = joining.session_timeout_ms;
         member.rebalance_timeout_ms = joining.rebalance_timeout_ms;
-        member.joining = Some(asked.id);
+        member.joining = Some(ctx.id);
     }
 
-    fn admit(&mut self, asked: &RequestContext<'_>, joining: JoinParams, id: &str, delay_ms: u64, out: &mut Outcome) {
+    fn admit(&mut self, ctx: &RequestContext<'_>, joining: JoinParams, id: &str, delay_ms: u64, out: &mut Outcome) {
         let instance = joining.instance_id.as_deref().unwrap_or("null");
         let reason =
             format!("Adding new member {id} with group instance id {instance}; client reason: {}", joining.reason);
         let mut member = Member {
             instance_id: joining.instance_id,
-            client_id: asked.client_id.to_owned(),
+            client_id: ctx.client_id.to_owned(),
             client_host: CLIENT_HOST.to_owned(),
             session_timeout_ms: joining.session_timeout_ms,
             rebalance_timeout_ms: joining.rebalance_timeout_ms,
             protocols: joining.protocols,
-            joining: Some(asked.id),
+            joining: Some(ctx.id),
             is_new: true,
             ..Member::new(id)
         };
-        member.renew_for(asked.clock(), NEW_MEMBER_JOIN_TIMEOUT_MS);
+        member.renew_for(ctx.clock(), NEW_MEMBER_JOIN_TIMEOUT_MS);
         self.newcomer |=
             self.state == ClassicGroupState::PreparingRebalance && self.previous == ClassicGroupState::Empty;
         self.add(member, &joining.protocol_type);
-        self.rebalance(asked.clock(), delay_ms, &reason, out);
+        self.rebalance(ctx.clock(), delay_ms, &reason, out);
     }
 
-    /// A static member is back under a new id: it takes its old place, without a rebalance if the protocol stays.
+    /// Replaces a static member that rejoined under a new member ID. A stable group does not rebalance unless its protocol
+    /// changes.
     fn replace_static(
         &mut self,
-        asked: &RequestContext<'_>,
+        ctx: &RequestContext<'_>,
         joining: JoinParams,
         old: &str,
         id: &str,
@@ -205,14 +206,14 @@ impl ClassicGroup {
         let old_leader = self.leader.clone().unwrap_or_default();
         let Some(mut member) = self.members.remove(old) else { return };
         if let Some(request) = member.joining.take() {
-            out.reply(request, refusal(ErrorCode::FencedInstanceId, old));
+            out.reply(request, error_response(ErrorCode::FencedInstanceId, old));
         }
         if let Some(request) = member.syncing.take() {
-            out.reply(request, sync::refusal(ErrorCode::FencedInstanceId));
+            out.reply(request, sync::error_response(ErrorCode::FencedInstanceId));
         }
         self.pending_syncs.remove(old);
         id.clone_into(&mut member.id);
-        member.renew(asked.clock());
+        member.renew(ctx.clock());
         self.members.insert(id.to_owned(), member);
         if old_leader == old {
             self.leader = Some(id.to_owned());
@@ -228,40 +229,40 @@ impl ClassicGroup {
             "Updating metadata for static member {id} with instance id {instance}; client reason: {}",
             joining.reason
         );
-        self.update(asked, joining, id);
+        self.update(ctx, joining, id);
         match self.state {
             ClassicGroupState::Stable if self.elect_protocol() == self.protocol => {
-                self.take_place(asked, &old_leader, id, out)
+                self.complete_static_rejoin(ctx, &old_leader, id, out)
             }
             ClassicGroupState::Stable | ClassicGroupState::CompletingRebalance => {
-                self.prepare_rebalance(asked.clock(), delay_ms, &reason, out);
+                self.prepare_rebalance(ctx.clock(), delay_ms, &reason, out);
             }
-            ClassicGroupState::PreparingRebalance | ClassicGroupState::Empty => self.maybe_end_join(asked.clock(), out),
+            ClassicGroupState::PreparingRebalance | ClassicGroupState::Empty => self.maybe_end_join(ctx.clock(), out),
         }
     }
 
-    fn take_place(&mut self, asked: &RequestContext<'_>, old_leader: &str, id: &str, out: &mut Outcome) {
+    fn complete_static_rejoin(&mut self, ctx: &RequestContext<'_>, old_leader: &str, id: &str, out: &mut Outcome) {
         if let Some(member) = self.members.get_mut(id) {
             member.joining = None;
-            member.renew(asked.clock());
+            member.renew(ctx.clock());
         }
         let assignments = self.members.values().map(|m| (m.id.clone(), m.assignment.clone())).collect();
         out.records.push(self.record(&assignments));
         let mut response = self.joined(id);
-        if asked.version >= SKIP_ASSIGNMENT_VERSION {
+        if ctx.version >= SKIP_ASSIGNMENT_VERSION {
             response.skip_assignment = self.leader.as_deref() == Some(id);
         } else {
-            // It must not take itself for the leader: it would assign anew.
+            // Report the old leader ID, so that the member does not act as leader and compute a new assignment.
             response = response.with_leader(str_bytes(old_leader)).with_members(Vec::new());
         }
-        out.reply(asked.id, ResponseKind::JoinGroup(response));
+        out.reply(ctx.id, ResponseKind::JoinGroup(response));
     }
 
-    pub(super) fn joined_answer(&self, id: &str) -> ResponseKind {
+    pub(super) fn join_response(&self, id: &str) -> ResponseKind {
         ResponseKind::JoinGroup(self.joined(id))
     }
 
-    /// What a member of this generation is told; the leader learns of all members.
+    /// The JoinGroup response for the current generation. Only the leader receives the member list.
     fn joined(&self, id: &str) -> JoinGroupResponse {
         let protocol = self.protocol.as_deref();
         let row = |m: &Member| {

@@ -1,4 +1,5 @@
-//! Heartbeats, leaving, and who may commit. Serves consumers; invariant: members that leave together cost one rebalance, not more.
+//! Heartbeat, LeaveGroup and offset commit validation for classic groups. Members that leave in one request cause a single
+//! rebalance.
 
 use super::{
     super::{Decision, GroupCoordinator, Outcome, RequestContext},
@@ -16,35 +17,31 @@ use ottla_wire::{
 const BATCH_VERSION: i16 = 3;
 
 impl GroupCoordinator {
-    pub(in crate::group) fn heartbeat(
-        &mut self,
-        asked: &mut RequestContext<'_>,
-        r: &HeartbeatRequest,
-    ) -> Vec<Decision> {
+    pub(in crate::group) fn heartbeat(&mut self, ctx: &mut RequestContext<'_>, r: &HeartbeatRequest) -> Vec<Decision> {
         let partition = self.partition_for(&r.group_id);
         let error = match self.shards.get_mut(&partition) {
             _ if r.group_id.is_empty() => ErrorCode::InvalidGroupId,
             None => ErrorCode::NotCoordinator,
-            Some(shard) if shard.is_of_consumers(&r.group_id) => self.beat_consumer_group(asked, r),
+            Some(shard) if shard.is_consumer_type(&r.group_id) => self.heartbeat_consumer_group(ctx, r),
             Some(shard) => match shard.classic_mut(&r.group_id) {
                 None => ErrorCode::UnknownMemberId,
-                Some(group) => group.beat(asked, r).err().unwrap_or(ErrorCode::None),
+                Some(group) => group.beat(ctx, r).err().unwrap_or(ErrorCode::None),
             },
         };
         let response = HeartbeatResponse::default().with_error_code(error.code());
-        Self::answer(partition, asked.id, ResponseKind::Heartbeat(response))
+        Self::answer(partition, ctx.id, ResponseKind::Heartbeat(response))
     }
 
-    pub(in crate::group) fn leave(&mut self, asked: &mut RequestContext<'_>, r: &LeaveGroupRequest) -> Vec<Decision> {
+    pub(in crate::group) fn leave(&mut self, ctx: &mut RequestContext<'_>, r: &LeaveGroupRequest) -> Vec<Decision> {
         let partition = self.partition_for(&r.group_id);
         let refuse = |error: ErrorCode| {
             let response = LeaveGroupResponse::default().with_error_code(error.code());
-            Self::answer(partition, asked.id, ResponseKind::LeaveGroup(response))
+            Self::answer(partition, ctx.id, ResponseKind::LeaveGroup(response))
         };
         if r.group_id.is_empty() {
             return refuse(ErrorCode::InvalidGroupId);
         }
-        let leaving = if asked.version >= BATCH_VERSION {
+        let leaving = if ctx.version >= BATCH_VERSION {
             r.members.clone()
         } else {
             vec![MemberIdentity::default().with_member_id(r.member_id.clone())]
@@ -53,12 +50,12 @@ impl GroupCoordinator {
         let Some(shard) = self.shards.get_mut(&partition) else { return refuse(ErrorCode::NotCoordinator) };
         let mut out = Outcome::default();
         let results: Vec<Result<(), ErrorCode>> = match shard.classic_mut(&r.group_id) {
-            None => self.leave_consumer_group(asked, &r.group_id, &leaving, &mut out),
+            None => self.leave_consumer_group(ctx, &r.group_id, &leaving, &mut out),
             Some(group) => {
-                let results: Vec<_> = leaving.iter().map(|member| group.let_go(member, &mut out)).collect();
+                let results: Vec<_> = leaving.iter().map(|member| group.handle_leave(member, &mut out)).collect();
                 let reason = log_departures(&group.id, &leaving, &results, &mut out);
                 if results.iter().any(Result::is_ok) && group.state != ClassicGroupState::Empty {
-                    group.rebalance(asked.clock(), delay_ms, &reason, &mut out);
+                    group.rebalance(ctx.clock(), delay_ms, &reason, &mut out);
                 }
                 results
             }
@@ -71,12 +68,12 @@ impl GroupCoordinator {
                 .with_error_code(code)
         };
         let mut response = LeaveGroupResponse::default();
-        if asked.version >= BATCH_VERSION {
+        if ctx.version >= BATCH_VERSION {
             response = response.with_members(leaving.into_iter().zip(codes).map(row).collect());
         } else {
             response = response.with_error_code(codes.next_back().unwrap_or_default());
         }
-        out.reply(asked.id, ResponseKind::LeaveGroup(response));
+        out.reply(ctx.id, ResponseKind::LeaveGroup(response));
         out.decision(partition).into_iter().collect()
     }
 }
@@ -100,10 +97,10 @@ fn log_departures(
 }
 
 impl ClassicGroup {
-    fn beat(&mut self, asked: &RequestContext<'_>, r: &HeartbeatRequest) -> Result<(), ErrorCode> {
+    fn beat(&mut self, ctx: &RequestContext<'_>, r: &HeartbeatRequest) -> Result<(), ErrorCode> {
         self.check_current(&r.member_id, r.group_instance_id.as_deref(), r.generation_id)?;
         if let Some(member) = self.members.get_mut(&*r.member_id) {
-            member.renew(asked.clock());
+            member.renew(ctx.clock());
         }
         match self.state {
             ClassicGroupState::Empty => Err(ErrorCode::UnknownMemberId),
@@ -112,25 +109,25 @@ impl ClassicGroup {
         }
     }
 
-    /// One member leaves; administrators name a static one by its instance id alone.
-    fn let_go(&mut self, leaving: &MemberIdentity, out: &mut Outcome) -> Result<(), ErrorCode> {
+    /// Removes a leaving member. Admin clients identify a static member by its instance ID alone.
+    fn handle_leave(&mut self, leaving: &MemberIdentity, out: &mut Outcome) -> Result<(), ErrorCode> {
         let instance = leaving.group_instance_id.as_deref();
         let id = if leaving.member_id.is_empty() {
             instance.and_then(|i| self.static_member(i)).ok_or(ErrorCode::UnknownMemberId)?.to_owned()
         } else {
             leaving.member_id.to_string()
         };
-        if !self.promised.contains_key(&id) {
+        if !self.pending_members.contains_key(&id) {
             self.check_member(&id, instance)?;
         }
-        self.dismiss(&id, out);
+        self.remove_and_notify(&id, out);
         Ok(())
     }
 
-    /// Whether the one who asks may commit now (`ClassicGroup.validateOffsetCommit`); to commit is a sign of life.
+    /// Validates an offset commit (`ClassicGroup.validateOffsetCommit`). A commit also renews the member's session.
     pub(in crate::group) fn may_commit(
         &mut self,
-        asked: &RequestContext<'_>,
+        ctx: &RequestContext<'_>,
         r: &OffsetCommitRequest,
     ) -> Result<(), ErrorCode> {
         let generation = r.generation_id_or_member_epoch;
@@ -146,7 +143,7 @@ impl ClassicGroup {
             return Err(ErrorCode::RebalanceInProgress);
         }
         if let Some(member) = self.members.get_mut(&*r.member_id) {
-            member.renew(asked.clock());
+            member.renew(ctx.clock());
         }
         Ok(())
     }

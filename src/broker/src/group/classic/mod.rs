@@ -1,5 +1,6 @@
-//! One classic group (`ClassicGroup`): members, protocols, stored form. Serves the coordinator; invariant: the leader, if there
-//! is one, is a member; generation and protocol change only when a join phase ends.
+//! A group that uses the classic rebalance protocol (`ClassicGroup`).
+//!
+//! The leader, if any, is a member. The generation and protocol change only when a join phase completes.
 
 mod join;
 mod members;
@@ -8,9 +9,9 @@ mod record;
 mod sync;
 mod timers;
 
-pub(in crate::group) use join::{MEMBER_ID_REQUIRED_VERSION, refusal as join_refusal};
+pub(in crate::group) use join::{MEMBER_ID_REQUIRED_VERSION, error_response as join_error};
 pub(crate) use record::{StoredGroup, StoredMember};
-pub(in crate::group) use sync::refusal as sync_refusal;
+pub(in crate::group) use sync::error_response as sync_error;
 
 use super::{
     Clock, Outcome, consumer_protocol,
@@ -22,7 +23,7 @@ use ottla_wire::ErrorCode;
 use ottla_world::Time;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Where a group stands (`ClassicGroupState`). A dead group is not kept: it is not there.
+/// The group's state (`ClassicGroupState`). There is no `Dead` state, because dead groups are removed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ClassicGroupState {
     Empty,
@@ -54,20 +55,20 @@ pub(crate) struct Member {
     /// Protocols by preference, with the member's metadata for each.
     pub(crate) protocols: Vec<(String, Bytes)>,
     pub(crate) assignment: Bytes,
-    /// Its JoinGroup waits for the others.
+    /// The JoinGroup request that is waiting for the join phase to complete.
     pub(crate) joining: Option<RequestId>,
-    /// Its SyncGroup waits for the leader's.
+    /// The SyncGroup request that is waiting for the leader's assignment.
     pub(crate) syncing: Option<RequestId>,
-    /// It has not seen the end of a join phase yet.
+    /// Whether the member has yet to complete its first join phase.
     pub(crate) is_new: bool,
-    /// When it is given up; `None` while it need not send heartbeats.
+    /// When the session expires; `None` while no heartbeats are required.
     pub(crate) session_ends: Option<Time>,
     /// The order in which members joined.
     pub(crate) joined: u64,
 }
 
 impl Member {
-    /// One that has said nothing yet.
+    /// Creates a member with only an ID.
     pub(in crate::group) fn new(id: &str) -> Member {
         Member {
             id: id.to_owned(),
@@ -86,22 +87,23 @@ impl Member {
         }
     }
 
-    /// Its session starts anew.
+    /// Restarts the session timeout.
     pub(crate) fn renew(&mut self, clock: Clock) {
         self.renew_for(clock, self.session_timeout_ms);
     }
 
-    /// It is given up unless it speaks within this time.
+    /// Sets the session to expire after `timeout_ms`.
     pub(crate) fn renew_for(&mut self, clock: Clock, timeout_ms: i32) {
         self.session_ends = Some(clock.now.plus_millis(timeout_ms.max(0) as u64));
     }
 
-    /// Whether silence is all right: it waits for us. Newcomers are given up even so (`hasSatisfiedHeartbeat`).
-    pub(crate) fn may_be_silent(&self) -> bool {
+    /// Whether a pending JoinGroup or SyncGroup keeps the session alive. New members expire regardless
+    /// (`hasSatisfiedHeartbeat`).
+    pub(crate) fn has_satisfied_heartbeat(&self) -> bool {
         !self.is_new && (self.joining.is_some() || self.syncing.is_some())
     }
 
-    /// What it says about itself under a protocol.
+    /// The member's metadata for a protocol.
     pub(crate) fn metadata(&self, protocol: Option<&str>) -> Bytes {
         let found = self.protocols.iter().find(|(name, _)| Some(name.as_str()) == protocol);
         found.map(|(_, metadata)| metadata.clone()).unwrap_or_default()
@@ -112,11 +114,11 @@ impl Member {
     }
 }
 
-/// When a join phase is looked at next.
+/// The timer of a join phase.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct JoinTimer {
     pub(crate) at: Time,
-    /// In a first rebalance: how long this wait was and how much longer all waits may be, in milliseconds.
+    /// For an initial rebalance: the current delay and the remaining time for further delays, in milliseconds.
     pub(crate) initial: Option<(u64, u64)>,
 }
 
@@ -132,16 +134,16 @@ pub(crate) struct ClassicGroup {
     pub(crate) generation: i32,
     pub(crate) leader: Option<String>,
     pub(crate) members: BTreeMap<String, Member>,
-    /// Ids given to members that have not joined with them yet, and when they are taken back.
-    pub(crate) promised: BTreeMap<String, Time>,
-    /// Members of this generation that have not sent SyncGroup yet, until when they have to.
+    /// Member IDs that were issued but have not yet been used to join, with their expiry times.
+    pub(crate) pending_members: BTreeMap<String, Time>,
+    /// Members of this generation that must still send SyncGroup before `sync_deadline`.
     pub(crate) pending_syncs: BTreeSet<String>,
     pub(crate) sync_deadline: Option<Time>,
     pub(crate) join_timer: Option<JoinTimer>,
-    /// Somebody came while a first rebalance waited.
+    /// Whether a member joined during the initial rebalance delay.
     pub(crate) newcomer: bool,
     pub(crate) joins: u64,
-    /// When it came to its state, -1 if not known.
+    /// The time of the last state change, or -1 if unknown.
     pub(crate) state_since_ms: i64,
 }
 
@@ -156,7 +158,7 @@ impl ClassicGroup {
             generation: 0,
             leader: None,
             members: BTreeMap::new(),
-            promised: BTreeMap::new(),
+            pending_members: BTreeMap::new(),
             pending_syncs: BTreeSet::new(),
             sync_deadline: None,
             join_timer: None,
@@ -172,7 +174,7 @@ impl ClassicGroup {
         self.state_since_ms = clock.wall_ms;
     }
 
-    /// Takes a member in. The first one decides the protocol type, and leads if nobody does.
+    /// Adds a member, which becomes leader if there is none. The first member sets the protocol type.
     pub(in crate::group) fn add(&mut self, mut member: Member, protocol_type: &str) {
         if self.members.is_empty() {
             protocol_type.clone_into(&mut self.protocol_type);
@@ -180,17 +182,17 @@ impl ClassicGroup {
         self.joins += 1;
         member.joined = self.joins;
         self.leader.get_or_insert_with(|| member.id.clone());
-        self.promised.remove(&member.id);
+        self.pending_members.remove(&member.id);
         self.members.insert(member.id.clone(), member);
     }
 
-    /// Takes a member, or the promise of one, out; if it led, the longest-serving one leads.
+    /// Removes a member or pending member. If it was the leader, the oldest member takes over.
     pub(in crate::group) fn remove(&mut self, id: &str) -> Option<Member> {
         let removed = self.members.remove(id);
         if self.leader.as_deref() == Some(id) {
             self.leader = self.members.values().min_by_key(|m| m.joined).map(|m| m.id.clone());
         }
-        self.promised.remove(id);
+        self.pending_members.remove(id);
         self.pending_syncs.remove(id);
         removed
     }
@@ -201,7 +203,7 @@ impl ClassicGroup {
         self.members.values().find(of).map(|m| m.id.as_str())
     }
 
-    /// Whether a member speaks, and no other one has taken its instance id (`validateMember`).
+    /// Checks that the member exists and that no other member holds its instance ID (`validateMember`).
     pub(in crate::group) fn check_member(&self, id: &str, instance: Option<&str>) -> Result<(), ErrorCode> {
         if let Some(instance) = instance {
             match self.static_member(instance) {
@@ -213,7 +215,7 @@ impl ClassicGroup {
         if self.members.contains_key(id) { Ok(()) } else { Err(ErrorCode::UnknownMemberId) }
     }
 
-    /// Whether a member of this generation speaks.
+    /// Validates the member and its generation.
     pub(in crate::group) fn check_current(
         &self,
         id: &str,
@@ -224,7 +226,7 @@ impl ClassicGroup {
         if generation == self.generation { Ok(()) } else { Err(ErrorCode::IllegalGeneration) }
     }
 
-    /// Whether there is room for somebody who wants to join (`acceptJoiningMember`).
+    /// Whether `group.max.size` allows this member to join (`acceptJoiningMember`).
     pub(in crate::group) fn has_room_for(&self, id: &str, max_size: u64) -> bool {
         let member = self.members.get(id);
         match self.state {
@@ -239,12 +241,12 @@ impl ClassicGroup {
         }
     }
 
-    /// Whether every member knows a protocol.
+    /// Whether every member supports a protocol.
     fn is_common(&self, protocol: &str) -> bool {
         self.members.values().all(|m| m.supports(protocol))
     }
 
-    /// Whether somebody with these protocols may join (`supportsProtocols`).
+    /// Whether a member with these protocols may join (`supportsProtocols`).
     pub(in crate::group) fn fits(&self, protocol_type: &str, protocols: &[(String, Bytes)]) -> bool {
         if self.state == ClassicGroupState::Empty {
             return !protocol_type.is_empty() && !protocols.is_empty();
@@ -252,8 +254,8 @@ impl ClassicGroup {
         self.protocol_type == protocol_type && protocols.iter().any(|(name, _)| self.is_common(name))
     }
 
-    /// The protocol most members prefer among those all know (`selectProtocol`); a tie goes to the one that the
-    /// longest-serving member names first.
+    /// Selects the protocol with the most votes among those that all members support (`selectProtocol`). The oldest member's
+    /// preference breaks ties.
     pub(in crate::group) fn elect_protocol(&self) -> Option<String> {
         let first = self.members.values().min_by_key(|m| m.joined)?;
         let candidates: Vec<&str> =
@@ -268,23 +270,23 @@ impl ClassicGroup {
         candidates.into_iter().find(|name| votes.get(*name) == Some(&max)).map(str::to_owned)
     }
 
-    /// The longest time a member asks for to join again, in milliseconds.
+    /// The largest rebalance timeout of any member, in milliseconds.
     pub(in crate::group) fn rebalance_timeout_ms(&self) -> u64 {
         self.members.values().map(|m| m.rebalance_timeout_ms.max(0) as u64).max().unwrap_or(0)
     }
 
     pub(in crate::group) fn all_joined(&self) -> bool {
-        self.promised.is_empty() && self.members.values().all(|m| m.joining.is_some())
+        self.pending_members.is_empty() && self.members.values().all(|m| m.joining.is_some())
     }
 
     /// Whether its members, past or present, are consumers.
-    pub(in crate::group) fn is_of_consumers(&self) -> bool {
+    pub(in crate::group) fn is_consumer_type(&self) -> bool {
         self.protocol_type == consumer_protocol::PROTOCOL_TYPE
     }
 
-    /// Topics that its consumers read (`computeSubscribedTopics`); `None` if that is not known.
+    /// The subscribed topics (`computeSubscribedTopics`), or `None` if unknown.
     pub(in crate::group) fn subscribed(&self) -> Option<BTreeSet<String>> {
-        if !self.is_of_consumers() {
+        if !self.is_consumer_type() {
             return None;
         }
         let mut all = BTreeSet::new();
@@ -294,12 +296,12 @@ impl ClassicGroup {
         Some(all)
     }
 
-    /// Whether a topic's offsets are in use; of a group of consumers with unknown subscriptions all are.
+    /// Whether the group subscribes to a topic. Consumers with unknown subscriptions count as subscribed to every topic.
     pub(in crate::group) fn is_subscribed(&self, topic: &str) -> bool {
-        self.subscribed().map_or(self.is_of_consumers(), |topics| topics.contains(topic))
+        self.subscribed().map_or(self.is_consumer_type(), |topics| topics.contains(topic))
     }
 
-    /// The record of the group as it is, with the assignments given.
+    /// Builds the group's metadata record with the given assignments.
     pub(in crate::group) fn record(&self, assignments: &BTreeMap<String, Bytes>) -> GroupRecord {
         let member = |m: &Member| StoredMember {
             member_id: m.id.clone(),
@@ -322,7 +324,7 @@ impl ClassicGroup {
         GroupRecord::Classic { group: self.id.clone(), value: Some(stored) }
     }
 
-    /// The group that was stored, as after a failover; sessions start once all is loaded.
+    /// Restores a group from its record, as after a failover. Sessions start once loading has finished.
     pub(in crate::group) fn restored(id: &str, stored: StoredGroup) -> ClassicGroup {
         let mut group = ClassicGroup::new(id, stored.timestamp_ms);
         group.state = if stored.members.is_empty() { ClassicGroupState::Empty } else { ClassicGroupState::Stable };
@@ -347,16 +349,16 @@ impl ClassicGroup {
         group
     }
 
-    /// Whether it has no members and never had one: it is there for its offsets only, and no record stands for it (`isSimpleGroup`).
+    /// Whether the group only stores offsets: it has never had a member and has no metadata record (`isSimpleGroup`).
     pub(in crate::group) fn is_simple(&self) -> bool {
-        self.protocol_type.is_empty() && self.is_empty() && self.promised.is_empty()
+        self.protocol_type.is_empty() && self.is_empty() && self.pending_members.is_empty()
     }
 
     pub(in crate::group) fn is_empty(&self) -> bool {
         self.state == ClassicGroupState::Empty
     }
 
-    /// From when on the retention of an offset counts; `None` while it is kept (`offsetExpirationCondition`).
+    /// When an offset's retention period starts, or `None` if it cannot expire now (`offsetExpirationCondition`).
     pub(in crate::group) fn retention_counts_from(&self, committed: &Committed) -> Option<i64> {
         let standalone = self.protocol_type.is_empty();
         match self.state {
@@ -368,7 +370,7 @@ impl ClassicGroup {
         }
     }
 
-    /// What pictures show, but for offsets.
+    /// A snapshot of the group, without offsets.
     pub(in crate::group) fn view(&self) -> GroupView {
         let member = |m: &Member| MemberView {
             member_id: m.id.clone(),
@@ -389,11 +391,11 @@ impl ClassicGroup {
         }
     }
 
-    /// Sends away all who wait.
-    pub(in crate::group) fn send_away(&mut self, error: ErrorCode, out: &mut Outcome) {
+    /// Fails all pending JoinGroup and SyncGroup requests.
+    pub(in crate::group) fn fail_pending_requests(&mut self, error: ErrorCode, out: &mut Outcome) {
         for member in self.members.values_mut() {
-            out.replies.extend(member.joining.take().map(|id| (id, join::refusal(error, &member.id))));
-            out.replies.extend(member.syncing.take().map(|id| (id, sync::refusal(error))));
+            out.replies.extend(member.joining.take().map(|id| (id, join::error_response(error, &member.id))));
+            out.replies.extend(member.syncing.take().map(|id| (id, sync::error_response(error))));
         }
     }
 }

@@ -1,5 +1,5 @@
-//! The join phase: how it begins, waits and ends. Serves joining, leaving and expiry; invariant: nobody learns of a new
-//! generation before all known members have joined or the rebalance timeout is over.
+//! The join phase of a classic rebalance. A new generation starts only when all known members have joined or the rebalance
+//! timeout has expired.
 
 use super::{
     super::{Clock, Outcome},
@@ -11,7 +11,7 @@ use ottla_world::mutation::{self, Mutation};
 use std::collections::BTreeMap;
 
 impl ClassicGroup {
-    /// Begins a join phase, or ends the one that is on if all are there.
+    /// Starts a join phase, or completes the current one if all members have joined.
     pub(super) fn rebalance(&mut self, clock: Clock, initial_delay_ms: u64, reason: &str, out: &mut Outcome) {
         if self.state == ClassicGroupState::PreparingRebalance {
             self.maybe_end_join(clock, out);
@@ -50,18 +50,18 @@ impl ClassicGroup {
         self.join_timer = Some(JoinTimer { at, initial: None });
     }
 
-    /// Those who wait for an assignment have to join again.
+    /// Clears the assignments and fails pending SyncGroup requests, so that the members rejoin.
     pub(super) fn refuse_syncs(&mut self, clock: Clock, error: ErrorCode, out: &mut Outcome) {
         for member in self.members.values_mut() {
             member.assignment.clear();
             if let Some(id) = member.syncing.take() {
-                out.reply(id, sync::refusal(error));
+                out.reply(id, sync::error_response(error));
                 member.renew(clock);
             }
         }
     }
 
-    /// Ends the join phase if all are there; a first rebalance waits for its time all the same.
+    /// Completes the join phase if all members have joined. An initial rebalance always waits for its delay.
     pub(super) fn maybe_end_join(&mut self, clock: Clock, out: &mut Outcome) {
         let waits = self.state == ClassicGroupState::PreparingRebalance && self.previous != ClassicGroupState::Empty;
         if waits && self.all_joined() {
@@ -69,12 +69,12 @@ impl ClassicGroup {
         }
     }
 
-    /// The moment of the join timer has come.
+    /// Extends the initial delay or completes the join phase.
     pub(super) fn join_timer_fired(&mut self, clock: Clock, initial_delay_ms: u64, out: &mut Outcome) {
         let Some(timer) = self.join_timer.take() else { return };
         match timer.initial {
             Some((delay_ms, remaining_ms)) if self.newcomer && remaining_ms > 0 => {
-                // Somebody came: wait once more, but not beyond the rebalance timeout.
+                // A new member joined, so wait again, but not beyond the rebalance timeout.
                 self.newcomer = false;
                 let next_ms = initial_delay_ms.min(remaining_ms);
                 let initial = Some((next_ms, remaining_ms.saturating_sub(delay_ms)));
@@ -84,7 +84,7 @@ impl ClassicGroup {
         }
     }
 
-    /// The join phase is over: a new generation (`completeClassicGroupJoin`).
+    /// Completes the join phase and starts a new generation (`completeClassicGroupJoin`).
     pub(super) fn end_join(&mut self, clock: Clock, out: &mut Outcome) {
         self.join_timer = None;
         let missing = |m: &&Member| m.joining.is_none() && m.instance_id.is_none();
@@ -102,7 +102,7 @@ impl ClassicGroup {
             self.remove(&id);
         }
         if !self.elect_joined_leader() && !self.members.is_empty() {
-            // Static members alone, and none of them there: until their sessions end, or one comes.
+            // Only static members remain and none has rejoined. Wait until one does or their sessions expire.
             return self.wait_for_members(clock);
         }
         self.next_generation(clock);
@@ -114,7 +114,7 @@ impl ClassicGroup {
             out.records.push(self.record(&BTreeMap::new()));
             return;
         }
-        let answers: Vec<ResponseKind> = self.members.keys().map(|id| self.joined_answer(id)).collect();
+        let answers: Vec<ResponseKind> = self.members.keys().map(|id| self.join_response(id)).collect();
         for (member, answer) in self.members.values_mut().zip(answers) {
             if let Some(request) = member.joining.take() {
                 out.reply(request, answer);
@@ -126,7 +126,7 @@ impl ClassicGroup {
         self.sync_deadline = Some(clock.now.plus_millis(self.rebalance_timeout_ms().max(1)));
     }
 
-    /// Whether the leader, or else the longest-serving member that joined and leads from now on, is there.
+    /// Keeps the leader if it has rejoined, or elects the oldest member that has. Returns false if none has.
     fn elect_joined_leader(&mut self) -> bool {
         let is_there = |id: &String| self.members.get(id).is_some_and(|m| m.joining.is_some());
         if self.leader.as_ref().is_some_and(is_there) {
@@ -148,14 +148,14 @@ impl ClassicGroup {
         self.pending_syncs.clear();
     }
 
-    /// Takes a member out and sends away what it had parked.
-    pub(super) fn dismiss(&mut self, id: &str, out: &mut Outcome) {
+    /// Removes a member and fails its pending requests.
+    pub(super) fn remove_and_notify(&mut self, id: &str, out: &mut Outcome) {
         let Some(member) = self.remove(id) else { return };
         if let Some(request) = member.joining {
-            out.reply(request, join::refusal(ErrorCode::UnknownMemberId, ""));
+            out.reply(request, join::error_response(ErrorCode::UnknownMemberId, ""));
         }
         if let Some(request) = member.syncing {
-            out.reply(request, sync::refusal(ErrorCode::UnknownMemberId));
+            out.reply(request, sync::error_response(ErrorCode::UnknownMemberId));
         }
     }
 }

@@ -1,5 +1,4 @@
-//! A classic group's record in Kafka's own bytes (`GroupMetadataValue`). Serves classic groups; invariant: what is written here Kafka
-//! can read, and what can't be read is an error, never trusted.
+//! Encodes and decodes a classic group's record in Kafka's format (`GroupMetadataValue`). Malformed input returns an error.
 
 use super::super::codec::{
     RecordError, get_bytes, get_compact_bytes, get_compact_nullable, get_compact_string, get_i16, get_i32, get_i64,
@@ -29,7 +28,7 @@ pub(crate) struct StoredGroup {
     pub(crate) generation: i32,
     pub(crate) protocol: Option<String>,
     pub(crate) leader: Option<String>,
-    /// When the group came to its state; -1 if the record is too old to say.
+    /// The time of the last state change, or -1 before record version 2.
     pub(crate) timestamp_ms: i64,
     pub(crate) members: Vec<StoredMember>,
 }

@@ -1,5 +1,4 @@
-//! SyncGroup: the leader's assignment reaches the members (`classicGroupSync`). Serves consumers; invariant: nobody hears of an
-//! assignment before its record is committed.
+//! Handles SyncGroup (`classicGroupSync`). Members receive the leader's assignment only after its record is committed.
 
 use super::{
     super::{AfterWrite, Clock, Decision, GroupCoordinator, Outcome, RequestContext},
@@ -13,27 +12,27 @@ use ottla_wire::{
 };
 use std::collections::BTreeMap;
 
-/// From this version on a member says which protocol it has in mind.
+/// From this version on, the request includes the protocol type and name.
 const NAMES_PROTOCOL: i16 = 5;
 
-/// An answer that refuses.
-pub(in crate::group) fn refusal(error: ErrorCode) -> ResponseKind {
+/// Builds a SyncGroup error response.
+pub(in crate::group) fn error_response(error: ErrorCode) -> ResponseKind {
     ResponseKind::SyncGroup(SyncGroupResponse::default().with_error_code(error.code()))
 }
 
 impl GroupCoordinator {
-    pub(in crate::group) fn sync(&mut self, asked: &mut RequestContext<'_>, r: &SyncGroupRequest) -> Vec<Decision> {
+    pub(in crate::group) fn sync(&mut self, ctx: &mut RequestContext<'_>, r: &SyncGroupRequest) -> Vec<Decision> {
         let partition = self.partition_for(&r.group_id);
-        let refuse = |error| Self::answer(partition, asked.id, refusal(error));
-        if asked.version >= NAMES_PROTOCOL && (r.protocol_type.is_none() || r.protocol_name.is_none()) {
+        let refuse = |error| Self::answer(partition, ctx.id, error_response(error));
+        if ctx.version >= NAMES_PROTOCOL && (r.protocol_type.is_none() || r.protocol_name.is_none()) {
             return refuse(ErrorCode::InconsistentGroupProtocol);
         }
         if r.group_id.is_empty() {
             return refuse(ErrorCode::InvalidGroupId);
         }
         let Some(shard) = self.shards.get_mut(&partition) else { return refuse(ErrorCode::NotCoordinator) };
-        if shard.is_of_consumers(&r.group_id) {
-            return self.sync_consumer_group(asked, r);
+        if shard.is_consumer_type(&r.group_id) {
+            return self.sync_consumer_group(ctx, r);
         }
         let Some(group) = shard.classic_mut(&r.group_id) else { return refuse(ErrorCode::UnknownMemberId) };
         if let Err(error) = group.check_sync(r) {
@@ -45,10 +44,10 @@ impl GroupCoordinator {
         }
         if group.state == ClassicGroupState::Stable {
             let assignment = group.members.get(&*r.member_id).map(|m| m.assignment.clone()).unwrap_or_default();
-            return Self::answer(partition, asked.id, group.assigned_answer(assignment));
+            return Self::answer(partition, ctx.id, group.sync_response(assignment));
         }
         if let Some(member) = group.members.get_mut(&*r.member_id) {
-            member.syncing = Some(asked.id);
+            member.syncing = Some(ctx.id);
         }
         if group.leader.as_deref() != Some(&*r.member_id) {
             return Vec::new();
@@ -61,7 +60,7 @@ impl GroupCoordinator {
         vec![Decision { partition, records, replies: Vec::new(), ticket, log: Vec::new() }]
     }
 
-    /// The record of a decision with a ticket is committed, or could not be written.
+    /// Runs a decision's follow-up action after its write has committed or failed.
     pub(crate) fn written(
         &mut self,
         ticket: &AfterWrite,
@@ -105,7 +104,7 @@ impl ClassicGroup {
         result: Result<(), ErrorCode>,
         out: &mut Outcome,
     ) {
-        // Who joined meanwhile has begun a new join phase: the assignment is of the past.
+        // The assignment is stale if another rebalance has started in the meantime.
         if self.state != ClassicGroupState::CompletingRebalance || self.generation != generation {
             return;
         }
@@ -141,7 +140,7 @@ impl ClassicGroup {
         let ids: Vec<String> = self.members.keys().cloned().collect();
         for id in ids {
             let assignment = assignments.get(&id).cloned().unwrap_or_default();
-            let answer = self.assigned_answer(assignment.clone());
+            let answer = self.sync_response(assignment.clone());
             let Some(member) = self.members.get_mut(&id) else { continue };
             member.assignment = assignment;
             if let Some(request) = member.syncing.take() {
@@ -152,7 +151,7 @@ impl ClassicGroup {
         self.transition(ClassicGroupState::Stable, clock);
     }
 
-    fn assigned_answer(&self, assignment: Bytes) -> ResponseKind {
+    fn sync_response(&self, assignment: Bytes) -> ResponseKind {
         ResponseKind::SyncGroup(
             SyncGroupResponse::default()
                 .with_protocol_type(Some(str_bytes(&self.protocol_type)))

@@ -1,5 +1,4 @@
-//! What is due in a classic group: sessions, join phases, pending syncs. Serves the broker's timers; invariant: after `expire` nothing
-//! is due at that moment except what it set itself.
+//! Session, join and sync timeouts of a classic group.
 
 use super::{
     super::{Clock, Outcome},
@@ -14,15 +13,15 @@ use ottla_world::{
 impl ClassicGroup {
     pub(in crate::group) fn next_deadline(&self) -> Option<Time> {
         let sessions = self.members.values().filter_map(|m| m.session_ends);
-        let pending = self.promised.values().copied();
+        let pending = self.pending_members.values().copied();
         let join = self.join_timer.map(|timer| timer.at);
         sessions.chain(pending).chain(join).chain(self.sync_deadline).min()
     }
 
-    /// Does what is due.
+    /// Handles all expired timeouts.
     pub(in crate::group) fn expire(&mut self, clock: Clock, delay_ms: u64, out: &mut Outcome) {
         let late: Vec<String> =
-            self.promised.iter().filter(|(_, ends)| **ends <= clock.now).map(|(id, _)| id.clone()).collect();
+            self.pending_members.iter().filter(|(_, ends)| **ends <= clock.now).map(|(id, _)| id.clone()).collect();
         for id in late {
             self.remove(&id);
             self.after_loss(clock, delay_ms, None, out);
@@ -31,13 +30,13 @@ impl ClassicGroup {
         let late: Vec<String> =
             self.members.values().filter(|m| is_late(m.session_ends)).map(|m| m.id.clone()).collect();
         for id in late {
-            // An earlier one's end may have ended the join phase, and so renewed this one.
+            // Removing an earlier member may have completed the join phase, which renews this session.
             let Some(member) = self.members.get_mut(&id).filter(|m| is_late(m.session_ends)) else { continue };
             member.session_ends = None;
-            if !member.may_be_silent() && !mutation::is(Mutation::SessionsNeverEnd) {
+            if !member.has_satisfied_heartbeat() && !mutation::is(Mutation::SessionsNeverEnd) {
                 out.note_missed_deadline(&self.id, &id, MissedDeadline::Heartbeat, member.session_timeout_ms);
                 out.log.push(format!("Member {id} in group {} has failed, removing it from the group.", self.id));
-                self.dismiss(&id, out);
+                self.remove_and_notify(&id, out);
                 self.after_loss(clock, delay_ms, Some(&id), out);
             }
         }
@@ -59,7 +58,7 @@ impl ClassicGroup {
         }
     }
 
-    /// Members that joined but never asked for their assignment are given up (`expirePendingSync`).
+    /// Removes members that joined but never sent SyncGroup (`expirePendingSync`).
     fn expire_syncs(&mut self, clock: Clock, delay_ms: u64, out: &mut Outcome) {
         self.sync_deadline = None;
         let at_work = matches!(self.state, ClassicGroupState::CompletingRebalance | ClassicGroupState::Stable);
@@ -71,7 +70,7 @@ impl ClassicGroup {
         let reason = format!("Removing [{}] on pending sync request expiration", ids.join(", "));
         for id in std::mem::take(&mut self.pending_syncs) {
             out.note_missed_deadline(&self.id, &id, MissedDeadline::Rebalance, allowed_ms);
-            self.dismiss(&id, out);
+            self.remove_and_notify(&id, out);
         }
         self.prepare_rebalance(clock, delay_ms, &reason, out);
     }

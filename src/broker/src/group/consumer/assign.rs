@@ -1,5 +1,4 @@
-//! The target assignment (`TargetAssignmentBuilder`). Serves steps; invariant: it is made for one group epoch, from what the members
-//! said until then.
+//! Computes the target assignment for a group epoch from the members' subscriptions (`TargetAssignmentBuilder`).
 
 use super::{
     super::assignor::{self, BUILT_IN, Candidate, GroupSpec},
@@ -8,16 +7,18 @@ use super::{
 };
 
 impl Step<'_> {
-    /// Makes a new target if the group epoch asks for one, and the last is not too young (`group.consumer.assignment.interval.ms`).
+    /// Computes a new target assignment if the group epoch has advanced and `group.consumer.assignment.interval.ms` has
+    /// elapsed.
     pub(super) fn maybe_assign(&mut self) {
         let interval_ms =
-            self.setting_ms("consumer.assignment.interval.ms", self.scene.config.consumer.assignment_interval_ms);
-        let wall_ms = self.scene.clock.wall_ms;
-        let is_young = self.assigned_at_ms != 0 && wall_ms < self.assigned_at_ms.saturating_add(i64::from(interval_ms));
-        if self.assignment_epoch >= self.epoch || (interval_ms != 0 && is_young) {
+            self.setting_ms("consumer.assignment.interval.ms", self.env.config.consumer.assignment_interval_ms);
+        let wall_ms = self.env.clock.wall_ms;
+        let is_recent =
+            self.assigned_at_ms != 0 && wall_ms < self.assigned_at_ms.saturating_add(i64::from(interval_ms));
+        if self.assignment_epoch >= self.epoch || (interval_ms != 0 && is_recent) {
             return;
         }
-        let default = self.scene.config.consumer.assignors.first().map_or(BUILT_IN[0], String::as_str);
+        let default = self.env.config.consumer.assignors.first().map_or(BUILT_IN[0], String::as_str);
         let mut target = assignor::assign(self.preferred_assignor().unwrap_or(default), &self.spec());
         let ids: Vec<String> = self.members.keys().cloned().collect();
         for id in ids {
@@ -30,7 +31,7 @@ impl Step<'_> {
     }
 
     fn spec(&self) -> GroupSpec {
-        let lookup = self.scene.topics;
+        let lookup = self.env.topics;
         let mut spec = GroupSpec::default();
         for (id, member) in &self.members {
             let topics = self.topics_of(&member.subscription, lookup);

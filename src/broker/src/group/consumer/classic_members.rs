@@ -1,10 +1,11 @@
-//! Members of the classic protocol in a consumer group (`classicGroup…ToConsumerGroup`). Serves groups on their way from one protocol to the
-//! other; invariant: such a member joins, syncs and beats as ever, and its generation is its member epoch.
+//! Classic protocol members in a consumer group during migration (`classicGroup…ToConsumerGroup`).
+//!
+//! They keep using JoinGroup, SyncGroup and Heartbeat, with the member epoch as their generation.
 
 use super::{
     super::{
-        CLIENT_HOST, Decision, GroupCoordinator, Refusal, RequestContext, StepContext,
-        classic::{MEMBER_ID_REQUIRED_VERSION, join_refusal, sync_refusal},
+        CLIENT_HOST, Decision, GroupCoordinator, RequestContext, RequestError, StepContext,
+        classic::{MEMBER_ID_REQUIRED_VERSION, join_error, sync_error},
         consumer_protocol::{self, PROTOCOL_TYPE, Subscribed},
         decision::Outcome,
         kinds::Group,
@@ -26,79 +27,79 @@ use ottla_wire::{
 use std::collections::BTreeSet;
 
 impl GroupCoordinator {
-    /// Works on a step of a consumer group that has members; what it refuses changes nothing.
-    fn step_of_consumers<T>(
+    /// Runs an operation on a consumer group. If it fails, the group is unchanged.
+    fn with_consumer_group<T>(
         &mut self,
-        asked: &mut RequestContext<'_>,
+        ctx: &mut RequestContext<'_>,
         group_id: &str,
-        work: impl FnOnce(&mut Step<'_>, &mut RequestContext<'_>, i32) -> Result<T, Refusal>,
-    ) -> Result<(Outcome, T), Refusal> {
+        work: impl FnOnce(&mut Step<'_>, &mut RequestContext<'_>, i32) -> Result<T, RequestError>,
+    ) -> Result<(Outcome, T), RequestError> {
         let partition = self.partition_for(group_id);
-        let scene = StepContext { clock: asked.clock(), topics: asked.topics, config: &self.config };
+        let env = StepContext { clock: ctx.clock(), topics: ctx.topics, config: &self.config };
         let shard = self.shards.get_mut(&partition).ok_or(ErrorCode::NotCoordinator)?;
         let Some(Group::Consumer(group)) = shard.groups.get(group_id) else {
             return Err(ErrorCode::UnknownMemberId.into());
         };
-        let mut step = Step::for_group(scene, group);
-        let answer = work(&mut step, asked, partition)?;
+        let mut step = Step::for_group(env, group);
+        let answer = work(&mut step, ctx, partition)?;
         let (out, timers) = step.finish();
-        timers.into_iter().for_each(|change| shard.timers.apply(group_id, change, asked.now));
+        timers.into_iter().for_each(|change| shard.timers.apply(group_id, change, ctx.now));
         Ok((out, answer))
     }
 
     fn with_response(
         &self,
         group_id: &str,
-        asked: &RequestContext<'_>,
+        ctx: &RequestContext<'_>,
         mut out: Outcome,
         answer: ResponseKind,
     ) -> Vec<Decision> {
-        out.reply(asked.id, answer);
+        out.reply(ctx.id, answer);
         out.decision(self.partition_for(group_id)).into_iter().collect()
     }
 
     pub(in crate::group) fn join_consumer_group(
         &mut self,
-        mut asked: RequestContext<'_>,
+        mut ctx: RequestContext<'_>,
         r: &JoinGroupRequest,
     ) -> Vec<Decision> {
-        let done =
-            self.step_of_consumers(&mut asked, &r.group_id, |step, asked, partition| step.join(asked, partition, r));
+        let done = self.with_consumer_group(&mut ctx, &r.group_id, |step, ctx, partition| step.join(ctx, partition, r));
         let (out, answer) =
-            done.unwrap_or_else(|refusal| (Outcome::default(), join_refusal(refusal.error, &r.member_id)));
-        self.with_response(&r.group_id, &asked, out, answer)
+            done.unwrap_or_else(|refusal| (Outcome::default(), join_error(refusal.error, &r.member_id)));
+        self.with_response(&r.group_id, &ctx, out, answer)
     }
 
     pub(in crate::group) fn sync_consumer_group(
         &mut self,
-        asked: &mut RequestContext<'_>,
+        ctx: &mut RequestContext<'_>,
         r: &SyncGroupRequest,
     ) -> Vec<Decision> {
-        let done = self.step_of_consumers(asked, &r.group_id, |step, _, _| step.sync(r));
-        let (out, answer) = done.unwrap_or_else(|refusal| (Outcome::default(), sync_refusal(refusal.error)));
-        self.with_response(&r.group_id, asked, out, answer)
+        let done = self.with_consumer_group(ctx, &r.group_id, |step, _, _| step.sync(r));
+        let (out, answer) = done.unwrap_or_else(|refusal| (Outcome::default(), sync_error(refusal.error)));
+        self.with_response(&r.group_id, ctx, out, answer)
     }
 
-    /// The error to answer a Heartbeat with.
-    pub(in crate::group) fn beat_consumer_group(
+    /// Handles a classic Heartbeat and returns its error code.
+    pub(in crate::group) fn heartbeat_consumer_group(
         &mut self,
-        asked: &mut RequestContext<'_>,
+        ctx: &mut RequestContext<'_>,
         r: &HeartbeatRequest,
     ) -> ErrorCode {
-        let done = self.step_of_consumers(asked, &r.group_id, |step, _, _| step.beat_as_classic(r));
+        let done = self.with_consumer_group(ctx, &r.group_id, |step, _, _| step.classic_heartbeat(r));
         done.map_or_else(|refusal| refusal.error, |(_, error)| error)
     }
 
-    /// Takes out who leaves; one result each.
+    /// Removes the leaving members and returns a result for each.
     pub(in crate::group) fn leave_consumer_group(
         &mut self,
-        asked: &mut RequestContext<'_>,
+        ctx: &mut RequestContext<'_>,
         group_id: &str,
         leaving: &[MemberIdentity],
         out: &mut Outcome,
     ) -> Vec<Result<(), ErrorCode>> {
-        let done = self.step_of_consumers(asked, group_id, |step, _, partition| {
-            let found: Vec<Result<String, ErrorCode>> = leaving.iter().map(|who| step.who_leaves(who)).collect();
+        let done = self.with_consumer_group(ctx, group_id, |step, _, partition| {
+            let found: Vec<Result<String, ErrorCode>> =
+                leaving.iter().map(|identity| step.leaving_member_id(identity)).collect();
             let ids: BTreeSet<String> = found.iter().flatten().cloned().collect();
             step.fence(partition, &Vec::from_iter(ids));
             Ok(found.into_iter().map(|id| id.map(drop)).collect())
@@ -114,7 +115,7 @@ impl GroupCoordinator {
 }
 
 impl ConsumerGroup {
-    /// Whether all its classic members know one of these protocols (`supportsClassicProtocols`).
+    /// Whether all classic members support one of the request's protocols (`supportsClassicProtocols`).
     fn fits(&self, r: &JoinGroupRequest) -> bool {
         let knows = |member: &ConsumerMember, name: &str| {
             member
@@ -131,31 +132,31 @@ impl ConsumerGroup {
 impl Step<'_> {
     fn join(
         &mut self,
-        asked: &mut RequestContext<'_>,
+        ctx: &mut RequestContext<'_>,
         partition: i32,
         r: &JoinGroupRequest,
-    ) -> Result<ResponseKind, Refusal> {
-        let policy = self.scene.config.consumer.migration;
+    ) -> Result<ResponseKind, RequestError> {
+        let policy = self.env.config.consumer.migration;
         if (!policy.upgrades && !policy.downgrades) || !self.fits(r) {
             return Err(ErrorCode::InconsistentGroupProtocol.into());
         }
         let is_unknown = r.member_id.is_empty();
         let id = match is_unknown {
-            true => java::uuid_text(java::random_uuid(|| asked.rng.uuid_bytes())),
+            true => java::uuid_text(java::random_uuid(|| ctx.rng.uuid_bytes())),
             false => r.member_id.to_string(),
         };
-        self.check_room(&id)?;
-        if is_unknown && r.group_instance_id.is_none() && asked.version >= MEMBER_ID_REQUIRED_VERSION {
-            return Ok(join_refusal(ErrorCode::MemberIdRequired, &id));
+        self.check_capacity(&id)?;
+        if is_unknown && r.group_instance_id.is_none() && ctx.version >= MEMBER_ID_REQUIRED_VERSION {
+            return Ok(join_error(ErrorCode::MemberIdRequired, &id));
         }
-        let said = r.protocols.first().map(|protocol| Subscribed::read(&protocol.metadata));
-        let said = said.and_then(Result::ok).ok_or(ErrorCode::UnknownServerError)?;
-        let replaces_consumer = self.take_place(&id, r.group_instance_id.as_deref(), is_unknown)?;
+        let decoded = r.protocols.first().map(|protocol| Subscribed::read(&protocol.metadata));
+        let decoded = decoded.and_then(Result::ok).ok_or(ErrorCode::UnknownServerError)?;
+        let replaces_consumer = self.replace_static_member(&id, r.group_instance_id.as_deref(), is_unknown)?;
         let old = self.members.get(&id).map(|m| m.subscription.clone()).unwrap_or_default();
-        let new = joined(&old, asked.client_id, r, &said);
+        let new = joined(&old, ctx.client_id, r, &decoded);
         let (resubscribed, _) = self.subscribe(&id, &old, new)?;
         self.refresh(resubscribed);
-        let owned = self.ids(&said.owned);
+        let owned = self.ids(&decoded.owned);
         if replaces_consumer && self.may_downgrade() {
             let rebalances = self.assignment_epoch < self.epoch;
             if !rebalances {
@@ -176,8 +177,13 @@ impl Step<'_> {
         Ok(ResponseKind::JoinGroup(response))
     }
 
-    /// A static member may take the place of one with its instance id; whether that one spoke the consumer protocol.
-    fn take_place(&mut self, id: &str, instance: Option<&str>, is_unknown: bool) -> Result<bool, Refusal> {
+    /// Replaces the static member with the same instance ID, if any. Returns whether that member used the consumer protocol.
+    fn replace_static_member(
+        &mut self,
+        id: &str,
+        instance: Option<&str>,
+        is_unknown: bool,
+    ) -> Result<bool, RequestError> {
         let Some(instance) = instance else { return Ok(false) };
         let holder = self.static_member(instance).map(str::to_owned);
         if !is_unknown {
@@ -191,13 +197,18 @@ impl Step<'_> {
 
     fn ids(&self, named: &[(String, Vec<i32>)]) -> Partitions {
         let row =
-            |(name, all): &(String, Vec<i32>)| Some((self.scene.topics.topic_id(name)?, all.iter().copied().collect()));
+            |(name, all): &(String, Vec<i32>)| Some((self.env.topics.topic_id(name)?, all.iter().copied().collect()));
         named.iter().filter_map(row).collect()
     }
 
-    /// The member that speaks in its own epoch.
-    fn classic_member(&self, id: &str, instance: Option<&str>, generation: i32) -> Result<&ConsumerMember, Refusal> {
-        let id = self.member_who_speaks(id, instance)?;
+    /// Looks up a classic member and checks its generation.
+    fn classic_member(
+        &self,
+        id: &str,
+        instance: Option<&str>,
+        generation: i32,
+    ) -> Result<&ConsumerMember, RequestError> {
+        let id = self.validate_member(id, instance)?;
         let member = self.members.get(&id).filter(|m| m.is_classic()).ok_or(ErrorCode::UnknownMemberId)?;
         if member.current.epoch == generation { Ok(member) } else { Err(ErrorCode::IllegalGeneration.into()) }
     }
@@ -207,7 +218,7 @@ impl Step<'_> {
         self.timers.push(TimerChange::StartIfNone(id.to_owned(), Due::Join, timeout_ms));
     }
 
-    fn sync(&mut self, r: &SyncGroupRequest) -> Result<ResponseKind, Refusal> {
+    fn sync(&mut self, r: &SyncGroupRequest) -> Result<ResponseKind, RequestError> {
         let member = self.classic_member(&r.member_id, r.group_instance_id.as_deref(), r.generation_id)?;
         let first = member.subscription.classic.as_ref().and_then(|classic| classic.protocols.first());
         let differs = |theirs: Option<&str>, ours: Option<&str>| theirs.is_some() && theirs != ours;
@@ -216,12 +227,12 @@ impl Step<'_> {
         {
             return Err(ErrorCode::InconsistentGroupProtocol.into());
         }
-        // One that gives partitions back has joined already: it goes on from there.
+        // A member that is revoking partitions is already rebalancing, so it may continue.
         if self.assignment_epoch > member.current.epoch && member.current.state != MemberState::UnrevokedPartitions {
             // The timer runs although the request is refused.
             let id = r.member_id.to_string();
             self.wait_for_join(&id);
-            return Ok(sync_refusal(ErrorCode::RebalanceInProgress));
+            return Ok(sync_error(ErrorCode::RebalanceInProgress));
         }
         let assigned: Partitions =
             member.current.assigned.iter().map(|(topic, all)| (*topic, all.keys().copied().collect())).collect();
@@ -235,7 +246,7 @@ impl Step<'_> {
         Ok(ResponseKind::SyncGroup(response))
     }
 
-    fn beat_as_classic(&mut self, r: &HeartbeatRequest) -> Result<ErrorCode, Refusal> {
+    fn classic_heartbeat(&mut self, r: &HeartbeatRequest) -> Result<ErrorCode, RequestError> {
         let member = self.classic_member(&r.member_id, r.group_instance_id.as_deref(), r.generation_id)?;
         let must_join = member.current.epoch < self.assignment_epoch
             || member.current.state == MemberState::UnrevokedPartitions
@@ -248,7 +259,7 @@ impl Step<'_> {
         Ok(if must_join { ErrorCode::RebalanceInProgress } else { ErrorCode::None })
     }
 
-    /// Whether others still have partitions of its target (`waitingOnUnreleasedPartition`).
+    /// Whether other members still own partitions in this member's target assignment (`waitingOnUnreleasedPartition`).
     fn waits_for_others(&self, id: &str, member: &ConsumerMember) -> bool {
         let wanted = self.target.get(id).into_iter().flatten().flat_map(|(t, all)| all.iter().map(move |p| (*t, *p)));
         let has = |topic: &Uuid, partition: &i32| {
@@ -257,26 +268,27 @@ impl Step<'_> {
         wanted.into_iter().any(|(topic, partition)| !has(&topic, &partition) && self.is_owned(topic, partition))
     }
 
-    /// Administrators name a static member by its instance id alone.
-    fn who_leaves(&self, who: &MemberIdentity) -> Result<String, ErrorCode> {
-        let instance = who.group_instance_id.as_deref();
-        let holder = instance.and_then(|instance| self.static_member(instance)).filter(|_| who.member_id.is_empty());
+    /// Resolves a leaving member's ID. Admin clients identify a static member by its instance ID alone.
+    fn leaving_member_id(&self, identity: &MemberIdentity) -> Result<String, ErrorCode> {
+        let instance = identity.group_instance_id.as_deref();
+        let holder =
+            instance.and_then(|instance| self.static_member(instance)).filter(|_| identity.member_id.is_empty());
         match holder {
             Some(holder) => Ok(holder.to_owned()),
-            None => self.member_who_speaks(&who.member_id, instance).map_err(|refusal| refusal.error),
+            None => self.validate_member(&identity.member_id, instance).map_err(|refusal| refusal.error),
         }
     }
 }
 
-/// What a classic member is after it joined; it cannot subscribe by a pattern.
-fn joined(old: &Subscription, client_id: &str, r: &JoinGroupRequest, said: &Subscribed) -> Subscription {
+/// A classic member's subscription after JoinGroup. It never has a regex.
+fn joined(old: &Subscription, client_id: &str, r: &JoinGroupRequest, decoded: &Subscribed) -> Subscription {
     let protocols = r.protocols.iter().map(|p| (p.name.to_string(), p.metadata.clone())).collect();
     Subscription {
         instance_id: r.group_instance_id.as_ref().map(|id| id.to_string()).or_else(|| old.instance_id.clone()),
-        rack_id: said.rack_id.clone().or_else(|| old.rack_id.clone()),
+        rack_id: decoded.rack_id.clone().or_else(|| old.rack_id.clone()),
         client_id: client_id.to_owned(),
         client_host: CLIENT_HOST.to_owned(),
-        topics: said.topics.iter().cloned().collect(),
+        topics: decoded.topics.iter().cloned().collect(),
         regex: String::new(),
         rebalance_timeout_ms: r.rebalance_timeout_ms,
         assignor: old.assignor.clone(),

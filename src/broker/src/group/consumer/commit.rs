@@ -1,5 +1,6 @@
-//! Whose offsets count (`ConsumerGroup.validateOffsetCommit`, `validateOffsetFetch`). Serves OffsetCommit and OffsetFetch; invariant: who
-//! lost a partition cannot commit for it any more (KIP-1251).
+//! Validates OffsetCommit and OffsetFetch (`ConsumerGroup.validateOffsetCommit`, `validateOffsetFetch`).
+//!
+//! A member with a stale epoch can commit only for partitions that it has owned since that epoch (KIP-1251).
 
 use super::{ConsumerGroup, record::Owned};
 use ottla_wire::{ErrorCode, Uuid};
@@ -7,11 +8,11 @@ use ottla_wire::{ErrorCode, Uuid};
 /// Members of the consumer protocol have to commit with this version at least.
 const MEMBER_EPOCH_VERSION: i16 = 9;
 
-/// For which partitions a member may commit.
+/// The partitions for which a member may commit.
 #[derive(Clone, Debug)]
 pub(crate) enum CommitCheck {
     All,
-    /// It speaks in an epoch that is over: those that it has had since then.
+    /// The request has a stale epoch, so only partitions owned since that epoch are allowed.
     Since {
         epoch: i32,
         had: Vec<Owned>,
@@ -28,7 +29,7 @@ impl CommitCheck {
 }
 
 impl ConsumerGroup {
-    /// Who may commit now; an epoch below zero is a tool's, or of a consumer that assigns by itself.
+    /// Validates an offset commit. Admin clients and manually assigned consumers send a negative epoch.
     pub(in crate::group) fn may_commit(&self, id: &str, epoch: i32, version: i16) -> Result<CommitCheck, ErrorCode> {
         if epoch < 0 && self.members.is_empty() {
             return Ok(CommitCheck::All);
@@ -48,7 +49,7 @@ impl ConsumerGroup {
         }
     }
 
-    /// Who may ask for offsets as a member.
+    /// Validates the member ID and epoch of an OffsetFetch.
     pub(in crate::group) fn may_fetch(&self, id: &str, epoch: i32) -> Result<(), ErrorCode> {
         let member = self.members.get(id).ok_or(ErrorCode::UnknownMemberId)?;
         match member.current.epoch == epoch {

@@ -1,5 +1,5 @@
-//! A consumer group as tools and pictures see it (`ConsumerGroup.asDescribedGroup`). Serves admin clients and the lab; invariant: partitions
-//! of topics that are no more are not shown.
+//! Describes a consumer group for admin clients and the lab (`ConsumerGroup.asDescribedGroup`). Partitions of deleted topics
+//! are omitted.
 
 use super::{
     super::{TopicLookup, partitions::Partitions},
@@ -16,7 +16,7 @@ use ottla_wire::{
 use std::collections::BTreeMap;
 
 impl ConsumerMember {
-    /// What it answers for: what it has, and what it has not given back yet.
+    /// The member's assigned partitions plus those pending revocation.
     fn owned(&self) -> Partitions {
         let mut all = Partitions::new();
         let places = |owned: &Owned| -> Vec<(Uuid, i32)> {
@@ -45,7 +45,7 @@ fn named(all: &Partitions, topics: &dyn TopicLookup) -> BTreeMap<String, Vec<i32
 }
 
 impl ConsumerGroup {
-    /// The row of ConsumerGroupDescribe.
+    /// The group's entry in a ConsumerGroupDescribe response.
     pub(in crate::group) fn described(&self, default_assignor: &str, topics: &dyn TopicLookup) -> DescribedGroup {
         let member = |(id, m): (&String, &ConsumerMember)| {
             let s = &m.subscription;
@@ -75,7 +75,7 @@ impl ConsumerGroup {
             .with_authorized_operations(i32::MIN)
     }
 
-    /// What pictures show, but for offsets.
+    /// A snapshot of the group, without offsets.
     pub(in crate::group) fn view(&self, topics: &dyn TopicLookup) -> GroupView {
         let member = |(id, m): (&String, &ConsumerMember)| MemberView {
             member_id: id.clone(),

@@ -1,12 +1,12 @@
-//! ConsumerGroupHeartbeat (`consumerGroupHeartbeat`). Serves members of the consumer protocol: one request joins, subscribes, acknowledges
-//! and leaves. Invariant: a member that is refused has changed nothing.
+//! Handles ConsumerGroupHeartbeat (`consumerGroupHeartbeat`), which members use to join, subscribe, acknowledge assignments and
+//! leave. A rejected request changes nothing.
 
 use super::{
     super::{
-        CLIENT_HOST, Decision, GroupCoordinator, Refusal, RequestContext, StepContext, decision::Outcome, kinds::Group,
-        partitions::Partitions, record::GroupRecord,
+        CLIENT_HOST, Decision, GroupCoordinator, RequestContext, RequestError, StepContext, decision::Outcome,
+        kinds::Group, partitions::Partitions, record::GroupRecord,
     },
-    AWAY_EPOCH, ConsumerMember, LEFT_EPOCH,
+    ConsumerMember, LEAVE_EPOCH, STATIC_LEAVE_EPOCH,
     patterns::PatternChange,
     record::{Owned, Subscription},
     step::Step,
@@ -21,70 +21,70 @@ use ottla_wire::{
 };
 use std::collections::BTreeMap;
 
-/// From this version on consumers make their member ids (KIP-1082).
+/// From this version on, consumers generate their own member IDs (KIP-1082).
 const OWN_MEMBER_ID_VERSION: i16 = 1;
 
 impl GroupCoordinator {
     pub(in crate::group) fn consumer_heartbeat(
         &mut self,
-        asked: &mut RequestContext<'_>,
+        ctx: &mut RequestContext<'_>,
         r: &ConsumerGroupHeartbeatRequest,
     ) -> Vec<Decision> {
         let partition = self.partition_for(&r.group_id);
-        let done = check_request(asked.version, r, &self.config.consumer.assignors)
-            .and_then(|()| self.take_heartbeat(asked, partition, r));
+        let done = check_request(ctx.version, r, &self.config.consumer.assignors)
+            .and_then(|()| self.take_heartbeat(ctx, partition, r));
         let (mut out, response) = done.unwrap_or_else(|refusal| {
             let response = ConsumerGroupHeartbeatResponse::default()
                 .with_error_code(refusal.error.code())
                 .with_error_message(refusal.message());
             (Outcome::default(), response)
         });
-        out.reply(asked.id, ResponseKind::ConsumerGroupHeartbeat(response));
+        out.reply(ctx.id, ResponseKind::ConsumerGroupHeartbeat(response));
         out.decision(partition).into_iter().collect()
     }
 
     fn take_heartbeat(
         &mut self,
-        asked: &mut RequestContext<'_>,
+        ctx: &mut RequestContext<'_>,
         partition: i32,
         r: &ConsumerGroupHeartbeatRequest,
-    ) -> Result<(Outcome, ConsumerGroupHeartbeatResponse), Refusal> {
-        let scene = StepContext { clock: asked.clock(), topics: asked.topics, config: &self.config };
+    ) -> Result<(Outcome, ConsumerGroupHeartbeatResponse), RequestError> {
+        let env = StepContext { clock: ctx.clock(), topics: ctx.topics, config: &self.config };
         let shard = self.shards.get_mut(&partition).ok_or(ErrorCode::NotCoordinator)?;
         let is_joining = r.member_epoch == 0;
         let is_busy = shard.timers.resolves_patterns(&r.group_id);
-        let waiting = if is_joining { shard.make_way_for_consumers(&r.group_id, scene)? } else { Vec::new() };
+        let waiting = if is_joining { shard.prepare_upgrade(&r.group_id, env)? } else { Vec::new() };
         let mut step = match shard.groups.get(&*r.group_id.0) {
-            Some(Group::Consumer(group)) => Step::for_group(scene, group),
+            Some(Group::Consumer(group)) => Step::for_group(env, group),
             Some(Group::Classic(group)) if is_joining && group.is_empty() => {
                 let before = vec![GroupRecord::Classic { group: group.id.clone(), value: None }];
-                Step::first(scene, &r.group_id, before)
+                Step::first(env, &r.group_id, before)
             }
-            Some(Group::Classic(group)) if is_joining => Step::upgraded(scene, group)?,
-            None if is_joining => Step::first(scene, &r.group_id, Vec::new()),
+            Some(Group::Classic(group)) if is_joining => Step::upgraded(env, group)?,
+            None if is_joining => Step::first(env, &r.group_id, Vec::new()),
             Some(_) => return Err(not_found(format!("Group {} is not a consumer group.", &*r.group_id.0))),
             None if r.member_epoch > 0 => {
                 return Err(not_found(format!("Consumer group {} not found.", &*r.group_id.0)));
             }
             None => return Err(not_found(format!("Group {} not found.", &*r.group_id.0))),
         };
-        let response = if r.member_epoch < 0 { step.let_go(partition, r)? } else { step.beat(asked, is_busy, r)? };
+        let response = if r.member_epoch < 0 { step.handle_leave(partition, r)? } else { step.beat(ctx, is_busy, r)? };
         let (mut out, timers) = step.finish();
         out.replies.extend(waiting);
-        timers.into_iter().for_each(|change| shard.timers.apply(&r.group_id, change, asked.now));
+        timers.into_iter().for_each(|change| shard.timers.apply(&r.group_id, change, ctx.now));
         Ok((out, response))
     }
 }
 
-fn not_found(text: String) -> Refusal {
-    Refusal::new(ErrorCode::GroupIdNotFound, text)
+fn not_found(text: String) -> RequestError {
+    RequestError::new(ErrorCode::GroupIdNotFound, text)
 }
 
-/// What can be said without knowing the group (`throwIfConsumerGroupHeartbeatRequestIsInvalid`).
-fn check_request(version: i16, r: &ConsumerGroupHeartbeatRequest, assignors: &[String]) -> Result<(), Refusal> {
-    let invalid = |text: &str| Err(Refusal::new(ErrorCode::InvalidRequest, text));
+/// Validation that needs no group state (`throwIfConsumerGroupHeartbeatRequestIsInvalid`).
+fn check_request(version: i16, r: &ConsumerGroupHeartbeatRequest, assignors: &[String]) -> Result<(), RequestError> {
+    let invalid = |text: &str| Err(RequestError::new(ErrorCode::InvalidRequest, text));
     let is_blank = |text: Option<&str>| text.is_some_and(|text| text.trim().is_empty());
-    let needs_id = version >= OWN_MEMBER_ID_VERSION || r.member_epoch > 0 || r.member_epoch == LEFT_EPOCH;
+    let needs_id = version >= OWN_MEMBER_ID_VERSION || r.member_epoch > 0 || r.member_epoch == LEAVE_EPOCH;
     if needs_id && is_blank(Some(&r.member_id)) {
         return invalid("MemberId can't be empty.");
     }
@@ -101,21 +101,21 @@ fn check_request(version: i16, r: &ConsumerGroupHeartbeatRequest, assignors: &[S
         0 if r.subscribed_topic_names.is_none() && r.subscribed_topic_regex.is_none() => {
             return invalid("Either SubscribedTopicNames or SubscribedTopicRegex must be non-null when (re-)joining.");
         }
-        AWAY_EPOCH if r.instance_id.is_none() => return invalid("InstanceId can't be null."),
-        epoch if epoch < AWAY_EPOCH => return invalid("MemberEpoch is invalid."),
+        STATIC_LEAVE_EPOCH if r.instance_id.is_none() => return invalid("InstanceId can't be null."),
+        epoch if epoch < STATIC_LEAVE_EPOCH => return invalid("MemberEpoch is invalid."),
         _ => {}
     }
     match r.server_assignor.as_deref() {
         Some(name) if !assignors.iter().any(|known| known == name) => {
             let text =
                 format!("ServerAssignor {name} is not supported. Supported assignors: {}.", assignors.join(", "));
-            Err(Refusal::new(ErrorCode::UnsupportedAssignor, text))
+            Err(RequestError::new(ErrorCode::UnsupportedAssignor, text))
         }
         _ => Ok(()),
     }
 }
 
-/// What a member says that it has; `None` if it did not change.
+/// The partitions that the member reports owning, or `None` if unchanged.
 fn owned(r: &ConsumerGroupHeartbeatRequest) -> Option<Partitions> {
     let topics = r.topic_partitions.as_ref()?;
     Some(topics.iter().map(|t| (t.topic_id, t.partitions.iter().copied().collect())).collect())
@@ -124,69 +124,69 @@ fn owned(r: &ConsumerGroupHeartbeatRequest) -> Option<Partitions> {
 impl Step<'_> {
     fn beat(
         &mut self,
-        asked: &mut RequestContext<'_>,
+        ctx: &mut RequestContext<'_>,
         is_busy: bool,
         r: &ConsumerGroupHeartbeatRequest,
-    ) -> Result<ConsumerGroupHeartbeatResponse, Refusal> {
-        self.check_room(&r.member_id)?;
+    ) -> Result<ConsumerGroupHeartbeatResponse, RequestError> {
+        self.check_capacity(&r.member_id)?;
         let id = match r.member_id.is_empty() {
-            true => java::uuid_text(java::random_uuid(|| asked.rng.uuid_bytes())),
+            true => java::uuid_text(java::random_uuid(|| ctx.rng.uuid_bytes())),
             false => r.member_id.to_string(),
         };
         let owned = owned(r);
         self.admit(&id, r, owned.as_ref())?;
         let before = self.members.get(&id).cloned().unwrap_or_else(ConsumerMember::newcomer);
-        let subscription = renewed(&before.subscription, asked.client_id, r);
+        let subscription = renewed(&before.subscription, ctx.client_id, r);
         let (resubscribed, bumps) = self.subscribe(&id, &before.subscription, subscription)?;
-        self.maybe_look_at_patterns(is_busy);
+        self.maybe_refresh_patterns(is_busy);
         self.refresh(bumps);
         self.maybe_assign();
         self.reconcile(&id, owned.as_ref(), resubscribed);
         self.renew_session(&id);
         let current = self.members.get(&id).map(|m| m.current.clone()).unwrap_or_default();
         let interval_ms =
-            self.setting_ms("consumer.heartbeat.interval.ms", self.scene.config.consumer.heartbeat_interval_ms);
-        // Who says everything anew is told everything anew.
+            self.setting_ms("consumer.heartbeat.interval.ms", self.env.config.consumer.heartbeat_interval_ms);
+        // A full request always gets the assignment in its response.
         let is_full = r.rebalance_timeout_ms != -1
             && (r.subscribed_topic_names.is_some() || r.subscribed_topic_regex.is_some())
             && owned.is_some();
-        let tells = r.member_epoch == 0 || is_full || before.current.assigned != current.assigned;
+        let sends_assignment = r.member_epoch == 0 || is_full || before.current.assigned != current.assigned;
         Ok(ConsumerGroupHeartbeatResponse::default()
             .with_member_id(Some(str_bytes(&id)))
             .with_member_epoch(current.epoch)
             .with_heartbeat_interval_ms(interval_ms)
-            .with_assignment(tells.then(|| assignment(&current.assigned))))
+            .with_assignment(sends_assignment.then(|| assignment(&current.assigned))))
     }
 
     /// `throwIfConsumerGroupIsFull`.
-    pub(super) fn check_room(&self, id: &str) -> Result<(), Refusal> {
-        let max = self.scene.config.consumer.max_size;
+    pub(super) fn check_capacity(&self, id: &str) -> Result<(), RequestError> {
+        let max = self.env.config.consumer.max_size;
         if (self.members.len() as u64) < max || self.members.contains_key(id) {
             return Ok(());
         }
         let text = format!("The consumer group has reached its maximum capacity of {max} members.");
-        Err(Refusal::new(ErrorCode::GroupMaxSizeReached, text))
+        Err(RequestError::new(ErrorCode::GroupMaxSizeReached, text))
     }
 
-    /// Whether the one who speaks is a member, or may become one (`getOrMaybeSubscribe…ConsumerGroupMember`).
+    /// Checks that the sender is a member or may join (`getOrMaybeSubscribe…ConsumerGroupMember`).
     fn admit(
         &mut self,
         id: &str,
         r: &ConsumerGroupHeartbeatRequest,
         owned: Option<&Partitions>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), RequestError> {
         let is_joining = r.member_epoch == 0;
         let holder =
             r.instance_id.as_deref().map(|instance| (instance, self.static_member(instance).map(str::to_owned)));
         match holder {
             Some((instance, Some(old))) if is_joining => {
-                let other = self.members.get(&old).filter(|m| m.current.epoch != AWAY_EPOCH && !m.is_classic());
+                let other = self.members.get(&old).filter(|m| m.current.epoch != STATIC_LEAVE_EPOCH && !m.is_classic());
                 if other.is_some() {
                     let text = format!(
                         "Static member {id} with instance id {instance} cannot join the group because the instance id is \
                          owned by {old} member."
                     );
-                    return Err(Refusal::new(ErrorCode::UnreleasedInstanceId, text));
+                    return Err(RequestError::new(ErrorCode::UnreleasedInstanceId, text));
                 }
                 self.replace(&old, id);
                 Ok(())
@@ -200,9 +200,9 @@ impl Step<'_> {
         }
     }
 
-    /// Whether a member speaks in its epoch, or in the one before if it can't have heard of a new one
+    /// Accepts the current member epoch, or the previous one if the member may have missed the last response
     /// (`throwIfConsumerGroupMemberEpochIsInvalid`).
-    fn check_epoch(&self, id: &str, epoch: i32, owned: Option<&Partitions>) -> Result<(), Refusal> {
+    fn check_epoch(&self, id: &str, epoch: i32, owned: Option<&Partitions>) -> Result<(), RequestError> {
         let Some(member) = self.members.get(id) else { return Err(self.unknown_member(id)) };
         let current = &member.current;
         let is_retry =
@@ -216,16 +216,16 @@ impl Step<'_> {
             if epoch > current.epoch { "greater" } else { "smaller" },
             current.epoch
         );
-        Err(Refusal::new(ErrorCode::FencedMemberEpoch, text))
+        Err(RequestError::new(ErrorCode::FencedMemberEpoch, text))
     }
 
-    /// Writes down what a member says of itself: whether it reads other topics than before, and whether a new target is needed for that.
+    /// Stores a member's subscription. Returns whether it changed, and whether a new target assignment is needed.
     pub(super) fn subscribe(
         &mut self,
         id: &str,
         old: &Subscription,
         new: Subscription,
-    ) -> Result<(bool, bool), Refusal> {
+    ) -> Result<(bool, bool), RequestError> {
         let (names_changed, pattern) = (new.topics != old.topics, new.regex.clone());
         if new != *old || !self.members.contains_key(id) {
             self.write(super::ConsumerRecord::Member(id.to_owned(), Some(new)));
@@ -235,7 +235,7 @@ impl Step<'_> {
     }
 }
 
-/// What a member is after a heartbeat: what it did not mention stays.
+/// The subscription after a heartbeat. Omitted fields keep their values.
 fn renewed(old: &Subscription, client_id: &str, r: &ConsumerGroupHeartbeatRequest) -> Subscription {
     let text = |new: Option<&str>, old: &Option<String>| new.map(str::to_owned).or_else(|| old.clone());
     let topics = r.subscribed_topic_names.as_ref().map(|names| names.iter().map(|name| name.to_string()).collect());

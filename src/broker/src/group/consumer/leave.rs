@@ -1,12 +1,11 @@
-//! Who leaves a consumer group, of itself or because it was silent (`consumerGroupLeave`, `consumerGroupFenceMembers`). Serves heartbeats
-//! and timers; invariant: who is gone owns nothing.
+//! Removes members that leave or time out, and releases their partitions (`consumerGroupLeave`, `consumerGroupFenceMembers`).
 
 use super::{
     super::{
-        Refusal,
+        RequestError,
         timers::{Due, TimerChange},
     },
-    AWAY_EPOCH, ConsumerRecord,
+    ConsumerRecord, STATIC_LEAVE_EPOCH,
     record::{CurrentAssignment, MemberState, Owned},
     step::Step,
 };
@@ -18,15 +17,15 @@ use ottla_wire::{
 };
 
 impl Step<'_> {
-    /// A member says that it leaves; a static one may say that it will be back.
-    pub(super) fn let_go(
+    /// Handles a leave heartbeat. A static member may leave temporarily.
+    pub(super) fn handle_leave(
         &mut self,
         partition: i32,
         r: &ConsumerGroupHeartbeatRequest,
-    ) -> Result<ConsumerGroupHeartbeatResponse, Refusal> {
-        let id = self.member_who_speaks(&r.member_id, r.instance_id.as_deref())?;
-        if r.member_epoch == AWAY_EPOCH && r.instance_id.is_some() {
-            self.keep_place(&id);
+    ) -> Result<ConsumerGroupHeartbeatResponse, RequestError> {
+        let id = self.validate_member(&r.member_id, r.instance_id.as_deref())?;
+        if r.member_epoch == STATIC_LEAVE_EPOCH && r.instance_id.is_some() {
+            self.leave_temporarily(&id);
         } else {
             self.log(&format!("Member {id} left the consumer group."));
             self.fence(partition, std::slice::from_ref(&id));
@@ -36,12 +35,12 @@ impl Step<'_> {
             .with_member_epoch(r.member_epoch))
     }
 
-    pub(super) fn unknown_member(&self, id: &str) -> Refusal {
-        Refusal::new(ErrorCode::UnknownMemberId, format!("Member {id} is not a member of group {}.", self.id))
+    pub(super) fn unknown_member(&self, id: &str) -> RequestError {
+        RequestError::new(ErrorCode::UnknownMemberId, format!("Member {id} is not a member of group {}.", self.id))
     }
 
-    /// The id of a member that is known, and that no other one has taken the instance id from.
-    pub(super) fn member_who_speaks(&self, id: &str, instance: Option<&str>) -> Result<String, Refusal> {
+    /// Checks that the member exists and still holds its instance ID, and returns its member ID.
+    pub(super) fn validate_member(&self, id: &str, instance: Option<&str>) -> Result<String, RequestError> {
         match instance {
             Some(instance) => self.check_holder(id, instance, self.static_member(instance).map(str::to_owned)),
             None if self.members.contains_key(id) => Ok(id.to_owned()),
@@ -49,22 +48,28 @@ impl Step<'_> {
         }
     }
 
-    pub(super) fn check_holder(&self, id: &str, instance: &str, holder: Option<String>) -> Result<String, Refusal> {
+    pub(super) fn check_holder(
+        &self,
+        id: &str,
+        instance: &str,
+        holder: Option<String>,
+    ) -> Result<String, RequestError> {
         match holder {
-            None => Err(Refusal::new(ErrorCode::UnknownMemberId, format!("Instance id {instance} is unknown."))),
+            None => Err(RequestError::new(ErrorCode::UnknownMemberId, format!("Instance id {instance} is unknown."))),
             Some(holder) if holder != id => {
                 let text = format!("Static member {id} with instance id {instance} was fenced by member {holder}.");
-                Err(Refusal::new(ErrorCode::FencedInstanceId, text))
+                Err(RequestError::new(ErrorCode::FencedInstanceId, text))
             }
             Some(holder) => Ok(holder),
         }
     }
 
     /// A static member keeps its partitions while it is away, until its session ends.
-    fn keep_place(&mut self, id: &str) {
+    fn leave_temporarily(&mut self, id: &str) {
         let Some(member) = self.members.get(id) else { return };
-        let mut current = CurrentAssignment { epoch: AWAY_EPOCH, revoking: Owned::new(), ..member.current.clone() };
-        // To whoever comes back under a new id they are given from the first epoch on.
+        let mut current =
+            CurrentAssignment { epoch: STATIC_LEAVE_EPOCH, revoking: Owned::new(), ..member.current.clone() };
+        // The replacement member starts at epoch 0, so reset the partitions' assignment epochs.
         current.assigned.values_mut().flat_map(|partitions| partitions.values_mut()).for_each(|epoch| *epoch = 0);
         self.write(ConsumerRecord::Current(id.to_owned(), Some(current)));
     }
@@ -75,7 +80,7 @@ impl Step<'_> {
         self.write(ConsumerRecord::Member(id.to_owned(), None));
     }
 
-    /// A static member is back under a new id: it takes its old place.
+    /// Transfers a static member's state to its new member ID.
     pub(super) fn replace(&mut self, old: &str, new: &str) {
         let Some(mut member) = self.members.get(old).cloned() else { return };
         let target = self.target.get(old).cloned().unwrap_or_default();
@@ -86,7 +91,7 @@ impl Step<'_> {
         self.write(ConsumerRecord::Current(new.to_owned(), Some(member.current)));
     }
 
-    /// Takes members out. If only members of the classic protocol are left the group becomes a classic one.
+    /// Removes members. The group may be downgraded if only classic members remain.
     pub(in crate::group) fn fence(&mut self, partition: i32, ids: &[String]) {
         if ids.is_empty() {
             return;
@@ -104,7 +109,7 @@ impl Step<'_> {
         self.refresh(true);
     }
 
-    /// The group was loaded: its members have their time from now on.
+    /// Starts the members' timers after the group is loaded.
     pub(in crate::group) fn start_timers(&mut self) {
         let ids: Vec<String> = self.members.keys().cloned().collect();
         for id in ids {
@@ -117,11 +122,11 @@ impl Step<'_> {
         }
     }
 
-    /// What a member had to do in time it did not do.
-    pub(in crate::group) fn time_is_up(&mut self, partition: i32, id: &str, due: Due) {
+    /// Handles an expired timer: resolves regexes, or fences the member.
+    pub(in crate::group) fn on_timeout(&mut self, partition: i32, id: &str, due: Due) {
         match due {
             Due::Patterns => self.resolve_patterns(),
-            // It went on in time.
+            // The member has already left that epoch.
             Due::Rebalance { epoch } if self.members.get(id).is_none_or(|m| m.current.epoch != epoch) => {}
             _ => {
                 let Some(member) = self.members.get(id) else { return };

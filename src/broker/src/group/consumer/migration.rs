@@ -1,9 +1,8 @@
-//! Groups with members that change their protocol (`convertToConsumerGroup`, `convertToClassicGroup`). Serves joining and leaving;
-//! invariant: whatever members had before they have after.
+//! Online migration between classic and consumer groups (`convertToConsumerGroup`, `convertToClassicGroup`).
 
 use super::{
     super::{
-        Refusal, StepContext,
+        RequestError, StepContext,
         classic::{ClassicGroup, Member},
         config::GroupConfig,
         consumer_protocol,
@@ -18,32 +17,33 @@ use bytes::Bytes;
 use ottla_wire::{ErrorCode, Uuid};
 use std::collections::{BTreeMap, BTreeSet};
 
-fn refused(group: &str, why: &str) -> Refusal {
+fn upgrade_error(group: &str, why: &str) -> RequestError {
     let text = format!("Cannot upgrade classic group {group} to consumer group because {why}.");
-    Refusal::new(ErrorCode::GroupIdNotFound, text)
+    RequestError::new(ErrorCode::GroupIdNotFound, text)
 }
 
 /// Whether a group with members may become a consumer group (`validateOnlineUpgrade`).
-pub(in crate::group) fn check_upgrade(group: &ClassicGroup, config: &GroupConfig) -> Result<(), Refusal> {
+pub(in crate::group) fn check_upgrade(group: &ClassicGroup, config: &GroupConfig) -> Result<(), RequestError> {
     if !config.consumer.migration.upgrades {
-        Err(refused(&group.id, "online upgrade is disabled"))
-    } else if !group.is_of_consumers() {
-        Err(refused(&group.id, "the group does not use the consumer embedded protocol"))
+        Err(upgrade_error(&group.id, "online upgrade is disabled"))
+    } else if !group.is_consumer_type() {
+        Err(upgrade_error(&group.id, "the group does not use the consumer embedded protocol"))
     } else if group.members.len() as u64 > config.consumer.max_size {
-        Err(refused(&group.id, "the group size exceeds the consumer group maximum size"))
+        Err(upgrade_error(&group.id, "the group size exceeds the consumer group maximum size"))
     } else {
         Ok(())
     }
 }
 
-/// What a classic member is in a consumer group, and what it has.
+/// Converts a classic member's subscription and assignment for a consumer group.
 fn converted(
     group: &ClassicGroup,
     member: &Member,
-    scene: StepContext<'_>,
-) -> Result<(Subscription, Partitions), Refusal> {
-    let malformed = |_| refused(&group.id, "the embedded consumer protocol is malformed");
-    let said = consumer_protocol::Subscribed::read(&member.metadata(group.protocol.as_deref())).map_err(malformed)?;
+    env: StepContext<'_>,
+) -> Result<(Subscription, Partitions), RequestError> {
+    let malformed = |_| upgrade_error(&group.id, "the embedded consumer protocol is malformed");
+    let details =
+        consumer_protocol::Subscribed::read(&member.metadata(group.protocol.as_deref())).map_err(malformed)?;
     let (assignment, user_data) = match member.assignment.is_empty() {
         true => Default::default(),
         false => consumer_protocol::read_assignment(&member.assignment).map_err(malformed)?,
@@ -51,16 +51,16 @@ fn converted(
     if !user_data.is_empty() {
         let why = "an unsupported custom assignor is in use. Please refer to the documentation or switch to a default assignor \
                    before re-attempting the upgrade";
-        return Err(refused(&group.id, why));
+        return Err(upgrade_error(&group.id, why));
     }
-    let known = assignment.into_iter().filter_map(|(name, all)| Some((scene.topics.topic_id(&name)?, all)));
+    let known = assignment.into_iter().filter_map(|(name, all)| Some((env.topics.topic_id(&name)?, all)));
     let had: Partitions = known.map(|(topic, all)| (topic, all.into_iter().collect::<BTreeSet<i32>>())).collect();
     let subscription = Subscription {
         instance_id: member.instance_id.clone(),
-        rack_id: said.rack_id,
+        rack_id: details.rack_id,
         client_id: member.client_id.clone(),
         client_host: member.client_host.clone(),
-        topics: said.topics.into_iter().collect(),
+        topics: details.topics.into_iter().collect(),
         regex: String::new(),
         rebalance_timeout_ms: member.rebalance_timeout_ms,
         assignor: None,
@@ -72,23 +72,23 @@ fn converted(
     Ok((subscription, had.into_iter().filter(|(_, all)| !all.is_empty()).collect()))
 }
 
-/// Partitions that were all given in one epoch.
-fn since(had: &Partitions, epoch: i32) -> Owned {
+/// Gives every partition the same assignment epoch.
+fn with_epoch(had: &Partitions, epoch: i32) -> Owned {
     let row =
         |(topic, all): (&Uuid, &BTreeSet<i32>)| (*topic, all.iter().map(|partition| (*partition, epoch)).collect());
     had.iter().map(row).collect()
 }
 
 impl<'a> Step<'a> {
-    /// The first step of a group that was a classic one with members. They go on as they are, and are told to join anew.
-    pub(super) fn upgraded(scene: StepContext<'a>, group: &ClassicGroup) -> Result<Step<'a>, Refusal> {
+    /// Converts a non-empty classic group into a consumer group. Its members keep their assignments.
+    pub(super) fn upgraded(env: StepContext<'a>, group: &ClassicGroup) -> Result<Step<'a>, RequestError> {
         let epoch = group.generation;
         let mut members = BTreeMap::new();
         for (id, member) in &group.members {
-            members.insert(id.clone(), converted(group, member, scene)?);
+            members.insert(id.clone(), converted(group, member, env)?);
         }
         let before = vec![GroupRecord::Classic { group: group.id.clone(), value: None }];
-        let mut step = Step::first(scene, &group.id, before);
+        let mut step = Step::first(env, &group.id, before);
         for (id, (subscription, _)) in &members {
             step.write(ConsumerRecord::Member(id.clone(), Some(subscription.clone())));
         }
@@ -98,7 +98,7 @@ impl<'a> Step<'a> {
         }
         step.write(ConsumerRecord::TargetEpoch(Some((epoch, 0))));
         for (id, (_, had)) in &members {
-            let (state, assigned) = (MemberState::Stable, since(had, epoch));
+            let (state, assigned) = (MemberState::Stable, with_epoch(had, epoch));
             let current = CurrentAssignment { epoch, previous_epoch: epoch, state, assigned, revoking: Owned::new() };
             step.write(ConsumerRecord::Current(id.clone(), Some(current)));
             step.renew_session(id);
@@ -108,29 +108,29 @@ impl<'a> Step<'a> {
 }
 
 impl Step<'_> {
-    /// Whether all who are left speak the classic protocol, and the group may follow them (`validateOnlineDowngrade…`).
+    /// Whether only classic members remain and the configuration allows a downgrade (`validateOnlineDowngrade…`).
     pub(super) fn may_downgrade(&self) -> bool {
-        let config = self.scene.config;
+        let config = self.env.config;
         let all_classic = !self.members.is_empty() && self.members.values().all(|m| m.is_classic());
         all_classic && config.consumer.migration.downgrades && self.members.len() as u64 <= config.max_size
     }
 
-    /// Makes it a classic group, whose members have their targets.
+    /// Converts the group into a classic group, in which each member has its target assignment.
     pub(super) fn downgrade(&mut self, partition: i32, rebalances: bool) {
-        let mut classic = ClassicGroup::new(&self.id, self.scene.clock.wall_ms);
+        let mut classic = ClassicGroup::new(&self.id, self.env.clock.wall_ms);
         let mut assignments: BTreeMap<String, Bytes> = BTreeMap::new();
         for (id, member) in &self.members {
-            let said = member.subscription.clone();
-            let Some(metadata) = said.classic else { continue };
+            let details = member.subscription.clone();
+            let Some(metadata) = details.classic else { continue };
             let version = consumer_protocol::version(metadata.protocols.first().map(|(_, bytes)| bytes));
             let target = self.target.get(id).cloned().unwrap_or_default();
             assignments.insert(id.clone(), consumer_protocol::write_assignment(version, &self.names(&target)));
             let member = Member {
-                instance_id: said.instance_id,
-                client_id: said.client_id,
-                client_host: said.client_host,
+                instance_id: details.instance_id,
+                client_id: details.client_id,
+                client_host: details.client_host,
                 session_timeout_ms: metadata.session_timeout_ms,
-                rebalance_timeout_ms: said.rebalance_timeout_ms,
+                rebalance_timeout_ms: details.rebalance_timeout_ms,
                 protocols: metadata.protocols,
                 ..Member::new(id)
             };
@@ -141,13 +141,13 @@ impl Step<'_> {
         let tombstones = self.tombstones();
         self.out.records.extend(tombstones);
         self.out.records.push(classic.record(&assignments));
-        self.hand_over(partition, rebalances);
+        self.schedule_downgrade(partition, rebalances);
     }
 
-    /// Partitions by the names of their topics.
+    /// Resolves topic IDs to names, skipping deleted topics.
     pub(super) fn names(&self, all: &Partitions) -> Vec<(String, Vec<i32>)> {
         let row = |(topic, partitions): (&Uuid, &BTreeSet<i32>)| {
-            Some((self.scene.topics.topic_name(*topic)?, partitions.iter().copied().collect()))
+            Some((self.env.topics.topic_name(*topic)?, partitions.iter().copied().collect()))
         };
         all.iter().filter_map(row).collect()
     }

@@ -1,5 +1,6 @@
-//! One consumer group (`ConsumerGroup`, KIP-848): the coordinator assigns, members reconcile. Serves the coordinator; invariant: the
-//! fields change by `replay` alone, and what can be told from them is not kept beside them.
+//! A consumer group (`ConsumerGroup`, KIP-848). The coordinator computes a target assignment, and members reconcile towards it.
+//!
+//! Only `replay` changes the fields. Derived state is computed on demand.
 
 mod assign;
 mod classic_members;
@@ -20,12 +21,12 @@ use ottla_wire::Uuid;
 use record::{ConsumerRecord, CurrentAssignment, MemberState, Owned, Resolved, Subscription};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The epoch of a member that leaves, or is on its way out (`LEAVE_GROUP_MEMBER_EPOCH`).
-const LEFT_EPOCH: i32 = -1;
-/// The epoch of a static member that will be back (`LEAVE_GROUP_STATIC_MEMBER_EPOCH`).
-const AWAY_EPOCH: i32 = -2;
+/// The member epoch that means leaving the group (`LEAVE_GROUP_MEMBER_EPOCH`).
+const LEAVE_EPOCH: i32 = -1;
+/// The member epoch of a static member that leaves temporarily (`LEAVE_GROUP_STATIC_MEMBER_EPOCH`).
+const STATIC_LEAVE_EPOCH: i32 = -2;
 
-/// Where a group stands (`ConsumerGroupState`). A dead group is not kept: it is not there.
+/// The group's state (`ConsumerGroupState`). There is no `Dead` state, because dead groups are removed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ConsumerGroupState {
     Empty,
@@ -45,7 +46,7 @@ impl ConsumerGroupState {
     }
 }
 
-/// A member: what it said of itself, and what it has.
+/// A member's subscription and current assignment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct ConsumerMember {
     pub(crate) subscription: Subscription,
@@ -53,19 +54,19 @@ pub(crate) struct ConsumerMember {
 }
 
 impl ConsumerMember {
-    /// One that has never been in any epoch.
+    /// A new member with no previous epoch.
     fn newcomer() -> ConsumerMember {
         let current = CurrentAssignment { previous_epoch: -1, ..CurrentAssignment::default() };
         ConsumerMember { current, ..ConsumerMember::default() }
     }
 
-    /// Whether it has a partition, or has not given it back yet.
+    /// Whether the partition is assigned to the member or pending revocation.
     pub(crate) fn owns(&self, topic: Uuid, partition: i32) -> bool {
         let has = |owned: &Owned| owned.get(&topic).is_some_and(|partitions| partitions.contains_key(&partition));
         has(&self.current.assigned) || has(&self.current.revoking)
     }
 
-    /// Whether it speaks the classic protocol.
+    /// Whether the member uses the classic protocol.
     pub(crate) fn is_classic(&self) -> bool {
         self.subscription.classic.is_some()
     }
@@ -80,7 +81,7 @@ impl ConsumerMember {
 #[derive(Clone, Debug)]
 pub(crate) struct ConsumerGroup {
     pub(crate) id: String,
-    /// Grows when a new target assignment is needed.
+    /// The group epoch, incremented when a new target assignment is needed.
     pub(crate) epoch: i32,
     pub(crate) metadata_hash: i64,
     pub(crate) members: BTreeMap<String, ConsumerMember>,
@@ -105,7 +106,7 @@ impl ConsumerGroup {
         }
     }
 
-    /// Takes in a record. The group's own tombstone is not for it but for who keeps it.
+    /// Applies a record. The shard handles the group's own tombstone.
     pub(crate) fn replay(&mut self, record: ConsumerRecord) {
         match record {
             ConsumerRecord::Group(Some(stored)) => {
@@ -125,7 +126,7 @@ impl ConsumerGroup {
             ConsumerRecord::Current(id, Some(current)) => self.members.entry(id).or_default().current = current,
             ConsumerRecord::Current(id, None) => {
                 if let Some(member) = self.members.get_mut(&id) {
-                    let (epoch, previous_epoch) = (LEFT_EPOCH, LEFT_EPOCH);
+                    let (epoch, previous_epoch) = (LEAVE_EPOCH, LEAVE_EPOCH);
                     member.current = CurrentAssignment { epoch, previous_epoch, ..CurrentAssignment::default() };
                 }
             }
@@ -146,13 +147,13 @@ impl ConsumerGroup {
         }
     }
 
-    /// All topics that members read, by name or by a pattern that was resolved.
+    /// All topics that members subscribe to, by name or by a resolved regex.
     pub(crate) fn subscribed_topics(&self) -> BTreeSet<String> {
         let by_name = self.members.values().flat_map(|m| &m.subscription.topics);
         by_name.chain(self.regexes.values().flat_map(|resolved| &resolved.topics)).cloned().collect()
     }
 
-    /// Whether a member reads a topic.
+    /// Whether any member subscribes to a topic.
     pub(crate) fn is_subscribed(&self, topic: &str) -> bool {
         let by_name = self.members.values().any(|m| m.subscription.topics.contains(topic));
         by_name || self.regexes.values().any(|resolved| resolved.topics.contains(topic))
@@ -164,7 +165,7 @@ impl ConsumerGroup {
         patterns.filter(|pattern| !pattern.is_empty()).cloned().collect()
     }
 
-    /// The ids of the topics that a member reads and that exist. A pattern that is not resolved yet stands for none.
+    /// The IDs of the existing topics in a subscription. An unresolved regex matches nothing.
     pub(crate) fn topics_of(&self, subscription: &Subscription, lookup: &dyn TopicLookup) -> BTreeSet<Uuid> {
         let by_pattern = self.regexes.get(&subscription.regex).into_iter().flat_map(|resolved| &resolved.topics);
         subscription.topics.iter().chain(by_pattern).filter_map(|name| lookup.topic_id(name)).collect()
@@ -176,12 +177,12 @@ impl ConsumerGroup {
         self.members.iter().find(of).map(|(id, _)| id.as_str())
     }
 
-    /// Whether somebody has a partition, or has not given it back yet.
+    /// Whether any member owns the partition, including pending revocations.
     pub(crate) fn is_owned(&self, topic: Uuid, partition: i32) -> bool {
         self.members.values().any(|m| m.owns(topic, partition))
     }
 
-    /// The assignor that most members ask for; a tie goes to the first by name. `None` if nobody asks (`preferredServerAssignor`).
+    /// The assignor that most members request, if any. Ties are broken by name (`preferredServerAssignor`).
     pub(crate) fn preferred_assignor(&self) -> Option<&str> {
         let mut votes: BTreeMap<&str, usize> = BTreeMap::new();
         for name in self.members.values().filter_map(|m| m.subscription.assignor.as_deref()) {
@@ -190,7 +191,7 @@ impl ConsumerGroup {
         votes.into_iter().min_by_key(|(name, count)| (std::cmp::Reverse(*count), *name)).map(|(name, _)| name)
     }
 
-    /// The records that forget it, in the order in which Kafka writes them (`createGroupTombstoneRecords`).
+    /// The tombstones that delete the group, in Kafka's order (`createGroupTombstoneRecords`).
     pub(crate) fn tombstones(&self) -> Vec<GroupRecord> {
         let ids = || self.members.keys().cloned();
         let mut parts: Vec<ConsumerRecord> = ids().map(|id| ConsumerRecord::Current(id, None)).collect();

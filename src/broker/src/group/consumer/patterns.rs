@@ -1,9 +1,9 @@
-//! Subscriptions by regular expression (`TopicRegexResolver`). Serves steps; invariant: a pattern stands for the topics that its record
-//! names, and the record is gone when nobody subscribes to it any more.
+//! Regex subscriptions (`TopicRegexResolver`). Each regex has a record of its matching topics, which is deleted when its last
+//! subscriber leaves.
 
 use super::{
     super::{
-        Refusal,
+        RequestError,
         timers::{Due, TimerChange},
     },
     ConsumerRecord,
@@ -14,25 +14,25 @@ use ottla_wire::{ErrorCode, java};
 use regex::Regex;
 use std::collections::BTreeSet;
 
-/// Patterns are not looked at again before this time is over (`REGEX_BATCH_REFRESH_MIN_INTERVAL_MS`).
+/// The minimum time between regex refreshes (`REGEX_BATCH_REFRESH_MIN_INTERVAL_MS`).
 const MIN_REFRESH_INTERVAL_MS: i64 = 10_000;
 
-/// What became of a member's pattern.
+/// How a member's regex changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum PatternChange {
     None,
-    /// A new target waits until the new pattern's topics are known.
+    /// The new target assignment must wait until the regex is resolved.
     Unresolved,
     Resolved,
 }
 
-/// RE2/J's view of an expression; a pattern has to match the whole name.
-fn compile(pattern: &str) -> Result<Regex, Refusal> {
+/// Compiles a regex that must match the whole topic name. Errors use RE2/J's wording.
+fn compile(pattern: &str) -> Result<Regex, RequestError> {
     let whole = Regex::new(pattern).and_then(|_| Regex::new(&format!("^(?:{pattern})$")));
     whole.map_err(|error| {
         let words = java::regex_complaint(&error.to_string());
         let text = format!("SubscribedTopicRegex `{pattern}` is not a valid regular expression: {words}.");
-        Refusal::new(ErrorCode::InvalidRegularExpression, text)
+        RequestError::new(ErrorCode::InvalidRegularExpression, text)
     })
 }
 
@@ -41,8 +41,8 @@ impl Step<'_> {
         self.members.values().filter(|m| m.subscription.regex == pattern).count()
     }
 
-    /// A member that subscribed to `old` subscribes to `new` now: its record says so already.
-    pub(super) fn change_pattern(&mut self, old: &str, new: &str) -> Result<PatternChange, Refusal> {
+    /// Handles a member's change from regex `old` to `new`. The member's record must already be updated.
+    pub(super) fn change_pattern(&mut self, old: &str, new: &str) -> Result<PatternChange, RequestError> {
         if old == new {
             return Ok(PatternChange::None);
         }
@@ -56,15 +56,15 @@ impl Step<'_> {
         Ok(if is_known { PatternChange::Resolved } else { PatternChange::Unresolved })
     }
 
-    /// Has the patterns looked at soon, if there is a reason to; `is_busy` says that they are already.
-    pub(super) fn maybe_look_at_patterns(&mut self, is_busy: bool) {
+    /// Schedules a regex refresh if one is needed. `is_busy` means that one is already scheduled.
+    pub(super) fn maybe_refresh_patterns(&mut self, is_busy: bool) {
         let patterns = self.patterns();
         let last_ms = self.regexes.values().next().map(|resolved| resolved.timestamp_ms);
-        let age_ms = last_ms.map(|last_ms| self.scene.clock.wall_ms.saturating_sub(last_ms));
+        let age_ms = last_ms.map(|last_ms| self.env.clock.wall_ms.saturating_sub(last_ms));
         if is_busy || patterns.is_empty() || age_ms.is_some_and(|age_ms| age_ms <= MIN_REFRESH_INTERVAL_MS) {
             return;
         }
-        let is_old = age_ms.is_some_and(|age_ms| age_ms > self.scene.config.consumer.regex_refresh_interval_ms);
+        let is_old = age_ms.is_some_and(|age_ms| age_ms > self.env.config.consumer.regex_refresh_interval_ms);
         if is_old || patterns.len() != self.regexes.len() || self.has_new_matches(&patterns) {
             self.timers.push(TimerChange::Start(String::new(), Due::Patterns, 0));
         }
@@ -80,12 +80,12 @@ impl Step<'_> {
 
     fn matches(&self, pattern: &str) -> BTreeSet<String> {
         let Ok(regex) = compile(pattern) else { return BTreeSet::new() };
-        self.scene.topics.topic_names().into_iter().filter(|topic| regex.is_match(topic)).collect()
+        self.env.topics.topic_names().into_iter().filter(|topic| regex.is_match(topic)).collect()
     }
 
-    /// Writes down which topics the patterns stand for; members hear of it with their next heartbeats.
+    /// Stores the topics that match each regex. Members see the result at their next heartbeat.
     pub(in crate::group) fn resolve_patterns(&mut self) {
-        let (version, timestamp_ms) = (self.scene.topics.version(), self.scene.clock.wall_ms);
+        let (version, timestamp_ms) = (self.env.topics.version(), self.env.clock.wall_ms);
         let mut has_changed = false;
         for pattern in self.patterns() {
             let topics = self.matches(&pattern);

@@ -1,5 +1,6 @@
-//! Members on their way to their targets (`CurrentAssignmentBuilder`). Serves steps; invariant: a partition has one owner: it is given back
-//! before another member gets it.
+//! Reconciles members' current assignments with their targets (`CurrentAssignmentBuilder`).
+//!
+//! A partition has one owner at a time: it is revoked before it is assigned to another member.
 
 use super::{
     super::{
@@ -14,18 +15,18 @@ use ottla_wire::Uuid;
 use std::collections::BTreeSet;
 
 impl Step<'_> {
-    /// Brings a member nearer to its target. `owned` is what it says that it has, if it says so; `resubscribed` that it reads other
-    /// topics than before, which counts at once.
+    /// Moves a member towards its target assignment. `owned` holds the partitions that it reported, if any. `resubscribed`
+    /// means that its subscription changed, which takes effect immediately.
     pub(super) fn reconcile(&mut self, id: &str, owned: Option<&Partitions>, resubscribed: bool) {
         let Some(member) = self.members.get(id) else { return };
-        let is_there = member.is_reconciled_to(self.assignment_epoch);
-        if is_there && !resubscribed {
+        let is_reconciled = member.is_reconciled_to(self.assignment_epoch);
+        if is_reconciled && !resubscribed {
             return;
         }
         let waits =
             member.current.state == MemberState::UnrevokedPartitions && has_any(owned, &member.current.revoking);
-        let topics = self.topics_of(&member.subscription, self.scene.topics);
-        let next = if is_there || waits {
+        let topics = self.topics_of(&member.subscription, self.env.topics);
+        let next = if is_reconciled || waits {
             resubscribed.then(|| drop_topics(&member.current, &topics, owned)).flatten()
         } else {
             Some(self.next(id, &member.current, &topics, owned))
@@ -42,7 +43,7 @@ impl Step<'_> {
         }
     }
 
-    /// What the member has next: without what it has to give back, or else with all of its target that is free.
+    /// Computes the next assignment. Revocations come first; after that, the member gets every target partition that is free.
     fn next(
         &self,
         id: &str,
@@ -72,7 +73,7 @@ impl Step<'_> {
             if assigned.get(&topic).is_some_and(|partitions| partitions.contains_key(&partition)) {
                 continue;
             }
-            // What it gives back itself is free for it.
+            // The member can take back a partition that it was revoking itself.
             let is_own = current.revoking.get(&topic).is_some_and(|partitions| partitions.contains_key(&partition));
             if self.is_owned(topic, partition) && !is_own {
                 state = MemberState::UnreleasedPartitions;
@@ -85,7 +86,7 @@ impl Step<'_> {
     }
 }
 
-/// The member reads fewer topics, with no new target yet; `None` if it had nothing of those it gave up.
+/// Revokes partitions of unsubscribed topics without waiting for a new target. Returns `None` if there are none.
 fn drop_topics(
     current: &CurrentAssignment,
     topics: &BTreeSet<Uuid>,
@@ -98,15 +99,15 @@ fn drop_topics(
     let mut revoking = current.revoking.clone();
     gone.into_iter().for_each(|(topic, partitions)| revoking.entry(topic).or_default().extend(partitions));
     let next = CurrentAssignment { previous_epoch: current.epoch, assigned, ..current.clone() };
-    let gives_back = has_any(owned, &revoking);
-    Some(if gives_back {
+    let must_revoke = has_any(owned, &revoking);
+    Some(if must_revoke {
         CurrentAssignment { state: MemberState::UnrevokedPartitions, revoking, ..next }
     } else {
         next
     })
 }
 
-/// Parts what it has in two.
+/// Splits partitions into those that satisfy `stays` and the rest.
 fn split(all: &Owned, stays: impl Fn((Uuid, i32)) -> bool) -> (Owned, Owned) {
     let (mut left, mut right) = (Owned::new(), Owned::new());
     for (topic, partitions) in all {
@@ -118,7 +119,7 @@ fn split(all: &Owned, stays: impl Fn((Uuid, i32)) -> bool) -> (Owned, Owned) {
     (left, right)
 }
 
-/// Whether a member still has some of these partitions. Who says nothing is taken to have them all.
+/// Whether a member still owns any of these partitions. A member that sent no list is assumed to own them all.
 fn has_any(owned: Option<&Partitions>, these: &Owned) -> bool {
     let Some(owned) = owned else { return !these.is_empty() };
     let among = |(topic, partitions): (&Uuid, &BTreeSet<i32>)| {

@@ -1,5 +1,5 @@
-//! Records of a consumer group in Kafka's own bytes (`ConsumerGroup…Key` and `…Value`). Serves the group; invariant: what is written
-//! here Kafka can read, and what can't be read is an error, never trusted.
+//! Encodes and decodes consumer group records in Kafka's format (`ConsumerGroup…Key` and `…Value`). Malformed input returns an
+//! error.
 
 use super::super::{
     codec::{
@@ -22,18 +22,18 @@ const TARGET: i16 = 7;
 const CURRENT: i16 = 8;
 const REGEX: i16 = 16;
 
-/// Partitions that a member has, each with the member epoch at which it got it.
+/// A member's partitions, each with the epoch at which it was assigned.
 pub(crate) type Owned = BTreeMap<Uuid, BTreeMap<i32, i32>>;
 
-/// The group itself (`ConsumerGroupMetadataValue`).
+/// The group epoch and metadata hash (`ConsumerGroupMetadataValue`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct StoredEpoch {
     pub(crate) epoch: i32,
-    /// Of all subscribed topics; changes when one of them does.
+    /// A hash of the subscribed topics' metadata.
     pub(crate) metadata_hash: i64,
 }
 
-/// What a member said of itself (`ConsumerGroupMemberMetadataValue`).
+/// A member's metadata and subscription (`ConsumerGroupMemberMetadataValue`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Subscription {
     pub(crate) instance_id: Option<String>,
@@ -41,15 +41,15 @@ pub(crate) struct Subscription {
     pub(crate) client_id: String,
     pub(crate) client_host: String,
     pub(crate) topics: BTreeSet<String>,
-    /// Empty: it subscribes by name alone.
+    /// Empty if the member subscribes only by topic name.
     pub(crate) regex: String,
     pub(crate) rebalance_timeout_ms: i32,
     pub(crate) assignor: Option<String>,
-    /// Of members that speak the classic protocol.
+    /// Present for members that use the classic protocol.
     pub(crate) classic: Option<ClassicMetadata>,
 }
 
-/// What a member of the classic protocol brings along.
+/// Extra metadata for a member that uses the classic protocol.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct ClassicMetadata {
     pub(crate) session_timeout_ms: i32,
@@ -57,19 +57,19 @@ pub(crate) struct ClassicMetadata {
     pub(crate) protocols: Vec<(String, Bytes)>,
 }
 
-/// How far a member's reconciliation is (`MemberState`).
+/// A member's reconciliation state (`MemberState`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum MemberState {
-    /// It has its target.
+    /// The member has its target assignment.
     #[default]
     Stable,
-    /// It has to give partitions back first.
+    /// The member must revoke partitions first.
     UnrevokedPartitions,
-    /// It waits for partitions that others have not given back.
+    /// The member is waiting for other members to revoke partitions.
     UnreleasedPartitions,
 }
 
-/// What a member has (`ConsumerGroupCurrentMemberAssignmentValue`).
+/// A member's current assignment (`ConsumerGroupCurrentMemberAssignmentValue`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct CurrentAssignment {
     pub(crate) epoch: i32,
@@ -79,7 +79,7 @@ pub(crate) struct CurrentAssignment {
     pub(crate) revoking: Owned,
 }
 
-/// The topics that a regular expression stands for (`ConsumerGroupRegularExpressionValue`).
+/// The topics that match a regex (`ConsumerGroupRegularExpressionValue`).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Resolved {
     pub(crate) topics: BTreeSet<String>,
@@ -88,11 +88,11 @@ pub(crate) struct Resolved {
     pub(crate) timestamp_ms: i64,
 }
 
-/// A part of a consumer group; `None` forgets it.
+/// A consumer group record. A `None` value is a tombstone.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum ConsumerRecord {
     Group(Option<StoredEpoch>),
-    /// Nothing in it counts any more.
+    /// An obsolete record type whose value is ignored.
     PartitionMetadata,
     Member(String, Option<Subscription>),
     /// Epoch of the target assignment, and when it was made.
@@ -120,7 +120,7 @@ impl ConsumerRecord {
         }
     }
 
-    /// Whether it forgets something.
+    /// Whether the record is a tombstone.
     pub(crate) fn is_tombstone(&self) -> bool {
         match self {
             ConsumerRecord::Group(value) => value.is_none(),
@@ -133,10 +133,10 @@ impl ConsumerRecord {
         }
     }
 
-    /// Ends a key that has type and group already, and gives the value.
+    /// Appends the rest of the key after its type and group ID, and returns the value.
     pub(crate) fn encode(&self, key: &mut BytesMut) -> Option<Bytes> {
         let mut out = BytesMut::new();
-        // The one version of each of these values.
+        // All these values have only version 0.
         out.put_i16(0);
         match self {
             ConsumerRecord::Group(value) => value.as_ref()?.put(&mut out),
@@ -223,7 +223,7 @@ impl Subscription {
         put_compact_string(out, &self.regex);
         out.put_i32(self.rebalance_timeout_ms);
         put_compact_nullable(out, self.assignor.as_deref());
-        // Null has to be said: without this field Kafka reads empty classic metadata.
+        // Write null explicitly: without this field, Kafka reads empty classic metadata.
         let classic = self.classic.as_ref().map_or_else(|| Bytes::from_static(&[0]), ClassicMetadata::encode);
         put_tag_0(out, Some(&classic));
     }
@@ -254,7 +254,7 @@ impl Subscription {
 }
 
 impl ClassicMetadata {
-    /// As a structure that may be null: a number that says it is there, then its fields.
+    /// Encodes a nullable struct: a presence marker, then the fields.
     fn encode(&self) -> Bytes {
         let mut out = BytesMut::new();
         put_varint(&mut out, 1);
@@ -326,7 +326,7 @@ fn put_owned(out: &mut BytesMut, all: &Owned) {
     });
 }
 
-/// Records before 4.3 have no assignment epochs: the member's stands for them.
+/// Records before 4.3 have no assignment epochs, so the member epoch is used instead.
 fn get_owned(from: &mut Bytes, member_epoch: i32) -> Result<Owned, RecordError> {
     let topics = get_list(from, |from| {
         let (topic, partitions) = (get_uuid(from)?, get_list(from, get_i32)?);

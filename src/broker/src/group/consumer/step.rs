@@ -1,5 +1,5 @@
-//! One step of a consumer group: records, and the group as they make it. Serves heartbeats, leaving, timers; invariant: the group that
-//! others see changes when the records are in the log, not before.
+//! A pending update to a consumer group. It collects records and applies them to a private copy; the shard's group changes only
+//! when they are appended to the log.
 
 use super::{
     super::{
@@ -14,9 +14,9 @@ use super::{
 };
 use std::{borrow::Cow, ops::Deref};
 
-/// What is decided so far. It reads like the group that it will be.
+/// The records and timer changes of one operation. Dereferences to the updated group.
 pub(in crate::group) struct Step<'a> {
-    pub(in crate::group) scene: StepContext<'a>,
+    pub(in crate::group) env: StepContext<'a>,
     group: Cow<'a, ConsumerGroup>,
     pub(super) out: Outcome,
     pub(in crate::group) timers: Vec<TimerChange>,
@@ -31,15 +31,15 @@ impl Deref for Step<'_> {
 }
 
 impl<'a> Step<'a> {
-    /// A step of a group that is there.
-    pub(in crate::group) fn for_group(scene: StepContext<'a>, group: &'a ConsumerGroup) -> Step<'a> {
-        Step { scene, group: Cow::Borrowed(group), out: Outcome::default(), timers: Vec::new() }
+    /// Starts an update of an existing group.
+    pub(in crate::group) fn for_group(env: StepContext<'a>, group: &'a ConsumerGroup) -> Step<'a> {
+        Step { env, group: Cow::Borrowed(group), out: Outcome::default(), timers: Vec::new() }
     }
 
-    /// The first step of a group, after records that make room for it.
-    pub(in crate::group) fn first(scene: StepContext<'a>, id: &str, before: Vec<GroupRecord>) -> Step<'a> {
+    /// Starts a new group. `before` holds the tombstones of any group that it replaces.
+    pub(in crate::group) fn first(env: StepContext<'a>, id: &str, before: Vec<GroupRecord>) -> Step<'a> {
         let out = Outcome { records: before, ..Outcome::default() };
-        Step { scene, group: Cow::Owned(ConsumerGroup::new(id)), out, timers: Vec::new() }
+        Step { env, group: Cow::Owned(ConsumerGroup::new(id)), out, timers: Vec::new() }
     }
 
     pub(super) fn write(&mut self, record: ConsumerRecord) {
@@ -48,10 +48,10 @@ impl<'a> Step<'a> {
     }
 
     pub(super) fn current_hash(&self) -> i64 {
-        metadata_hash(&self.subscribed_topics(), self.scene.topics)
+        metadata_hash(&self.subscribed_topics(), self.env.topics)
     }
 
-    /// A new target is needed, for this or because a topic is not as it was.
+    /// Bumps the group epoch if `has_changed` is set or the subscribed topics' metadata changed.
     pub(super) fn refresh(&mut self, has_changed: bool) {
         let hash = self.current_hash();
         if has_changed || hash != self.metadata_hash {
@@ -67,9 +67,9 @@ impl<'a> Step<'a> {
         self.out.log.push(message);
     }
 
-    /// A setting in milliseconds that groups can have of their own.
+    /// Returns the group-level override of a setting in milliseconds, or `default`.
     pub(super) fn setting_ms(&self, key: &str, default: i32) -> i32 {
-        let own = self.scene.topics.group_setting(&self.id, key);
+        let own = self.env.topics.group_setting(&self.id, key);
         own.and_then(|value| value.trim().parse().ok()).unwrap_or(default)
     }
 
@@ -77,27 +77,27 @@ impl<'a> Step<'a> {
         self.timers.push(TimerChange::Start(member.to_owned(), due, after_ms));
     }
 
-    /// How long a member may be silent.
+    /// The member's session timeout.
     pub(super) fn session_timeout_ms(&self, member: &str) -> i32 {
-        let default = self.scene.config.consumer.session_timeout_ms;
+        let default = self.env.config.consumer.session_timeout_ms;
         match self.members.get(member).and_then(|m| m.subscription.classic.as_ref()) {
             Some(classic) => classic.session_timeout_ms,
             None => self.setting_ms("consumer.session.timeout.ms", default),
         }
     }
 
-    /// The member gave a sign of life.
+    /// Restarts the member's session timer.
     pub(super) fn renew_session(&mut self, member: &str) {
         let timeout_ms = self.session_timeout_ms(member);
         self.start(member, Due::Session, timeout_ms);
     }
 
-    /// Once the records are in the log the group is a classic one.
-    pub(super) fn hand_over(&mut self, partition: i32, rebalances: bool) {
+    /// Schedules the downgrade to complete once the records are committed.
+    pub(super) fn schedule_downgrade(&mut self, partition: i32, rebalances: bool) {
         self.out.ticket = Some(AfterWrite::Downgrade { partition, group: self.id.clone(), rebalances });
     }
 
-    /// What came of it, and the timers to change now.
+    /// Returns the outcome and the timer changes to apply.
     pub(in crate::group) fn finish(self) -> (Outcome, Vec<TimerChange>) {
         (self.out, self.timers)
     }

@@ -1,8 +1,8 @@
-//! Settings of share groups on their coordinator. Serves it alone; invariant: Kafka's names and defaults come from `BrokerConfig`.
+//! The group coordinator's share group configuration, read from `BrokerConfig`.
 
 use crate::BrokerConfig;
 
-/// What share groups live by (`ShareGroupConfig`, `GroupCoordinatorConfig`); the first three can be set for each group.
+/// Share group settings (`ShareGroupConfig`, `GroupCoordinatorConfig`). The first three can be overridden per group.
 #[derive(Clone, Debug)]
 pub(crate) struct ShareGroupConfig {
     /// `group.share.session.timeout.ms`.

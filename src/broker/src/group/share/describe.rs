@@ -1,5 +1,5 @@
-//! A share group as tools and pictures see it (`ShareGroup.asDescribedGroup`). Serves admin clients and the lab; invariant: partitions of
-//! topics that are no more are not shown.
+//! Describes a share group for admin clients and the lab (`ShareGroup.asDescribedGroup`). Partitions of deleted topics are
+//! omitted.
 
 use super::{ShareGroup, ShareMember};
 use crate::{
@@ -17,13 +17,13 @@ use ottla_wire::{
 };
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The one assignor of share groups.
+/// The only share group assignor.
 const ASSIGNOR: &str = "simple";
 
 impl GroupCoordinator {
     pub(in crate::group) fn describe_share_groups(
         &self,
-        asked: &RequestContext<'_>,
+        ctx: &RequestContext<'_>,
         r: &ShareGroupDescribeRequest,
     ) -> Vec<Decision> {
         let row = |id: &GroupId| {
@@ -31,7 +31,7 @@ impl GroupCoordinator {
                 _ if id.is_empty() => (ErrorCode::InvalidGroupId, None),
                 Ok((_, Group::Share(group))) => {
                     let operations = acl_ops::if_asked(r.include_authorized_operations, acl_ops::ON_GROUP);
-                    return group.described(asked.topics).with_authorized_operations(operations);
+                    return group.described(ctx.topics).with_authorized_operations(operations);
                 }
                 Ok(_) => (ErrorCode::GroupIdNotFound, Some(format!("Group {} is not a share group.", &**id))),
                 Err(ErrorCode::GroupIdNotFound) => {
@@ -47,7 +47,7 @@ impl GroupCoordinator {
         };
         let groups = self.to_describe(&r.group_ids).into_iter().map(row).collect();
         let response = ShareGroupDescribeResponse::default().with_groups(groups);
-        Self::answer(0, asked.id, ResponseKind::ShareGroupDescribe(response))
+        Self::answer(0, ctx.id, ResponseKind::ShareGroupDescribe(response))
     }
 }
 
@@ -63,7 +63,7 @@ fn by_name(all: &Partitions, topics: &dyn TopicLookup) -> BTreeMap<String, Vec<i
 }
 
 impl ShareGroup {
-    /// The row of ShareGroupDescribe.
+    /// The group's entry in a ShareGroupDescribe response.
     fn described(&self, topics: &dyn TopicLookup) -> DescribedGroup {
         let member = |(id, m): (&String, &ShareMember)| {
             let assigned = named(&m.current.assigned, topics).map(|(id, name, partitions)| {
@@ -74,11 +74,11 @@ impl ShareGroup {
             });
             Member::default()
                 .with_member_id(str_bytes(id))
-                .with_rack_id(m.about.rack_id.as_deref().map(str_bytes))
+                .with_rack_id(m.metadata.rack_id.as_deref().map(str_bytes))
                 .with_member_epoch(m.current.epoch)
-                .with_client_id(str_bytes(&m.about.client_id))
-                .with_client_host(str_bytes(&m.about.client_host))
-                .with_subscribed_topic_names(m.about.topics.iter().map(|name| topic_name(name)).collect())
+                .with_client_id(str_bytes(&m.metadata.client_id))
+                .with_client_host(str_bytes(&m.metadata.client_host))
+                .with_subscribed_topic_names(m.metadata.topics.iter().map(|name| topic_name(name)).collect())
                 .with_assignment(Assignment::default().with_topic_partitions(assigned.collect()))
         };
         let mut members: Vec<_> = self.members.iter().collect();
@@ -93,11 +93,11 @@ impl ShareGroup {
             .with_authorized_operations(i32::MIN)
     }
 
-    /// What pictures show, but for offsets.
+    /// A snapshot of the group, without offsets.
     pub(in crate::group) fn view(&self, topics: &dyn TopicLookup) -> GroupView {
         let member = |(id, m): (&String, &ShareMember)| MemberView {
             member_id: id.clone(),
-            client_id: m.about.client_id.clone(),
+            client_id: m.metadata.client_id.clone(),
             instance_id: None,
             epoch: Some(m.current.epoch),
             assignment: by_name(&m.current.assigned, topics),

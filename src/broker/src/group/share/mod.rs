@@ -1,7 +1,7 @@
-//! One share group (`ShareGroup`, KIP-932): members that read the same partitions, record by record. Serves the coordinator, which knows
-//! who reads what; the records themselves are with the partitions' leaders (`crate::share`).
+//! A share group (`ShareGroup`, KIP-932), whose members can consume from the same partitions. The group coordinator tracks
+//! membership and assignments; partition leaders track record delivery (`crate::share`).
 //!
-//! Invariant: the fields change by `replay` alone; only partitions whose state a share coordinator keeps are assigned.
+//! Only `replay` changes the fields. A partition is assigned only after a share coordinator has initialized its state.
 
 mod assign;
 mod config;
@@ -25,10 +25,10 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Protocol type of all share groups (`ShareGroup.PROTOCOL_TYPE`).
 pub(crate) const PROTOCOL_TYPE: &str = "share";
 
-/// A member: what it said of itself, and what it has.
+/// A member's metadata and current assignment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct ShareMember {
-    pub(crate) about: MemberMetadata,
+    pub(crate) metadata: MemberMetadata,
     pub(crate) current: CurrentAssignment,
 }
 
@@ -36,7 +36,7 @@ pub(crate) struct ShareMember {
 #[derive(Clone, Debug)]
 pub(crate) struct ShareGroup {
     pub(crate) id: String,
-    /// Grows when a new target assignment is needed.
+    /// The group epoch, incremented when a new target assignment is needed.
     pub(crate) epoch: i32,
     pub(crate) metadata_hash: i64,
     pub(crate) members: BTreeMap<String, ShareMember>,
@@ -61,7 +61,7 @@ impl ShareGroup {
         }
     }
 
-    /// Takes in a record. The group's own tombstone is not for it but for who keeps it.
+    /// Applies a record. The shard handles the group's own tombstone.
     pub(crate) fn replay(&mut self, record: ShareGroupRecord) {
         match record {
             ShareGroupRecord::Group(Some(stored)) => {
@@ -69,7 +69,7 @@ impl ShareGroup {
                 self.metadata_hash = stored.metadata_hash;
             }
             ShareGroupRecord::Group(None) => {}
-            ShareGroupRecord::Member(id, Some(about)) => self.members.entry(id).or_default().about = about,
+            ShareGroupRecord::Member(id, Some(metadata)) => self.members.entry(id).or_default().metadata = metadata,
             ShareGroupRecord::Member(id, None) => drop(self.members.remove(&id)),
             ShareGroupRecord::TargetEpoch(value) => {
                 (self.assignment_epoch, self.assigned_at_ms) = value.unwrap_or((-1, 0));
@@ -86,17 +86,17 @@ impl ShareGroup {
         }
     }
 
-    /// `ShareGroupState`; a dead group is not there.
+    /// The name of the `ShareGroupState`. It is never `Dead`, because dead groups are removed.
     pub(crate) fn state_name(&self) -> &'static str {
         if self.members.is_empty() { "Empty" } else { "Stable" }
     }
 
-    /// All topics that members read.
+    /// All topics that members subscribe to.
     pub(crate) fn subscribed_topics(&self) -> BTreeSet<String> {
-        self.members.values().flat_map(|member| &member.about.topics).cloned().collect()
+        self.members.values().flat_map(|member| &member.metadata.topics).cloned().collect()
     }
 
-    /// Whether partitions got a state that nobody was given yet (`initializedAssignmentPending`).
+    /// Whether any initialized partitions are still unassigned (`initializedAssignmentPending`).
     fn has_unassigned(&self) -> bool {
         let subscribed = self.subscribed_topics();
         let read = self.states.initialized.iter().filter(|(_, topic)| subscribed.contains(&topic.name));
@@ -107,7 +107,7 @@ impl ShareGroup {
         })
     }
 
-    /// The records that forget it, in the order in which Kafka writes them (`createGroupTombstoneRecords`).
+    /// The tombstones that delete the group, in Kafka's order (`createGroupTombstoneRecords`).
     pub(crate) fn tombstones(&self) -> Vec<GroupRecord> {
         let ids = || self.members.keys().cloned();
         let mut parts: Vec<ShareGroupRecord> = ids().map(|id| ShareGroupRecord::Current(id, None)).collect();

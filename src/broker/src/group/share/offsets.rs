@@ -1,7 +1,6 @@
-//! Where a share group stands, changed by tools: AlterShareGroupOffsets, DeleteShareGroupOffsets, and the states of groups that are
-//! deleted. Serves admin clients.
+//! Handles AlterShareGroupOffsets and DeleteShareGroupOffsets, and deletes the state of deleted share groups.
 //!
-//! Invariant: the group says which states come and go before share coordinators are asked, so that it can be done again if that fails.
+//! The group records each intended change before contacting the share coordinators, so that it can be retried after a failure.
 
 use super::{
     Continuation, ShareGroupRecord, StateWork,
@@ -11,7 +10,7 @@ use super::{
 use crate::{
     connections::RequestId,
     group::{
-        AfterWrite, Clock, Decision, GroupCoordinator, Refusal, RequestContext, StepContext, TopicLookup,
+        AfterWrite, Clock, Decision, GroupCoordinator, RequestContext, RequestError, StepContext, TopicLookup,
         decision::Outcome, kinds::Group,
     },
     replica::TopicIdPartition,
@@ -32,8 +31,8 @@ use ottla_wire::{
 };
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What share coordinators said.
-type Answers = Vec<(ShareKey, Result<(), Refusal>)>;
+/// The share coordinators' results.
+type StateResults = Vec<(ShareKey, Result<(), RequestError>)>;
 
 fn text(error: ErrorCode) -> Option<ottla_wire::StrBytes> {
     (error != ErrorCode::None).then(|| str_bytes(error.message()))
@@ -54,36 +53,36 @@ fn deleted(id: Uuid, name: &str, error: ErrorCode) -> DeletedTopic {
         .with_error_message(text(error))
 }
 
-/// The same answers, but they failed.
-pub(crate) fn failed_alter(refusal: &Refusal) -> AlterShareGroupOffsetsResponse {
+/// Builds an AlterShareGroupOffsets error response.
+pub(crate) fn failed_alter(refusal: &RequestError) -> AlterShareGroupOffsetsResponse {
     AlterShareGroupOffsetsResponse::default()
         .with_error_code(refusal.error.code())
         .with_error_message(Some(str_bytes(&refusal.text)))
 }
 
-pub(crate) fn failed_delete(refusal: &Refusal) -> DeleteShareGroupOffsetsResponse {
+pub(crate) fn failed_delete(refusal: &RequestError) -> DeleteShareGroupOffsetsResponse {
     DeleteShareGroupOffsetsResponse::default()
         .with_error_code(refusal.error.code())
         .with_error_message(Some(str_bytes(&refusal.text)))
 }
 
 impl GroupCoordinator {
-    /// Has a group without members begin elsewhere (`alterShareGroupOffsets`). A group that is not there comes into being.
+    /// Sets the start offsets of an empty group, creating the group if necessary (`alterShareGroupOffsets`).
     pub(in crate::group) fn alter_share_offsets(
         &self,
-        asked: &RequestContext<'_>,
+        ctx: &RequestContext<'_>,
         r: &AlterShareGroupOffsetsRequest,
     ) -> Vec<Decision> {
-        let (partition, id, topics) = (self.partition_for(&r.group_id), asked.id, asked.topics);
-        let scene = StepContext { clock: asked.clock(), topics, config: &self.config };
+        let (partition, id, topics) = (self.partition_for(&r.group_id), ctx.id, ctx.topics);
+        let env = StepContext { clock: ctx.clock(), topics, config: &self.config };
         let group = self.share_group(&r.group_id, true);
         let group = group.and_then(|group| match group {
             Some(group) if !group.members.is_empty() => Err(ErrorCode::NonEmptyGroup.into()),
             group => Ok(group),
         });
         let mut step = match group {
-            Ok(Some(group)) => ShareStep::for_group(scene, group),
-            Ok(None) => ShareStep::first(scene, &r.group_id),
+            Ok(Some(group)) => ShareStep::for_group(env, group),
+            Ok(None) => ShareStep::first(env, &r.group_id),
             Err(refusal) => {
                 return Self::answer(partition, id, ResponseKind::AlterShareGroupOffsets(failed_alter(&refusal)));
             }
@@ -110,33 +109,33 @@ impl GroupCoordinator {
         if ops.is_empty() {
             return Self::answer(partition, id, ResponseKind::AlterShareGroupOffsets(response));
         }
-        step.announce(&begun);
+        step.mark_initializing(&begun);
         let then = Continuation::Altered { id, group: r.group_id.to_string(), response };
         step.out.ticket = Some(AfterWrite::States(StateWork { ops, then }));
         step.finish().decision(partition).into_iter().collect()
     }
 
-    /// A share group; none if there is none of this name and that may be.
-    fn share_group(&self, id: &str, may_be_new: bool) -> Result<Option<&super::ShareGroup>, Refusal> {
+    /// Looks up a share group. A missing group is `None` if `may_be_new` is set, and an error otherwise.
+    fn share_group(&self, id: &str, may_be_new: bool) -> Result<Option<&super::ShareGroup>, RequestError> {
         match self.group(id) {
             Ok((_, Group::Share(group))) => Ok(Some(group)),
-            Ok(_) => Err(Refusal::new(ErrorCode::GroupIdNotFound, format!("Group {id} is not a share group."))),
+            Ok(_) => Err(RequestError::new(ErrorCode::GroupIdNotFound, format!("Group {id} is not a share group."))),
             Err(ErrorCode::GroupIdNotFound) if may_be_new => Ok(None),
             Err(ErrorCode::GroupIdNotFound) => {
-                Err(Refusal::new(ErrorCode::GroupIdNotFound, format!("Group {id} not found.")))
+                Err(RequestError::new(ErrorCode::GroupIdNotFound, format!("Group {id} not found.")))
             }
             Err(error) => Err(error.into()),
         }
     }
 
-    /// Has a group without members forget where it stood in these topics (`initiateDeleteShareGroupOffsets`).
+    /// Deletes an empty group's offsets for the given topics (`initiateDeleteShareGroupOffsets`).
     pub(in crate::group) fn delete_share_offsets(
         &self,
-        asked: &RequestContext<'_>,
+        ctx: &RequestContext<'_>,
         r: &DeleteShareGroupOffsetsRequest,
     ) -> Vec<Decision> {
-        let (partition, id, topics) = (self.partition_for(&r.group_id), asked.id, asked.topics);
-        let scene = StepContext { clock: asked.clock(), topics, config: &self.config };
+        let (partition, id, topics) = (self.partition_for(&r.group_id), ctx.id, ctx.topics);
+        let env = StepContext { clock: ctx.clock(), topics, config: &self.config };
         let answer = |response| Self::answer(partition, id, ResponseKind::DeleteShareGroupOffsets(response));
         let group = match self.share_group(&r.group_id, false) {
             Ok(Some(group)) if !group.members.is_empty() => {
@@ -168,7 +167,7 @@ impl GroupCoordinator {
         }
         let op = |place: TopicIdPartition| (ShareKey::new(&r.group_id, place), StateOp::Delete);
         let ops = places(&gone).map(op).collect();
-        let mut step = ShareStep::for_group(scene, group);
+        let mut step = ShareStep::for_group(env, group);
         step.change_states(|states| {
             states.initialized.retain(|topic, _| !gone.contains_key(topic));
             states.deleting.extend(gone.into_iter().map(|(id, topic)| (id, topic.name)));
@@ -178,13 +177,14 @@ impl GroupCoordinator {
         step.finish().decision(partition).into_iter().collect()
     }
 
-    /// Groups are to be deleted: states of share groups among them go first (`sharePartitionDeleteRequests`). None if there are none.
+    /// Starts DeleteGroups by deleting share partition state (`sharePartitionDeleteRequests`). Returns `None` if there is no
+    /// such state.
     pub(in crate::group) fn delete_states(
         &self,
-        asked: &RequestContext<'_>,
+        ctx: &RequestContext<'_>,
         groups: &[GroupId],
     ) -> Option<Vec<Decision>> {
-        let topics = asked.topics;
+        let topics = ctx.topics;
         let (mut records, mut ops) = (BTreeMap::<i32, Outcome>::new(), Vec::new());
         for group in groups {
             let Ok(Some(share)) = self.share_group(group, true) else { continue };
@@ -192,7 +192,7 @@ impl GroupCoordinator {
                 continue;
             }
             let mut step =
-                ShareStep::for_group(StepContext { clock: asked.clock(), topics, config: &self.config }, share);
+                ShareStep::for_group(StepContext { clock: ctx.clock(), topics, config: &self.config }, share);
             let mut gone = Vec::new();
             step.change_states(|states| gone = states.delete_all(topics));
             if !gone.is_empty() {
@@ -202,19 +202,19 @@ impl GroupCoordinator {
         }
         let mut decisions: Vec<Decision> =
             records.into_iter().filter_map(|(partition, out)| out.decision(partition)).collect();
-        let then = Continuation::GroupsDeleted { id: asked.id, groups: groups.to_vec() };
+        let then = Continuation::GroupsDeleted { id: ctx.id, groups: groups.to_vec() };
         decisions.last_mut()?.ticket = Some(AfterWrite::States(StateWork { ops, then }));
         Some(decisions)
     }
 
-    /// Share coordinators have answered: what follows.
-    pub(crate) fn states_answered(
+    /// Continues an operation after the share coordinators have responded.
+    pub(crate) fn handle_state_results(
         &mut self,
         (now, wall_ms, topics): (ottla_world::Time, i64, &dyn TopicLookup),
         then: Continuation,
-        answers: Answers,
+        answers: StateResults,
     ) -> Vec<Decision> {
-        let scene = StepContext { clock: Clock { now, wall_ms }, topics, config: &self.config };
+        let env = StepContext { clock: Clock { now, wall_ms }, topics, config: &self.config };
         let error = answers.iter().find_map(|(_, result)| result.as_ref().err()).cloned();
         let places = answers.iter().map(|(key, _)| key.place);
         let (group, reply) = match then {
@@ -227,7 +227,7 @@ impl GroupCoordinator {
                 (group, Some(reply))
             }
             Continuation::OffsetsDeleted { id, group, response } => {
-                return self.offsets_deleted(scene, id, &group, response, &answers);
+                return self.offsets_deleted(env, id, &group, response, &answers);
             }
             Continuation::GroupsDeleted { id, groups } => {
                 let failed = answers.iter().filter_map(|(key, result)| {
@@ -239,7 +239,7 @@ impl GroupCoordinator {
         let partition = self.partition_for(&group);
         let mut out = Outcome::default();
         if let Ok(Some(share)) = self.share_group(&group, true) {
-            let mut step = ShareStep::for_group(scene, share);
+            let mut step = ShareStep::for_group(env, share);
             step.change_states(|states| states.end(places, error.is_none()));
             out = step.finish();
         }
@@ -249,11 +249,11 @@ impl GroupCoordinator {
 
     fn offsets_deleted(
         &self,
-        scene: StepContext<'_>,
+        env: StepContext<'_>,
         id: RequestId,
         group: &str,
         mut response: DeleteShareGroupOffsetsResponse,
-        answers: &Answers,
+        answers: &StateResults,
     ) -> Vec<Decision> {
         let mut topics: BTreeMap<Uuid, ErrorCode> = BTreeMap::new();
         for (key, result) in answers {
@@ -263,12 +263,12 @@ impl GroupCoordinator {
                 *of_topic = error;
             }
         }
-        let name = |topic: Uuid| scene.topics.topic_name(topic).unwrap_or_default();
+        let name = |topic: Uuid| env.topics.topic_name(topic).unwrap_or_default();
         let mut rows: Vec<DeletedTopic> = topics.iter().map(|(id, error)| deleted(*id, &name(*id), *error)).collect();
         rows.append(&mut response.responses);
         let mut out = Outcome::default();
         if let Ok(Some(share)) = self.share_group(group, true) {
-            let mut step = ShareStep::for_group(scene, share);
+            let mut step = ShareStep::for_group(env, share);
             step.change_states(|states| {
                 states.deleting.retain(|topic, _| topics.get(topic) != Some(&ErrorCode::None));
             });
@@ -278,7 +278,7 @@ impl GroupCoordinator {
         out.decision(self.partition_for(group)).into_iter().collect()
     }
 
-    /// Topics are no more: share groups forget that they had states (`maybeCleanupShareGroupState`).
+    /// Removes deleted topics from the share groups' state metadata (`maybeCleanupShareGroupState`).
     pub(crate) fn forget_states(&self, exists: impl Fn(Uuid) -> bool) -> Vec<Decision> {
         let mut decisions = Vec::new();
         for (partition, shard) in &self.shards {
@@ -297,17 +297,17 @@ impl GroupCoordinator {
         decisions
     }
 
-    /// The partitions of which share coordinators know where the group stands.
-    pub(crate) fn initialized_states(&self, group: &str) -> Result<BTreeMap<Uuid, BTreeSet<i32>>, Refusal> {
+    /// The group's partitions whose state is initialized.
+    pub(crate) fn initialized_states(&self, group: &str) -> Result<BTreeMap<Uuid, BTreeSet<i32>>, RequestError> {
         let share = self.share_group(group, true)?;
         let topics = share.into_iter().flat_map(|share| &share.states.initialized);
         Ok(topics.map(|(id, topic)| (*id, topic.partitions.clone())).collect())
     }
 }
 
-/// The answer to AlterShareGroupOffsets, with what went wrong.
-fn with_errors(mut response: AlterShareGroupOffsetsResponse, answers: &Answers) -> AlterShareGroupOffsetsResponse {
-    let failed: BTreeMap<TopicIdPartition, &Refusal> =
+/// Adds per-partition errors to an AlterShareGroupOffsets response.
+fn with_errors(mut response: AlterShareGroupOffsetsResponse, answers: &StateResults) -> AlterShareGroupOffsetsResponse {
+    let failed: BTreeMap<TopicIdPartition, &RequestError> =
         answers.iter().filter_map(|(key, result)| Some((key.place, result.as_ref().err()?))).collect();
     for topic in &mut response.responses {
         for partition in &mut topic.partitions {

@@ -1,5 +1,4 @@
-//! Records of a share group in Kafka's own bytes (`ShareGroup…Key` and `…Value`). Serves the group; invariant: what is written here
-//! Kafka can read, and what can't be read is an error, never trusted.
+//! Encodes and decodes share group records in Kafka's format (`ShareGroup…Key` and `…Value`). Malformed input returns an error.
 
 use super::{
     super::{
@@ -22,7 +21,7 @@ const TARGET: i16 = 13;
 const CURRENT: i16 = 14;
 const STATES: i16 = 15;
 
-/// What a member said of itself (`ShareGroupMemberMetadataValue`).
+/// A member's metadata and subscription (`ShareGroupMemberMetadataValue`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct MemberMetadata {
     pub(crate) rack_id: Option<String>,
@@ -31,7 +30,7 @@ pub(crate) struct MemberMetadata {
     pub(crate) topics: BTreeSet<String>,
 }
 
-/// What a member has (`ShareGroupCurrentMemberAssignmentValue`).
+/// A member's current assignment (`ShareGroupCurrentMemberAssignmentValue`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct CurrentAssignment {
     pub(crate) epoch: i32,
@@ -39,7 +38,7 @@ pub(crate) struct CurrentAssignment {
     pub(crate) assigned: Partitions,
 }
 
-/// A part of a share group; `None` forgets it.
+/// A share group record. A `None` value is a tombstone.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum ShareGroupRecord {
     Member(String, Option<MemberMetadata>),
@@ -68,7 +67,7 @@ impl ShareGroupRecord {
         }
     }
 
-    /// Whether it forgets something.
+    /// Whether the record is a tombstone.
     pub(crate) fn is_tombstone(&self) -> bool {
         match self {
             ShareGroupRecord::Member(_, value) => value.is_none(),
@@ -80,7 +79,7 @@ impl ShareGroupRecord {
         }
     }
 
-    /// Ends a key that has type and group already, and gives the value.
+    /// Appends the rest of the key after its type and group ID, and returns the value.
     pub(crate) fn encode(&self, key: &mut BytesMut) -> Option<Bytes> {
         if let ShareGroupRecord::Member(id, _) | ShareGroupRecord::Target(id, _) | ShareGroupRecord::Current(id, _) =
             self
@@ -91,7 +90,7 @@ impl ShareGroupRecord {
             return None;
         }
         let mut out = BytesMut::new();
-        // The one version of each of these values.
+        // All these values have only version 0.
         out.put_i16(0);
         let mut tag = None;
         match self {
@@ -108,7 +107,7 @@ impl ShareGroupRecord {
             ShareGroupRecord::Current(_, value) => value.iter().for_each(|current| {
                 out.put_i32(current.epoch);
                 out.put_i32(current.previous_epoch);
-                // The one state that members of share groups have: there is nothing to give back first.
+                // The member state is always `Stable`, because share groups have no revocation phase.
                 out.put_i8(0);
                 put_partitions(&mut out, &current.assigned);
             }),

@@ -1,5 +1,5 @@
-//! The partitions whose states share coordinators keep for a share group (`ShareGroupStatePartitionMetadataInfo`). Serves the group:
-//! only partitions with a state are assigned. Invariant: a partition is initializing or initialized, never both.
+//! Tracks which of a share group's partitions have state in a share coordinator (`ShareGroupStatePartitionMetadataInfo`). Only
+//! initialized partitions are assigned.
 
 use crate::{group::TopicLookup, replica::TopicIdPartition};
 use ottla_wire::Uuid;
@@ -15,7 +15,7 @@ pub(crate) struct Topic {
 /// Partitions by their topics' ids.
 pub(crate) type Topics = BTreeMap<Uuid, Topic>;
 
-/// Which states there are, come, and go.
+/// The partitions whose state is initializing, initialized or being deleted.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct States {
     pub(crate) initializing: Topics,
@@ -48,7 +48,7 @@ pub(crate) fn places(topics: &Topics) -> impl Iterator<Item = TopicIdPartition> 
 }
 
 impl States {
-    /// Partitions of these topics that have no state yet; with `retries` also those whose states are on their way
+    /// The partitions of these topics that have no state yet. With `retries`, includes those still initializing
     /// (`subscribedTopicsChangeMap`).
     pub(crate) fn missing(&self, topics: &BTreeSet<String>, lookup: &dyn TopicLookup, retries: bool) -> Topics {
         let mut missing = Topics::new();
@@ -62,7 +62,7 @@ impl States {
         missing
     }
 
-    /// States are being initialized.
+    /// Marks partitions as initializing.
     pub(crate) fn begin(&mut self, topics: &Topics) {
         for place in places(topics) {
             add(&mut self.initializing, place, topics.get(&place.0).map_or("", |topic| &topic.name));
@@ -70,18 +70,18 @@ impl States {
         }
     }
 
-    /// States are there, or could not be made.
-    pub(crate) fn end(&mut self, all: impl IntoIterator<Item = TopicIdPartition>, made: bool) {
+    /// Ends initialization, and marks the partitions as initialized if it succeeded.
+    pub(crate) fn end(&mut self, all: impl IntoIterator<Item = TopicIdPartition>, succeeded: bool) {
         for place in all {
             let name = self.initializing.get(&place.0).map(|topic| topic.name.clone());
             take(&mut self.initializing, place);
-            if let Some(name) = name.filter(|_| made) {
+            if let Some(name) = name.filter(|_| succeeded) {
                 add(&mut self.initialized, place, &name);
             }
         }
     }
 
-    /// All states are to go: the partitions that may have one (`shareGroupBuildPartitionDeleteRequest`).
+    /// Marks all state for deletion and returns the partitions that may have any (`shareGroupBuildPartitionDeleteRequest`).
     pub(crate) fn delete_all(&mut self, lookup: &dyn TopicLookup) -> Vec<TopicIdPartition> {
         let mut gone: BTreeSet<TopicIdPartition> =
             places(&self.initialized).chain(places(&self.initializing)).collect();
@@ -96,7 +96,7 @@ impl States {
         gone.into_iter().collect()
     }
 
-    /// Topics are no more (`maybeCleanupShareGroupState`).
+    /// Removes deleted topics (`maybeCleanupShareGroupState`).
     pub(crate) fn retain(&mut self, exists: impl Fn(Uuid) -> bool) {
         self.initializing.retain(|id, _| exists(*id));
         self.initialized.retain(|id, _| exists(*id));

@@ -1,5 +1,5 @@
-//! One step of a share group: records, and the group as they make it. Serves heartbeats, leaving, tools; invariant: the group that others
-//! see changes when the records are in the log, not before.
+//! A pending update to a share group. It collects records and applies them to a private copy; the shard's group changes only
+//! when they are appended to the log.
 
 use super::{
     super::{AfterWrite, StepContext, decision::Outcome, metadata_hash::metadata_hash, record::GroupRecord},
@@ -13,9 +13,9 @@ use crate::{
 use ottla_fact::MissedDeadline;
 use std::{borrow::Cow, ops::Deref};
 
-/// What is decided so far. It reads like the group that it will be.
+/// The records of one operation. Dereferences to the updated group.
 pub(in crate::group) struct ShareStep<'a> {
-    pub(super) scene: StepContext<'a>,
+    pub(super) env: StepContext<'a>,
     group: Cow<'a, ShareGroup>,
     pub(super) out: Outcome,
 }
@@ -29,14 +29,14 @@ impl Deref for ShareStep<'_> {
 }
 
 impl<'a> ShareStep<'a> {
-    /// A step of a group that is there.
-    pub(in crate::group) fn for_group(scene: StepContext<'a>, group: &'a ShareGroup) -> ShareStep<'a> {
-        ShareStep { scene, group: Cow::Borrowed(group), out: Outcome::default() }
+    /// Starts an update of an existing group.
+    pub(in crate::group) fn for_group(env: StepContext<'a>, group: &'a ShareGroup) -> ShareStep<'a> {
+        ShareStep { env, group: Cow::Borrowed(group), out: Outcome::default() }
     }
 
-    /// The first step of a group.
-    pub(super) fn first(scene: StepContext<'a>, id: &str) -> ShareStep<'a> {
-        ShareStep { scene, group: Cow::Owned(ShareGroup::new(id)), out: Outcome::default() }
+    /// Starts a new group.
+    pub(super) fn first(env: StepContext<'a>, id: &str) -> ShareStep<'a> {
+        ShareStep { env, group: Cow::Owned(ShareGroup::new(id)), out: Outcome::default() }
     }
 
     pub(super) fn write(&mut self, record: ShareGroupRecord) {
@@ -44,31 +44,31 @@ impl<'a> ShareStep<'a> {
         self.group.to_mut().replay(record);
     }
 
-    /// A new target is needed, for this or because a topic is not as it was.
+    /// Bumps the group epoch if `has_changed` is set or the subscribed topics' metadata changed.
     pub(super) fn refresh(&mut self, has_changed: bool) {
-        let hash = metadata_hash(&self.subscribed_topics(), self.scene.topics);
+        let hash = metadata_hash(&self.subscribed_topics(), self.env.topics);
         if has_changed || hash != self.metadata_hash {
             let epoch = self.epoch.saturating_add(1);
             self.write(ShareGroupRecord::Group(Some(StoredEpoch { epoch, metadata_hash: hash })));
         }
     }
 
-    /// A setting in milliseconds that groups can have of their own.
+    /// Returns the group-level override of a setting in milliseconds, or `default`.
     pub(super) fn setting_ms(&self, key: &str, default: i32) -> i32 {
-        let own = self.scene.topics.group_setting(&self.id, key);
+        let own = self.env.topics.group_setting(&self.id, key);
         own.and_then(|value| value.trim().parse().ok()).unwrap_or(default)
     }
 
-    /// Makes a new target if the group epoch asks for one, and the last is not too young.
+    /// Computes a new target assignment if the group epoch has advanced and the assignment interval has elapsed.
     pub(super) fn maybe_assign(&mut self) {
-        let interval_ms =
-            self.setting_ms("share.assignment.interval.ms", self.scene.config.share.assignment_interval_ms);
-        let wall_ms = self.scene.clock.wall_ms;
-        let is_young = self.assigned_at_ms != 0 && wall_ms < self.assigned_at_ms.saturating_add(i64::from(interval_ms));
-        if self.assignment_epoch >= self.epoch || (interval_ms != 0 && is_young) {
+        let interval_ms = self.setting_ms("share.assignment.interval.ms", self.env.config.share.assignment_interval_ms);
+        let wall_ms = self.env.clock.wall_ms;
+        let is_recent =
+            self.assigned_at_ms != 0 && wall_ms < self.assigned_at_ms.saturating_add(i64::from(interval_ms));
+        if self.assignment_epoch >= self.epoch || (interval_ms != 0 && is_recent) {
             return;
         }
-        for (id, new) in assign::assign(&self.group, self.scene.topics) {
+        for (id, new) in assign::assign(&self.group, self.env.topics) {
             if self.target.get(&id) != Some(&new) {
                 self.write(ShareGroupRecord::Target(id, Some(new)));
             }
@@ -76,11 +76,12 @@ impl<'a> ShareStep<'a> {
         self.write(ShareGroupRecord::TargetEpoch(Some((self.epoch, wall_ms))));
     }
 
-    /// Gives a member its target at once: nobody has to give anything back first.
+    /// Applies a member's target assignment immediately, since share groups have no revocation phase.
     pub(super) fn reconcile(&mut self, id: &str) {
         let Some(member) = self.members.get(id) else { return };
         let mut assigned = self.target.get(id).cloned().unwrap_or_default();
-        let reads = |topic| self.scene.topics.topic_name(topic).is_some_and(|name| member.about.topics.contains(&name));
+        let reads =
+            |topic| self.env.topics.topic_name(topic).is_some_and(|name| member.metadata.topics.contains(&name));
         assigned.retain(|topic, partitions| !partitions.is_empty() && reads(*topic));
         let (epoch, before) = (self.assignment_epoch, &member.current);
         if epoch != before.epoch || assigned != before.assigned {
@@ -89,7 +90,7 @@ impl<'a> ShareStep<'a> {
         }
     }
 
-    /// Takes members out (`shareGroupFenceMember`).
+    /// Removes a member (`shareGroupFenceMember`).
     pub(in crate::group) fn fence(&mut self, id: &str) {
         if self.members.contains_key(id) {
             self.write(ShareGroupRecord::Current(id.to_owned(), None));
@@ -99,22 +100,23 @@ impl<'a> ShareStep<'a> {
         }
     }
 
-    /// A member gave no sign of life in time.
-    pub(in crate::group) fn time_is_up(&mut self, id: &str) {
+    /// Fences a member whose session has expired.
+    pub(in crate::group) fn on_timeout(&mut self, id: &str) {
         if self.members.contains_key(id) {
-            let allowed_ms = self.setting_ms("share.session.timeout.ms", self.scene.config.share.session_timeout_ms);
+            let allowed_ms = self.setting_ms("share.session.timeout.ms", self.env.config.share.session_timeout_ms);
             self.out.note_missed_deadline(&self.group.id, id, MissedDeadline::Heartbeat, allowed_ms);
             self.fence(id);
         }
     }
 
-    /// Has share coordinators begin states that are missing; `retries` says whether those on their way are taken for lost.
+    /// Requests initialization of missing share partition state, and returns whether there was any. `retries` includes
+    /// partitions that are already initializing.
     pub(super) fn begin_states(&mut self, retries: bool) -> bool {
-        let missing = self.states.missing(&self.subscribed_topics(), self.scene.topics, retries);
+        let missing = self.states.missing(&self.subscribed_topics(), self.env.topics, retries);
         if missing.is_empty() {
             return false;
         }
-        self.announce(&missing);
+        self.mark_initializing(&missing);
         let begin = |place| {
             let op = StateOp::Initialize { state_epoch: self.epoch, start_offset: UNKNOWN };
             (ShareKey::new(&self.id, place), op)
@@ -125,8 +127,8 @@ impl<'a> ShareStep<'a> {
         true
     }
 
-    /// Writes down that states are being initialized.
-    pub(super) fn announce(&mut self, topics: &Topics) {
+    /// Records that these partitions are initializing.
+    pub(super) fn mark_initializing(&mut self, topics: &Topics) {
         self.change_states(|states| states.begin(topics));
     }
 
@@ -136,7 +138,7 @@ impl<'a> ShareStep<'a> {
         self.write(ShareGroupRecord::States(Some(states)));
     }
 
-    /// What came of it.
+    /// Returns the outcome.
     pub(in crate::group) fn finish(self) -> Outcome {
         self.out
     }

@@ -1,6 +1,6 @@
-//! What a share group needs from share coordinators. Serves the broker, which asks them and comes back with what they said.
+//! Operations that the broker sends to share coordinators on behalf of a share group.
 //!
-//! Invariant: they are asked after the group's records that announce it are committed.
+//! They are sent only after the group's records for the change are committed.
 
 use crate::{
     connections::RequestId,
@@ -11,22 +11,22 @@ use ottla_wire::{
     messages::{AlterShareGroupOffsetsResponse, DeleteShareGroupOffsetsResponse},
 };
 
-/// Questions to share coordinators, and what follows from the answers.
+/// Share coordinator operations and the action that follows them.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct StateWork {
     pub(crate) ops: Vec<(ShareKey, StateOp)>,
     pub(crate) then: Continuation,
 }
 
-/// What follows.
+/// What to do once the share coordinators have responded.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Continuation {
-    /// Partitions can be assigned.
+    /// Mark the partitions as initialized, so that they can be assigned.
     Begun { group: String },
-    /// AlterShareGroupOffsets is answered.
+    /// Respond to AlterShareGroupOffsets.
     Altered { id: RequestId, group: String, response: AlterShareGroupOffsetsResponse },
-    /// DeleteShareGroupOffsets is answered.
+    /// Respond to DeleteShareGroupOffsets.
     OffsetsDeleted { id: RequestId, group: String, response: DeleteShareGroupOffsetsResponse },
-    /// The groups themselves can be deleted.
+    /// Delete the groups themselves.
     GroupsDeleted { id: RequestId, groups: Vec<GroupId> },
 }

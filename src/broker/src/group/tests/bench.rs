@@ -1,7 +1,7 @@
-//! A coordinator with a log in memory and clients that speak to it. Serves the scenarios; invariant: a decision's records are
-//! replayed first, and its answers and ticket follow, as the broker does it.
+//! A test harness with a group coordinator and an in-memory log. Like the broker, it replays a decision's records before
+//! delivering its responses and running its follow-up action.
 
-use super::super::{AfterWrite, Decision, GroupCoordinator, Refusal, RequestContext, TopicLookup};
+use super::super::{AfterWrite, Decision, GroupCoordinator, RequestContext, RequestError, TopicLookup};
 use crate::{BrokerConfig, GroupView, connections::RequestId};
 use bytes::{BufMut, Bytes, BytesMut};
 use ottla_fact::MemberFact;
@@ -23,7 +23,7 @@ use std::collections::BTreeMap;
 pub(super) const GROUP: &str = "billing";
 pub(super) const WALL_MS: i64 = 1_700_000_000_000;
 
-/// The topics that there are, with their numbers of partitions; two with four each at first. Then the group's own settings.
+/// Partition counts by topic (initially two topics with four each), and group-level settings.
 #[derive(Clone, Debug)]
 pub(super) struct Topics(pub(super) BTreeMap<String, i32>, pub(super) BTreeMap<String, String>);
 
@@ -33,7 +33,7 @@ impl Default for Topics {
     }
 }
 
-/// A topic's id: its name in numbers.
+/// Derives a topic ID from the bytes of its name.
 pub(super) fn id_of(topic: &str) -> Uuid {
     Uuid::from_u128(topic.bytes().fold(0, |id, byte| (id << 8) | u128::from(byte)))
 }
@@ -80,9 +80,9 @@ pub(super) struct Bench {
     next: u64,
     pub(super) log: Vec<(i32, Bytes, Option<Bytes>)>,
     pub(super) answers: BTreeMap<u64, ResponseKind>,
-    /// What becomes of appends.
+    /// The result that every append returns.
     pub(super) append: Result<(), ErrorCode>,
-    /// Members that were put out.
+    /// Members that were removed for missing a deadline.
     pub(super) late: Vec<MemberFact>,
 }
 
@@ -159,12 +159,12 @@ impl Bench {
             self.answers.extend(decision.replies.into_iter().map(|(id, reply)| (id.0, reply)));
             if let Some(ticket) = decision.ticket {
                 let more = match ticket {
-                    // Share coordinators do all that they are asked.
+                    // Simulate share coordinators that accept every operation.
                     AfterWrite::States(work) => {
                         let answers =
-                            work.ops.into_iter().map(|(key, _)| (key, result.map_err(Refusal::from))).collect();
-                        let scene = (self.now, self.wall_ms(), &self.topics as &dyn TopicLookup);
-                        self.coordinator.states_answered(scene, work.then, answers)
+                            work.ops.into_iter().map(|(key, _)| (key, result.map_err(RequestError::from))).collect();
+                        let env = (self.now, self.wall_ms(), &self.topics as &dyn TopicLookup);
+                        self.coordinator.handle_state_results(env, work.then, answers)
                     }
                     ticket => self.coordinator.written(&ticket, self.now, self.wall_ms(), result),
                 };
@@ -173,10 +173,10 @@ impl Bench {
         }
     }
 
-    /// Sends a request; the answer comes under the number given back.
+    /// Sends a request and returns the ID under which its response is stored.
     pub(super) fn send(&mut self, client_id: &str, version: i16, request: RequestKind) -> u64 {
         self.next += 1;
-        let asked = RequestContext {
+        let ctx = RequestContext {
             id: RequestId(self.next),
             now: self.now,
             wall_ms: self.wall_ms(),
@@ -186,7 +186,7 @@ impl Bench {
             kafka: ottla_wire::KafkaVersion::default(),
             topics: &self.topics,
         };
-        let decisions = self.coordinator.handle(asked, &request).expect("an API of the coordinator");
+        let decisions = self.coordinator.handle(ctx, &request).expect("an API of the coordinator");
         let id = self.next;
         self.carry_out(decisions);
         id
@@ -197,7 +197,7 @@ impl Bench {
         self.answers.remove(&id).expect("an answer at once")
     }
 
-    /// Lets time pass; everything due on the way happens at its moment.
+    /// Advances time, firing each timer at its deadline.
     pub(super) fn pass_ms(&mut self, ms: u64) {
         let end = self.now.plus_millis(ms);
         while let Some(at) = self.coordinator.next_deadline().filter(|at| *at <= end) {
@@ -219,8 +219,8 @@ impl Bench {
         }
     }
 
-    /// Both rounds of a newcomer: its id and its parked request.
-    pub(super) fn come(&mut self, client_id: &str) -> (String, u64) {
+    /// Sends both JoinGroup requests of a new member. Returns the member ID and the pending request's ID.
+    pub(super) fn join_new_member(&mut self, client_id: &str) -> (String, u64) {
         let first = self.send_join(client_id, 9, join(""));
         let answer = self.joined(first);
         assert_eq!(ErrorCode::from_code(answer.error_code), ErrorCode::MemberIdRequired);
@@ -288,10 +288,10 @@ impl Bench {
         }
     }
 
-    /// Two members at work in generation 1; the first leads and has partitions 0 and 1, the second 2 and 3.
+    /// Sets up a stable group in generation 1. The leader has partitions 0 and 1, and the second member has 2 and 3.
     pub(super) fn two_members(&mut self) -> (String, String) {
-        let (first, first_join) = self.come("c1");
-        let (second, second_join) = self.come("c2");
+        let (first, first_join) = self.join_new_member("c1");
+        let (second, second_join) = self.join_new_member("c2");
         self.pass_ms(10_000);
         assert_eq!(self.joined(first_join).members.len(), 2);
         assert!(self.joined(second_join).members.is_empty());
@@ -325,7 +325,7 @@ impl Bench {
     }
 }
 
-/// A consumer of `orders` that wants to join.
+/// A JoinGroup request that subscribes to `orders`.
 pub(super) fn join(member_id: &str) -> JoinGroupRequest {
     JoinGroupRequest::default()
         .with_group_id(group_id(GROUP))

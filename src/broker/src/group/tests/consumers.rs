@@ -17,23 +17,23 @@ fn the_first_member_gets_everything_at_once() {
 }
 
 #[test]
-fn partitions_are_given_back_before_others_get_them() {
+fn partitions_are_revoked_before_reassignment() {
     let mut bench = Bench::new(&[]);
     let mut one = bench.enter("a", None);
     bench.pass_ms(5000);
     let mut two = bench.enter("b", None);
-    // Two have to come from the first one.
+    // Its two partitions must first be revoked by the first member.
     assert_eq!((two.epoch, two.owned.as_slice(), bench.state().as_str()), (3, &[][..], "Reconciling"));
     assert_eq!((bench.follow(&mut one), one.epoch), (vec![0, 1], 2));
     assert_eq!(bench.follow(&mut two), [0; 0]);
-    // It says that it has given them back.
+    // The first member acknowledges the revocation.
     assert_eq!((bench.follow(&mut one), one.epoch), (vec![0, 1], 3));
     assert_eq!(bench.follow(&mut two), [2, 3]);
     assert_eq!(bench.state(), "Stable");
 }
 
 #[test]
-fn a_young_target_is_not_replaced() {
+fn assignment_interval_delays_a_new_target() {
     let mut bench = Bench::new(&[]);
     let mut one = bench.enter("a", None);
     bench.pass_ms(999);
@@ -47,7 +47,7 @@ fn a_young_target_is_not_replaced() {
 }
 
 #[test]
-fn who_leaves_makes_room_and_who_is_silent_is_fenced() {
+fn leaving_frees_partitions_and_session_expiry_fences() {
     let mut bench = Bench::new(&[]);
     let (mut one, mut two) = (bench.enter("a", None), bench.enter("b", None));
     bench.settle(&mut [&mut one, &mut two]);
@@ -58,12 +58,12 @@ fn who_leaves_makes_room_and_who_is_silent_is_fenced() {
     assert_eq!((bench.state().as_str(), bench.views()[0].members.len()), ("Empty", 0));
     let (error, text) = bench.refused(beat("a", one.epoch));
     assert_eq!((error, text.as_str()), (ErrorCode::UnknownMemberId, "Member a is not a member of group billing."));
-    // The epochs go on; the last target stays.
+    // The group epoch advances, but no new target assignment is computed.
     assert!(bench.views()[0].generation > bench.views()[0].assignment_epoch.unwrap_or(0));
 }
 
 #[test]
-fn who_does_not_give_back_in_time_is_fenced() {
+fn member_that_does_not_revoke_in_time_is_fenced() {
     let mut bench = Bench::new(&[]);
     let mut one = bench.enter("a", None);
     bench.pass_ms(1000);
@@ -71,7 +71,7 @@ fn who_does_not_give_back_in_time_is_fenced() {
     bench.follow(&mut one);
     for _ in 0..12 {
         bench.pass_ms(5000);
-        // It beats, but never says that it gave anything back.
+        // The member sends heartbeats but never acknowledges the revocation.
         bench.heartbeat(beat("a", one.epoch));
         bench.follow(&mut two);
     }
@@ -85,11 +85,11 @@ fn epochs_fence() {
     let mut bench = Bench::new(&[]);
     let mut one = bench.enter("a", None);
     let (error, text) = bench.refused(beat("a", 9));
-    let words = "The consumer group member has a greater member epoch (9) than the one known by the group coordinator (2). The \
+    let message = "The consumer group member has a greater member epoch (9) than the one known by the group coordinator (2). The \
                  member must abandon all its partitions and rejoin.";
-    assert_eq!((error, text.as_str()), (ErrorCode::FencedMemberEpoch, words));
+    assert_eq!((error, text.as_str()), (ErrorCode::FencedMemberEpoch, message));
     assert_eq!(bench.refused(beat("a", 1)).0, ErrorCode::FencedMemberEpoch);
-    // To join again is always allowed; all is told anew.
+    // Rejoining is always allowed and returns the full assignment.
     assert_eq!(bench.enter("a", None).owned, [0, 1, 2, 3]);
     bench.pass_ms(1000);
     let mut two = bench.enter("b", None);
@@ -97,14 +97,14 @@ fn epochs_fence() {
     let before = one.clone();
     bench.follow(&mut one);
     assert_eq!((before.epoch, one.epoch), (2, 3));
-    // The answer was lost: it speaks in the epoch before, and that is all right.
+    // The previous epoch is accepted, because the response may have been lost.
     let mut again = before;
     assert_eq!((bench.follow(&mut again), again.epoch), (vec![0, 1], 3));
     bench.settle(&mut [&mut one, &mut two]);
 }
 
 #[test]
-fn commits_count_for_what_a_member_had_since_its_epoch() {
+fn stale_epoch_can_commit_for_partitions_owned_since_then() {
     let mut bench = Bench::new(&[]);
     let mut one = bench.enter("a", None);
     assert_eq!(bench.commit(9, "a", 2, "orders", 5), ErrorCode::None);
@@ -115,7 +115,7 @@ fn commits_count_for_what_a_member_had_since_its_epoch() {
     bench.pass_ms(1000);
     let mut two = bench.enter("b", None);
     bench.settle(&mut [&mut one, &mut two]);
-    // Partition 1 stayed with it from epoch 2 on.
+    // The member has owned partition 1 since epoch 2.
     assert_eq!((one.epoch, bench.commit(9, "a", 2, "orders", 6)), (3, ErrorCode::None));
     assert_eq!(bench.commit(9, "b", 2, "orders", 7), ErrorCode::StaleMemberEpoch);
     assert_eq!(bench.views()[0].offsets[&("orders".to_owned(), 1)], 6);
@@ -146,25 +146,25 @@ fn requests_that_are_refused() {
         (beat("a", 3), ErrorCode::GroupIdNotFound, "Consumer group billing not found."),
         (beat("a", -1), ErrorCode::GroupIdNotFound, "Group billing not found."),
     ];
-    for (request, error, words) in rows {
-        assert_eq!(bench.refused(request), (error, words.to_owned()));
+    for (request, error, message) in rows {
+        assert_eq!(bench.refused(request), (error, message.to_owned()));
     }
     assert_eq!(bench.state(), "none");
     bench.enter("a", None);
-    let words = "The consumer group has reached its maximum capacity of 1 members.";
-    assert_eq!(bench.refused(first("b", &["orders"])), (ErrorCode::GroupMaxSizeReached, words.to_owned()));
+    let message = "The consumer group has reached its maximum capacity of 1 members.";
+    assert_eq!(bench.refused(first("b", &["orders"])), (ErrorCode::GroupMaxSizeReached, message.to_owned()));
 }
 
 #[test]
-fn static_members_keep_their_place_while_they_are_away() {
+fn static_members_keep_their_assignment_during_a_temporary_leave() {
     let mut bench = Bench::new(&[]);
     let (mut one, mut two) = (bench.enter("a", Some("till-1")), bench.enter("b", Some("till-2")));
     bench.settle(&mut [&mut one, &mut two]);
     let had = two.owned.clone();
     let refused = bench.refused(first("c", &["orders"]).with_instance_id(Some(str_bytes("till-2"))));
-    let words =
+    let message =
         "Static member c with instance id till-2 cannot join the group because the instance id is owned by b member.";
-    assert_eq!(refused, (ErrorCode::UnreleasedInstanceId, words.to_owned()));
+    assert_eq!(refused, (ErrorCode::UnreleasedInstanceId, message.to_owned()));
     bench.heartbeat(beat("b", -2).with_instance_id(Some(str_bytes("till-2"))));
     bench.follow(&mut one);
     assert_eq!(one.owned.len(), 2);
@@ -183,7 +183,7 @@ fn patterns_are_resolved_between_heartbeats() {
     bench.pass_ms(5000);
     let given = bench.heartbeat(beat("a", 1)).assignment.expect("an assignment");
     assert_eq!(given.topic_partitions.iter().map(|t| t.partitions.len()).sum::<usize>(), 4);
-    // A topic comes that the pattern fits.
+    // Create a topic that matches the regex.
     bench.topics.0.insert("xmas".into(), 2);
     bench.pass_ms(10_000);
     bench.heartbeat(beat("a", 2));
@@ -206,7 +206,7 @@ fn new_partitions_and_topics_are_noticed_with_the_next_heartbeat() {
 }
 
 #[test]
-fn a_failover_keeps_epochs_assignments_and_starts_sessions_anew() {
+fn failover_keeps_epochs_and_assignments_and_restarts_sessions() {
     let mut bench = Bench::new(&[]);
     let (mut one, mut two) = (bench.enter("a", None), bench.enter("b", None));
     bench.follow(&mut one);

@@ -1,5 +1,5 @@
-//! Members of the consumer protocol (KIP-848) on the bench. Serves the scenarios; invariant: a member says of itself what a real one says:
-//! all when it joins, then only what changed.
+//! Test helpers that simulate members of the consumer protocol (KIP-848). Like real members, they send their subscription only
+//! when joining.
 
 use super::bench::{Bench, GROUP, id_of};
 use ottla_wire::{
@@ -62,7 +62,7 @@ impl Bench {
         consumer
     }
 
-    /// A heartbeat of a consumer that does at once what it is told, and says so; what it has then.
+    /// Sends a heartbeat that acknowledges the current assignment, applies the response and returns the owned partitions.
     pub(super) fn follow(&mut self, consumer: &mut Consumer) -> Vec<i32> {
         let owned = TopicPartitions::default().with_topic_id(id_of("orders")).with_partitions(consumer.owned.clone());
         let all = if consumer.owned.is_empty() { Vec::new() } else { vec![owned] };
@@ -74,7 +74,7 @@ impl Bench {
         consumer.owned.clone()
     }
 
-    /// Heartbeats of all in turn, a second apart, until nothing changes any more.
+    /// Sends a heartbeat from every consumer each second until the group is stable.
     pub(super) fn settle(&mut self, consumers: &mut [&mut Consumer]) {
         for _ in 0..20 {
             self.pass_ms(1000);

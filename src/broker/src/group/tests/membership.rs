@@ -1,4 +1,4 @@
-//! Joining, syncing, leaving, being given up.
+//! Tests for joining, syncing, leaving and session expiry in classic groups.
 
 use super::bench::{Bench, GROUP, join, protocols};
 use ottla_wire::{ErrorCode, RequestKind, ResponseKind, group_id, messages::*, str_bytes};
@@ -6,9 +6,9 @@ use ottla_wire::{ErrorCode, RequestKind, ResponseKind, group_id, messages::*, st
 #[test]
 fn the_first_rebalance_waits_for_newcomers() {
     let mut bench = Bench::new(&[]);
-    let (first, first_join) = bench.come("c1");
+    let (first, first_join) = bench.join_new_member("c1");
     bench.pass_ms(2000);
-    let (_, second_join) = bench.come("c2");
+    let (_, second_join) = bench.join_new_member("c2");
     bench.pass_ms(3999);
     assert_eq!((bench.state().as_str(), bench.answers.len()), ("PreparingRebalance", 0));
     bench.pass_ms(1);
@@ -22,7 +22,7 @@ fn the_first_rebalance_waits_for_newcomers() {
 #[test]
 fn one_member_alone_waits_once() {
     let mut bench = Bench::new(&[]);
-    let (id, parked) = bench.come("c1");
+    let (id, parked) = bench.join_new_member("c1");
     bench.pass_ms(2999);
     assert!(bench.answers.is_empty());
     bench.pass_ms(1);
@@ -37,7 +37,7 @@ fn one_member_alone_waits_once() {
 fn a_third_member_makes_the_others_join_again() {
     let mut bench = Bench::new(&[]);
     let (first, second) = bench.two_members();
-    let (third, third_join) = bench.come("c3");
+    let (third, third_join) = bench.join_new_member("c3");
     assert_eq!(bench.state(), "PreparingRebalance");
     assert_eq!(bench.beat(&first, 1), ErrorCode::RebalanceInProgress);
     let first_join = bench.send_join("c1", 9, join(&first));
@@ -51,7 +51,7 @@ fn a_third_member_makes_the_others_join_again() {
 }
 
 #[test]
-fn who_leaves_costs_one_rebalance_and_the_last_one_empties_the_group() {
+fn leaving_rebalances_and_the_last_leave_empties_the_group() {
     let mut bench = Bench::new(&[]);
     let (first, second) = bench.two_members();
     let left = bench.leave(&[(&second, None)]);
@@ -68,7 +68,7 @@ fn who_leaves_costs_one_rebalance_and_the_last_one_empties_the_group() {
 }
 
 #[test]
-fn who_is_silent_is_given_up() {
+fn member_is_removed_when_its_session_expires() {
     let mut bench = Bench::new(&[]);
     let (first, second) = bench.two_members();
     for _ in 0..14 {
@@ -82,13 +82,13 @@ fn who_is_silent_is_given_up() {
     assert_eq!(bench.beat(&second, 1), ErrorCode::UnknownMemberId);
     let parked = bench.send_join("c1", 9, join(&first));
     assert_eq!(bench.joined(parked).members.len(), 1);
-    // To wait for others is no silence; the group of a dead leader empties in the end.
+    // The remaining leader sends nothing more, so the group eventually becomes empty.
     bench.pass_ms(200_000);
     assert_eq!(bench.state(), "Empty");
 }
 
 #[test]
-fn the_rebalance_timeout_leaves_behind_who_did_not_come() {
+fn rebalance_timeout_removes_members_that_did_not_rejoin() {
     let mut bench = Bench::new(&[]);
     let (first, second) = bench.two_members();
     let parked = bench.send_join("c1", 9, join(&first).with_rebalance_timeout_ms(20_000));
@@ -104,10 +104,10 @@ fn the_rebalance_timeout_leaves_behind_who_did_not_come() {
 }
 
 #[test]
-fn who_never_syncs_is_given_up_after_the_rebalance_timeout() {
+fn member_that_never_syncs_is_removed_after_the_rebalance_timeout() {
     let mut bench = Bench::new(&[]);
-    let (first, _) = bench.come("c1");
-    let (second, _) = bench.come("c2");
+    let (first, _) = bench.join_new_member("c1");
+    let (second, _) = bench.join_new_member("c2");
     bench.pass_ms(6000);
     let parked = bench.send_sync(&second, 1, &[]);
     for _ in 0..100 {
@@ -120,9 +120,9 @@ fn who_never_syncs_is_given_up_after_the_rebalance_timeout() {
 }
 
 #[test]
-fn an_assignment_that_cannot_be_written_is_not_told() {
+fn an_assignment_that_cannot_be_written_is_not_sent() {
     let mut bench = Bench::new(&[]);
-    let (first, _) = bench.come("c1");
+    let (first, _) = bench.join_new_member("c1");
     bench.pass_ms(3000);
     bench.append = Err(ErrorCode::CoordinatorNotAvailable);
     let sync = bench.send_sync(&first, 1, &[(&first, &[0])]);
@@ -177,7 +177,7 @@ fn most_votes_choose_the_protocol() {
 }
 
 #[test]
-fn a_failover_keeps_members_and_starts_their_sessions_anew() {
+fn failover_keeps_members_and_restarts_sessions() {
     let mut bench = Bench::new(&[]);
     let (first, second) = bench.two_members();
     bench.commit(9, &first, 1, "orders", 5);
@@ -192,9 +192,9 @@ fn a_failover_keeps_members_and_starts_their_sessions_anew() {
 }
 
 #[test]
-fn who_waits_is_sent_away_when_the_coordinator_moves() {
+fn pending_joins_fail_when_the_coordinator_moves() {
     let mut bench = Bench::new(&[]);
-    let (_, parked) = bench.come("c1");
+    let (_, parked) = bench.join_new_member("c1");
     let partition = bench.coordinator.partition_for(GROUP);
     let replies = bench.coordinator.unload(partition);
     assert_eq!((replies.len(), replies[0].0.0), (1, parked));
@@ -207,13 +207,13 @@ fn who_waits_is_sent_away_when_the_coordinator_moves() {
 fn descriptions() {
     let mut bench = Bench::new(&[]);
     bench.two_members();
-    bench.come("c3");
+    bench.join_new_member("c3");
     let request = |name| DescribeGroupsRequest::default().with_groups(vec![group_id(name)]);
     let ResponseKind::DescribeGroups(mut r) = bench.ask(6, RequestKind::DescribeGroups(request(GROUP))) else {
         panic!("another answer")
     };
     let group = r.groups.remove(0);
-    // While they rebalance members keep what they had; the newcomer has nothing.
+    // Members keep their assignments during a rebalance; the new member has none.
     let without = group.members.iter().filter(|m| m.member_assignment.is_empty()).count();
     assert_eq!((&*group.group_state, group.members.len(), without), ("PreparingRebalance", 3, 1));
     assert!(group.protocol_data.is_empty() && group.members.iter().all(|m| m.member_metadata.is_empty()));

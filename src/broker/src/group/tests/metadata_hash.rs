@@ -1,4 +1,4 @@
-//! The hash of a group's topics against numbers that Kafka's library gives (hash4j's `xxh3_64`).
+//! Checks the metadata hash against values from the library that Kafka uses (hash4j's `xxh3_64`).
 
 use super::super::{lookup::TopicLookup, metadata_hash::metadata_hash};
 use ottla_wire::Uuid;
@@ -42,7 +42,7 @@ impl TopicLookup for One {
 }
 
 #[test]
-fn it_is_kafkas_number() {
+fn hash_matches_kafka() {
     let topics = |names: &[&str]| names.iter().map(|name| (*name).to_owned()).collect::<BTreeSet<_>>();
     assert_eq!(metadata_hash(&topics(&["orders", "nope"]), &One), 1_241_902_009_251_055_735);
     assert_eq!(metadata_hash(&topics(&["nope"]), &One), 0);

@@ -1,4 +1,4 @@
-//! Groups whose members change their protocol, one after the other.
+//! Tests for rolling migration between the classic and consumer protocols.
 
 use super::{
     bench::{Bench, assignment, join, static_join},
@@ -8,14 +8,14 @@ use crate::GroupKind;
 use ottla_wire::{ErrorCode, str_bytes};
 
 #[test]
-fn a_classic_group_with_members_follows_the_first_consumer_of_the_new_protocol() {
+fn first_consumer_protocol_member_upgrades_a_classic_group() {
     let mut bench = Bench::new(&[]);
     let (old, gone) = bench.two_members();
     bench.commit(9, &old, 1, "orders", 5);
     let mut new = bench.enter("n", None);
     let view = &bench.views()[0];
     assert_eq!((view.kind, view.members.len(), view.offsets.len(), new.epoch), (GroupKind::Consumer, 3, 1, 2));
-    // Classic members are told to join, and get their assignments by SyncGroup, as ever.
+    // Classic members are told to rejoin, and still get their assignments through SyncGroup.
     assert_eq!(bench.beat(&old, 1), ErrorCode::RebalanceInProgress);
     let parked = bench.send_join("c1", 9, join(&old));
     let joined = bench.joined(parked);
@@ -26,14 +26,14 @@ fn a_classic_group_with_members_follows_the_first_consumer_of_the_new_protocol()
     assert!(had == assignment(&[0, 1]) || had == assignment(&[0]), "{had:?}");
     assert_eq!((bench.beat(&old, 2), bench.beat(&old, 1)), (ErrorCode::None, ErrorCode::IllegalGeneration));
     assert_eq!(bench.leave(&[(&gone, None)]).members[0].error_code, 0);
-    // The last one of the old protocol goes: it stays a consumer group.
+    // The group remains a consumer group after the last classic member leaves.
     bench.leave(&[(&old, None)]);
     bench.settle(&mut [&mut new]);
     assert_eq!(new.owned, [0, 1, 2, 3]);
 }
 
 #[test]
-fn the_last_consumer_of_the_new_protocol_leaves_a_classic_group_behind() {
+fn group_downgrades_when_the_last_consumer_protocol_member_leaves() {
     let mut bench = Bench::new(&[]);
     bench.enter("n", None);
     bench.pass_ms(1000);
@@ -58,7 +58,7 @@ fn empty_groups_change_their_kind_whatever_the_policy() {
     let parked = bench.send_join("c", 9, join(""));
     assert_eq!(ErrorCode::from_code(bench.joined(parked).error_code), ErrorCode::InconsistentGroupProtocol);
     bench.heartbeat(beat("n", -1));
-    bench.come("c");
+    bench.join_new_member("c");
     let view = &bench.views()[0];
     assert_eq!(
         (view.kind, view.offsets.len(), bench.failover().views()[0].kind),
@@ -71,7 +71,7 @@ fn empty_groups_change_their_kind_whatever_the_policy() {
 }
 
 #[test]
-fn a_static_member_takes_its_place_along_into_the_other_protocol() {
+fn static_member_keeps_its_assignment_across_protocols() {
     let mut bench = Bench::new(&[]);
     let mut new = bench.enter("n", Some("till-1"));
     assert_eq!(bench.follow(&mut new).len(), 4);

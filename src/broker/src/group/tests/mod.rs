@@ -1,4 +1,4 @@
-//! Scenarios of the group coordinator: it gets requests and moments, a log in memory keeps its records.
+//! Group coordinator tests, which use simulated time and an in-memory log.
 
 mod bench;
 mod consumers;

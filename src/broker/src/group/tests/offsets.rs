@@ -1,4 +1,4 @@
-//! Offsets: committing, fetching, forgetting.
+//! Tests for committing, fetching, deleting and expiring offsets.
 
 use super::bench::{Bench, GROUP};
 use ottla_wire::{
@@ -36,7 +36,7 @@ fn offsets(bench: &Bench) -> usize {
 }
 
 #[test]
-fn who_may_commit() {
+fn commits_are_validated() {
     let mut bench = Bench::new(&[]);
     assert_eq!(bench.commit(9, "c", 3, "orders", 1), ErrorCode::GroupIdNotFound);
     assert_eq!(bench.commit(8, "c", 3, "orders", 1), ErrorCode::IllegalGeneration);
@@ -56,7 +56,7 @@ fn who_may_commit() {
 }
 
 #[test]
-fn all_offsets_or_those_asked_for() {
+fn fetch_without_topics_returns_all_offsets() {
     let mut bench = Bench::new(&[]);
     bench.commit(8, "", -1, "orders", 42);
     let group = OffsetFetchRequestGroup::default().with_group_id(group_id(GROUP)).with_topics(None);
@@ -105,7 +105,7 @@ fn retention_counts_from_when_the_group_became_empty() {
 }
 
 #[test]
-fn offsets_of_deleted_topics_go() {
+fn deleting_a_topic_deletes_its_offsets() {
     let mut bench = Bench::new(&[]);
     bench.commit(8, "", -1, "orders", 1);
     bench.commit(8, "", -1, "payments", 1);

@@ -1,4 +1,4 @@
-//! Records of `__consumer_offsets` as bytes.
+//! Tests for the encoding of `__consumer_offsets` records.
 
 use super::super::{
     classic::{StoredGroup, StoredMember},
@@ -30,7 +30,7 @@ fn offset(value: Option<Committed>) -> GroupRecord {
 }
 
 #[test]
-fn records_come_back() {
+fn records_round_trip() {
     let member = StoredMember {
         member_id: "c-1".into(),
         instance_id: Some("till".into()),
@@ -60,7 +60,7 @@ fn records_come_back() {
 }
 
 #[test]
-fn an_offset_in_kafkas_bytes() {
+fn offset_encoding_matches_kafka() {
     let (key, value) = offset(Some(committed())).encode();
     assert_eq!(&key[..], b"\0\x01\0\x01g\0\x01t\0\0\0\x01");
     let expected =
@@ -85,12 +85,12 @@ fn older_and_unknown_values() {
     assert_eq!(GroupRecord::decode(&Bytes::from_static(b"\0\x63"), None), Err(RecordError::UnknownKey(99)));
 }
 
-fn of_consumers(record: ConsumerRecord) -> GroupRecord {
+fn consumer_record(record: ConsumerRecord) -> GroupRecord {
     GroupRecord::Consumer { group: "g".into(), record }
 }
 
 #[test]
-fn records_of_consumer_groups_come_back() {
+fn consumer_group_records_round_trip() {
     let topic = Uuid::from_u128(9);
     let classic = ClassicMetadata { session_timeout_ms: 45_000, protocols: vec![("range".into(), Bytes::from("m"))] };
     let subscription = Subscription {
@@ -128,7 +128,7 @@ fn records_of_consumer_groups_come_back() {
         ConsumerRecord::Current(id(), None),
         ConsumerRecord::Regex("x".into(), None),
     ]
-    .map(of_consumers)
+    .map(consumer_record)
     {
         let (key, value) = record.encode();
         assert_eq!(GroupRecord::decode(&key, value.as_ref()), Ok(record));
@@ -136,9 +136,9 @@ fn records_of_consumer_groups_come_back() {
 }
 
 #[test]
-fn a_member_in_kafkas_bytes() {
+fn member_encoding_matches_kafka() {
     let subscription = Subscription { client_id: "c".into(), client_host: "h".into(), ..Subscription::default() };
-    let (key, value) = of_consumers(ConsumerRecord::Member("m".into(), Some(subscription))).encode();
+    let (key, value) = consumer_record(ConsumerRecord::Member("m".into(), Some(subscription))).encode();
     assert_eq!(&key[..], b"\0\x05\0\x01g\0\x01m");
     // No instance, no rack, client id, host, no topics, no pattern, timeout, no assignor; tag 0: no classic metadata.
     assert_eq!(value.as_deref(), Some(&b"\0\0\0\0\x02c\x02h\x01\x01\0\0\0\0\0\x01\0\x01\0"[..]));
@@ -146,7 +146,7 @@ fn a_member_in_kafkas_bytes() {
 
 proptest! {
     #[test]
-    fn anything_may_be_read(
+    fn arbitrary_bytes_do_not_panic(
         kind in 0i16..17,
         version in 0i16..6,
         key in proptest::collection::vec(any::<u8>(), 0..60),
@@ -162,7 +162,7 @@ proptest! {
     }
 
     #[test]
-    fn what_is_cut_off_is_an_error(len in 0usize..41) {
+    fn truncated_value_is_an_error(len in 0usize..41) {
         let (key, value) = offset(Some(committed())).encode();
         let value = value.expect("not a tombstone");
         prop_assume!(len < value.len());

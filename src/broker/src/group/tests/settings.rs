@@ -1,4 +1,4 @@
-//! What the settings of groups do, by one number each: with the default and with another value. Serves `tests/settings`.
+//! Measures the effect of each group setting, with its default and with another value. See also `tests/settings`.
 
 use super::{
     bench::{Bench, GROUP},
@@ -16,7 +16,7 @@ use ottla_wire::{
     str_bytes, topic_name,
 };
 
-/// Lets so many milliseconds pass until it holds: how many.
+/// Advances time in steps until the condition holds, and returns the elapsed milliseconds.
 fn until(bench: &mut Bench, step_ms: u64, holds: impl Fn(&mut Bench) -> bool) -> u64 {
     for step in 0..1000 {
         if holds(bench) {
@@ -31,21 +31,21 @@ fn is_empty(bench: &mut Bench) -> bool {
     bench.views().iter().all(|view| view.members.is_empty())
 }
 
-fn consumer_is_put_out(bench: &mut Bench) -> u64 {
+fn consumer_session_ms(bench: &mut Bench) -> u64 {
     bench.enter("a", None);
     until(bench, 1000, is_empty)
 }
 
-fn sharer_is_put_out(bench: &mut Bench) -> u64 {
+fn share_session_ms(bench: &mut Bench) -> u64 {
     shares::beat(bench, "a", 0, Some(&["orders"]));
     until(bench, 1000, is_empty)
 }
 
-fn consumer_is_to_beat(bench: &mut Bench) -> u64 {
+fn consumer_heartbeat_ms(bench: &mut Bench) -> u64 {
     bench.heartbeat(first("a", &["orders"])).heartbeat_interval_ms as u64
 }
 
-fn sharer_is_to_beat(bench: &mut Bench) -> u64 {
+fn share_heartbeat_ms(bench: &mut Bench) -> u64 {
     let request = ShareGroupHeartbeatRequest::default()
         .with_group_id(group_id(GROUP))
         .with_member_id(str_bytes("a"))
@@ -56,25 +56,25 @@ fn sharer_is_to_beat(bench: &mut Bench) -> u64 {
     }
 }
 
-/// Until a second member is thought of.
-fn consumers_are_assigned(bench: &mut Bench) -> u64 {
+/// The time until the target assignment includes a second member.
+fn consumer_assignment_ms(bench: &mut Bench) -> u64 {
     bench.enter("a", None);
     bench.enter("b", None);
     until(bench, 100, |bench| bench.heartbeat(beat("b", 2)).member_epoch == 3)
 }
 
-fn sharers_are_assigned(bench: &mut Bench) -> u64 {
+fn share_assignment_ms(bench: &mut Bench) -> u64 {
     shares::beat(bench, "a", 0, Some(&["orders"]));
     until(bench, 100, |bench| shares::beat(bench, "a", 2, None).1 == 3)
 }
 
-fn sharers_have_room(bench: &mut Bench) -> u64 {
+fn share_members_accepted(bench: &mut Bench) -> u64 {
     let mut joins = |id: &&str| shares::beat(bench, id, 0, Some(&["orders"])).0 == ErrorCode::None;
     ["a", "b", "c"].iter().filter(|id| joins(id)).count() as u64
 }
 
-/// How often a pattern is looked at in a minute in which nothing changes.
-fn patterns_are_refreshed(bench: &mut Bench) -> u64 {
+/// The number of regex refreshes in a minute with no metadata changes.
+fn regex_refreshes(bench: &mut Bench) -> u64 {
     let pattern = Some(str_bytes("ord.*"));
     bench.heartbeat(first("a", &[]).with_subscribed_topic_names(None).with_subscribed_topic_regex(pattern));
     bench.pass_ms(1000);
@@ -88,7 +88,7 @@ fn patterns_are_refreshed(bench: &mut Bench) -> u64 {
 }
 
 /// The partitions of one of two members that read two topics with three partitions each.
-fn one_of_two_has(bench: &mut Bench) -> u64 {
+fn target_size(bench: &mut Bench) -> u64 {
     bench.topics.0.extend([("orders".to_owned(), 3), ("payments".to_owned(), 3)]);
     for id in ["a", "b"] {
         bench.heartbeat(first(id, &["orders", "payments"]));
@@ -105,14 +105,14 @@ fn one_of_two_has(bench: &mut Bench) -> u64 {
     }
 }
 
-/// Whole minutes until an offset is forgotten that may be after one.
-fn offsets_are_looked_at(bench: &mut Bench) -> u64 {
+/// The number of minutes until a committed offset is removed.
+fn offset_expiry_minutes(bench: &mut Bench) -> u64 {
     bench.commit(8, "", -1, "orders", 1);
     until(bench, 60_000, |bench| bench.views().is_empty()) / 60_000
 }
 
-/// The longest text that is kept with an offset.
-fn offsets_have_text(bench: &mut Bench) -> u64 {
+/// The longest offset metadata that is accepted.
+fn max_metadata_length(bench: &mut Bench) -> u64 {
     let fits = |length: &usize| {
         let partition =
             OffsetCommitRequestPartition::default().with_committed_metadata(Some(str_bytes(&"x".repeat(*length))));
@@ -131,22 +131,22 @@ fn offsets_have_text(bench: &mut Bench) -> u64 {
 fn each_setting_has_its_effect() {
     type Measure = fn(&mut Bench) -> u64;
     let rows: [(&str, &str, Measure, u64, u64); 16] = [
-        ("group.consumer.session.timeout.ms", "50000", consumer_is_put_out, 45_000, 50_000),
-        ("consumer.session.timeout.ms", "50000", consumer_is_put_out, 45_000, 50_000),
-        ("group.share.session.timeout.ms", "50000", sharer_is_put_out, 45_000, 50_000),
-        ("share.session.timeout.ms", "50000", sharer_is_put_out, 45_000, 50_000),
-        ("consumer.heartbeat.interval.ms", "6000", consumer_is_to_beat, 5000, 6000),
-        ("share.heartbeat.interval.ms", "6000", sharer_is_to_beat, 5000, 6000),
-        ("group.consumer.assignment.interval.ms", "2000", consumers_are_assigned, 1000, 2000),
-        ("consumer.assignment.interval.ms", "2000", consumers_are_assigned, 1000, 2000),
-        ("group.share.assignment.interval.ms", "2000", sharers_are_assigned, 1000, 2000),
-        ("share.assignment.interval.ms", "2000", sharers_are_assigned, 1000, 2000),
-        ("group.share.max.size", "2", sharers_have_room, 3, 2),
-        ("group.consumer.regex.refresh.interval.ms", "14000", patterns_are_refreshed, 0, 4),
-        ("group.consumer.assignors", "range", one_of_two_has, 3, 2),
-        ("offsets.retention.check.interval.ms", "120000", offsets_are_looked_at, 10, 2),
-        ("offset.metadata.max.bytes", "10", offsets_have_text, 4096, 10),
-        ("offsets.retention.minutes", "15", offsets_are_looked_at, 10, 20),
+        ("group.consumer.session.timeout.ms", "50000", consumer_session_ms, 45_000, 50_000),
+        ("consumer.session.timeout.ms", "50000", consumer_session_ms, 45_000, 50_000),
+        ("group.share.session.timeout.ms", "50000", share_session_ms, 45_000, 50_000),
+        ("share.session.timeout.ms", "50000", share_session_ms, 45_000, 50_000),
+        ("consumer.heartbeat.interval.ms", "6000", consumer_heartbeat_ms, 5000, 6000),
+        ("share.heartbeat.interval.ms", "6000", share_heartbeat_ms, 5000, 6000),
+        ("group.consumer.assignment.interval.ms", "2000", consumer_assignment_ms, 1000, 2000),
+        ("consumer.assignment.interval.ms", "2000", consumer_assignment_ms, 1000, 2000),
+        ("group.share.assignment.interval.ms", "2000", share_assignment_ms, 1000, 2000),
+        ("share.assignment.interval.ms", "2000", share_assignment_ms, 1000, 2000),
+        ("group.share.max.size", "2", share_members_accepted, 3, 2),
+        ("group.consumer.regex.refresh.interval.ms", "14000", regex_refreshes, 0, 4),
+        ("group.consumer.assignors", "range", target_size, 3, 2),
+        ("offsets.retention.check.interval.ms", "120000", offset_expiry_minutes, 10, 2),
+        ("offset.metadata.max.bytes", "10", max_metadata_length, 4096, 10),
+        ("offsets.retention.minutes", "15", offset_expiry_minutes, 10, 20),
     ];
     let mut wrong = Vec::new();
     for (name, value, measure, usual, other) in rows {

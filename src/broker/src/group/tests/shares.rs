@@ -1,9 +1,9 @@
-//! Share groups (KIP-932): states first, then assignments; members share partitions.
+//! Tests for share groups (KIP-932): state initialization, assignment, failover and deletion.
 
 use super::bench::{Bench, GROUP};
 use ottla_wire::{ErrorCode, RequestKind, ResponseKind, group_id, messages::*, str_bytes, topic_name};
 
-/// A heartbeat; the epoch and the partitions that it was told, if any.
+/// Sends a heartbeat and returns the error code, member epoch and any assignment.
 pub(super) fn beat(
     bench: &mut Bench,
     id: &str,
@@ -40,12 +40,12 @@ const OK: ErrorCode = ErrorCode::None;
 fn partitions_are_assigned_once_they_have_a_state() {
     let mut bench = Bench::new(&[]);
     assert_eq!(beat(&mut bench, "a", 0, Some(&["orders"])), (OK, 2, Some(vec![])));
-    // States are there by now, but the first target is too young.
+    // The state is initialized, but the assignment interval has not elapsed.
     assert_eq!(beat(&mut bench, "a", 2, None), (OK, 2, None));
     bench.pass_ms(5000);
     assert_eq!(beat(&mut bench, "a", 2, None), (OK, 3, Some(vec![0, 1, 2, 3])));
     assert_eq!(beat(&mut bench, "a", 3, None), (OK, 3, None));
-    // The answer may have been lost.
+    // The previous epoch is accepted, because the response may have been lost.
     assert_eq!(beat(&mut bench, "a", 2, None).0, OK);
     assert_eq!(beat(&mut bench, "a", 1, None).0, ErrorCode::FencedMemberEpoch);
     let view = &bench.views()[0];

@@ -3,8 +3,8 @@
 use super::bench::{Bench, assignment, join, protocols, static_join};
 use ottla_wire::ErrorCode;
 
-/// One static leader at work, and its id.
-fn alone(bench: &mut Bench) -> String {
+/// Sets up a stable group with one static member, and returns its member ID.
+fn single_static_member(bench: &mut Bench) -> String {
     let parked = bench.send_join("c1", 9, static_join("", "till-1"));
     bench.pass_ms(3000);
     let answer = bench.joined(parked);
@@ -18,7 +18,7 @@ fn alone(bench: &mut Bench) -> String {
 #[test]
 fn a_restart_within_the_session_keeps_the_assignment() {
     let mut bench = Bench::new(&[]);
-    let old = alone(&mut bench);
+    let old = single_static_member(&mut bench);
     bench.pass_ms(30_000);
     let back = bench.send_join("c9", 9, static_join("", "till-1"));
     let answer = bench.joined(back);
@@ -27,7 +27,7 @@ fn a_restart_within_the_session_keeps_the_assignment() {
     assert_eq!(answer.leader, answer.member_id);
     let synced = bench.send_sync(&answer.member_id, 1, &[]);
     assert_eq!(bench.synced(synced).assignment, assignment(&[0, 1]));
-    // The place is taken, the old client.id stays, and a failover knows the new member.
+    // The member is replaced, keeps the old `client.id` and survives a failover.
     let views = bench.views();
     assert_eq!((views[0].members.len(), views[0].members[0].client_id.as_str()), (1, "c1"));
     assert_eq!(bench.failover().views(), views);
@@ -36,16 +36,16 @@ fn a_restart_within_the_session_keeps_the_assignment() {
 #[test]
 fn an_older_client_is_not_told_that_it_leads() {
     let mut bench = Bench::new(&[]);
-    let old = alone(&mut bench);
+    let old = single_static_member(&mut bench);
     let back = bench.send_join("c1", 5, static_join("", "till-1"));
     let answer = bench.joined(back);
     assert_eq!((&*answer.leader, answer.members.len(), answer.skip_assignment), (old.as_str(), 0, false));
 }
 
 #[test]
-fn the_replaced_one_is_fenced() {
+fn replaced_member_is_fenced() {
     let mut bench = Bench::new(&[]);
-    let old = alone(&mut bench);
+    let old = single_static_member(&mut bench);
     bench.send_join("c9", 9, static_join("", "till-1"));
     let again = bench.send_join("c1", 9, static_join(&old, "till-1"));
     assert_eq!(ErrorCode::from_code(bench.joined(again).error_code), ErrorCode::FencedInstanceId);
@@ -58,7 +58,7 @@ fn the_replaced_one_is_fenced() {
 #[test]
 fn another_protocol_rebalances() {
     let mut bench = Bench::new(&[]);
-    alone(&mut bench);
+    single_static_member(&mut bench);
     let request = static_join("", "till-1").with_protocols(protocols(&["cooperative-sticky", "range"], &["orders"]));
     let back = bench.send_join("c1", 9, request);
     let answer = bench.joined(back);
@@ -66,10 +66,10 @@ fn another_protocol_rebalances() {
 }
 
 #[test]
-fn one_that_stays_away_goes_with_its_session() {
+fn absent_member_is_removed_when_its_session_expires() {
     let mut bench = Bench::new(&[]);
-    let gone = alone(&mut bench);
-    let (_, parked) = bench.come("c2");
+    let gone = single_static_member(&mut bench);
+    let (_, parked) = bench.join_new_member("c2");
     bench.pass_ms(44_999);
     assert_eq!(bench.views()[0].members.len(), 2);
     bench.pass_ms(1);

@@ -1,6 +1,7 @@
-//! What a fetch is about (`FetchManager.newContext`): all that is in the request, or a session with what changed since.
-//! Serves the fetch handler; invariant: a follower that rested in a session is noted as caught up with its last fetch
-//! before anything else is concluded from its progress.
+//! Resolves a fetch request to a list of partitions or an incremental fetch session (`FetchManager.newContext`).
+//!
+//! When a follower's partition stops being idle, it is marked as caught up at the session's last fetch before its progress is
+//! used.
 
 use crate::{
     fetch_session::{Kind, NO_SESSION, Session},
@@ -16,21 +17,21 @@ use ottla_wire::{
 };
 use ottla_world::{ConnectionId, Context};
 
-/// Who fetches, and how far he may see (`FetchParams`).
+/// The fetcher's identity and isolation level (`FetchParams`).
 #[derive(Clone, Debug)]
 pub(crate) struct Reader {
     /// A follower: its id and the epoch of its broker (-1 where the request has none).
     pub(crate) follower: Option<(i32, i64)>,
-    /// Transactions that are open or aborted are hidden.
+    /// Whether the isolation level is `read_committed`.
     pub(crate) committed: bool,
     pub(crate) by_id: bool,
-    /// A consumer that may read from followers, and its rack (KIP-392).
+    /// The consumer's rack, if its request version supports fetching from followers (KIP-392).
     pub(crate) rack: Option<String>,
 }
 
-/// The terms of a fetch.
+/// The parameters of a fetch.
 #[derive(Clone, Debug)]
-pub(crate) struct Terms {
+pub(crate) struct FetchParams {
     pub(crate) reader: Reader,
     pub(crate) min_bytes: u64,
     pub(crate) max_bytes: u64,
@@ -39,42 +40,42 @@ pub(crate) struct Terms {
 /// A partition to read.
 #[derive(Clone, Debug)]
 pub(crate) struct PartitionFetch {
-    /// Where it is; nothing if there is no such topic.
+    /// The topic ID and partition, or `None` if the topic is unknown.
     pub(crate) place: Option<TopicIdPartition>,
-    /// As in the request: by name or by id.
+    /// The topic as given in the request, by name or by ID.
     pub(crate) topic: TopicName,
     pub(crate) id: Uuid,
-    /// Whether its topic was known when it was asked for; one that was not has no name here.
+    /// Whether the topic was known when it was requested.
     pub(crate) known: bool,
     pub(crate) partition: FetchPartition,
 }
 
-/// What is fetched.
+/// The partitions that a fetch covers.
 #[derive(Clone, Debug)]
 pub(crate) enum FetchScope {
-    /// What stands in the request.
-    Alone(Vec<PartitionFetch>),
-    /// What a session holds.
+    /// The partitions listed in the request.
+    Sessionless(Vec<PartitionFetch>),
+    /// The partitions of a fetch session.
     Session(i32),
 }
 
 impl FetchScope {
     pub(crate) fn is_empty(&self) -> bool {
-        matches!(self, FetchScope::Alone(all) if all.is_empty())
+        matches!(self, FetchScope::Sessionless(all) if all.is_empty())
     }
 
     /// The partitions that a fetch without a session waits for.
     pub(crate) fn places(&self) -> impl Iterator<Item = TopicIdPartition> {
         let all = match self {
-            FetchScope::Alone(all) => all.as_slice(),
+            FetchScope::Sessionless(all) => all.as_slice(),
             FetchScope::Session(_) => &[],
         };
         all.iter().filter_map(|wanted| wanted.place)
     }
 }
 
-impl Terms {
-    pub(crate) fn from_request(request: &FetchRequest, version: i16) -> Terms {
+impl FetchParams {
+    pub(crate) fn from_request(request: &FetchRequest, version: i16) -> FetchParams {
         let follower = follower_of(request);
         let reader = Reader {
             follower,
@@ -83,11 +84,11 @@ impl Terms {
             rack: (version >= 11 && follower.is_none()).then(|| request.rack_id.to_string()),
         };
         let bytes = |n: i32| u64::try_from(n).unwrap_or(0);
-        Terms { reader, min_bytes: bytes(request.min_bytes), max_bytes: bytes(request.max_bytes) }
+        FetchParams { reader, min_bytes: bytes(request.min_bytes), max_bytes: bytes(request.max_bytes) }
     }
 }
 
-/// The follower that asks, if it is one, and its broker's epoch.
+/// The replica ID and broker epoch, if a follower sent the request.
 fn follower_of(request: &FetchRequest) -> Option<(i32, i64)> {
     if request.replica_id.0 >= 0 {
         return Some((request.replica_id.0, -1));
@@ -97,11 +98,11 @@ fn follower_of(request: &FetchRequest) -> Option<(i32, i64)> {
 }
 
 impl Broker {
-    /// Finds or begins the session of a request, and brings it up to date.
-    pub(super) fn fetching(
+    /// Finds or creates the request's session and updates it.
+    pub(super) fn resolve_fetch_scope(
         &mut self,
         cx: &mut Context<'_>,
-        terms: &Terms,
+        terms: &FetchParams,
         request: FetchRequest,
     ) -> Result<FetchScope, ErrorCode> {
         let now = cx.now();
@@ -114,7 +115,7 @@ impl Broker {
             Kind::Sessionless | Kind::Full => {
                 self.end_session(request.session_id);
                 if kind == Kind::Sessionless {
-                    return Ok(FetchScope::Alone(self.wanted(terms, request.topics)));
+                    return Ok(FetchScope::Sessionless(self.wanted(terms, request.topics)));
                 }
                 let follower = terms.reader.follower.map(|(id, _)| id);
                 let size = request.topics.iter().map(|topic| topic.partitions.len()).sum();
@@ -124,7 +125,7 @@ impl Broker {
                 }
                 if size == 0 || id == NO_SESSION {
                     self.end_session(id);
-                    return Ok(FetchScope::Alone(self.wanted(terms, request.topics)));
+                    return Ok(FetchScope::Sessionless(self.wanted(terms, request.topics)));
                 }
                 id
             }
@@ -137,12 +138,12 @@ impl Broker {
             }
             _ => {
                 self.end_session(id);
-                Ok(FetchScope::Alone(Vec::new()))
+                Ok(FetchScope::Sessionless(Vec::new()))
             }
         }
     }
 
-    fn wanted(&self, terms: &Terms, topics: Vec<FetchTopic>) -> Vec<PartitionFetch> {
+    fn wanted(&self, terms: &FetchParams, topics: Vec<FetchTopic>) -> Vec<PartitionFetch> {
         let mut all = Vec::new();
         for topic in topics {
             let id = match terms.reader.by_id {
@@ -163,38 +164,38 @@ impl Broker {
         all
     }
 
-    /// Takes over what a request says that changed.
+    /// Applies the request's changed and forgotten partitions to the session.
     fn update_session(&mut self, id: i32, request: FetchRequest) {
         let Some(session) = self.sessions.get_mut(id) else { return };
-        let mut rested = Vec::new();
+        let mut was_idle = Vec::new();
         let (follower, last_fetch) = (session.follower, session.last_fetch);
         for topic in request.topics {
             let known = self.image.topic_by_id(topic.topic_id).is_some();
             for partition in topic.partitions {
                 let place = (topic.topic_id, partition.partition);
-                rested.extend(session.rests(place).then_some(place));
-                session.ask(place, partition, known);
+                was_idle.extend(session.is_idle(place).then_some(place));
+                session.update_partition(place, partition, known);
             }
         }
         for topic in request.forgotten_topics_data {
             for place in topic.partitions.into_iter().map(|index| (topic.topic_id, index)) {
-                rested.extend(session.rests(place).then_some(place));
+                was_idle.extend(session.is_idle(place).then_some(place));
                 session.forget(place);
             }
         }
-        for place in rested {
-            self.replicas.rested(place, follower, last_fetch);
+        for place in was_idle {
+            self.replicas.record_idle_fetches(place, follower, last_fetch);
         }
     }
 
-    /// The session of a consumer that gets nothing because it had too much: one that was to begin with this fetch does not.
-    pub(super) fn held_back(&mut self, what: &FetchScope) -> i32 {
+    /// The session ID for a throttled response. A session that this fetch just created is closed.
+    pub(super) fn throttled_session_id(&mut self, what: &FetchScope) -> i32 {
         let FetchScope::Session(id) = what else { return NO_SESSION };
-        let goes_on = self.sessions.get_mut(*id).is_some_and(|session| session.epoch > 1);
-        if !goes_on {
+        let is_incremental = self.sessions.get_mut(*id).is_some_and(|session| session.epoch > 1);
+        if !is_incremental {
             self.end_session(*id);
         }
-        if goes_on { *id } else { NO_SESSION }
+        if is_incremental { *id } else { NO_SESSION }
     }
 
     fn end_session(&mut self, id: i32) {
@@ -204,12 +205,12 @@ impl Broker {
     }
 
     fn session_ended(&mut self, session: &Session) {
-        for place in session.resting() {
-            self.replicas.rested(place, session.follower, session.last_fetch);
+        for place in session.idle() {
+            self.replicas.record_idle_fetches(place, session.follower, session.last_fetch);
         }
     }
 
-    /// A connection is used for a session from now on.
+    /// Attaches a session to a connection, detaching any other.
     pub(super) fn attach_session(&mut self, connection: ConnectionId, id: i32) {
         if self.sessions.attached_to(connection).is_some_and(|other| other != id) {
             self.detach_session(connection);
@@ -217,19 +218,19 @@ impl Broker {
         self.sessions.attach(connection, id);
     }
 
-    /// A connection is closed: nothing rests any more in the session that was used on it.
+    /// Detaches a connection's session and marks its idle partitions active.
     pub(crate) fn detach_session(&mut self, connection: ConnectionId) {
         self.wake_sessions();
         for (place, follower, last_fetch) in self.sessions.detach(connection) {
-            self.replicas.rested(place, Some(follower), last_fetch);
+            self.replicas.record_idle_fetches(place, Some(follower), last_fetch);
         }
     }
 
-    /// Tells the sessions where something moved.
+    /// Notifies the sessions of changed partitions.
     pub(crate) fn wake_sessions(&mut self) {
         for place in self.replicas.moved.clone() {
             for (follower, last_fetch) in self.sessions.wake(place) {
-                self.replicas.rested(place, Some(follower), last_fetch);
+                self.replicas.record_idle_fetches(place, Some(follower), last_fetch);
             }
         }
     }

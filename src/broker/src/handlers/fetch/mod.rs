@@ -1,11 +1,13 @@
-//! Fetch (`ReplicaManager.fetchMessages`): consumers up to the high watermark or the last stable offset, followers up to the
-//! log's end. Serves both; invariant: an answer is sent when there is enough, something urgent, or the time is over.
+//! Handles Fetch (`ReplicaManager.fetchMessages`). Consumers read up to the high watermark or last stable offset, and followers
+//! up to the log end offset.
+//!
+//! A fetch waits in purgatory until it has `min_bytes`, has a result that cannot wait, or times out.
 
 mod context;
 mod read;
 mod selector;
 
-pub(crate) use context::{FetchScope, PartitionFetch, Reader, Terms};
+pub(crate) use context::{FetchParams, FetchScope, PartitionFetch, Reader};
 
 use super::old_messages;
 use crate::{connections::RequestId, node::Broker, purgatory::DelayedFetch, replica::TopicIdPartition};
@@ -21,27 +23,27 @@ use ottla_wire::{
 use ottla_world::Context;
 use std::collections::BTreeSet;
 
-/// One partition of what a fetch found.
-struct Row {
+/// The read result for one partition.
+struct PartitionResult {
     place: Option<TopicIdPartition>,
     topic: TopicName,
     id: Uuid,
     data: PartitionData,
-    /// The reader has everything, and nothing is to be done for it until something moves.
+    /// Whether the fetcher is caught up, so that the partition can become idle.
     settled: bool,
 }
 
-/// What a fetch found so far.
+/// The read results of a fetch.
 #[derive(Default)]
-struct Found {
-    rows: Vec<Row>,
+struct ReadResults {
+    rows: Vec<PartitionResult>,
     bytes: u64,
-    /// Something that must be said at once: an error, a divergence, another replica to read from.
+    /// Whether to respond immediately, because of an error, a diverging epoch or a preferred read replica.
     urgent: bool,
 }
 
-impl Found {
-    fn add(&mut self, row: Row) {
+impl ReadResults {
+    fn add(&mut self, row: PartitionResult) {
         self.bytes += row.data.records.as_ref().map_or(0, |records| records.len() as u64);
         self.urgent |= row.data.error_code != 0
             || row.data.diverging_epoch.end_offset >= 0
@@ -53,13 +55,13 @@ impl Found {
 impl Broker {
     pub(crate) fn fetch(&mut self, cx: &mut Context<'_>, id: RequestId, version: i16, request: FetchRequest) {
         self.wake_sessions();
-        let mut terms = Terms::from_request(&request, version);
+        let mut terms = FetchParams::from_request(&request, version);
         if terms.reader.follower.is_none() {
             terms.max_bytes = terms.max_bytes.min(self.max_fetch_bytes(id));
             terms.min_bytes = terms.min_bytes.min(terms.max_bytes);
         }
         let max_wait_ms = u64::try_from(request.max_wait_ms).unwrap_or(0);
-        let what = match self.fetching(cx, &terms, request) {
+        let what = match self.resolve_fetch_scope(cx, &terms, request) {
             Ok(what) => what,
             Err(error) => {
                 let response = FetchResponse::default().with_error_code(error.code());
@@ -69,35 +71,41 @@ impl Broker {
         if let (FetchScope::Session(session), Some(connection)) = (&what, self.connections.connection_of(id)) {
             self.attach_session(connection, *session);
         }
-        let found = self.look(cx, &terms, &what, true);
+        let found = self.read_partitions(cx, &terms, &what, true);
         if found.urgent || found.bytes >= terms.min_bytes || max_wait_ms == 0 || what.is_empty() {
-            return self.answer_fetch(cx, id, (&terms.reader, &what), found);
+            return self.send_fetch_response(cx, id, (&terms.reader, &what), found);
         }
-        self.let_rest(&what, &found);
+        self.mark_caught_up_idle(&what, &found);
         let deadline = cx.now().plus_millis(max_wait_ms);
         self.purgatory.fetches.insert(id, DelayedFetch { deadline, terms, what });
     }
 
-    /// Answers a waiting fetch if there is enough now, or its time is over.
+    /// Completes a delayed fetch if it is satisfied or has timed out.
     pub(crate) fn try_fetch(&mut self, cx: &mut Context<'_>, id: RequestId) {
         let Some(delayed) = self.purgatory.fetches.remove(&id) else { return };
-        let found = self.look(cx, &delayed.terms, &delayed.what, false);
+        let found = self.read_partitions(cx, &delayed.terms, &delayed.what, false);
         if found.urgent || found.bytes >= delayed.terms.min_bytes || delayed.deadline <= cx.now() {
-            self.answer_fetch(cx, id, (&delayed.terms.reader, &delayed.what), found);
+            self.send_fetch_response(cx, id, (&delayed.terms.reader, &delayed.what), found);
         } else {
-            self.let_rest(&delayed.what, &found);
+            self.mark_caught_up_idle(&delayed.what, &found);
             self.purgatory.fetches.insert(id, delayed);
         }
     }
 
-    /// Reads what is there: all partitions of a full fetch, those that do not rest of a session. A follower's progress is
-    /// noted first, where this is its fresh request.
-    fn look(&mut self, cx: &mut Context<'_>, terms: &Terms, what: &FetchScope, fresh: bool) -> Found {
+    /// Reads all partitions of a sessionless fetch, or the active ones of a session. On the first attempt (`fresh`), also
+    /// records a follower's progress.
+    fn read_partitions(
+        &mut self,
+        cx: &mut Context<'_>,
+        terms: &FetchParams,
+        what: &FetchScope,
+        fresh: bool,
+    ) -> ReadResults {
         let of_session;
         let all: &[PartitionFetch] = match what {
-            FetchScope::Alone(all) => all,
+            FetchScope::Sessionless(all) => all,
             FetchScope::Session(id) => {
-                self.sessions.looked_at(*id);
+                self.sessions.clear_woken(*id);
                 let active = self.sessions.get_mut(*id).map(|session| session.active()).unwrap_or_default();
                 let wanted = |(place, partition, known): (TopicIdPartition, _, bool)| PartitionFetch {
                     place: Some(place),
@@ -112,37 +120,43 @@ impl Broker {
         };
         let max = self.config.number("fetch.max.bytes").max(1);
         let max = if terms.reader.follower.is_some() { terms.max_bytes.max(1) } else { terms.max_bytes.clamp(1, max) };
-        let mut found = Found::default();
+        let mut found = ReadResults::default();
         for wanted in all {
             let room = read::ReadLimit { bytes: max.saturating_sub(found.bytes), min_one: found.bytes == 0 };
-            let (data, settled) = self.read_or_refuse(cx, wanted, &terms.reader, room, fresh);
+            let (data, settled) = self.read_partition_or_error(cx, wanted, &terms.reader, room, fresh);
             let data = data.with_partition_index(wanted.partition.partition);
-            found.add(Row { place: wanted.place, topic: wanted.topic.clone(), id: wanted.id, data, settled });
+            found.add(PartitionResult {
+                place: wanted.place,
+                topic: wanted.topic.clone(),
+                id: wanted.id,
+                data,
+                settled,
+            });
         }
         found
     }
 
-    /// Nothing is said yet: what is at its end waits for something to move.
-    fn let_rest(&mut self, what: &FetchScope, found: &Found) {
+    /// Marks caught-up partitions as idle while the fetch waits in purgatory.
+    fn mark_caught_up_idle(&mut self, what: &FetchScope, found: &ReadResults) {
         let FetchScope::Session(id) = what else { return };
         let Some(session) = self.sessions.get_mut(*id) else { return };
         for row in found.rows.iter().filter(|row| row.settled) {
             if let Some(place) = row.place {
-                session.rest(place, &row.data);
+                session.mark_idle(place, &row.data);
             }
         }
     }
 
-    /// Says everything, or to a session what is new there.
-    fn answer_fetch(
+    /// Sends the response. For a session, it includes only the partitions that changed.
+    fn send_fetch_response(
         &mut self,
         cx: &mut Context<'_>,
         id: RequestId,
         (reader, what): (&Reader, &FetchScope),
-        found: Found,
+        found: ReadResults,
     ) {
         if let (None, Some(nothing)) = (reader.follower, self.throttled_fetch(cx, id, found.bytes)) {
-            let session_id = self.held_back(what);
+            let session_id = self.throttled_session_id(what);
             return self.respond(cx, id, ResponseKind::Fetch(nothing.with_session_id(session_id)));
         }
         let mut response = FetchResponse::default();
@@ -153,18 +167,18 @@ impl Broker {
                     response.session_id = *session_id;
                     rows.retain(|row| {
                         let Some(place) = row.place else { return true };
-                        let is_news = session.is_news(place, &row.data);
-                        if is_news {
+                        let has_changes = session.has_changes(place, &row.data);
+                        if has_changes {
                             session.mark_sent(place, &row.data);
                         }
                         if row.settled {
-                            session.rest(place, &row.data);
+                            session.mark_idle(place, &row.data);
                         }
-                        is_news
+                        has_changes
                     });
                 }
                 None => {
-                    // It lost its slot meanwhile.
+                    // The session was evicted while the fetch waited.
                     response.error_code = ErrorCode::FetchSessionIdNotFound.code();
                     rows.clear();
                 }
@@ -188,12 +202,12 @@ impl Broker {
         if reader.follower.is_none() {
             response.node_endpoints = self.new_leaders(id, &response);
         }
-        old_messages::fit_fetch(self.connections.version_of(id).unwrap_or(i16::MAX), &mut response);
+        old_messages::down_convert_fetch(self.connections.version_of(id).unwrap_or(i16::MAX), &mut response);
         self.respond(cx, id, ResponseKind::Fetch(response));
     }
 
     /// Counts a partition of a response in the broker's metrics.
-    fn record_bytes_out(&mut self, cx: &Context<'_>, reader: &Reader, row: &Row) {
+    fn record_bytes_out(&mut self, cx: &Context<'_>, reader: &Reader, row: &PartitionResult) {
         let Some(place) = row.place.filter(|_| row.data.error_code == 0) else { return };
         let bytes = row.data.records.as_ref().map_or(0, |records| records.len() as u64);
         match reader.follower {
@@ -202,7 +216,7 @@ impl Broker {
         }
     }
 
-    /// Where the leaders are that a consumer was sent to (KIP-951).
+    /// The endpoints of the new leaders named in a response (KIP-951).
     fn new_leaders(&self, request: RequestId, response: &FetchResponse) -> Vec<NodeEndpoint> {
         let rows = response.responses.iter().flat_map(|topic| &topic.partitions);
         let leaders: BTreeSet<i32> = rows.map(|row| row.current_leader.leader_id.0).filter(|id| *id >= 0).collect();

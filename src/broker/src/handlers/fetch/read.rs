@@ -1,5 +1,5 @@
-//! Reading one partition for a fetch (`Partition.fetchRecords`). Serves the fetch handler; invariant: a follower whose log
-//! diverges is told where before it gets a record, and its progress counts only where it does not.
+//! Reads one partition for a fetch (`Partition.fetchRecords`). A follower whose log diverges gets the diverging epoch instead
+//! of records, and its progress is not recorded.
 
 use super::{PartitionFetch, Reader};
 use crate::{
@@ -19,17 +19,17 @@ use ottla_world::{
     mutation::{self, Mutation},
 };
 
-/// What one partition may give.
+/// The size limit for reading one partition.
 #[derive(Clone, Copy)]
 pub(super) struct ReadLimit {
     pub(super) bytes: u64,
-    /// The first batch comes even if it is larger (KIP-74).
+    /// Return the first batch even if it exceeds the limit (KIP-74).
     pub(super) min_one: bool,
 }
 
 impl Broker {
-    /// A partition's row, and whether its reader has everything.
-    pub(super) fn read_or_refuse(
+    /// Returns the partition's data or error, and whether the fetcher is caught up.
+    pub(super) fn read_partition_or_error(
         &mut self,
         cx: &mut Context<'_>,
         wanted: &PartitionFetch,
@@ -40,7 +40,7 @@ impl Broker {
         let read = self.read(cx, wanted, reader, room, fresh);
         let (row, bound) = match read {
             Ok(read) => read,
-            Err(error) => return (self.fetch_refusal(wanted.place, error, reader.follower.is_some()), false),
+            Err(error) => return (self.fetch_error(wanted.place, error, reader.follower.is_some()), false),
         };
         let at_end = wanted.partition.fetch_offset >= bound;
         let partition = wanted.place.and_then(|place| self.replicas.partitions.get(&place));
@@ -51,7 +51,7 @@ impl Broker {
         (row, at_end && settled)
     }
 
-    /// A partition's row, and the offset up to which it may be read.
+    /// Returns the partition's data and the offset up to which this fetcher may read.
     fn read(
         &mut self,
         cx: &mut Context<'_>,
@@ -65,13 +65,13 @@ impl Broker {
             false => ErrorCode::UnknownTopicOrPartition,
         };
         let place = wanted.place.filter(|place| self.image.topic_by_id(place.0).is_some()).ok_or(unknown)?;
-        let asked = &wanted.partition;
-        let partition = self.check_fetch(place, asked, reader)?;
+        let requested = &wanted.partition;
+        let partition = self.check_fetch(place, requested, reader)?;
         if let Some((follower, _)) = reader.follower
             && !partition.knows(follower)
         {
-            // No replica here, as far as this leader knows: one of them is behind (`followerReplicaOrThrow`).
-            let error = match asked.current_leader_epoch {
+            // The leader does not know this replica, so one of them has stale metadata (`followerReplicaOrThrow`).
+            let error = match requested.current_leader_epoch {
                 ..0 => ErrorCode::NotLeaderOrFollower,
                 _ => ErrorCode::UnknownLeaderEpoch,
             };
@@ -91,44 +91,44 @@ impl Broker {
             None if reader.committed => log.last_stable_offset(),
             None => log.high_watermark(),
         };
-        if let Some(preferred) = self.preferred_read_replica(partition, asked.fetch_offset, reader) {
+        if let Some(preferred) = self.preferred_read_replica(partition, requested.fetch_offset, reader) {
             return Ok((row.with_preferred_read_replica(BrokerId(preferred)), bound));
         }
-        if let Some(diverging) = divergence(partition, asked)? {
+        if let Some(diverging) = divergence(partition, requested)? {
             return Ok((row.with_diverging_epoch(diverging), bound));
         }
-        let max = u64::try_from(asked.partition_max_bytes).unwrap_or(0).min(room.bytes);
-        let read = log.read(cx.disk(), asked.fetch_offset, max, bound, room.min_one);
+        let max = u64::try_from(requested.partition_max_bytes).unwrap_or(0).min(room.bytes);
+        let read = log.read(cx.disk(), requested.fetch_offset, max, bound, room.min_one);
         let records = read.map_err(|error| error.error_code())?;
-        let waits = reader.follower.is_some_and(|(follower, _)| {
-            !partition.state.isr.contains(&follower) && self.replicas.throttles.leader.holds_back(place, cx.now())
+        let is_throttled = reader.follower.is_some_and(|(follower, _)| {
+            !partition.state.isr.contains(&follower) && self.replicas.throttles.leader.should_throttle(place, cx.now())
         });
-        row.records = Some(if waits { Bytes::new() } else { records });
+        row.records = Some(if is_throttled { Bytes::new() } else { records });
         if reader.committed {
-            let aborted = log.aborted_transactions(asked.fetch_offset, bound).into_iter().map(|t| {
+            let aborted = log.aborted_transactions(requested.fetch_offset, bound).into_iter().map(|t| {
                 let row = AbortedTransaction::default().with_producer_id(ProducerId(t.producer_id));
                 row.with_first_offset(t.first_offset)
             });
             row.aborted_transactions = Some(aborted.collect());
         }
         if let (true, Some(follower)) = (fresh, reader.follower) {
-            self.follower_fetched(cx, place, follower, asked)?;
+            self.follower_fetched(cx, place, follower, requested)?;
         }
         Ok((row, bound))
     }
 
-    /// The partition, if this broker may serve it to this reader in the epoch that he knows: followers read from the
-    /// leader, consumers of today from any replica (`Partition.localLogWithEpochOrThrow`).
+    /// Checks the leader epoch and this replica's role. Followers must fetch from the leader; consumers on Fetch v11 or later
+    /// may use any replica (`Partition.localLogWithEpochOrThrow`).
     fn check_fetch(
         &self,
         place: TopicIdPartition,
-        asked: &FetchPartition,
+        requested: &FetchPartition,
         reader: &Reader,
     ) -> Result<&Partition, ErrorCode> {
         let exists = self.image.partition_by_id(place.0, place.1).is_some();
         let missing = if exists { ErrorCode::NotLeaderOrFollower } else { ErrorCode::UnknownTopicOrPartition };
         let partition = self.replicas.partitions.get(&place).ok_or(missing)?;
-        match (asked.current_leader_epoch, partition.state.leader_epoch) {
+        match (requested.current_leader_epoch, partition.state.leader_epoch) {
             (theirs, ours) if theirs >= 0 && theirs < ours => return Err(ErrorCode::FencedLeaderEpoch),
             (theirs, ours) if theirs > ours => return Err(ErrorCode::UnknownLeaderEpoch),
             _ => {}
@@ -147,18 +147,18 @@ impl Broker {
         cx: &mut Context<'_>,
         place: TopicIdPartition,
         (follower, broker_epoch): (i32, i64),
-        asked: &FetchPartition,
+        requested: &FetchPartition,
     ) -> Result<(), ErrorCode> {
         let now = cx.now();
         if self.replicas.eligible.outdates(follower, broker_epoch) {
-            // An earlier incarnation of that broker: its fetch came late (KIP-903).
+            // A delayed fetch from an earlier broker epoch (KIP-903).
             return Err(ErrorCode::NotLeaderOrFollower);
         }
         let Some(partition) = self.replicas.partitions.get_mut(&place) else { return Ok(()) };
-        let (offset, log_start_offset) = (asked.fetch_offset, asked.log_start_offset);
+        let (offset, log_start_offset) = (requested.fetch_offset, requested.log_start_offset);
         let before = partition.progress_of(follower);
         if before.is_some_and(|(_, start)| start != log_start_offset) {
-            // For those who wait for records to be deleted everywhere.
+            // Delayed DeleteRecords requests may now complete.
             self.replicas.moved.insert(place);
         }
         partition.follower_fetched(follower, FollowerFetch { offset, log_start_offset, broker_epoch }, now);
@@ -173,8 +173,8 @@ impl Broker {
         Ok(())
     }
 
-    fn fetch_refusal(&self, place: Option<TopicIdPartition>, error: ErrorCode, is_follower: bool) -> PartitionData {
-        // A follower that is out of range goes on there; Kafka's would ask for it (`ListOffsets`).
+    fn fetch_error(&self, place: Option<TopicIdPartition>, error: ErrorCode, is_follower: bool) -> PartitionData {
+        // An out-of-range follower resumes at this log start offset. In Kafka it would send ListOffsets.
         let partition = place.filter(|_| is_follower).and_then(|place| self.replicas.partitions.get(&place));
         let is_unknown = matches!(error, ErrorCode::UnknownTopicOrPartition | ErrorCode::UnknownTopicId);
         let row = PartitionData::default()
@@ -195,15 +195,15 @@ impl Broker {
     }
 }
 
-/// Where the fetcher's log parts from this one, if it does (KIP-320, KIP-595).
-fn divergence(partition: &Partition, asked: &FetchPartition) -> Result<Option<EpochEndOffset>, ErrorCode> {
-    if asked.last_fetched_epoch < 0 || mutation::is(Mutation::FetchIgnoresLeaderEpoch) {
+/// The epoch and offset at which the fetcher's log diverges, if it does (KIP-320, KIP-595).
+fn divergence(partition: &Partition, requested: &FetchPartition) -> Result<Option<EpochEndOffset>, ErrorCode> {
+    if requested.last_fetched_epoch < 0 || mutation::is(Mutation::FetchIgnoresLeaderEpoch) {
         return Ok(None);
     }
-    let end = partition.log.end_offset_for_epoch(asked.last_fetched_epoch);
-    if end.is_undefined() || asked.fetch_offset < partition.log.log_start_offset() {
+    let end = partition.log.end_offset_for_epoch(requested.last_fetched_epoch);
+    if end.is_undefined() || requested.fetch_offset < partition.log.log_start_offset() {
         return Err(ErrorCode::OffsetOutOfRange);
     }
-    let diverges = end.epoch < asked.last_fetched_epoch || end.end_offset < asked.fetch_offset;
+    let diverges = end.epoch < requested.last_fetched_epoch || end.end_offset < requested.fetch_offset;
     Ok(diverges.then(|| EpochEndOffset::default().with_epoch(end.epoch).with_end_offset(end.end_offset)))
 }

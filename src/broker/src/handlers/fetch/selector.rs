@@ -1,5 +1,5 @@
-//! Which replica a consumer should read from (`ReplicaManager.findPreferredReadReplica`, KIP-392). Serves the fetch
-//! handler; invariant: only in-sync replicas that have the offset are named, and the leader never names itself.
+//! Selects a consumer's preferred read replica (`ReplicaManager.findPreferredReadReplica`, KIP-392). Only in-sync followers
+//! that have the fetch offset are candidates.
 
 use super::Reader;
 use crate::{
@@ -7,12 +7,11 @@ use crate::{
     replica::{FollowerState, Partition, Role},
 };
 
-/// The one selector there is beside the leader itself.
+/// The only supported value of `replica.selector.class`.
 const RACK_AWARE: &str = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
 
 impl Broker {
-    /// The replica to read from instead of this leader: the most caught-up one in the consumer's rack, unless the leader
-    /// stands there itself (`RackAwareReplicaSelector`).
+    /// The most caught-up follower in the consumer's rack, unless the leader is in that rack (`RackAwareReplicaSelector`).
     pub(super) fn preferred_read_replica(&self, partition: &Partition, offset: i64, reader: &Reader) -> Option<i32> {
         let rack = reader.rack.as_deref().filter(|rack| !rack.is_empty())?;
         if self.config.setting("replica.selector.class") != Some(RACK_AWARE) {
@@ -29,11 +28,11 @@ impl Broker {
                 && follower.log_end_offset >= offset
                 && (0..=offset).contains(&follower.log_start_offset)
         });
-        // Of several the one with the longest log, then the one caught up last, then the greatest id.
+        // Prefer the highest log end offset, then the latest caught-up time, then the highest ID.
         let place = (partition.topic_id, partition.index);
         let rank = |(id, follower): &(&i32, &FollowerState)| {
-            let resting = self.sessions.resting_at(**id, place).unwrap_or_default();
-            (follower.log_end_offset, follower.last_caught_up.max(resting), **id)
+            let idle = self.sessions.idle_fetch_time(**id, place).unwrap_or_default();
+            (follower.log_end_offset, follower.last_caught_up.max(idle), **id)
         };
         candidates.max_by_key(rank).map(|(id, _)| *id)
     }

@@ -1,5 +1,5 @@
-//! ShareFetch (`KafkaApis.handleShareFetchRequest`): a member says what it did and gets more. Serves share consumers; invariant: what is handed
-//! out is behind the high watermark, and locked for the member before the answer leaves.
+//! Handles ShareFetch (`KafkaApis.handleShareFetchRequest`), which acknowledges records and acquires new ones. Only records
+//! below the high watermark are acquired, and they are locked before the response is sent.
 
 use super::{
     acknowledge::{Acknowledgements, member_of},
@@ -10,7 +10,7 @@ use crate::{
     node::Broker,
     replica::TopicIdPartition,
     share::{
-        Refusal, ShareKey,
+        RequestError, ShareKey,
         partition::{Acknowledgement, AcquireParams, Acquired, AcquisitionLock, Fetched},
         session::{FINAL_EPOCH, INITIAL_EPOCH, Member},
     },
@@ -48,32 +48,32 @@ impl Broker {
         id: RequestId,
         version: i16,
         request: &ShareFetchRequest,
-    ) -> Result<ShareRequest, Refusal> {
+    ) -> Result<ShareRequest, RequestError> {
         let epoch = request.share_session_epoch;
         let member = member_of(request.group_id.as_ref().map(|id| id.as_str()), request.member_id.as_deref())?;
         let renews = version >= 2 && IS_RENEW_ACK.get(&request.unknown_tagged_fields) != 0;
         if renews {
             check_renewal(request)?;
         }
-        let (wanted, words) = partitions_of(request);
+        let (wanted, all_acks) = partitions_of(request);
         let is_first = epoch == INITIAL_EPOCH;
         if is_first {
-            if !words.is_empty() {
+            if !all_acks.is_empty() {
                 return Err(ErrorCode::InvalidRequest.into());
             }
             let connection = self.connections.connection_of(id);
             self.shares.sessions.begin(&member, wanted, connection)?;
         } else {
-            self.shares.sessions.go_on(&member, epoch)?;
+            self.shares.sessions.advance_epoch(&member, epoch)?;
             let forgotten = request.forgotten_topics_data.iter();
             let forgotten = forgotten.flat_map(|topic| topic.partitions.iter().map(|index| (topic.topic_id, *index)));
             self.shares.sessions.update(&member, &wanted, &forgotten.collect::<BTreeSet<TopicIdPartition>>());
         }
-        let said = self.take_words(cx, &member, words, renews);
+        let acks = self.apply_acknowledgements(cx, &member, all_acks, renews);
         let mut places = self.shares.sessions.partitions(&member).to_vec();
         let fetches = epoch != FINAL_EPOCH && !renews && request.max_records > 0 && request.max_bytes > 0;
         let fetch = (fetches && !places.is_empty()).then(|| {
-            // Another partition comes first each time.
+            // Rotate the partitions for fairness.
             let first = epoch.unsigned_abs() as usize % places.len();
             places.rotate_left(first);
             let bytes = |n: i32| u64::try_from(n).unwrap_or(0);
@@ -90,10 +90,10 @@ impl Broker {
             }
         });
         let kind = Kind::Fetch { is_first };
-        Ok(ShareRequest { kind, version, member, epoch, said, fetch, found: BTreeMap::new() })
+        Ok(ShareRequest { kind, version, member, epoch, acks, fetch, found: BTreeMap::new() })
     }
 
-    /// Hands out what there is; `None` if it is to wait for more.
+    /// Reads and acquires the available records. Returns `None` if the fetch must wait for more.
     pub(super) fn read_shared(
         &mut self,
         cx: &mut Context<'_>,
@@ -103,7 +103,7 @@ impl Broker {
         let now = cx.now();
         let mut found: BTreeMap<TopicIdPartition, Found> = BTreeMap::new();
         let mut open: Vec<(TopicIdPartition, i64)> = Vec::new();
-        let refused = |refusal: Refusal| Found { refusal: Some(refusal), ..Found::default() };
+        let refused = |refusal: RequestError| Found { refusal: Some(refusal), ..Found::default() };
         for place in &fetch.places {
             if let Some(refusal) = fetch.failed.get(place) {
                 found.insert(*place, refused(refusal.clone()));
@@ -114,7 +114,7 @@ impl Broker {
                 Ok(Some((partition, rules))) if partition.has_room(&rules) => {
                     open.push((*place, partition.next_fetch_offset()));
                 }
-                // Its state is being read, or all that may be in flight is.
+                // The share partition is still loading or has reached its in-flight limit.
                 Ok(_) => {}
             }
         }
@@ -127,7 +127,7 @@ impl Broker {
                     read.push((place, offset, records));
                 }
                 Err(ErrorCode::OffsetOutOfRange) => {
-                    // The log begins later now: so does the share partition, and the member asks again.
+                    // The log start offset has advanced. Advance the share partition too; the member will fetch again.
                     self.shared_log_moved(member, place);
                     is_urgent = true;
                 }
@@ -142,7 +142,7 @@ impl Broker {
         }
         let mut left = fetch.records;
         for (place, offset, records) in read {
-            let got = self.hand_out(cx, member, fetch, (place, offset, records, left));
+            let got = self.acquire_records(cx, member, fetch, (place, offset, records, left));
             left -= got.acquired.iter().map(|acquired| acquired.last - acquired.first + 1).sum::<i64>();
             found.insert(place, got);
         }
@@ -174,7 +174,7 @@ impl Broker {
         }
     }
 
-    fn hand_out(
+    fn acquire_records(
         &mut self,
         cx: &mut Context<'_>,
         member: &Member,
@@ -197,7 +197,7 @@ impl Broker {
         Found { refusal: None, records: sliced(records, &batches, &acquired), acquired }
     }
 
-    /// Batches of aborted transactions, which groups that read committed records do not get.
+    /// The offset ranges of aborted batches, which `read_committed` groups skip.
     fn aborted_batches(
         &self,
         member: &Member,
@@ -225,29 +225,29 @@ impl Broker {
     }
 }
 
-/// Partitions that are new in the session, and what is said of records.
+/// The partitions to add to the session, and their acknowledgements.
 fn partitions_of(request: &ShareFetchRequest) -> (Vec<TopicIdPartition>, Acknowledgements) {
-    let (mut wanted, mut words) = (Vec::new(), Acknowledgements::new());
+    let (mut wanted, mut all_acks) = (Vec::new(), Acknowledgements::new());
     for topic in &request.topics {
         for partition in &topic.partitions {
             let place = (topic.topic_id, partition.partition_index);
-            let said = partition.acknowledgement_batches.iter().map(|batch| Acknowledgement {
+            let acks = partition.acknowledgement_batches.iter().map(|batch| Acknowledgement {
                 first: batch.first_offset,
                 last: batch.last_offset,
                 types: batch.acknowledge_types.clone(),
             });
-            let said: Vec<Acknowledgement> = said.collect();
-            if !said.is_empty() {
-                words.push((place, said));
+            let acks: Vec<Acknowledgement> = acks.collect();
+            if !acks.is_empty() {
+                all_acks.push((place, acks));
             }
             wanted.push(place);
         }
     }
-    (wanted, words)
+    (wanted, all_acks)
 }
 
-/// A request that renews locks reads nothing: by the time it had something the locks might be over again (KIP-1222).
-fn check_renewal(request: &ShareFetchRequest) -> Result<(), Refusal> {
+/// A request that renews locks must not fetch, because the locks could expire again while it waits (KIP-1222).
+fn check_renewal(request: &ShareFetchRequest) -> Result<(), RequestError> {
     let fields = [
         ("maxBytes", request.max_bytes),
         ("minBytes", request.min_bytes),
@@ -258,11 +258,11 @@ fn check_renewal(request: &ShareFetchRequest) -> Result<(), Refusal> {
         fields.iter().filter(|(_, value)| *value != 0).map(|(name, _)| format!("{name} must be set to 0, ")).collect();
     match wrong.is_empty() {
         true => Ok(()),
-        false => Err(Refusal::new(ErrorCode::InvalidRequest, wrong + "if isRenewAck is true.")),
+        false => Err(RequestError::new(ErrorCode::InvalidRequest, wrong + "if isRenewAck is true.")),
     }
 }
 
-/// What is left of acquired records without some others.
+/// Removes `first..=last` from an acquired range.
 fn without(acquired: Acquired, first: i64, last: i64) -> impl Iterator<Item = Acquired> {
     let before = Acquired { last: acquired.last.min(first - 1), ..acquired };
     let after = Acquired { first: acquired.first.max(last + 1), ..acquired };

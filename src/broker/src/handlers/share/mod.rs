@@ -1,5 +1,4 @@
-//! What members of share groups ask for: records, and to take note of what they did with them. Serves ShareFetch and ShareAcknowledge; invariant: a request
-//! that waits is answered once, when its records are there, its acknowledgements are kept, or its time is over.
+//! The ShareFetch and ShareAcknowledge handlers.
 
 mod acknowledge;
 mod fetch;

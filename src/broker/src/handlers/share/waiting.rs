@@ -1,12 +1,12 @@
-//! Share fetches and acknowledgements on their way (`DelayedShareFetch`). Serves their handlers; invariant: each is answered once, when what
-//! it said is kept and there is something to read, or its time is over.
+//! Pending ShareFetch and ShareAcknowledge requests (`DelayedShareFetch`). A request completes once its acknowledgement writes
+//! have finished and its fetch has records or has timed out.
 
 use crate::{
     connections::RequestId,
     node::Broker,
     replica::TopicIdPartition,
     share::{
-        Refusal,
+        RequestError,
         partition::Acquired,
         session::{FINAL_EPOCH, Member},
     },
@@ -24,15 +24,15 @@ use ottla_wire::{
 use ottla_world::{Context, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What became of an acknowledgement.
+/// The status of a partition's acknowledgements.
 #[derive(Clone, Debug)]
 pub(crate) enum AcknowledgeStatus {
-    /// The share coordinator is to keep it, under this number.
+    /// Waiting for the share coordinator write with this ID.
     Writing(u64),
-    Done(Option<Refusal>),
+    Done(Option<RequestError>),
 }
 
-/// What is to be read.
+/// The parameters of a share fetch.
 #[derive(Clone, Debug)]
 pub(crate) struct Fetch {
     pub(crate) deadline: Time,
@@ -43,36 +43,36 @@ pub(crate) struct Fetch {
     pub(crate) exact: bool,
     pub(crate) batch_size: i64,
     /// Share partitions that could not be loaded.
-    pub(crate) failed: BTreeMap<TopicIdPartition, Refusal>,
+    pub(crate) failed: BTreeMap<TopicIdPartition, RequestError>,
 }
 
-/// What one partition gives.
+/// The fetch result for one partition.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Found {
-    pub(crate) refusal: Option<Refusal>,
+    pub(crate) refusal: Option<RequestError>,
     pub(crate) records: Bytes,
     pub(crate) acquired: Vec<Acquired>,
 }
 
-/// Which request it is.
+/// The request type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Kind {
-    /// The first of a session is told of all partitions, later ones of those with news.
+    /// A session's first response includes empty results; later ones omit them.
     Fetch {
         is_first: bool,
     },
     Acknowledge,
 }
 
-/// A request that is not answered yet.
+/// A pending request.
 #[derive(Clone, Debug)]
 pub(crate) struct ShareRequest {
     pub(crate) kind: Kind,
     pub(crate) version: i16,
     pub(crate) member: Member,
     pub(crate) epoch: i32,
-    pub(crate) said: BTreeMap<TopicIdPartition, AcknowledgeStatus>,
-    /// `None` once it is read, or if nothing is to be.
+    pub(crate) acks: BTreeMap<TopicIdPartition, AcknowledgeStatus>,
+    /// `None` if the fetch has completed or there is nothing to fetch.
     pub(crate) fetch: Option<Fetch>,
     pub(crate) found: BTreeMap<TopicIdPartition, Found>,
 }
@@ -88,15 +88,15 @@ impl ShareRequest {
     }
 
     fn is_writing(&self) -> bool {
-        self.said.values().any(|said| matches!(said, AcknowledgeStatus::Writing(_)))
+        self.acks.values().any(|acks| matches!(acks, AcknowledgeStatus::Writing(_)))
     }
 }
 
 impl Broker {
-    /// Looks at the requests that wait, if something stirred or a time is over.
-    pub(crate) fn look_at_share_requests(&mut self, cx: &mut Context<'_>) {
-        let (now, stirred) = (cx.now(), std::mem::take(&mut self.shares.stirred));
-        let due = |request: &ShareRequest| stirred || request.deadline().is_some_and(|at| at <= now);
+    /// Retries pending requests after a state change or timeout.
+    pub(crate) fn retry_share_requests(&mut self, cx: &mut Context<'_>) {
+        let (now, needs_retry) = (cx.now(), std::mem::take(&mut self.shares.needs_retry));
+        let due = |request: &ShareRequest| needs_retry || request.deadline().is_some_and(|at| at <= now);
         let due: Vec<RequestId> =
             self.shares.requests.iter().filter(|(_, request)| due(request)).map(|(id, _)| *id).collect();
         for id in due {
@@ -106,7 +106,7 @@ impl Broker {
         }
     }
 
-    /// Reads, and answers if all is there.
+    /// Tries the fetch, and responds if nothing is still pending.
     pub(crate) fn try_share_request(&mut self, cx: &mut Context<'_>, id: RequestId, mut request: ShareRequest) {
         if let Some(fetch) = &request.fetch
             && let Some(found) = self.read_shared(cx, &request.member, fetch)
@@ -119,8 +119,8 @@ impl Broker {
         }
         let (member, epoch) = (request.member.clone(), request.epoch);
         let response = match request.kind {
-            Kind::Fetch { is_first } => self.fetch_answer(id, request, is_first),
-            Kind::Acknowledge => self.acknowledge_answer(id, request),
+            Kind::Fetch { is_first } => self.build_share_fetch_response(id, request, is_first),
+            Kind::Acknowledge => self.build_acknowledge_response(id, request),
         };
         self.respond(cx, id, response);
         if epoch == FINAL_EPOCH {
@@ -128,11 +128,11 @@ impl Broker {
         }
     }
 
-    fn fetch_answer(&mut self, id: RequestId, request: ShareRequest, is_first: bool) -> ResponseKind {
+    fn build_share_fetch_response(&mut self, id: RequestId, request: ShareRequest, is_first: bool) -> ResponseKind {
         let lock_ms = self.share_config(&request.member.group).rules().lock_ms;
-        let mut places: BTreeSet<TopicIdPartition> = request.said.keys().copied().collect();
-        let has_news = |found: &Found| is_first || found.refusal.is_some() || !found.acquired.is_empty();
-        places.extend(request.found.iter().filter(|(_, found)| has_news(found)).map(|(place, _)| *place));
+        let mut places: BTreeSet<TopicIdPartition> = request.acks.keys().copied().collect();
+        let must_include = |found: &Found| is_first || found.refusal.is_some() || !found.acquired.is_empty();
+        places.extend(request.found.iter().filter(|(_, found)| must_include(found)).map(|(place, _)| *place));
         let (mut topics, mut leaders) = (BTreeMap::<Uuid, Vec<_>>::new(), BTreeSet::new());
         for place in places {
             let found = request.found.get(&place).cloned().unwrap_or_default();
@@ -143,9 +143,9 @@ impl Broker {
                 let row = fetched::AcquiredRecords::default().with_first_offset(acquired.first);
                 row.with_last_offset(acquired.last).with_delivery_count(acquired.deliveries)
             };
-            let (code, message) = fault(found.refusal.as_ref());
-            let said = request.said.get(&place).and_then(refused);
-            let (acknowledge_code, acknowledge_message) = fault(said);
+            let (code, message) = error_fields(found.refusal.as_ref());
+            let acks = request.acks.get(&place).and_then(acknowledge_error);
+            let (acknowledge_code, acknowledge_message) = error_fields(acks);
             let mut row = fetched::PartitionData::default()
                 .with_partition_index(place.1)
                 .with_error_code(code)
@@ -154,7 +154,7 @@ impl Broker {
                 .with_acknowledge_error_message(acknowledge_message)
                 .with_acquired_records(found.acquired.iter().map(acquired).collect())
                 .with_records(Some(found.records));
-            if let Some((leader, epoch)) = self.new_leader(place, [found.refusal.as_ref(), said]) {
+            if let Some((leader, epoch)) = self.new_leader(place, [found.refusal.as_ref(), acks]) {
                 let current = fetched::LeaderIdAndEpoch::default().with_leader_id(leader);
                 row.current_leader = current.with_leader_epoch(epoch);
                 leaders.insert(leader);
@@ -174,14 +174,14 @@ impl Broker {
         ResponseKind::ShareFetch(response)
     }
 
-    fn acknowledge_answer(&self, id: RequestId, request: ShareRequest) -> ResponseKind {
+    fn build_acknowledge_response(&self, id: RequestId, request: ShareRequest) -> ResponseKind {
         let (mut topics, mut leaders) = (BTreeMap::<Uuid, Vec<_>>::new(), BTreeSet::new());
-        for (place, said) in &request.said {
-            let said = refused(said);
-            let (code, message) = fault(said);
+        for (place, acks) in &request.acks {
+            let acks = acknowledge_error(acks);
+            let (code, message) = error_fields(acks);
             let row = acknowledged::PartitionData::default().with_partition_index(place.1);
             let mut row = row.with_error_code(code).with_error_message(message);
-            if let Some((leader, epoch)) = self.new_leader(*place, [said, None]) {
+            if let Some((leader, epoch)) = self.new_leader(*place, [acks, None]) {
                 let current = acknowledged::LeaderIdAndEpoch::default().with_leader_id(leader);
                 row.current_leader = current.with_leader_epoch(epoch);
                 leaders.insert(leader);
@@ -205,10 +205,11 @@ impl Broker {
         ResponseKind::ShareAcknowledge(response)
     }
 
-    /// The leader to ask instead, where this broker was the wrong one.
-    fn new_leader(&self, place: TopicIdPartition, refusals: [Option<&Refusal>; 2]) -> Option<(i32, i32)> {
-        let moved =
-            |refusal: &&Refusal| matches!(refusal.error, ErrorCode::NotLeaderOrFollower | ErrorCode::FencedLeaderEpoch);
+    /// The current leader and its epoch, if either error shows that leadership has moved.
+    fn new_leader(&self, place: TopicIdPartition, refusals: [Option<&RequestError>; 2]) -> Option<(i32, i32)> {
+        let moved = |refusal: &&RequestError| {
+            matches!(refusal.error, ErrorCode::NotLeaderOrFollower | ErrorCode::FencedLeaderEpoch)
+        };
         refusals.into_iter().flatten().find(moved)?;
         self.image.partition_by_id(place.0, place.1).map(|state| (state.leader, state.leader_epoch))
     }
@@ -221,13 +222,13 @@ impl Broker {
     }
 }
 
-fn refused(said: &AcknowledgeStatus) -> Option<&Refusal> {
-    match said {
+fn acknowledge_error(acks: &AcknowledgeStatus) -> Option<&RequestError> {
+    match acks {
         AcknowledgeStatus::Done(refusal) => refusal.as_ref(),
         AcknowledgeStatus::Writing(_) => None,
     }
 }
 
-fn fault(refusal: Option<&Refusal>) -> (i16, Option<StrBytes>) {
+fn error_fields(refusal: Option<&RequestError>) -> (i16, Option<StrBytes>) {
     (refusal.map_or(0, |refusal| refusal.error.code()), refusal.map(|refusal| str_bytes(&refusal.text)))
 }

@@ -1,5 +1,5 @@
-//! What there is of transactions and their producers (`ListTransactions`, `DescribeTransactions`, `DescribeProducers`; KIP-664). Serves
-//! admin clients; invariant: each broker speaks of what it coordinates and of the replicas it has.
+//! Handles ListTransactions, DescribeTransactions and DescribeProducers (KIP-664). A broker reports only the transactions that
+//! it coordinates and the replicas that it hosts.
 
 use crate::{
     connections::RequestId,
@@ -21,7 +21,7 @@ use ottla_wire::{
 use ottla_world::Context;
 use std::collections::BTreeMap;
 
-/// Names that Kafka knows although they are never stored.
+/// State names that are valid in a filter but never stored.
 const TRANSIENT_STATES: [&str; 2] = ["Dead", "PrepareEpochFence"];
 
 impl Broker {

@@ -1,5 +1,5 @@
-//! WriteTxnMarkers: the coordinator has a transaction's end written into its partitions (`handleWriteTxnMarkersRequest`). Serves
-//! coordinators and `kafka-transactions.sh abort`; invariant: a marker counts as written when all in-sync replicas have it.
+//! Handles WriteTxnMarkers (`handleWriteTxnMarkersRequest`), sent by transaction coordinators and `kafka-transactions.sh
+//! abort`. A marker is acknowledged once all in-sync replicas have it.
 
 use crate::{
     connections::RequestId,
@@ -24,7 +24,7 @@ use ottla_wire::{
 use ottla_world::{Context, Time};
 use std::collections::BTreeMap;
 
-/// The version in which brokers of a Kafka version ask each other.
+/// The WriteTxnMarkers version that brokers of a Kafka version send.
 pub(super) const fn version(kafka: KafkaVersion) -> i16 {
     if kafka.has_zookeeper() { 1 } else { 2 }
 }
@@ -33,30 +33,30 @@ pub(super) const fn version(kafka: KafkaVersion) -> i16 {
 #[derive(Clone, Debug)]
 pub(crate) struct DelayedMarkers {
     pub(crate) deadline: Time,
-    /// Where a marker lies, what the high watermark has to reach, and its place in the response: marker, topic, partition.
+    /// Each marker's partition, required high watermark and position in the response (marker, topic, partition).
     pub(crate) waits_for: Vec<(TopicIdPartition, i64, [usize; 3])>,
     response: WriteTxnMarkersResponse,
 }
 
-/// Asks one broker for markers.
-pub(super) fn request(markings: &[TxnMarkers]) -> RequestKind {
-    let marker = |marking: &TxnMarkers| {
+/// Builds the WriteTxnMarkers request for one broker.
+pub(super) fn request(txn_markers: &[TxnMarkers]) -> RequestKind {
+    let marker = |pending_markers: &TxnMarkers| {
         let mut topics: BTreeMap<&str, Vec<i32>> = BTreeMap::new();
-        marking.places.iter().for_each(|at| topics.entry(&at.topic).or_default().push(at.partition));
+        pending_markers.places.iter().for_each(|at| topics.entry(&at.topic).or_default().push(at.partition));
         let topic = |(name, partitions): (&str, _)| {
             WritableTxnMarkerTopic::default().with_name(topic_name(name)).with_partition_indexes(partitions)
         };
         let mut fields = TaggedFields::new();
-        TRANSACTION_VERSION.set(&mut fields, i64::from(marking.version.level()));
+        TRANSACTION_VERSION.set(&mut fields, i64::from(pending_markers.version.level()));
         WritableTxnMarker::default()
-            .with_producer_id(ProducerId(marking.producer.id))
-            .with_producer_epoch(marking.producer.epoch)
-            .with_transaction_result(marking.commit)
+            .with_producer_id(ProducerId(pending_markers.producer.id))
+            .with_producer_epoch(pending_markers.producer.epoch)
+            .with_transaction_result(pending_markers.commit)
             .with_topics(topics.into_iter().map(topic).collect())
-            .with_coordinator_epoch(marking.coordinator_epoch)
+            .with_coordinator_epoch(pending_markers.coordinator_epoch)
             .with_unknown_tagged_fields(fields)
     };
-    let markers = markings.iter().map(marker).collect();
+    let markers = txn_markers.iter().map(marker).collect();
     RequestKind::WriteTxnMarkers(WriteTxnMarkersRequest::default().with_markers(markers))
 }
 
@@ -110,7 +110,7 @@ impl Broker {
         Ok((place, required))
     }
 
-    /// Answers a waiting request if all its markers are replicated, or failed.
+    /// Completes a delayed request once all its markers are replicated or have failed.
     pub(crate) fn try_markers(&mut self, cx: &mut Context<'_>, id: RequestId) {
         let Some(delayed) = self.purgatory.markers.get_mut(&id) else { return };
         let late = delayed.deadline <= cx.now();
@@ -133,24 +133,24 @@ impl Broker {
         }
     }
 
-    /// Another broker, or this one, answered for markers, or was lost.
-    pub(super) fn markers_answered(
+    /// Handles a WriteTxnMarkers response, which is `None` after a disconnect or timeout.
+    pub(super) fn handle_markers_response(
         &mut self,
         cx: &mut Context<'_>,
-        markings: &[TxnMarkers],
+        txn_markers: &[TxnMarkers],
         answer: Option<ResponseKind>,
     ) {
         let results = match answer {
             Some(ResponseKind::WriteTxnMarkers(response)) => response.markers,
             _ => Vec::new(),
         };
-        for marking in markings {
-            let of_producer = results.iter().find(|result| result.producer_id.0 == marking.producer.id);
+        for pending_markers in txn_markers {
+            let of_producer = results.iter().find(|result| result.producer_id.0 == pending_markers.producer.id);
             let error_at = |TopicPartition { topic, partition }: &TopicPartition| {
                 let topic = of_producer?.topics.iter().find(|result| **result.name == **topic)?;
                 topic.partitions.iter().find(|row| row.partition_index == *partition).map(|row| row.error_code)
             };
-            self.transactions.coordinator.marked(marking, cx.now(), |at| {
+            self.transactions.coordinator.marked(pending_markers, cx.now(), |at| {
                 error_at(at).map_or(MarkerResult::Again, |code| MarkerResult::from_error(ErrorCode::from_code(code)))
             });
         }

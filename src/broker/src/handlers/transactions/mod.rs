@@ -1,5 +1,5 @@
-//! Transactions on a broker: carrying out what the coordinator decides, answering when it is committed. Serves transactional producers;
-//! invariant: an answer that depends on a record leaves when the high watermark has passed it.
+//! Runs the transaction coordinator on a broker: appends its records and sends its markers. A response that depends on a record
+//! is sent once the high watermark has passed it.
 
 mod describe;
 mod markers;
@@ -34,16 +34,16 @@ use verify::Verification;
 pub(crate) use super::groups::OFFSETS_TOPIC;
 pub(crate) const TRANSACTION_TOPIC: &str = "__transaction_state";
 
-/// What another broker is asked for.
+/// The purpose of a request to another broker.
 #[derive(Clone, Debug)]
 pub(crate) enum PeerRequest {
     /// Markers of these transactions.
     Markers(Vec<crate::transaction::TxnMarkers>),
-    /// Whether partitions are in a transaction; this request waits for it.
+    /// Verifies a transaction's partitions for this pending request.
     Verification(RequestId),
 }
 
-/// What this broker has under way for transactions.
+/// The transaction coordinator and its pending work.
 #[derive(Clone, Debug)]
 pub(crate) struct Transactions {
     pub(crate) coordinator: TransactionCoordinator,
@@ -52,7 +52,7 @@ pub(crate) struct Transactions {
     writes: Vec<PendingWrite>,
     /// AddPartitionsToTxn requests of which some transactions are not decided yet.
     gathering: BTreeMap<RequestId, PendingAddPartitions>,
-    /// Requests that wait for the coordinator to know of their partitions.
+    /// Requests that are waiting for partition verification.
     verifying: BTreeMap<RequestId, Verification>,
 }
 
@@ -89,34 +89,34 @@ impl Broker {
         TransactionVersion::from_level(self.image.features().get("transaction.version").copied().unwrap_or(0))
     }
 
-    /// Asks the coordinator something that may need a new producer id, and gets a new block when there is none.
-    fn with_moment<T>(
+    /// Runs a coordinator operation that may use a producer ID, then requests a new block if none are left.
+    fn with_decision_context<T>(
         &mut self,
         cx: &mut Context<'_>,
         ask: impl FnOnce(&mut TransactionCoordinator, &mut DecisionContext<'_>) -> T,
     ) -> T {
         let version = self.transaction_version();
-        let mut moment = DecisionContext { wall_ms: cx.wall_ms(), version, producer_ids: &mut self.producer_ids };
-        let answer = ask(&mut self.transactions.coordinator, &mut moment);
-        self.want_producer_ids(cx.now());
+        let mut context = DecisionContext { wall_ms: cx.wall_ms(), version, producer_ids: &mut self.producer_ids };
+        let answer = ask(&mut self.transactions.coordinator, &mut context);
+        self.request_producer_ids(cx.now());
         answer
     }
 
-    /// Does everything that is due for transactions; whether there was something to do.
+    /// Runs all pending transaction work, and returns whether there was any.
     pub(crate) fn work_on_transactions(&mut self, cx: &mut Context<'_>) -> bool {
         let now = cx.now();
         let mut worked = self.finish_writes(cx);
         if self.transactions.coordinator.next_deadline().is_some_and(|at| at <= now) {
-            for write in self.with_moment(cx, |coordinator, moment| coordinator.on_timer(now, moment)) {
-                self.carry_out(cx, write, Waiter::Nobody);
+            for write in self.with_decision_context(cx, |coordinator, context| coordinator.on_timer(now, context)) {
+                self.append_transaction_record(cx, write, Waiter::Nobody);
             }
         }
         worked |= self.end_transactions(cx);
         self.retry_verifications(cx);
-        while let Some((purpose, version, body)) = self.transactions.peers.next_own() {
+        while let Some((purpose, version, body)) = self.transactions.peers.next_local() {
             worked = true;
-            let id = self.connections.begin_own();
-            self.transactions.peers.asked_itself(id, purpose);
+            let id = self.connections.begin_local();
+            self.transactions.peers.local_started(id, purpose);
             let api_key: ApiKey = ottla_wire::request_api_key(&body);
             self.dispatch(
                 cx,
@@ -124,22 +124,22 @@ impl Broker {
                 Request { api_key, version, correlation_id: 0, client_id: None, body, size_bytes: 0 },
             );
         }
-        while let Some((id, response)) = self.connections.next_own_answer() {
-            self.transactions.peers.answered_itself(id, response);
+        while let Some((id, response)) = self.connections.next_local_response() {
+            self.transactions.peers.complete_local(id, response);
         }
         self.transactions.peers.poll(cx, &self.image, self.config.inter_broker_listener());
-        while let Some((purpose, answer)) = self.transactions.peers.next_answer() {
+        while let Some((purpose, answer)) = self.transactions.peers.next_response() {
             worked = true;
             match purpose {
-                PeerRequest::Markers(markings) => self.markers_answered(cx, &markings, answer),
+                PeerRequest::Markers(txn_markers) => self.handle_markers_response(cx, &txn_markers, answer),
                 PeerRequest::Verification(id) => self.verified(cx, id, answer),
             }
         }
         worked
     }
 
-    /// Writes a record of the coordinator; the one who waits is told when it is committed.
-    fn carry_out(&mut self, cx: &mut Context<'_>, write: Write, waiter: Waiter) {
+    /// Appends a coordinator record. The waiter is notified when it commits or fails.
+    fn append_transaction_record(&mut self, cx: &mut Context<'_>, write: Write, waiter: Waiter) {
         let version = self.transaction_version();
         let (key, value) = record::encode(&write.transactional_id, write.next.as_ref(), version);
         let mut batch = BatchBuilder::new(Compression::None, None, TimestampType::CreateTime);
@@ -157,12 +157,12 @@ impl Broker {
             }
             Err(error) => {
                 let outcome = self.transactions.coordinator.written(write, Err(coordinator_error(error)), cx.now());
-                self.tell(cx, waiter, outcome);
+                self.notify_waiter(cx, waiter, outcome);
             }
         }
     }
 
-    /// Takes over what is committed, and gives up what can't be.
+    /// Completes the writes that have committed, failed or timed out.
     fn finish_writes(&mut self, cx: &mut Context<'_>) -> bool {
         let (now, mut left, mut done) = (cx.now(), Vec::new(), Vec::new());
         for pending in std::mem::take(&mut self.transactions.writes) {
@@ -182,12 +182,12 @@ impl Broker {
         let worked = !done.is_empty();
         for (pending, result) in done {
             let outcome = self.transactions.coordinator.written(pending.write, result, now);
-            self.tell(cx, pending.waiter, outcome);
+            self.notify_waiter(cx, pending.waiter, outcome);
         }
         worked
     }
 
-    /// Asks for the markers that are missing, and writes the last records of transactions that have all.
+    /// Sends outstanding markers, and writes the final record of each transaction whose markers are complete.
     fn end_transactions(&mut self, cx: &mut Context<'_>) -> bool {
         let (now, image) = (cx.now(), &self.image);
         let home = |at: &TopicPartition| match image.partition(&at.topic, at.partition) {
@@ -195,21 +195,21 @@ impl Broker {
             Some(state) if !state.has_leader() => MarkerDestination::Nowhere,
             Some(state) => MarkerDestination::At(state.leader),
         };
-        let (markings, writes) = self.transactions.coordinator.next_steps(now, cx.wall_ms(), home);
-        let worked = !markings.is_empty() || !writes.is_empty();
-        for (broker, markings) in markings {
-            let body = markers::request(&markings);
+        let (txn_markers, writes) = self.transactions.coordinator.next_steps(now, cx.wall_ms(), home);
+        let worked = !txn_markers.is_empty() || !writes.is_empty();
+        for (broker, txn_markers) in txn_markers {
+            let body = markers::request(&txn_markers);
             let version = markers::version(self.config.version);
-            self.transactions.peers.call(now, broker, PeerRequest::Markers(markings), version, body);
+            self.transactions.peers.call(now, broker, PeerRequest::Markers(txn_markers), version, body);
         }
         for write in writes {
-            self.carry_out(cx, write, Waiter::Nobody);
+            self.append_transaction_record(cx, write, Waiter::Nobody);
         }
         worked
     }
 
-    /// Leadership of partitions changed: transactions come and go with those of `__transaction_state`. Another leader epoch is another
-    /// coordinator, even on the same broker.
+    /// Loads or unloads `__transaction_state` partitions after leadership changes. A new leader epoch forces a reload, even on
+    /// the same broker.
     pub(crate) fn follow_transactions(&mut self, cx: &mut Context<'_>) {
         let mut led = BTreeMap::new();
         if let Some(topic) = self.image.topic(TRANSACTION_TOPIC) {
@@ -234,7 +234,7 @@ impl Broker {
         self.replicas.read_coordinator_log(cx, place, |batch| {
             for stored in batch.records(&Limits::default()).unwrap_or_default() {
                 let Some(key) = &stored.key else { continue };
-                // Kafka passes over keys that it does not know, too.
+                // Skip unknown keys, as Kafka does.
                 if let Ok((id, state)) = record::decode(key, stored.value.as_ref()) {
                     coordinator.replay(place.1, &id, state);
                 }

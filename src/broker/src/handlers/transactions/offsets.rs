@@ -1,5 +1,5 @@
-//! TxnOffsetCommit: offsets that count when the transaction does (`GroupCoordinatorService.commitTransactionalOffsets`). Serves
-//! applications that read, process and write; invariant: they are records of the transaction like any other, in `__consumer_offsets`.
+//! Handles TxnOffsetCommit (`GroupCoordinatorService.commitTransactionalOffsets`). The offsets are ordinary transactional
+//! records in `__consumer_offsets`, and take effect when the transaction commits.
 
 use super::{
     OFFSETS_TOPIC,
@@ -41,7 +41,7 @@ impl Broker {
         if !request.topics.iter().any(|topic| {
             topic.partitions.iter().any(|row| self.image.partition(&topic.name, row.partition_index).is_some())
         }) {
-            return self.respond(cx, id, refused(&request, ErrorCode::UnknownTopicOrPartition, version).into());
+            return self.respond(cx, id, error_response(&request, ErrorCode::UnknownTopicOrPartition, version).into());
         }
         let support = match version {
             ADDS_PARTITIONS_VERSION.. => SupportedOperation::Add,
@@ -64,7 +64,7 @@ impl Broker {
         self.image.topic(OFFSETS_TOPIC).map(|topic| (topic.id, self.groups.partition_for(group)))
     }
 
-    /// Writes the offsets, now that their partition is in the transaction, or could not be.
+    /// Appends the offsets after partition verification, or responds with its error.
     pub(super) fn commit_verified(
         &mut self,
         cx: &mut Context<'_>,
@@ -75,7 +75,7 @@ impl Broker {
     ) {
         let place = self.offsets_place(&request.group_id).ok_or(ErrorCode::NotCoordinator);
         if let Some(error) = place.ok().and_then(|place| verified.errors.get(&place)) {
-            return self.respond(cx, id, refused(request, coordinator_error(*error), version).into());
+            return self.respond(cx, id, error_response(request, coordinator_error(*error), version).into());
         }
         let (now, wall_ms, topics) = (cx.now(), cx.wall_ms(), self.image.as_ref());
         let asked = RequestContext {
@@ -114,13 +114,13 @@ impl Broker {
                 self.pending_replies.push(PendingReplies::one(now, place, required, reply));
                 self.send_committed(cx);
             }
-            Err(error) => self.respond(cx, id, refused(request, error, version).into()),
+            Err(error) => self.respond(cx, id, error_response(request, error, version).into()),
         }
     }
 }
 
-/// Nothing was written.
-fn refused(request: &TxnOffsetCommitRequest, error: ErrorCode, version: i16) -> TxnOffsetCommitResponse {
+/// Builds a response with the same error for every partition.
+fn error_response(request: &TxnOffsetCommitRequest, error: ErrorCode, version: i16) -> TxnOffsetCommitResponse {
     let error = match error {
         ErrorCode::CoordinatorLoadInProgress if version < 2 => ErrorCode::CoordinatorNotAvailable,
         error => error,

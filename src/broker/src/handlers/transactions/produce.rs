@@ -1,5 +1,5 @@
-//! Produce requests of transactional producers (`ReplicaManager.handleProduceAppend`). Serves them; invariant: records of a transaction
-//! go only where the coordinator knows of the partition.
+//! The transactional checks of a Produce request (`ReplicaManager.handleProduceAppend`). Before the append, each partition is
+//! verified with the coordinator or added to the transaction.
 
 use super::verify::{Parked, SupportedOperation, Unverified};
 use crate::{connections::RequestId, node::Broker, transaction::state::Producer};
@@ -13,9 +13,9 @@ const ADDS_PARTITIONS_VERSION: i16 = 12;
 /// The first version whose clients know TRANSACTION_ABORTABLE.
 const NEW_ERRORS_VERSION: i16 = 11;
 
-/// Where a batch says of which format it is; those before the second have no transactions.
+/// The position of a batch's magic byte. Transactions require magic 2.
 const MAGIC_AT: usize = 16;
-/// Where the lower byte of a batch's attributes stands.
+/// The position of the low byte of a batch's attributes.
 const ATTRIBUTES_AT: usize = 22;
 const IS_TRANSACTIONAL: u8 = 1 << 4;
 
@@ -68,7 +68,7 @@ impl Broker {
     }
 }
 
-/// Whether a partition's first batch is part of a transaction, as the lower byte of its attributes tells.
+/// Whether the first batch of any partition has the transactional flag.
 fn has_transactional_records(request: &ProduceRequest) -> bool {
     let partitions = request.topic_data.iter().flat_map(|topic| &topic.partition_data);
     let byte = |records: &Bytes, at: usize| records.get(at).copied().unwrap_or_default();

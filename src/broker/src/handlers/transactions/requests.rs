@@ -1,5 +1,5 @@
-//! What transactional producers and the leaders of partitions ask the coordinator (`KafkaApis`). Serves both; invariant: every request
-//! is answered once, with what the committed record says.
+//! Handles InitProducerId, AddPartitionsToTxn, AddOffsetsToTxn and EndTxn (`KafkaApis`). A state change is acknowledged only
+//! after its record is committed.
 
 use super::super::producer_ids;
 use crate::{
@@ -26,11 +26,11 @@ use ottla_wire::{
 use ottla_world::Context;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Who waits for a record, and what for.
+/// The request that is waiting for a write.
 #[derive(Clone, Debug)]
 pub(crate) enum Waiter {
     InitProducerId(RequestId),
-    /// An InitProducerId that aborts a transaction first: its client has to ask again.
+    /// An InitProducerId that must abort a transaction first. The client then retries.
     Fencing(RequestId),
     /// A transaction of an AddPartitionsToTxn request, with its partitions.
     AddPartitions(RequestId, TransactionalId, BTreeSet<TopicPartition>),
@@ -46,7 +46,7 @@ pub(crate) struct PendingAddPartitions {
     results: Vec<AddPartitionsToTxnResult>,
 }
 
-/// The first version of AddPartitionsToTxn that brokers speak, with several transactions at once.
+/// The first inter-broker version of AddPartitionsToTxn, which batches transactions.
 const BROKERS_VERSION: i16 = 4;
 
 impl Broker {
@@ -64,43 +64,48 @@ impl Broker {
             (id, epoch) => Ok(Some(Producer { id, epoch })),
         };
         let begun = expected.and_then(|expected| {
-            self.with_moment(cx, |coordinator, moment| {
-                coordinator.init_producer(moment, transactional_id, r.transaction_timeout_ms, expected)
+            self.with_decision_context(cx, |coordinator, context| {
+                coordinator.init_producer(context, transactional_id, r.transaction_timeout_ms, expected)
             })
         });
         match begun {
-            Ok(InitOutcome::Write(write)) => self.carry_out(cx, write, Waiter::InitProducerId(id)),
-            Ok(InitOutcome::Fences(write)) => self.carry_out(cx, write, Waiter::Fencing(id)),
-            Err(error) => self.tell(cx, Waiter::InitProducerId(id), Err(error)),
+            Ok(InitOutcome::Write(write)) => self.append_transaction_record(cx, write, Waiter::InitProducerId(id)),
+            Ok(InitOutcome::Fences(write)) => self.append_transaction_record(cx, write, Waiter::Fencing(id)),
+            Err(error) => self.notify_waiter(cx, Waiter::InitProducerId(id), Err(error)),
         }
     }
 
-    /// Tells the one who waits for a record what became of it.
-    pub(super) fn tell(&mut self, cx: &mut Context<'_>, waiter: Waiter, result: Result<Producer, ErrorCode>) {
+    /// Responds to a waiting request with the result.
+    pub(super) fn notify_waiter(&mut self, cx: &mut Context<'_>, waiter: Waiter, result: Result<Producer, ErrorCode>) {
         let producer = result.unwrap_or(Producer::NONE);
         let error = result.err().unwrap_or(ErrorCode::None);
         let response = match waiter {
             Waiter::Nobody => return,
             Waiter::InitProducerId(id) => {
-                let code = self.old_name(id, 4, error);
-                return self.respond(cx, id, producer_ids::answer(code, producer.id, producer.epoch));
+                let code = self.error_for_version(id, 4, error);
+                return self.respond(cx, id, producer_ids::init_response(code, producer.id, producer.epoch));
             }
             Waiter::Fencing(id) => {
-                let code =
-                    if error.is_none() { ErrorCode::ConcurrentTransactions } else { self.old_name(id, 4, error) };
-                return self.respond(cx, id, producer_ids::answer(code, -1, -1));
+                let code = if error.is_none() {
+                    ErrorCode::ConcurrentTransactions
+                } else {
+                    self.error_for_version(id, 4, error)
+                };
+                return self.respond(cx, id, producer_ids::init_response(code, -1, -1));
             }
             Waiter::AddPartitions(id, transactional_id, partitions) => {
-                let error = self.old_name(id, 2, error);
+                let error = self.error_for_version(id, 2, error);
                 let results = partitions.into_iter().map(|at| (at, error));
                 return self.gather(cx, id, result_of(transactional_id, results));
             }
             Waiter::AddOffsets(id) => {
-                let response = AddOffsetsToTxnResponse::default().with_error_code(self.old_name(id, 2, error).code());
+                let response =
+                    AddOffsetsToTxnResponse::default().with_error_code(self.error_for_version(id, 2, error).code());
                 (id, ResponseKind::AddOffsetsToTxn(response))
             }
             Waiter::EndTransaction(id) => {
-                let mut response = EndTxnResponse::default().with_error_code(self.old_name(id, 2, error).code());
+                let mut response =
+                    EndTxnResponse::default().with_error_code(self.error_for_version(id, 2, error).code());
                 if self.connections.version_of(id).is_some_and(|version| version >= 5) {
                     response = response.with_producer_id(ProducerId(producer.id)).with_producer_epoch(producer.epoch);
                 }
@@ -111,7 +116,7 @@ impl Broker {
     }
 
     /// Clients that are too old to know PRODUCER_FENCED are told INVALID_PRODUCER_EPOCH.
-    fn old_name(&self, id: RequestId, known_since: i16, error: ErrorCode) -> ErrorCode {
+    fn error_for_version(&self, id: RequestId, known_since: i16, error: ErrorCode) -> ErrorCode {
         let is_old = self.connections.version_of(id).is_some_and(|version| version < known_since);
         if is_old && error == ErrorCode::ProducerFenced { ErrorCode::InvalidProducerEpoch } else { error }
     }
@@ -139,11 +144,16 @@ impl Broker {
         let gathering = PendingAddPartitions { missing: transactions.len(), results: Vec::new() };
         self.transactions.gathering.insert(id, gathering);
         for transaction in transactions {
-            self.add_to_one(cx, id, transaction);
+            self.add_partitions_for_transaction(cx, id, transaction);
         }
     }
 
-    fn add_to_one(&mut self, cx: &mut Context<'_>, id: RequestId, r: AddPartitionsToTxnTransaction) {
+    fn add_partitions_for_transaction(
+        &mut self,
+        cx: &mut Context<'_>,
+        id: RequestId,
+        r: AddPartitionsToTxnTransaction,
+    ) {
         let of_topic = |topic: &AddPartitionsToTxnTopic| {
             let name = topic.name.to_string();
             topic.partitions.iter().map(move |index| TopicPartition::new(name.clone(), *index)).collect::<Vec<_>>()
@@ -165,23 +175,23 @@ impl Broker {
             let results = verdict.unwrap_or_else(|error| partitions.into_iter().map(|at| (at, error)).collect());
             return self.gather(cx, id, result_of(r.transactional_id, results.into_iter()));
         }
-        // Brokers ask for clients of `transaction.version` 2, which don't ask themselves.
+        // Under `transaction.version` 2, brokers send this request on behalf of clients.
         let by_broker = self.connections.version_of(id).is_none_or(|version| version >= BROKERS_VERSION);
         let version = if by_broker { TransactionVersion::V2 } else { TransactionVersion::V0 };
         let step = coordinator.add_partitions(cx.wall_ms(), &r.transactional_id, producer, &partitions, version);
-        self.go(cx, step, Waiter::AddPartitions(id, r.transactional_id, partitions));
+        self.apply_transaction_step(cx, step, Waiter::AddPartitions(id, r.transactional_id, partitions));
     }
 
-    /// Writes the record of a step, or tells at once what it came to.
-    fn go(&mut self, cx: &mut Context<'_>, step: Result<Step, ErrorCode>, waiter: Waiter) {
+    /// Appends the step's record, or responds immediately if there is none.
+    fn apply_transaction_step(&mut self, cx: &mut Context<'_>, step: Result<Step, ErrorCode>, waiter: Waiter) {
         match step {
-            Ok(Step::Write(write)) => self.carry_out(cx, write, waiter),
-            Ok(Step::Unchanged(producer)) => self.tell(cx, waiter, Ok(producer)),
-            Err(error) => self.tell(cx, waiter, Err(error)),
+            Ok(Step::Write(write)) => self.append_transaction_record(cx, write, waiter),
+            Ok(Step::Unchanged(producer)) => self.notify_waiter(cx, waiter, Ok(producer)),
+            Err(error) => self.notify_waiter(cx, waiter, Err(error)),
         }
     }
 
-    /// One transaction of an AddPartitionsToTxn request is decided; with the last the request is answered.
+    /// Adds one transaction's result to an AddPartitionsToTxn response, and sends it after the last one.
     fn gather(&mut self, cx: &mut Context<'_>, id: RequestId, result: AddPartitionsToTxnResult) {
         let Some(gathering) = self.transactions.gathering.get_mut(&id) else { return };
         gathering.results.push(result);
@@ -204,24 +214,24 @@ impl Broker {
         self.respond(cx, id, ResponseKind::AddPartitionsToTxn(response));
     }
 
-    /// The partition of `__consumer_offsets` that has a group's offsets joins the transaction.
+    /// Adds the group's `__consumer_offsets` partition to the transaction.
     pub(crate) fn add_offsets_to_txn(&mut self, cx: &mut Context<'_>, id: RequestId, r: &AddOffsetsToTxnRequest) {
         let partitions =
             BTreeSet::from([TopicPartition::new(super::OFFSETS_TOPIC, self.groups.partition_for(&r.group_id))]);
         let producer = Producer { id: r.producer_id.0, epoch: r.producer_epoch };
         let (coordinator, version) = (&mut self.transactions.coordinator, TransactionVersion::V0);
         let step = coordinator.add_partitions(cx.wall_ms(), &r.transactional_id, producer, &partitions, version);
-        self.go(cx, step, Waiter::AddOffsets(id));
+        self.apply_transaction_step(cx, step, Waiter::AddOffsets(id));
     }
 
     pub(crate) fn end_txn(&mut self, cx: &mut Context<'_>, id: RequestId, version: i16, r: &EndTxnRequest) {
         let producer = Producer { id: r.producer_id.0, epoch: r.producer_epoch };
-        // From version 5 on clients take over the epoch that each end gives them (KIP-890).
+        // From version 5, every EndTxn bumps the producer epoch and the client adopts it (KIP-890).
         let version = if version >= 5 { TransactionVersion::V2 } else { TransactionVersion::V0 };
-        let step = self.with_moment(cx, |coordinator, moment| {
-            coordinator.end(moment, &r.transactional_id, producer, r.committed, version)
+        let step = self.with_decision_context(cx, |coordinator, context| {
+            coordinator.end(context, &r.transactional_id, producer, r.committed, version)
         });
-        self.go(cx, step, Waiter::EndTransaction(id));
+        self.apply_transaction_step(cx, step, Waiter::EndTransaction(id));
     }
 }
 

@@ -1,5 +1,7 @@
-//! Asking the coordinator about partitions before the first record of a transaction (`AddPartitionsToTxnManager`, KIP-890). Serves
-//! producers; invariant: a request that waits for it goes on once, with what the coordinator said, or with an error that is tried again.
+//! Verifies or adds a partition with the transaction coordinator before a transaction's first append to it
+//! (`AddPartitionsToTxnManager`, KIP-890).
+//!
+//! The waiting request resumes once, with the coordinator's result or a retriable error.
 
 use super::PeerRequest;
 use crate::{connections::RequestId, node::Broker, replica::TopicIdPartition, transaction::state::Producer};
@@ -18,21 +20,21 @@ use ottla_world::{
 };
 use std::collections::BTreeMap;
 
-/// The version in which brokers ask the coordinator.
+/// The AddPartitionsToTxn version that brokers send.
 const VERSION: i16 = 5;
 
-/// What a client's version lets the broker do for it (`TransactionSupportedOperation`).
+/// The transaction features that the client's request version supports (`TransactionSupportedOperation`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum SupportedOperation {
-    /// It adds partitions itself, and knows no TRANSACTION_ABORTABLE.
+    /// The client adds partitions itself and does not support `TRANSACTION_ABORTABLE`.
     OldErrors,
-    /// It adds partitions itself.
+    /// The client adds partitions itself.
     Verify,
     /// The broker adds its partitions (`transaction.version` 2).
     Add,
 }
 
-/// What goes on afterwards, with its version.
+/// The request to resume after verification, with its version.
 #[derive(Clone, Debug)]
 pub(crate) enum Parked {
     Produce(i16, ProduceRequest),
@@ -47,14 +49,14 @@ pub(crate) struct Verification {
     producer: Producer,
     support: SupportedOperation,
     batches: Vec<Unverified>,
-    asked: BTreeMap<TopicPartition, TopicIdPartition>,
+    requested: BTreeMap<TopicPartition, TopicIdPartition>,
     verified: Verified,
-    /// Until when a coordinator that is busy with the transaction before is asked again.
+    /// The deadline for retrying after `CONCURRENT_TRANSACTIONS`.
     retry_until: Time,
     again_at: Option<Time>,
 }
 
-/// What is known of the partitions of a request.
+/// The verification results by partition.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Verified {
     pub(crate) guards: BTreeMap<TopicIdPartition, VerificationGuard>,
@@ -76,7 +78,7 @@ impl Verification {
 }
 
 impl Broker {
-    /// Asks the coordinator where that is needed; the request goes on when it has answered.
+    /// Starts verification, or resumes the request immediately if none is needed.
     pub(super) fn verify(
         &mut self,
         cx: &mut Context<'_>,
@@ -85,9 +87,9 @@ impl Broker {
         (transactional_id, producer, support): (TransactionalId, Producer, SupportedOperation),
         batches: Vec<Unverified>,
     ) {
-        let (asked, verified) = self.mark_asked(cx, producer, support, &batches);
-        if asked.is_empty() || mutation::is(Mutation::PartitionsNotAdded) {
-            return self.go_on(cx, id, parked, &verified);
+        let (requested, verified) = self.acquire_guards(cx, producer, support, &batches);
+        if requested.is_empty() || mutation::is(Mutation::PartitionsNotAdded) {
+            return self.resume_verified(cx, id, parked, &verified);
         }
         let timeout_ms = self.config.number("add.partitions.to.txn.retry.backoff.max.ms");
         let retry_until = cx.now().plus_millis(timeout_ms);
@@ -98,7 +100,7 @@ impl Broker {
             producer,
             support,
             batches,
-            asked,
+            requested,
             verified,
             retry_until,
             again_at,
@@ -106,19 +108,19 @@ impl Broker {
         self.transactions.verifying.insert(id, verification);
     }
 
-    /// Tells the logs that the coordinator is asked. A marker of the transaction before uses up what was told before it, so this is done
-    /// for each question.
-    fn mark_asked(
+    /// Gets a verification guard from each log. The previous transaction's marker invalidates a guard, so this runs for every
+    /// attempt.
+    fn acquire_guards(
         &mut self,
         cx: &Context<'_>,
         producer: Producer,
         support: SupportedOperation,
         batches: &[Unverified],
     ) -> (BTreeMap<TopicPartition, TopicIdPartition>, Verified) {
-        let (mut asked, mut verified) = (BTreeMap::new(), Verified::default());
+        let (mut requested, mut verified) = (BTreeMap::new(), Verified::default());
         for Unverified { place, name, base_sequence } in batches {
             let Some(partition) = self.replicas.partitions.get_mut(place).filter(|p| p.is_leader()) else {
-                // The append says why.
+                // The append reports the error.
                 continue;
             };
             let first = FirstBatch {
@@ -131,15 +133,15 @@ impl Broker {
                 Ok(None) => {}
                 Ok(Some(guard)) => {
                     verified.guards.insert(*place, guard);
-                    asked.insert(name.clone(), *place);
+                    requested.insert(name.clone(), *place);
                 }
                 Err(error) => drop(verified.errors.insert(*place, error.error_code())),
             }
         }
-        (asked, verified)
+        (requested, verified)
     }
 
-    /// Asks for those whose time it is.
+    /// Sends the verification requests that are due.
     pub(super) fn retry_verifications(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
         let (connections, verifying) = (&self.connections, &mut self.transactions.verifying);
@@ -152,49 +154,54 @@ impl Broker {
             else {
                 continue;
             };
-            let (asked, verified) = self.mark_asked(cx, producer, support, &batches);
+            let (requested, verified) = self.acquire_guards(cx, producer, support, &batches);
             let Some(verification) = self.transactions.verifying.get_mut(&id) else { continue };
-            (verification.again_at, verification.asked, verification.verified) = (None, asked, verified);
-            let body = question(verification);
+            (verification.again_at, verification.requested, verification.verified) = (None, requested, verified);
+            let body = verification_request(verification);
             let transactional_id = verification.transactional_id.to_string();
             match self.coordinator(now, 1, &transactional_id) {
                 Ok(broker) => self.transactions.peers.call(now, broker, PeerRequest::Verification(id), VERSION, body),
-                Err(error) => self.verdict(cx, id, |_| error),
+                Err(error) => self.complete_verification(cx, id, |_| error),
             }
         }
     }
 
-    /// The coordinator answered, or was lost.
+    /// Handles the coordinator's response, which is `None` after a disconnect or timeout.
     pub(super) fn verified(&mut self, cx: &mut Context<'_>, id: RequestId, answer: Option<ResponseKind>) {
         let response = match answer {
             Some(ResponseKind::AddPartitionsToTxn(response)) if response.error_code == 0 => response,
             Some(ResponseKind::AddPartitionsToTxn(response)) => {
-                return self.verdict(cx, id, |_| ErrorCode::from_code(response.error_code));
+                return self.complete_verification(cx, id, |_| ErrorCode::from_code(response.error_code));
             }
-            _ => return self.verdict(cx, id, |_| ErrorCode::NetworkException),
+            _ => return self.complete_verification(cx, id, |_| ErrorCode::NetworkException),
         };
         let topics: Vec<_> = response.results_by_transaction.iter().flat_map(|result| &result.topic_results).collect();
-        self.verdict(cx, id, |TopicPartition { topic, partition }| {
+        self.complete_verification(cx, id, |TopicPartition { topic, partition }| {
             let mut rows = topics.iter().filter(|t| **t.name == **topic).flat_map(|t| &t.results_by_partition);
             let row = rows.find(|row| row.partition_index == *partition);
             row.map_or(ErrorCode::NetworkException, |row| ErrorCode::from_code(row.partition_error_code))
         });
     }
 
-    fn verdict(&mut self, cx: &mut Context<'_>, id: RequestId, of: impl Fn(&TopicPartition) -> ErrorCode) {
+    fn complete_verification(
+        &mut self,
+        cx: &mut Context<'_>,
+        id: RequestId,
+        of: impl Fn(&TopicPartition) -> ErrorCode,
+    ) {
         let now = cx.now();
         let Some(verification) = self.transactions.verifying.get_mut(&id) else { return };
         let support = verification.support;
-        let is_busy = verification.asked.keys().any(|at| of(at) == ErrorCode::ConcurrentTransactions);
+        let is_busy = verification.requested.keys().any(|at| of(at) == ErrorCode::ConcurrentTransactions);
         let may_wait = support == SupportedOperation::Add && matches!(verification.parked, Parked::Produce(..));
         if is_busy && may_wait && now < verification.retry_until {
-            // Markers of the transaction before are being written: cheaper to ask again than to have all sent again.
+            // The previous transaction's markers are being written. Retrying here is cheaper than having the producer resend.
             let pause_ms = self.config.number("add.partitions.to.txn.retry.backoff.ms");
             verification.again_at = Some(now.plus_millis(pause_ms));
             return;
         }
         let Some(mut done) = self.transactions.verifying.remove(&id) else { return };
-        for (at, place) in &done.asked {
+        for (at, place) in &done.requested {
             let error = match of(at) {
                 ErrorCode::None => continue,
                 ErrorCode::ProducerFenced => ErrorCode::InvalidProducerEpoch,
@@ -205,10 +212,10 @@ impl Broker {
             };
             done.verified.errors.insert(*place, error);
         }
-        self.go_on(cx, id, done.parked, &done.verified);
+        self.resume_verified(cx, id, done.parked, &done.verified);
     }
 
-    fn go_on(&mut self, cx: &mut Context<'_>, id: RequestId, parked: Parked, verified: &Verified) {
+    fn resume_verified(&mut self, cx: &mut Context<'_>, id: RequestId, parked: Parked, verified: &Verified) {
         match parked {
             Parked::Produce(version, request) => self.produce_verified(cx, id, (version, request), verified),
             Parked::Offsets(version, request) => self.commit_verified(cx, id, version, &request, verified),
@@ -217,7 +224,7 @@ impl Broker {
 }
 
 impl Parked {
-    /// Errors of the coordinator that this request's clients would not take for temporary ones, as such that they do.
+    /// Maps transient coordinator errors to errors that this request's clients retry.
     fn translated(&self, error: ErrorCode, support: SupportedOperation) -> ErrorCode {
         match (self, error) {
             (Parked::Offsets(..), ErrorCode::NetworkException) => ErrorCode::CoordinatorLoadInProgress,
@@ -236,9 +243,9 @@ impl Parked {
     }
 }
 
-fn question(verification: &Verification) -> RequestKind {
+fn verification_request(verification: &Verification) -> RequestKind {
     let mut topics: BTreeMap<&str, Vec<i32>> = BTreeMap::new();
-    verification.asked.keys().for_each(|at| topics.entry(&at.topic).or_default().push(at.partition));
+    verification.requested.keys().for_each(|at| topics.entry(&at.topic).or_default().push(at.partition));
     let topic = |(name, partitions): (&str, _)| {
         AddPartitionsToTxnTopic::default().with_name(topic_name(name)).with_partitions(partitions)
     };

@@ -1,7 +1,6 @@
-//! The conversation with one leader and its fetch session (`FetchSessionHandler`, KIP-227). Serves the fetchers.
+//! A follower's connection and fetch session with one leader (`FetchSessionHandler`, KIP-227).
 //!
-//! Invariant: what the session holds here is what the leader holds of it, as long as the epochs agree; where they may not, the
-//! next fetch is a full one.
+//! The session mirrors the leader's cache while their epochs match. Whenever they might not, the next fetch is a full fetch.
 
 use super::{BY_ID, FetchSettings};
 use crate::{
@@ -20,19 +19,19 @@ use ottla_wire::{
 use ottla_world::{ConnectionId, Context, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What a follower says of one partition.
+/// A follower's fetch position for one partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct WantedOf {
+pub(super) struct FetchPosition {
     leader_epoch: i32,
     offset: i64,
     last_epoch: i32,
     log_start_offset: i64,
 }
 
-impl WantedOf {
-    /// As a partition is now.
-    pub(super) fn now(partition: &Partition) -> WantedOf {
-        WantedOf {
+impl FetchPosition {
+    /// The partition's current position.
+    pub(super) fn now(partition: &Partition) -> FetchPosition {
+        FetchPosition {
             leader_epoch: partition.state.leader_epoch,
             offset: partition.log.log_end_offset(),
             last_epoch: partition.log.latest_epoch().unwrap_or(-1),
@@ -51,14 +50,14 @@ impl WantedOf {
     }
 }
 
-/// A fetch session as the follower has it.
+/// The follower's side of a fetch session.
 #[derive(Clone, Debug, Default)]
 pub(super) struct SessionState {
     id: i32,
-    /// Of the next request; 0 for a full one.
+    /// The epoch of the next request; 0 for a full fetch.
     epoch: i32,
-    /// What the leader knows.
-    partitions: BTreeMap<TopicIdPartition, WantedOf>,
+    /// The positions last sent to the leader.
+    partitions: BTreeMap<TopicIdPartition, FetchPosition>,
 }
 
 impl SessionState {
@@ -67,13 +66,13 @@ impl SessionState {
         self.epoch = 0;
     }
 
-    /// What was said of a partition last.
-    pub(super) fn asked(&self, place: TopicIdPartition) -> Option<WantedOf> {
+    /// The position last sent for a partition.
+    pub(super) fn last_position(&self, place: TopicIdPartition) -> Option<FetchPosition> {
         self.partitions.get(&place).copied()
     }
 
-    /// Takes over what an answer says of the session itself (`FetchSessionHandler.handleResponse`).
-    pub(super) fn answered(&mut self, response: &FetchResponse) -> Result<(), ErrorCode> {
+    /// Updates the session ID and epoch from a response (`FetchSessionHandler.handleResponse`).
+    pub(super) fn update_from(&mut self, response: &FetchResponse) -> Result<(), ErrorCode> {
         match ErrorCode::from_code(response.error_code) {
             ErrorCode::None if response.session_id == NO_SESSION => (self.id, self.epoch) = (NO_SESSION, 0),
             ErrorCode::None if self.epoch == 0 => (self.id, self.epoch) = (response.session_id, 1),
@@ -90,47 +89,47 @@ impl SessionState {
     }
 }
 
-/// How a conversation asks.
+/// The parameters shared by all fetch requests.
 pub(super) struct Sender<'a> {
     pub(super) settings: &'a FetchSettings,
     pub(super) client_id: &'a str,
-    /// Of the requests.
+    /// The Fetch API version.
     pub(super) version: i16,
     /// This broker's epoch.
     pub(super) epoch: i64,
 }
 
-/// The conversation with one leader.
+/// The fetcher for one leader.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Conversation {
+pub(super) struct LeaderFetcher {
     pub(super) connection: Option<ConnectionId>,
     pub(super) open: bool,
-    /// When the connection was asked for that is not open yet, or the fetch under way was sent.
-    pub(super) asked: Option<Time>,
+    /// When the pending connection attempt or in-flight fetch started.
+    pub(super) pending_since: Option<Time>,
     pub(super) not_before: Option<Time>,
     pub(super) session: SessionState,
-    /// What is to be fetched from there.
-    pub(super) wants: BTreeSet<TopicIdPartition>,
-    /// What the leader may have to be told of.
+    /// The partitions to fetch from this leader.
+    pub(super) assigned: BTreeSet<TopicIdPartition>,
+    /// The partitions that may need updating in the session.
     pub(super) changed: BTreeSet<TopicIdPartition>,
-    /// Of what is wanted, the throttled replicas that are behind: each fetch looks whether they may catch up now.
+    /// Throttled replicas that are lagging. Each fetch checks the replication quota for them.
     pub(super) throttled: BTreeSet<TopicIdPartition>,
     correlation_id: i32,
     /// The address of the latest connection attempt.
     address: String,
 }
 
-impl Conversation {
-    /// Asks for a connection. Nobody answers from a host without power, so this has to end as a fetch has to.
+impl LeaderFetcher {
+    /// Starts connecting. The fetch timeout applies, because a powered-off host never responds.
     pub(super) fn connect(&mut self, cx: &mut Context<'_>, host: &str, port: u16) {
         self.connection = Some(cx.connect(host, port));
         self.address = format!("{host}:{port}");
-        self.asked = Some(cx.now());
+        self.pending_since = Some(cx.now());
     }
 
     pub(super) fn connected(&mut self) {
         self.open = true;
-        self.asked = None;
+        self.pending_since = None;
     }
 
     /// Logs why the connection was lost, or that it never opened.
@@ -142,7 +141,7 @@ impl Conversation {
     pub(super) fn lost(&mut self, until: Time) {
         self.connection = None;
         self.open = false;
-        self.asked = None;
+        self.pending_since = None;
         self.not_before = Some(until);
         self.session.force_full_fetch();
     }
@@ -153,13 +152,13 @@ impl Conversation {
         }
     }
 
-    /// Sends the next fetch, if none is under way.
+    /// Sends the next fetch unless one is in flight.
     pub(super) fn send(&mut self, cx: &mut Context<'_>, replicas: &ReplicaManager, sender: &Sender<'_>) {
-        let (true, None, Some(connection)) = (self.open, self.asked, self.connection) else { return };
+        let (true, None, Some(connection)) = (self.open, self.pending_since, self.connection) else { return };
         let (now, quota) = (cx.now(), &replicas.throttles.follower);
-        let waits = |place: &TopicIdPartition| quota.holds_back(*place, now);
+        let waits = |place: &TopicIdPartition| quota.should_throttle(*place, now);
         let waiting: BTreeSet<TopicIdPartition> = self.throttled.iter().filter(|place| waits(place)).copied().collect();
-        if waiting.len() == self.wants.len() {
+        if waiting.len() == self.assigned.len() {
             // Nothing may be fetched now (`AbstractFetcherThread.maybeFetch`).
             self.not_before = Some(now.plus_millis(sender.settings.backoff_ms));
             return;
@@ -171,7 +170,7 @@ impl Conversation {
         match ottla_wire::encode_request(sender.version, id, Some(sender.client_id), &kind) {
             Ok(frame) => {
                 cx.send(connection, frame);
-                self.asked = Some(cx.now());
+                self.pending_since = Some(cx.now());
             }
             Err(error) => cx.note(format!("can't fetch: {error}")),
         }
@@ -186,13 +185,13 @@ impl Conversation {
         let is_full = self.session.epoch == 0;
         if is_full {
             self.session.partitions.clear();
-            self.changed.clone_from(&self.wants);
+            self.changed.clone_from(&self.assigned);
         }
         let mut topics: BTreeMap<Uuid, Vec<FetchPartition>> = BTreeMap::new();
         let mut forgotten: BTreeMap<Uuid, Vec<i32>> = BTreeMap::new();
         for place in std::mem::take(&mut self.changed) {
-            let is_wanted = self.wants.contains(&place) && !waiting.contains(&place);
-            let wanted = replicas.partitions.get(&place).filter(|_| is_wanted).map(WantedOf::now);
+            let is_wanted = self.assigned.contains(&place) && !waiting.contains(&place);
+            let wanted = replicas.partitions.get(&place).filter(|_| is_wanted).map(FetchPosition::now);
             match wanted {
                 Some(wanted) => {
                     if self.session.partitions.insert(place, wanted) != Some(wanted) {

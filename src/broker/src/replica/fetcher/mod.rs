@@ -1,7 +1,7 @@
-//! Followers' fetching (`ReplicaFetcherThread`): one conversation with each leader broker. Serves the replica manager.
+//! Replica fetchers, one per leader broker (`ReplicaFetcherThread`).
 //!
-//! Invariant: one fetch is under way to a leader at a time; what diverges from the leader's epochs is cut off before
-//! anything is appended. Only partitions where something moved are looked at.
+//! At most one fetch is in flight per leader. A diverging log is truncated before anything is appended. Only partitions that
+//! changed are re-evaluated.
 
 mod leader_session;
 mod process;
@@ -9,7 +9,7 @@ mod process;
 use super::{ReplicaManager, Role, TopicIdPartition};
 use crate::server_log::FetchFailure;
 use bytes::Bytes;
-use leader_session::{Conversation, WantedOf};
+use leader_session::{FetchPosition, LeaderFetcher};
 use ottla_controller::MetadataImage;
 use ottla_wire::{ApiKey, ErrorCode, KafkaVersion, ResponseKind, messages::fetch_response::PartitionData};
 use ottla_world::{Context, Input, Time};
@@ -19,7 +19,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The first version that names topics by their ids.
 pub(super) const BY_ID: i16 = 13;
 
-/// In which version the followers of a cluster fetch.
+/// The Fetch version that followers use.
 const fn fetch_version(kafka: KafkaVersion) -> i16 {
     match kafka {
         KafkaVersion::V2_8 => 12,
@@ -27,7 +27,7 @@ const fn fetch_version(kafka: KafkaVersion) -> i16 {
     }
 }
 
-/// How followers fetch.
+/// The replica fetcher's settings.
 #[derive(Clone, Debug)]
 pub(crate) struct FetchSettings {
     pub(crate) wait_max_ms: i32,
@@ -38,17 +38,17 @@ pub(crate) struct FetchSettings {
     pub(crate) socket_timeout_ms: u64,
 }
 
-/// All conversations, by leader.
+/// All fetchers, by leader.
 #[derive(Clone, Debug)]
 pub(crate) struct Fetchers {
     settings: FetchSettings,
     client_id: String,
-    by_leader: BTreeMap<i32, Conversation>,
+    by_leader: BTreeMap<i32, LeaderFetcher>,
     /// From which leader each partition is fetched.
     leader_of: BTreeMap<TopicIdPartition, i32>,
-    /// Partitions that wait after an error, in the leader epoch that had it.
+    /// Partitions that are backing off after an error, with the retry time and the error's leader epoch.
     delayed: BTreeMap<TopicIdPartition, (Time, i32)>,
-    /// Partitions to look at again.
+    /// Partitions to re-evaluate.
     touched: BTreeSet<TopicIdPartition>,
 }
 
@@ -65,12 +65,12 @@ impl Fetchers {
         }
     }
 
-    /// Something moved in these partitions: who leads them, what they are, what their logs hold.
+    /// Marks partitions whose leader, role or log changed.
     pub(crate) fn touch(&mut self, moved: &BTreeSet<TopicIdPartition>) {
         self.touched.extend(moved);
     }
 
-    /// Takes an input; true if it was for one of the conversations.
+    /// Handles an input. Returns true if it was for a fetcher's connection.
     pub(crate) fn handle(
         &mut self,
         cx: &mut Context<'_>,
@@ -86,23 +86,23 @@ impl Fetchers {
             _ => return false,
         };
         let found = self.by_leader.iter_mut().find(|(_, c)| c.connection == Some(id));
-        let Some((leader, conversation)) = found else { return false };
+        let Some((leader, fetcher)) = found else { return false };
         match input {
-            Input::Connected { .. } => conversation.connected(),
+            Input::Connected { .. } => fetcher.connected(),
             Input::Frame { frame, .. } => {
                 let leader = *leader;
-                conversation.asked = None;
-                self.answer(cx, replicas, (leader, fetch_version(kafka)), frame);
+                fetcher.pending_since = None;
+                self.handle_response(cx, replicas, (leader, fetch_version(kafka)), frame);
             }
             _ => {
-                conversation.log_failure(cx, replicas.me, *leader, FetchFailure::Disconnected);
-                conversation.lost(cx.now().plus_millis(self.settings.backoff_ms));
+                fetcher.log_failure(cx, replicas.me, *leader, FetchFailure::Disconnected);
+                fetcher.lost(cx.now().plus_millis(self.settings.backoff_ms));
             }
         }
         true
     }
 
-    /// Asks every leader that is not asked yet.
+    /// Sends a fetch to every leader that has none in flight.
     pub(crate) fn poll(
         &mut self,
         cx: &mut Context<'_>,
@@ -119,33 +119,33 @@ impl Fetchers {
         }
         let version = fetch_version(config.version);
         let sender = leader_session::Sender { settings: &self.settings, client_id: &self.client_id, version, epoch };
-        self.by_leader.retain(|leader, conversation| {
-            conversation.not_before = conversation.not_before.filter(|at| *at > now);
-            let silent_ms = conversation.asked.map_or(0, |at| now.millis_since(at));
+        self.by_leader.retain(|leader, fetcher| {
+            fetcher.not_before = fetcher.not_before.filter(|at| *at > now);
+            let silent_ms = fetcher.pending_since.map_or(0, |at| now.millis_since(at));
             if silent_ms >= self.settings.socket_timeout_ms {
-                conversation.log_failure(cx, replicas.me, *leader, FetchFailure::TimedOut);
-                conversation.close(cx);
-                conversation.lost(now);
+                fetcher.log_failure(cx, replicas.me, *leader, FetchFailure::TimedOut);
+                fetcher.close(cx);
+                fetcher.lost(now);
             }
-            if conversation.wants.is_empty() {
-                // Nothing to fetch from there any more.
-                if conversation.asked.is_none() {
-                    conversation.close(cx);
+            if fetcher.assigned.is_empty() {
+                // There is nothing left to fetch from this leader.
+                if fetcher.pending_since.is_none() {
+                    fetcher.close(cx);
                 }
-                return conversation.asked.is_some();
+                return fetcher.pending_since.is_some();
             }
             let address = image.address(*leader, config.inter_broker_listener());
-            if let (Some((host, port)), None) = (address, conversation.not_before) {
-                if conversation.connection.is_none() {
-                    conversation.connect(cx, host, port);
+            if let (Some((host, port)), None) = (address, fetcher.not_before) {
+                if fetcher.connection.is_none() {
+                    fetcher.connect(cx, host, port);
                 }
-                conversation.send(cx, replicas, &sender);
+                fetcher.send(cx, replicas, &sender);
             }
             true
         });
     }
 
-    /// Brings one partition to the conversation with its leader, if it is to be fetched.
+    /// Assigns a partition to its leader's fetcher, or removes it if it should not be fetched.
     fn assign(&mut self, replicas: &ReplicaManager, place: TopicIdPartition) {
         let leader = replicas.partitions.get(&place).and_then(|partition| {
             let (leader, epoch) = (partition.state.leader, partition.state.leader_epoch);
@@ -158,32 +158,32 @@ impl Fetchers {
             None => self.leader_of.remove(&place),
         };
         if let Some(before) = before.filter(|before| Some(*before) != leader)
-            && let Some(conversation) = self.by_leader.get_mut(&before)
+            && let Some(fetcher) = self.by_leader.get_mut(&before)
         {
-            conversation.wants.remove(&place);
-            conversation.throttled.remove(&place);
-            conversation.changed.insert(place);
+            fetcher.assigned.remove(&place);
+            fetcher.throttled.remove(&place);
+            fetcher.changed.insert(place);
         }
         if let Some(leader) = leader {
-            let conversation = self.by_leader.entry(leader).or_default();
+            let fetcher = self.by_leader.entry(leader).or_default();
             if before != Some(leader) && replicas.throttles.follower.is_throttled(place) {
-                // How far it is behind the first answer will tell.
-                conversation.throttled.insert(place);
+                // Assume that the replica lags until the first response.
+                fetcher.throttled.insert(place);
             }
-            conversation.wants.insert(place);
-            conversation.changed.insert(place);
+            fetcher.assigned.insert(place);
+            fetcher.changed.insert(place);
         }
     }
 
-    /// When it wants to be polled next.
+    /// When `poll` must next be called.
     pub(crate) fn next_wakeup(&self) -> Option<Time> {
         let timeout_ms = self.settings.socket_timeout_ms;
-        let of = |c: &Conversation| [c.not_before, c.asked.map(|at| at.plus_millis(timeout_ms))];
-        let conversations = self.by_leader.values().flat_map(of).flatten();
-        conversations.chain(self.delayed.values().map(|(at, _)| *at)).min()
+        let of = |c: &LeaderFetcher| [c.not_before, c.pending_since.map(|at| at.plus_millis(timeout_ms))];
+        let deadlines = self.by_leader.values().flat_map(of).flatten();
+        deadlines.chain(self.delayed.values().map(|(at, _)| *at)).min()
     }
 
-    fn answer(
+    fn handle_response(
         &mut self,
         cx: &mut Context<'_>,
         replicas: &mut ReplicaManager,
@@ -191,22 +191,22 @@ impl Fetchers {
         frame: &Bytes,
     ) {
         let until = cx.now().plus_millis(self.settings.backoff_ms);
-        let Some(conversation) = self.by_leader.get_mut(&leader) else { return };
+        let Some(fetcher) = self.by_leader.get_mut(&leader) else { return };
         let response = match ottla_wire::decode_response(ApiKey::Fetch, version, frame) {
             Ok((_, ResponseKind::Fetch(response))) => response,
             other => {
                 let error = other.err().map_or_else(|| "an error".to_owned(), |error| error.to_string());
                 cx.note(format!("broker {leader} answered a fetch with {error}"));
-                conversation.session.force_full_fetch();
-                conversation.not_before = Some(until);
+                fetcher.session.force_full_fetch();
+                fetcher.not_before = Some(until);
                 return;
             }
         };
-        if let Err(error) = conversation.session.answered(&response) {
+        if let Err(error) = fetcher.session.update_from(&response) {
             cx.note(format!("broker {leader} ends the fetch session: {}", error.name()));
             let is_over = matches!(error, ErrorCode::FetchSessionIdNotFound | ErrorCode::InvalidFetchSessionEpoch);
-            // A session that is over is begun anew at once; anything else takes a while.
-            conversation.not_before = (!is_over).then_some(until);
+            // Recreate a lost session immediately, but back off after other errors.
+            fetcher.not_before = (!is_over).then_some(until);
             return;
         }
         for topic in response.responses {
@@ -215,12 +215,12 @@ impl Fetchers {
                 false => replicas.topic_id(&topic.topic).unwrap_or_default(),
             };
             for data in topic.partitions {
-                self.row(cx, replicas, leader, (id, data.partition_index), data);
+                self.handle_partition(cx, replicas, leader, (id, data.partition_index), data);
             }
         }
     }
 
-    fn row(
+    fn handle_partition(
         &mut self,
         cx: &mut Context<'_>,
         replicas: &mut ReplicaManager,
@@ -228,24 +228,24 @@ impl Fetchers {
         place: TopicIdPartition,
         data: PartitionData,
     ) {
-        // What was not asked for, or asked for in another state of the log, is not taken.
-        let asked = self.by_leader.get(&leader).and_then(|conversation| conversation.session.asked(place));
+        // Ignore data that was not requested, or was requested at a different position.
+        let requested = self.by_leader.get(&leader).and_then(|fetcher| fetcher.session.last_position(place));
         let Some(partition) = replicas.partitions.get_mut(&place) else { return };
         let is_followed = self.leader_of.get(&place) == Some(&leader) && matches!(partition.role, Role::Follower);
-        if !is_followed || asked != Some(WantedOf::now(partition)) {
+        if !is_followed || requested != Some(FetchPosition::now(partition)) {
             return;
         }
         let epoch = partition.state.leader_epoch;
         let bytes = data.records.as_ref().map_or(0, |records| records.len() as u64);
         let mark = data.high_watermark;
-        let taken = process::take(cx, partition, data);
+        let taken = process::process_partition(cx, partition, data);
         let is_behind = mark > partition.log.log_end_offset();
         replicas.meters.record_replication(cx.now(), place, bytes, mark - partition.log.log_end_offset());
         replicas.throttles.follower.record(place, bytes, cx.now());
-        if let Some(conversation) = self.by_leader.get_mut(&leader) {
+        if let Some(fetcher) = self.by_leader.get_mut(&leader) {
             match is_behind && replicas.throttles.follower.is_throttled(place) {
-                true => _ = conversation.throttled.insert(place),
-                false => _ = conversation.throttled.remove(&place),
+                true => _ = fetcher.throttled.insert(place),
+                false => _ = fetcher.throttled.remove(&place),
             }
         }
         if let (Err(error), Some(partition)) = (taken, replicas.partitions.get(&place)) {

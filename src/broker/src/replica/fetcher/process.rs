@@ -1,5 +1,5 @@
-//! What a follower does with a leader's answer for one partition (`AbstractFetcherThread.processFetchRequest`). Serves the
-//! fetchers; invariant: what diverges is cut off before anything is appended, and nothing else is.
+//! Applies one partition of a fetch response to a follower's log (`AbstractFetcherThread.processFetchRequest`). A diverging
+//! tail is truncated before anything is appended.
 
 use crate::{replica::Partition, server_log};
 use ottla_fact::{Fact, LogFact};
@@ -10,11 +10,11 @@ use ottla_world::{
     mutation::{self, Mutation},
 };
 
-/// Why what a leader sent was not taken.
+/// Why the partition's data could not be applied.
 pub(super) enum ProcessError {
-    /// The leader refused.
+    /// The leader returned an error.
     Refused(ErrorCode),
-    /// The log refused.
+    /// The local log returned an error.
     Log(LogError),
 }
 
@@ -24,8 +24,12 @@ impl From<LogError> for ProcessError {
     }
 }
 
-/// Takes what the leader sent.
-pub(super) fn take(cx: &mut Context<'_>, partition: &mut Partition, data: PartitionData) -> Result<(), ProcessError> {
+/// Truncates or appends, and updates the high watermark and log start offset after an append.
+pub(super) fn process_partition(
+    cx: &mut Context<'_>,
+    partition: &mut Partition,
+    data: PartitionData,
+) -> Result<(), ProcessError> {
     let end = partition.log.log_end_offset();
     match ErrorCode::from_code(data.error_code) {
         ErrorCode::None => {}
@@ -33,8 +37,8 @@ pub(super) fn take(cx: &mut Context<'_>, partition: &mut Partition, data: Partit
             if data.log_start_offset > end
                 || (data.log_start_offset >= 0 && partition.log.latest_epoch().is_none()) =>
         {
-            // The leader has forgotten what would come next here, or this log is empty and begins behind the leader's
-            // end, which an unclean election took back (`fetchOffsetAndTruncate`).
+            // Either the leader has deleted the next records, or this log is empty and starts beyond the leader's end after an
+            // unclean election (`fetchOffsetAndTruncate`).
             let start = data.log_start_offset;
             cx.note(Fact::Log(partition.name(), LogFact::BegunAnew { end, start }));
             return Ok(partition.log.truncate_fully_and_start_at(cx.disk(), start)?);
@@ -55,7 +59,7 @@ pub(super) fn take(cx: &mut Context<'_>, partition: &mut Partition, data: Partit
         let appended = partition.log.append_as_follower(cx.disk(), records)?;
         server_log::rolled(cx, &partition.log, appended.rolled_segment);
     }
-    // It may go back: a new leader learns only now what was committed (`maybeUpdateHighWatermark`).
+    // The high watermark can decrease, because a new leader's may still lag (`maybeUpdateHighWatermark`).
     partition.log.set_high_watermark(data.high_watermark);
     let start = data.log_start_offset.min(partition.log.high_watermark());
     if start > partition.log.log_start_offset() {
@@ -64,9 +68,8 @@ pub(super) fn take(cx: &mut Context<'_>, partition: &mut Partition, data: Partit
     Ok(())
 }
 
-/// Where to cut: the leader's greatest epoch up to the one asked for ends there at `leader_end`. If this log does not have
-/// that epoch, it is cut to the end of the next lower one, and the leader is asked again (`getOffsetTruncationState`,
-/// KIP-279).
+/// The offset to truncate to, given that `epoch` ends at `leader_end` on the leader. If this log lacks that epoch, it is
+/// truncated to the end of the previous one and the next fetch checks again (`getOffsetTruncationState`, KIP-279).
 fn truncation_offset(partition: &Partition, epoch: i32, leader_end: i64) -> i64 {
     let (own, end) = (partition.log.end_offset_for_epoch(epoch), partition.log.log_end_offset());
     let to = match own {

@@ -1,24 +1,24 @@
-//! What members say of the records they hold (`SharePartition.acknowledge`). Serves ShareFetch and ShareAcknowledge; invariant: all of
-//! one request counts, or nothing of it.
+//! Applies acknowledgements to acquired records (`SharePartition.acknowledge`). A request's acknowledgements for one partition
+//! are atomic.
 
 use super::{RecordState, Rules, SharePartition};
-use crate::share::state::{DeliveryState, Refusal, StateBatch};
+use crate::share::state::{DeliveryState, RequestError, StateBatch};
 use ottla_wire::ErrorCode;
 use ottla_world::Time;
 
-/// The types in requests (`AcknowledgeType`); 0 stands for an offset without a record.
+/// The `AcknowledgeType` IDs. A gap is an offset with no record.
 const GAP: i8 = 0;
 const ACCEPT: i8 = 1;
 const RELEASE: i8 = 2;
 const REJECT: i8 = 3;
 const RENEW: i8 = 4;
 
-/// What a member says of some records (`ShareAcknowledgementBatch`).
+/// An acknowledgement of an offset range (`ShareAcknowledgementBatch`).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Acknowledgement {
     pub(crate) first: i64,
     pub(crate) last: i64,
-    /// One type for all, or one for each.
+    /// Either one type for the whole range or one per offset.
     pub(crate) types: Vec<i8>,
 }
 
@@ -39,21 +39,21 @@ impl Acknowledgement {
     }
 }
 
-fn invalid_state(message: &str) -> Refusal {
-    Refusal::new(ErrorCode::InvalidRecordState, message)
+fn invalid_state(message: &str) -> RequestError {
+    RequestError::new(ErrorCode::InvalidRecordState, message)
 }
 
 impl SharePartition {
-    /// Takes what a member says; what the share coordinator is to write of it, under the number `write`.
+    /// Applies a member's acknowledgements, and returns the state batches to persist under the ID `write`.
     pub(crate) fn acknowledge(
         &mut self,
         member: &str,
-        said: &[Acknowledgement],
+        acks: &[Acknowledgement],
         (rules, now, write): (&Rules, Time, u64),
-    ) -> Result<Vec<StateBatch>, Refusal> {
+    ) -> Result<Vec<StateBatch>, RequestError> {
         let before = self.clone();
-        let changed = said.iter().map(|said| self.take_word(member, said, (rules, now, write)));
-        let changed: Result<Vec<Vec<StateBatch>>, Refusal> = changed.collect();
+        let changed = acks.iter().map(|acks| self.acknowledge_batch(member, acks, (rules, now, write)));
+        let changed: Result<Vec<Vec<StateBatch>>, RequestError> = changed.collect();
         if changed.is_err() {
             *self = before;
         }
@@ -61,22 +61,25 @@ impl SharePartition {
         Ok(changed?.concat())
     }
 
-    fn take_word(
+    fn acknowledge_batch(
         &mut self,
         member: &str,
-        said: &Acknowledgement,
+        acks: &Acknowledgement,
         (rules, now, write): (&Rules, Time, u64),
-    ) -> Result<Vec<StateBatch>, Refusal> {
-        if said.types.iter().any(|kind| !(GAP..=RENEW).contains(kind)) {
-            return Err(Refusal::new(ErrorCode::InvalidRequest, format!("Invalid acknowledge type: {:?}", said.types)));
+    ) -> Result<Vec<StateBatch>, RequestError> {
+        if acks.types.iter().any(|kind| !(GAP..=RENEW).contains(kind)) {
+            return Err(RequestError::new(
+                ErrorCode::InvalidRequest,
+                format!("Invalid acknowledge type: {:?}", acks.types),
+            ));
         }
-        if said.last < self.start_offset {
+        if acks.last < self.start_offset {
             return Ok(Vec::new());
         }
-        self.check_range(said)?;
+        self.check_range(acks)?;
         let mut changed = Vec::new();
-        for (first, last, kind) in said.pieces() {
-            for (first, run) in self.cut_out(first.max(self.start_offset), last) {
+        for (first, last, kind) in acks.pieces() {
+            for (first, run) in self.split_range(first.max(self.start_offset), last) {
                 let RecordState::Acquired(hold) = &run.state else {
                     return Err(invalid_state(match run.state {
                         RecordState::Changing { .. } => {
@@ -105,32 +108,32 @@ impl SharePartition {
                         continue;
                     }
                     ACCEPT => DeliveryState::Acknowledged,
-                    RELEASE => run.fate_of_returned(rules.deliveries),
+                    RELEASE => run.state_after_release(rules.deliveries),
                     GAP | REJECT => DeliveryState::Archived,
                     _ => unreachable!("checked above"),
                 };
-                changed.push(StateBatch { first, last: run.last, fate: to, deliveries: run.deliveries });
+                changed.push(StateBatch { first, last: run.last, delivery_state: to, deliveries: run.deliveries });
                 run.state = RecordState::Changing { to, hold, write };
             }
         }
         Ok(changed)
     }
 
-    /// Whether such records are in flight (`fetchSubMapForAcknowledgementBatch`).
-    fn check_range(&self, said: &Acknowledgement) -> Result<(), Refusal> {
+    /// Checks that the acknowledged offsets are in flight (`fetchSubMapForAcknowledgementBatch`).
+    fn check_range(&self, acks: &Acknowledgement) -> Result<(), RequestError> {
         let Some((first, _)) = self.runs.first_key_value() else {
             return Err(invalid_state("Batch record not found. The request batch offsets are not found in the cache."));
         };
-        if said.first < *first && said.first >= self.start_offset {
+        if acks.first < *first && acks.first >= self.start_offset {
             return Err(invalid_state("Batch record not found. The request batch offsets are not found in the cache."));
         }
         let beyond = |which: &str| {
             let message = format!("Batch record not found. The {which} offset in request is past acquired records.");
-            Err(Refusal::new(ErrorCode::InvalidRequest, message))
+            Err(RequestError::new(ErrorCode::InvalidRequest, message))
         };
         match self.next_offset {
-            next if said.first >= next => beyond("first"),
-            next if said.last >= next => beyond("last"),
+            next if acks.first >= next => beyond("first"),
+            next if acks.last >= next => beyond("last"),
             _ => Ok(()),
         }
     }

@@ -1,8 +1,7 @@
-//! A share partition on its leader (`SharePartition`): which records are in flight, who holds them, how often they were handed out.
-//! Serves share fetches and acknowledgements.
+//! A share partition on its leader (`SharePartition`), which tracks in-flight records, their locks and their delivery counts.
 //!
-//! Invariant: from the start offset to the next new one, each record that was ever handed out is in exactly one run. What is
-//! final counts once the share coordinator has it.
+//! Every delivered record between `start_offset` and `next_offset` is in exactly one run. An acknowledgement becomes final once
+//! the share coordinator has stored it.
 
 mod acknowledge;
 mod acquire;
@@ -19,7 +18,7 @@ use super::state::{DeliveryState, ShareState, StateBatch};
 use ottla_world::Time;
 use std::collections::BTreeMap;
 
-/// What a group lets its members do (`ShareGroupConfigProvider`).
+/// A group's lock and delivery limits (`ShareGroupConfigProvider`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Rules {
     /// `share.record.lock.duration.ms`.
@@ -38,17 +37,17 @@ pub(crate) struct SharePartition {
     /// The leader epoch for which the state was read.
     pub(crate) leader_epoch: i32,
     state_epoch: i32,
-    /// The first record that is not done with.
+    /// The first offset whose delivery is not complete.
     start_offset: i64,
-    /// The first record that was never handed out.
+    /// The first offset after the in-flight records.
     next_offset: i64,
-    /// By their first offset.
+    /// The in-flight runs, by first offset.
     runs: BTreeMap<i64, Run>,
 }
 
 impl SharePartition {
-    /// A share partition as its coordinator knows it. `start_offset` stands for a start that the state does not have. Records between
-    /// its batches were handed out, but nobody said what became of them: they are available.
+    /// Restores a share partition from its persisted state and resolved `start_offset`. Records in gaps between state batches
+    /// were never acknowledged, so they become available.
     pub(crate) fn load(leader_epoch: i32, state: &ShareState, start_offset: i64) -> SharePartition {
         let mut partition = SharePartition {
             leader_epoch,
@@ -63,7 +62,7 @@ impl SharePartition {
                 partition.insert(partition.next_offset, first - 1, 0, RecordState::Available);
             }
             if first <= batch.last {
-                partition.insert(first, batch.last, batch.deliveries, batch.fate.into());
+                partition.insert(first, batch.last, batch.deliveries, batch.delivery_state.into());
                 partition.next_offset = batch.last + 1;
             }
         }
@@ -75,7 +74,7 @@ impl SharePartition {
         self.runs.insert(first, Run { last, deliveries, state, batch: (first, last) });
     }
 
-    /// The record to fetch next: one that came back, or the first new one.
+    /// The first available in-flight offset, or else the first new one.
     pub(crate) fn next_fetch_offset(&self) -> i64 {
         let available = self.runs.iter().find(|(_, run)| run.state == RecordState::Available);
         available.map_or(self.next_offset, |(first, _)| *first)
@@ -85,12 +84,12 @@ impl SharePartition {
         if self.runs.is_empty() { 0 } else { self.next_offset - self.start_offset }
     }
 
-    /// Whether a member may get records: some came back, or there may be more in flight (`canAcquireRecords`).
+    /// Whether records await redelivery or the in-flight limit allows new ones (`canAcquireRecords`).
     pub(crate) fn has_room(&self, rules: &Rules) -> bool {
         self.next_fetch_offset() != self.next_offset || self.in_flight() < rules.in_flight
     }
 
-    /// When the first lock ends.
+    /// The earliest lock expiry.
     pub(crate) fn next_deadline(&self) -> Option<Time> {
         let holds = self.runs.values().filter_map(|run| match &run.state {
             RecordState::Acquired(hold) => Some(hold.until),
@@ -99,7 +98,7 @@ impl SharePartition {
         holds.min()
     }
 
-    /// Takes what is done with off the front (`maybeUpdateCachedStateAndOffsets`).
+    /// Advances the start offset past completed records (`maybeUpdateCachedStateAndOffsets`).
     fn advance(&mut self) {
         while let Some(first) = self.runs.first_entry().filter(|first| first.get().is_final()) {
             first.remove();
@@ -107,7 +106,7 @@ impl SharePartition {
         }
     }
 
-    /// Records before `offset` are gone from the log (`updateCacheAndOffsets`).
+    /// Drops records before a new log start offset (`updateCacheAndOffsets`).
     pub(crate) fn log_starts_at(&mut self, offset: i64) {
         if offset > self.start_offset {
             self.split(offset);
@@ -118,9 +117,9 @@ impl SharePartition {
         }
     }
 
-    /// What the share coordinator is to take over, with these batches.
+    /// Builds the state update that persists these batches.
     pub(crate) fn change(&self, batches: Vec<StateBatch>) -> ShareState {
-        let done = self.runs.iter().filter(|(_, run)| run.fate().is_some_and(DeliveryState::is_final));
+        let done = self.runs.iter().filter(|(_, run)| run.delivery_state().is_some_and(DeliveryState::is_final));
         let complete: i64 = done.map(|(first, run)| run.last - first + 1).sum();
         ShareState {
             state_epoch: self.state_epoch,
@@ -131,12 +130,12 @@ impl SharePartition {
         }
     }
 
-    /// Start offset, next new offset, and the runs between them, for pictures.
+    /// The start offset, the next new offset and the runs between them.
     pub(crate) fn view(&self) -> (i64, i64, impl Iterator<Item = (i64, &Run)>) {
         (self.start_offset, self.next_offset, self.runs.iter().map(|(first, run)| (*first, run)))
     }
 
-    /// Makes a run begin at `offset`, if one stands there.
+    /// Splits the run that contains `offset`, so that a run starts there.
     fn split(&mut self, offset: i64) {
         if let Some((_, run)) = self.runs.range_mut(..offset).next_back()
             && run.last >= offset
@@ -147,20 +146,20 @@ impl SharePartition {
         }
     }
 
-    /// The runs that make up just these records, with their first offsets.
-    fn cut_out(&mut self, first: i64, last: i64) -> impl Iterator<Item = (i64, &mut Run)> {
+    /// Splits runs at the bounds of `first..=last`, and returns those inside with their first offsets.
+    fn split_range(&mut self, first: i64, last: i64) -> impl Iterator<Item = (i64, &mut Run)> {
         self.split(first);
         self.split(last.saturating_add(1));
         let range = if first <= last { first..last.saturating_add(1) } else { 0..0 };
         self.runs.range_mut(range).map(|(first, run)| (*first, run))
     }
 
-    /// Joins neighbours that do not differ, so that there are few runs.
+    /// Merges adjacent runs that have the same state.
     fn join(&mut self) {
         let mut joined: Vec<(i64, Run)> = Vec::new();
         for (first, run) in std::mem::take(&mut self.runs) {
             match joined.last_mut() {
-                Some((_, before)) if before.goes_on_with(first, &run) => before.last = run.last,
+                Some((_, before)) if before.can_merge_with(first, &run) => before.last = run.last,
                 _ => joined.push((first, run)),
             }
         }

@@ -1,49 +1,48 @@
-//! Records that come back, and what the share coordinator confirms. Serves the end of sessions and of locks; invariant: a record that came
-//! back as often as it may is given up.
+//! Releases acquired records and completes state writes. A released record that has reached the delivery limit is archived.
 
 use super::{RecordState, Rules, SharePartition};
 use crate::share::state::StateBatch;
 use ottla_world::Time;
 
 impl SharePartition {
-    /// A member is gone: what it held comes back once the share coordinator knows it (`releaseAcquiredRecords`).
+    /// Releases a departed member's records. They become available once the write succeeds (`releaseAcquiredRecords`).
     pub(crate) fn release(&mut self, member: &str, rules: &Rules, write: u64) -> Vec<StateBatch> {
         let mut changed = Vec::new();
         for (first, run) in &mut self.runs {
-            let fate = run.fate_of_returned(rules.deliveries);
+            let delivery_state = run.state_after_release(rules.deliveries);
             if let RecordState::Acquired(hold) = &run.state
                 && *hold.member == *member
             {
-                changed.push(StateBatch { first: *first, last: run.last, fate, deliveries: run.deliveries });
-                run.state = RecordState::Changing { to: fate, hold: hold.clone(), write };
+                changed.push(StateBatch { first: *first, last: run.last, delivery_state, deliveries: run.deliveries });
+                run.state = RecordState::Changing { to: delivery_state, hold: hold.clone(), write };
             }
         }
         changed
     }
 
-    /// Locks that are over: their records come back at once, whether the share coordinator can be told or not
+    /// Releases records whose locks have expired, without waiting for the share coordinator
     /// (`releaseAcquisitionLockOnTimeout`).
     pub(crate) fn expire(&mut self, now: Time, rules: &Rules) -> Vec<StateBatch> {
         let mut changed = Vec::new();
         for (first, run) in &mut self.runs {
             if matches!(&run.state, RecordState::Acquired(hold) if hold.until <= now) {
-                let fate = run.fate_of_returned(rules.deliveries);
-                changed.push(StateBatch { first: *first, last: run.last, fate, deliveries: run.deliveries });
-                run.state = fate.into();
+                let delivery_state = run.state_after_release(rules.deliveries);
+                changed.push(StateBatch { first: *first, last: run.last, delivery_state, deliveries: run.deliveries });
+                run.state = delivery_state.into();
             }
         }
         self.join();
         changed
     }
 
-    /// The share coordinator has taken a write over, or not: then the member has the records as before, if its lock is not over.
-    pub(crate) fn written(&mut self, write: u64, taken_over: bool, now: Time, rules: &Rules) {
+    /// Completes a state write. If it failed, the member keeps the records unless its lock has expired.
+    pub(crate) fn written(&mut self, write: u64, succeeded: bool, now: Time, rules: &Rules) {
         for run in self.runs.values_mut() {
-            let returned = run.fate_of_returned(rules.deliveries);
+            let returned = run.state_after_release(rules.deliveries);
             if let RecordState::Changing { to, hold, write: of } = &run.state
                 && *of == write
             {
-                run.state = match (taken_over, hold.until <= now) {
+                run.state = match (succeeded, hold.until <= now) {
                     (true, _) => (*to).into(),
                     (false, true) => returned.into(),
                     (false, false) => RecordState::Acquired(hold.clone()),
@@ -54,9 +53,9 @@ impl SharePartition {
         self.join();
     }
 
-    /// Records of an aborted transaction were handed out to nobody (`filterAbortedTransactionalAcquiredRecords`).
+    /// Archives acquired records that belong to an aborted transaction (`filterAbortedTransactionalAcquiredRecords`).
     pub(crate) fn withhold(&mut self, first: i64, last: i64) {
-        for (_, run) in self.cut_out(first, last) {
+        for (_, run) in self.split_range(first, last) {
             if matches!(run.state, RecordState::Acquired(_)) {
                 run.state = RecordState::Archived;
             }

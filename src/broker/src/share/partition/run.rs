@@ -1,22 +1,22 @@
-//! Records in flight that stand side by side and have the same fate. Serves the share partition.
+//! Runs of consecutive in-flight records with the same state and delivery count.
 
 use crate::share::state::DeliveryState;
 use ottla_world::Time;
 use std::sync::Arc;
 
-/// Who has a record, and until when nobody else gets it.
+/// The member that holds a record, and when its lock expires.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct AcquisitionLock {
     pub(crate) member: Arc<str>,
     pub(crate) until: Time,
 }
 
-/// What is with a record (`RecordState`, and `InFlightState` with its transitions).
+/// A record's delivery state (`RecordState`, and `InFlightState` with its transitions).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum RecordState {
     Available,
     Acquired(AcquisitionLock),
-    /// Its member said what is to become of it; the share coordinator has not confirmed it yet.
+    /// A transition that is waiting for the share coordinator's write.
     Changing {
         to: DeliveryState,
         hold: AcquisitionLock,
@@ -27,8 +27,8 @@ pub(crate) enum RecordState {
 }
 
 impl From<DeliveryState> for RecordState {
-    fn from(fate: DeliveryState) -> RecordState {
-        match fate {
+    fn from(delivery_state: DeliveryState) -> RecordState {
+        match delivery_state {
             DeliveryState::Available => RecordState::Available,
             DeliveryState::Acknowledged => RecordState::Acknowledged,
             DeliveryState::Archived => RecordState::Archived,
@@ -36,20 +36,20 @@ impl From<DeliveryState> for RecordState {
     }
 }
 
-/// Records with the same fate.
+/// Consecutive records with the same state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Run {
     pub(crate) last: i64,
-    /// How often they were handed out.
+    /// The delivery count.
     pub(crate) deliveries: i16,
     pub(crate) state: RecordState,
-    /// First and last record of those that were first handed out together (`InFlightBatch`).
+    /// The offset range of the batch in which the records were first acquired (`InFlightBatch`).
     pub(crate) batch: (i64, i64),
 }
 
 impl Run {
-    /// What became of the records, or will if the share coordinator confirms it; nothing while somebody has them.
-    pub(crate) fn fate(&self) -> Option<DeliveryState> {
+    /// The current or pending delivery state, or `None` while acquired.
+    pub(crate) fn delivery_state(&self) -> Option<DeliveryState> {
         match self.state {
             RecordState::Available => Some(DeliveryState::Available),
             RecordState::Acquired(_) => None,
@@ -59,18 +59,18 @@ impl Run {
         }
     }
 
-    /// Whether nobody will get the records any more.
+    /// Whether the records are acknowledged or archived.
     pub(super) fn is_final(&self) -> bool {
         matches!(self.state, RecordState::Acknowledged | RecordState::Archived)
     }
 
-    pub(super) fn goes_on_with(&self, first: i64, next: &Run) -> bool {
+    pub(super) fn can_merge_with(&self, first: i64, next: &Run) -> bool {
         self.last + 1 == first
             && (&self.state, self.deliveries, self.batch) == (&next.state, next.deliveries, next.batch)
     }
 
-    /// What becomes of records that come back: they are given up after so many deliveries.
-    pub(super) fn fate_of_returned(&self, limit: i16) -> DeliveryState {
+    /// The state after a release: archived at the delivery limit, otherwise available.
+    pub(super) fn state_after_release(&self, limit: i16) -> DeliveryState {
         if self.deliveries >= limit { DeliveryState::Archived } else { DeliveryState::Available }
     }
 }

@@ -1,4 +1,4 @@
-//! A share partition's rules, one table or story each.
+//! Tests for acquiring, acknowledging and releasing records in a share partition.
 
 use super::*;
 use crate::{
@@ -30,20 +30,20 @@ fn get(p: &mut SharePartition, member: &str, records: i64, batches: &[(i64, i64)
     acquired.into_iter().map(|a| (a.first, a.last, a.deliveries)).collect()
 }
 
-fn say(
+fn ack(
     p: &mut SharePartition,
     member: &str,
     first: i64,
     last: i64,
     types: &[i8],
 ) -> Result<Vec<StateBatch>, ErrorCode> {
-    let said = Acknowledgement { first, last, types: types.to_vec() };
-    let changed = p.acknowledge(member, &[said], (&RULES, Time::ZERO, 1)).map_err(|refusal| refusal.error)?;
+    let acks = Acknowledgement { first, last, types: types.to_vec() };
+    let changed = p.acknowledge(member, &[acks], (&RULES, Time::ZERO, 1)).map_err(|refusal| refusal.error)?;
     p.written(1, true, Time::ZERO, &RULES);
     Ok(changed)
 }
 
-/// First, last and deliveries of each run, and a letter for its state.
+/// Formats each run's offsets, state and delivery count.
 fn shown(p: &SharePartition) -> String {
     let run = |(first, run): (i64, &Run)| {
         let state = match &run.state {
@@ -64,41 +64,41 @@ fn members_share_a_partition() {
     let mut p = partition(0);
     assert_eq!(get(&mut p, "a", 3, &[(0, 3), (4, 9)]), [(0, 3, 1)], "the batch comes whole");
     assert_eq!(get(&mut p, "b", 3, &[(4, 9)]), [(4, 9, 1)]);
-    say(&mut p, "b", 4, 9, &[1]).unwrap();
+    ack(&mut p, "b", 4, 9, &[1]).unwrap();
     assert_eq!(shown(&p), "0..10: 0-3 a 1, 4-9 done 1");
     assert_eq!(p.change(vec![]).complete, 6);
-    say(&mut p, "a", 0, 3, &[1, 2, 3, 1]).unwrap();
+    ack(&mut p, "a", 0, 3, &[1, 2, 3, 1]).unwrap();
     assert_eq!(shown(&p), "1..10: 1-1 free 1, 2-2 gone 1, 3-3 done 1, 4-9 done 1");
     assert_eq!(get(&mut p, "b", 3, &[(0, 3), (4, 9)]), [(1, 1, 2)]);
-    say(&mut p, "b", 1, 1, &[1]).unwrap();
+    ack(&mut p, "b", 1, 1, &[1]).unwrap();
     assert_eq!(shown(&p), "10..10: ");
 }
 
 #[test]
-fn only_the_holder_may_speak_of_a_record() {
+fn only_the_lock_holder_can_acknowledge() {
     let mut p = partition(0);
     get(&mut p, "a", 4, &[(0, 3)]);
     let before = shown(&p);
-    assert_eq!(say(&mut p, "b", 0, 3, &[1]), Err(ErrorCode::InvalidRecordState));
-    assert_eq!(say(&mut p, "a", 0, 4, &[1]), Err(ErrorCode::InvalidRequest));
-    assert_eq!(say(&mut p, "a", 7, 8, &[1]), Err(ErrorCode::InvalidRequest));
-    assert_eq!(say(&mut p, "a", 0, 3, &[9]), Err(ErrorCode::InvalidRequest));
+    assert_eq!(ack(&mut p, "b", 0, 3, &[1]), Err(ErrorCode::InvalidRecordState));
+    assert_eq!(ack(&mut p, "a", 0, 4, &[1]), Err(ErrorCode::InvalidRequest));
+    assert_eq!(ack(&mut p, "a", 7, 8, &[1]), Err(ErrorCode::InvalidRequest));
+    assert_eq!(ack(&mut p, "a", 0, 3, &[9]), Err(ErrorCode::InvalidRequest));
     let twice = [(0, 3), (2, 2)].map(|(first, last)| Acknowledgement { first, last, types: vec![1] });
     assert!(p.acknowledge("a", &twice, (&RULES, Time::ZERO, 1)).is_err());
     assert_eq!(shown(&p), before, "nothing of a wrong request counts");
-    say(&mut p, "a", 0, 1, &[1]).unwrap();
-    assert_eq!(say(&mut p, "a", 0, 1, &[1]), Ok(vec![]), "what is done with is passed over");
+    ack(&mut p, "a", 0, 1, &[1]).unwrap();
+    assert_eq!(ack(&mut p, "a", 0, 1, &[1]), Ok(vec![]), "what is done with is passed over");
 }
 
 #[test]
-fn a_lock_ends_and_after_five_deliveries_a_record_is_given_up() {
+fn record_is_archived_after_five_lock_timeouts() {
     let mut p = partition(0);
     let over = Time::ZERO.plus_millis(30_000);
     for deliveries in 1..=5 {
         assert_eq!(get(&mut p, "a", 10, &[(0, 0)]), [(0, 0, deliveries)]);
         assert_eq!(p.next_deadline(), Some(over));
         assert_eq!(
-            p.expire(over, &RULES)[0].fate,
+            p.expire(over, &RULES)[0].delivery_state,
             if deliveries < 5 { DeliveryState::Available } else { DeliveryState::Archived }
         );
     }
@@ -108,17 +108,17 @@ fn a_lock_ends_and_after_five_deliveries_a_record_is_given_up() {
 }
 
 #[test]
-fn suspicious_records_come_in_smaller_company() {
+fn redelivered_batches_shrink() {
     let mut p = partition(0);
     let mut sizes = Vec::new();
     for _ in 0..6 {
         let acquired = get(&mut p, "a", 100, &[(0, 15)]);
         sizes.push((acquired[0].0, acquired.iter().map(|(first, last, _)| last - first + 1).sum::<i64>()));
         for (first, last, _) in acquired {
-            say(&mut p, "a", first, last, &[2]).unwrap();
+            ack(&mut p, "a", first, last, &[2]).unwrap();
         }
     }
-    // Three times together, then half of them, then each alone.
+    // Three deliveries of the whole batch, then half of it, then single records.
     assert_eq!(sizes, [(0, 16), (0, 16), (0, 16), (0, 8), (0, 1), (1, 1)]);
 }
 
@@ -126,8 +126,8 @@ fn suspicious_records_come_in_smaller_company() {
 fn a_write_that_fails_leaves_the_record_with_its_member() {
     let mut p = partition(0);
     get(&mut p, "a", 4, &[(0, 3)]);
-    let said = Acknowledgement { first: 0, last: 3, types: vec![1] };
-    p.acknowledge("a", &[said], (&RULES, Time::ZERO, 1)).unwrap();
+    let acks = Acknowledgement { first: 0, last: 3, types: vec![1] };
+    p.acknowledge("a", &[acks], (&RULES, Time::ZERO, 1)).unwrap();
     assert_eq!((shown(&p).as_str(), p.change(vec![]).complete), ("0..4: 0-3 ? 1", 4));
     p.written(1, false, Time::ZERO, &RULES);
     assert_eq!(shown(&p), "0..4: 0-3 a 1");
@@ -137,7 +137,7 @@ fn a_write_that_fails_leaves_the_record_with_its_member() {
 }
 
 #[test]
-fn a_member_that_asks_for_one_record_gets_one() {
+fn exact_mode_respects_the_record_limit() {
     let mut p = partition(0);
     let exact = AcquireParams { exact: true, ..params("a", 2) };
     assert_eq!(p.acquire(&exact, &RULES, &fetched(0, &[(0, 9)])), [Acquired { first: 0, last: 1, deliveries: 1 }]);
@@ -146,20 +146,20 @@ fn a_member_that_asks_for_one_record_gets_one() {
 }
 
 #[test]
-fn no_more_are_in_flight_than_may_be() {
+fn in_flight_limit_is_enforced() {
     let rules = Rules { in_flight: 4, ..RULES };
     let mut p = partition(0);
     assert_eq!(p.acquire(&params("a", 9), &rules, &fetched(0, &[(0, 1), (2, 3), (4, 5)])).len(), 1);
     assert!(!p.has_room(&rules));
-    say(&mut p, "a", 1, 1, &[2]).unwrap();
+    ack(&mut p, "a", 1, 1, &[2]).unwrap();
     assert!(p.has_room(&rules));
     let again = p.acquire(&params("b", 9), &rules, &fetched(1, &[(0, 1), (2, 3), (4, 5)]));
     assert_eq!(again, [Acquired { first: 1, last: 1, deliveries: 2 }]);
 }
 
 #[test]
-fn what_was_kept_goes_on_after_a_failover() {
-    let batch = |first, last, fate, deliveries| StateBatch { first, last, fate, deliveries };
+fn persisted_state_is_restored_after_a_failover() {
+    let batch = |first, last, delivery_state, deliveries| StateBatch { first, last, delivery_state, deliveries };
     let batches = vec![
         batch(3, 4, DeliveryState::Acknowledged, 1),
         batch(7, 9, DeliveryState::Available, 2),
@@ -175,7 +175,7 @@ fn what_was_kept_goes_on_after_a_failover() {
     assert_eq!(ShareState::default().start_offset, UNKNOWN);
 }
 
-/// What a member may do when a setting is made for its group, or for the broker.
+/// The limits that result from one group or broker setting.
 fn rules_with(name: &str, value: &str) -> Rules {
     let mut image = MetadataImage::default();
     let mut settings = BTreeMap::new();
@@ -198,17 +198,17 @@ fn rules_with(name: &str, value: &str) -> Rules {
     ShareConfig { image: &image, broker: &broker, group: "shoppers" }.rules()
 }
 
-/// After how many milliseconds a lock ends that was renewed; 0 if it can't be.
+/// The duration of a renewed lock in milliseconds, or 0 if renewal is rejected.
 fn renewed_for(rules: &Rules) -> i64 {
     let mut p = partition(0);
     get(&mut p, "a", 1, &[(0, 0)]);
-    let said = Acknowledgement { first: 0, last: 0, types: vec![4] };
-    let renewed = p.acknowledge("a", &[said], (rules, Time::ZERO, 1));
+    let acks = Acknowledgement { first: 0, last: 0, types: vec![4] };
+    let renewed = p.acknowledge("a", &[acks], (rules, Time::ZERO, 1));
     renewed.map_or(0, |_| p.next_deadline().map_or(0, |at| at.as_millis() as i64))
 }
 
-/// How often a record is handed out that always comes back.
-fn handed_out(rules: &Rules) -> i64 {
+/// The number of deliveries of a record that is always released.
+fn delivery_count(rules: &Rules) -> i64 {
     let mut p = partition(0);
     let times = (0..20).take_while(|write| {
         let is_there = !get(&mut p, "a", 1, &[(0, 0)]).is_empty();
@@ -219,7 +219,7 @@ fn handed_out(rules: &Rules) -> i64 {
     times.count() as i64
 }
 
-/// How many records are with members when no more are handed out.
+/// The number of in-flight records at which acquisition stops.
 fn in_flight(rules: &Rules) -> i64 {
     let mut p = partition(0);
     while p.has_room(rules) {
@@ -236,8 +236,8 @@ fn each_setting_has_its_effect() {
         ("share.record.lock.duration.ms", "20000", renewed_for, 30_000, 20_000),
         ("group.share.record.lock.duration.ms", "20000", renewed_for, 30_000, 20_000),
         ("share.renew.acknowledge.enable", "false", renewed_for, 30_000, 0),
-        ("share.delivery.count.limit", "3", handed_out, 5, 3),
-        ("group.share.delivery.count.limit", "3", handed_out, 5, 3),
+        ("share.delivery.count.limit", "3", delivery_count, 5, 3),
+        ("group.share.delivery.count.limit", "3", delivery_count, 5, 3),
         ("share.partition.max.record.locks", "500", in_flight, 2000, 500),
         ("group.share.partition.max.record.locks", "500", in_flight, 2000, 500),
     ];
