@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { advance } from './engine.mjs';
 import { pollInterval } from './retry.mjs';
+import { DIST, built } from './site.mjs';
 
 /// How long anything new may take, in milliseconds of real time.
 const PATIENCE = 90_000;
@@ -94,8 +95,13 @@ export async function listed(page) {
 
 /// The places that each step of a lesson speaks of.
 export async function placesOf(lesson) {
-  const text = await readFile(new URL(`../../lessons/${lesson}.md`, import.meta.url), 'utf8');
-  return text.split(/^:::step /m).slice(1).map((step) => [...step.matchAll(/^:::look (\S+)/gm)].map(([, place]) => place));
+  const [blocks] = JSON.parse(await readFile(`${DIST}/${await built(`lessons/${lesson}.json`)}`, 'utf8'));
+  const steps = [];
+  for (const block of JSON.parse(blocks)) {
+    if (block.Step) steps.push([]);
+    if (block.Look) steps.at(-1).push(block.Look.place);
+  }
+  return steps;
 }
 
 /// Looks at the page, and holds it to this: what the text speaks of is in the window without scrolling.

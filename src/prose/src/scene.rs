@@ -32,12 +32,16 @@ pub enum Show {
     #[default]
     Lanes,
     /// Each partition with all its replicas.
+    #[serde(alias = "replicas")]
     Copies,
     /// Which broker has which partitions.
+    #[serde(alias = "placement")]
     Homes,
     /// The segment files of a log.
+    #[serde(alias = "segments")]
     Files,
     /// Which consumer was assigned each partition over time.
+    #[serde(alias = "assignments")]
     History,
     /// The lag of consumer groups.
     Lag,
@@ -48,8 +52,10 @@ pub enum Show {
     /// An input topic, a transactional program and its output topic.
     Transactions,
     /// A producer's buffer.
+    #[serde(alias = "producer")]
     Writer,
     /// The effects of programs outside Kafka, such as the ledger.
+    #[serde(alias = "external")]
     Outside,
     /// The networks and listeners of a Docker lab, with the addresses that clients used.
     Networks,
@@ -60,18 +66,20 @@ pub enum Show {
 #[serde(rename_all = "snake_case")]
 pub enum Mark {
     /// Acknowledged records.
+    #[serde(alias = "acknowledged")]
     Confirmed,
     /// Committed offsets.
+    #[serde(alias = "committed_offsets")]
     Bookmarks,
     /// The leader epoch of each record.
     Epochs,
     /// The timestamp of each record.
     Times,
-    /// In `homes`, the producers of the topics.
+    /// In `placement`, the producers of the topics.
     Producers,
-    /// In `homes`, the disk usage of each broker.
+    /// In `placement`, the disk usage of each broker.
     Disks,
-    /// In `homes`, the size of each replica.
+    /// In `placement`, the size of each replica.
     Sizes,
 }
 
@@ -156,19 +164,40 @@ pub const MARKS: &[&str] = &[
     "follower-fetch",
 ];
 
+/// The standard name that lessons use for a kind or a mark, and its name in the diagram. Both are accepted.
+const STANDARD_NAMES: &[(&str, &str)] = &[
+    ("replica", "copy"),
+    ("producer", "writer"),
+    ("consumer", "reader"),
+    ("committed-offset", "bookmark"),
+    ("acknowledged", "confirmed"),
+    ("stale-replica", "old-copy"),
+    ("unassigned", "nobody"),
+];
+
+fn diagram_name(name: &str) -> &str {
+    STANDARD_NAMES.iter().find(|(standard, _)| *standard == name).map_or(name, |(_, drawn)| drawn)
+}
+
+fn standard_name(name: &str) -> &str {
+    STANDARD_NAMES.iter().find(|(_, drawn)| *drawn == name).map_or(name, |(standard, _)| standard)
+}
+
 /// The error for text that does not name a diagram element.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PlaceError(String);
 
 impl fmt::Display for PlaceError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let kinds: Vec<String> = PLACES.iter().map(|(kind, which)| format!("{kind}:{which}")).collect();
+        let kinds: Vec<String> =
+            PLACES.iter().map(|(kind, which)| format!("{}:{which}", standard_name(kind))).collect();
+        let marks: Vec<&str> = MARKS.iter().copied().map(standard_name).collect();
         write!(
             f,
             "{:?} is not a place in the diagram; places are {}; marks are {}",
             self.0,
             kinds.join(", "),
-            MARKS.join(", ")
+            marks.join(", ")
         )
     }
 }
@@ -183,6 +212,7 @@ impl Place {
     pub fn parse(text: &str) -> Result<Place, PlaceError> {
         let error = || PlaceError(text.to_owned());
         let (kind, which) = text.split_once(':').ok_or_else(error)?;
+        let (kind, which) = (diagram_name(kind), if kind == "mark" { diagram_name(which) } else { which });
         let plain = |c: char| c.is_ascii_alphanumeric() || "._-@/".contains(c);
         let known = PLACES.iter().any(|(name, _)| *name == kind);
         let marked = kind != "mark" || MARKS.contains(&which);
@@ -193,7 +223,11 @@ impl Place {
             "broker" | "controller" | "disk" => is_number(which),
             _ => !which.is_empty(),
         };
-        if known && marked && whole && which.chars().all(plain) { Ok(Place(text.to_owned())) } else { Err(error()) }
+        if known && marked && whole && which.chars().all(plain) {
+            Ok(Place(format!("{kind}:{which}")))
+        } else {
+            Err(error())
+        }
     }
 
     /// The reference as text.
@@ -227,6 +261,22 @@ impl From<Place> for String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn standard_names_and_older_ones_mean_the_same() {
+        for (standard, older) in [
+            ("replica:t-0/2", "copy:t-0/2"),
+            ("producer:consumer", "writer:consumer"),
+            ("mark:committed-offset", "mark:bookmark"),
+        ] {
+            assert_eq!(Place::parse(standard).unwrap().as_str(), older);
+        }
+        let scene = |text| toml::from_str::<Scene>(text).unwrap();
+        assert_eq!(
+            scene("show = 'replicas'\nmarks = ['acknowledged']"),
+            scene("show = 'copies'\nmarks = ['confirmed']")
+        );
+    }
 
     #[test]
     fn places() {

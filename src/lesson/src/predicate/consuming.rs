@@ -14,6 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 pub enum ConsumingPredicate {
     /// Over ten seconds, a consumer sent at most `fetches` fetch requests and received each record within `within_ms`
     /// of its timestamp.
+    #[serde(alias = "few_fetches_low_latency")]
     SeldomAndSoon {
         /// The topic.
         topic: String,
@@ -37,6 +38,7 @@ pub enum ConsumingPredicate {
     },
     /// The learner produced `ASSIGNOR=NUMBER` to the topic before a group with that assignor had two members, and the
     /// number is the size of the largest assignment.
+    #[serde(alias = "largest_assignment_predicted")]
     MostForetold {
         /// The topic that holds the prediction.
         topic: String,
@@ -45,6 +47,7 @@ pub enum ConsumingPredicate {
     },
     /// The learner produced `ASSIGNOR moves=NUMBER` to the topic in advance, and that many partitions moved when the
     /// third member joined.
+    #[serde(alias = "moves_predicted")]
     MovesForetold {
         /// The topic that holds the prediction.
         topic: String,

@@ -34,6 +34,7 @@ pub enum PresentPredicate {
         at_least: u32,
     },
     /// Producers are waiting for a response for at least `at_least` records of the topic (default 1).
+    #[serde(alias = "responses_pending")]
     AnswersAwaited {
         /// The topic's name.
         topic: String,

@@ -22,6 +22,7 @@ pub enum DeliveryPredicate {
     },
     /// At least `at_least` records were in flight with `acks=all` when their leader died, another broker acknowledged
     /// them, and the topic lost nothing.
+    #[serde(alias = "survived_failover")]
     KeptThroughFailover {
         /// The topic's name.
         topic: String,
@@ -44,6 +45,7 @@ pub enum DeliveryPredicate {
     },
     /// At least `at_least` batches reached a broker more than once and were written once, and the topic has no
     /// duplicates.
+    #[serde(alias = "retry_deduplicated")]
     RepeatedWithoutHarm {
         /// The topic's name.
         topic: String,

@@ -20,6 +20,7 @@ pub enum MembershipPredicate {
         members: u32,
     },
     /// During a rebalance, a member that stayed in the group had no partitions for `at_least_ms` or longer.
+    #[serde(alias = "stopped_by_rebalance")]
     StoodStill {
         /// The group.
         group: String,
@@ -42,6 +43,7 @@ pub enum MembershipPredicate {
         group: String,
     },
     /// A running member left the group because its application did not poll in time.
+    #[serde(alias = "poll_timeout_expired")]
     LeftByItself {
         /// The group.
         group: String,
@@ -52,6 +54,7 @@ pub enum MembershipPredicate {
         group: String,
     },
     /// A member was fenced because another one used its `group.instance.id`.
+    #[serde(alias = "static_member_fenced")]
     TwinFenced {
         /// The group.
         group: String,

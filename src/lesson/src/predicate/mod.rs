@@ -3,7 +3,7 @@
 //!
 //! To add a predicate, add a variant to its subject's enum, its verdict, its description for when it holds, and a row
 //! in that file's table test. Its name in lesson files is the variant's name in snake case and must be unique across
-//! all files, which a test checks.
+//! all files, which a test checks. Where a variant has a serde alias, lessons and the manual use that.
 //!
 //! To add a subject, add its file, a `mod` line (so that rustfmt finds it), and a row in `concerns!`.
 
@@ -323,6 +323,12 @@ mod tests {
         assert_eq!(read(r#"{ topic_exists = { topic = "a" } }"#), Ok(exists.clone()));
         let all = r#"{ all = [{ topic_exists = { topic = "a" } }, { not = { topic_exists = { topic = "a" } } }] }"#;
         assert_eq!(read(all), Ok(Predicate::All(vec![exists.clone(), Predicate::Not(Box::new(exists))])));
+    }
+
+    #[test]
+    fn an_older_name_means_the_same_as_the_standard_one() {
+        let named = |name| read(&format!("{{ {name} = {{ topic = 't', at_least = 1 }} }}")).unwrap();
+        assert_eq!(named("survived_failover"), named("kept_through_failover"));
     }
 
     #[test]

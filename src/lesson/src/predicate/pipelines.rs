@@ -41,6 +41,7 @@ pub enum PipelinePredicate {
         at_least: u32,
     },
     /// Every record of the topic is in the external ledger or in the topic `dead_letters`, which is not empty.
+    #[serde(alias = "booked_or_dead_lettered")]
     BookedOrKept {
         /// The topic.
         topic: String,

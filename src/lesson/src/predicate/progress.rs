@@ -25,6 +25,7 @@ pub enum ProgressPredicate {
         policy: ResetPolicy,
     },
     /// A consumer without a committed offset exited because of `auto.offset.reset=none`.
+    #[serde(alias = "no_offset_error")]
     RefusedToGuess {
         /// The topic.
         topic: String,
@@ -71,6 +72,7 @@ pub enum ProgressPredicate {
         offset: u32,
     },
     /// At least `at_least` records were delivered to one member of the group and later to another.
+    #[serde(alias = "delivered_twice")]
     GivenTwice {
         /// The group.
         group: String,

@@ -50,6 +50,7 @@ pub enum ReplicationPredicate {
     },
     /// All replicas of the topic are alive, in sync and have the leader's whole log, and one partition has at least
     /// `at_least` records.
+    #[serde(alias = "fully_replicated")]
     CopiedEverywhere {
         /// The topic's name.
         topic: String,

@@ -24,6 +24,7 @@ pub enum SharingPredicate {
         topic: String,
     },
     /// A record was released after `deliveries` deliveries and has not been delivered since.
+    #[serde(alias = "delivery_limit_reached")]
     GivenUp {
         /// The topic's name.
         topic: String,

@@ -30,11 +30,13 @@ pub enum TopicPredicate {
         at_least: u32,
     },
     /// At least `at_least` topics were created automatically and then produced to.
+    #[serde(alias = "auto_created")]
     MadeByWriting {
         /// The minimum count.
         at_least: u32,
     },
     /// A program requested a topic that does not exist, and exited without it being created.
+    #[serde(alias = "unknown_topic_requested")]
     AskedInVain {},
     /// The topic's own configuration sets `key` to `value`.
     TopicSetting {

@@ -19,6 +19,7 @@ pub enum TransactionPredicate {
         topic: String,
     },
     /// No open transaction blocks later records.
+    #[serde(alias = "no_blocking_transaction")]
     NothingHangs {
         /// The topic's name.
         topic: String,

@@ -18,16 +18,21 @@ pub fn scenes(sources: &[Source]) -> Option<String> {
     let text = text_of(sources, "src/prose/src/scene.rs")?;
     let rows = |name| Some(variants(text, name)?.into_iter().map(|one| [format!("`{}`", one.name), one.doc]));
     let constant = |name: &str| {
-        let value = text.split_once(&format!("pub const {name}:"))?.1.split_once("];")?.0;
+        let value = text.split_once(&format!("const {name}:"))?.1.split_once("];")?.0;
         Some(strings(value).map(|(string, _)| string).collect::<Vec<_>>())
     };
-    let places: Vec<String> = constant("PLACES")?.chunks(2).map(|pair| pair.join(":")).collect();
+    let names = constant("STANDARD_NAMES")?;
+    let standard = |name| names.chunks(2).find(|pair| pair[1] == name).map_or(name, |pair| pair[0]);
+    let places: Vec<String> =
+        constant("PLACES")?.chunks(2).map(|pair| format!("{}:{}", standard(pair[0]), pair[1])).collect();
+    let older: Vec<String> = names.chunks(2).map(|pair| format!("`{}` for `{}`", pair[1], pair[0])).collect();
     Some(format!(
-        "{}\n{}\nPlaces: {}.\n\nWords for `mark:WORD`: {}.\n",
+        "{}\n{}\nPlaces: {}.\n\nWords for `mark:WORD`: {}.\n\nAlso accepted: {}.\n",
         table(["`show`", "The diagram shows"], rows("Show")?)?,
         table(["`marks`", "The diagram also marks"], rows("Mark")?)?,
         code_list(places.iter().map(String::as_str)),
-        code_list(constant("MARKS")?),
+        code_list(constant("MARKS")?.into_iter().map(standard)),
+        older.join(", "),
     ))
 }
 
@@ -52,14 +57,21 @@ pub fn predicates(sources: &[Source]) -> Option<String> {
 fn variants(rust: &str, name: &str) -> Option<Vec<Variant>> {
     let body = rust.split_once(&format!("pub enum {name} {{\n"))?.1.split_once("\n}")?.0;
     let (mut variants, mut doc, mut is_optional) = (Vec::<Variant>::new(), Vec::new(), false);
+    let mut alias = None;
     for line in body.lines().map(str::trim) {
         if let Some(text) = line.strip_prefix("/// ") {
             doc.push(text);
+        } else if let Some(rest) = line.strip_prefix("#[serde(alias = \"") {
+            alias = rest.split('"').next();
         } else if line.starts_with("#[") {
             is_optional |= line.starts_with("#[serde(default");
         } else if line.starts_with(|c: char| c.is_ascii_uppercase()) {
             let name = snake_case(line.split([' ', ',']).next()?);
-            variants.push(Variant { name, doc: take(&mut doc).join(" "), fields: Vec::new() });
+            let (name, doc) = match (alias.take(), take(&mut doc).join(" ")) {
+                (Some(standard), doc) => (standard.to_owned(), format!("{doc} Also accepted: `{name}`.")),
+                (None, doc) => (name, doc),
+            };
+            variants.push(Variant { name, doc, fields: Vec::new() });
         } else if let Some((field, kind)) = line.trim_end_matches(',').split_once(": ") {
             let inner = kind.strip_prefix("Option<").and_then(|rest| rest.strip_suffix('>'));
             let optional = if take(&mut is_optional) || inner.is_some() { ", optional" } else { "" };
