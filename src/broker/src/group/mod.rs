@@ -24,6 +24,7 @@ mod pending;
 pub(crate) mod record;
 mod shard;
 mod share;
+mod target_assignment;
 #[cfg(test)]
 mod tests;
 mod timers;
@@ -74,6 +75,13 @@ struct StepContext<'a> {
     clock: Clock,
     topics: &'a dyn TopicLookup,
     config: &'a GroupConfig,
+}
+
+impl StepContext<'_> {
+    /// Returns a group's override of a setting in milliseconds, or `default`.
+    fn setting_ms(&self, group: &str, key: &str, default: i32) -> i32 {
+        self.topics.group_setting(group, key).and_then(|value| value.trim().parse().ok()).unwrap_or(default)
+    }
 }
 
 /// The coordinator.

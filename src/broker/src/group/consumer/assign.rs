@@ -10,12 +10,13 @@ impl Step<'_> {
     /// Computes a new target assignment if the group epoch has advanced and `group.consumer.assignment.interval.ms` has
     /// elapsed.
     pub(super) fn maybe_assign(&mut self) {
-        let interval_ms =
-            self.setting_ms("consumer.assignment.interval.ms", self.env.config.consumer.assignment_interval_ms);
+        let interval_ms = self.env.setting_ms(
+            &self.id,
+            "consumer.assignment.interval.ms",
+            self.env.config.consumer.assignment_interval_ms,
+        );
         let wall_ms = self.env.clock.wall_ms;
-        let is_recent =
-            self.assigned_at_ms != 0 && wall_ms < self.assigned_at_ms.saturating_add(i64::from(interval_ms));
-        if self.assignment_epoch >= self.epoch || (interval_ms != 0 && is_recent) {
+        if !self.target.is_due(self.epoch, interval_ms, wall_ms) {
             return;
         }
         let default = self.env.config.consumer.assignors.first().map_or(BUILT_IN[0], String::as_str);
@@ -23,7 +24,7 @@ impl Step<'_> {
         let ids: Vec<String> = self.members.keys().cloned().collect();
         for id in ids {
             let new = target.remove(&id).unwrap_or_default();
-            if self.target.get(&id) != Some(&new) {
+            if self.target.members.get(&id) != Some(&new) {
                 self.write(ConsumerRecord::Target(id, Some(new)));
             }
         }
@@ -36,7 +37,7 @@ impl Step<'_> {
         for (id, member) in &self.members {
             let topics = self.topics_of(&member.subscription, lookup);
             spec.counts.extend(topics.iter().map(|topic| (*topic, lookup.partition_count(*topic))));
-            let (instance_id, had) = (member.subscription.instance_id.clone(), self.target.get(id).cloned());
+            let (instance_id, had) = (member.subscription.instance_id.clone(), self.target.members.get(id).cloned());
             spec.members.insert(id.clone(), Candidate { instance_id, topics, had: had.unwrap_or_default() });
         }
         spec

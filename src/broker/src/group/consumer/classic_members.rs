@@ -158,7 +158,7 @@ impl Step<'_> {
         self.refresh(resubscribed);
         let owned = self.ids(&decoded.owned);
         if replaces_consumer && self.may_downgrade() {
-            let rebalances = self.assignment_epoch < self.epoch;
+            let rebalances = self.target.epoch < self.epoch;
             if !rebalances {
                 self.reconcile(&id, Some(&owned), resubscribed);
             }
@@ -228,7 +228,7 @@ impl Step<'_> {
             return Err(ErrorCode::InconsistentGroupProtocol.into());
         }
         // A member that is revoking partitions is already rebalancing, so it may continue.
-        if self.assignment_epoch > member.current.epoch && member.current.state != MemberState::UnrevokedPartitions {
+        if self.target.epoch > member.current.epoch && member.current.state != MemberState::UnrevokedPartitions {
             // The timer runs although the request is refused.
             let id = r.member_id.to_string();
             self.wait_for_join(&id);
@@ -248,7 +248,7 @@ impl Step<'_> {
 
     fn classic_heartbeat(&mut self, r: &HeartbeatRequest) -> Result<ErrorCode, RequestError> {
         let member = self.classic_member(&r.member_id, r.group_instance_id.as_deref(), r.generation_id)?;
-        let must_join = member.current.epoch < self.assignment_epoch
+        let must_join = member.current.epoch < self.target.epoch
             || member.current.state == MemberState::UnrevokedPartitions
             || (member.current.state == MemberState::UnreleasedPartitions
                 && !self.waits_for_others(&r.member_id, member));
@@ -261,7 +261,8 @@ impl Step<'_> {
 
     /// Whether other members still own partitions in this member's target assignment (`waitingOnUnreleasedPartition`).
     fn waits_for_others(&self, id: &str, member: &ConsumerMember) -> bool {
-        let wanted = self.target.get(id).into_iter().flatten().flat_map(|(t, all)| all.iter().map(move |p| (*t, *p)));
+        let wanted =
+            self.target.members.get(id).into_iter().flatten().flat_map(|(t, all)| all.iter().map(move |p| (*t, *p)));
         let has = |topic: &Uuid, partition: &i32| {
             member.current.assigned.get(topic).is_some_and(|all| all.contains_key(partition))
         };

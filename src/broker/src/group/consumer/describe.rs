@@ -49,7 +49,7 @@ impl ConsumerGroup {
     pub(in crate::group) fn described(&self, default_assignor: &str, topics: &dyn TopicLookup) -> DescribedGroup {
         let member = |(id, m): (&String, &ConsumerMember)| {
             let s = &m.subscription;
-            let target = self.target.get(id).map(|target| assignment(target, topics));
+            let target = self.target.members.get(id).map(|target| assignment(target, topics));
             Member::default()
                 .with_member_id(str_bytes(id))
                 .with_instance_id(s.instance_id.as_deref().map(str_bytes))
@@ -69,7 +69,7 @@ impl ConsumerGroup {
             .with_group_id(GroupId(str_bytes(&self.id)))
             .with_group_state(str_bytes(self.state().name()))
             .with_group_epoch(self.epoch)
-            .with_assignment_epoch(self.assignment_epoch)
+            .with_assignment_epoch(self.target.epoch)
             .with_assignor_name(str_bytes(self.preferred_assignor().unwrap_or(default_assignor)))
             .with_members(members.into_iter().map(member).collect())
             .with_authorized_operations(i32::MIN)
@@ -83,14 +83,14 @@ impl ConsumerGroup {
             instance_id: m.subscription.instance_id.clone(),
             epoch: Some(m.current.epoch),
             assignment: named(&m.owned(), topics),
-            target: self.target.get(id).map(|target| named(target, topics)).unwrap_or_default(),
+            target: self.target.members.get(id).map(|target| named(target, topics)).unwrap_or_default(),
         };
         GroupView {
             group_id: self.id.clone(),
             kind: GroupKind::Consumer,
             state: self.state().name().to_owned(),
             generation: self.epoch,
-            assignment_epoch: Some(self.assignment_epoch),
+            assignment_epoch: Some(self.target.epoch),
             members: self.members.iter().map(member).collect(),
             offsets: BTreeMap::new(),
         }

@@ -144,8 +144,11 @@ impl Step<'_> {
         self.reconcile(&id, owned.as_ref(), resubscribed);
         self.renew_session(&id);
         let current = self.members.get(&id).map(|m| m.current.clone()).unwrap_or_default();
-        let interval_ms =
-            self.setting_ms("consumer.heartbeat.interval.ms", self.env.config.consumer.heartbeat_interval_ms);
+        let interval_ms = self.env.setting_ms(
+            &self.id,
+            "consumer.heartbeat.interval.ms",
+            self.env.config.consumer.heartbeat_interval_ms,
+        );
         // A full request always gets the assignment in its response.
         let is_full = r.rebalance_timeout_ms != -1
             && (r.subscribed_topic_names.is_some() || r.subscribed_topic_regex.is_some())

@@ -83,7 +83,7 @@ impl Step<'_> {
     /// Transfers a static member's state to its new member ID.
     pub(super) fn replace(&mut self, old: &str, new: &str) {
         let Some(mut member) = self.members.get(old).cloned() else { return };
-        let target = self.target.get(old).cloned().unwrap_or_default();
+        let target = self.target.members.get(old).cloned().unwrap_or_default();
         self.remove(old);
         (member.current.epoch, member.current.previous_epoch) = (0, 0);
         self.write(ConsumerRecord::Member(new.to_owned(), Some(member.subscription)));

@@ -123,7 +123,7 @@ impl Step<'_> {
             let details = member.subscription.clone();
             let Some(metadata) = details.classic else { continue };
             let version = consumer_protocol::version(metadata.protocols.first().map(|(_, bytes)| bytes));
-            let target = self.target.get(id).cloned().unwrap_or_default();
+            let target = self.target.members.get(id).cloned().unwrap_or_default();
             assignments.insert(id.clone(), consumer_protocol::write_assignment(version, &self.names(&target)));
             let member = Member {
                 instance_id: details.instance_id,

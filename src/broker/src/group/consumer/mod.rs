@@ -16,7 +16,7 @@ pub(super) mod step;
 
 pub(crate) use commit::CommitCheck;
 
-use super::{TopicLookup, partitions::Partitions, record::GroupRecord};
+use super::{TopicLookup, record::GroupRecord, target_assignment::TargetAssignment};
 use ottla_wire::Uuid;
 use record::{ConsumerRecord, CurrentAssignment, MemberState, Owned, Resolved, Subscription};
 use std::collections::{BTreeMap, BTreeSet};
@@ -85,10 +85,7 @@ pub(crate) struct ConsumerGroup {
     pub(crate) epoch: i32,
     pub(crate) metadata_hash: i64,
     pub(crate) members: BTreeMap<String, ConsumerMember>,
-    /// The group epoch that the target assignment was made for.
-    pub(crate) assignment_epoch: i32,
-    pub(crate) assigned_at_ms: i64,
-    pub(crate) target: BTreeMap<String, Partitions>,
+    pub(crate) target: TargetAssignment,
     pub(crate) regexes: BTreeMap<String, Resolved>,
 }
 
@@ -99,9 +96,7 @@ impl ConsumerGroup {
             epoch: 1,
             metadata_hash: 0,
             members: BTreeMap::new(),
-            assignment_epoch: 1,
-            assigned_at_ms: 0,
-            target: BTreeMap::new(),
+            target: TargetAssignment::default(),
             regexes: BTreeMap::new(),
         }
     }
@@ -118,11 +113,8 @@ impl ConsumerGroup {
                 self.members.entry(id).or_default().subscription = subscription;
             }
             ConsumerRecord::Member(id, None) => drop(self.members.remove(&id)),
-            ConsumerRecord::TargetEpoch(value) => {
-                (self.assignment_epoch, self.assigned_at_ms) = value.unwrap_or((-1, 0))
-            }
-            ConsumerRecord::Target(id, Some(target)) => drop(self.target.insert(id, target)),
-            ConsumerRecord::Target(id, None) => drop(self.target.remove(&id)),
+            ConsumerRecord::TargetEpoch(value) => self.target.replay_epoch(value),
+            ConsumerRecord::Target(id, partitions) => self.target.replay_member(id, partitions),
             ConsumerRecord::Current(id, Some(current)) => self.members.entry(id).or_default().current = current,
             ConsumerRecord::Current(id, None) => {
                 if let Some(member) = self.members.get_mut(&id) {
@@ -138,9 +130,9 @@ impl ConsumerGroup {
     pub(crate) fn state(&self) -> ConsumerGroupState {
         if self.members.is_empty() {
             ConsumerGroupState::Empty
-        } else if self.epoch > self.assignment_epoch {
+        } else if self.epoch > self.target.epoch {
             ConsumerGroupState::Assigning
-        } else if self.members.values().all(|m| m.is_reconciled_to(self.assignment_epoch)) {
+        } else if self.members.values().all(|m| m.is_reconciled_to(self.target.epoch)) {
             ConsumerGroupState::Stable
         } else {
             ConsumerGroupState::Reconciling

@@ -19,7 +19,7 @@ impl Step<'_> {
     /// means that its subscription changed, which takes effect immediately.
     pub(super) fn reconcile(&mut self, id: &str, owned: Option<&Partitions>, resubscribed: bool) {
         let Some(member) = self.members.get(id) else { return };
-        let is_reconciled = member.is_reconciled_to(self.assignment_epoch);
+        let is_reconciled = member.is_reconciled_to(self.target.epoch);
         if is_reconciled && !resubscribed {
             return;
         }
@@ -51,7 +51,7 @@ impl Step<'_> {
         topics: &BTreeSet<Uuid>,
         owned: Option<&Partitions>,
     ) -> CurrentAssignment {
-        let target = self.target.get(id).cloned().unwrap_or_default();
+        let target = self.target.members.get(id).cloned().unwrap_or_default();
         let wanted: BTreeSet<(Uuid, i32)> = target
             .iter()
             .filter(|(topic, _)| topics.contains(*topic))
@@ -78,10 +78,10 @@ impl Step<'_> {
             if self.is_owned(topic, partition) && !is_own {
                 state = MemberState::UnreleasedPartitions;
             } else {
-                assigned.entry(topic).or_default().insert(partition, self.assignment_epoch);
+                assigned.entry(topic).or_default().insert(partition, self.target.epoch);
             }
         }
-        let (epoch, previous_epoch) = (self.assignment_epoch, current.epoch);
+        let (epoch, previous_epoch) = (self.target.epoch, current.epoch);
         CurrentAssignment { epoch, previous_epoch, state, assigned, revoking: Owned::new() }
     }
 }

@@ -67,12 +67,6 @@ impl<'a> Step<'a> {
         self.out.log.push(message);
     }
 
-    /// Returns the group-level override of a setting in milliseconds, or `default`.
-    pub(super) fn setting_ms(&self, key: &str, default: i32) -> i32 {
-        let own = self.env.topics.group_setting(&self.id, key);
-        own.and_then(|value| value.trim().parse().ok()).unwrap_or(default)
-    }
-
     pub(super) fn start(&mut self, member: &str, due: Due, after_ms: i32) {
         self.timers.push(TimerChange::Start(member.to_owned(), due, after_ms));
     }
@@ -82,7 +76,7 @@ impl<'a> Step<'a> {
         let default = self.env.config.consumer.session_timeout_ms;
         match self.members.get(member).and_then(|m| m.subscription.classic.as_ref()) {
             Some(classic) => classic.session_timeout_ms,
-            None => self.setting_ms("consumer.session.timeout.ms", default),
+            None => self.env.setting_ms(&self.id, "consumer.session.timeout.ms", default),
         }
     }
 

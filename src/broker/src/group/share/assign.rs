@@ -36,7 +36,7 @@ pub(crate) fn assign(group: &ShareGroup, lookup: &dyn TopicLookup) -> BTreeMap<S
     let mut target: BTreeMap<String, Partitions> =
         group.members.keys().map(|id| (id.clone(), Partitions::new())).collect();
     for (members, partitions) in rounds {
-        for (id, places) in distribute(&members, &partitions, &group.target) {
+        for (id, places) in distribute(&members, &partitions, &group.target.members) {
             let of_member = target.entry(id.to_owned()).or_default();
             places.into_iter().for_each(|(topic, partition)| {
                 of_member.entry(topic).or_default().insert(partition);

@@ -87,7 +87,7 @@ impl ShareGroup {
             .with_group_id(GroupId(str_bytes(&self.id)))
             .with_group_state(str_bytes(self.state_name()))
             .with_group_epoch(self.epoch)
-            .with_assignment_epoch(self.assignment_epoch)
+            .with_assignment_epoch(self.target.epoch)
             .with_assignor_name(str_bytes(ASSIGNOR))
             .with_members(members.into_iter().map(member).collect())
             .with_authorized_operations(i32::MIN)
@@ -101,14 +101,14 @@ impl ShareGroup {
             instance_id: None,
             epoch: Some(m.current.epoch),
             assignment: by_name(&m.current.assigned, topics),
-            target: self.target.get(id).map(|target| by_name(target, topics)).unwrap_or_default(),
+            target: self.target.members.get(id).map(|target| by_name(target, topics)).unwrap_or_default(),
         };
         GroupView {
             group_id: self.id.clone(),
             kind: GroupKind::Share,
             state: self.state_name().to_owned(),
             generation: self.epoch,
-            assignment_epoch: Some(self.assignment_epoch),
+            assignment_epoch: Some(self.target.epoch),
             members: self.members.iter().map(member).collect(),
             offsets: BTreeMap::new(),
         }

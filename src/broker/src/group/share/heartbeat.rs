@@ -73,7 +73,7 @@ impl GroupCoordinator {
             let at = ctx.now.plus_millis(env.config.share.initialize_retry_interval_ms);
             shard.states_due.insert(id.to_owned(), at);
         }
-        let timeout_ms = step.setting_ms("share.session.timeout.ms", env.config.share.session_timeout_ms);
+        let timeout_ms = step.env.setting_ms(&step.id, "share.session.timeout.ms", env.config.share.session_timeout_ms);
         let out = step.finish();
         shard.timers.apply(id, TimerChange::Start(member, Due::Session, timeout_ms), ctx.now);
         Ok((out, response))
@@ -121,12 +121,13 @@ impl ShareStep<'_> {
         if metadata != before.metadata {
             self.write(ShareGroupRecord::Member(id.clone(), Some(metadata)));
         }
-        let pending = self.assignment_epoch >= self.epoch && self.has_unassigned();
+        let pending = self.target.epoch >= self.epoch && self.has_unassigned();
         self.refresh(resubscribed || pending);
         self.maybe_assign();
         self.reconcile(&id);
         let after = self.members.get(&id).map(|member| member.current.clone()).unwrap_or_default();
-        let interval_ms = self.setting_ms("share.heartbeat.interval.ms", self.env.config.share.heartbeat_interval_ms);
+        let interval_ms =
+            self.env.setting_ms(&self.id, "share.heartbeat.interval.ms", self.env.config.share.heartbeat_interval_ms);
         let sends_assignment = r.member_epoch == 0 || is_full || before.current.assigned != after.assigned;
         Ok(ShareGroupHeartbeatResponse::default()
             .with_member_id(Some(str_bytes(&id)))

@@ -17,7 +17,7 @@ pub(crate) use config::ShareGroupConfig;
 pub(in crate::group) use step::ShareStep;
 pub(crate) use work::{Continuation, StateWork};
 
-use super::{partitions::Partitions, record::GroupRecord};
+use super::{record::GroupRecord, target_assignment::TargetAssignment};
 use record::{CurrentAssignment, MemberMetadata, ShareGroupRecord};
 use states::States;
 use std::collections::{BTreeMap, BTreeSet};
@@ -40,10 +40,7 @@ pub(crate) struct ShareGroup {
     pub(crate) epoch: i32,
     pub(crate) metadata_hash: i64,
     pub(crate) members: BTreeMap<String, ShareMember>,
-    /// The group epoch that the target assignment was made for.
-    pub(crate) assignment_epoch: i32,
-    pub(crate) assigned_at_ms: i64,
-    pub(crate) target: BTreeMap<String, Partitions>,
+    pub(crate) target: TargetAssignment,
     pub(crate) states: States,
 }
 
@@ -54,9 +51,7 @@ impl ShareGroup {
             epoch: 1,
             metadata_hash: 0,
             members: BTreeMap::new(),
-            assignment_epoch: 1,
-            assigned_at_ms: 0,
-            target: BTreeMap::new(),
+            target: TargetAssignment::default(),
             states: States::default(),
         }
     }
@@ -71,11 +66,8 @@ impl ShareGroup {
             ShareGroupRecord::Group(None) => {}
             ShareGroupRecord::Member(id, Some(metadata)) => self.members.entry(id).or_default().metadata = metadata,
             ShareGroupRecord::Member(id, None) => drop(self.members.remove(&id)),
-            ShareGroupRecord::TargetEpoch(value) => {
-                (self.assignment_epoch, self.assigned_at_ms) = value.unwrap_or((-1, 0));
-            }
-            ShareGroupRecord::Target(id, Some(target)) => drop(self.target.insert(id, target)),
-            ShareGroupRecord::Target(id, None) => drop(self.target.remove(&id)),
+            ShareGroupRecord::TargetEpoch(value) => self.target.replay_epoch(value),
+            ShareGroupRecord::Target(id, partitions) => self.target.replay_member(id, partitions),
             ShareGroupRecord::Current(id, Some(current)) => self.members.entry(id).or_default().current = current,
             ShareGroupRecord::Current(id, None) => {
                 if let Some(member) = self.members.get_mut(&id) {
@@ -102,7 +94,8 @@ impl ShareGroup {
         let read = self.states.initialized.iter().filter(|(_, topic)| subscribed.contains(&topic.name));
         let mut read = read.map(|(id, topic)| (id, &topic.partitions));
         read.any(|(id, partitions)| {
-            let given: BTreeSet<i32> = self.target.values().filter_map(|all| all.get(id)).flatten().copied().collect();
+            let given: BTreeSet<i32> =
+                self.target.members.values().filter_map(|all| all.get(id)).flatten().copied().collect();
             given != *partitions
         })
     }

@@ -53,23 +53,16 @@ impl<'a> ShareStep<'a> {
         }
     }
 
-    /// Returns the group-level override of a setting in milliseconds, or `default`.
-    pub(super) fn setting_ms(&self, key: &str, default: i32) -> i32 {
-        let own = self.env.topics.group_setting(&self.id, key);
-        own.and_then(|value| value.trim().parse().ok()).unwrap_or(default)
-    }
-
     /// Computes a new target assignment if the group epoch has advanced and the assignment interval has elapsed.
     pub(super) fn maybe_assign(&mut self) {
-        let interval_ms = self.setting_ms("share.assignment.interval.ms", self.env.config.share.assignment_interval_ms);
+        let interval_ms =
+            self.env.setting_ms(&self.id, "share.assignment.interval.ms", self.env.config.share.assignment_interval_ms);
         let wall_ms = self.env.clock.wall_ms;
-        let is_recent =
-            self.assigned_at_ms != 0 && wall_ms < self.assigned_at_ms.saturating_add(i64::from(interval_ms));
-        if self.assignment_epoch >= self.epoch || (interval_ms != 0 && is_recent) {
+        if !self.target.is_due(self.epoch, interval_ms, wall_ms) {
             return;
         }
         for (id, new) in assign::assign(&self.group, self.env.topics) {
-            if self.target.get(&id) != Some(&new) {
+            if self.target.members.get(&id) != Some(&new) {
                 self.write(ShareGroupRecord::Target(id, Some(new)));
             }
         }
@@ -79,11 +72,11 @@ impl<'a> ShareStep<'a> {
     /// Applies a member's target assignment immediately, since share groups have no revocation phase.
     pub(super) fn reconcile(&mut self, id: &str) {
         let Some(member) = self.members.get(id) else { return };
-        let mut assigned = self.target.get(id).cloned().unwrap_or_default();
+        let mut assigned = self.target.members.get(id).cloned().unwrap_or_default();
         let reads =
             |topic| self.env.topics.topic_name(topic).is_some_and(|name| member.metadata.topics.contains(&name));
         assigned.retain(|topic, partitions| !partitions.is_empty() && reads(*topic));
-        let (epoch, before) = (self.assignment_epoch, &member.current);
+        let (epoch, before) = (self.target.epoch, &member.current);
         if epoch != before.epoch || assigned != before.assigned {
             let current = CurrentAssignment { epoch, previous_epoch: before.epoch, assigned };
             self.write(ShareGroupRecord::Current(id.to_owned(), Some(current)));
@@ -103,7 +96,8 @@ impl<'a> ShareStep<'a> {
     /// Fences a member whose session has expired.
     pub(in crate::group) fn on_timeout(&mut self, id: &str) {
         if self.members.contains_key(id) {
-            let allowed_ms = self.setting_ms("share.session.timeout.ms", self.env.config.share.session_timeout_ms);
+            let allowed_ms =
+                self.env.setting_ms(&self.id, "share.session.timeout.ms", self.env.config.share.session_timeout_ms);
             self.out.note_missed_deadline(&self.group.id, id, MissedDeadline::Heartbeat, allowed_ms);
             self.fence(id);
         }

@@ -1,0 +1,42 @@
+//! The target assignment of a consumer group or a share group. Kafka shares this state through `ModernGroup`.
+
+use super::partitions::Partitions;
+use std::collections::BTreeMap;
+
+/// The partitions that each member should have.
+#[derive(Clone, Debug)]
+pub(crate) struct TargetAssignment {
+    /// The group epoch that it was computed for.
+    pub(crate) epoch: i32,
+    /// When it was computed, or 0 if it never was.
+    computed_at_ms: i64,
+    pub(crate) members: BTreeMap<String, Partitions>,
+}
+
+impl Default for TargetAssignment {
+    fn default() -> TargetAssignment {
+        TargetAssignment { epoch: 1, computed_at_ms: 0, members: BTreeMap::new() }
+    }
+}
+
+impl TargetAssignment {
+    /// Applies the record with the epoch and the timestamp, or its tombstone.
+    pub(super) fn replay_epoch(&mut self, value: Option<(i32, i64)>) {
+        (self.epoch, self.computed_at_ms) = value.unwrap_or((-1, 0));
+    }
+
+    /// Applies a member's record, or its tombstone.
+    pub(super) fn replay_member(&mut self, id: String, partitions: Option<Partitions>) {
+        match partitions {
+            Some(partitions) => self.members.insert(id, partitions),
+            None => self.members.remove(&id),
+        };
+    }
+
+    /// Whether it is behind the group epoch, and the assignment interval has passed.
+    pub(super) fn is_due(&self, group_epoch: i32, interval_ms: i32, wall_ms: i64) -> bool {
+        let is_recent =
+            self.computed_at_ms != 0 && wall_ms < self.computed_at_ms.saturating_add(i64::from(interval_ms));
+        self.epoch < group_epoch && (interval_ms == 0 || !is_recent)
+    }
+}
