@@ -1,6 +1,9 @@
 //! Client log lines, which the tools print in log4j's format. They use the Java clients' wording and cover only WARN and above,
 //! the levels that Kafka's tools show.
 
+use crate::TopicPartition;
+use ottla_wire::ErrorCode;
+
 /// A log4j level.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Level {
@@ -47,6 +50,17 @@ impl Log {
     /// Logs at WARN level.
     pub(crate) fn warn(&mut self, logger: &'static str, text: impl AsRef<str>) {
         self.line(Level::Warn, logger, text.as_ref());
+    }
+
+    /// Logs a fetch error that is about the topic's name or ID.
+    pub(crate) fn warn_if_unknown_topic(&mut self, logger: &'static str, partition: &TopicPartition, error: ErrorCode) {
+        let text = match error {
+            ErrorCode::UnknownTopicOrPartition => "unknown topic or partition",
+            ErrorCode::UnknownTopicId => "unknown topic ID",
+            ErrorCode::InconsistentTopicId => "inconsistent topic ID",
+            _ => return,
+        };
+        self.warn(logger, format!("Received {text} error in fetch for partition {partition}"));
     }
 
     /// Logs at ERROR level.

@@ -219,15 +219,7 @@ impl Consumer {
             state.retry_at = at;
             had_preferred = state.preferred_replica.take().is_some();
         }
-        let text = match fetched.error {
-            ErrorCode::UnknownTopicOrPartition => "unknown topic or partition error",
-            ErrorCode::UnknownTopicId => "unknown topic ID error",
-            ErrorCode::InconsistentTopicId => "inconsistent topic ID error",
-            _ => "",
-        };
-        if !text.is_empty() {
-            self.network.log.warn(LOGGER, format!("Received {text} in fetch for partition {partition}"));
-        }
+        self.network.log.warn_if_unknown_topic(LOGGER, partition, fetched.error);
         match fetched.error {
             ErrorCode::OffsetOutOfRange if had_preferred => {}
             ErrorCode::OffsetOutOfRange => self.out_of_range(fetched),

@@ -263,15 +263,7 @@ impl ShareConsumer {
     }
 
     fn handle_fetch_error(&mut self, cx: &mut Context<'_>, node: i32, partition: &TopicPartition, error: ErrorCode) {
-        let text = match error {
-            ErrorCode::UnknownTopicOrPartition => "unknown topic or partition error",
-            ErrorCode::UnknownTopicId => "unknown topic ID error",
-            ErrorCode::InconsistentTopicId => "inconsistent topic ID error",
-            _ => "",
-        };
-        if !text.is_empty() {
-            self.network.log.warn(LOGGER, format!("Received {text} in fetch for partition {partition}"));
-        }
+        self.network.log.warn_if_unknown_topic(LOGGER, partition, error);
         if error == ErrorCode::TopicAuthorizationFailed {
             let text = format!("Not authorized to access topics: [{}]", partition.topic);
             self.fail(JavaError::kafka("TopicAuthorizationException", text));
