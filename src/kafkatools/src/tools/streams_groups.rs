@@ -3,13 +3,18 @@
 //! The brokers reject StreamsGroupHeartbeat, so no such group can exist. The tool uses ListGroups only to choose the right
 //! error.
 
-use super::admin::{AdminCommand, AdminTool, Answer, Step};
+use super::{
+    admin::{AdminCommand, AdminTool, Answer, Step},
+    consumer_groups::{
+        connect::connect,
+        failure::{execution, print_exception, runtime},
+    },
+};
 use crate::{
     java::{Kind, OptionSpec, Parsed, flag, invalid_with, optional, required, required_arg},
     messages::msg,
 };
 use ottla_client::{AdminRequest, AdminResponse, GroupListing, JavaError};
-use std::collections::BTreeMap;
 
 /// The options.
 pub const TABLE: &[OptionSpec] = &[
@@ -134,14 +139,7 @@ fn no_streams_group(group: &str, all: &[GroupListing]) -> JavaError {
 
 impl StreamsGroups {
     fn begin(&self, io: &mut AdminTool<'_, '_, '_>) -> Result<Step, JavaError> {
-        let mut config = match self.parsed.value("command-config")? {
-            Some(path) => io.tool.load_properties(path)?,
-            None => BTreeMap::new(),
-        };
-        let servers = self.parsed.value("bootstrap-server")?.unwrap_or_default();
-        config.insert("bootstrap.servers".to_owned(), servers.to_owned());
-        io.open(&config)?;
-        let timeout_ms = self.parsed.long("timeout")?.and_then(|ms| u64::try_from(ms).ok()).unwrap_or(0);
+        let timeout_ms = connect(io, &self.parsed, std::convert::identity)?.unwrap_or(0);
         let request = AdminRequest::ListGroups { states: vec![], types: vec![], protocol_types: vec![] };
         Ok(Step::AskWithin(request, timeout_ms))
     }
@@ -165,10 +163,9 @@ impl StreamsGroups {
                 ));
             }
         } else if let Some(group) = groups.first() {
-            let within = |class: &str, error: JavaError| JavaError::new(class, error.to_string()).caused_by(error);
-            let error = within("java.util.concurrent.ExecutionException", no_streams_group(group, all));
+            let error = execution(no_streams_group(group, all));
             return Err(match self.parsed.has("reset-offsets") && self.parsed.has("all-input-topics") {
-                true => within("java.lang.RuntimeException", error),
+                true => runtime(error),
                 false => error,
             });
         } else if self.parsed.has("reset-offsets") {
@@ -215,8 +212,6 @@ impl AdminCommand for StreamsGroups {
 }
 
 fn failed(io: &mut AdminTool<'_, '_, '_>, error: &JavaError) -> Step {
-    let text = error.message.as_deref().unwrap_or("null");
-    io.tool.println(format!("\nError: Executing streams group command failed due to {text}"));
-    io.tool.eprint_trace(error);
+    print_exception(io, "streams", error);
     Step::Exit(1)
 }

@@ -37,13 +37,23 @@ impl Failure {
                 Step::Exit(1)
             }
             Failure::Thrown(error) => {
-                let text = error.message.as_deref().unwrap_or("null");
-                print_error(io, &format!("Executing {kind} group command failed due to {text}"));
-                io.tool.eprint_trace(error);
+                print_exception(io, kind, error);
                 Step::Exit(0)
             }
         }
     }
+}
+
+/// The failure for a response that does not belong to the pending request.
+pub fn unexpected() -> Failure {
+    JavaError::new("java.lang.IllegalStateException", "unexpected answer").into()
+}
+
+/// Prints an exception of the tool for this group type, with its stack trace.
+pub fn print_exception(io: &mut AdminTool<'_, '_, '_>, kind: &str, error: &JavaError) {
+    let text = error.message.as_deref().unwrap_or("null");
+    print_error(io, &format!("Executing {kind} group command failed due to {text}"));
+    io.tool.eprint_trace(error);
 }
 
 /// Prints an error message without a stack trace.

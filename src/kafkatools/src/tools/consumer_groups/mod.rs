@@ -2,6 +2,7 @@
 //! code 0; only invalid arguments exit with code 1.
 
 mod by_version;
+pub mod connect;
 mod csv;
 mod datetime;
 mod delete;

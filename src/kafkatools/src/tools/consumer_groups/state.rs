@@ -2,9 +2,10 @@
 
 use super::{
     by_version,
+    connect::{DEFAULT_TIMEOUT_MS, connect},
     delete::{groups_deleted, offsets_deleted},
     describe::{self, Notice, Offsets},
-    failure::{Failure, execution, print_error, runtime},
+    failure::{Failure, execution, print_error, runtime, unexpected},
     list,
     options::{TABLE, check},
     plan::{committed_request, parse_topic},
@@ -20,7 +21,6 @@ use ottla_wire::{KafkaVersion, java::unsized_hash_map_order};
 use std::collections::{BTreeMap, BTreeSet};
 
 const USAGE: &str = "This tool helps to list all consumer groups, describe a consumer group, delete consumer group info, or reset consumer group offsets.";
-const DEFAULT_TIMEOUT_MS: u64 = 30_000;
 
 /// kafka-consumer-groups.
 #[derive(Clone, Debug, Default)]
@@ -104,25 +104,13 @@ impl AdminCommand for ConsumerGroups {
     }
 }
 
-fn unexpected() -> Failure {
-    JavaError::new("java.lang.IllegalStateException", "unexpected answer").into()
-}
-
 impl ConsumerGroups {
     fn begin(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Result<Step, Failure> {
         if let Some(expression) = self.parsed.value("validate-regex")? {
             io.tool.println(validate(expression));
             return Ok(Step::Exit(0));
         }
-        let mut config = match self.parsed.value("command-config")? {
-            Some(path) => io.tool.load_properties(path).map_err(runtime)?,
-            None => BTreeMap::new(),
-        };
-        let servers = self.parsed.value("bootstrap-server")?.unwrap_or_default();
-        config.insert("bootstrap.servers".to_owned(), servers.to_owned());
-        io.open(&config)?;
-        let timeout = self.parsed.long("timeout")?;
-        self.timeout_ms = timeout.and_then(|ms| u64::try_from(ms).ok()).unwrap_or(DEFAULT_TIMEOUT_MS);
+        self.timeout_ms = connect(io, &self.parsed, runtime)?.unwrap_or(DEFAULT_TIMEOUT_MS);
         if self.parsed.has("list") {
             let request = list::request(&self.parsed, io.tool.version())?;
             return Ok(self.send(State::Listing, request));

@@ -9,7 +9,8 @@ use crate::{
     tools::{
         admin::{AdminCommand, AdminTool, Answer, Step},
         consumer_groups::{
-            failure::{Failure, execution, print_error, runtime},
+            connect::{DEFAULT_TIMEOUT_MS, connect},
+            failure::{Failure, execution, print_error, runtime, unexpected},
             reset::{Next, Resetting},
         },
     },
@@ -21,7 +22,6 @@ use ottla_wire::java::unsized_hash_map_order;
 use std::collections::BTreeMap;
 
 const USAGE: &str = "This tool helps to list, describe, reset and delete share groups.";
-const DEFAULT_TIMEOUT_MS: u64 = 30_000;
 const STATES: [&str; 3] = ["Stable", "Empty", "Dead"];
 
 type GroupResults = BTreeMap<String, Result<(), JavaError>>;
@@ -88,10 +88,6 @@ impl AdminCommand for ShareGroups {
     }
 }
 
-fn unexpected() -> Failure {
-    JavaError::new("java.lang.IllegalStateException", "unexpected answer").into()
-}
-
 /// The request that lists share groups. An empty `states` matches all.
 fn list(states: Vec<String>) -> AdminRequest {
     AdminRequest::ListGroups { states, types: vec!["Share".to_owned()], protocol_types: vec![] }
@@ -106,15 +102,7 @@ fn states(list: &str) -> Result<Vec<String>, Failure> {
 
 impl ShareGroups {
     fn begin(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Result<Step, Failure> {
-        let mut config = match self.parsed.value("command-config")? {
-            Some(path) => io.tool.load_properties(path).map_err(runtime)?,
-            None => BTreeMap::new(),
-        };
-        let servers = self.parsed.value("bootstrap-server")?.unwrap_or_default();
-        config.insert("bootstrap.servers".to_owned(), servers.to_owned());
-        io.open(&config)?;
-        let timeout = self.parsed.long("timeout")?;
-        self.timeout_ms = timeout.and_then(|ms| u64::try_from(ms).ok()).unwrap_or(DEFAULT_TIMEOUT_MS);
+        self.timeout_ms = connect(io, &self.parsed, runtime)?.unwrap_or(DEFAULT_TIMEOUT_MS);
         if self.parsed.has("list") {
             let states = match self.parsed.value("state")?.filter(|list| !list.is_empty()) {
                 Some(list) => states(list)?,
