@@ -219,16 +219,10 @@ fn parse_bool(value: &str) -> Option<bool> {
     }
 }
 
-/// A decimal from 0 to 1 in millionths; further digits are dropped.
+/// Parses a ratio from 0 to 1 in Java's notation, rounded to millionths.
 fn parse_millionths(value: &str) -> Option<u32> {
-    let (whole, fraction) = value.split_once('.').unwrap_or((value, ""));
-    let whole: u32 = if whole.is_empty() { 0 } else { whole.parse().ok()? };
-    if !fraction.bytes().all(|byte| byte.is_ascii_digit()) {
-        return None;
-    }
-    let digits: String = fraction.chars().chain("000000".chars()).take(6).collect();
-    let millionths = whole.checked_mul(1_000_000)?.checked_add(digits.parse().ok()?)?;
-    (millionths <= 1_000_000).then_some(millionths)
+    let ratio: f64 = value.strip_suffix(['f', 'F', 'd', 'D']).unwrap_or(value).parse().ok()?;
+    (0.0..=1.0).contains(&ratio).then_some((ratio * 1e6 + 0.5) as u32)
 }
 
 #[cfg(test)]
@@ -248,7 +242,9 @@ mod tests {
             parse("compression.type", "zstd").unwrap().compression_type,
             CompressionSetting::Fixed(Compression::Zstd)
         );
-        assert_eq!(parse("min.cleanable.dirty.ratio", "0.01").unwrap().min_cleanable_dirty_ratio_millionths, 10_000);
+        for ratio in ["0.01", ".01", "1e-2", "1.0E-2", "+.01", "0.01d"] {
+            assert_eq!(parse("min.cleanable.dirty.ratio", ratio).unwrap().min_cleanable_dirty_ratio_millionths, 10_000);
+        }
         assert_eq!(parse("no.such.config", "x").unwrap(), LogConfig::default());
     }
 
