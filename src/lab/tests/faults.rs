@@ -250,3 +250,17 @@ fn kcat_finds_the_new_leader_if_it_starts_just_after_the_old_one_died() {
     let output = run(&mut lab(), script);
     assert!(output.lines().any(|line| line == "a"), "{output}");
 }
+
+#[test]
+fn unusual_commands_neither_crash_nor_hang_the_lab() {
+    let mut lab = lab();
+    for (script, expected) in [
+        ("mapfile -é; echo status $?", "status 2"),
+        ("echo > a; join a a | wc -l", "1"),
+        ("echo a | sed 'G;D'", "a loop without end"),
+        (&format!("kafka-topics.sh {SERVER} --alter --topic t --partitions 2000000000"), "Excessively large"),
+    ] {
+        let output = run(&mut lab, script);
+        assert!(output.contains(expected), "{script}: {output}");
+    }
+}

@@ -140,7 +140,7 @@ impl FilePair {
                 for (one, other) in a[i..end_a].iter().flat_map(|one| b[j..end_b].iter().map(move |other| (one, other)))
                 {
                     if self.args.value('v').is_none() {
-                        io.line(self.row(&one[keys.0], Some(one), Some(other), keys));
+                        io.line(self.row(&key(one, keys.0), Some(one), Some(other), keys));
                     }
                 }
                 (i, j) = (end_a, end_b);

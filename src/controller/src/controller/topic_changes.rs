@@ -150,6 +150,7 @@ impl Controller {
             ));
         }
         let additional = topic.count - existing;
+        super::topics::check_batch_size(additional)?;
         let factor = image.partitions.values().next().map_or(0, |partition| partition.replicas.len());
         let replicas = match &topic.assignments {
             Some(assignments) => {

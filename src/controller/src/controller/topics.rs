@@ -167,10 +167,7 @@ impl Controller {
             -1 => self.settings.default_replication_factor,
             factor => factor,
         };
-        if partitions > MAX_PARTITIONS_PER_BATCH {
-            let message = "Excessively large number of partitions per request.";
-            return Err(ApiError::new(ErrorCode::PolicyViolation, message));
-        }
+        check_batch_size(partitions)?;
         self.place(random, partitions, i32::from(factor)).map_err(|error| {
             let message = format!("Unable to replicate the partition {factor} time(s): {error}");
             ApiError::new(ErrorCode::InvalidReplicationFactor, message)
@@ -239,6 +236,14 @@ impl Controller {
 
 /// `ReplicationControlManager.MAX_PARTITIONS_PER_BATCH`.
 const MAX_PARTITIONS_PER_BATCH: i32 = 10_000;
+
+/// Refuses a request for more partitions than one batch of metadata records may hold.
+pub(super) fn check_batch_size(partitions: i32) -> Result<(), ApiError> {
+    if partitions > MAX_PARTITIONS_PER_BATCH {
+        return Err(ApiError::new(ErrorCode::PolicyViolation, "Excessively large number of partitions per request."));
+    }
+    Ok(())
+}
 
 fn no_active_replica_error(topic: &CreatableTopic, partition_id: i32, replicas: usize) -> ApiError {
     if topic.assignments.is_empty() {

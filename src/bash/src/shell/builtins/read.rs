@@ -147,7 +147,7 @@ impl Shell {
                 lines.bare = true;
                 continue;
             }
-            let (letter, inline) = letter.split_at(letter.len().min(1));
+            let (letter, inline) = letter.split_at(letter.chars().next().map_or(0, char::len_utf8));
             let value = if inline.is_empty() { rest.next().cloned().unwrap_or_default() } else { inline.to_owned() };
             let number = value.parse::<usize>();
             match (letter, number) {

@@ -9,7 +9,7 @@ use ottla_command::files::{Files, resolve};
 use ottla_world::Fd;
 use std::collections::BTreeMap;
 
-/// The maximum number of commands per cycle.
+/// The maximum number of commands per input line, including the cycles that `D` restarts.
 const MAX_STEPS: u32 = 1_000_000;
 /// The size limit for appending with `H` and `G`.
 const MAX_HOLD: usize = 1 << 20;
@@ -266,8 +266,9 @@ impl Machine {
         if start == 0 {
             self.replaced = false;
         }
+        let mut steps = 0;
         loop {
-            let left = self.script(io, &mut line, start, last).unwrap_or_else(|message| {
+            let left = self.script(io, &mut line, start, last, &mut steps).unwrap_or_else(|message| {
                 io.error(message);
                 self.code = Some(1);
                 CycleEnd::Nothing
@@ -289,12 +290,13 @@ impl Machine {
         line: &mut Vec<u8>,
         start: usize,
         last: bool,
+        steps: &mut u32,
     ) -> Result<CycleEnd, String> {
-        let (mut at, mut steps) = (start, 0);
+        let mut at = start;
         while let Some(command) = self.commands.get_mut(at) {
             at += 1;
-            steps += 1;
-            if steps > MAX_STEPS {
+            *steps += 1;
+            if *steps > MAX_STEPS {
                 return Err("a loop without end".to_owned());
             }
             let applies = command.applies(self.number, line, last, &mut self.regex)?;
