@@ -264,3 +264,12 @@ fn unusual_commands_neither_crash_nor_hang_the_lab() {
         assert!(output.contains(expected), "{script}: {output}");
     }
 }
+
+#[test]
+fn a_default_consumer_quota_does_not_throttle_followers() {
+    let mut lab = lab();
+    run(&mut lab, &format!("kafka-configs.sh {SERVER} --alter --client-defaults --add-config consumer_byte_rate=1000"));
+    assert_eq!(lab.client_quota(None, "consumer_byte_rate"), Some(1000.0));
+    let output = run(&mut lab, "timeout -s KILL 10 order-producer --topic t --size 100000 --count 3 --quiet");
+    assert!(output.contains("3 acknowledged"), "{output}");
+}

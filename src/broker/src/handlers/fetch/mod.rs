@@ -155,9 +155,11 @@ impl Broker {
         (reader, what): (&Reader, &FetchScope),
         found: ReadResults,
     ) {
-        if let (None, Some(nothing)) = (reader.follower, self.throttled_fetch(cx, id, found.bytes)) {
+        if reader.follower.is_none()
+            && let Some(empty) = self.throttled_fetch(cx, id, found.bytes)
+        {
             let session_id = self.throttled_session_id(what);
-            return self.respond(cx, id, ResponseKind::Fetch(nothing.with_session_id(session_id)));
+            return self.respond(cx, id, ResponseKind::Fetch(empty.with_session_id(session_id)));
         }
         let mut response = FetchResponse::default();
         let mut rows = found.rows;
