@@ -1,4 +1,4 @@
-//! Deprecated aliases for public items that were renamed.
+//! Deprecated items, for code that was written against earlier releases.
 
 /// The former name of [`NoteData`](crate::NoteData).
 #[deprecated(note = "renamed to `NoteData`")]

@@ -23,21 +23,21 @@ pub(crate) struct Container {
 /// The containers of a world.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Containers {
-    all: Vec<Container>,
+    entries: Vec<Container>,
     /// Processes that entered a container, with its index.
     entered: BTreeMap<Pid, usize>,
 }
 
-pub(crate) static NO_CONTAINERS: Containers = Containers { all: Vec::new(), entered: BTreeMap::new() };
+pub(crate) static NO_CONTAINERS: Containers = Containers { entries: Vec::new(), entered: BTreeMap::new() };
 
 impl Containers {
     pub(crate) fn add(&mut self, name: &str, host: Option<HostId>) {
-        let address = Ipv4Addr::from_bits(GATEWAY.to_bits() + 1 + self.all.len() as u32);
-        self.all.push(Container { name: name.to_owned(), address, host });
+        let address = Ipv4Addr::from_bits(GATEWAY.to_bits() + 1 + self.entries.len() as u32);
+        self.entries.push(Container { name: name.to_owned(), address, host });
     }
 
     pub(crate) fn enter(&mut self, pid: Pid, name: &str) {
-        if let Some(index) = self.all.iter().position(|container| container.name == name) {
+        if let Some(index) = self.entries.iter().position(|container| container.name == name) {
             self.entered.insert(pid, index);
         }
     }
@@ -53,13 +53,13 @@ impl Containers {
     }
 
     /// The container in which the processes of `host` run.
-    pub(crate) fn on(&self, host: HostId) -> Option<&Container> {
-        self.all.iter().find(|container| container.host == Some(host))
+    pub(crate) fn for_host(&self, host: HostId) -> Option<&Container> {
+        self.entries.iter().find(|container| container.host == Some(host))
     }
 
     pub(crate) fn resolver(&self, pid: Pid, host: HostId) -> Resolver<'_> {
-        let entered = self.entered.get(&pid).map(|index| &self.all[*index]);
-        Resolver { all: &self.all, own: entered.or_else(|| self.on(host)) }
+        let entered = self.entered.get(&pid).map(|index| &self.entries[*index]);
+        Resolver { entries: &self.entries, current: entered.or_else(|| self.for_host(host)) }
     }
 }
 
@@ -84,24 +84,24 @@ pub(crate) enum Interface {
 /// Name resolution as one process sees it. The default is that of a world without containers.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Resolver<'a> {
-    all: &'a [Container],
-    own: Option<&'a Container>,
+    entries: &'a [Container],
+    current: Option<&'a Container>,
 }
 
 impl<'a> Resolver<'a> {
     /// The names of all containers.
     pub fn containers(self) -> impl Iterator<Item = &'a str> {
-        self.all.iter().map(|container| container.name.as_str())
+        self.entries.iter().map(|container| container.name.as_str())
     }
 
     /// Whether the world has containers.
     pub fn has_containers(self) -> bool {
-        !self.all.is_empty()
+        !self.entries.is_empty()
     }
 
     /// The container that the process runs in.
     pub fn container(self) -> Option<&'a str> {
-        self.own.map(|container| container.name.as_str())
+        self.current.map(|container| container.name.as_str())
     }
 
     /// The host name of the process: that of its container, or `localhost`.
@@ -113,24 +113,24 @@ impl<'a> Resolver<'a> {
     pub fn address(self, name: &str) -> Option<Ipv4Addr> {
         match name {
             "localhost" => Some(Ipv4Addr::LOCALHOST),
-            DOCKER_HOST => self.own.map(|_| GATEWAY),
-            _ => self.neighbour(name).map(|container| container.address),
+            DOCKER_HOST => self.current.map(|_| GATEWAY),
+            _ => self.find_peer(name).map(|container| container.address),
         }
     }
 
     pub(crate) fn target(self, name: &str) -> Option<Target> {
         match name {
             "localhost" | "127.0.0.1" | "0.0.0.0" => {
-                Some(self.own.map_or(Target::Machine, |own| Target::Loopback(own.host)))
+                Some(self.current.map_or(Target::Machine, |current| Target::Loopback(current.host)))
             }
-            DOCKER_HOST => self.own.map(|_| Target::Machine),
-            _ => self.neighbour(name).map(|container| Target::Bridge(container.host)),
+            DOCKER_HOST => self.current.map(|_| Target::Machine),
+            _ => self.find_peer(name).map(|container| Target::Bridge(container.host)),
         }
     }
 
     /// The only interface on which a listener that is bound to `name` accepts connections, if it is restricted to one.
     pub(crate) fn interface(self, name: &str) -> Option<Interface> {
-        self.own?;
+        self.current?;
         match name {
             "" | "0.0.0.0" | "::" => None,
             "localhost" | "127.0.0.1" | "::1" => Some(Interface::Loopback),
@@ -138,8 +138,8 @@ impl<'a> Resolver<'a> {
         }
     }
 
-    fn neighbour(self, name: &str) -> Option<&'a Container> {
-        self.own?;
-        self.all.iter().find(|other| other.name.eq_ignore_ascii_case(name) || name.parse() == Ok(other.address))
+    fn find_peer(self, name: &str) -> Option<&'a Container> {
+        self.current?;
+        self.entries.iter().find(|other| other.name.eq_ignore_ascii_case(name) || name.parse() == Ok(other.address))
     }
 }

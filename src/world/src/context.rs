@@ -117,7 +117,7 @@ impl<'a> Context<'a> {
         processes: &'a BTreeMap<Pid, ProcessInfo>,
         outputs: &'a mut Vec<Output>,
     ) -> Context<'a> {
-        static NOWHERE: Stdio = Stdio::null();
+        static NULL_STDIO: Stdio = Stdio::null();
         let others = OtherDisks::default();
         Context {
             now,
@@ -131,7 +131,7 @@ impl<'a> Context<'a> {
             ids,
             processes,
             containers: &NO_CONTAINERS,
-            stdio: &NOWHERE,
+            stdio: &NULL_STDIO,
             outputs,
         }
     }

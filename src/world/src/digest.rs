@@ -43,13 +43,13 @@ mod tests {
 
     #[test]
     fn digest_depends_on_order_and_length() {
-        let of = |parts: &[&[u8]]| {
+        let hash = |parts: &[&[u8]]| {
             let mut digest = Digest::default();
             parts.iter().for_each(|p| digest.bytes(p));
             digest.value()
         };
-        assert_eq!(of(&[b"ab", b"c"]), of(&[b"ab", b"c"]));
-        assert_ne!(of(&[b"ab", b"c"]), of(&[b"a", b"bc"]));
-        assert_ne!(of(&[b"a", b"b"]), of(&[b"b", b"a"]));
+        assert_eq!(hash(&[b"ab", b"c"]), hash(&[b"ab", b"c"]));
+        assert_ne!(hash(&[b"ab", b"c"]), hash(&[b"a", b"bc"]));
+        assert_ne!(hash(&[b"a", b"b"]), hash(&[b"b", b"a"]));
     }
 }

@@ -30,13 +30,13 @@ id!(/// A request to flush files to disk.
 pub struct Ids {
     next_pid: u32,
     next_connection: u64,
-    next_small: u32,
+    next_pipe_or_capture: u32,
     next_flush: u64,
 }
 
 impl Default for Ids {
     fn default() -> Self {
-        Ids { next_pid: 101, next_connection: 1, next_small: 1, next_flush: 1 }
+        Ids { next_pid: 101, next_connection: 1, next_pipe_or_capture: 1, next_flush: 1 }
     }
 }
 
@@ -61,13 +61,13 @@ impl Ids {
 
     /// A new pipe id.
     pub fn pipe(&mut self) -> PipeId {
-        self.next_small += 1;
-        PipeId(self.next_small - 1)
+        self.next_pipe_or_capture += 1;
+        PipeId(self.next_pipe_or_capture - 1)
     }
 
     /// A new capture id.
     pub fn capture(&mut self) -> CaptureId {
-        self.next_small += 1;
-        CaptureId(self.next_small - 1)
+        self.next_pipe_or_capture += 1;
+        CaptureId(self.next_pipe_or_capture - 1)
     }
 }

@@ -89,8 +89,8 @@ impl JournalHeader {
 /// Classifies a JSON error. Valid JSON with an unexpected schema is not corruption if another version wrote it.
 fn blame(other_version: Option<&str>, line: usize, error: &serde_json::Error) -> JournalError {
     // Each line is parsed separately, so serde's position would be misleading. Errors from a `Value` have no position.
-    let (position, error_of) = (format!(" at line {} column {}", error.line(), error.column()), error.to_string());
-    let reason = error_of.strip_suffix(&position).unwrap_or(&error_of).to_owned();
+    let (position, message) = (format!(" at line {} column {}", error.line(), error.column()), error.to_string());
+    let reason = message.strip_suffix(&position).unwrap_or(&message).to_owned();
     match other_version.filter(|_| error.is_data()) {
         Some(engine) => JournalError::Foreign { line, engine: engine.escape_debug().to_string(), reason },
         None => JournalError::Line { line, reason },
@@ -98,7 +98,7 @@ fn blame(other_version: Option<&str>, line: usize, error: &serde_json::Error) ->
 }
 
 /// Extracts the engine version from a header that failed to parse, if it differs from this version.
-fn version_in(header: &str) -> Option<String> {
+fn parse_other_version(header: &str) -> Option<String> {
     let header: serde_json::Value = serde_json::from_str(header).ok()?;
     header.get("engine")?.as_str().filter(|engine| *engine != ENGINE_VERSION).map(str::to_owned)
 }
@@ -124,7 +124,7 @@ impl<I: Serialize + DeserializeOwned> Journal<I> {
         let mut lines = text.lines().enumerate().filter(|(_, l)| !l.trim().is_empty());
         let (n, first) = lines.next().ok_or(JournalError::Empty)?;
         let header: JournalHeader =
-            serde_json::from_str(first).map_err(|e| blame(version_in(first).as_deref(), n + 1, &e))?;
+            serde_json::from_str(first).map_err(|e| blame(parse_other_version(first).as_deref(), n + 1, &e))?;
         let mut entries: Vec<JournalEntry<I>> = Vec::new();
         for (n, line) in lines {
             let entry: JournalEntry<I> = serde_json::from_str(line).map_err(|e| header.blame(n + 1, &e))?;

@@ -60,9 +60,9 @@ pub(crate) struct Retransmission {
 impl Link {
     /// Draws the outcome of a segment's first transmission. `syn` is true for a connection request.
     pub(crate) fn draw(&mut self, syn: bool) -> Delivery {
-        let travel_us = self.travel_us();
+        let delay_us = self.delay_us();
         if self.lose_next == 0 && !self.is_lost() {
-            return Delivery::Arrives(travel_us);
+            return Delivery::Arrives(delay_us);
         }
         self.lose_next = self.lose_next.saturating_sub(1);
         let (timeout_us, retries_left) = match syn {
@@ -70,7 +70,7 @@ impl Link {
             false => ((RTO_MIN_US + 2 * (self.latency_us + self.extra_us)).min(RTO_MAX_US), MAX_RETRANSMISSIONS),
         };
         match self.loss_percent {
-            0 => Delivery::Arrives(timeout_us + travel_us),
+            0 => Delivery::Arrives(timeout_us + delay_us),
             _ => Delivery::Lost(Retransmission { timeout_us, retries_left }),
         }
     }
@@ -81,10 +81,10 @@ impl Link {
             timeout_us: (2 * last.timeout_us).min(RTO_MAX_US),
             retries_left: last.retries_left.checked_sub(1)?,
         };
-        Some(if self.cut || self.is_lost() { Delivery::Lost(next) } else { Delivery::Arrives(self.travel_us()) })
+        Some(if self.cut || self.is_lost() { Delivery::Lost(next) } else { Delivery::Arrives(self.delay_us()) })
     }
 
-    fn travel_us(&mut self) -> u64 {
+    fn delay_us(&mut self) -> u64 {
         self.latency_us + self.extra_us + self.rng.below(self.jitter_us + 1)
     }
 

@@ -13,7 +13,7 @@ pub(crate) struct Allowance {
     /// Additional bytes available only to essential files.
     pub(crate) reserve: u64,
     /// Whether the file at a path is essential.
-    pub(crate) is_vital: fn(&str) -> bool,
+    pub(crate) is_essential: fn(&str) -> bool,
     /// Whether a program was started after the budget ran out. It may use part of the reserve in order to free space.
     pub(crate) is_granted: bool,
 }
@@ -21,7 +21,7 @@ pub(crate) struct Allowance {
 impl Allowance {
     /// Deducts `bytes` from the allowance. Returns false if they do not fit.
     pub(super) fn take(&mut self, path: &str, bytes: u64) -> bool {
-        let reserve = if (self.is_vital)(path) { self.reserve } else { 0 };
+        let reserve = if (self.is_essential)(path) { self.reserve } else { 0 };
         if bytes > self.left + reserve {
             return false;
         }

@@ -86,27 +86,27 @@ impl Content {
         }
         let index = (offset / EXTENT_BYTES) as usize;
         let within = (offset % EXTENT_BYTES) as usize;
-        let wanted = (end - offset) as usize;
+        let count = (end - offset) as usize;
         if let Some(extent) = self.full.get(index)
-            && within + wanted <= extent.bytes().len()
+            && within + count <= extent.bytes().len()
         {
-            return extent.bytes().slice(within..within + wanted);
+            return extent.bytes().slice(within..within + count);
         }
-        let mut out = BytesMut::with_capacity(wanted);
+        let mut out = BytesMut::with_capacity(count);
         let mut at = offset;
         while at < end {
-            let part = self.part(at);
-            let part = &part[..part.len().min((end - at) as usize)];
-            out.extend_from_slice(part);
-            at += part.len() as u64;
+            let chunk = self.chunk(at);
+            let chunk = &chunk[..chunk.len().min((end - at) as usize)];
+            out.extend_from_slice(chunk);
+            at += chunk.len() as u64;
         }
         out.freeze()
     }
 
     /// The contiguous slice that starts at offset `from`.
-    fn part(&self, from: u64) -> &[u8] {
+    fn chunk(&self, from: u64) -> &[u8] {
         let (index, within) = ((from / EXTENT_BYTES) as usize, (from % EXTENT_BYTES) as usize);
-        self.full.get(index).map_or_else(|| self.tail.part(within), |extent| &extent.bytes()[within..])
+        self.full.get(index).map_or_else(|| self.tail.chunk(within), |extent| &extent.bytes()[within..])
     }
 
     pub(super) fn digest(&self, digest: &mut Digest) {

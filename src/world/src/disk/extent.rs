@@ -22,7 +22,7 @@ impl Extent {
     pub fn intern(data: impl Into<Bytes>) -> Extent {
         let bytes = data.into();
         let hash = XxHash3_128::oneshot(&bytes);
-        POOL.with_borrow_mut(|pool| Extent { hash, bytes: pool.shared(hash, bytes) })
+        POOL.with_borrow_mut(|pool| Extent { hash, bytes: pool.get_or_insert(hash, bytes) })
     }
 
     /// Its bytes.
@@ -46,39 +46,39 @@ const MIN_CHANGES: usize = 64;
 
 #[derive(Debug, Default)]
 struct Pool {
-    all: BTreeMap<u128, Bytes>,
+    by_hash: BTreeMap<u128, Bytes>,
     /// The number of extents added or released since unused extents were last freed.
     changes: usize,
 }
 
 impl Pool {
-    fn shared(&mut self, hash: u128, bytes: Bytes) -> Bytes {
-        if let Some(known) = self.all.get(&hash).filter(|known| **known == bytes) {
-            return known.clone();
+    fn get_or_insert(&mut self, hash: u128, bytes: Bytes) -> Bytes {
+        if let Some(existing) = self.by_hash.get(&hash).filter(|existing| **existing == bytes) {
+            return existing.clone();
         }
-        self.changed(1);
-        self.all.insert(hash, bytes.clone());
+        self.count_changes(1);
+        self.by_hash.insert(hash, bytes.clone());
         bytes
     }
 
     /// Counts changes, and frees unused extents once the count reaches a quarter of the pool size. This amortizes the scan.
-    fn changed(&mut self, extents: usize) {
+    fn count_changes(&mut self, extents: usize) {
         self.changes += extents;
-        if self.changes >= MIN_CHANGES.max(self.all.len() / 4) {
+        if self.changes >= MIN_CHANGES.max(self.by_hash.len() / 4) {
             self.free_unused();
         }
     }
 
     fn free_unused(&mut self) {
         self.changes = 0;
-        self.all.retain(|_, bytes| !bytes.is_unique());
+        self.by_hash.retain(|_, bytes| !bytes.is_unique());
     }
 }
 
 /// Records that this many extents were removed from files.
 pub(super) fn released(extents: usize) {
     if extents > 0 {
-        POOL.with_borrow_mut(|pool| pool.changed(extents));
+        POOL.with_borrow_mut(|pool| pool.count_changes(extents));
     }
 }
 
@@ -91,8 +91,8 @@ pub(crate) fn free_unused() {
 mod tests {
     use super::*;
 
-    fn held() -> usize {
-        POOL.with_borrow(|pool| pool.all.len())
+    fn pool_size() -> usize {
+        POOL.with_borrow(|pool| pool.by_hash.len())
     }
 
     #[test]
@@ -102,12 +102,12 @@ mod tests {
         let (one, same, other) = (Extent::intern(data(1)), Extent::intern(data(1)), Extent::intern(data(2)));
         assert_eq!(one.bytes().as_ptr(), same.bytes().as_ptr());
         assert_ne!(one.hash(), other.hash());
-        assert_eq!(held(), 2);
+        assert_eq!(pool_size(), 2);
         drop((one, same));
         released(MIN_CHANGES);
-        assert_eq!(held(), 1);
+        assert_eq!(pool_size(), 1);
         drop(other);
         free_unused();
-        assert_eq!(held(), 0);
+        assert_eq!(pool_size(), 0);
     }
 }

@@ -22,11 +22,11 @@ pub(super) struct File {
 enum Durable {
     /// The file has never been flushed.
     #[default]
-    Nothing,
+    Unflushed,
     /// A prefix of the cached contents, with this length.
     Prefix(u64),
     /// A separate copy, made when flushed bytes were changed in the cache.
-    Other(Content),
+    Snapshot(Content),
 }
 
 impl File {
@@ -34,40 +34,40 @@ impl File {
         File { data, is_preinstalled: true, ..File::default() }
     }
 
-    fn touch(&mut self, from: u64) {
+    fn mark_dirty(&mut self, from: u64) {
         self.dirty_from = Some(self.dirty_from.map_or(from, |old| old.min(from)));
         if matches!(self.durable, Durable::Prefix(len) if from < len) {
-            self.durable = self.durable().map_or(Durable::Nothing, Durable::Other);
+            self.durable = self.durable().map_or(Durable::Unflushed, Durable::Snapshot);
         }
     }
 
     /// The flushed part, if there is one.
     pub(super) fn durable(&self) -> Option<Content> {
         match &self.durable {
-            Durable::Nothing => None,
+            Durable::Unflushed => None,
             Durable::Prefix(len) => {
-                let mut rope = self.data.clone();
-                rope.truncate(*len);
-                Some(rope)
+                let mut flushed = self.data.clone();
+                flushed.truncate(*len);
+                Some(flushed)
             }
-            Durable::Other(rope) => Some(rope.clone()),
+            Durable::Snapshot(flushed) => Some(flushed.clone()),
         }
     }
 
     pub(super) fn append(&mut self, data: &[u8]) {
-        self.touch(self.data.len());
+        self.mark_dirty(self.data.len());
         self.data.append(data);
     }
 
     /// Replaces the contents. The caller flushes immediately, so the old contents are not preserved.
     pub(super) fn replace(&mut self, content: Content) {
-        (self.durable, self.dirty_from) = (Durable::Nothing, Some(0));
+        (self.durable, self.dirty_from) = (Durable::Unflushed, Some(0));
         self.data = content;
     }
 
     pub(super) fn truncate(&mut self, len: u64) {
         if len < self.data.len() {
-            self.touch(len);
+            self.mark_dirty(len);
             let extents = self.data.extents().len();
             self.data.truncate(len);
             extent::released(extents - self.data.extents().len());
@@ -87,15 +87,15 @@ impl File {
         let Some(durable) = self.durable() else { return true };
         let appended_only = self.dirty_from == Some(durable.len());
         let extra = self.data.len().saturating_sub(durable.len());
-        let mut left = durable.clone();
+        let mut surviving = durable.clone();
         if appended_only && extra > 0 && rng.chance(1, 2) {
             let retained = rng.between(0, extra);
             let torn = rng.below(retained.min(16) + 1);
-            left.append(&self.data.read(durable.len(), retained - torn));
-            left.append(&vec![0xa5; torn as usize]);
+            surviving.append(&self.data.read(durable.len(), retained - torn));
+            surviving.append(&vec![0xa5; torn as usize]);
         }
-        self.durable = Durable::Prefix(left.len());
-        self.data = left;
+        self.durable = Durable::Prefix(surviving.len());
+        self.data = surviving;
         self.dirty_from = None;
         false
     }

@@ -56,12 +56,12 @@ pub struct Disk {
     /// Whether `changes` follows the page cache instead of the flushed part.
     tracks_writes: bool,
     memory_error: Option<Arc<str>>,
-    /// The paths and data that were truncated or removed since the last `take_cuts`.
-    cuts: Vec<(Arc<str>, Bytes)>,
+    /// The paths and data that were truncated or removed since the last `take_truncations`.
+    truncations: Vec<(Arc<str>, Bytes)>,
 }
 
 /// The maximum number of bytes reported for one truncation or removal.
-const CUT_BYTES: u64 = 1 << 16;
+const MAX_REPORTED_BYTES: u64 = 1 << 16;
 
 impl Disk {
     /// Starts recording flushed changes, so that the host can persist them.
@@ -142,15 +142,19 @@ impl Disk {
 
     /// The bytes that still fit, if the disk has a capacity or its shared budget is almost used up.
     pub fn free_bytes(&self) -> Option<u64> {
-        let of_budget = self.allowance.as_ref().map(|allowance| allowance.left).filter(|left| *left < LOW_BYTES);
-        self.capacity_bytes.map(|limit| limit.saturating_sub(self.used_bytes)).into_iter().chain(of_budget).min()
+        let budget_left = self.allowance.as_ref().map(|allowance| allowance.left).filter(|left| *left < LOW_BYTES);
+        self.capacity_bytes.map(|limit| limit.saturating_sub(self.used_bytes)).into_iter().chain(budget_left).min()
     }
 
-    fn check_writable(&mut self, path: &str, more: u64) -> Result<(), DiskError> {
+    fn check_writable(&mut self, path: &str, additional_bytes: u64) -> Result<(), DiskError> {
         let error = match self.capacity_bytes {
             _ if self.failing => DiskError::Failed(path.to_owned()),
-            Some(limit) if more > 0 && self.used_bytes() + more > limit => DiskError::Full(path.to_owned()),
-            _ if more > 0 && self.allowance.as_mut().is_some_and(|allowance| !allowance.take(path, more)) => {
+            Some(limit) if additional_bytes > 0 && self.used_bytes() + additional_bytes > limit => {
+                DiskError::Full(path.to_owned())
+            }
+            _ if additional_bytes > 0
+                && self.allowance.as_mut().is_some_and(|allowance| !allowance.take(path, additional_bytes)) =>
+            {
                 DiskError::Full(path.to_owned())
             }
             _ => return Ok(()),
@@ -190,7 +194,7 @@ impl Disk {
         self.check_writable(path, 0)?;
         if let Some((path, file)) = self.files.get_key_value(path) {
             if file.data.len() > len {
-                self.cuts.push((path.clone(), file.data.read(len, CUT_BYTES)));
+                self.truncations.push((path.clone(), file.data.read(len, MAX_REPORTED_BYTES)));
             }
             let path = path.clone();
             self.change(&path, |file| file.truncate(len));
@@ -199,9 +203,9 @@ impl Disk {
         Ok(())
     }
 
-    /// Takes the paths and data that were truncated or removed since the last call. Each entry has at most `CUT_BYTES` bytes.
-    pub(crate) fn take_cuts(&mut self) -> Vec<(Arc<str>, Bytes)> {
-        std::mem::take(&mut self.cuts)
+    /// Takes the paths and data that were truncated or removed since the last call. Each entry has at most `MAX_REPORTED_BYTES` bytes.
+    pub(crate) fn take_truncations(&mut self) -> Vec<(Arc<str>, Bytes)> {
+        std::mem::take(&mut self.truncations)
     }
 
     /// Reads up to `len` bytes from `offset`. Returns `None` if the file does not exist.
@@ -240,7 +244,7 @@ impl Disk {
     /// Removes a file; false if there was none, or if the disk fails.
     pub fn remove(&mut self, path: &str) -> bool {
         let Some(file) = self.check_writable(path, 0).ok().and_then(|()| self.remove_entry(path)) else { return false };
-        self.cuts.push((path.into(), file.data.read(0, CUT_BYTES)));
+        self.truncations.push((path.into(), file.data.read(0, MAX_REPORTED_BYTES)));
         self.record(|| DiskChange::Removed { path: path.into() });
         true
     }

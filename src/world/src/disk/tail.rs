@@ -21,17 +21,17 @@ impl Tail {
 
     /// Appends as much of `data` as fits in the current piece, and returns the rest.
     pub(super) fn append<'d>(&mut self, data: &'d [u8]) -> &'d [u8] {
-        let (now, later) = data.split_at(data.len().min(PIECE_BYTES - self.last.len()));
-        if now.len() == PIECE_BYTES {
-            self.full.push(now.into());
-            return later;
+        let (head, remainder) = data.split_at(data.len().min(PIECE_BYTES - self.last.len()));
+        if head.len() == PIECE_BYTES {
+            self.full.push(head.into());
+            return remainder;
         }
-        reserve(&mut self.last, now.len());
-        self.last.extend_from_slice(now);
+        reserve(&mut self.last, head.len());
+        self.last.extend_from_slice(head);
         if self.last.len() == PIECE_BYTES {
             self.full.push(std::mem::take(&mut self.last).into());
         }
-        later
+        remainder
     }
 
     pub(super) fn truncate(&mut self, len: usize) {
@@ -46,7 +46,7 @@ impl Tail {
     }
 
     /// The bytes from offset `from` to the end of its piece.
-    pub(super) fn part(&self, from: usize) -> &[u8] {
+    pub(super) fn chunk(&self, from: usize) -> &[u8] {
         let piece = self.full.get(from / PIECE_BYTES).map_or(&self.last[..], |piece| &piece[..]);
         &piece[from % PIECE_BYTES..]
     }
@@ -56,21 +56,21 @@ impl Tail {
         self.joined_with(&[])
     }
 
-    /// A copy of the bytes, followed by `more`.
-    pub(super) fn joined_with(&self, more: &[u8]) -> Vec<u8> {
-        let mut all = Vec::with_capacity(self.len() + more.len());
-        self.full.iter().for_each(|piece| all.extend_from_slice(piece));
-        all.extend_from_slice(&self.last);
-        all.extend_from_slice(more);
-        all
+    /// A copy of the bytes, followed by `extra`.
+    pub(super) fn joined_with(&self, extra: &[u8]) -> Vec<u8> {
+        let mut buffer = Vec::with_capacity(self.len() + extra.len());
+        self.full.iter().for_each(|piece| buffer.extend_from_slice(piece));
+        buffer.extend_from_slice(&self.last);
+        buffer.extend_from_slice(extra);
+        buffer
     }
 }
 
-/// Reserves capacity for `more` bytes. The capacity grows by doubling, so small files stay small.
-fn reserve(piece: &mut Vec<u8>, more: usize) {
-    let wanted = piece.len() + more;
-    if wanted > piece.capacity() {
-        piece.reserve_exact(wanted.next_power_of_two().min(PIECE_BYTES) - piece.len());
+/// Reserves capacity for `extra` bytes. The capacity grows by doubling, so small files stay small.
+fn reserve(piece: &mut Vec<u8>, extra: usize) {
+    let required = piece.len() + extra;
+    if required > piece.capacity() {
+        piece.reserve_exact(required.next_power_of_two().min(PIECE_BYTES) - piece.len());
     }
 }
 
@@ -80,29 +80,29 @@ mod tests {
 
     #[test]
     fn append_and_truncate_match_a_vec() {
-        let (mut tail, mut all, mut next) = (Tail::default(), Vec::new(), 0_u8);
-        for (more, left) in
+        let (mut tail, mut expected, mut next) = (Tail::default(), Vec::new(), 0_u8);
+        for (extra, new_len) in
             [(1, 1), (1_023, 1_024), (5_000, 5_000), (90, 3_000), (1, 2_048), (16_400, 18_000), (7, 0), (100, 99)]
         {
             let data: Vec<u8> = std::iter::repeat_with(|| {
                 next = next.wrapping_add(7);
                 next
             })
-            .take(more)
+            .take(extra)
             .collect();
             let mut rest = &data[..];
             while !rest.is_empty() {
                 rest = tail.append(rest);
             }
-            all.extend_from_slice(&data);
-            tail.truncate(left);
-            all.truncate(left);
-            assert_eq!((tail.len(), tail.bytes()), (all.len(), all.clone()));
+            expected.extend_from_slice(&data);
+            tail.truncate(new_len);
+            expected.truncate(new_len);
+            assert_eq!((tail.len(), tail.bytes()), (expected.len(), expected.clone()));
             let mut parts = Vec::new();
-            while parts.len() < all.len() {
-                parts.extend_from_slice(tail.part(parts.len()));
+            while parts.len() < expected.len() {
+                parts.extend_from_slice(tail.chunk(parts.len()));
             }
-            assert!(parts == all && tail.last.capacity() <= PIECE_BYTES);
+            assert!(parts == expected && tail.last.capacity() <= PIECE_BYTES);
         }
     }
 

@@ -199,8 +199,11 @@ fn truncated_data_is_reported_once() {
     disk.truncate("a", 2).unwrap();
     disk.truncate("b", 0).unwrap();
     disk.remove("a");
-    assert_eq!(disk.take_cuts(), [("a".into(), Bytes::from_static(b"345")), ("a".into(), Bytes::from_static(b"12"))]);
-    assert!(disk.take_cuts().is_empty());
+    assert_eq!(
+        disk.take_truncations(),
+        [("a".into(), Bytes::from_static(b"345")), ("a".into(), Bytes::from_static(b"12"))]
+    );
+    assert!(disk.take_truncations().is_empty());
 }
 
 #[test]

@@ -23,10 +23,10 @@ pub(super) struct DiskBudget {
 
 impl World {
     /// Sets a shared budget for the disks of `hosts`, replacing any previous one. Equal extents count once. Files for which
-    /// `is_vital` is true may also use the reserve.
-    pub fn set_disk_budget(&mut self, hosts: Vec<HostId>, bytes: u64, is_vital: fn(&str) -> bool) {
+    /// `is_essential` is true may also use the reserve.
+    pub fn set_disk_budget(&mut self, hosts: Vec<HostId>, bytes: u64, is_essential: fn(&str) -> bool) {
         for host in &hosts {
-            let allowance = Allowance { left: 0, reserve: 0, is_vital, is_granted: false };
+            let allowance = Allowance { left: 0, reserve: 0, is_essential, is_granted: false };
             self.hosts[host.0 as usize].disk.set_allowance(Some(allowance));
         }
         self.budget = Some(DiskBudget { hosts, bytes, last_used_bytes: 0 });

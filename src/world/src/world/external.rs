@@ -9,21 +9,21 @@ use bytes::Bytes;
 use std::collections::BTreeMap;
 
 /// The pseudo-PID that owns the client end of external connections. No process has this ID.
-const OUTSIDE: Pid = Pid(0);
+const EXTERNAL_PID: Pid = Pid(0);
 
 /// The state of all external connections.
 #[derive(Clone, Debug, Default)]
-pub(super) struct ExternalConnection {
+pub(super) struct ExternalClients {
     /// Inputs waiting for [`World::take_outside`], in order.
     inputs: Vec<Input>,
     /// The number of inbound frames that no process has read yet, per connection.
     unread: BTreeMap<ConnectionId, u32>,
 }
 
-impl ExternalConnection {
+impl ExternalClients {
     /// Queues an input for an external client. Inputs for processes that have exited are dropped.
     pub(super) fn receive(&mut self, pid: Pid, input: Input) {
-        if pid != OUTSIDE {
+        if pid != EXTERNAL_PID {
             return;
         }
         if let Input::Closed { connection } | Input::ConnectFailed { connection, .. } = &input {
@@ -47,35 +47,35 @@ impl World {
     /// be sent immediately.
     pub fn connect_outside(&mut self, from: HostId, port: u16) -> ConnectionId {
         let connection = self.ids.connection();
-        self.outside.unread.insert(connection, 0);
-        self.open(OUTSIDE, from, connection, self.route_to_machine(from, port), port);
+        self.external_clients.unread.insert(connection, 0);
+        self.open(EXTERNAL_PID, from, connection, self.route_to_machine(from, port), port);
         connection
     }
 
     /// Sends a frame on an external connection. Does nothing if it is closed.
     pub fn send_outside(&mut self, connection: ConnectionId, frame: Bytes) {
-        if let Some(unread) = self.outside.unread.get_mut(&connection) {
+        if let Some(unread) = self.external_clients.unread.get_mut(&connection) {
             *unread += 1;
-            self.send(OUTSIDE, connection, Segment::Frame(frame));
+            self.send(EXTERNAL_PID, connection, Segment::Frame(frame));
         }
     }
 
     /// Closes an external connection after the frames already sent.
     pub fn close_outside(&mut self, connection: ConnectionId) {
-        if self.outside.unread.remove(&connection).is_some() {
-            self.close(OUTSIDE, connection);
+        if self.external_clients.unread.remove(&connection).is_some() {
+            self.close(EXTERNAL_PID, connection);
         }
     }
 
     /// Takes the pending inputs for external clients: `Connected`, `ConnectFailed`, `Frame` and `Closed`.
     pub fn take_outside(&mut self) -> Vec<Input> {
-        std::mem::take(&mut self.outside.inputs)
+        std::mem::take(&mut self.external_clients.inputs)
     }
 
     /// The number of inbound frames that are in flight or queued for a stopped process. The caller can stop reading its socket
     /// while this is high, like a full TCP receive window.
     pub fn unread_outside(&self, connection: ConnectionId) -> u32 {
-        self.outside.unread.get(&connection).copied().unwrap_or(0)
+        self.external_clients.unread.get(&connection).copied().unwrap_or(0)
     }
 
     /// Whether any process listens on a port.

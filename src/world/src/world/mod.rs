@@ -28,7 +28,7 @@ use crate::{
 };
 use disk_budget::DiskBudget;
 use event::Event;
-use external::ExternalConnection;
+use external::ExternalClients;
 use network::Connection;
 use queue::Queue;
 use std::collections::{BTreeMap, VecDeque};
@@ -128,13 +128,13 @@ pub struct World {
     pipes: BTreeMap<PipeId, Pipe>,
     captures: BTreeMap<CaptureId, Vec<u8>>,
     /// Pending requests from `Context::ask_host`.
-    questions: Vec<(Pid, Vec<String>)>,
-    outside: ExternalConnection,
+    host_requests: Vec<(Pid, Vec<String>)>,
+    external_clients: ExternalClients,
     trace: Option<Vec<TraceEvent>>,
     log_entries: Option<Vec<(Pid, crate::Note)>>,
     digest: Digest,
     hashes_inputs: bool,
-    spins: u32,
+    events_this_instant: u32,
     /// The processes that handled an input in the last step.
     ran: Vec<Pid>,
     /// An output buffer, reused between inputs to avoid allocation.
@@ -142,7 +142,7 @@ pub struct World {
 }
 
 /// The limit on events at one instant. Reaching it indicates that a process is waking itself in an endless loop.
-const MAX_EVENTS_AT_ONE_MOMENT: u32 = 2_000_000;
+const MAX_EVENTS_PER_INSTANT: u32 = 2_000_000;
 
 impl World {
     /// An empty world.
@@ -167,13 +167,13 @@ impl World {
             terminals: Vec::new(),
             pipes: BTreeMap::new(),
             captures: BTreeMap::new(),
-            questions: Vec::new(),
-            outside: ExternalConnection::default(),
+            host_requests: Vec::new(),
+            external_clients: ExternalClients::default(),
             trace: None,
             log_entries: None,
             digest: Digest::default(),
             hashes_inputs: true,
-            spins: 0,
+            events_this_instant: 0,
             ran: Vec::new(),
             outputs: Vec::new(),
         }
@@ -306,7 +306,7 @@ impl World {
 
     /// Takes the pending requests from [`crate::Context::ask_host`]. Respond to each with [`World::answer`].
     pub fn take_questions(&mut self) -> Vec<(Pid, Vec<String>)> {
-        std::mem::take(&mut self.questions)
+        std::mem::take(&mut self.host_requests)
     }
 
     /// Responds to a process's request at the current time. The response is dropped if the process has exited.
@@ -322,8 +322,8 @@ impl World {
     /// Advances the clock to the next event and runs it. Returns false if no event is due at or before `limit`.
     pub fn step(&mut self, limit: Time) -> bool {
         let Some((time, sequence, event)) = self.queue.pop_until(limit) else { return false };
-        self.spins = if time == self.now { self.spins + 1 } else { 0 };
-        assert!(self.spins < MAX_EVENTS_AT_ONE_MOMENT, "endless events at {time:?}");
+        self.events_this_instant = if time == self.now { self.events_this_instant + 1 } else { 0 };
+        assert!(self.events_this_instant < MAX_EVENTS_PER_INSTANT, "endless events at {time:?}");
         self.now = time;
         self.ran.clear();
         self.digest.number(time.as_micros());

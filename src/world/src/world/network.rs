@@ -30,7 +30,7 @@ pub(super) enum Segment {
 
 /// One end of a connection.
 #[derive(Clone, Debug)]
-struct End {
+struct Endpoint {
     host: HostId,
     pid: Option<Pid>,
     /// The process that closed this end. Frames that it sent earlier are still delivered.
@@ -45,7 +45,7 @@ struct End {
     first_waiting: u64,
 }
 
-impl End {
+impl Endpoint {
     /// Discards all segments that await transmission or retransmission.
     fn discard_pending(&mut self) {
         self.held.clear();
@@ -59,13 +59,13 @@ impl End {
 pub(super) struct Connection {
     port: u16,
     interface: Interface,
-    client: End,
-    server: End,
+    client: Endpoint,
+    server: Endpoint,
     open: bool,
 }
 
 impl Connection {
-    fn end(&mut self, server: bool) -> &mut End {
+    fn endpoint(&mut self, server: bool) -> &mut Endpoint {
         if server { &mut self.server } else { &mut self.client }
     }
 }
@@ -121,7 +121,7 @@ impl World {
         (to, interface): (HostId, Interface),
         port: u16,
     ) {
-        let end = |host, pid| End {
+        let endpoint = |host, pid| Endpoint {
             host,
             pid,
             closed_by: None,
@@ -131,7 +131,7 @@ impl World {
             first_waiting: 0,
         };
         let connection =
-            Connection { port, interface, client: end(from, Some(pid)), server: end(to, None), open: false };
+            Connection { port, interface, client: endpoint(from, Some(pid)), server: endpoint(to, None), open: false };
         self.connections.insert(id, connection);
         self.transmit(id, true, Segment::Syn);
     }
@@ -143,7 +143,7 @@ impl World {
         if !to_server && connection.server.pid != Some(pid) {
             return;
         }
-        let peer = connection.end(to_server).pid;
+        let peer = connection.endpoint(to_server).pid;
         let frame = match &segment {
             Segment::Frame(frame) => Some(frame.clone()),
             _ => None,
@@ -165,12 +165,12 @@ impl World {
         let (from, to) = (sender.host, receiver.host);
         let link = self.link(from, to);
         if link.cut {
-            self.connections.get_mut(&id)?.end(!to_server).held.push_back(segment);
+            self.connections.get_mut(&id)?.endpoint(!to_server).held.push_back(segment);
             return None;
         }
         let delivery = link.draw(segment == Segment::Syn);
         let now = self.now;
-        let sender = self.connections.get_mut(&id)?.end(!to_server);
+        let sender = self.connections.get_mut(&id)?.endpoint(!to_server);
         match delivery {
             Delivery::Arrives(delay) if sender.waiting.is_empty() => {
                 return self.schedule_arrival(id, to_server, segment, now + delay);
@@ -188,7 +188,7 @@ impl World {
     /// Retransmits a lost segment. On success, this releases the segments that were blocked only by it.
     pub(super) fn retransmit(&mut self, id: ConnectionId, to_server: bool, number: u64, last: Retransmission) {
         let Some(connection) = self.connections.get_mut(&id) else { return };
-        let (now, to, sender) = (self.now, connection.end(to_server).host, connection.end(!to_server));
+        let (now, to, sender) = (self.now, connection.endpoint(to_server).host, connection.endpoint(!to_server));
         let (from, Some(index)) = (sender.host, number.checked_sub(sender.first_waiting)) else { return };
         let delay = match self.link(from, to).draw_retransmission(last) {
             Some(Delivery::Arrives(delay)) => delay,
@@ -198,7 +198,9 @@ impl World {
             }
             None => return self.abort_connection(id, !to_server),
         };
-        let Some(sender) = self.connections.get_mut(&id).map(|connection| connection.end(!to_server)) else { return };
+        let Some(sender) = self.connections.get_mut(&id).map(|connection| connection.endpoint(!to_server)) else {
+            return;
+        };
         sender.waiting[index as usize].1 = Some(now + delay);
         let ready = sender.waiting.iter().take_while(|(_, at)| at.is_some()).count();
         sender.first_waiting += ready as u64;
@@ -209,7 +211,7 @@ impl World {
 
     /// Schedules a segment's arrival for `at`, or later to preserve ordering. Returns the scheduled time.
     fn schedule_arrival(&mut self, id: ConnectionId, to_server: bool, segment: Segment, at: Time) -> Option<Time> {
-        let sender = self.connections.get_mut(&id)?.end(!to_server);
+        let sender = self.connections.get_mut(&id)?.endpoint(!to_server);
         let at = at.max(sender.last_arrival);
         sender.last_arrival = at;
         self.schedule(at, Event::Arrive { connection: id, to_server, segment });
@@ -218,7 +220,7 @@ impl World {
 
     pub(super) fn arrive(&mut self, id: ConnectionId, to_server: bool, segment: Segment) {
         let Some(connection) = self.connections.get_mut(&id) else { return };
-        let receiver = connection.end(to_server);
+        let receiver = connection.endpoint(to_server);
         if !self.hosts[receiver.host.0 as usize].up {
             return;
         }
@@ -260,8 +262,8 @@ impl World {
 
     fn deliver_frame(&mut self, id: ConnectionId, to_server: bool, to: Pid, frame: Bytes) {
         let at = self.now;
-        let sender = self.connections.get_mut(&id).map(|c| c.end(!to_server));
-        let from = sender.and_then(|end| end.pid.or(end.closed_by));
+        let sender = self.connections.get_mut(&id).map(|c| c.endpoint(!to_server));
+        let from = sender.and_then(|endpoint| endpoint.pid.or(endpoint.closed_by));
         if let Some(from) = from {
             let copy = frame.clone();
             self.record(|| TraceEvent::Delivered { at, connection: id, from, to, frame: copy });
@@ -273,10 +275,10 @@ impl World {
     fn abort_connection(&mut self, id: ConnectionId, sender_is_server: bool) {
         let Some(connection) = self.connections.get_mut(&id) else { return };
         let open = connection.open;
-        let sender = connection.end(sender_is_server);
+        let sender = connection.endpoint(sender_is_server);
         sender.discard_pending();
         let Some(pid) = sender.pid.take() else { return };
-        if !open || connection.end(!sender_is_server).pid.is_none() {
+        if !open || connection.endpoint(!sender_is_server).pid.is_none() {
             return self.closed_by_peer(id, pid);
         }
         let at = self.now;
@@ -303,9 +305,9 @@ impl World {
         if !is_client && connection.server.pid != Some(pid) {
             return;
         }
-        let end = connection.end(!is_client);
-        end.closed_by = end.pid.take();
-        let peer_gone = connection.end(is_client).pid.is_none();
+        let endpoint = connection.endpoint(!is_client);
+        endpoint.closed_by = endpoint.pid.take();
+        let peer_gone = connection.endpoint(is_client).pid.is_none();
         if connection.open && !peer_gone {
             self.transmit(id, is_client, Segment::Fin);
         } else if connection.open || is_client {
@@ -314,8 +316,8 @@ impl World {
     }
 
     pub(super) fn close_all(&mut self, pid: Pid) {
-        let ends = |c: &Connection| c.client.pid == Some(pid) || c.server.pid == Some(pid);
-        let ids: Vec<ConnectionId> = self.connections.iter().filter(|(_, c)| ends(c)).map(|(id, _)| *id).collect();
+        let is_owned = |c: &Connection| c.client.pid == Some(pid) || c.server.pid == Some(pid);
+        let ids: Vec<ConnectionId> = self.connections.iter().filter(|(_, c)| is_owned(c)).map(|(id, _)| *id).collect();
         ids.into_iter().for_each(|id| self.close(pid, id));
     }
 
@@ -323,10 +325,10 @@ impl World {
     pub(super) fn drop_endpoints(&mut self, host: HostId) {
         self.connections.retain(|_, connection| {
             for server in [false, true] {
-                let end = connection.end(server);
-                if end.host == host {
-                    end.pid = None;
-                    end.discard_pending();
+                let endpoint = connection.endpoint(server);
+                if endpoint.host == host {
+                    endpoint.pid = None;
+                    endpoint.discard_pending();
                 }
             }
             connection.client.pid.is_some() || connection.server.pid.is_some()
@@ -340,8 +342,8 @@ impl World {
         for id in ids {
             for to_server in [true, false] {
                 let Some(connection) = self.connections.get_mut(&id) else { continue };
-                let receiver = connection.end(to_server).host;
-                let sender = connection.end(!to_server);
+                let receiver = connection.endpoint(to_server).host;
+                let sender = connection.endpoint(!to_server);
                 if sender.host != from || receiver != to {
                     continue;
                 }

@@ -14,14 +14,14 @@ pub struct OtherDisks<'a> {
 
 impl<'a> OtherDisks<'a> {
     /// Splits `hosts` into the mutable disk of `host` and the other disks.
-    pub(super) fn around(hosts: &'a mut [Host], host: HostId) -> (&'a mut Disk, OtherDisks<'a>) {
+    pub(super) fn split_mut(hosts: &'a mut [Host], host: HostId) -> (&'a mut Disk, OtherDisks<'a>) {
         let (before, rest) = hosts.split_at_mut(host.0 as usize);
         let [own, after @ ..] = rest else { panic!("a process runs on a host that is there") };
         (&mut own.disk, OtherDisks { before, after })
     }
 
-    /// The immutable version of `around`.
-    fn around_ref(hosts: &'a [Host], host: HostId) -> (&'a Disk, OtherDisks<'a>) {
+    /// The immutable version of `split_mut`.
+    fn split(hosts: &'a [Host], host: HostId) -> (&'a Disk, OtherDisks<'a>) {
         let (before, rest) = hosts.split_at(host.0 as usize);
         let [own, after @ ..] = rest else { panic!("somebody looks from a host that is there") };
         (&own.disk, OtherDisks { before, after })
@@ -36,6 +36,6 @@ impl<'a> OtherDisks<'a> {
 impl World {
     /// Returns a host's own disk and the disks of all other hosts.
     pub fn disks_from(&self, host: HostId) -> (&Disk, OtherDisks<'_>) {
-        OtherDisks::around_ref(&self.hosts, host)
+        OtherDisks::split(&self.hosts, host)
     }
 }

@@ -69,8 +69,8 @@ impl World {
         }
         pipe.reader = None;
         if !data.is_empty() {
-            pipe.waiting.insert(pipe.returned, data);
-            pipe.returned += 1;
+            pipe.buffered.insert(pipe.pushed_back, data);
+            pipe.pushed_back += 1;
         }
     }
 
@@ -78,7 +78,7 @@ impl World {
     pub(super) fn fill(&mut self, id: PipeId, data: Bytes) {
         let Some(pipe) = self.pipes.get_mut(&id) else { return };
         pipe.is_file = true;
-        pipe.waiting.push(data);
+        pipe.buffered.push(data);
     }
 
     /// Pushes back unused standard input, if it comes from a file.
@@ -86,16 +86,16 @@ impl World {
         let Some(slot) = self.slots.get(&pid) else { return };
         let Source::Pipe(id) = slot.stdio.stdin else { return };
         if let Some(pipe) = self.pipes.get_mut(&id).filter(|pipe| pipe.is_file && !data.is_empty()) {
-            pipe.waiting.insert(pipe.returned, data);
-            pipe.returned += 1;
+            pipe.buffered.insert(pipe.pushed_back, data);
+            pipe.pushed_back += 1;
         }
     }
 }
 
 impl Pipe {
     /// Takes all buffered data.
-    pub(super) fn take_waiting(&mut self) -> Vec<Bytes> {
-        self.returned = 0;
-        std::mem::take(&mut self.waiting)
+    pub(super) fn take_buffered(&mut self) -> Vec<Bytes> {
+        self.pushed_back = 0;
+        std::mem::take(&mut self.buffered)
     }
 }

@@ -22,7 +22,7 @@ impl World {
 
     /// Whether a host is a container.
     pub fn is_container(&self, host: HostId) -> bool {
-        self.containers.on(host).is_some()
+        self.containers.for_host(host).is_some()
     }
 
     /// Name resolution as a running process sees it.
@@ -32,7 +32,7 @@ impl World {
 
     /// The ports on which the processes of a host accept connections.
     pub fn listening_ports(&self, host: HostId) -> impl Iterator<Item = u16> {
-        self.listeners.keys().filter(move |(_, on)| *on == host).map(|(port, _)| *port)
+        self.listeners.keys().filter(move |(_, owner)| *owner == host).map(|(port, _)| *port)
     }
 
     /// Reports the address that a process connects to, and whether a listener is there.

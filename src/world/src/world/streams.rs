@@ -11,11 +11,11 @@ use std::collections::VecDeque;
 #[derive(Clone, Debug, Default)]
 pub struct Terminal {
     foreground: Vec<Pid>,
-    typed: VecDeque<Typed>,
+    typed: VecDeque<TerminalInput>,
 }
 
 #[derive(Clone, Debug)]
-enum Typed {
+enum TerminalInput {
     Line(Bytes),
     EndOfInput,
 }
@@ -35,9 +35,9 @@ pub(super) struct Pipe {
     pub(super) had_holder: bool,
     pub(super) writers: u32,
     pub(super) had_writer: bool,
-    pub(super) waiting: Vec<Bytes>,
-    /// The number of leading entries in `waiting` that were pushed back.
-    pub(super) returned: usize,
+    pub(super) buffered: Vec<Bytes>,
+    /// The number of leading entries in `buffered` that were pushed back.
+    pub(super) pushed_back: usize,
     /// Whether the pipe represents a file, so that unused input remains for the next reader.
     pub(super) is_file: bool,
 }
@@ -60,7 +60,7 @@ impl PipeReader {
         if self.as_stdin { Input::Stdin(data) } else { Input::Piped { pipe, data } }
     }
 
-    fn end(self, pipe: PipeId) -> Input {
+    fn eof(self, pipe: PipeId) -> Input {
         if self.as_stdin { Input::StdinClosed } else { Input::PipeClosed { pipe } }
     }
 }
@@ -93,14 +93,14 @@ impl World {
     pub fn type_line(&mut self, id: TerminalId, line: &str) {
         let mut data = line.as_bytes().to_vec();
         data.push(b'\n');
-        self.terminals[id.0 as usize].typed.push_back(Typed::Line(data.into()));
-        self.pump(id);
+        self.terminals[id.0 as usize].typed.push_back(TerminalInput::Line(data.into()));
+        self.deliver_typed_input(id);
     }
 
     /// Ctrl-D on an empty line.
     pub fn type_end_of_input(&mut self, id: TerminalId) {
-        self.terminals[id.0 as usize].typed.push_back(Typed::EndOfInput);
-        self.pump(id);
+        self.terminals[id.0 as usize].typed.push_back(TerminalInput::EndOfInput);
+        self.deliver_typed_input(id);
     }
 
     /// Ctrl-C: sends SIGINT to the foreground processes.
@@ -121,12 +121,12 @@ impl World {
         }
     }
 
-    pub(super) fn give_back(&mut self, by: Pid, id: TerminalId, data: Bytes) {
+    pub(super) fn give_back(&mut self, caller: Pid, id: TerminalId, data: Bytes) {
         if let Some(terminal) = self.terminals.get_mut(id.0 as usize) {
-            terminal.typed.push_back(Typed::Line(data));
+            terminal.typed.push_back(TerminalInput::Line(data));
             // Redelivering the line to the same process would loop forever without advancing time.
-            if self.reader_at(id) != Some(by) {
-                self.pump(id);
+            if self.terminal_reader(id) != Some(caller) {
+                self.deliver_typed_input(id);
             }
         }
     }
@@ -148,22 +148,22 @@ impl World {
     pub fn set_foreground(&mut self, id: TerminalId, pids: Vec<Pid>) {
         if let Some(terminal) = self.terminals.get_mut(id.0 as usize) {
             terminal.foreground = pids;
-            self.pump(id);
+            self.deliver_typed_input(id);
         }
     }
 
-    pub(super) fn share_foreground(&mut self, by: Pid, id: TerminalId, mut pids: Vec<Pid>) {
-        let is_in_foreground = |terminal: &&mut Terminal| terminal.foreground.contains(&by);
+    pub(super) fn share_foreground(&mut self, caller: Pid, id: TerminalId, mut pids: Vec<Pid>) {
+        let is_in_foreground = |terminal: &&mut Terminal| terminal.foreground.contains(&caller);
         if let Some(terminal) = self.terminals.get_mut(id.0 as usize).filter(is_in_foreground) {
             terminal.foreground.retain(|pid| !pids.contains(pid) && self.slots.contains_key(pid));
             pids.append(&mut terminal.foreground);
             terminal.foreground = pids;
-            self.pump(id);
+            self.deliver_typed_input(id);
         }
     }
 
     /// The first foreground process that reads from the terminal.
-    fn reader_at(&self, id: TerminalId) -> Option<Pid> {
+    fn terminal_reader(&self, id: TerminalId) -> Option<Pid> {
         self.terminals[id.0 as usize].foreground.iter().copied().find(|pid| {
             let slot = self.slots.get(pid);
             slot.is_some_and(|s| s.reads_stdin && s.stdio.stdin == Source::Terminal(id))
@@ -172,15 +172,15 @@ impl World {
 
     /// Whether a foreground process reads from the terminal.
     pub fn is_read(&self, id: TerminalId) -> bool {
-        self.reader_at(id).is_some()
+        self.terminal_reader(id).is_some()
     }
 
-    fn pump(&mut self, id: TerminalId) {
-        let Some(pid) = self.reader_at(id) else { return };
+    fn deliver_typed_input(&mut self, id: TerminalId) {
+        let Some(pid) = self.terminal_reader(id) else { return };
         while let Some(typed) = self.terminals[id.0 as usize].typed.pop_front() {
             let input = match typed {
-                Typed::Line(data) => Input::Stdin(data),
-                Typed::EndOfInput => Input::StdinClosed,
+                TerminalInput::Line(data) => Input::Stdin(data),
+                TerminalInput::EndOfInput => Input::StdinClosed,
             };
             self.schedule(self.now, Event::Input { pid, input });
         }
@@ -208,19 +208,19 @@ impl World {
         let Some(reader) = reader else { return };
         pipe.reader = Some(reader);
         let ended = pipe.had_writer && pipe.writers == 0;
-        for data in pipe.take_waiting() {
+        for data in pipe.take_buffered() {
             self.schedule(self.now, Event::Input { pid: reader.pid, input: reader.data(id, data) });
         }
         if ended {
-            self.schedule(self.now, Event::Input { pid: reader.pid, input: reader.end(id) });
+            self.schedule(self.now, Event::Input { pid: reader.pid, input: reader.eof(id) });
         }
     }
 
     /// Fixes up standard input after `exec`: avoids counting a pipe's holder twice, and delivers buffered terminal input.
-    pub(super) fn settle_stdin(&mut self, stdio: &Stdio) {
+    pub(super) fn reattach_stdin(&mut self, stdio: &Stdio) {
         match stdio.stdin {
             Source::Pipe(id) => self.pipes.entry(id).or_default().holders -= 1,
-            Source::Terminal(id) => self.pump(id),
+            Source::Terminal(id) => self.deliver_typed_input(id),
             Source::Null | Source::Bytes(_) => {}
         }
     }
@@ -247,7 +247,7 @@ impl World {
                     pipe.holders -= 1;
                     if pipe.reader == Some(PipeReader { pid, as_stdin: true }) {
                         pipe.reader = None;
-                        pipe.waiting.splice(pipe.returned..pipe.returned, unread);
+                        pipe.buffered.splice(pipe.pushed_back..pipe.pushed_back, unread);
                     }
                     if pipe.holders == 0 && pipe.writers == 0 {
                         self.pipes.remove(&id);
@@ -256,7 +256,7 @@ impl World {
             }
             Source::Terminal(id) => {
                 let terminal = &mut self.terminals[id.0 as usize];
-                unread.into_iter().rev().for_each(|data| terminal.typed.push_front(Typed::Line(data)));
+                unread.into_iter().rev().for_each(|data| terminal.typed.push_front(TerminalInput::Line(data)));
                 terminal.foreground.retain(|p| *p != pid);
             }
             Source::Null | Source::Bytes(_) => {}
@@ -274,7 +274,7 @@ impl World {
             self.pipes.remove(&id);
         }
         if let Some(reader) = reader {
-            self.schedule(self.now, Event::Input { pid: reader.pid, input: reader.end(id) });
+            self.schedule(self.now, Event::Input { pid: reader.pid, input: reader.eof(id) });
         }
     }
 
@@ -314,7 +314,7 @@ impl World {
                     self.end(pid, ExitStatus::Signal(Signal::Pipe));
                 }
             }
-            None => pipe.waiting.push(data),
+            None => pipe.buffered.push(data),
         }
     }
 }

@@ -84,7 +84,7 @@ impl World {
         self.record(|| TraceEvent::Started { at, pid, host, name, command });
         self.open_streams(pid, &new, reads_stdin);
         self.close_streams(pid, &Stdio { stdin: Source::Null, ..old }, Vec::new());
-        self.settle_stdin(&new);
+        self.reattach_stdin(&new);
         self.close_ends(pid, ends, &[]);
         self.schedule(at + delay_us, Event::Input { pid, input: Input::Start });
     }
@@ -127,7 +127,7 @@ impl World {
 
     /// Delivers an input, or queues it while the process is stopped or still starting.
     pub(super) fn deliver(&mut self, pid: Pid, input: Input) {
-        let Some(slot) = self.slots.get_mut(&pid) else { return self.outside.receive(pid, input) };
+        let Some(slot) = self.slots.get_mut(&pid) else { return self.external_clients.receive(pid, input) };
         if slot.stopped || (!slot.started && input != Input::Start) {
             slot.backlog.push_back(input);
             return;
@@ -151,7 +151,7 @@ impl World {
         if self.hashes_inputs {
             self.digest.input(pid, &input);
         }
-        self.outside.mark_read(&input);
+        self.external_clients.mark_read(&input);
         self.ran.push(pid);
         let true_wall_ms = self.true_wall_ms();
         let Some(slot) = self.slots.get_mut(&pid) else { return };
@@ -162,7 +162,7 @@ impl World {
         let host = slot.host;
         let skew_ms = self.hosts[host.0 as usize].skew_ms;
         let mut outputs = std::mem::take(&mut self.outputs);
-        let (disk, others) = OtherDisks::around(&mut self.hosts, host);
+        let (disk, others) = OtherDisks::split_mut(&mut self.hosts, host);
         let mut context = Context {
             now: self.now,
             wall_ms: true_wall_ms + skew_ms,
@@ -186,7 +186,7 @@ impl World {
             slot.queued_wake = Some(at);
             self.schedule(at, Event::Wake { pid });
         }
-        for (path, data) in self.hosts[host.0 as usize].disk.take_cuts() {
+        for (path, data) in self.hosts[host.0 as usize].disk.take_truncations() {
             let at = self.now;
             self.record(|| TraceEvent::Cut { at, host, path, data });
         }

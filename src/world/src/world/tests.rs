@@ -84,14 +84,14 @@ fn spec(process: impl Process + 'static, host: HostId, stdio: Stdio) -> SpawnSpe
     SpawnSpec { process: Box::new(process), host, stdio, command: "x".into(), reads_stdin: false, delay_us: 0 }
 }
 
-struct Bench {
+struct Fixture {
     world: World,
     server: Pid,
     hosts: [HostId; 2],
     capture: CaptureId,
 }
 
-fn bench(durable: bool) -> Bench {
+fn fixture(durable: bool) -> Fixture {
     let mut world = World::new(WorldConfig::default());
     let hosts = [world.add_host("server"), world.add_host("laptop")];
     world.assign_port(9092, hosts[0]);
@@ -99,10 +99,10 @@ fn bench(durable: bool) -> Bench {
     let capture = world.new_capture();
     let stdio = Stdio { stdin: Source::Null, stdout: Sink::Capture(capture), stderr: Sink::Null };
     world.spawn(spec(Client::default(), hosts[1], stdio));
-    Bench { world, server, hosts, capture }
+    Fixture { world, server, hosts, capture }
 }
 
-impl Bench {
+impl Fixture {
     fn until_ms(&mut self, ms: u64) -> String {
         self.world.run_until(Time::from_millis(ms));
         String::from_utf8(self.world.take_capture(self.capture)).unwrap()
@@ -111,16 +111,16 @@ impl Bench {
 
 #[test]
 fn frames_are_echoed() {
-    assert_eq!(bench(false).until_ms(350), "1234");
+    assert_eq!(fixture(false).until_ms(350), "1234");
 }
 
 #[test]
 fn reruns_and_clones_have_the_same_hash() {
-    let mut a = bench(true);
+    let mut a = fixture(true);
     a.until_ms(120);
     let mut checkpoint = a.world.clone();
     a.until_ms(1000);
-    let mut b = bench(true);
+    let mut b = fixture(true);
     b.until_ms(1000);
     checkpoint.run_until(Time::from_millis(1000));
     assert_eq!(a.world.state_hash(), b.world.state_hash());
@@ -129,7 +129,7 @@ fn reruns_and_clones_have_the_same_hash() {
 
 #[test]
 fn a_killed_server_resets_its_connections_and_refuses_new_ones() {
-    let mut b = bench(false);
+    let mut b = fixture(false);
     b.until_ms(150);
     b.world.cause(&Fault::Signal { pid: b.server, signal: Signal::Kill });
     assert_eq!(b.until_ms(500), "closed");
@@ -140,7 +140,7 @@ fn a_killed_server_resets_its_connections_and_refuses_new_ones() {
 
 #[test]
 fn a_stopped_server_handles_its_backlog_on_resume() {
-    let mut b = bench(false);
+    let mut b = fixture(false);
     assert_eq!(b.until_ms(150), "12");
     b.world.cause(&Fault::Signal { pid: b.server, signal: Signal::Stop });
     assert_eq!(b.until_ms(450), "");
@@ -150,7 +150,7 @@ fn a_stopped_server_handles_its_backlog_on_resume() {
 
 #[test]
 fn a_cut_link_holds_frames_back_and_a_healed_one_delivers_them_in_order() {
-    let mut b = bench(false);
+    let mut b = fixture(false);
     assert_eq!(b.until_ms(150), "12");
     let [server, laptop] = b.hosts;
     b.world.cause(&Fault::CutLink { from: laptop, to: server });
@@ -161,7 +161,7 @@ fn a_cut_link_holds_frames_back_and_a_healed_one_delivers_them_in_order() {
 
 #[test]
 fn a_power_cut_silently_drops_frames_awaiting_a_flush() {
-    let mut b = bench(true);
+    let mut b = fixture(true);
     b.until_ms(150);
     b.world.run_until(Time::from_micros(201_000));
     b.world.cause(&Fault::PowerCut { host: b.hosts[0] });
@@ -181,7 +181,7 @@ fn outputs_after_exit_do_nothing() {
     assert!(world.listeners.is_empty() && !world.is_alive(pid));
 }
 
-/// Spawns a child that execs `Say` with its output on a pipe, and prints what it reads from the pipe.
+/// Spawns a child that execs `PrintWord` with its output on a pipe, and prints what it reads from the pipe.
 #[derive(Clone, Debug, Default)]
 struct Parent {
     pipe: crate::PipeId,
@@ -189,11 +189,11 @@ struct Parent {
 
 /// Prints a word and exits.
 #[derive(Clone, Debug)]
-struct Say(&'static str);
+struct PrintWord(&'static str);
 
-/// Execs `Say` on startup.
+/// Execs `PrintWord` on startup.
 #[derive(Clone, Debug)]
-struct Become(&'static str);
+struct ExecWrapper(&'static str);
 
 macro_rules! plain_process {
     ($type:ty, $name:literal, |$self:ident, $cx:ident, $input:ident| $body:expr) => {
@@ -217,13 +217,13 @@ macro_rules! plain_process {
     };
 }
 
-plain_process!(Say, "Say", |self, cx, input| if input == Input::Start {
+plain_process!(PrintWord, "Say", |self, cx, input| if input == Input::Start {
     cx.print(Fd::Stdout, self.0);
     cx.exit(3);
 });
-plain_process!(Become, "Become", |self, cx, input| if input == Input::Start {
+plain_process!(ExecWrapper, "Become", |self, cx, input| if input == Input::Start {
     let stdio = cx.stdio().clone();
-    cx.exec(spec(Say(self.0), HostId(0), stdio));
+    cx.exec(spec(PrintWord(self.0), HostId(0), stdio));
     cx.print(Fd::Stdout, "now ");
 });
 plain_process!(Parent, "Parent", |self, cx, input| match input {
@@ -232,7 +232,7 @@ plain_process!(Parent, "Parent", |self, cx, input| match input {
         cx.read_pipe(self.pipe);
         let stdio = Stdio { stdout: Sink::Pipe(self.pipe), ..Stdio::null() };
         let host = cx.host();
-        cx.spawn(spec(Become("hello"), host, stdio.clone()));
+        cx.spawn(spec(ExecWrapper("hello"), host, stdio.clone()));
     }
     Input::Piped { data, .. } => cx.print(Fd::Stdout, data),
     Input::PipeClosed { .. } => cx.print(Fd::Stdout, " end"),
@@ -253,36 +253,36 @@ fn a_process_reads_a_pipe_of_its_own_and_an_exec_keeps_the_process() {
 
 #[test]
 fn a_lossy_link_delays_and_keeps_the_order() {
-    let mut b = bench(false);
+    let mut b = fixture(false);
     let [server, laptop] = b.hosts;
     b.until_ms(1);
     b.world.cause(&Fault::LossyLink { from: laptop, to: server, percent: 50 });
     let early = b.until_ms(1000);
     assert!(early.len() < 9, "{early}");
     b.world.cause(&Fault::LossyLink { from: laptop, to: server, percent: 0 });
-    let all = early + &b.until_ms(60_000);
-    let wanted: String = (1..=all.len()).map(|n| (n % 10).to_string()).collect();
-    assert!(all.len() > 400);
-    assert_eq!(all, wanted);
+    let output = early + &b.until_ms(60_000);
+    let expected: String = (1..=output.len()).map(|n| (n % 10).to_string()).collect();
+    assert!(output.len() > 400);
+    assert_eq!(output, expected);
 }
 
 #[test]
 fn a_healed_link_delivers_the_next_retransmission() {
     for percent in [60, 90, 100] {
-        let mut b = bench(false);
+        let mut b = fixture(false);
         let [server, laptop] = b.hosts;
-        let mut all = b.until_ms(50);
+        let mut output = b.until_ms(50);
         b.world.cause(&Fault::LossyLink { from: laptop, to: server, percent });
-        all += &b.until_ms(1_000);
+        output += &b.until_ms(1_000);
         b.world.cause(&Fault::LossyLink { from: laptop, to: server, percent: 0 });
-        all += &b.until_ms(1_950);
-        assert_eq!(all, "12345678901234567890", "{percent} %");
+        output += &b.until_ms(1_950);
+        assert_eq!(output, "12345678901234567890", "{percent} %");
     }
 }
 
 #[test]
 fn a_segment_lost_once_comes_after_the_retransmission_timeout() {
-    let mut b = bench(false);
+    let mut b = fixture(false);
     let [server, laptop] = b.hosts;
     assert_eq!(b.until_ms(50), "1");
     b.world.cause(&Fault::LoseNext { from: laptop, to: server, segments: 1 });
@@ -292,7 +292,7 @@ fn a_segment_lost_once_comes_after_the_retransmission_timeout() {
 
 #[test]
 fn total_loss_aborts_the_connection() {
-    let mut b = bench(false);
+    let mut b = fixture(false);
     let [server, laptop] = b.hosts;
     assert_eq!(b.until_ms(50), "1");
     b.world.cause(&Fault::LossyLink { from: laptop, to: server, percent: 100 });
@@ -302,7 +302,7 @@ fn total_loss_aborts_the_connection() {
 
 #[test]
 fn a_failed_flush_drops_its_frames() {
-    let mut b = bench(true);
+    let mut b = fixture(true);
     assert_eq!(b.until_ms(50), "1");
     b.world.cause(&Fault::SlowDisk { host: b.hosts[0], extra_us: 10_000 });
     b.until_ms(105);
@@ -314,34 +314,34 @@ fn a_failed_flush_drops_its_frames() {
 
 #[test]
 fn external_clients_are_served_and_unread_frames_are_counted() {
-    let mut b = bench(false);
+    let mut b = fixture(false);
     b.until_ms(1);
     assert!(b.world.is_listening(9092) && !b.world.is_listening(9093));
-    let (guest, lost) = (b.world.connect_outside(b.hosts[1], 9092), b.world.connect_outside(b.hosts[1], 9093));
-    b.world.send_outside(guest, "hello".into());
-    assert_eq!(b.world.unread_outside(guest), 1);
+    let (client, lost) = (b.world.connect_outside(b.hosts[1], 9092), b.world.connect_outside(b.hosts[1], 9093));
+    b.world.send_outside(client, "hello".into());
+    assert_eq!(b.world.unread_outside(client), 1);
     b.until_ms(10);
     let refused = Input::ConnectFailed { connection: lost, error: ConnectError::Refused };
-    let frame = |text: &'static str| Input::Frame { connection: guest, frame: text.into() };
+    let frame = |text: &'static str| Input::Frame { connection: client, frame: text.into() };
     let got = b.world.take_outside();
     assert_eq!(got.len(), 3, "{got:?}");
-    assert!([Input::Connected { connection: guest }, frame("hello"), refused].iter().all(|input| got.contains(input)));
+    assert!([Input::Connected { connection: client }, frame("hello"), refused].iter().all(|input| got.contains(input)));
     b.world.cause(&Fault::Signal { pid: b.server, signal: Signal::Stop });
-    b.world.send_outside(guest, "and".into());
-    b.world.send_outside(guest, "so on".into());
+    b.world.send_outside(client, "and".into());
+    b.world.send_outside(client, "so on".into());
     b.until_ms(20);
-    assert_eq!((b.world.unread_outside(guest), b.world.take_outside()), (2, Vec::new()));
+    assert_eq!((b.world.unread_outside(client), b.world.take_outside()), (2, Vec::new()));
     b.world.cause(&Fault::Signal { pid: b.server, signal: Signal::Continue });
     b.until_ms(30);
-    assert_eq!((b.world.unread_outside(guest), b.world.take_outside()), (0, vec![frame("and"), frame("so on")]));
+    assert_eq!((b.world.unread_outside(client), b.world.take_outside()), (0, vec![frame("and"), frame("so on")]));
     b.world.cause(&Fault::Signal { pid: b.server, signal: Signal::Kill });
     b.until_ms(40);
-    assert_eq!(b.world.take_outside(), [Input::Closed { connection: guest }]);
+    assert_eq!(b.world.take_outside(), [Input::Closed { connection: client }]);
 }
 
 #[test]
 fn loopback_latency_applies_to_existing_and_new_links_and_keeps_faults() {
-    let mut b = bench(false);
+    let mut b = fixture(false);
     b.until_ms(1);
     b.world.link(b.hosts[1], b.hosts[0]).extra_us = 500;
     b.world.use_loopback_latency();
