@@ -24,8 +24,8 @@ fn main() -> ExitCode {
     for name in args {
         let mut script = Script::read(&name);
         for (index, response) in Session::run(&mut cluster, &script) {
-            if let Step::Ask(ask) = &mut script.steps[index] {
-                ask.answer = response.to_string();
+            if let Step::Request(request) = &mut script.steps[index] {
+                request.response = response.to_string();
             }
         }
         script.write(&name);

@@ -9,15 +9,15 @@ use crate::{
 use std::collections::BTreeMap;
 
 fn marks_of(p: &Partition) -> ReplicaMarks<'_> {
-    let proposal = if let Role::Leader(leading) = &p.role { leading.proposal.as_ref() } else { None };
-    let fewest = proposal.map_or(usize::MAX, |proposal| proposal.isr.len()).min(p.state.isr.len());
+    let proposal = if let Role::Leader(leader_state) = &p.role { leader_state.proposal.as_ref() } else { None };
+    let isr_size = proposal.map_or(usize::MAX, |proposal| proposal.isr.len()).min(p.state.isr.len());
     ReplicaMarks {
         topic: &p.topic,
         topic_id: p.topic_id,
         partition: p.index,
         is_leader: p.is_leader(),
         leader_epoch: p.state.leader_epoch,
-        is_whole: fewest >= p.state.replicas.len(),
+        is_whole: isr_size >= p.state.replicas.len(),
         high_watermark: p.log.high_watermark(),
         log_end_offset: p.log.log_end_offset(),
         log: &p.log,
@@ -61,8 +61,8 @@ impl Broker {
 
     fn partition_view(&self, p: &Partition) -> PartitionView {
         let (role, followers) = match &p.role {
-            Role::Leader(leading) => {
-                let progress = leading.followers.iter().map(|(id, f)| {
+            Role::Leader(leader_state) => {
+                let progress = leader_state.followers.iter().map(|(id, f)| {
                     // If the partition is idle in the follower's fetch session, the follower was caught up at the session's
                     // last fetch.
                     let idle = self.sessions.idle_fetch_time(*id, (p.topic_id, p.index)).unwrap_or(f.last_caught_up);

@@ -40,15 +40,15 @@ impl BrokerConfig {
     pub fn given(&self) -> BTreeMap<String, String> {
         let voters: Vec<String> = self.voters.iter().map(|(id, port)| format!("{id}@localhost:{port}")).collect();
         if self.version.has_zookeeper() {
-            let own = [
+            let node_settings = [
                 ("broker.id", self.node_id.to_string()),
                 ("listeners", format!("PLAINTEXT://localhost:{}", self.port)),
                 ("log.dirs", format!("/{}", self.log_dir.trim_start_matches('/'))),
             ];
-            let own = own.map(|(name, value)| (name.to_owned(), value));
-            return own.into_iter().chain(self.settings.clone()).collect();
+            let node_settings = node_settings.map(|(name, value)| (name.to_owned(), value));
+            return node_settings.into_iter().chain(self.settings.clone()).collect();
         }
-        let own = [
+        let node_settings = [
             ("broker.id", self.node_id.to_string()),
             ("controller.listener.names", "CONTROLLER".to_owned()),
             ("controller.quorum.voters", voters.join(",")),
@@ -58,9 +58,10 @@ impl BrokerConfig {
             ("node.id", self.node_id.to_string()),
             ("process.roles", "broker".to_owned()),
         ];
-        let mut all: BTreeMap<String, String> = own.map(|(name, value)| (name.to_owned(), value)).into();
-        all.extend(self.settings.clone());
-        all
+        let mut properties: BTreeMap<String, String> =
+            node_settings.map(|(name, value)| (name.to_owned(), value)).into();
+        properties.extend(self.settings.clone());
+        properties
     }
 
     /// The port of the first entry in `advertised.listeners`, or the broker's own port.
@@ -71,8 +72,8 @@ impl BrokerConfig {
     /// Returns a non-negative integer setting. Falls back to Kafka's default if the value is invalid, and then to 0.
     pub fn number(&self, key: &str) -> u64 {
         let parse = |value: &str| value.trim().parse().ok();
-        let own = self.settings.get(key).and_then(|value| parse(value));
-        own.or_else(|| BrokerConfig::default_of(key).and_then(parse)).unwrap_or(0)
+        let configured = self.settings.get(key).and_then(|value| parse(value));
+        configured.or_else(|| BrokerConfig::default_of(key).and_then(parse)).unwrap_or(0)
     }
 
     /// Returns a non-negative integer setting, capped at `i32::MAX`.

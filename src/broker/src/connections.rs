@@ -19,7 +19,7 @@ pub(crate) struct RequestId(pub(crate) u64);
 
 /// A request that is awaiting its response.
 #[derive(Clone, Debug)]
-pub(crate) struct Waiting {
+pub(crate) struct InFlightRequest {
     pub(crate) connection: ConnectionId,
     pub(crate) correlation_id: i32,
     pub(crate) version: i16,
@@ -52,13 +52,13 @@ pub(crate) struct Connections {
     max_request_bytes: u64,
     idle: IdleConnections,
     peers: BTreeMap<ConnectionId, Peer>,
-    waiting: BTreeMap<RequestId, Waiting>,
+    waiting: BTreeMap<RequestId, InFlightRequest>,
     ready: VecDeque<ConnectionId>,
     /// Throttled connections and when their throttle ends. Those with no entry in `peers` are closed at that time.
     muted: BTreeMap<ConnectionId, Time>,
     next: u64,
     /// The broker's requests to itself, and their responses.
-    own: BTreeSet<RequestId>,
+    local_requests: BTreeSet<RequestId>,
     local_responses: VecDeque<(RequestId, ResponseKind)>,
     pub(crate) metrics: RequestMetrics,
 }
@@ -74,7 +74,7 @@ impl Connections {
             ready: VecDeque::new(),
             muted: BTreeMap::new(),
             next: 0,
-            own: BTreeSet::new(),
+            local_requests: BTreeSet::new(),
             local_responses: VecDeque::new(),
             metrics: RequestMetrics::default(),
         }
@@ -145,7 +145,7 @@ impl Connections {
     }
 
     /// Registers a decoded request and marks its connection as busy.
-    pub(crate) fn begin(&mut self, waiting: Waiting) -> RequestId {
+    pub(crate) fn begin(&mut self, waiting: InFlightRequest) -> RequestId {
         let id = RequestId(self.next);
         self.next += 1;
         if let Some(peer) = self.peers.get_mut(&waiting.connection) {
@@ -159,7 +159,7 @@ impl Connections {
     pub(crate) fn begin_local(&mut self) -> RequestId {
         let id = RequestId(self.next);
         self.next += 1;
-        self.own.insert(id);
+        self.local_requests.insert(id);
         id
     }
 
@@ -169,7 +169,7 @@ impl Connections {
     }
 
     /// Looks up a pending request. Returns `None` for the broker's requests to itself.
-    pub(crate) fn waiting(&self, id: RequestId) -> Option<&Waiting> {
+    pub(crate) fn waiting(&self, id: RequestId) -> Option<&InFlightRequest> {
         self.waiting.get(&id)
     }
 
@@ -214,22 +214,22 @@ impl Connections {
 
     /// Whether the request is still pending.
     pub(crate) fn is_waiting(&self, id: RequestId) -> bool {
-        self.waiting.contains_key(&id) || self.own.contains(&id)
+        self.waiting.contains_key(&id) || self.local_requests.contains(&id)
     }
 
     /// Sends a response, unless the request is no longer pending.
     pub(crate) fn respond(&mut self, cx: &mut Context<'_>, id: RequestId, mut response: ResponseKind) {
-        if self.own.remove(&id) {
+        if self.local_requests.remove(&id) {
             return self.local_responses.push_back((id, response));
         }
         let Some(waiting) = self.waiting.remove(&id) else { return };
-        self.measure(&waiting, cx.now());
+        self.record_metrics(&waiting, cx.now());
         ottla_wire::fit_response(waiting.version, &mut response);
         match ottla_wire::encode_response(waiting.version, waiting.correlation_id, &response) {
             Ok(frame) => {
                 cx.send(waiting.connection, frame);
                 self.idle.touch(waiting.connection, cx.now());
-                self.done(waiting.connection);
+                self.finish_request(waiting.connection);
             }
             Err(error) => {
                 cx.note(format!("no answer to {:?} v{}: {error}", waiting.api_key, waiting.version));
@@ -240,21 +240,21 @@ impl Connections {
     }
 
     /// Sends an immediate response to a request that was never given an ID.
-    pub(crate) fn answered(&mut self, cx: &mut Context<'_>, connection: ConnectionId, frame: Bytes) {
+    pub(crate) fn send_frame(&mut self, cx: &mut Context<'_>, connection: ConnectionId, frame: Bytes) {
         cx.send(connection, frame);
-        self.done(connection);
+        self.finish_request(connection);
     }
 
     /// Completes a request that has no response (`acks=0`).
     pub(crate) fn no_response(&mut self, id: RequestId, now: Time) {
         if let Some(waiting) = self.waiting.remove(&id) {
-            self.measure(&waiting, now);
-            self.done(waiting.connection);
+            self.record_metrics(&waiting, now);
+            self.finish_request(waiting.connection);
         }
     }
 
     /// Rejects a request by closing its connection.
-    pub(crate) fn refuse(&mut self, cx: &mut Context<'_>, id: RequestId) {
+    pub(crate) fn reject(&mut self, cx: &mut Context<'_>, id: RequestId) {
         if let Some(waiting) = self.waiting.get(&id) {
             let connection = waiting.connection;
             cx.close(connection);
@@ -262,14 +262,14 @@ impl Connections {
         }
     }
 
-    fn measure(&mut self, request: &Waiting, now: Time) {
+    fn record_metrics(&mut self, request: &InFlightRequest, now: Time) {
         let throttle_ms = self.muted.get(&request.connection).map_or(0, |until| now.max(*until).millis_since(now));
         for kind in [RequestType::Api(request.api_key)].into_iter().chain(request.fetch_type) {
             self.metrics.record(kind, request.version, request.started, now, throttle_ms);
         }
     }
 
-    fn done(&mut self, connection: ConnectionId) {
+    fn finish_request(&mut self, connection: ConnectionId) {
         if let Some(peer) = self.peers.get_mut(&connection) {
             peer.busy = None;
             if !peer.queue.is_empty() && !self.muted.contains_key(&connection) {

@@ -124,10 +124,10 @@ impl ControllerChannel {
             self.disconnect(cx);
             self.retry_at = None;
         }
-        let late = self.in_flight.values().any(|c| c.deadline <= now);
+        let timed_out = self.in_flight.values().any(|c| c.deadline <= now);
         let expired = self.expire(now);
         // Also reconnect if the connection never opened, because its first TCP segment may have been lost.
-        if late || (!self.open && !expired.is_empty()) {
+        if timed_out || (!self.open && !expired.is_empty()) {
             self.disconnect(cx);
         }
         if self.retry_at.is_some_and(|at| at > now) {
@@ -164,18 +164,18 @@ impl ControllerChannel {
     fn expire(&mut self, now: Time) -> Vec<Purpose> {
         let mut expired = Vec::new();
         self.queue.retain(|call| {
-            let late = call.deadline <= now;
-            if late {
+            let timed_out = call.deadline <= now;
+            if timed_out {
                 expired.push(call.purpose.clone());
             }
-            !late
+            !timed_out
         });
         self.in_flight.retain(|_, call| {
-            let late = call.deadline <= now;
-            if late {
+            let timed_out = call.deadline <= now;
+            if timed_out {
                 expired.push(call.purpose.clone());
             }
-            !late
+            !timed_out
         });
         expired
     }

@@ -14,25 +14,32 @@ const TIMEOUT_MS: u64 = 60_000;
 impl Broker {
     /// Sends AssignReplicasToDirs for replicas whose directory ID in the metadata is wrong, as it is after a disk replacement.
     pub(crate) fn report_directories(&mut self, now: Time) {
-        if self.lifecycle.epoch < 0 || self.uplink.has(&Purpose::Directories) {
+        if self.lifecycle.epoch < 0 || self.controller_client.has(&Purpose::Directories) {
             return;
         }
-        let (me, mine) = (self.config.node_id, self.lifecycle.directory_id());
-        let mut wrong: BTreeMap<Uuid, Vec<PartitionData>> = BTreeMap::new();
+        let (me, directory_id) = (self.config.node_id, self.lifecycle.directory_id());
+        let mut misassigned: BTreeMap<Uuid, Vec<PartitionData>> = BTreeMap::new();
         for ((topic, index), partition) in &self.replicas.partitions {
-            if partition.state.directory(me).is_some_and(|directory| directory != mine) {
-                wrong.entry(*topic).or_default().push(PartitionData::default().with_partition_index(*index));
+            if partition.state.directory(me).is_some_and(|directory| directory != directory_id) {
+                misassigned.entry(*topic).or_default().push(PartitionData::default().with_partition_index(*index));
             }
         }
-        if wrong.is_empty() {
+        if misassigned.is_empty() {
             return;
         }
         let topic = |(id, list)| TopicData::default().with_topic_id(id).with_partitions(list);
-        let directory = DirectoryData::default().with_id(mine).with_topics(wrong.into_iter().map(topic).collect());
+        let directory =
+            DirectoryData::default().with_id(directory_id).with_topics(misassigned.into_iter().map(topic).collect());
         let request = AssignReplicasToDirsRequest::default()
             .with_broker_id(BrokerId(me))
             .with_broker_epoch(self.lifecycle.epoch)
             .with_directories(vec![directory]);
-        self.uplink.call(now, Purpose::Directories, 0, RequestKind::AssignReplicasToDirs(request), TIMEOUT_MS);
+        self.controller_client.call(
+            now,
+            Purpose::Directories,
+            0,
+            RequestKind::AssignReplicasToDirs(request),
+            TIMEOUT_MS,
+        );
     }
 }

@@ -27,64 +27,68 @@ const RETRY_MS: u64 = 50;
 
 impl Broker {
     /// Proposes an ISR to the controller.
-    pub(crate) fn propose_isr(&mut self, cx: &mut Context<'_>, place: TopicIdPartition, mut isr: Vec<i32>) {
+    pub(crate) fn propose_isr(&mut self, cx: &mut Context<'_>, topic_partition: TopicIdPartition, mut isr: Vec<i32>) {
         // Match Java's set order, which is ascending for small IDs. ZooKeeper mode keeps the order in which followers joined.
         if self.observer.zookeeper().is_none() {
             isr.sort_unstable();
         }
-        let Some(partition) = self.replicas.partitions.get_mut(&place) else { return };
+        let Some(partition) = self.replicas.partitions.get_mut(&topic_partition) else { return };
         let partition_epoch = partition.state.partition_epoch;
         if isr.len() < partition.state.isr.len() && mutation::is(Mutation::ShrinkWithoutController) {
             partition.state.isr = isr;
-            return self.replicas.advance(place, cx.now());
+            return self.replicas.advance(topic_partition, cx.now());
         }
-        let Role::Leader(leading) = &mut partition.role else { return };
-        leading.proposal = Some(Proposal { isr, partition_epoch });
-        self.send_proposal(cx.now(), place, partition_epoch);
+        let Role::Leader(leader_state) = &mut partition.role else { return };
+        leader_state.proposal = Some(Proposal { isr, partition_epoch });
+        self.send_proposal(cx.now(), topic_partition, partition_epoch);
     }
 
     /// Sends or resends a proposal if it is still pending.
-    fn send_proposal(&mut self, now: Time, place: TopicIdPartition, partition_epoch: i32) {
-        let Some(partition) = self.replicas.partitions.get(&place) else { return };
-        let Role::Leader(leading) = &partition.role else { return };
-        let Some(proposal) = leading.proposal.as_ref().filter(|p| p.partition_epoch == partition_epoch) else { return };
+    fn send_proposal(&mut self, now: Time, topic_partition: TopicIdPartition, partition_epoch: i32) {
+        let Some(partition) = self.replicas.partitions.get(&topic_partition) else { return };
+        let Role::Leader(leader_state) = &partition.role else { return };
+        let Some(proposal) = leader_state.proposal.as_ref().filter(|p| p.partition_epoch == partition_epoch) else {
+            return;
+        };
         let member = |id: &i32| {
             let own = (*id == self.config.node_id).then_some(self.lifecycle.epoch);
-            let epoch = own.or_else(|| leading.followers.get(id).map(|f| f.broker_epoch)).unwrap_or(-1);
+            let epoch = own.or_else(|| leader_state.followers.get(id).map(|f| f.broker_epoch)).unwrap_or(-1);
             BrokerState::default().with_broker_id(BrokerId(*id)).with_broker_epoch(epoch)
         };
         let data = PartitionData::default()
-            .with_partition_index(place.1)
+            .with_partition_index(topic_partition.1)
             .with_leader_epoch(partition.state.leader_epoch)
             .with_new_isr_with_epochs(proposal.isr.iter().map(member).collect())
             .with_partition_epoch(partition_epoch);
         let request = AlterPartitionRequest::default()
             .with_broker_id(BrokerId(self.config.node_id))
             .with_broker_epoch(self.lifecycle.epoch)
-            .with_topics(vec![TopicData::default().with_topic_id(place.0).with_partitions(vec![data])]);
-        let Some(request) = self.propose_isr_in_zk_mode(now, (place, partition_epoch), request) else { return };
-        let purpose = Purpose::AlterPartition(place, partition_epoch);
+            .with_topics(vec![TopicData::default().with_topic_id(topic_partition.0).with_partitions(vec![data])]);
+        let Some(request) = self.propose_isr_in_zk_mode(now, (topic_partition, partition_epoch), request) else {
+            return;
+        };
+        let purpose = Purpose::AlterPartition(topic_partition, partition_epoch);
         let body = RequestKind::AlterPartition(request);
-        self.uplink.call(now, purpose, ALTER_PARTITION_VERSION, body, TIMEOUT_MS);
+        self.controller_client.call(now, purpose, ALTER_PARTITION_VERSION, body, TIMEOUT_MS);
     }
 
     /// Handles an AlterPartition response (`handleAlterPartitionUpdate`, `handleAlterPartitionError`).
-    pub(crate) fn partition_altered(
+    pub(crate) fn handle_alter_partition_response(
         &mut self,
         cx: &mut Context<'_>,
-        (place, proposed_at): (TopicIdPartition, i32),
+        (topic_partition, proposed_at): (TopicIdPartition, i32),
         response: &AlterPartitionResponse,
     ) {
-        let rows = response.topics.iter().filter(|t| t.topic_id == place.0).flat_map(|t| &t.partitions);
-        let row = rows.into_iter().find(|row| row.partition_index == place.1);
+        let rows = response.topics.iter().filter(|t| t.topic_id == topic_partition.0).flat_map(|t| &t.partitions);
+        let row = rows.into_iter().find(|row| row.partition_index == topic_partition.1);
         let Some(row) = row.filter(|_| response.error_code == 0) else {
-            return self.proposal_unanswered(cx.now(), place, proposed_at);
+            return self.schedule_isr_retry(cx.now(), topic_partition, proposed_at);
         };
         let now = cx.now();
-        let Some(partition) = self.replicas.partitions.get_mut(&place) else { return };
+        let Some(partition) = self.replicas.partitions.get_mut(&topic_partition) else { return };
         let name = partition.name();
-        let Role::Leader(leading) = &mut partition.role else { return };
-        if leading.proposal.as_ref().is_none_or(|proposal| proposal.partition_epoch != proposed_at) {
+        let Role::Leader(leader_state) = &mut partition.role else { return };
+        if leader_state.proposal.as_ref().is_none_or(|proposal| proposal.partition_epoch != proposed_at) {
             // The metadata update arrived before the response.
             if row.error_code == 0 && row.partition_epoch == partition.state.partition_epoch {
                 server_log::isr_updated(cx, &self.config, partition);
@@ -96,7 +100,7 @@ impl Broker {
                 // The change also completed a reassignment. Wait for the full state from the metadata log.
             }
             ErrorCode::None if row.partition_epoch > partition.state.partition_epoch => {
-                leading.proposal = None;
+                leader_state.proposal = None;
                 let isr: Vec<i32> = row.isr.iter().map(|id| id.0).collect();
                 self.replicas.meters.record_isr_change(now, &partition.state.isr, &isr);
                 partition.state.isr = isr;
@@ -105,10 +109,10 @@ impl Broker {
                 server_log::isr_updated(cx, &self.config, partition);
                 cx.note(Fact::Log(name, LogFact::InSync { isr: partition.state.isr.clone() }));
             }
-            ErrorCode::None => leading.proposal = None,
+            ErrorCode::None => leader_state.proposal = None,
             error @ (ErrorCode::OperationNotAttempted | ErrorCode::IneligibleReplica) => {
                 // No controller has applied the change.
-                let isr = leading.proposal.take().map(|refused| refused.isr);
+                let isr = leader_state.proposal.take().map(|refused| refused.isr);
                 cx.note(Fact::Log(name, LogFact::InSyncRefused { isr, error: error.name() }));
             }
             ErrorCode::UnknownTopicOrPartition
@@ -120,25 +124,25 @@ impl Broker {
                 // The change may have been applied. Keep using the maximal ISR until the metadata arrives.
             }
             _ => {
-                self.isr_retries.insert((place, proposed_at), now.plus_millis(RETRY_MS));
+                self.isr_retries.insert((topic_partition, proposed_at), now.plus_millis(RETRY_MS));
             }
         }
-        self.replicas.moved.insert(place);
-        self.replicas.advance(place, now);
+        self.replicas.moved.insert(topic_partition);
+        self.replicas.advance(topic_partition, now);
     }
 
     /// Schedules a retry after a timeout or inconclusive response, since the proposal may have been applied.
-    pub(crate) fn proposal_unanswered(&mut self, now: Time, place: TopicIdPartition, proposed_at: i32) {
-        self.isr_retries.insert((place, proposed_at), now.plus_millis(RETRY_MS));
+    pub(crate) fn schedule_isr_retry(&mut self, now: Time, topic_partition: TopicIdPartition, proposed_at: i32) {
+        self.isr_retries.insert((topic_partition, proposed_at), now.plus_millis(RETRY_MS));
     }
 
     /// Resends proposals whose backoff has elapsed.
     pub(crate) fn retry_proposals(&mut self, now: Time) {
         let due: Vec<(TopicIdPartition, i32)> =
             self.isr_retries.iter().filter(|(_, at)| **at <= now).map(|(key, _)| *key).collect();
-        for (place, proposed_at) in due {
-            self.isr_retries.remove(&(place, proposed_at));
-            self.send_proposal(now, place, proposed_at);
+        for (topic_partition, proposed_at) in due {
+            self.isr_retries.remove(&(topic_partition, proposed_at));
+            self.send_proposal(now, topic_partition, proposed_at);
         }
     }
 }

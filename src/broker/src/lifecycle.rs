@@ -136,16 +136,25 @@ impl Lifecycle {
         cx: &Context<'_>,
         config: &BrokerConfig,
         metadata_offset: i64,
-        uplink: &mut ControllerChannel,
+        controller_client: &mut ControllerChannel,
     ) {
         let now = cx.now();
-        if self.next.is_none_or(|at| at > now) || uplink.has(&Purpose::Register) || uplink.has(&Purpose::Heartbeat) {
+        if self.next.is_none_or(|at| at > now)
+            || controller_client.has(&Purpose::Register)
+            || controller_client.has(&Purpose::Heartbeat)
+        {
             return;
         }
         self.next = None;
         if self.epoch < 0 {
             let request = self.registration(config, cx.resolver().hostname());
-            return uplink.call(now, Purpose::Register, 4, RequestKind::BrokerRegistration(request), self.timeout_ms);
+            return controller_client.call(
+                now,
+                Purpose::Register,
+                4,
+                RequestKind::BrokerRegistration(request),
+                self.timeout_ms,
+            );
         }
         let request = BrokerHeartbeatRequest::default()
             .with_broker_id(BrokerId(config.node_id))
@@ -153,7 +162,7 @@ impl Lifecycle {
             .with_current_metadata_offset(metadata_offset)
             .with_want_fence(!self.is_caught_up(metadata_offset))
             .with_want_shut_down(self.state == BrokerStateName::ControlledShutdown);
-        uplink.call(now, Purpose::Heartbeat, 1, RequestKind::BrokerHeartbeat(request), self.timeout_ms);
+        controller_client.call(now, Purpose::Heartbeat, 1, RequestKind::BrokerHeartbeat(request), self.timeout_ms);
     }
 
     fn registration(&self, config: &BrokerConfig, hostname: &str) -> BrokerRegistrationRequest {
@@ -246,7 +255,7 @@ impl Lifecycle {
     }
 
     /// Schedules a retry after a request timed out.
-    pub(crate) fn unanswered(&mut self, now: Time) {
+    pub(crate) fn handle_timeout(&mut self, now: Time) {
         self.next = Some(now.plus_millis(FAST_HEARTBEAT_MS));
     }
 }

@@ -97,19 +97,19 @@ impl BrokerMeters {
     }
 
     /// Counts a response to this broker's replica fetcher.
-    pub(crate) fn record_replication(&mut self, now: Time, place: TopicIdPartition, bytes: u64, lag: i64) {
+    pub(crate) fn record_replication(&mut self, now: Time, topic_partition: TopicIdPartition, bytes: u64, lag: i64) {
         self.replication_bytes_in.mark(now, bytes);
         if lag > 0 {
-            self.follower_lag.insert(place, lag);
+            self.follower_lag.insert(topic_partition, lag);
         } else {
-            self.follower_lag.remove(&place);
+            self.follower_lag.remove(&topic_partition);
         }
     }
 
     /// Counts the leader's pending ISR change if `isr` is its result. Changes by the controller alone are not counted.
     pub(crate) fn record_isr(&mut self, now: Time, partition: &Partition, isr: &[i32]) {
-        let Role::Leader(leading) = &partition.role else { return };
-        let Some(proposed) = leading.proposal.as_ref().map(|proposal| &proposal.isr) else { return };
+        let Role::Leader(leader_state) = &partition.role else { return };
+        let Some(proposed) = leader_state.proposal.as_ref().map(|proposal| &proposal.isr) else { return };
         if proposed.len() == isr.len() && proposed.iter().all(|id| isr.contains(id)) {
             self.record_isr_change(now, &partition.state.isr, isr);
         }
@@ -151,7 +151,9 @@ impl ReplicaManager {
             let mut replicas = partitions.range((*topic, 0)..=(*topic, i32::MAX));
             replicas.any(|(_, partition)| partition.is_leader() || *meter == TopicMeter::BytesOut)
         });
-        self.meters.follower_lag.retain(|place, _| partitions.get(place).is_some_and(|replica| !replica.is_leader()));
+        self.meters
+            .follower_lag
+            .retain(|topic_partition, _| partitions.get(topic_partition).is_some_and(|replica| !replica.is_leader()));
     }
 }
 

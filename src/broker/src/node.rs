@@ -2,14 +2,14 @@
 
 use crate::{
     BrokerConfig, BrokerStateName, BrokerView, GroupView, ReplicaMarks,
-    connections::{Connections, RequestId, Waiting},
+    connections::{Connections, InFlightRequest, RequestId},
     controller_channel::{ControllerChannel, Purpose},
     fetch_session::FetchSessions,
     group::GroupCoordinator,
     handlers::{PendingReplies, Preprocessed, Transactions},
     lifecycle::Lifecycle,
     log_manager::LogTasks,
-    notices::dynamic_absences,
+    notices::unsupported_config_warnings,
     purgatory::Purgatory,
     quota::ClientQuotas,
     replica::{
@@ -56,7 +56,7 @@ pub(crate) struct Broker {
     pub(crate) image: Arc<MetadataImage>,
     pub(crate) observer: MetadataSource,
     pub(crate) lifecycle: Lifecycle,
-    pub(crate) uplink: ControllerChannel,
+    pub(crate) controller_client: ControllerChannel,
     pub(crate) connections: Connections,
     pub(crate) quotas: ClientQuotas,
     pub(crate) replicas: ReplicaManager,
@@ -82,7 +82,7 @@ pub(crate) struct Broker {
     idle: Option<Idle>,
     /// Whether the broker has caught up and applied the metadata. Until then, the image may be older than the local logs.
     serving: bool,
-    ending: bool,
+    stopping: bool,
     exit_code: u8,
 }
 
@@ -159,7 +159,7 @@ impl BrokerNode {
 
     /// Warnings about dynamic settings that need unsupported features.
     pub fn notices(&self) -> impl Iterator<Item = String> {
-        self.running.iter().flat_map(|running| dynamic_absences(&running.image, running.config.node_id))
+        self.running.iter().flat_map(|running| unsupported_config_warnings(&running.image, running.config.node_id))
     }
 
     /// The number of requests queued on a connection.
@@ -220,8 +220,8 @@ impl Process for BrokerNode {
             self.running = Some(running);
         }
         if let Some(running) = &mut self.running {
-            let is_metadata = running.take(cx, input);
-            running.work(cx, is_metadata);
+            let is_metadata = running.handle_input(cx, input);
+            running.run_pending_work(cx, is_metadata);
             running.halt_on_disk_error(cx);
         }
     }
@@ -246,15 +246,15 @@ impl Broker {
         let dir = &config.log_dir;
         let directory_id = directory_id(cx, config);
         let clean = format!("{dir}/{CLEAN_SHUTDOWN_FILE}");
-        let kept = cx.disk().read_all(&clean);
-        server_log::starting(cx, config, kept.is_some());
-        let previous_epoch = kept.as_ref().and_then(|text| epoch_in(text)).unwrap_or(-1);
+        let shutdown_marker = cx.disk().read_all(&clean);
+        server_log::starting(cx, config, shutdown_marker.is_some());
+        let previous_epoch = shutdown_marker.as_ref().and_then(|text| epoch_in(text)).unwrap_or(-1);
         // In combined mode, the controller uses the same node ID and log directory. The broker observes anonymously in a
         // subdirectory.
-        let has_vote = config.voters.iter().any(|(id, _)| *id == config.node_id);
+        let is_voter = config.voters.iter().any(|(id, _)| *id == config.node_id);
         let (observer_id, metadata_dir) =
-            if has_vote { (-1, format!("{dir}/.broker")) } else { (config.node_id, dir.clone()) };
-        let observed = ObserverConfig {
+            if is_voter { (-1, format!("{dir}/.broker")) } else { (config.node_id, dir.clone()) };
+        let observer_config = ObserverConfig {
             node_id: observer_id,
             cluster_id: config.cluster_id.clone(),
             directory_id,
@@ -274,10 +274,10 @@ impl Broker {
         Broker {
             image: Arc::default(),
             lifecycle: Lifecycle::new(cx, config, directory_id, previous_epoch),
-            uplink: ControllerChannel::new(config.node_id),
+            controller_client: ControllerChannel::new(config.node_id),
             connections: Connections::new(config),
             quotas: ClientQuotas::new(config),
-            replicas: ReplicaManager::new(config, cx.disk(), kept.is_some(), now),
+            replicas: ReplicaManager::new(config, cx.disk(), shutdown_marker.is_some(), now),
             fetchers: Fetchers::new(config.node_id, settings),
             purgatory: Purgatory::default(),
             sessions: FetchSessions::new(config.number("max.incremental.fetch.session.cache.slots")),
@@ -295,31 +295,31 @@ impl Broker {
             isr_retries: BTreeMap::new(),
             idle: None,
             serving: false,
-            ending: false,
+            stopping: false,
             exit_code: 143,
             observer: match config.version.has_zookeeper() {
                 true => MetadataSource::ZooKeeper(Box::new(ZkBroker::new(config))),
-                false => MetadataSource::Quorum(Box::new(MetadataObserver::open(cx, observed))),
+                false => MetadataSource::Quorum(Box::new(MetadataObserver::open(cx, observer_config))),
             },
             config: config.clone(),
         }
     }
 
     /// Handles an input. Returns true if it concerned only the metadata observer.
-    fn take(&mut self, cx: &mut Context<'_>, input: Input) -> bool {
+    fn handle_input(&mut self, cx: &mut Context<'_>, input: Input) -> bool {
         if self.observer.handle(cx, &input) {
             return true;
         }
         if self.zookeeper_input(cx, &input)
             || self.fetchers.handle(cx, &mut self.replicas, self.config.version, &input)
-            || self.handle_state_answer(cx, &input)
-            || self.handle_ends_answer(cx, &input)
+            || self.handle_persister_input(cx, &input)
+            || self.handle_end_offsets_input(cx, &input)
             || self.transactions.peers.handle(cx, &input)
         {
             return false;
         }
-        if let Some(answer) = self.uplink.handle(cx, &input) {
-            if let Some((purpose, response)) = answer {
+        if let Some(result) = self.controller_client.handle(cx, &input) {
+            if let Some((purpose, response)) = result {
                 self.on_channel_response(cx, purpose, response);
             }
             return false;
@@ -327,21 +327,21 @@ impl Broker {
         match input {
             Input::Accepted { connection, port, .. } => self.accept(cx, connection, port),
             Input::Frame { connection, frame } => {
-                let fits = !self.connections.has(connection) || self.connections.push(connection, frame, cx.now());
-                if !fits {
+                let accepted = !self.connections.has(connection) || self.connections.push(connection, frame, cx.now());
+                if !accepted {
                     self.close_connection(cx, connection);
                 }
             }
             Input::Closed { connection } => {
                 self.connections.closed(connection);
-                self.connection_gone(cx, connection);
+                self.on_connection_closed(cx, connection);
             }
             Input::Signal(signal @ (Signal::Terminate | Signal::Interrupt | Signal::HangUp)) => {
                 cx.note("told to stop");
                 server_log::terminating(cx, &self.config, signal);
                 self.exit_code = 128 + signal.number();
                 if !self.config.flag("controlled.shutdown.enable") || !self.lifecycle.begin_shutdown(cx.now()) {
-                    self.end(cx);
+                    self.shut_down(cx);
                 }
             }
             _ => {}
@@ -350,7 +350,7 @@ impl Broker {
     }
 
     /// Releases the fetch and share sessions of a closed connection.
-    fn connection_gone(&mut self, cx: &mut Context<'_>, connection: ConnectionId) {
+    fn on_connection_closed(&mut self, cx: &mut Context<'_>, connection: ConnectionId) {
         self.detach_session(connection);
         self.share_connection_closed(cx, connection);
     }
@@ -365,15 +365,17 @@ impl Broker {
             (Purpose::Register, ResponseKind::BrokerRegistration(r)) => self.lifecycle.registered(cx, &r),
             (Purpose::Heartbeat, ResponseKind::BrokerHeartbeat(r)) => {
                 if self.lifecycle.handle_heartbeat_response(cx, &r) {
-                    self.end(cx);
+                    self.shut_down(cx);
                 }
             }
-            (Purpose::AlterPartition(place, at), ResponseKind::AlterPartition(r)) => {
-                self.partition_altered(cx, (place, at), &r);
+            (Purpose::AlterPartition(topic_partition, at), ResponseKind::AlterPartition(r)) => {
+                self.handle_alter_partition_response(cx, (topic_partition, at), &r);
             }
-            (Purpose::ProducerIds, ResponseKind::AllocateProducerIds(r)) => self.producer_ids_allocated(&r),
-            (Purpose::Forward(id, key, version), ResponseKind::Envelope(r)) => self.forwarded(cx, id, key, version, &r),
-            (Purpose::AutoCreate, response) => self.auto_creation_answered(cx, &response),
+            (Purpose::ProducerIds, ResponseKind::AllocateProducerIds(r)) => self.handle_producer_id_block(&r),
+            (Purpose::Forward(id, key, version), ResponseKind::Envelope(r)) => {
+                self.handle_envelope_response(cx, id, key, version, &r)
+            }
+            (Purpose::AutoCreate, response) => self.handle_auto_create_response(cx, &response),
             (Purpose::Directories, ResponseKind::AssignReplicasToDirs(_)) => {}
             _ => cx.note("an answer of the controller that was not asked for"),
         }
@@ -384,9 +386,9 @@ impl Broker {
         match purpose {
             Purpose::Register | Purpose::Heartbeat => {
                 server_log::controller_timed_out(cx, self.config.node_id, purpose == Purpose::Heartbeat);
-                self.lifecycle.unanswered(now);
+                self.lifecycle.handle_timeout(now);
             }
-            Purpose::AlterPartition(place, at) => self.proposal_unanswered(now, place, at),
+            Purpose::AlterPartition(topic_partition, at) => self.schedule_isr_retry(now, topic_partition, at),
             Purpose::ProducerIds | Purpose::Directories => {}
             Purpose::Forward(id, key, _) => self.forward_timed_out(cx, id, key),
             Purpose::AutoCreate => self.creating.clear(),
@@ -395,13 +397,13 @@ impl Broker {
 
     /// Runs pending work after each input. Most metadata fetches contain no changes, and an idle broker skips the other work
     /// for those.
-    fn work(&mut self, cx: &mut Context<'_>, is_metadata: bool) {
+    fn run_pending_work(&mut self, cx: &mut Context<'_>, is_metadata: bool) {
         let idle = self.idle.take();
-        if self.ending {
+        if self.stopping {
             return;
         }
         if self.lifecycle.is_registration_late(cx.now()) {
-            let why = match self.observer {
+            let reason = match self.observer {
                 MetadataSource::Quorum(_) => {
                     "Shutting down because we were unable to register with the controller quorum."
                 }
@@ -410,63 +412,63 @@ impl Broker {
                      state: CONNECTING"
                 }
             };
-            cx.note(Fact::Fatal(why.to_owned()));
+            cx.note(Fact::Fatal(reason.to_owned()));
             return self.halt(cx);
         }
         if self.lifecycle.has_shutdown_timed_out(cx.now()) {
-            return self.end(cx);
+            return self.shut_down(cx);
         }
         self.observer.poll(cx);
         self.poll_zookeeper(cx);
         if let MetadataSource::ZooKeeper(_) = self.observer {
-            self.follow_controller(cx);
-            self.round(cx, self.observer.controller());
+            self.apply_controller_updates(cx);
+            self.run_round(cx, self.observer.controller());
             // Apply the updates that this broker, as controller, sent to itself.
-            while self.follow_controller(cx) {
-                self.round(cx, self.observer.controller());
+            while self.apply_controller_updates(cx) {
+                self.run_round(cx, self.observer.controller());
             }
             return;
         }
-        let has_changes = self.follow_metadata(cx);
+        let has_changes = self.apply_metadata(cx);
         let (now, controller) = (cx.now(), self.observer.controller());
         if !is_metadata || has_changes {
-            return self.round(cx, controller);
+            return self.run_round(cx, controller);
         }
         if idle.is_some_and(|idle| idle.controller == controller && idle.until > now) {
             self.idle = idle;
             return;
         }
-        let done = cx.apart(|cx| self.round(cx, controller));
-        let is_idle = done.iter().all(|output| matches!(output, Output::Log { .. }));
-        self.idle = is_idle.then(|| Idle { controller, until: self.others_due() });
-        done.into_iter().for_each(|output| cx.emit(output));
+        let outputs = cx.apart(|cx| self.run_round(cx, controller));
+        let is_idle = outputs.iter().all(|output| matches!(output, Output::Log { .. }));
+        self.idle = is_idle.then(|| Idle { controller, until: self.next_broker_deadline() });
+        outputs.into_iter().for_each(|output| cx.emit(output));
     }
 
     /// Runs all pending work except for the metadata log.
-    fn round(&mut self, cx: &mut Context<'_>, controller: Option<ControllerAddress>) {
+    fn run_round(&mut self, cx: &mut Context<'_>, controller: Option<ControllerAddress>) {
         let now = cx.now();
         if let MetadataSource::Quorum(observer) = &self.observer {
-            self.lifecycle.poll(cx, &self.config, observer.metadata_offset(), &mut self.uplink);
+            self.lifecycle.poll(cx, &self.config, observer.metadata_offset(), &mut self.controller_client);
         }
-        for purpose in self.poll_uplink(cx, controller) {
+        for purpose in self.poll_controller_client(cx, controller) {
             self.on_controller_timeout(cx, purpose);
         }
         let mut expired = self.connections.unmute(now);
         expired.extend(self.connections.take_idle(now));
         for connection in expired {
             self.close_connection(cx, connection);
-            self.connection_gone(cx, connection);
+            self.on_connection_closed(cx, connection);
         }
         self.housekeeping(cx);
         self.group_timers(cx);
         loop {
             while let Some((connection, frame)) = self.connections.next_frame() {
-                self.request(cx, connection, &frame);
+                self.handle_request(cx, connection, &frame);
                 self.complete_delayed_requests(cx);
             }
             self.complete_delayed_requests(cx);
             self.send_committed(cx);
-            while self.work_on_transactions(cx) {
+            while self.poll_transactions(cx) {
                 self.complete_delayed_requests(cx);
             }
             self.poll_shares(cx);
@@ -478,16 +480,16 @@ impl Broker {
         }
         self.fetch_from_leaders(cx);
         // Send the ISR proposals made in this round.
-        for purpose in self.poll_uplink(cx, controller) {
+        for purpose in self.poll_controller_client(cx, controller) {
             self.on_controller_timeout(cx, purpose);
         }
         self.poll_zookeeper(cx);
     }
 
     /// Sends queued requests to the controller.
-    fn poll_uplink(&mut self, cx: &mut Context<'_>, controller: Option<ControllerAddress>) -> Vec<Purpose> {
+    fn poll_controller_client(&mut self, cx: &mut Context<'_>, controller: Option<ControllerAddress>) -> Vec<Purpose> {
         let (config, image) = (&self.config, &self.image);
-        self.uplink.poll(cx, controller, |controller| config.controller_host(image, controller))
+        self.controller_client.poll(cx, controller, |controller| config.controller_host(image, controller))
     }
 
     /// Polls the replica fetchers, unless the controller has stopped them.
@@ -503,35 +505,35 @@ impl Broker {
 
     /// Exits immediately, without a controlled shutdown.
     pub(crate) fn halt(&mut self, cx: &mut Context<'_>) {
-        self.ending = true;
+        self.stopping = true;
         cx.exit(1);
     }
 
     /// Halts after a disk error, because the broker's only log directory has failed (`LogDirFailureHandler`; `Exit.halt(1)`).
     fn halt_on_disk_error(&mut self, cx: &mut Context<'_>) {
-        let Some(error) = cx.disk().take_refusal().filter(|_| !self.ending) else { return };
+        let Some(error) = cx.disk().take_refusal().filter(|_| !self.stopping) else { return };
         let (dir, error) = (self.config.log_dir.clone(), error.to_string());
         cx.note(Fact::Broker(BrokerFact::DirFailed { dir: dir.clone(), error }));
         cx.note(Fact::Broker(BrokerFact::NoDirLeft { dir }));
-        self.ending = true;
+        self.stopping = true;
         cx.exit(1);
     }
 
     /// Replays newly committed metadata records, and returns whether anything changed.
-    pub(crate) fn follow_metadata(&mut self, cx: &mut Context<'_>) -> bool {
+    pub(crate) fn apply_metadata(&mut self, cx: &mut Context<'_>) -> bool {
         let MetadataUpdate { from_snapshot, records } = self.observer.take_committed(cx);
         if records.is_empty() && (self.serving || !self.lifecycle.is_caught_up(self.observer.metadata_offset())) {
             return false;
         }
         let before = from_snapshot.then(|| std::mem::take(&mut self.image));
         let image = Arc::make_mut(&mut self.image);
-        let (mut matters, mut deleted) = (from_snapshot, BTreeSet::new());
+        let (mut has_changes, mut deleted) = (from_snapshot, BTreeSet::new());
         self.replicas.reconfigured |= from_snapshot;
         for (offset, record) in &records {
             if let MetadataRecord::RemoveTopic { topic_id } = record {
                 deleted.extend(image.topic_by_id(*topic_id).map(|topic| topic.name.clone()));
             }
-            matters |= !matches!(record, MetadataRecord::NoOp);
+            has_changes |= !matches!(record, MetadataRecord::NoOp);
             self.replicas.reconfigured |= matches!(record, MetadataRecord::Config { .. });
             image.replay(*offset, record);
         }
@@ -548,23 +550,23 @@ impl Broker {
             if self.observer.zookeeper().is_none() {
                 self.bind_listeners(cx);
             }
-            dynamic_absences(&self.image, self.config.node_id).for_each(|notice| cx.note(notice));
+            unsupported_config_warnings(&self.image, self.config.node_id).for_each(|notice| cx.note(notice));
         }
-        if starts || (matters && self.serving) {
+        if starts || (has_changes && self.serving) {
             let image = self.image.clone();
             let changed = self.replicas.apply(cx, &image, self.observer.zookeeper().is_some());
-            self.arm_cleaner(cx.now());
-            self.follow_groups(cx, &changed);
-            self.follow_transactions(cx);
-            self.follow_shares(cx, &changed);
+            self.schedule_cleaner(cx.now());
+            self.update_group_leadership(cx, &changed);
+            self.update_transaction_leadership(cx);
+            self.update_share_leadership(cx, &changed);
             self.report_directories(cx.now());
-            self.forget_offsets(cx, &deleted);
+            self.delete_topic_offsets(cx, &deleted);
             if !deleted.is_empty() {
-                self.forget_share_states(cx);
+                self.delete_share_states(cx);
             }
             self.creating.retain(|name| image.topic(name).is_none());
         }
-        matters || starts
+        has_changes || starts
     }
 
     fn housekeeping(&mut self, cx: &mut Context<'_>) {
@@ -577,22 +579,22 @@ impl Broker {
             let lag_ms = self.config.number("replica.lag.time.max.ms");
             self.next_shrink = now.plus_millis(lag_ms / 2);
             self.wake_sessions();
-            for (place, isr) in self.replicas.shrink(cx, lag_ms) {
-                self.propose_isr(cx, place, isr);
+            for (topic_partition, isr) in self.replicas.shrink(cx, lag_ms) {
+                self.propose_isr(cx, topic_partition, isr);
             }
         }
         self.retry_proposals(now);
         self.run_log_tasks(cx);
     }
 
-    fn request(&mut self, cx: &mut Context<'_>, connection: ConnectionId, frame: &Bytes) {
+    fn handle_request(&mut self, cx: &mut Context<'_>, connection: ConnectionId, frame: &Bytes) {
         if self.control_request(cx, connection, frame) {
             return;
         }
         match ottla_wire::decode_request(frame) {
             Ok(request) if self.is_served(&request) => {
                 let has_quotas = !self.image.quotas().is_empty();
-                let waiting = Waiting {
+                let waiting = InFlightRequest {
                     connection,
                     correlation_id: request.correlation_id,
                     version: request.version,
@@ -600,7 +602,7 @@ impl Broker {
                     client_id: request.client_id.as_ref().filter(|_| has_quotas).cloned().unwrap_or_default(),
                     size_bytes: request.size_bytes,
                     started: cx.now(),
-                    fetch_type: crate::RequestType::of_fetch(&request.body),
+                    fetch_type: crate::RequestType::for_fetch(&request.body),
                 };
                 let id = self.connections.begin(waiting);
                 self.dispatch(cx, id, request);
@@ -618,8 +620,8 @@ impl Broker {
             {
                 self.reject_api_versions(cx, connection, correlation_id, frame);
             }
-            Err(error) => match ottla_wire::refuse_streams(frame, |group| self.groups.no_streams_group(group)) {
-                Ok(answer) => self.connections.answered(cx, connection, answer),
+            Err(error) => match ottla_wire::refuse_streams(frame, |group| self.groups.streams_group_error(group)) {
+                Ok(response) => self.connections.send_frame(cx, connection, response),
                 Err(_) => {
                     cx.note(format!("a request that can't be read: {error}"));
                     self.close_connection(cx, connection);
@@ -637,7 +639,7 @@ impl Broker {
         frame: &Bytes,
     ) {
         let (api_key, client_id, size_bytes) = (ApiKey::ApiVersions, String::new(), frame.len() as u64);
-        let waiting = Waiting {
+        let waiting = InFlightRequest {
             connection,
             correlation_id,
             version: 0,
@@ -655,7 +657,7 @@ impl Broker {
     /// Retries delayed requests whose partitions changed or whose deadline has passed.
     fn complete_delayed_requests(&mut self, cx: &mut Context<'_>) {
         let connections = &self.connections;
-        self.purgatory.keep(|id| connections.is_waiting(id));
+        self.purgatory.retain_pending(|id| connections.is_waiting(id));
         let now = cx.now();
         loop {
             self.wake_sessions();
@@ -675,8 +677,8 @@ impl Broker {
 
     /// Shuts down cleanly: writes the checkpoints and the clean shutdown marker, then exits. If the logs were never loaded,
     /// they and the marker stay as the previous run left them (`LogManager.loadLogsCompletedFlags`).
-    pub(crate) fn end(&mut self, cx: &mut Context<'_>) {
-        self.ending = true;
+    pub(crate) fn shut_down(&mut self, cx: &mut Context<'_>) {
+        self.stopping = true;
         self.zk_broker().into_iter().for_each(|zk_broker| zk_broker.close(cx));
         self.replicas.checkpoint_high_watermarks(cx);
         let closed = self.close_logs(cx);
@@ -691,18 +693,17 @@ impl Broker {
     }
 
     fn next_wakeup(&self) -> Option<Time> {
-        let others = self.idle.map_or_else(|| self.others_due(), |idle| idle.until);
+        let others = self.idle.map_or_else(|| self.next_broker_deadline(), |idle| idle.until);
         self.observer.next_wakeup().into_iter().chain([others]).min()
     }
 
     /// The earliest deadline, excluding the metadata observer's.
-    fn others_due(&self) -> Time {
+    fn next_broker_deadline(&self) -> Time {
         let others = [
-            self.lifecycle
-                .next_wakeup()
-                .filter(|_| self.observer.zookeeper().is_none())
-                .filter(|_| !self.uplink.has(&Purpose::Register) && !self.uplink.has(&Purpose::Heartbeat)),
-            self.uplink.next_wakeup(),
+            self.lifecycle.next_wakeup().filter(|_| self.observer.zookeeper().is_none()).filter(|_| {
+                !self.controller_client.has(&Purpose::Register) && !self.controller_client.has(&Purpose::Heartbeat)
+            }),
+            self.controller_client.next_wakeup(),
             self.connections.next_wakeup(),
             self.fetchers.next_wakeup(),
             self.purgatory.next_wakeup(),
@@ -760,11 +761,11 @@ fn directory_id(cx: &mut Context<'_>, config: &BrokerConfig) -> Uuid {
         // Log directories have no IDs in ZooKeeper mode.
         return Uuid::from_bytes(cx.rng().uuid_bytes());
     }
-    let kept = std::str::from_utf8(&text).ok().and_then(|text| {
+    let stored_id = std::str::from_utf8(&text).ok().and_then(|text| {
         let line = text.lines().find_map(|line| line.strip_prefix("directory.id="))?;
         java::uuid_from_text(line).ok()
     });
-    kept.unwrap_or_else(|| match format_directory(cx, &config.log_dir, config.node_id, &config.cluster_id) {
+    stored_id.unwrap_or_else(|| match format_directory(cx, &config.log_dir, config.node_id, &config.cluster_id) {
         Ok(id) => id,
         // The disk error surfaces when the first log is written.
         Err(_) => Uuid::from_bytes(cx.rng().uuid_bytes()),

@@ -8,8 +8,8 @@ use ottla_wire::config::{ConfigKind, absence, group_absence};
 const GROUP: i8 = 32;
 
 /// Warnings for this broker's, the cluster's and the groups' dynamic settings.
-pub(crate) fn dynamic_absences(image: &MetadataImage, broker: i32) -> impl Iterator<Item = String> {
-    let of = move |resource: &ConfigResource| {
+pub(crate) fn unsupported_config_warnings(image: &MetadataImage, broker: i32) -> impl Iterator<Item = String> {
+    let warnings_for = move |resource: &ConfigResource| {
         let settings = image.configs(resource).into_iter().flatten();
         let kind = resource.clone();
         settings.filter_map(move |(name, value)| match &kind {
@@ -19,7 +19,7 @@ pub(crate) fn dynamic_absences(image: &MetadataImage, broker: i32) -> impl Itera
             _ => None,
         })
     };
-    image.configured_resources().flat_map(of)
+    image.configured_resources().flat_map(warnings_for)
 }
 
 #[cfg(test)]
@@ -42,7 +42,7 @@ mod tests {
             let change = Config { resource_type, resource_name, name, value: Some(value.to_owned()) };
             image.replay(offset, &MetadataRecord::Config(change));
         }
-        let mut notices: Vec<String> = dynamic_absences(&image, 1).collect();
+        let mut notices: Vec<String> = unsupported_config_warnings(&image, 1).collect();
         notices.sort();
         let names = notices.iter().map(|text| text["[ottla] ".len()..].split(':').next().unwrap()).collect::<Vec<_>>();
         assert_eq!(names, ["max.connections", "ssl.keystore.location", "streams.num.standby.replicas"]);

@@ -39,7 +39,7 @@ pub(crate) struct Peers<E> {
     timeout_ms: u64,
     peers: BTreeMap<i32, Peer<E>>,
     /// Requests addressed to this broker itself.
-    own: VecDeque<(E, i16, RequestKind)>,
+    local_queue: VecDeque<(E, i16, RequestKind)>,
     local_started: BTreeMap<RequestId, E>,
     completed: VecDeque<Completion<E>>,
 }
@@ -52,7 +52,7 @@ impl<E> Peers<E> {
             client_id: format!("broker-{me}-{role}"),
             timeout_ms,
             peers: BTreeMap::new(),
-            own: VecDeque::new(),
+            local_queue: VecDeque::new(),
             local_started: BTreeMap::new(),
             completed: VecDeque::new(),
         }
@@ -61,7 +61,7 @@ impl<E> Peers<E> {
     /// Sends a request to a broker.
     pub(crate) fn call(&mut self, now: Time, broker: i32, purpose: E, version: i16, body: RequestKind) {
         if broker == self.me {
-            return self.own.push_back((purpose, version, body));
+            return self.local_queue.push_back((purpose, version, body));
         }
         let deadline = now.plus_millis(self.timeout_ms);
         self.peers.entry(broker).or_insert_with(Peer::new).queue.push_back(Call { purpose, version, body, deadline });
@@ -74,7 +74,7 @@ impl<E> Peers<E> {
 
     /// The next request of this broker to itself.
     pub(crate) fn next_local(&mut self) -> Option<(E, i16, RequestKind)> {
-        self.own.pop_front()
+        self.local_queue.pop_front()
     }
 
     /// Records the ID under which a local request is being handled.
@@ -116,11 +116,11 @@ impl<E> Peers<E> {
     /// Opens connections, sends queued requests and fails those that timed out.
     pub(crate) fn poll(&mut self, cx: &mut Context<'_>, image: &MetadataImage, listener: &str) {
         for (broker, peer) in &mut self.peers {
-            let late = peer.queue.iter().chain(peer.in_flight.values()).any(|call| call.deadline <= cx.now());
-            if let (true, Some(connection)) = (late, peer.connection) {
+            let timed_out = peer.queue.iter().chain(peer.in_flight.values()).any(|call| call.deadline <= cx.now());
+            if let (true, Some(connection)) = (timed_out, peer.connection) {
                 cx.close(connection);
             }
-            if late {
+            if timed_out {
                 peer.fail_all(&mut self.completed);
             }
             if peer.queue.is_empty() {

@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(crate) struct DelayedProduce {
     pub(crate) deadline: Time,
     /// The high watermark each partition has to reach.
-    pub(crate) waits_for: BTreeMap<TopicIdPartition, i64>,
+    pub(crate) pending_partitions: BTreeMap<TopicIdPartition, i64>,
     pub(crate) response: ProduceResponse,
     /// Each partition's topic index and partition index in the response.
     pub(crate) slots: BTreeMap<TopicIdPartition, (usize, usize)>,
@@ -25,8 +25,8 @@ pub(crate) struct DelayedProduce {
 #[derive(Clone, Debug)]
 pub(crate) struct DelayedFetch {
     pub(crate) deadline: Time,
-    pub(crate) terms: FetchParams,
-    pub(crate) what: FetchScope,
+    pub(crate) params: FetchParams,
+    pub(crate) scope: FetchScope,
 }
 
 /// A request to delete records that waits for the other replicas.
@@ -34,16 +34,16 @@ pub(crate) struct DelayedFetch {
 pub(crate) struct DelayedDelete {
     pub(crate) deadline: Time,
     /// The log start offset each partition has to reach, with topic and partition in the response.
-    pub(crate) waits_for: BTreeMap<TopicIdPartition, (i64, usize, usize)>,
+    pub(crate) pending_partitions: BTreeMap<TopicIdPartition, (i64, usize, usize)>,
     pub(crate) response: DeleteRecordsResponse,
 }
 
 impl DelayedFetch {
     /// Whether any of the fetch's partitions changed.
     fn is_woken(&self, moved: &BTreeSet<TopicIdPartition>, sessions: &FetchSessions) -> bool {
-        match &self.what {
+        match &self.scope {
             FetchScope::Session(id) => sessions.is_woken(*id),
-            FetchScope::Sessionless(_) => self.what.places().any(|at| moved.contains(&at)),
+            FetchScope::Sessionless(_) => self.scope.topic_partitions().any(|partition| moved.contains(&partition)),
         }
     }
 }
@@ -59,7 +59,7 @@ pub(crate) struct Purgatory {
 
 /// The delayed requests to retry.
 #[derive(Debug)]
-pub(crate) struct Due {
+pub(crate) struct DueRequests {
     pub(crate) produces: Vec<RequestId>,
     pub(crate) fetches: Vec<RequestId>,
     pub(crate) deletes: Vec<RequestId>,
@@ -75,7 +75,7 @@ impl Purgatory {
     }
 
     /// Drops requests that are no longer pending.
-    pub(crate) fn keep(&mut self, is_waiting: impl Fn(RequestId) -> bool) {
+    pub(crate) fn retain_pending(&mut self, is_waiting: impl Fn(RequestId) -> bool) {
         self.produces.retain(|id, _| is_waiting(*id));
         self.fetches.retain(|id, _| is_waiting(*id));
         self.deletes.retain(|id, _| is_waiting(*id));
@@ -83,17 +83,22 @@ impl Purgatory {
     }
 
     /// The requests that wait for a partition in `moved` or have timed out.
-    pub(crate) fn due(&self, moved: &BTreeSet<TopicIdPartition>, sessions: &FetchSessions, now: Time) -> Due {
+    pub(crate) fn due(&self, moved: &BTreeSet<TopicIdPartition>, sessions: &FetchSessions, now: Time) -> DueRequests {
         let produces = self.produces.iter();
-        let produces = produces.filter(|(_, p)| p.deadline <= now || p.waits_for.keys().any(|at| moved.contains(at)));
+        let produces = produces.filter(|(_, p)| {
+            p.deadline <= now || p.pending_partitions.keys().any(|partition| moved.contains(partition))
+        });
         let fetches = self.fetches.iter();
         let fetches = fetches.filter(|(_, f)| f.deadline <= now || f.is_woken(moved, sessions));
         let deletes = self.deletes.iter();
-        let deletes = deletes.filter(|(_, d)| d.deadline <= now || d.waits_for.keys().any(|at| moved.contains(at)));
+        let deletes = deletes.filter(|(_, d)| {
+            d.deadline <= now || d.pending_partitions.keys().any(|partition| moved.contains(partition))
+        });
         let markers = self.markers.iter();
-        let markers =
-            markers.filter(|(_, m)| m.deadline <= now || m.waits_for.iter().any(|(at, ..)| moved.contains(at)));
-        Due {
+        let markers = markers.filter(|(_, m)| {
+            m.deadline <= now || m.pending_partitions.iter().any(|(partition, ..)| moved.contains(partition))
+        });
+        DueRequests {
             produces: produces.map(|(id, _)| *id).collect(),
             fetches: fetches.map(|(id, _)| *id).collect(),
             deletes: deletes.map(|(id, _)| *id).collect(),

@@ -20,7 +20,7 @@ pub enum RequestType {
 
 impl RequestType {
     /// The second type of a fetch. `None` for other requests.
-    pub(crate) fn of_fetch(request: &RequestKind) -> Option<RequestType> {
+    pub(crate) fn for_fetch(request: &RequestKind) -> Option<RequestType> {
         let RequestKind::Fetch(fetch) = request else { return None };
         let is_follower = fetch.replica_id.0 >= 0 || fetch.replica_state.replica_id.0 >= 0;
         Some(if is_follower { RequestType::FetchFollower } else { RequestType::FetchConsumer })

@@ -16,7 +16,7 @@ use std::fmt::Display;
 const PARTITION: &str = "kafka.cluster.Partition";
 const NETWORK_CLIENT: &str = "org.apache.kafka.clients.NetworkClient";
 
-fn listed(ids: &[i32]) -> String {
+fn join_ids(ids: &[i32]) -> String {
     ids.iter().map(i32::to_string).collect::<Vec<_>>().join(",")
 }
 
@@ -71,9 +71,9 @@ pub(crate) fn new_epoch(cx: &mut Context<'_>, me: i32, partition: &Partition, st
             "Leader {name} with topic id Some({}) {start}, high watermark {high_watermark}, ISR [{}], adding replicas [{}] \
              and removing replicas [{}] ",
             uuid_text(partition.topic_id),
-            listed(&state.isr),
-            listed(&state.adding),
-            listed(&state.removing)
+            join_ids(&state.isr),
+            join_ids(&state.adding),
+            join_ids(&state.removing)
         )
     } else {
         format!("Follower {name} {start} and high watermark {high_watermark}. Current leader is {}", state.leader)
@@ -85,9 +85,9 @@ pub(crate) fn new_epoch(cx: &mut Context<'_>, me: i32, partition: &Partition, st
 }
 
 pub(crate) fn shrinking_isr(cx: &mut Context<'_>, me: i32, partition: &Partition, isr: &[i32]) {
-    let Role::Leader(leading) = &partition.role else { return };
+    let Role::Leader(leader_state) = &partition.role else { return };
     let mut late = Vec::new();
-    for (id, follower) in &leading.followers {
+    for (id, follower) in &leader_state.followers {
         if partition.state.isr.contains(id) && !isr.contains(id) {
             let ms = cx.wall_ms().saturating_sub_unsigned(cx.now().millis_since(follower.last_caught_up));
             late.push(format!("(brokerId: {id}, endOffset: {}, lastCaughtUpTimeMs: {ms})", follower.log_end_offset));
@@ -97,8 +97,8 @@ pub(crate) fn shrinking_isr(cx: &mut Context<'_>, me: i32, partition: &Partition
         "[Partition {} broker={me}] Shrinking ISR from {} to {}. Leader: (highWatermark: {}, endOffset: {}). Out of sync \
          replicas: {}.",
         partition.name(),
-        listed(&partition.state.isr),
-        listed(isr),
+        join_ids(&partition.state.isr),
+        join_ids(isr),
         partition.log.high_watermark(),
         partition.log.log_end_offset(),
         late.join(" ")
@@ -113,7 +113,7 @@ pub(crate) fn isr_updated(cx: &mut Context<'_>, config: &BrokerConfig, partition
         "[Partition {} broker={}] ISR updated to {} {warning} and version updated to {partition_epoch}",
         partition.name(),
         config.node_id,
-        listed(isr)
+        join_ids(isr)
     );
     cx.log(LogLine::info(PARTITION, text));
 }
@@ -126,7 +126,13 @@ pub(crate) fn rolled(cx: &mut Context<'_>, log: &PartitionLog, base_offset: Opti
     cx.log(LogLine::info("org.apache.kafka.storage.internals.log.LocalLog", text));
 }
 
-pub(crate) fn append_failed(cx: &mut Context<'_>, me: i32, partition: &Partition, code: ErrorCode, why: &dyn Display) {
+pub(crate) fn append_failed(
+    cx: &mut Context<'_>,
+    me: i32,
+    partition: &Partition,
+    code: ErrorCode,
+    reason: &dyn Display,
+) {
     use ErrorCode::{CorruptMessage, KafkaStorageError, MessageTooLarge, RecordListTooLarge};
     // Kafka only returns these errors to the producer.
     if matches!(code, MessageTooLarge | RecordListTooLarge | CorruptMessage | KafkaStorageError) {
@@ -134,7 +140,7 @@ pub(crate) fn append_failed(cx: &mut Context<'_>, me: i32, partition: &Partition
     }
     let (id, name) = (uuid_text(partition.topic_id), partition.name());
     let text = format!("[ReplicaManager broker={me}] Error processing append operation on partition {id}:{name}");
-    let exception = format!("{}: {why}", code.exception_class());
+    let exception = format!("{}: {reason}", code.exception_class());
     cx.log(LogLine::error("kafka.server.ReplicaManager", text).with_exception(exception));
 }
 

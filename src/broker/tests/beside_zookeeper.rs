@@ -32,14 +32,14 @@ fn state(c: &Cluster, topic: &str, partition: i32) -> PartitionNode {
 
 /// The values from the start of a partition, fetched by name.
 fn values(c: &mut Cluster, broker: i32, topic: &str, partition: i32) -> Vec<String> {
-    let wanted = FetchPartition::default().with_partition(partition).with_partition_max_bytes(1 << 20);
+    let requested = FetchPartition::default().with_partition(partition).with_partition_max_bytes(1 << 20);
     let request = FetchRequest::default()
         .with_max_wait_ms(500)
         .with_min_bytes(1)
         .with_max_bytes(1 << 20)
         .with_session_epoch(-1)
-        .with_topics(vec![FetchTopic::default().with_topic(topic_name(topic)).with_partitions(vec![wanted])]);
-    let ResponseKind::Fetch(response) = c.ask(broker, 12, &RequestKind::Fetch(request)) else { panic!("not a fetch") };
+        .with_topics(vec![FetchTopic::default().with_topic(topic_name(topic)).with_partitions(vec![requested])]);
+    let ResponseKind::Fetch(response) = c.call(broker, 12, &RequestKind::Fetch(request)) else { panic!("not a fetch") };
     values_of(response.responses[0].partitions[0].records.clone().unwrap_or_default())
 }
 
@@ -50,15 +50,15 @@ fn controller(c: &Cluster, seen_by: i32) -> i32 {
 #[test]
 fn cluster_survives_controller_failure() {
     for version in VERSIONS {
-        let mut c = Cluster::start_beside_zookeeper(version, 3, &[]);
+        let mut c = Cluster::start_with_zookeeper(version, 3, &[]);
         let id = c.create("orders", 3, 3, &[("retention.ms", "86400000")]);
         let written = TopicNode::from_json(&node(&c, &topic_path("orders")).unwrap()).unwrap();
         assert_eq!((written.id, written.partitions.len()), (Some(id), 3));
         assert_eq!(node(&c, "/controller_epoch").as_deref(), Some(&b"1"[..]));
         for partition in 0..3 {
             let leader = c.leader("orders", partition);
-            let answer = c.produce(leader, "orders", partition, &["a", "b"], -1);
-            assert_eq!(ErrorCode::from_code(answer.error_code), ErrorCode::None);
+            let response = c.produce(leader, "orders", partition, &["a", "b"], -1);
+            assert_eq!(ErrorCode::from_code(response.error_code), ErrorCode::None);
         }
 
         let (first, others) = (controller(&c, 1), |c: &Cluster, id: i32| {
@@ -77,8 +77,8 @@ fn cluster_survives_controller_failure() {
             let state = state(&c, "orders", partition);
             assert!(!state.isr.contains(&first) && state.isr.len() == 2, "{state:?}");
             let leader = c.leader("orders", partition);
-            let answer = c.produce(leader, "orders", partition, &["c"], -1);
-            assert_eq!(ErrorCode::from_code(answer.error_code), ErrorCode::None);
+            let response = c.produce(leader, "orders", partition, &["c"], -1);
+            assert_eq!(ErrorCode::from_code(response.error_code), ErrorCode::None);
             assert_eq!(values(&mut c, leader, "orders", partition), ["a", "b", "c"]);
         }
         c.create("payments", 2, 2, &[]);
@@ -94,7 +94,7 @@ fn cluster_survives_controller_failure() {
 #[test]
 fn a_topic_that_is_deleted_leaves_nothing() {
     for version in VERSIONS {
-        let mut c = Cluster::start_beside_zookeeper(version, 2, &[]);
+        let mut c = Cluster::start_with_zookeeper(version, 2, &[]);
         c.create("gone", 2, 2, &[]);
         assert_eq!(delete(&mut c, "gone"), ErrorCode::None);
         c.run_ms(1000);
@@ -108,7 +108,7 @@ fn a_topic_that_is_deleted_leaves_nothing() {
 fn delete(c: &mut Cluster, topic: &str) -> ErrorCode {
     let request = DeleteTopicsRequest::default().with_topic_names(vec![topic_name(topic)]).with_timeout_ms(10_000);
     let to = controller(c, 1);
-    let response = c.ask(to, 5, &RequestKind::DeleteTopics(request));
+    let response = c.call(to, 5, &RequestKind::DeleteTopics(request));
     let ResponseKind::DeleteTopics(response) = response else { panic!("{response:?}") };
     ErrorCode::from_code(response.responses[0].error_code)
 }
@@ -116,16 +116,16 @@ fn delete(c: &mut Cluster, topic: &str) -> ErrorCode {
 /// As recorded from 3.9.1: the client sees success, but the topic stays in ZooKeeper until its last replica is deleted.
 #[test]
 fn topic_deletion_waits_for_offline_replicas() {
-    let mut c = Cluster::start_beside_zookeeper(KafkaVersion::V3_9, 3, &[]);
+    let mut c = Cluster::start_with_zookeeper(KafkaVersion::V3_9, 3, &[]);
     c.create("payments", 1, 3, &[]);
-    let away = (2..=3).find(|id| *id != controller(&c, 1)).unwrap();
-    c.signal(away, Signal::Terminate);
-    c.until("it ends", 3000, |c| !c.world.is_alive(c.pids[&away]));
+    let offline = (2..=3).find(|id| *id != controller(&c, 1)).unwrap();
+    c.signal(offline, Signal::Terminate);
+    c.until("it ends", 3000, |c| !c.world.is_alive(c.pids[&offline]));
     c.run_ms(500);
     assert_eq!(delete(&mut c, "payments"), ErrorCode::None);
     c.run_ms(3000);
     assert!(node(&c, "/brokers/topics/payments").is_some() && node(&c, "/admin/delete_topics/payments").is_some());
-    c.start_node(away);
+    c.start_node(offline);
     c.until("it is gone", 10_000, |c| node(c, "/brokers/topics/payments").is_none());
     c.run_ms(1000);
     assert_eq!(node(&c, "/admin/delete_topics/payments"), None);
@@ -136,14 +136,14 @@ fn topic_deletion_waits_for_offline_replicas() {
 /// removed.
 #[test]
 fn a_partition_moves() {
-    let mut c = Cluster::start_beside_zookeeper(KafkaVersion::V2_8, 3, &[]);
+    let mut c = Cluster::start_with_zookeeper(KafkaVersion::V2_8, 3, &[]);
     c.create_at("orders", &[1, 2]);
     let replicas = Some(vec![3.into(), 1.into()]);
     let partition = ReassignablePartition::default().with_replicas(replicas);
     let topic = ReassignableTopic::default().with_name(topic_name("orders")).with_partitions(vec![partition]);
     let request = AlterPartitionReassignmentsRequest::default().with_topics(vec![topic]);
     let to = controller(&c, 1);
-    c.ask(to, 0, &RequestKind::AlterPartitionReassignments(request));
+    c.call(to, 0, &RequestKind::AlterPartitionReassignments(request));
     let moved = |c: &Cluster| TopicNode::from_json(&node(c, &topic_path("orders")).unwrap()).unwrap();
     c.until("it has moved", 10_000, |c| moved(c).partitions[&0] == [3, 1]);
     c.run_ms(1000);
@@ -156,16 +156,16 @@ fn a_partition_moves() {
 #[test]
 fn a_broker_that_stops_hands_over_first() {
     for version in VERSIONS {
-        let mut c = Cluster::start_beside_zookeeper(version, 3, &[]);
+        let mut c = Cluster::start_with_zookeeper(version, 3, &[]);
         c.create("orders", 3, 3, &[]);
-        let stops = (1..=3).find(|id| *id != controller(&c, 1)).unwrap();
-        c.signal(stops, Signal::Terminate);
-        c.until("it ends", 3000, |c| !c.world.is_alive(c.pids[&stops]));
+        let stopping = (1..=3).find(|id| *id != controller(&c, 1)).unwrap();
+        c.signal(stopping, Signal::Terminate);
+        c.until("it ends", 3000, |c| !c.world.is_alive(c.pids[&stopping]));
         c.run_ms(500);
-        assert_eq!(node(&c, &format!("/brokers/ids/{stops}")), None, "its session ended with it");
+        assert_eq!(node(&c, &format!("/brokers/ids/{stopping}")), None, "its session ended with it");
         for partition in 0..3 {
             let state = state(&c, "orders", partition);
-            assert!(state.leader != stops && !state.isr.contains(&stops), "{state:?}");
+            assert!(state.leader != stopping && !state.isr.contains(&stopping), "{state:?}");
         }
     }
 }
@@ -174,24 +174,24 @@ fn a_broker_that_stops_hands_over_first() {
 #[test]
 fn broker_applies_controller_updates_after_session_expiry() {
     for version in VERSIONS {
-        let mut c = Cluster::start_beside_zookeeper(version, 3, &[("zookeeper.session.timeout.ms", "6000")]);
-        let away = (1..=3).find(|id| *id != controller(&c, 1)).unwrap();
-        let ways = [(c.host(away), c.host(ZOOKEEPER)), (c.host(ZOOKEEPER), c.host(away))];
-        ways.iter().for_each(|(from, to)| c.world.cause(&Fault::CutLink { from: *from, to: *to }));
-        c.create_at("orders", &[away]);
+        let mut c = Cluster::start_with_zookeeper(version, 3, &[("zookeeper.session.timeout.ms", "6000")]);
+        let offline = (1..=3).find(|id| *id != controller(&c, 1)).unwrap();
+        let links = [(c.host(offline), c.host(ZOOKEEPER)), (c.host(ZOOKEEPER), c.host(offline))];
+        links.iter().for_each(|(from, to)| c.world.cause(&Fault::CutLink { from: *from, to: *to }));
+        c.create_at("orders", &[offline]);
         c.run_ms(15_000);
-        ways.iter().for_each(|(from, to)| c.world.cause(&Fault::HealLink { from: *from, to: *to }));
+        links.iter().for_each(|(from, to)| c.world.cause(&Fault::HealLink { from: *from, to: *to }));
         c.until("it leads the topic", 30_000, |c| {
-            c.view(away).is_some_and(|view| view.partitions.iter().any(|partition| partition.topic == "orders"))
+            c.view(offline).is_some_and(|view| view.partitions.iter().any(|partition| partition.topic == "orders"))
         });
-        assert_eq!(c.leader("orders", 0), away);
+        assert_eq!(c.leader("orders", 0), offline);
     }
 }
 
 #[test]
 fn a_broker_is_ready_once_it_knows_its_topics() {
     for version in VERSIONS {
-        let mut c = Cluster::start_beside_zookeeper(version, 1, &[]);
+        let mut c = Cluster::start_with_zookeeper(version, 1, &[]);
         c.create("orders", 1, 1, &[]);
         c.signal(1, Signal::Terminate);
         c.until("it ends", 3000, |c| !c.world.is_alive(c.pids[&1]));
@@ -208,9 +208,9 @@ fn a_broker_is_ready_once_it_knows_its_topics() {
 /// The controller may never learn a write's outcome, and sees all other changes at once when it reconnects.
 #[test]
 fn controller_recovers_from_a_zookeeper_restart() {
-    let mut c = Cluster::start_beside_zookeeper(KafkaVersion::V2_8, 3, &[("zookeeper.session.timeout.ms", "6000")]);
+    let mut c = Cluster::start_with_zookeeper(KafkaVersion::V2_8, 3, &[("zookeeper.session.timeout.ms", "6000")]);
     c.create("orders", 3, 3, &[]);
-    let stops = (1..=3).find(|id| *id != controller(&c, 1)).unwrap();
+    let stopping = (1..=3).find(|id| *id != controller(&c, 1)).unwrap();
     let (world, pids) = (c.world.clone(), c.pids.clone());
     let members = |c: &Cluster, partition| {
         let state = node(c, &state_path("orders", partition)).and_then(|data| PartitionNode::from_json(&data));
@@ -218,22 +218,22 @@ fn controller_recovers_from_a_zookeeper_restart() {
     };
     for moment in 0..8 {
         (c.world, c.pids) = (world.clone(), pids.clone());
-        c.signal(stops, Signal::Terminate);
+        c.signal(stopping, Signal::Terminate);
         c.world.run_until(c.world.now() + moment * 500);
         c.signal(ZOOKEEPER, Signal::Kill);
         c.run_ms(500);
         c.start_node(ZOOKEEPER);
-        c.until("it ends", 60_000, |c| !c.world.is_alive(c.pids[&stops]));
+        c.until("it ends", 60_000, |c| !c.world.is_alive(c.pids[&stopping]));
         // Wait for the previous incarnation's ephemeral znode to expire.
         c.run_ms(10_000);
-        c.start_node(stops);
+        c.start_node(stopping);
         c.until("it is in sync again", 60_000, |c| (0..3).all(|partition| members(c, partition) == 3));
     }
 }
 
 #[test]
 fn controller_does_not_spin_without_zookeeper() {
-    let mut c = Cluster::start_beside_zookeeper(
+    let mut c = Cluster::start_with_zookeeper(
         KafkaVersion::V2_8,
         2,
         &[("leader.imbalance.check.interval.seconds", "1"), ("zookeeper.session.timeout.ms", "6000")],
@@ -251,28 +251,28 @@ fn bytes_of(hex: &str) -> Vec<u8> {
 /// Compares with a real broker's responses in `tests/requests/beside-zookeeper.hex`.
 #[test]
 fn responses_match_the_recorded_broker() {
-    let all =
+    let recording =
         std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/requests/beside-zookeeper.hex"));
     let settings = [("offsets.topic.num.partitions", "3"), ("offsets.topic.replication.factor", "1")];
-    let mut c = Cluster::start_beside_zookeeper(KafkaVersion::V3_9, 1, &settings);
-    let whose = FindCoordinatorRequest::default().with_key(str_bytes("g1"));
-    while !matches!(c.ask(1, 0, &RequestKind::FindCoordinator(whose.clone())), ResponseKind::FindCoordinator(r) if r.error_code == 0)
+    let mut c = Cluster::start_with_zookeeper(KafkaVersion::V3_9, 1, &settings);
+    let find_coordinator = FindCoordinatorRequest::default().with_key(str_bytes("g1"));
+    while !matches!(c.call(1, 0, &RequestKind::FindCoordinator(find_coordinator.clone())), ResponseKind::FindCoordinator(r) if r.error_code == 0)
     {
         c.run_ms(100);
     }
-    let (mut name, mut wrong, mut answer) = (String::new(), String::new(), None);
-    for line in all.expect("the file is there").lines() {
+    let (mut name, mut failures, mut response) = (String::new(), String::new(), None);
+    for line in recording.expect("the file is there").lines() {
         match line.split_once(' ') {
             Some(("#", text)) => text.clone_into(&mut name),
-            Some((">", frame)) => answer = c.ask_frame(1, bytes_of(frame).into()),
-            Some(("<", real)) if answer.as_deref() != Some(&bytes_of(real)) => {
-                let ours = answer.iter().flatten().map(|byte| format!("{byte:02x}")).collect::<String>();
-                wrong.push_str(&format!("{name}\n  real {real}\n  ours {ours}\n"));
+            Some((">", frame)) => response = c.send_frame(1, bytes_of(frame).into()),
+            Some(("<", real)) if response.as_deref() != Some(&bytes_of(real)) => {
+                let current = response.iter().flatten().map(|byte| format!("{byte:02x}")).collect::<String>();
+                failures.push_str(&format!("{name}\n  real {real}\n  ours {current}\n"));
             }
             _ => {}
         }
     }
-    assert!(wrong.is_empty(), "{wrong}");
+    assert!(failures.is_empty(), "{failures}");
     // Version 0 stores offsets in ZooKeeper, and version 1 with the coordinator.
     assert_eq!(node(&c, "/consumers/g0/offsets/old/0").as_deref(), Some(&b"5"[..]));
     assert_eq!(node(&c, "/consumers/g1/offsets/old/0"), None);

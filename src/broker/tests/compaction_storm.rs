@@ -9,7 +9,7 @@ use ottla_records::{BatchBuilder, Batches, Compression, Limits, TimestampType};
 use ottla_world::{Fault, Rng};
 use std::collections::BTreeMap;
 
-fn keyed(cluster: &Cluster, key: u64, value: u64) -> Bytes {
+fn keyed_batch(cluster: &Cluster, key: u64, value: u64) -> Bytes {
     let mut builder = BatchBuilder::new(Compression::None, None, TimestampType::CreateTime);
     let timestamp = cluster.world.wall_ms(cluster.host(1));
     builder.append(timestamp, Some(format!("key-{key}").as_bytes()), Some(format!("{value}").as_bytes()), &[]);
@@ -62,7 +62,7 @@ fn storm(seed: u64) {
                 continue;
             };
             number += 1;
-            let batch = keyed(&cluster, key, number);
+            let batch = keyed_batch(&cluster, key, number);
             if cluster.produce_batch(leader, "salaries", 0, batch, -1).error_code == 0 {
                 acknowledged.insert(format!("key-{key}"), number);
                 written += 1;

@@ -21,7 +21,7 @@ fn error(code: i16) -> ErrorCode {
 }
 
 /// One record with a key, at the world's time.
-fn keyed(cluster: &Cluster, key: &str, value: Option<&str>) -> Bytes {
+fn keyed_batch(cluster: &Cluster, key: &str, value: Option<&str>) -> Bytes {
     let mut builder = BatchBuilder::new(Compression::None, None, TimestampType::CreateTime);
     let timestamp = cluster.world.wall_ms(cluster.host(1));
     builder.append(timestamp, Some(key.as_bytes()), value.map(str::as_bytes), &[]);
@@ -44,7 +44,7 @@ fn alter(cluster: &mut Cluster, topic: &str, name: &str, value: &str) {
         .with_resource_name(str_bytes(topic))
         .with_configs(vec![config]);
     let request = IncrementalAlterConfigsRequest::default().with_resources(vec![resource]);
-    let response = cluster.ask(1, 1, &RequestKind::IncrementalAlterConfigs(request));
+    let response = cluster.call(1, 1, &RequestKind::IncrementalAlterConfigs(request));
     let ResponseKind::IncrementalAlterConfigs(response) = response else { panic!("{response:?}") };
     assert_eq!(error(response.responses[0].error_code), ErrorCode::None);
 }
@@ -99,15 +99,15 @@ fn every_replica_compacts_and_checkpoints_independently() {
     let refused = cluster.produce(leader, "salaries", 0, &["no key"], -1);
     assert_eq!(error(refused.error_code), ErrorCode::InvalidRecord);
     for (key, value) in [("mark", "1"), ("lucy", "1"), ("mark", "2"), ("mark", "3")] {
-        let batch = keyed(&cluster, key, Some(value));
+        let batch = keyed_batch(&cluster, key, Some(value));
         assert_eq!(error(cluster.produce_batch(leader, "salaries", 0, batch, -1).error_code), ErrorCode::None);
     }
     let before = cluster.partition(leader, "salaries", 0).size_bytes;
     cluster.run_ms(2000);
     assert_eq!(cluster.partition(leader, "salaries", 0).size_bytes, before, "the active segment is left alone");
-    let batch = keyed(&cluster, "zoe", Some("1"));
+    let batch = keyed_batch(&cluster, "zoe", Some("1"));
     cluster.produce_batch(leader, "salaries", 0, batch, -1);
-    let one = keyed(&cluster, "mark", Some("1")).len() as u64;
+    let one = keyed_batch(&cluster, "mark", Some("1")).len() as u64;
     cluster.until("it is clean everywhere", 3000, |c| {
         (1..=2).all(|id| c.partition(id, "salaries", 0).size_bytes == before - 2 * one + one - 1)
     });
@@ -135,12 +135,12 @@ fn deleted_topic_name_is_reusable_before_its_files_are_removed() {
     let delete = |cluster: &mut Cluster| {
         let topic = DeleteTopicState::default().with_name(Some(topic_name("orders")));
         let request = DeleteTopicsRequest::default().with_topics(vec![topic]).with_timeout_ms(1000);
-        cluster.ask(1, 6, &RequestKind::DeleteTopics(request));
+        cluster.call(1, 6, &RequestKind::DeleteTopics(request));
     };
     delete(&mut cluster);
     cluster.until("it is renamed", 1000, |c| files(c, 1, "orders-0/").is_empty());
-    let gone = files(&cluster, 1, "orders-0.");
-    assert!(gone.iter().any(|path| path.ends_with("-delete/00000000000000000000.log")), "{gone:?}");
+    let removed = files(&cluster, 1, "orders-0.");
+    assert!(removed.iter().any(|path| path.ends_with("-delete/00000000000000000000.log")), "{removed:?}");
     let new = cluster.create("orders", 1, 1, &[]);
     assert_ne!(old, new);
     assert_eq!(cluster.partition(1, "orders", 0).log_end_offset, 0);

@@ -22,14 +22,14 @@ use ottla_wire::{
 };
 use ottla_world::Time;
 
-fn set(cluster: &mut Cluster, entity: &[(&str, Option<&str>)], key: &str, value: f64) {
+fn set_quota(cluster: &mut Cluster, entity: &[(&str, Option<&str>)], key: &str, value: f64) {
     let part = |(kind, name): &(&str, Option<&str>)| {
         EntityData::default().with_entity_type(str_bytes(kind)).with_entity_name(name.map(str_bytes))
     };
     let op = OpData::default().with_key(str_bytes(key)).with_value(value);
     let entry = EntryData::default().with_entity(entity.iter().map(part).collect()).with_ops(vec![op]);
     let request = AlterClientQuotasRequest::default().with_entries(vec![entry]);
-    match cluster.ask(1, 1, &RequestKind::AlterClientQuotas(request)) {
+    match cluster.call(1, 1, &RequestKind::AlterClientQuotas(request)) {
         ResponseKind::AlterClientQuotas(response) => assert_eq!(response.entries[0].error_code, 0, "{response:?}"),
         other => panic!("{other:?}"),
     }
@@ -37,15 +37,15 @@ fn set(cluster: &mut Cluster, entity: &[(&str, Option<&str>)], key: &str, value:
 }
 
 /// Pipelines requests on one connection, and returns each response's latency and throttle time in milliseconds.
-fn times(cluster: &mut Cluster, client: &str, version: i16, requests: &[RequestKind]) -> Vec<(u64, i32)> {
+fn measure(cluster: &mut Cluster, client: &str, version: i16, requests: &[RequestKind]) -> Vec<(u64, i32)> {
     let frame = |request| encode_request(version, 1, Some(client), request).unwrap();
     let from = cluster.world.now();
-    let answers = cluster.ask_in_a_row(1, requests.iter().map(frame).collect());
-    let time = |(request, (at, answer)): (&RequestKind, &(Time, Bytes))| {
-        let (_, mut response) = decode_response(request_api_key(request), version, answer).unwrap();
+    let responses = cluster.send_pipelined(1, requests.iter().map(frame).collect());
+    let time = |(request, (at, result)): (&RequestKind, &(Time, Bytes))| {
+        let (_, mut response) = decode_response(request_api_key(request), version, result).unwrap();
         (at.millis_since(from), *throttle_time_ms(&mut response).unwrap())
     };
-    requests.iter().zip(&answers).map(time).collect()
+    requests.iter().zip(&responses).map(time).collect()
 }
 
 fn produce(bytes: usize) -> RequestKind {
@@ -57,14 +57,14 @@ fn produce(bytes: usize) -> RequestKind {
 }
 
 fn fetch(topic: Uuid) -> RequestKind {
-    let wanted = FetchPartition::default().with_partition_max_bytes(1 << 20);
-    let topic = FetchTopic::default().with_topic_id(topic).with_partitions(vec![wanted]);
+    let requested = FetchPartition::default().with_partition_max_bytes(1 << 20);
+    let topic = FetchTopic::default().with_topic_id(topic).with_partitions(vec![requested]);
     let request = FetchRequest::default().with_max_wait_ms(0).with_max_bytes(1 << 20).with_session_epoch(-1);
     request.with_topics(vec![topic]).into()
 }
 
 /// Compares times, allowing for network latency.
-fn about(found: &[(u64, i32)], expected: &[(u64, i32)]) -> bool {
+fn approx_eq(found: &[(u64, i32)], expected: &[(u64, i32)]) -> bool {
     let near = |a: i64, b: i64| (a - b).abs() <= 20 + b / 50;
     found.len() == expected.len()
         && found
@@ -77,14 +77,14 @@ fn about(found: &[(u64, i32)], expected: &[(u64, i32)]) -> bool {
 fn producer_over_quota_is_throttled() {
     let mut cluster = Cluster::start(1, 1, &[]);
     cluster.create_at("orders", &[1]);
-    let all = [produce(60_000), produce(60_000), produce(60_000), produce(10)];
-    let free = times(&mut cluster, "app", 9, &all);
-    assert!(about(&free, &[(0, 0); 4]), "{free:?}");
-    set(&mut cluster, &[("client-id", Some("app"))], "producer_byte_rate", 10_000.0);
-    let found = times(&mut cluster, "app", 9, &all);
-    assert!(about(&found, &[(0, 0), (0, 2000), (2000, 8000), (10_000, 8000)]), "{found:?}");
-    let other = times(&mut cluster, "other", 9, &all);
-    assert!(about(&other, &[(0, 0); 4]), "{other:?}");
+    let requests = [produce(60_000), produce(60_000), produce(60_000), produce(10)];
+    let unthrottled = measure(&mut cluster, "app", 9, &requests);
+    assert!(approx_eq(&unthrottled, &[(0, 0); 4]), "{unthrottled:?}");
+    set_quota(&mut cluster, &[("client-id", Some("app"))], "producer_byte_rate", 10_000.0);
+    let found = measure(&mut cluster, "app", 9, &requests);
+    assert!(approx_eq(&found, &[(0, 0), (0, 2000), (2000, 8000), (10_000, 8000)]), "{found:?}");
+    let other = measure(&mut cluster, "other", 9, &requests);
+    assert!(approx_eq(&other, &[(0, 0); 4]), "{other:?}");
 }
 
 #[test]
@@ -92,44 +92,44 @@ fn window_length_follows_the_configuration() {
     let settings = [("quota.window.num", "3"), ("quota.window.size.seconds", "2")];
     let mut cluster = Cluster::start(1, 1, &settings);
     cluster.create_at("orders", &[1]);
-    set(&mut cluster, &[("user", None)], "producer_byte_rate", 10_000.0);
+    set_quota(&mut cluster, &[("user", None)], "producer_byte_rate", 10_000.0);
     // The initial burst allowance is two samples of two seconds.
-    let found = times(&mut cluster, "app", 9, &[produce(39_000), produce(21_000), produce(10)]);
-    assert!(about(&found, &[(0, 0), (0, 2000), (2000, 2000)]), "{found:?}");
+    let found = measure(&mut cluster, "app", 9, &[produce(39_000), produce(21_000), produce(10)]);
+    assert!(approx_eq(&found, &[(0, 0), (0, 2000), (2000, 2000)]), "{found:?}");
 }
 
 #[test]
 fn consumer_over_quota_gets_empty_responses() {
     let mut cluster = Cluster::start(1, 1, &[]);
     let topic = cluster.create_at("orders", &[1]);
-    times(&mut cluster, "app", 9, &[produce(70_000)]);
-    set(&mut cluster, &[("user", Some("ANONYMOUS")), ("client-id", None)][..], "consumer_byte_rate", 10_000.0);
-    let found = times(&mut cluster, "reader", 17, &[fetch(topic), fetch(topic), fetch(topic)]);
+    measure(&mut cluster, "app", 9, &[produce(70_000)]);
+    set_quota(&mut cluster, &[("user", Some("ANONYMOUS")), ("client-id", None)][..], "consumer_byte_rate", 10_000.0);
+    let found = measure(&mut cluster, "reader", 17, &[fetch(topic), fetch(topic), fetch(topic)]);
     // The second response is empty and is not charged.
-    assert!(about(&found, &[(0, 0), (0, 4000), (4000, 4000)]), "{found:?}");
+    assert!(approx_eq(&found, &[(0, 0), (0, 4000), (4000, 4000)]), "{found:?}");
     cluster.run_ms(11_000);
-    let found = times(&mut cluster, "reader", 17, &[fetch(topic)]);
-    assert!(about(&found, &[(0, 0)]), "{found:?}");
+    let found = measure(&mut cluster, "reader", 17, &[fetch(topic)]);
+    assert!(approx_eq(&found, &[(0, 0)]), "{found:?}");
 }
 
 #[test]
 fn request_throttle_is_capped_at_one_window() {
     let mut cluster = Cluster::start(1, 1, &[]);
-    set(&mut cluster, &[("client-id", None)], "request_percentage", 0.01);
-    let beat: RequestKind = HeartbeatRequest::default().into();
+    set_quota(&mut cluster, &[("client-id", None)], "request_percentage", 0.01);
+    let heartbeat: RequestKind = HeartbeatRequest::default().into();
     // Each request is charged 0.01% of a second.
-    let found = times(&mut cluster, "app", 4, &vec![beat; 13]);
-    assert!(about(&found[..9], &[(0, 0); 9]) && found[12].1 == 1000 && found[12].0 >= 1000, "{found:?}");
+    let found = measure(&mut cluster, "app", 4, &vec![heartbeat; 13]);
+    assert!(approx_eq(&found[..9], &[(0, 0); 9]) && found[12].1 == 1000 && found[12].0 >= 1000, "{found:?}");
 }
 
 #[test]
 fn mutation_quota_rejects_requests_until_it_recovers() {
     let mut cluster = Cluster::start(1, 1, &[]);
-    set(&mut cluster, &[("client-id", Some("test"))], "controller_mutation_rate", 1.0);
+    set_quota(&mut cluster, &[("client-id", Some("test"))], "controller_mutation_rate", 1.0);
     let mut create = |name: &str, partitions: i32| {
         let topic = CreatableTopic::default().with_name(topic_name(name)).with_replication_factor(1);
         let request = CreateTopicsRequest::default().with_topics(vec![topic.with_num_partitions(partitions)]);
-        match cluster.ask(1, 7, &request.with_timeout_ms(5000).into()) {
+        match cluster.call(1, 7, &request.with_timeout_ms(5000).into()) {
             ResponseKind::CreateTopics(response) => {
                 let error = ErrorCode::from_code(response.topics[0].error_code);
                 let held_ms = response.throttle_time_ms;
@@ -147,38 +147,38 @@ fn mutation_quota_rejects_requests_until_it_recovers() {
 #[test]
 fn connections_over_the_creation_rate_are_closed() {
     let mut cluster = Cluster::start(1, 1, &[]);
-    set(&mut cluster, &[("ip", None)], "connection_creation_rate", 5.0);
+    set_quota(&mut cluster, &[("ip", None)], "connection_creation_rate", 5.0);
     let frame = || encode_request(4, 1, Some("app"), &HeartbeatRequest::default().into()).unwrap();
     // The initial burst allowance is ten seconds' quota.
-    assert!((0..50).all(|_| !cluster.ask_in_a_row(1, vec![frame()]).is_empty()));
+    assert!((0..50).all(|_| !cluster.send_pipelined(1, vec![frame()]).is_empty()));
     let from = cluster.world.now();
-    assert_eq!(cluster.ask_in_a_row(1, vec![frame()]).len(), 0);
+    assert_eq!(cluster.send_pipelined(1, vec![frame()]).len(), 0);
     let waited_ms = cluster.world.now().millis_since(from);
     assert!((100..=200).contains(&waited_ms), "closed after {waited_ms} ms");
-    assert_eq!(cluster.ask_in_a_row(1, vec![frame()]).len(), 1);
+    assert_eq!(cluster.send_pipelined(1, vec![frame()]).len(), 1);
     // A quota for a specific address overrides the default.
     cluster.run_ms(11_000);
-    set(&mut cluster, &[("ip", Some("127.0.0.1"))], "connection_creation_rate", 1000.0);
-    assert!((0..60).all(|_| !cluster.ask_in_a_row(1, vec![frame()]).is_empty()));
+    set_quota(&mut cluster, &[("ip", Some("127.0.0.1"))], "connection_creation_rate", 1000.0);
+    assert!((0..60).all(|_| !cluster.send_pipelined(1, vec![frame()]).is_empty()));
 }
 
 #[test]
 fn idle_connections_and_oversized_requests_are_disconnected() {
     let settings = [("connections.max.idle.ms", "5000"), ("socket.request.max.bytes", "2000")];
     let mut cluster = Cluster::start(1, 1, &settings);
-    let beat: RequestKind = HeartbeatRequest::default().into();
+    let heartbeat: RequestKind = HeartbeatRequest::default().into();
     let frame = |request: &RequestKind| encode_request(4, 1, Some("app"), request).unwrap();
-    for (node, request) in [(1, &beat), (11, &ApiVersionsRequest::default().into())] {
-        assert_eq!(cluster.ask_in_a_row(node, vec![frame(request)]).len(), 1);
+    for (node, request) in [(1, &heartbeat), (11, &ApiVersionsRequest::default().into())] {
+        assert_eq!(cluster.send_pipelined(node, vec![frame(request)]).len(), 1);
         // After one response, the idle connection is closed.
         let from = cluster.world.now();
-        assert_eq!(cluster.wait_after(node, frame(request)), 1, "node {node}");
+        assert_eq!(cluster.send_until_closed(node, frame(request)), 1, "node {node}");
         let waited_ms = cluster.world.now().millis_since(from);
         assert!((5000..5100).contains(&waited_ms), "node {node}: {waited_ms}");
         // Pad the client ID to control the request size.
-        for (length, answers) in [(1900, 1), (2000, 0)] {
+        for (length, responses) in [(1900, 1), (2000, 0)] {
             let named = encode_request(4, 1, Some(&"a".repeat(length)), request).unwrap();
-            assert_eq!(cluster.ask_in_a_row(node, vec![named]).len(), answers, "node {node}: {length}");
+            assert_eq!(cluster.send_pipelined(node, vec![named]).len(), responses, "node {node}: {length}");
         }
     }
 }

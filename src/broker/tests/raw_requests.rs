@@ -35,22 +35,23 @@ fn covers(known: &str, path: &str) -> bool {
 fn check(name: &str) {
     let script = Script::read(name);
     let mut comparison = Comparison::new(&script);
-    let (mut wrong, mut count) = (String::new(), 0);
-    for (at, answer) in Session::run(&mut Simulated::start(SETTINGS), &script) {
-        let Step::Ask(ask) = &script.steps[at] else { continue };
-        let differences = comparison.compare(&ask.expected(), &answer);
-        let is_explained = |path: &str| ask.explained.iter().any(|(known, _)| covers(known, path));
+    let (mut failures, mut count) = (String::new(), 0);
+    for (at, response) in Session::run(&mut Simulated::start(SETTINGS), &script) {
+        let Step::Request(request) = &script.steps[at] else { continue };
+        let differences = comparison.compare(&request.expected(), &response);
+        let is_explained = |path: &str| request.known_differences.iter().any(|(known, _)| covers(known, path));
         let found = differences.iter().filter(|(path, ..)| !is_explained(path));
         let mut lines: Vec<String> =
-            found.map(|(path, theirs, ours)| format!("    {path}\n      {theirs}\n      {ours}\n")).collect();
-        let idle = ask.explained.iter().filter(|(known, _)| !differences.iter().any(|d| covers(known, &d.0)));
-        lines.extend(idle.map(|(path, _)| format!("    {path} does not differ\n")));
+            found.map(|(path, expected, actual)| format!("    {path}\n      {expected}\n      {actual}\n")).collect();
+        let unused =
+            request.known_differences.iter().filter(|(known, _)| !differences.iter().any(|d| covers(known, &d.0)));
+        lines.extend(unused.map(|(path, _)| format!("    {path} does not differ\n")));
         if !lines.is_empty() {
             count += 1;
-            wrong.push_str(&format!("{}\n{}", ask.line, lines.concat()));
+            failures.push_str(&format!("{}\n{}", request.line, lines.concat()));
         }
     }
-    assert!(count == 0, "{count} answers of {name} are not Kafka's:\n{wrong}");
+    assert!(count == 0, "{count} answers of {name} are not Kafka's:\n{failures}");
 }
 
 macro_rules! files {

@@ -159,7 +159,7 @@ fn a_topic_deleted_while_a_broker_is_down_leaves_nothing_behind() {
                 .with_name(Some(ottla_wire::topic_name("orders"))),
         ])
         .with_timeout_ms(5000);
-    cluster.ask(1, 6, &ottla_wire::RequestKind::DeleteTopics(request));
+    cluster.call(1, 6, &ottla_wire::RequestKind::DeleteTopics(request));
     cluster.until("its files are gone", 2000, |c| c.world.disk(c.host(1)).list("node-1/orders-0/").next().is_none());
     let topic = cluster.create("orders", 1, 1, &[]);
     cluster.start_node(2);
@@ -184,7 +184,7 @@ fn a_replica_moves_to_another_broker() {
         ReassignableTopic::default().with_name(ottla_wire::topic_name("orders")).with_partitions(vec![partition]);
     let request = AlterPartitionReassignmentsRequest::default().with_topics(vec![moved]).with_timeout_ms(5000);
     let request = ottla_wire::RequestKind::AlterPartitionReassignments(request);
-    let ottla_wire::ResponseKind::AlterPartitionReassignments(response) = cluster.ask(1, 0, &request) else {
+    let ottla_wire::ResponseKind::AlterPartitionReassignments(response) = cluster.call(1, 0, &request) else {
         panic!("another kind of answer")
     };
     assert_eq!(response.error_code, 0, "{response:?}");
@@ -241,7 +241,9 @@ fn an_unregistered_broker_stays_out_until_it_starts_again() {
     let mut cluster = Cluster::start(1, 2, &[]);
     let alive = |c: &Cluster| c.view(1).map_or(0, |view| view.metadata.alive_brokers().count());
     let request = UnregisterBrokerRequest::default().with_broker_id(BrokerId(2));
-    let ResponseKind::UnregisterBroker(response) = cluster.ask(1, 0, &request.into()) else { panic!("another answer") };
+    let ResponseKind::UnregisterBroker(response) = cluster.call(1, 0, &request.into()) else {
+        panic!("another answer")
+    };
     assert_eq!(response.error_code, 0);
     cluster.run_ms(20_000);
     assert_eq!(alive(&cluster), 1);

@@ -21,7 +21,7 @@ fn delete(cluster: &mut Cluster, broker: i32, offset: i64) -> (ErrorCode, i64) {
     let partition = DeleteRecordsPartition::default().with_partition_index(0).with_offset(offset);
     let topic = DeleteRecordsTopic::default().with_name(topic_name("orders")).with_partitions(vec![partition]);
     let request = DeleteRecordsRequest::default().with_topics(vec![topic]).with_timeout_ms(10_000);
-    let response = cluster.ask(broker, 2, &RequestKind::DeleteRecords(request));
+    let response = cluster.call(broker, 2, &RequestKind::DeleteRecords(request));
     let ResponseKind::DeleteRecords(response) = response else { panic!("{response:?}") };
     let row = &response.topics[0].partitions[0];
     (ErrorCode::from_code(row.error_code), row.low_watermark)
@@ -56,9 +56,9 @@ fn pipelined_request_starts_right_after_the_previous_response() {
     let find = FindCoordinatorRequest::default().with_coordinator_keys(vec![str_bytes("g")]);
     let find = RequestKind::FindCoordinator(find);
     // The first request creates `__consumer_offsets`.
-    cluster.ask(1, 4, &find);
+    cluster.call(1, 4, &find);
     cluster.run_ms(2000);
-    let ResponseKind::FindCoordinator(found) = cluster.ask(1, 4, &find) else { panic!("another answer") };
+    let ResponseKind::FindCoordinator(found) = cluster.call(1, 4, &find) else { panic!("another answer") };
     assert_eq!(found.coordinators[0].error_code, 0);
     let coordinator = found.coordinators[0].node_id.0;
     let partition = OffsetCommitRequestPartition::default().with_committed_offset(3);
@@ -67,8 +67,8 @@ fn pipelined_request_starts_right_after_the_previous_response() {
     let commit = encode_request(8, 1, None, &RequestKind::OffsetCommit(commit)).expect("it can be written");
     let next = ApiVersionsRequest::default();
     let next = encode_request(0, 2, None, &RequestKind::ApiVersions(next)).expect("it can be written");
-    let answers = cluster.ask_in_a_row(coordinator, vec![commit, next]);
-    let [(first, _), (second, _)] = answers[..] else { panic!("{answers:?}") };
+    let responses = cluster.send_pipelined(coordinator, vec![commit, next]);
+    let [(first, _), (second, _)] = responses[..] else { panic!("{responses:?}") };
     // Less than one network hop, so no other frame can have triggered the second response.
     assert!(second.since(first) < 200, "{first:?}, {second:?}");
 }
@@ -81,7 +81,7 @@ fn topic_descriptions_are_paginated() {
     let (mut cursor, mut pages) = (None, Vec::new());
     loop {
         let request = DescribeTopicPartitionsRequest::default().with_response_partition_limit(2).with_cursor(cursor);
-        let response = cluster.ask(1, 0, &RequestKind::DescribeTopicPartitions(request));
+        let response = cluster.call(1, 0, &RequestKind::DescribeTopicPartitions(request));
         let ResponseKind::DescribeTopicPartitions(response) = response else { panic!("{response:?}") };
         let rows = response.topics.iter().flat_map(|t| {
             let name = t.name.as_ref().map_or(String::new(), |n| n.to_string());
@@ -100,7 +100,7 @@ fn log_dirs_list_the_partitions() {
     cluster.create("orders", 2, 1, &[]);
     cluster.produce(1, "orders", 1, &["hello"], -1);
     let request = RequestKind::DescribeLogDirs(DescribeLogDirsRequest::default().with_topics(None));
-    let ResponseKind::DescribeLogDirs(response) = cluster.ask(1, 4, &request) else { panic!() };
+    let ResponseKind::DescribeLogDirs(response) = cluster.call(1, 4, &request) else { panic!() };
     let partitions = &response.results[0].topics[0].partitions;
     let sizes: Vec<(i32, i64)> = partitions.iter().map(|p| (p.partition_index, p.partition_size)).collect();
     assert_eq!(sizes, [(0, 0), (1, 73)]);
@@ -111,45 +111,45 @@ fn api_versions_are_reported_and_invalid_requests_disconnect() {
     let mut cluster = Cluster::start(1, 1, &[]);
     let request = ApiVersionsRequest::default().with_client_software_name(str_bytes("tests"));
     let request = RequestKind::ApiVersions(request.with_client_software_version(str_bytes("1")));
-    let ResponseKind::ApiVersions(response) = cluster.ask(1, 4, &request) else { panic!() };
+    let ResponseKind::ApiVersions(response) = cluster.call(1, 4, &request) else { panic!() };
     assert!(response.finalized_features.iter().any(|f| &*f.name == "metadata.version" && f.max_version_level == 30));
     // An ApiVersions request of an unknown version is answered in version 0 (KIP-511).
     let mut frame = encode_request(3, 5, None, &request).unwrap().to_vec();
     frame[3] = 99;
-    let answer = cluster.ask_frame(1, frame.into()).expect("answered");
-    assert_eq!(&answer[..6], &[0, 0, 0, 5, 0, 35]);
+    let result = cluster.send_frame(1, frame.into()).expect("answered");
+    assert_eq!(&result[..6], &[0, 0, 0, 5, 0, 35]);
     // Anything else closes the connection: a controller API, garbage or a truncated request.
     let heartbeat = ottla_wire::messages::BrokerHeartbeatRequest::default();
     let frame = encode_request(0, 1, None, &RequestKind::BrokerHeartbeat(heartbeat)).unwrap();
-    assert_eq!(cluster.ask_frame(1, frame), None);
+    assert_eq!(cluster.send_frame(1, frame), None);
     for noise in [&b""[..], b"\0", b"GET / HTTP/1.1\r\n\r\n", &[0, 1, 0, 17, 0, 0, 0, 1, 0xff, 0xff, 0xff, 0x7f]] {
-        assert_eq!(cluster.ask_frame(1, Bytes::copy_from_slice(noise)), None, "{noise:?}");
+        assert_eq!(cluster.send_frame(1, Bytes::copy_from_slice(noise)), None, "{noise:?}");
     }
     let mut cut_short = encode_request(12, 1, None, &RequestKind::Metadata(MetadataRequest::default())).unwrap();
     cut_short.truncate(cut_short.len() - 1);
-    assert_eq!(cluster.ask_frame(1, cut_short), None);
+    assert_eq!(cluster.send_frame(1, cut_short), None);
     // The broker still works.
-    let ResponseKind::ApiVersions(again) = cluster.ask(1, 4, &request) else { panic!() };
-    assert_eq!(again.api_keys, response.api_keys);
-    assert!(again.api_keys.iter().any(|k| k.api_key == ApiKey::Fetch as i16));
+    let ResponseKind::ApiVersions(second) = cluster.call(1, 4, &request) else { panic!() };
+    assert_eq!(second.api_keys, response.api_keys);
+    assert!(second.api_keys.iter().any(|k| k.api_key == ApiKey::Fetch as i16));
 }
 
 #[test]
 fn missing_topic_is_auto_created() {
     let mut cluster = Cluster::start(1, 1, &[("num.partitions", "3")]);
-    let mut ask = |name: &str, allow: bool| {
+    let mut call = |name: &str, allow: bool| {
         let topic = MetadataRequestTopic::default().with_name(Some(topic_name(name)));
         let request = MetadataRequest::default().with_topics(Some(vec![topic])).with_allow_auto_topic_creation(allow);
-        let response = cluster.ask(1, 12, &RequestKind::Metadata(request));
+        let response = cluster.call(1, 12, &RequestKind::Metadata(request));
         cluster.run_ms(500);
         let ResponseKind::Metadata(response) = response else { panic!("{response:?}") };
         let topic = &response.topics[0];
         (ErrorCode::from_code(topic.error_code), topic.partitions.len())
     };
-    assert_eq!(ask("orders", false), (ErrorCode::UnknownTopicOrPartition, 0));
-    assert_eq!(ask("orders", true), (ErrorCode::UnknownTopicOrPartition, 0));
-    assert_eq!(ask("orders", false), (ErrorCode::None, 3));
-    assert_eq!(ask("no/such name", true), (ErrorCode::InvalidTopicException, 0));
+    assert_eq!(call("orders", false), (ErrorCode::UnknownTopicOrPartition, 0));
+    assert_eq!(call("orders", true), (ErrorCode::UnknownTopicOrPartition, 0));
+    assert_eq!(call("orders", false), (ErrorCode::None, 3));
+    assert_eq!(call("no/such name", true), (ErrorCode::InvalidTopicException, 0));
 }
 
 #[test]
@@ -163,7 +163,7 @@ fn acks_0_gets_no_answer_and_a_failed_one_loses_its_connection() {
     let topic = TopicProduceData::default().with_name(topic_name("nothing")).with_partition_data(vec![data]);
     let request = ProduceRequest::default().with_acks(0).with_timeout_ms(1000).with_topic_data(vec![topic]);
     let frame = encode_request(9, 1, None, &RequestKind::Produce(request)).unwrap();
-    assert_eq!(cluster.ask_frame(1, frame), None);
+    assert_eq!(cluster.send_frame(1, frame), None);
 }
 
 #[test]
@@ -177,7 +177,7 @@ fn producer_ids_are_unique_and_retries_are_deduplicated() {
         let request = InitProducerIdRequest::default().with_transactional_id(None).with_transaction_timeout_ms(60_000);
         let request = RequestKind::InitProducerId(request);
         let id = loop {
-            let ResponseKind::InitProducerId(response) = cluster.ask(broker, 4, &request) else { panic!() };
+            let ResponseKind::InitProducerId(response) = cluster.call(broker, 4, &request) else { panic!() };
             match ErrorCode::from_code(response.error_code) {
                 ErrorCode::None => break response.producer_id.0,
                 error => assert_eq!(error, ErrorCode::CoordinatorLoadInProgress),

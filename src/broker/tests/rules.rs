@@ -25,7 +25,7 @@ fn fetch(
     cluster: &mut Cluster,
     node: i32,
     topic: Uuid,
-    wanted: FetchPartition,
+    requested: FetchPartition,
     (replica, rack): (Option<(i32, i64)>, &str),
 ) -> PartitionData {
     let mut request = FetchRequest::default()
@@ -33,11 +33,11 @@ fn fetch(
         .with_max_bytes(1 << 20)
         .with_session_epoch(-1)
         .with_rack_id(str_bytes(rack))
-        .with_topics(vec![FetchTopic::default().with_topic_id(topic).with_partitions(vec![wanted])]);
+        .with_topics(vec![FetchTopic::default().with_topic_id(topic).with_partitions(vec![requested])]);
     if let Some((id, epoch)) = replica {
         request.replica_state = ReplicaState::default().with_replica_id(id.into()).with_replica_epoch(epoch);
     }
-    match cluster.ask(node, 17, &RequestKind::Fetch(request)) {
+    match cluster.call(node, 17, &RequestKind::Fetch(request)) {
         ResponseKind::Fetch(response) => response.responses[0].partitions[0].clone(),
         other => panic!("{other:?}"),
     }
@@ -51,21 +51,21 @@ fn from(offset: i64, leader_epoch: i32) -> FetchPartition {
 }
 
 fn list_offsets(cluster: &mut Cluster, node: i32, leader_epoch: i32) -> i16 {
-    let wanted = ListOffsetsPartition::default().with_timestamp(-1).with_current_leader_epoch(leader_epoch);
-    let topic = ListOffsetsTopic::default().with_name(topic_name("orders")).with_partitions(vec![wanted]);
+    let requested = ListOffsetsPartition::default().with_timestamp(-1).with_current_leader_epoch(leader_epoch);
+    let topic = ListOffsetsTopic::default().with_name(topic_name("orders")).with_partitions(vec![requested]);
     let request = ListOffsetsRequest::default().with_replica_id((-1).into()).with_topics(vec![topic]);
-    match cluster.ask(node, 7, &RequestKind::ListOffsets(request)) {
+    match cluster.call(node, 7, &RequestKind::ListOffsets(request)) {
         ResponseKind::ListOffsets(response) => response.topics[0].partitions[0].error_code,
         other => panic!("{other:?}"),
     }
 }
 
 /// Error, epoch and end offset.
-fn epoch_end(cluster: &mut Cluster, node: i32, known: i32, wanted: i32) -> (i16, i32, i64) {
-    let wanted = OffsetForLeaderPartition::default().with_current_leader_epoch(known).with_leader_epoch(wanted);
-    let topic = OffsetForLeaderTopic::default().with_topic(topic_name("orders")).with_partitions(vec![wanted]);
+fn epoch_end(cluster: &mut Cluster, node: i32, known: i32, requested: i32) -> (i16, i32, i64) {
+    let requested = OffsetForLeaderPartition::default().with_current_leader_epoch(known).with_leader_epoch(requested);
+    let topic = OffsetForLeaderTopic::default().with_topic(topic_name("orders")).with_partitions(vec![requested]);
     let request = OffsetForLeaderEpochRequest::default().with_replica_id((-1).into()).with_topics(vec![topic]);
-    match cluster.ask(node, 4, &RequestKind::OffsetForLeaderEpoch(request)) {
+    match cluster.call(node, 4, &RequestKind::OffsetForLeaderEpoch(request)) {
         ResponseKind::OffsetForLeaderEpoch(response) => {
             let row = &response.topics[0].partitions[0];
             (row.error_code, row.leader_epoch, row.end_offset)
@@ -121,8 +121,8 @@ fn epochs_are_validated() {
             ErrorCode::NotLeaderOrFollower,
         ),
     ];
-    for (what, node, id, wanted, reader, expected) in fetches {
-        let row = fetch(&mut cluster, node, id, wanted, reader);
+    for (what, node, id, requested, reader, expected) in fetches {
+        let row = fetch(&mut cluster, node, id, requested, reader);
         assert_eq!(ErrorCode::from_code(row.error_code), expected, "{what}");
     }
     for (known, expected) in [
@@ -164,8 +164,8 @@ fn diverging_follower_gets_the_diverging_epoch() {
         ((0, epoch + 1), Err(ErrorCode::OffsetOutOfRange)),
     ];
     for ((offset, last_epoch), expected) in table {
-        let wanted = from(offset, epoch).with_last_fetched_epoch(last_epoch);
-        let row = fetch(&mut cluster, leader, topic, wanted, (Some((old, broker_epoch)), ""));
+        let requested = from(offset, epoch).with_last_fetched_epoch(last_epoch);
+        let row = fetch(&mut cluster, leader, topic, requested, (Some((old, broker_epoch)), ""));
         let diverging = row.diverging_epoch.end_offset >= 0;
         let diverging = diverging.then_some((row.diverging_epoch.epoch, row.diverging_epoch.end_offset));
         let found = if row.error_code == 0 { Ok(diverging) } else { Err(ErrorCode::from_code(row.error_code)) };
@@ -195,7 +195,7 @@ fn a_lower_min_insync_replicas_moves_nothing_by_itself() {
         .with_resource_name(str_bytes("orders"))
         .with_configs(vec![set]);
     let request = IncrementalAlterConfigsRequest::default().with_resources(vec![resource]);
-    cluster.ask(leader, 1, &RequestKind::IncrementalAlterConfigs(request));
+    cluster.call(leader, 1, &RequestKind::IncrementalAlterConfigs(request));
     cluster.run_ms(90_000);
     assert_eq!(cluster.offset(leader, "orders", 0, -1), Ok(0), "followers that stand still move nothing");
     assert_eq!(cluster.produce(leader, "orders", 0, &["b"], -1).error_code, 0);
@@ -230,7 +230,7 @@ fn a_deleted_topics_directory_is_renamed_and_goes_a_minute_later() {
     cluster.produce(1, "orders", 0, &["a"], -1);
     let topic = DeleteTopicState::default().with_name(Some(topic_name("orders")));
     let request = DeleteTopicsRequest::default().with_topics(vec![topic]).with_timeout_ms(5000);
-    cluster.ask(1, 6, &RequestKind::DeleteTopics(request));
+    cluster.call(1, 6, &RequestKind::DeleteTopics(request));
     let dirs = |c: &Cluster| {
         let disk = c.world.disk(c.host(1));
         let dirs = disk.list("node-1/orders-0").filter_map(|path| path.split('/').nth(1));

@@ -16,13 +16,13 @@ use ottla_world::{Pid, TraceEvent};
 fn fetches(cluster: &mut Cluster, (follower, leader): (Pid, Pid), ms: u64) -> (Vec<usize>, Vec<usize>) {
     cluster.world.take_trace();
     cluster.run_ms(ms);
-    let (mut asked, mut reported) = (Vec::new(), Vec::new());
+    let (mut requested, mut reported) = (Vec::new(), Vec::new());
     for event in cluster.world.take_trace() {
         match event {
             TraceEvent::Delivered { from, to, frame, .. } if (from, to) == (follower, leader) => {
                 let Ok(request) = decode_request(&frame) else { continue };
                 if let RequestKind::Fetch(fetch) = request.body {
-                    asked.push(fetch.topics.iter().map(|t| t.partitions.len()).sum());
+                    requested.push(fetch.topics.iter().map(|t| t.partitions.len()).sum());
                 }
             }
             TraceEvent::Delivered { from, to, frame, .. } if (from, to) == (leader, follower) => {
@@ -34,7 +34,7 @@ fn fetches(cluster: &mut Cluster, (follower, leader): (Pid, Pid), ms: u64) -> (V
             _ => {}
         }
     }
-    (asked, reported)
+    (requested, reported)
 }
 
 #[test]
@@ -44,15 +44,15 @@ fn follower_fetches_include_only_changed_partitions() {
     let leader = cluster.leader("orders", 7);
     let pair = (cluster.pids[&(3 - leader)], cluster.pids[&leader]);
     cluster.run_ms(3000);
-    let (asked, reported) = fetches(&mut cluster, pair, 3000);
-    assert!(asked.len() >= 5, "{asked:?}");
-    assert!(asked.iter().chain(&reported).all(|n| *n == 0), "{asked:?} {reported:?}");
+    let (requested, reported) = fetches(&mut cluster, pair, 3000);
+    assert!(requested.len() >= 5, "{requested:?}");
+    assert!(requested.iter().chain(&reported).all(|n| *n == 0), "{requested:?} {reported:?}");
     let row = cluster.produce(leader, "orders", 7, &["a"], -1);
     assert_eq!(ErrorCode::from_code(row.error_code), ErrorCode::None);
     assert_eq!(cluster.partition(3 - leader, "orders", 7).log_end_offset, 1);
     // The next response carries the new high watermark, and then the session is idle again.
-    let (asked, reported) = fetches(&mut cluster, pair, 3000);
-    assert_eq!((asked.iter().sum::<usize>(), reported.iter().sum::<usize>()), (0, 1));
+    let (requested, reported) = fetches(&mut cluster, pair, 3000);
+    assert_eq!((requested.iter().sum::<usize>(), reported.iter().sum::<usize>()), (0, 1));
     assert_eq!(cluster.partition(3 - leader, "orders", 7).high_watermark, 1);
 }
 
@@ -74,7 +74,7 @@ fn idle_follower_is_caught_up_as_of_its_last_fetch() {
     assert!((9_400..=15_100).contains(&lag_ms), "{lag_ms}");
 }
 
-fn asked(n: i32, offset: i64) -> FetchPartition {
+fn fetch_partition(n: i32, offset: i64) -> FetchPartition {
     FetchPartition::default().with_partition(n).with_fetch_offset(offset).with_partition_max_bytes(1 << 20)
 }
 
@@ -83,7 +83,7 @@ fn fetch(
     cluster: &mut Cluster,
     (leader, topic): (i32, Uuid),
     (id, epoch): (i32, i32),
-    (wanted, forgotten): (Vec<FetchPartition>, Vec<i32>),
+    (requested, forgotten): (Vec<FetchPartition>, Vec<i32>),
 ) -> FetchResponse {
     let forgotten = ForgottenTopic::default().with_topic_id(topic).with_partitions(forgotten);
     let request = FetchRequest::default()
@@ -91,9 +91,9 @@ fn fetch(
         .with_max_bytes(1 << 20)
         .with_session_id(id)
         .with_session_epoch(epoch)
-        .with_topics(vec![FetchTopic::default().with_topic_id(topic).with_partitions(wanted)])
+        .with_topics(vec![FetchTopic::default().with_topic_id(topic).with_partitions(requested)])
         .with_forgotten_topics_data(vec![forgotten]);
-    match cluster.ask(leader, 17, &RequestKind::Fetch(request)) {
+    match cluster.call(leader, 17, &RequestKind::Fetch(request)) {
         ResponseKind::Fetch(response) => response,
         other => panic!("{other:?}"),
     }
@@ -109,8 +109,8 @@ fn a_consumers_session_step_by_step() {
     let mut cluster = Cluster::start(1, 1, &[]);
     let topic = cluster.create("orders", 3, 1, &[]);
     let at = (1, topic);
-    let all = || (0..3).map(|n| asked(n, 0)).collect::<Vec<_>>();
-    let first = fetch(&mut cluster, at, (0, 0), (all(), vec![]));
+    let all_partitions = || (0..3).map(|n| fetch_partition(n, 0)).collect::<Vec<_>>();
+    let first = fetch(&mut cluster, at, (0, 0), (all_partitions(), vec![]));
     assert_eq!(rows(&first), [(0, 0, 0), (1, 0, 0), (2, 0, 0)]);
     let id = first.session_id;
     assert_ne!(id, 0);
@@ -118,10 +118,10 @@ fn a_consumers_session_step_by_step() {
     cluster.produce(1, "orders", 1, &["a"], -1);
     assert_eq!(rows(&fetch(&mut cluster, at, (id, 2), (vec![], vec![]))), [(1, 0, 1)]);
     // The fetch offset did not advance, so the records are returned again, and last. An unknown partition fails every time.
-    let unknown = (vec![asked(9, 0)], vec![]);
+    let unknown = (vec![fetch_partition(9, 0)], vec![]);
     assert_eq!(rows(&fetch(&mut cluster, at, (id, 3), unknown)), [(1, 0, 1), (9, 3, -1)]);
     assert_eq!(rows(&fetch(&mut cluster, at, (id, 4), (vec![], vec![]))), [(9, 3, -1), (1, 0, 1)]);
-    let moved_on = (vec![asked(1, 1)], vec![9]);
+    let moved_on = (vec![fetch_partition(1, 1)], vec![9]);
     assert_eq!(rows(&fetch(&mut cluster, at, (id, 5), moved_on)), []);
     // A stale epoch and an unknown session ID.
     let old = fetch(&mut cluster, at, (id, 5), (vec![], vec![]));
@@ -132,14 +132,14 @@ fn a_consumers_session_step_by_step() {
     cluster.produce(1, "orders", 2, &["b"], -1);
     assert_eq!(rows(&fetch(&mut cluster, at, (id, 6), (vec![], vec![0, 1]))), [(2, 0, 1)]);
     assert_eq!(fetch(&mut cluster, at, (id, 7), (vec![], vec![2])).session_id, 0);
-    let over = fetch(&mut cluster, at, (id, 8), (vec![], vec![]));
-    assert_eq!(ErrorCode::from_code(over.error_code), ErrorCode::FetchSessionIdNotFound);
+    let closed = fetch(&mut cluster, at, (id, 8), (vec![], vec![]));
+    assert_eq!(ErrorCode::from_code(closed.error_code), ErrorCode::FetchSessionIdNotFound);
 }
 
 #[test]
 fn without_slots_there_are_no_sessions() {
     let mut cluster = Cluster::start(1, 1, &[("max.incremental.fetch.session.cache.slots", "0")]);
     let topic = cluster.create("orders", 1, 1, &[]);
-    let response = fetch(&mut cluster, (1, topic), (0, 0), (vec![asked(0, 0)], vec![]));
+    let response = fetch(&mut cluster, (1, topic), (0, 0), (vec![fetch_partition(0, 0)], vec![]));
     assert_eq!((response.session_id, rows(&response)), (0, vec![(0, 0, 0)]));
 }

@@ -29,7 +29,7 @@ fn set(cluster: &mut Cluster, kind: i8, name: &str, configs: &[(&str, &str)]) {
         .with_configs(configs.iter().map(config).collect());
     let request = IncrementalAlterConfigsRequest::default().with_resources(vec![resource]);
     let node = if kind == 4 { name.parse().unwrap() } else { 1 };
-    match cluster.ask(node, 1, &RequestKind::IncrementalAlterConfigs(request)) {
+    match cluster.call(node, 1, &RequestKind::IncrementalAlterConfigs(request)) {
         ResponseKind::IncrementalAlterConfigs(response) => {
             assert_eq!(response.responses[0].error_code, 0, "{response:?}");
         }
@@ -44,7 +44,7 @@ fn batch() -> Bytes {
 }
 
 /// The time in milliseconds to replicate 8 MB from broker 1 to broker 2 at the given rates.
-fn move_takes_ms(leader_rate: &str, follower_rate: &str) -> u64 {
+fn reassignment_ms(leader_rate: &str, follower_rate: &str) -> u64 {
     let mut cluster = Cluster::start(1, 2, &[]);
     cluster.create_at("orders", &[1]);
     cluster.create_at("others", &[1, 2]);
@@ -65,22 +65,22 @@ fn move_takes_ms(leader_rate: &str, follower_rate: &str) -> u64 {
     let topic = ReassignableTopic::default().with_name(topic_name("orders")).with_partitions(vec![target]);
     let request = AlterPartitionReassignmentsRequest::default().with_topics(vec![topic]).with_timeout_ms(5000);
     let from = cluster.world.now();
-    cluster.ask(1, 0, &RequestKind::AlterPartitionReassignments(request));
+    cluster.call(1, 0, &RequestKind::AlterPartitionReassignments(request));
     cluster.run_ms(200);
     // An in-sync replica is not throttled.
-    let asked_at = cluster.world.now();
+    let sent_at = cluster.world.now();
     assert_eq!(cluster.produce(1, "others", 0, &["a"], -1).error_code, 0);
-    assert!(cluster.world.now().millis_since(asked_at) < 1000);
+    assert!(cluster.world.now().millis_since(sent_at) < 1000);
     cluster.until("it has moved", 60_000, |c| c.partition(1, "orders", 0).isr == [1, 2]);
     cluster.world.now().millis_since(from)
 }
 
 #[test]
 fn throttled_reassignment_runs_at_the_configured_rate() {
-    let unthrottled = move_takes_ms("", "");
+    let unthrottled = reassignment_ms("", "");
     assert!(unthrottled < 1500, "{unthrottled}");
     for rates in [("500000", ""), ("", "500000"), ("500000", "500000")] {
-        let took = move_takes_ms(rates.0, rates.1);
+        let took = reassignment_ms(rates.0, rates.1);
         // About 16 seconds, or slightly less because no throttling follows the last fetch.
         assert!((13_600..=17_600).contains(&took), "{rates:?}: {took}");
     }

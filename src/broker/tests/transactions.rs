@@ -4,7 +4,7 @@ mod common;
 
 use common::{
     Cluster,
-    producer::{Transactional, committed_offset, fetch_committed},
+    producer::{TransactionalProducer, committed_offset, fetch_committed},
 };
 use ottla_wire::{
     ErrorCode, RequestKind, ResponseKind, group_id,
@@ -41,7 +41,7 @@ fn committed(cluster: &mut Cluster, topic: &str) -> (i64, i64, usize) {
 fn a_transaction_is_stable_once_its_marker_is_written() {
     let mut cluster = cluster(1);
     cluster.create("payments", 1, 1, &[]);
-    let mut producer = Transactional::begin(&mut cluster, "bank", 60_000);
+    let mut producer = TransactionalProducer::begin(&mut cluster, "bank", 60_000);
     assert_eq!((producer.epoch, producer.sequence), (0, 0));
     assert_eq!(producer.send(&mut cluster, (1, 12), ("payments", 0), &["a", "b"]), Ok(0));
     assert_eq!(producer.send(&mut cluster, (1, 12), ("payments", 0), &["c"]), Ok(2));
@@ -61,11 +61,11 @@ fn a_transaction_is_stable_once_its_marker_is_written() {
 fn a_new_producer_fences_the_old_one_and_aborts_its_transaction() {
     let mut cluster = cluster(1);
     cluster.create("payments", 1, 1, &[]);
-    let mut old = Transactional::begin(&mut cluster, "bank", 60_000);
+    let mut old = TransactionalProducer::begin(&mut cluster, "bank", 60_000);
     old.send(&mut cluster, (1, 12), ("payments", 0), &["a"]).unwrap();
-    let concurrent = Transactional::try_begin(&mut cluster, 1, "bank", 60_000).unwrap_err();
+    let concurrent = TransactionalProducer::try_begin(&mut cluster, 1, "bank", 60_000).unwrap_err();
     assert_eq!(concurrent, ErrorCode::ConcurrentTransactions);
-    let mut new = Transactional::begin(&mut cluster, "bank", 60_000);
+    let mut new = TransactionalProducer::begin(&mut cluster, "bank", 60_000);
     assert_eq!((new.id, new.epoch), (old.id, 2));
     assert_eq!(committed(&mut cluster, "payments"), (2, 2, 1));
     assert_eq!(old.send(&mut cluster, (1, 12), ("payments", 0), &["b"]), Err(ErrorCode::InvalidProducerEpoch));
@@ -78,7 +78,7 @@ fn a_new_producer_fences_the_old_one_and_aborts_its_transaction() {
 fn a_transaction_that_takes_too_long_is_aborted() {
     let mut cluster = cluster(1);
     cluster.create("payments", 1, 1, &[]);
-    let mut producer = Transactional::begin(&mut cluster, "bank", 5000);
+    let mut producer = TransactionalProducer::begin(&mut cluster, "bank", 5000);
     producer.send(&mut cluster, (1, 12), ("payments", 0), &["a"]).unwrap();
     cluster.run_ms(4000);
     assert_eq!(committed(&mut cluster, "payments").0, 0);
@@ -89,22 +89,22 @@ fn a_transaction_that_takes_too_long_is_aborted() {
     producer.end(&mut cluster, false).unwrap();
     assert_eq!(producer.epoch, 1);
     producer.send(&mut cluster, (1, 12), ("payments", 0), &["b"]).unwrap();
-    let refused = Transactional::try_begin(&mut cluster, 1, "bank", 900_001).unwrap_err();
-    assert_eq!(refused, ErrorCode::InvalidTransactionTimeout);
+    let result = TransactionalProducer::try_begin(&mut cluster, 1, "bank", 900_001).unwrap_err();
+    assert_eq!(result, ErrorCode::InvalidTransactionTimeout);
 }
 
 #[test]
 fn transactions_outlive_their_coordinator() {
     let mut cluster = cluster(3);
     cluster.create("payments", 1, 3, &[]);
-    let mut producer = Transactional::begin(&mut cluster, "bank", 60_000);
+    let mut producer = TransactionalProducer::begin(&mut cluster, "bank", 60_000);
     let before = producer.coordinator;
     let leader = cluster.leader("payments", 0);
     producer.send(&mut cluster, (leader, 12), ("payments", 0), &["a"]).unwrap();
     cluster.signal(before, Signal::Kill);
     cluster.run_ms(15_000);
-    let asked = (1..=3).find(|id| *id != before).unwrap();
-    let view = cluster.view(asked).unwrap();
+    let survivor = (1..=3).find(|id| *id != before).unwrap();
+    let view = cluster.view(survivor).unwrap();
     let partition = view
         .metadata
         .topic("__transaction_state")
@@ -126,7 +126,7 @@ fn offsets_commit_with_their_transaction() {
     let mut cluster = cluster(1);
     cluster.create("orders", 1, 1, &[]);
     let at = ("shop", "orders");
-    let mut producer = Transactional::begin(&mut cluster, "bank", 60_000);
+    let mut producer = TransactionalProducer::begin(&mut cluster, "bank", 60_000);
     // FindCoordinator would normally create this topic.
     cluster.create("__consumer_offsets", 1, 1, &[("cleanup.policy", "compact")]);
     producer.commit_offset(&mut cluster, (1, 5), at, 3).unwrap();
@@ -146,8 +146,8 @@ fn offsets_commit_with_their_transaction() {
     cluster.run_ms(50);
     assert_eq!(committed_offset(&mut cluster, 1, at, true), Ok(3));
     // Older producers must add the partition themselves, or the commit is rejected.
-    let refused = producer.commit_offset(&mut cluster, (1, 3), at, 4);
-    assert_eq!(refused, Err(ErrorCode::InvalidTxnState));
+    let result = producer.commit_offset(&mut cluster, (1, 3), at, 4);
+    assert_eq!(result, Err(ErrorCode::InvalidTxnState));
 }
 
 /// A cluster whose group coordinator cannot replicate its writes, and that coordinator's broker ID.
@@ -170,14 +170,14 @@ fn stable_offset_fetch_waits_for_replication() {
         .with_group_id(group_id("shop"))
         .with_generation_id_or_member_epoch(-1)
         .with_topics(vec![topic]);
-    let ResponseKind::OffsetCommit(response) = cluster.ask(leader, 8, &RequestKind::OffsetCommit(commit)) else {
+    let ResponseKind::OffsetCommit(response) = cluster.call(leader, 8, &RequestKind::OffsetCommit(commit)) else {
         panic!("another answer")
     };
     let unavailable = ErrorCode::CoordinatorNotAvailable.code();
     assert_eq!(response.topics[0].partitions[0].error_code, unavailable);
     let group = OffsetFetchRequestGroup::default().with_group_id(group_id("shop")).with_topics(None);
     let fetch = OffsetFetchRequest::default().with_groups(vec![group]).with_require_stable(true);
-    let ResponseKind::OffsetFetch(response) = cluster.ask(leader, 8, &RequestKind::OffsetFetch(fetch)) else {
+    let ResponseKind::OffsetFetch(response) = cluster.call(leader, 8, &RequestKind::OffsetFetch(fetch)) else {
         panic!("another answer")
     };
     assert_eq!((response.groups[0].error_code, response.groups[0].topics.len()), (unavailable, 0));
@@ -186,7 +186,7 @@ fn stable_offset_fetch_waits_for_replication() {
 #[test]
 fn heartbeat_does_not_return_an_uncommitted_epoch() {
     let (mut cluster, leader) = isolated_coordinator();
-    let beat = ConsumerGroupHeartbeatRequest::default()
+    let heartbeat = ConsumerGroupHeartbeatRequest::default()
         .with_group_id(group_id("shop"))
         .with_member_id(str_bytes("till"))
         .with_rebalance_timeout_ms(60_000)
@@ -194,8 +194,8 @@ fn heartbeat_does_not_return_an_uncommitted_epoch() {
         .with_topic_partitions(Some(Vec::new()));
     // The second heartbeat writes nothing, because the first already added the member.
     for _ in 0..2 {
-        let body = RequestKind::ConsumerGroupHeartbeat(beat.clone());
-        let ResponseKind::ConsumerGroupHeartbeat(response) = cluster.ask(leader, 1, &body) else {
+        let body = RequestKind::ConsumerGroupHeartbeat(heartbeat.clone());
+        let ResponseKind::ConsumerGroupHeartbeat(response) = cluster.call(leader, 1, &body) else {
             panic!("another answer")
         };
         assert_eq!(response.error_code, ErrorCode::CoordinatorNotAvailable.code());
@@ -217,7 +217,7 @@ fn produce_retries_while_the_previous_transaction_completes() {
     let (max, pause) = ("add.partitions.to.txn.retry.backoff.max.ms", "add.partitions.to.txn.retry.backoff.ms");
     for (name, value, waits_ms) in [(max, "100", 100..130), (max, "1000", 1000..1030), (pause, "300", 300..310)] {
         let mut cluster = near_and_far((name, value));
-        let mut producer = Transactional::begin(&mut cluster, "bank", 60_000);
+        let mut producer = TransactionalProducer::begin(&mut cluster, "bank", 60_000);
         for (topic, broker) in [("near", 1), ("far", 2)] {
             producer.sequence = 0;
             producer.send(&mut cluster, (broker, 12), (topic, 0), &["a"]).unwrap();
@@ -226,8 +226,8 @@ fn produce_retries_while_the_previous_transaction_completes() {
         cluster.signal(2, Signal::Stop);
         producer.end(&mut cluster, true).unwrap();
         let from = cluster.world.now();
-        let refused = producer.send(&mut cluster, (1, 12), ("near", 0), &["b"]);
-        assert_eq!(refused, Err(ErrorCode::ConcurrentTransactions));
+        let result = producer.send(&mut cluster, (1, 12), ("near", 0), &["b"]);
+        assert_eq!(result, Err(ErrorCode::ConcurrentTransactions));
         let waited_ms = cluster.world.now().millis_since(from);
         assert!(waits_ms.contains(&waited_ms), "{name}={value}: {waited_ms} ms");
     }
@@ -237,7 +237,7 @@ fn produce_retries_while_the_previous_transaction_completes() {
 fn verification_rejects_partitions_that_were_not_added() {
     for (verifies, outcome) in [("true", Err(ErrorCode::TransactionAbortable)), ("false", Ok(0))] {
         let mut cluster = near_and_far(("transaction.partition.verification.enable", verifies));
-        let mut producer = Transactional::begin(&mut cluster, "bank", 60_000);
+        let mut producer = TransactionalProducer::begin(&mut cluster, "bank", 60_000);
         assert_eq!(producer.send(&mut cluster, (1, 11), ("near", 0), &["a"]), outcome, "{verifies}");
     }
 }

@@ -48,14 +48,14 @@ fn batch(timestamp: i64) -> Bytes {
 
 /// Builds a valid request for an API version. The topic `orders` must exist.
 fn request(api_key: ApiKey, version: i16, topic: Uuid) -> Option<RequestKind> {
-    about_records(api_key, version, topic)
-        .or_else(|| about_groups(api_key, version, topic))
-        .or_else(|| about_the_cluster(api_key, version))
-        .or_else(|| about_security(api_key))
+    record_request(api_key, version, topic)
+        .or_else(|| group_request(api_key, version, topic))
+        .or_else(|| cluster_request(api_key, version))
+        .or_else(|| security_request(api_key))
 }
 
 /// Requests that are expected to get an error response, mostly for unsupported features.
-fn about_security(api_key: ApiKey) -> Option<RequestKind> {
+fn security_request(api_key: ApiKey) -> Option<RequestKind> {
     Some(match api_key {
         ApiKey::SaslHandshake => SaslHandshakeRequest::default().into(),
         ApiKey::SaslAuthenticate => SaslAuthenticateRequest::default().into(),
@@ -77,35 +77,39 @@ fn about_security(api_key: ApiKey) -> Option<RequestKind> {
     })
 }
 
-fn about_records(api_key: ApiKey, version: i16, topic: Uuid) -> Option<RequestKind> {
+fn record_request(api_key: ApiKey, version: i16, topic: Uuid) -> Option<RequestKind> {
     let orders = topic_name("orders");
     Some(match api_key {
         ApiKey::Produce => {
             let data = PartitionProduceData::default().with_records(Some(batch(1_767_225_600_000)));
-            let of = TopicProduceData::default().with_partition_data(vec![data]);
-            let keyed = of.clone().with_name(topic_name("keyed"));
-            let all = if version >= 13 { vec![of.with_topic_id(topic)] } else { vec![of.with_name(orders), keyed] };
-            ProduceRequest::default().with_acks(1).with_timeout_ms(1000).with_topic_data(all).into()
+            let entry = TopicProduceData::default().with_partition_data(vec![data]);
+            let keyed_topic = entry.clone().with_name(topic_name("keyed"));
+            let topics = if version >= 13 {
+                vec![entry.with_topic_id(topic)]
+            } else {
+                vec![entry.with_name(orders), keyed_topic]
+            };
+            ProduceRequest::default().with_acks(1).with_timeout_ms(1000).with_topic_data(topics).into()
         }
         ApiKey::Fetch => {
-            let wanted = FetchPartition::default().with_partition_max_bytes(1 << 20);
-            let of = FetchTopic::default().with_partitions(vec![wanted]);
-            let of = if version >= 13 { of.with_topic_id(topic) } else { of.with_topic(orders) };
-            FetchRequest::default().with_max_bytes(1 << 20).with_topics(vec![of]).into()
+            let requested = FetchPartition::default().with_partition_max_bytes(1 << 20);
+            let entry = FetchTopic::default().with_partitions(vec![requested]);
+            let entry = if version >= 13 { entry.with_topic_id(topic) } else { entry.with_topic(orders) };
+            FetchRequest::default().with_max_bytes(1 << 20).with_topics(vec![entry]).into()
         }
         ApiKey::ListOffsets => {
-            let of = ListOffsetsTopic::default().with_name(orders);
-            let of = of.with_partitions(vec![ListOffsetsPartition::default().with_timestamp(-1)]);
-            ListOffsetsRequest::default().with_replica_id((-1).into()).with_topics(vec![of]).into()
+            let entry = ListOffsetsTopic::default().with_name(orders);
+            let entry = entry.with_partitions(vec![ListOffsetsPartition::default().with_timestamp(-1)]);
+            ListOffsetsRequest::default().with_replica_id((-1).into()).with_topics(vec![entry]).into()
         }
         ApiKey::Metadata => {
-            let of = MetadataRequestTopic::default().with_name(Some(orders));
-            MetadataRequest::default().with_topics(Some(vec![of])).into()
+            let entry = MetadataRequestTopic::default().with_name(Some(orders));
+            MetadataRequest::default().with_topics(Some(vec![entry])).into()
         }
         ApiKey::OffsetForLeaderEpoch => {
-            let of = OffsetForLeaderTopic::default().with_topic(orders);
-            let of = of.with_partitions(vec![OffsetForLeaderPartition::default()]);
-            let request = OffsetForLeaderEpochRequest::default().with_topics(vec![of]);
+            let entry = OffsetForLeaderTopic::default().with_topic(orders);
+            let entry = entry.with_partitions(vec![OffsetForLeaderPartition::default()]);
+            let request = OffsetForLeaderEpochRequest::default().with_topics(vec![entry]);
             if version >= 3 { request.with_replica_id((-1).into()).into() } else { request.into() }
         }
         _ => return None,
@@ -119,24 +123,26 @@ fn by_id(topic: Uuid) -> TaggedFields {
     fields
 }
 
-fn about_groups(api_key: ApiKey, version: i16, topic: Uuid) -> Option<RequestKind> {
+fn group_request(api_key: ApiKey, version: i16, topic: Uuid) -> Option<RequestKind> {
     let (orders, group) = (topic_name("orders"), group_id("g"));
     Some(match api_key {
         ApiKey::OffsetCommit => {
             let partition = OffsetCommitRequestPartition::default().with_committed_offset(1);
-            let of = OffsetCommitRequestTopic::default().with_partitions(vec![partition]);
-            let of = if version >= 10 { of.with_unknown_tagged_fields(by_id(topic)) } else { of.with_name(orders) };
-            OffsetCommitRequest::default().with_group_id(group).with_topics(vec![of]).into()
+            let entry = OffsetCommitRequestTopic::default().with_partitions(vec![partition]);
+            let entry =
+                if version >= 10 { entry.with_unknown_tagged_fields(by_id(topic)) } else { entry.with_name(orders) };
+            OffsetCommitRequest::default().with_group_id(group).with_topics(vec![entry]).into()
         }
         ApiKey::OffsetFetch if version >= 8 => {
-            let of = OffsetFetchRequestTopics::default().with_partition_indexes(vec![0]);
-            let of = if version >= 10 { of.with_unknown_tagged_fields(by_id(topic)) } else { of.with_name(orders) };
-            let of = OffsetFetchRequestGroup::default().with_group_id(group).with_topics(Some(vec![of]));
-            OffsetFetchRequest::default().with_groups(vec![of]).into()
+            let entry = OffsetFetchRequestTopics::default().with_partition_indexes(vec![0]);
+            let entry =
+                if version >= 10 { entry.with_unknown_tagged_fields(by_id(topic)) } else { entry.with_name(orders) };
+            let entry = OffsetFetchRequestGroup::default().with_group_id(group).with_topics(Some(vec![entry]));
+            OffsetFetchRequest::default().with_groups(vec![entry]).into()
         }
         ApiKey::OffsetFetch => {
-            let of = OffsetFetchRequestTopic::default().with_name(orders).with_partition_indexes(vec![0]);
-            OffsetFetchRequest::default().with_group_id(group).with_topics(Some(vec![of])).into()
+            let entry = OffsetFetchRequestTopic::default().with_name(orders).with_partition_indexes(vec![0]);
+            OffsetFetchRequest::default().with_group_id(group).with_topics(Some(vec![entry])).into()
         }
         ApiKey::FindCoordinator if version >= 4 => {
             FindCoordinatorRequest::default().with_coordinator_keys(vec![str_bytes("g")]).into()
@@ -163,19 +169,19 @@ fn about_groups(api_key: ApiKey, version: i16, topic: Uuid) -> Option<RequestKin
     })
 }
 
-fn about_the_cluster(api_key: ApiKey, version: i16) -> Option<RequestKind> {
+fn cluster_request(api_key: ApiKey, version: i16) -> Option<RequestKind> {
     Some(match api_key {
         ApiKey::ApiVersions => ApiVersionsRequest::default().into(),
         ApiKey::CreateTopics => {
-            let of = |name: String| {
+            let entry = |name: String| {
                 CreatableTopic::default().with_name(topic_name(&name)).with_num_partitions(1).with_replication_factor(1)
             };
-            let topics = vec![of(format!("new-{version}")), of("orders".to_owned())];
+            let topics = vec![entry(format!("new-{version}")), entry("orders".to_owned())];
             CreateTopicsRequest::default().with_topics(topics).with_timeout_ms(5000).into()
         }
         ApiKey::DeleteTopics if version >= 6 => {
-            let of = DeleteTopicState::default().with_name(Some(topic_name("none")));
-            DeleteTopicsRequest::default().with_topics(vec![of]).with_timeout_ms(5000).into()
+            let entry = DeleteTopicState::default().with_name(Some(topic_name("none")));
+            DeleteTopicsRequest::default().with_topics(vec![entry]).with_timeout_ms(5000).into()
         }
         ApiKey::DeleteTopics => {
             DeleteTopicsRequest::default().with_topic_names(vec![topic_name("none")]).with_timeout_ms(5000).into()
@@ -183,15 +189,15 @@ fn about_the_cluster(api_key: ApiKey, version: i16) -> Option<RequestKind> {
         ApiKey::DeleteRecords => DeleteRecordsRequest::default().into(),
         ApiKey::InitProducerId => InitProducerIdRequest::default().into(),
         ApiKey::DescribeConfigs => {
-            let of = |kind, name| {
+            let entry = |kind, name| {
                 DescribeConfigsResource::default().with_resource_type(kind).with_resource_name(str_bytes(name))
             };
-            DescribeConfigsRequest::default().with_resources(vec![of(2, "orders"), of(4, "1")]).into()
+            DescribeConfigsRequest::default().with_resources(vec![entry(2, "orders"), entry(4, "1")]).into()
         }
         ApiKey::DescribeLogDirs => DescribeLogDirsRequest::default().into(),
         ApiKey::AlterReplicaLogDirs => {
-            let of = AlterReplicaLogDirTopic::default().with_name(topic_name("orders")).with_partitions(vec![0]);
-            let dir = AlterReplicaLogDir::default().with_path(str_bytes("/elsewhere")).with_topics(vec![of]);
+            let entry = AlterReplicaLogDirTopic::default().with_name(topic_name("orders")).with_partitions(vec![0]);
+            let dir = AlterReplicaLogDir::default().with_path(str_bytes("/elsewhere")).with_topics(vec![entry]);
             AlterReplicaLogDirsRequest::default().with_dirs(vec![dir]).into()
         }
         ApiKey::CreatePartitions => CreatePartitionsRequest::default().with_timeout_ms(5000).into(),
@@ -208,7 +214,7 @@ fn every_version_is_answered() {
     let topic = cluster.create_at("orders", &[1]);
     // A compacted topic rejects the keyless test records.
     cluster.create("keyed", 1, 2, &[("cleanup.policy", "compact")]);
-    let mut wrong = Vec::new();
+    let mut failures = Vec::new();
     for &(api_key, first, last) in api::table(Role::Broker) {
         for version in first..=last {
             let Some(request) = request(api_key, version, topic) else { continue };
@@ -216,15 +222,15 @@ fn every_version_is_answered() {
             // Send to both the leader and a non-leader.
             for broker in [1, 2] {
                 cluster.notes();
-                let answer = cluster.ask_frame(broker, frame.clone());
-                let answer = answer.map(|answer| decode_response(api_key, version, &answer));
-                if !matches!(answer, Some(Ok((5, _)))) {
-                    wrong.push(format!("{api_key:?} v{version}: {answer:?}\n{}", cluster.notes()));
+                let response = cluster.send_frame(broker, frame.clone());
+                let response = response.map(|response| decode_response(api_key, version, &response));
+                if !matches!(response, Some(Ok((5, _)))) {
+                    failures.push(format!("{api_key:?} v{version}: {response:?}\n{}", cluster.notes()));
                 }
             }
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
 #[test]
@@ -233,7 +239,7 @@ fn streams_groups_are_refused() {
     for api_key in [88, 89] {
         // Version 0, correlation ID 5, no client ID and no tagged fields, then a list with the group `g`.
         let frame = Bytes::from(vec![0, api_key, 0, 0, 0, 0, 0, 5, 255, 255, 0, 2, 2, b'g', 0, 0]);
-        let answer = cluster.ask_frame(1, frame).expect("an answer, not a closed connection");
-        assert_eq!(answer[..4], [0, 0, 0, 5]);
+        let response = cluster.send_frame(1, frame).expect("an answer, not a closed connection");
+        assert_eq!(response[..4], [0, 0, 0, 5]);
     }
 }

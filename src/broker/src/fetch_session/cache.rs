@@ -51,9 +51,9 @@ impl FetchSessions {
     }
 
     /// The last fetch time of the follower's session, if the partition is idle in it.
-    pub(crate) fn idle_fetch_time(&self, follower: i32, place: TopicIdPartition) -> Option<Time> {
-        let own = self.sessions.values().filter(|session| session.follower == Some(follower));
-        own.filter(|session| session.is_idle(place)).map(|session| session.last_fetch).max()
+    pub(crate) fn idle_fetch_time(&self, follower: i32, topic_partition: TopicIdPartition) -> Option<Time> {
+        let follower_sessions = self.sessions.values().filter(|session| session.follower == Some(follower));
+        follower_sessions.filter(|session| session.is_idle(topic_partition)).map(|session| session.last_fetch).max()
     }
 
     /// Whether any of the session's partitions changed since it was last read.
@@ -101,11 +101,13 @@ impl FetchSessions {
         let session = self.attached.remove(&connection).and_then(|id| self.sessions.get_mut(&id));
         let Some(session) = session else { return Vec::new() };
         let idle: Vec<TopicIdPartition> = session.idle().collect();
-        for place in &idle {
-            session.wake(*place);
+        for topic_partition in &idle {
+            session.wake(*topic_partition);
         }
         let (follower, at) = (session.follower, session.last_fetch);
-        idle.into_iter().filter_map(|place| follower.map(|follower| (place, follower, at))).collect()
+        idle.into_iter()
+            .filter_map(|topic_partition| follower.map(|follower| (topic_partition, follower, at)))
+            .collect()
     }
 
     /// Removes and returns a session, so that the caller can mark its idle partitions as caught up at its last fetch.
@@ -156,22 +158,26 @@ impl FetchSessions {
             return Some(oldest.id);
         }
         let rank = |session: &Session| (session.follower.is_some(), session.len(), session.id);
-        let safe = |session: &&Session| now.millis_since(session.created) <= MIN_EVICTION_MS;
-        let by_followers = self.sessions.values().filter(|session| session.follower.is_none() || !safe(session));
-        let by_all = self.sessions.values().filter(|session| !safe(session));
+        let is_protected = |session: &&Session| now.millis_since(session.created) <= MIN_EVICTION_MS;
+        let evictable_by_follower =
+            self.sessions.values().filter(|session| session.follower.is_none() || !is_protected(session));
+        let evictable = self.sessions.values().filter(|session| !is_protected(session));
         let eviction_candidate =
-            if privileged { by_followers.min_by_key(|s| rank(s)) } else { by_all.min_by_key(|s| rank(s)) }?;
-        let (privileged_too, length, _) = rank(eviction_candidate);
-        ((privileged_too, length) < (privileged, size)).then_some(eviction_candidate.id)
+            if privileged { evictable_by_follower.min_by_key(|s| rank(s)) } else { evictable.min_by_key(|s| rank(s)) }?;
+        let (is_privileged, length, _) = rank(eviction_candidate);
+        ((is_privileged, length) < (privileged, size)).then_some(eviction_candidate.id)
     }
 
     /// Marks a partition as changed. Returns the followers for which it was idle, with their last fetch times.
-    pub(crate) fn wake(&mut self, place: TopicIdPartition) -> Vec<(i32, Time)> {
+    pub(crate) fn wake(&mut self, topic_partition: TopicIdPartition) -> Vec<(i32, Time)> {
         let mut idle_followers = Vec::new();
         for id in self.attached.values() {
-            let Some(session) = self.sessions.get_mut(id).filter(|session| session.holds(place)) else { continue };
+            let Some(session) = self.sessions.get_mut(id).filter(|session| session.contains_partition(topic_partition))
+            else {
+                continue;
+            };
             self.woken.insert(session.id);
-            if session.wake(place) {
+            if session.wake(topic_partition) {
                 idle_followers.extend(session.follower.map(|follower| (follower, session.last_fetch)));
             }
         }

@@ -16,15 +16,15 @@ use std::collections::BTreeMap;
 
 /// A session's state for one partition (`CachedPartition`).
 #[derive(Clone, Debug)]
-pub(crate) struct Cached {
+pub(crate) struct CachedPartition {
     /// The most recent fetch parameters.
-    pub(crate) wanted: FetchPartition,
+    pub(crate) fetch_params: FetchPartition,
     /// Whether its topic was ever known here.
     known: bool,
     /// The high watermark and log start offset last sent to the fetcher; `None` after an error.
     last_sent: Option<(i64, i64)>,
     /// The position in the read order. A partition that returned records moves to the end.
-    turn: u64,
+    order_key: u64,
 }
 
 /// One fetcher's session.
@@ -38,10 +38,10 @@ pub(crate) struct Session {
     created: Time,
     /// When its last request came.
     pub(crate) last_fetch: Time,
-    partitions: BTreeMap<TopicIdPartition, Cached>,
+    partitions: BTreeMap<TopicIdPartition, CachedPartition>,
     /// The partitions that are not idle, in read order.
     active: BTreeMap<u64, TopicIdPartition>,
-    next_turn: u64,
+    next_order_key: u64,
 }
 
 /// The epoch after `epoch` (`FetchMetadata.nextEpoch`). It wraps to 1, because 0 means a full fetch.
@@ -56,92 +56,100 @@ pub(crate) fn next_epoch(epoch: i32) -> i32 {
 impl Session {
     fn new(id: i32, follower: Option<i32>, now: Time) -> Session {
         let (partitions, active) = (BTreeMap::new(), BTreeMap::new());
-        Session { id, epoch: 1, follower, created: now, last_fetch: now, partitions, active, next_turn: 0 }
+        Session { id, epoch: 1, follower, created: now, last_fetch: now, partitions, active, next_order_key: 0 }
     }
 
     pub(crate) fn is_empty(&self) -> bool {
         self.partitions.is_empty()
     }
 
-    pub(crate) fn holds(&self, place: TopicIdPartition) -> bool {
-        self.partitions.contains_key(&place)
+    pub(crate) fn contains_partition(&self, topic_partition: TopicIdPartition) -> bool {
+        self.partitions.contains_key(&topic_partition)
     }
 
     /// The idle partitions.
     pub(crate) fn idle(&self) -> impl Iterator<Item = TopicIdPartition> {
-        self.partitions.iter().filter(|(_, cached)| !self.active.contains_key(&cached.turn)).map(|(place, _)| *place)
+        self.partitions
+            .iter()
+            .filter(|(_, cached)| !self.active.contains_key(&cached.order_key))
+            .map(|(topic_partition, _)| *topic_partition)
     }
 
     /// Whether a partition is idle.
-    pub(crate) fn is_idle(&self, place: TopicIdPartition) -> bool {
-        self.partitions.get(&place).is_some_and(|cached| !self.active.contains_key(&cached.turn))
+    pub(crate) fn is_idle(&self, topic_partition: TopicIdPartition) -> bool {
+        self.partitions.get(&topic_partition).is_some_and(|cached| !self.active.contains_key(&cached.order_key))
     }
 
     /// The partitions to read, in order, each with whether its topic was ever known.
     pub(crate) fn active(&self) -> Vec<(TopicIdPartition, FetchPartition, bool)> {
-        let wanted = |place: &TopicIdPartition| {
-            let cached = self.partitions.get(place)?;
-            Some((*place, cached.wanted.clone(), cached.known))
+        let fetch_params = |topic_partition: &TopicIdPartition| {
+            let cached = self.partitions.get(topic_partition)?;
+            Some((*topic_partition, cached.fetch_params.clone(), cached.known))
         };
-        self.active.values().filter_map(wanted).collect()
+        self.active.values().filter_map(fetch_params).collect()
     }
 
     /// Adds or updates a partition from a request and marks it active. `known` is whether its topic is in the metadata.
-    pub(crate) fn update_partition(&mut self, place: TopicIdPartition, wanted: FetchPartition, known: bool) {
-        let turn = self.next_turn;
-        let cached = self.partitions.entry(place).or_insert_with(|| {
-            self.next_turn += 1;
-            Cached { wanted: wanted.clone(), known, last_sent: None, turn }
+    pub(crate) fn update_partition(
+        &mut self,
+        topic_partition: TopicIdPartition,
+        fetch_params: FetchPartition,
+        known: bool,
+    ) {
+        let order_key = self.next_order_key;
+        let cached = self.partitions.entry(topic_partition).or_insert_with(|| {
+            self.next_order_key += 1;
+            CachedPartition { fetch_params: fetch_params.clone(), known, last_sent: None, order_key }
         });
-        let continues = cached.wanted.current_leader_epoch == wanted.current_leader_epoch
-            && cached.wanted.fetch_offset <= wanted.fetch_offset;
+        let continues = cached.fetch_params.current_leader_epoch == fetch_params.current_leader_epoch
+            && cached.fetch_params.fetch_offset <= fetch_params.fetch_offset;
         if !continues {
             // A fetcher that rewinds or changes leader epoch may have discarded the last response.
             cached.last_sent = None;
         }
-        cached.wanted = wanted;
+        cached.fetch_params = fetch_params;
         cached.known |= known;
-        self.active.insert(cached.turn, place);
+        self.active.insert(cached.order_key, topic_partition);
     }
 
-    pub(crate) fn forget(&mut self, place: TopicIdPartition) {
-        if let Some(cached) = self.partitions.remove(&place) {
-            self.active.remove(&cached.turn);
+    pub(crate) fn remove_partition(&mut self, topic_partition: TopicIdPartition) {
+        if let Some(cached) = self.partitions.remove(&topic_partition) {
+            self.active.remove(&cached.order_key);
         }
     }
 
     /// Marks a partition active. Returns true if it was idle.
-    fn wake(&mut self, place: TopicIdPartition) -> bool {
-        let Some(cached) = self.partitions.get(&place) else { return false };
-        self.active.insert(cached.turn, place).is_none()
+    fn wake(&mut self, topic_partition: TopicIdPartition) -> bool {
+        let Some(cached) = self.partitions.get(&topic_partition) else { return false };
+        self.active.insert(cached.order_key, topic_partition).is_none()
     }
 
     /// Whether the response must include this partition (`CachedPartition.maybeUpdateResponseData`).
-    pub(crate) fn has_changes(&self, place: TopicIdPartition, row: &PartitionData) -> bool {
-        let last_sent = self.partitions.get(&place).and_then(|cached| cached.last_sent);
-        !is_quiet(row) || last_sent != Some((row.high_watermark, row.log_start_offset))
+    pub(crate) fn has_changes(&self, topic_partition: TopicIdPartition, row: &PartitionData) -> bool {
+        let last_sent = self.partitions.get(&topic_partition).and_then(|cached| cached.last_sent);
+        !is_empty_response(row) || last_sent != Some((row.high_watermark, row.log_start_offset))
     }
 
     /// Records the offsets sent for a partition, and moves it to the end of the read order if it returned records.
-    pub(crate) fn mark_sent(&mut self, place: TopicIdPartition, row: &PartitionData) {
-        let Some(cached) = self.partitions.get_mut(&place) else { return };
+    pub(crate) fn mark_sent(&mut self, topic_partition: TopicIdPartition, row: &PartitionData) {
+        let Some(cached) = self.partitions.get_mut(&topic_partition) else { return };
         cached.known |= row.error_code == 0;
         cached.last_sent = (row.error_code == 0).then_some((row.high_watermark, row.log_start_offset));
         if row.records.as_ref().is_some_and(|records| !records.is_empty()) {
-            self.active.remove(&cached.turn);
-            cached.turn = self.next_turn;
-            self.next_turn += 1;
-            self.active.insert(cached.turn, place);
+            self.active.remove(&cached.order_key);
+            cached.order_key = self.next_order_key;
+            self.next_order_key += 1;
+            self.active.insert(cached.order_key, topic_partition);
         }
     }
 
     /// Marks a partition idle, unless it has changes to send.
-    pub(crate) fn mark_idle(&mut self, place: TopicIdPartition, row: &PartitionData) {
-        if self.has_changes(place, row) {
+    pub(crate) fn mark_idle(&mut self, topic_partition: TopicIdPartition, row: &PartitionData) {
+        if self.has_changes(topic_partition, row) {
             return;
         }
-        if let Some(cached) = self.partitions.get(&place) {
-            self.active.remove(&cached.turn);
+        if let Some(cached) = self.partitions.get(&topic_partition) {
+            self.active.remove(&cached.order_key);
         }
     }
 
@@ -152,7 +160,7 @@ impl Session {
 }
 
 /// Whether the partition has no records, error, preferred read replica or diverging epoch.
-fn is_quiet(row: &PartitionData) -> bool {
+fn is_empty_response(row: &PartitionData) -> bool {
     row.error_code == 0
         && row.records.as_ref().is_none_or(|records| records.is_empty())
         && row.preferred_read_replica.0 < 0

@@ -5,7 +5,7 @@ use bytes::Bytes;
 use ottla_wire::{BrokerId, ErrorCode, Uuid, messages::FetchRequest};
 use ottla_world::{Ids, Rng};
 
-fn place(n: i32) -> TopicIdPartition {
+fn topic_partition(n: i32) -> TopicIdPartition {
     (Uuid::from_u128(7), n)
 }
 
@@ -59,7 +59,8 @@ fn slots_go_to_followers_and_to_larger_sessions() {
         let (mut sessions, mut rng) = (FetchSessions::new(1), Rng::new(1));
         let (old, _) = sessions.begin(&mut rng, follower, size, Time::ZERO);
         let session = sessions.get_mut(old).unwrap();
-        (0..i32::try_from(size).unwrap()).for_each(|n| session.update_partition(place(n), fetch_partition(n, 0), true));
+        (0..i32::try_from(size).unwrap())
+            .for_each(|n| session.update_partition(topic_partition(n), fetch_partition(n, 0), true));
         let (new, evicted) = sessions.begin(&mut rng, newcomer, new_size, Time::from_millis(secs * 1000));
         assert_eq!((new != NO_SESSION, evicted.is_some()), (expected, expected), "{what}");
         assert_eq!(sessions.get_mut(old).is_some(), !expected, "{what}");
@@ -74,44 +75,44 @@ fn slots_go_to_followers_and_to_larger_sessions() {
 #[test]
 fn only_changes_are_sent_and_unchanged_partitions_go_idle() {
     let mut session = Session::new(1, Some(2), Time::ZERO);
-    (0..3).for_each(|n| session.update_partition(place(n), fetch_partition(n, 0), true));
+    (0..3).for_each(|n| session.update_partition(topic_partition(n), fetch_partition(n, 0), true));
     for n in 0..3 {
-        assert!(session.has_changes(place(n), &row(0, b"")), "said for the first time");
-        session.mark_sent(place(n), &row(0, b""));
-        assert!(!session.has_changes(place(n), &row(0, b"")));
-        session.mark_idle(place(n), &row(0, b""));
+        assert!(session.has_changes(topic_partition(n), &row(0, b"")), "said for the first time");
+        session.mark_sent(topic_partition(n), &row(0, b""));
+        assert!(!session.has_changes(topic_partition(n), &row(0, b"")));
+        session.mark_idle(topic_partition(n), &row(0, b""));
     }
     assert!(session.active().is_empty());
     let error = row(-1, b"").with_error_code(3);
-    for news in [row(1, b""), row(0, b"x"), error.clone(), row(0, b"").with_log_start_offset(1)] {
-        assert!(session.has_changes(place(0), &news), "{news:?}");
+    for change in [row(1, b""), row(0, b"x"), error.clone(), row(0, b"").with_log_start_offset(1)] {
+        assert!(session.has_changes(topic_partition(0), &change), "{change:?}");
     }
     // After an error, the offsets are sent again.
-    session.mark_sent(place(0), &error);
-    assert!(session.has_changes(place(0), &row(0, b"")));
+    session.mark_sent(topic_partition(0), &error);
+    assert!(session.has_changes(topic_partition(0), &row(0, b"")));
     // A changed partition wakes only once and stays active.
-    assert!(session.wake(place(1)) && !session.wake(place(1)) && !session.wake(place(9)));
-    session.mark_idle(place(1), &row(5, b""));
+    assert!(session.wake(topic_partition(1)) && !session.wake(topic_partition(1)) && !session.wake(topic_partition(9)));
+    session.mark_idle(topic_partition(1), &row(5, b""));
     assert_eq!(session.active().len(), 1, "there is news of it");
 }
 
 #[test]
 fn partition_that_returned_records_is_read_last() {
     let mut session = Session::new(1, None, Time::ZERO);
-    (0..3).for_each(|n| session.update_partition(place(n), fetch_partition(n, 0), true));
-    session.mark_sent(place(0), &row(1, b"x"));
-    let order: Vec<i32> = session.active().iter().map(|(place, ..)| place.1).collect();
+    (0..3).for_each(|n| session.update_partition(topic_partition(n), fetch_partition(n, 0), true));
+    session.mark_sent(topic_partition(0), &row(1, b"x"));
+    let order: Vec<i32> = session.active().iter().map(|(topic_partition, ..)| topic_partition.1).collect();
     assert_eq!(order, [1, 2, 0]);
-    session.forget(place(2));
-    session.update_partition(place(2), fetch_partition(2, 0), true);
-    let order: Vec<i32> = session.active().iter().map(|(place, ..)| place.1).collect();
+    session.remove_partition(topic_partition(2));
+    session.update_partition(topic_partition(2), fetch_partition(2, 0), true);
+    let order: Vec<i32> = session.active().iter().map(|(topic_partition, ..)| topic_partition.1).collect();
     assert_eq!(order, [1, 0, 2]);
     // A fetcher that rewinds is sent the offsets again.
-    session.mark_sent(place(1), &row(1, b""));
-    session.update_partition(place(1), fetch_partition(1, 4), true);
-    assert!(!session.has_changes(place(1), &row(1, b"")));
-    session.update_partition(place(1), fetch_partition(1, 2), true);
-    assert!(session.has_changes(place(1), &row(1, b"")));
+    session.mark_sent(topic_partition(1), &row(1, b""));
+    session.update_partition(topic_partition(1), fetch_partition(1, 4), true);
+    assert!(!session.has_changes(topic_partition(1), &row(1, b"")));
+    session.update_partition(topic_partition(1), fetch_partition(1, 2), true);
+    assert!(session.has_changes(topic_partition(1), &row(1, b"")));
 }
 
 #[test]
@@ -122,18 +123,18 @@ fn detached_sessions_stay_active_and_are_not_woken() {
     let [first, second] = [ids.connection(), ids.connection()];
     sessions.attach(first, id);
     let session = sessions.get_mut(id).unwrap();
-    session.update_partition(place(0), fetch_partition(0, 0), true);
-    session.mark_sent(place(0), &row(0, b""));
-    session.mark_idle(place(0), &row(0, b""));
-    assert!(sessions.wake(place(1)).is_empty() && !sessions.is_woken(id));
+    session.update_partition(topic_partition(0), fetch_partition(0, 0), true);
+    session.mark_sent(topic_partition(0), &row(0, b""));
+    session.mark_idle(topic_partition(0), &row(0, b""));
+    assert!(sessions.wake(topic_partition(1)).is_empty() && !sessions.is_woken(id));
     // Its connection is gone: the follower was caught up at its last fetch.
-    assert_eq!(sessions.detach(first), [(place(0), 2, Time::from_millis(7))]);
+    assert_eq!(sessions.detach(first), [(topic_partition(0), 2, Time::from_millis(7))]);
     assert_eq!(sessions.get_mut(id).unwrap().active().len(), 1);
-    assert!(sessions.wake(place(0)).is_empty() && !sessions.is_woken(id));
+    assert!(sessions.wake(topic_partition(0)).is_empty() && !sessions.is_woken(id));
     // The session resumes on another connection.
     sessions.attach(second, id);
-    sessions.get_mut(id).unwrap().mark_idle(place(0), &row(0, b""));
-    assert_eq!(sessions.wake(place(0)), [(2, Time::from_millis(7))]);
+    sessions.get_mut(id).unwrap().mark_idle(topic_partition(0), &row(0, b""));
+    assert_eq!(sessions.wake(topic_partition(0)), [(2, Time::from_millis(7))]);
     assert!(sessions.is_woken(id));
     assert!(sessions.detach(first).is_empty());
 }

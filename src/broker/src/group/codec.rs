@@ -1,5 +1,5 @@
-//! Reads and writes record fields in Kafka's classic and flexible encodings. Truncated or invalid input returns an error and
-//! never panics.
+//! Reads and writes record fields in Kafka's classic and flexible encodings. Reading truncated or invalid input returns an
+//! error. Writing cannot fail; `put_string` truncates a string that is too long.
 
 use bytes::{Buf, BufMut, Bytes, BytesMut};
 use ottla_wire::Uuid;
@@ -172,14 +172,14 @@ pub(crate) fn put_list<T>(out: &mut BytesMut, items: impl ExactSizeIterator<Item
 pub(crate) fn get_list<T>(from: &mut Bytes, mut get: impl FnMut(&mut Bytes) -> Read<T>) -> Read<Vec<T>> {
     let count = get_varint(from)?.saturating_sub(1);
     // The count is untrusted, so do not preallocate.
-    let mut all = Vec::new();
+    let mut items = Vec::new();
     for _ in 0..count {
         if from.is_empty() {
             return Err(RecordError::Truncated);
         }
-        all.push(get(from)?);
+        items.push(get(from)?);
     }
-    Ok(all)
+    Ok(items)
 }
 
 /// Writes the tagged fields that end a structure: either tag 0 or none.

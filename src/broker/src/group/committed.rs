@@ -37,11 +37,11 @@ pub(crate) struct Offsets {
 
 impl Offsets {
     /// Stores an offset, or removes it for a tombstone.
-    pub(crate) fn replay(&mut self, group: &str, place: (String, i32), committed: Option<Committed>) {
+    pub(crate) fn replay(&mut self, group: &str, topic_partition: (String, i32), committed: Option<Committed>) {
         if let Some(committed) = committed {
-            self.by_group.entry(group.to_owned()).or_default().insert(place, committed);
+            self.by_group.entry(group.to_owned()).or_default().insert(topic_partition, committed);
         } else if let Some(offsets) = self.by_group.get_mut(group) {
-            offsets.remove(&place);
+            offsets.remove(&topic_partition);
             if offsets.is_empty() {
                 self.by_group.remove(group);
             }

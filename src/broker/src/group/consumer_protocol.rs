@@ -12,15 +12,15 @@ type TopicPartitions = Vec<(String, Vec<i32>)>;
 
 /// A subscription (`ConsumerProtocolSubscription`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Subscribed {
+pub(crate) struct ProtocolSubscription {
     pub(crate) topics: Vec<String>,
     /// The partitions that the member currently owns.
     pub(crate) owned: TopicPartitions,
     pub(crate) rack_id: Option<String>,
 }
 
-impl Subscribed {
-    pub(crate) fn read(bytes: &Bytes) -> Result<Subscribed, RecordError> {
+impl ProtocolSubscription {
+    pub(crate) fn read(bytes: &Bytes) -> Result<ProtocolSubscription, RecordError> {
         let from = &mut bytes.clone();
         let version = get_i16(from)?;
         let topics = list(from, get_string)?;
@@ -30,7 +30,7 @@ impl Subscribed {
             get_i32(from)?;
         }
         let rack_id = if version >= 3 { get_nullable(from)?.filter(|rack| !rack.is_empty()) } else { None };
-        Ok(Subscribed { topics, owned, rack_id })
+        Ok(ProtocolSubscription { topics, owned, rack_id })
     }
 }
 

@@ -19,7 +19,7 @@ pub(crate) struct Decision {
     /// To be sent once the records are committed; at once if there are none.
     pub(crate) replies: Vec<(RequestId, ResponseKind)>,
     /// A follow-up action to run when the write commits or fails.
-    pub(crate) ticket: Option<AfterWrite>,
+    pub(crate) after_write: Option<AfterWrite>,
     /// Messages for `server.log`, in Kafka's wording.
     pub(crate) log: Vec<String>,
 }
@@ -40,17 +40,22 @@ pub(crate) enum AfterWrite {
 pub(super) struct Outcome {
     pub(super) records: Vec<GroupRecord>,
     pub(super) replies: Vec<(RequestId, ResponseKind)>,
-    pub(super) ticket: Option<AfterWrite>,
+    pub(super) after_write: Option<AfterWrite>,
     pub(super) log: Vec<String>,
     /// Members that were removed for missing a deadline.
-    pub(super) late: Vec<MemberFact>,
+    pub(super) missed_deadlines: Vec<MemberFact>,
 }
 
 impl Outcome {
     /// Records that a member missed a deadline.
     pub(super) fn note_missed_deadline(&mut self, group: &str, member: &str, missed: MissedDeadline, allowed_ms: i32) {
         let allowed_ms = u64::try_from(allowed_ms).unwrap_or(0);
-        self.late.push(MemberFact { group: group.to_owned(), member: member.to_owned(), missed, allowed_ms });
+        self.missed_deadlines.push(MemberFact {
+            group: group.to_owned(),
+            member: member.to_owned(),
+            missed,
+            allowed_ms,
+        });
     }
 
     pub(super) fn reply(&mut self, id: RequestId, response: ResponseKind) {
@@ -59,8 +64,8 @@ impl Outcome {
 
     /// Converts this into a decision for a partition of `__consumer_offsets`, or `None` if there is nothing to do.
     pub(super) fn decision(self, partition: i32) -> Option<Decision> {
-        let Outcome { records, replies, ticket, log, .. } = self;
-        let something = !records.is_empty() || !replies.is_empty() || !log.is_empty();
-        something.then_some(Decision { partition, records, replies, ticket, log })
+        let Outcome { records, replies, after_write, log, .. } = self;
+        let has_effects = !records.is_empty() || !replies.is_empty() || !log.is_empty();
+        has_effects.then_some(Decision { partition, records, replies, after_write, log })
     }
 }

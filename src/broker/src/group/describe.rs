@@ -42,7 +42,7 @@ impl GroupCoordinator {
     }
 
     /// Sorts groups for a describe response, with empty IDs first.
-    pub(super) fn to_describe<'a>(&self, groups: &'a [GroupId]) -> Vec<&'a GroupId> {
+    pub(super) fn describe_order<'a>(&self, groups: &'a [GroupId]) -> Vec<&'a GroupId> {
         let (nameless, named): (Vec<&GroupId>, Vec<&GroupId>) = groups.iter().partition(|id| id.is_empty());
         nameless.into_iter().chain(self.by_partition(named)).collect()
     }
@@ -65,10 +65,10 @@ impl GroupCoordinator {
             order_as_timeline(&mut groups, |(id, _)| string_hash(id));
             groups
         });
-        let shown = groups
+        let matching = groups
             .filter(|(_, g)| allows(&r.states_filter, g.state_name()) && allows(&r.types_filter, g.kind().name()));
-        let response = ListGroupsResponse::default().with_groups(shown.map(row).collect());
-        Self::answer(0, ctx.id, ResponseKind::ListGroups(response))
+        let response = ListGroupsResponse::default().with_groups(matching.map(row).collect());
+        Self::respond(0, ctx.id, ResponseKind::ListGroups(response))
     }
 
     pub(super) fn describe(&mut self, ctx: &RequestContext<'_>, r: &DescribeGroupsRequest) -> Vec<Decision> {
@@ -91,7 +91,7 @@ impl GroupCoordinator {
         };
         let groups = self.by_partition(&r.groups).into_iter().map(row).collect();
         let response = DescribeGroupsResponse::default().with_groups(groups);
-        Self::answer(0, ctx.id, ResponseKind::DescribeGroups(response))
+        Self::respond(0, ctx.id, ResponseKind::DescribeGroups(response))
     }
 
     pub(super) fn describe_consumer_groups(
@@ -119,9 +119,9 @@ impl GroupCoordinator {
                 .with_error_message(text.as_deref().map(str_bytes))
                 .with_authorized_operations(i32::MIN)
         };
-        let groups = self.to_describe(&r.group_ids).into_iter().map(row).collect();
+        let groups = self.describe_order(&r.group_ids).into_iter().map(row).collect();
         let response = ConsumerGroupDescribeResponse::default().with_groups(groups);
-        Self::answer(0, ctx.id, ResponseKind::ConsumerGroupDescribe(response))
+        Self::respond(0, ctx.id, ResponseKind::ConsumerGroupDescribe(response))
     }
 
     /// Handles DeleteGroups. Share partition state is deleted before the groups.
@@ -147,11 +147,12 @@ impl GroupCoordinator {
                 Ok((_, group)) if group.check_delete().is_err() => ErrorCode::NonEmptyGroup,
                 Ok((shard, group)) => {
                     let offsets = shard.offsets.for_group(id);
-                    let pending = shard.pending.for_group(id).filter(|place| !offsets.contains_key(*place));
+                    let pending =
+                        shard.pending.for_group(id).filter(|topic_partition| !offsets.contains_key(*topic_partition));
                     let offsets = offsets.keys().chain(pending);
-                    let all = records.entry(self.partition_for(id)).or_default();
-                    all.extend(offsets.map(|(topic, p)| GroupRecord::offset_tombstone(id, topic, *p)));
-                    all.extend(group.tombstones());
+                    let tombstones = records.entry(self.partition_for(id)).or_default();
+                    tombstones.extend(offsets.map(|(topic, p)| GroupRecord::offset_tombstone(id, topic, *p)));
+                    tombstones.extend(group.tombstones());
                     ErrorCode::None
                 }
                 Err(error) => error,
@@ -159,12 +160,17 @@ impl GroupCoordinator {
             rows.push(DeletableGroupResult::default().with_group_id(id.clone()).with_error_code(error.code()));
         }
         let response = ResponseKind::DeleteGroups(DeleteGroupsResponse::default().with_results(rows));
-        let decision =
-            |(partition, records)| Decision { partition, records, replies: Vec::new(), ticket: None, log: Vec::new() };
+        let decision = |(partition, records)| Decision {
+            partition,
+            records,
+            replies: Vec::new(),
+            after_write: None,
+            log: Vec::new(),
+        };
         let mut decisions: Vec<Decision> = records.into_iter().map(decision).collect();
         match decisions.last_mut() {
             Some(last) => last.replies.push((request, response)),
-            None => return Self::answer(0, request, response),
+            None => return Self::respond(0, request, response),
         }
         decisions
     }

@@ -1,8 +1,8 @@
 //! Runs group timers and removes expired offsets.
 
 use super::{
-    Clock, Decision, GroupCoordinator, StepContext, TopicLookup, config::GroupConfig, consumer::step::Step,
-    decision::Outcome, kinds::Group, record::GroupRecord, shard::Shard, share::ShareStep, timers::Due,
+    Clock, Decision, GroupCoordinator, TopicLookup, UpdateContext, config::GroupConfig, consumer::step::GroupUpdate,
+    decision::Outcome, kinds::Group, record::GroupRecord, shard::Shard, share::ShareGroupUpdate, timers::TimerKind,
 };
 use ottla_fact::MemberFact;
 use ottla_world::Time;
@@ -11,33 +11,33 @@ use std::collections::BTreeSet;
 impl GroupCoordinator {
     /// The earliest timer deadline.
     pub(crate) fn next_deadline(&self) -> Option<Time> {
-        let of_shard = |s: &Shard| {
-            let of_groups = s.groups.values().filter_map(|group| group.next_deadline());
-            of_groups.chain(s.timers.next()).chain(s.next_cleanup).min()
+        let for_shard = |s: &Shard| {
+            let group_deadlines = s.groups.values().filter_map(|group| group.next_deadline());
+            group_deadlines.chain(s.timers.next()).chain(s.next_cleanup).min()
         };
-        self.shards.values().filter_map(of_shard).min()
+        self.shards.values().filter_map(for_shard).min()
     }
 
-    /// Runs expired timers, and adds members that missed a deadline to `late`.
+    /// Runs expired timers, and adds members that missed a deadline to `missed_deadlines`.
     pub(crate) fn on_timer(
         &mut self,
         (now, wall_ms): (Time, i64),
         topics: &dyn TopicLookup,
-        late: &mut Vec<MemberFact>,
+        missed_deadlines: &mut Vec<MemberFact>,
     ) -> Vec<Decision> {
         let (clock, mut decisions) = (Clock { now, wall_ms }, Vec::new());
-        let env = StepContext { clock, topics, config: &self.config };
+        let env = UpdateContext { clock, topics, config: &self.config };
         for (&partition, shard) in &mut self.shards {
             for group in shard.groups.values_mut() {
                 let mut out = Outcome::default();
                 group.expire(clock, &self.config, &mut out);
-                late.append(&mut out.late);
+                missed_deadlines.append(&mut out.missed_deadlines);
                 decisions.extend(out.decision(partition));
             }
             if let Some((id, member, due)) = shard.timers.take_due(now)
                 && let Some(mut out) = shard.on_timeout(env, partition, &id, &member, due)
             {
-                late.append(&mut out.late);
+                missed_deadlines.append(&mut out.missed_deadlines);
                 decisions.extend(out.decision(partition));
             }
             if shard.next_cleanup.is_some_and(|at| at <= now) {
@@ -51,15 +51,16 @@ impl GroupCoordinator {
 
     /// Deletes the committed offsets of deleted topics (`onPartitionsDeleted`).
     pub(crate) fn topics_deleted(&self, topics: &BTreeSet<String>) -> Vec<Decision> {
-        let of_shard = |(&partition, shard): (&i32, &Shard)| {
+        let for_shard = |(&partition, shard): (&i32, &Shard)| {
             let mut records = Vec::new();
             for (group, offsets) in shard.offsets.groups() {
-                let gone = offsets.keys().filter(|(topic, _)| topics.contains(topic));
-                records.extend(gone.map(|(topic, partition)| GroupRecord::offset_tombstone(group, topic, *partition)));
+                let removed = offsets.keys().filter(|(topic, _)| topics.contains(topic));
+                records
+                    .extend(removed.map(|(topic, partition)| GroupRecord::offset_tombstone(group, topic, *partition)));
             }
             Outcome { records, ..Outcome::default() }.decision(partition)
         };
-        self.shards.iter().filter_map(of_shard).collect()
+        self.shards.iter().filter_map(for_shard).collect()
     }
 }
 
@@ -67,22 +68,22 @@ impl Shard {
     /// Handles a consumer or share group timer. The group may no longer exist.
     fn on_timeout(
         &mut self,
-        env: StepContext<'_>,
+        env: UpdateContext<'_>,
         partition: i32,
         id: &str,
         member: &str,
-        due: Due,
+        due: TimerKind,
     ) -> Option<Outcome> {
         let group = match self.groups.get(id)? {
             Group::Consumer(group) => group,
             Group::Share(group) => {
-                let mut step = ShareStep::for_group(env, group);
+                let mut step = ShareGroupUpdate::for_group(env, group);
                 step.on_timeout(member);
                 return Some(step.finish());
             }
             Group::Classic(_) => return None,
         };
-        let mut step = Step::for_group(env, group);
+        let mut step = GroupUpdate::for_group(env, group);
         step.on_timeout(partition, member, due);
         let (out, timers) = step.finish();
         timers.into_iter().for_each(|change| self.timers.apply(id, change, env.clock.now));
@@ -96,7 +97,7 @@ impl Shard {
             let (offsets, before) = (self.offsets.for_group(id), records.len());
             for ((topic, partition), committed) in offsets {
                 let is_pending = self.pending.has(id, &(topic.clone(), *partition));
-                if !is_pending && !group.is_subscribed(topic) && group.is_outdated(committed, wall_ms, config) {
+                if !is_pending && !group.is_subscribed(topic) && group.is_offset_expired(committed, wall_ms, config) {
                     records.push(GroupRecord::offset_tombstone(id, topic, *partition));
                 }
             }

@@ -86,16 +86,16 @@ impl Group {
     }
 
     /// Whether an offset has expired (`offsetExpirationCondition`).
-    pub(super) fn is_outdated(&self, committed: &Committed, wall_ms: i64, config: &GroupConfig) -> bool {
-        let counts_from = match self {
-            Group::Classic(group) => group.retention_counts_from(committed),
+    pub(super) fn is_offset_expired(&self, committed: &Committed, wall_ms: i64, config: &GroupConfig) -> bool {
+        let start_ms = match self {
+            Group::Classic(group) => group.retention_start_ms(committed),
             Group::Consumer(_) => Some(committed.timestamp_ms),
             Group::Share(_) => None,
         };
-        let Some(counts_from) = counts_from else { return false };
+        let Some(start_ms) = start_ms else { return false };
         match committed.expire_timestamp_ms {
             Some(expires) => wall_ms >= expires,
-            None => wall_ms.saturating_sub(counts_from) >= config.offsets_retention_ms,
+            None => wall_ms.saturating_sub(start_ms) >= config.offsets_retention_ms,
         }
     }
 
@@ -125,7 +125,7 @@ impl Group {
     }
 
     /// Fails all pending requests with `NOT_COORDINATOR`.
-    pub(super) fn abandon(mut self, out: &mut Outcome) {
+    pub(super) fn fail_pending(mut self, out: &mut Outcome) {
         match &mut self {
             Group::Classic(group) => group.fail_pending_requests(ErrorCode::NotCoordinator, out),
             Group::Consumer(_) | Group::Share(_) => {}

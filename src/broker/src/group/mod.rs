@@ -71,13 +71,13 @@ struct Clock {
 
 /// The read-only context of an operation on a group.
 #[derive(Clone, Copy)]
-struct StepContext<'a> {
+struct UpdateContext<'a> {
     clock: Clock,
     topics: &'a dyn TopicLookup,
     config: &'a GroupConfig,
 }
 
-impl StepContext<'_> {
+impl UpdateContext<'_> {
     /// Returns a group's override of a setting in milliseconds, or `default`.
     fn setting_ms(&self, group: &str, key: &str, default: i32) -> i32 {
         self.topics.group_setting(group, key).and_then(|value| value.trim().parse().ok()).unwrap_or(default)
@@ -113,14 +113,14 @@ impl GroupCoordinator {
     pub(crate) fn loaded(&mut self, partition: i32, now: Time, wall_ms: i64, topics: &dyn TopicLookup) {
         let Some(shard) = self.shards.get_mut(&partition) else { return };
         shard.next_cleanup = Some(now.plus_millis(self.config.retention_check_interval_ms));
-        shard.loaded(StepContext { clock: Clock { now, wall_ms }, topics, config: &self.config });
+        shard.loaded(UpdateContext { clock: Clock { now, wall_ms }, topics, config: &self.config });
     }
 
     /// Unloads a partition and returns error responses for its pending requests.
     pub(crate) fn unload(&mut self, partition: i32) -> Vec<(RequestId, ResponseKind)> {
         let mut out = Outcome::default();
         let groups = self.shards.remove(&partition).map(|shard| shard.groups).unwrap_or_default();
-        groups.into_values().for_each(|group| group.abandon(&mut out));
+        groups.into_values().for_each(|group| group.fail_pending(&mut out));
         out.replies
     }
 
@@ -155,7 +155,7 @@ impl GroupCoordinator {
     }
 
     /// The error for describing a streams group, since none exist here.
-    pub(crate) fn no_streams_group(&self, group: &str) -> (ErrorCode, Option<String>) {
+    pub(crate) fn streams_group_error(&self, group: &str) -> (ErrorCode, Option<String>) {
         match self.shards.get(&self.partition_for(group)) {
             _ if group.is_empty() => (ErrorCode::InvalidGroupId, None),
             None => (ErrorCode::NotCoordinator, None),
@@ -167,14 +167,22 @@ impl GroupCoordinator {
     }
 
     /// A decision that only sends a response.
-    fn answer(partition: i32, id: RequestId, response: ResponseKind) -> Vec<Decision> {
-        vec![Decision { partition, records: Vec::new(), replies: vec![(id, response)], ticket: None, log: Vec::new() }]
+    fn respond(partition: i32, id: RequestId, response: ResponseKind) -> Vec<Decision> {
+        vec![Decision {
+            partition,
+            records: Vec::new(),
+            replies: vec![(id, response)],
+            after_write: None,
+            log: Vec::new(),
+        }]
     }
 
     /// All committed offsets as (group, topic partition, offset).
     pub(crate) fn committed_offsets(&self) -> impl Iterator<Item = (&str, &(String, i32), i64)> {
         let groups = self.shards.values().flat_map(|shard| shard.offsets.groups());
-        groups.flat_map(|(id, offsets)| offsets.iter().map(|(place, at)| (id.as_str(), place, at.offset)))
+        groups.flat_map(|(id, offsets)| {
+            offsets.iter().map(|(topic_partition, at)| (id.as_str(), topic_partition, at.offset))
+        })
     }
 
     /// A group's `__consumer_offsets` partition, if this broker has finished loading it.
@@ -185,13 +193,18 @@ impl GroupCoordinator {
 
     /// Snapshots of the groups in all fully loaded shards.
     pub(crate) fn views(&self, topics: &dyn TopicLookup) -> Vec<GroupView> {
-        let of_shard = |shard: &Shard| {
+        let for_shard = |shard: &Shard| {
             let view = |(id, group): (&String, &kinds::Group)| GroupView {
-                offsets: shard.offsets.for_group(id).iter().map(|(place, c)| (place.clone(), c.offset)).collect(),
+                offsets: shard
+                    .offsets
+                    .for_group(id)
+                    .iter()
+                    .map(|(topic_partition, c)| (topic_partition.clone(), c.offset))
+                    .collect(),
                 ..group.view(topics)
             };
             shard.groups.iter().map(view).collect::<Vec<_>>()
         };
-        self.shards.values().filter(|shard| shard.is_loaded()).flat_map(of_shard).collect()
+        self.shards.values().filter(|shard| shard.is_loaded()).flat_map(for_shard).collect()
     }
 }

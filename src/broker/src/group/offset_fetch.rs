@@ -22,23 +22,25 @@ impl GroupCoordinator {
     pub(super) fn fetch_offsets(&mut self, ctx: &RequestContext<'_>, r: &OffsetFetchRequest) -> Vec<Decision> {
         if ctx.version < 8 {
             let partition = self.partition_for(&r.group_id);
-            let wanted: Option<TopicPartitions> = r
+            let requested: Option<TopicPartitions> = r
                 .topics
                 .as_ref()
-                .map(|all| all.iter().map(|t| (t.name.to_string(), t.partition_indexes.clone())).collect());
-            let response = match self.offsets_of(&r.group_id, None, wanted, r.require_stable) {
-                Ok(found) => OffsetFetchResponse::default().with_topics(found.into_iter().map(old_topic).collect()),
+                .map(|by_topic| by_topic.iter().map(|t| (t.name.to_string(), t.partition_indexes.clone())).collect());
+            let response = match self.offsets_of(&r.group_id, None, requested, r.require_stable) {
+                Ok(found) => {
+                    OffsetFetchResponse::default().with_topics(found.into_iter().map(legacy_topic_row).collect())
+                }
                 // Version 1 has no top-level error code.
                 Err(error) if ctx.version < 2 => {
                     let topic = |topic: &OffsetFetchRequestTopic| {
                         let rows = topic.partition_indexes.iter().map(|index| (*index, Err(error))).collect();
-                        old_topic(Found { topic: topic.name.to_string(), rows })
+                        legacy_topic_row(TopicOffsets { topic: topic.name.to_string(), rows })
                     };
                     OffsetFetchResponse::default().with_topics(r.topics.iter().flatten().map(topic).collect())
                 }
                 Err(error) => OffsetFetchResponse::default().with_error_code(error.code()),
             };
-            return Self::answer(partition, ctx.id, ResponseKind::OffsetFetch(response));
+            return Self::respond(partition, ctx.id, ResponseKind::OffsetFetch(response));
         }
         let mut groups = Vec::new();
         for g in &r.groups {
@@ -47,12 +49,12 @@ impl GroupCoordinator {
             let (known, unknown): (Vec<_>, Vec<_>) =
                 g.topics.iter().flatten().partition(|topic| !by_id || !topic.name.is_empty());
             let known = known.into_iter().map(|t| (t.name.to_string(), t.partition_indexes.clone()));
-            let wanted: Option<TopicPartitions> = g.topics.is_some().then(|| known.collect());
+            let requested: Option<TopicPartitions> = g.topics.is_some().then(|| known.collect());
             let row = OffsetFetchResponseGroup::default().with_group_id(g.group_id.clone());
             let member = g.member_id.as_deref().map(|id| (id, g.member_epoch));
-            groups.push(match self.offsets_of(&g.group_id, member, wanted, r.require_stable) {
+            groups.push(match self.offsets_of(&g.group_id, member, requested, r.require_stable) {
                 Ok(found) if by_id => {
-                    let row_of = |found: Found| Some((ctx.topics.topic_id(&found.topic)?, found));
+                    let row_of = |found: TopicOffsets| Some((ctx.topics.topic_id(&found.topic)?, found));
                     let known = found.into_iter().filter_map(row_of).map(|(id, row)| topic_row(row).with_topic_id(id));
                     row.with_topics(known.chain(unknown.into_iter().map(unknown_topic)).collect())
                 }
@@ -61,7 +63,7 @@ impl GroupCoordinator {
             });
         }
         let response = ResponseKind::OffsetFetch(OffsetFetchResponse::default().with_groups(groups));
-        Self::answer(0, ctx.id, response)
+        Self::respond(0, ctx.id, response)
     }
 
     /// Returns the requested offsets, or all of them. `member` is the sender's member ID and epoch. With `require_stable`,
@@ -70,45 +72,45 @@ impl GroupCoordinator {
         &self,
         group: &str,
         member: Option<(&str, i32)>,
-        wanted: Option<TopicPartitions>,
+        requested: Option<TopicPartitions>,
         require_stable: bool,
-    ) -> Result<Vec<Found>, ErrorCode> {
+    ) -> Result<Vec<TopicOffsets>, ErrorCode> {
         let shard = self.shards.get(&self.partition_for(group)).ok_or(ErrorCode::NotCoordinator)?;
         if let (Some(Group::Consumer(consumers)), Some((id, epoch))) = (shard.groups.get(group), member) {
-            consumers.may_fetch(id, epoch)?;
+            consumers.validate_fetch(id, epoch)?;
         }
         let offsets = shard.offsets.for_group(group);
-        let wanted = wanted.unwrap_or_else(|| {
-            let mut all: BTreeMap<String, Vec<i32>> = BTreeMap::new();
-            offsets.keys().for_each(|(topic, p)| all.entry(topic.clone()).or_default().push(*p));
-            all.into_iter().collect()
+        let requested = requested.unwrap_or_else(|| {
+            let mut by_topic: BTreeMap<String, Vec<i32>> = BTreeMap::new();
+            offsets.keys().for_each(|(topic, p)| by_topic.entry(topic.clone()).or_default().push(*p));
+            by_topic.into_iter().collect()
         });
         let found = |(topic, partitions): (String, Vec<i32>)| {
             let row = |index: i32| {
-                let place = (topic.clone(), index);
-                match require_stable && shard.pending.has(group, &place) {
+                let topic_partition = (topic.clone(), index);
+                match require_stable && shard.pending.has(group, &topic_partition) {
                     true => (index, Err(ErrorCode::UnstableOffsetCommit)),
-                    false => (index, Ok(offsets.get(&place).cloned())),
+                    false => (index, Ok(offsets.get(&topic_partition).cloned())),
                 }
             };
             let rows = partitions.into_iter().map(row).collect();
-            Found { topic, rows }
+            TopicOffsets { topic, rows }
         };
-        Ok(wanted.into_iter().map(found).collect())
+        Ok(requested.into_iter().map(found).collect())
     }
 }
 
-struct Found {
+struct TopicOffsets {
     topic: String,
     rows: Vec<(i32, Result<Option<Committed>, ErrorCode>)>,
 }
 
 fn unknown_topic(topic: &OffsetFetchRequestTopics) -> OffsetFetchResponseTopics {
     let rows = topic.partition_indexes.iter().map(|index| (*index, Err(ErrorCode::UnknownTopicId))).collect();
-    topic_row(Found { topic: String::new(), rows }).with_topic_id(topic.topic_id)
+    topic_row(TopicOffsets { topic: String::new(), rows }).with_topic_id(topic.topic_id)
 }
 
-fn topic_row(found: Found) -> OffsetFetchResponseTopics {
+fn topic_row(found: TopicOffsets) -> OffsetFetchResponseTopics {
     let row = |(index, committed): (i32, Result<Option<Committed>, ErrorCode>)| {
         let row = OffsetFetchResponsePartitions::default().with_partition_index(index);
         let row = row.with_error_code(committed.as_ref().err().copied().unwrap_or(ErrorCode::None).code());
@@ -124,7 +126,7 @@ fn topic_row(found: Found) -> OffsetFetchResponseTopics {
     OffsetFetchResponseTopics::default().with_name(topic_name(&found.topic)).with_partitions(rows)
 }
 
-fn old_topic(found: Found) -> OffsetFetchResponseTopic {
+fn legacy_topic_row(found: TopicOffsets) -> OffsetFetchResponseTopic {
     let row = |(index, committed): (i32, Result<Option<Committed>, ErrorCode>)| {
         let row = OffsetFetchResponsePartition::default().with_partition_index(index);
         let row = row.with_error_code(committed.as_ref().err().copied().unwrap_or(ErrorCode::None).code());

@@ -24,7 +24,7 @@ const GROUP_ID_NOT_FOUND_VERSION: i16 = 9;
 impl GroupCoordinator {
     pub(super) fn commit(&mut self, ctx: &RequestContext<'_>, r: &OffsetCommitRequest) -> Vec<Decision> {
         let partition = self.partition_for(&r.group_id);
-        let (verdict, check) = match self.may_commit(ctx, partition, r) {
+        let (validation, check) = match self.validate_commit(ctx, partition, r) {
             Ok(check) => (Ok(()), check),
             Err(error) => (Err(error), CommitCheck::All),
         };
@@ -36,11 +36,11 @@ impl GroupCoordinator {
                 let checked = match self.check_offset(ctx.topics, &topic.name, p) {
                     // The topic ID did not resolve to a name.
                     _ if topic.name.is_empty() && !topic.topic_id.is_nil() => Err(ErrorCode::UnknownTopicId),
-                    Ok(()) => verdict.and_then(|()| {
+                    Ok(()) => validation.and_then(|()| {
                         check.allows(ctx.topics.topic_id(&topic.name).unwrap_or_default(), p.partition_index)
                     }),
                     Err(error) => {
-                        Err(verdict.err().filter(|_| error != ErrorCode::UnknownTopicOrPartition).unwrap_or(error))
+                        Err(validation.err().filter(|_| error != ErrorCode::UnknownTopicOrPartition).unwrap_or(error))
                     }
                 };
                 if checked.is_ok() {
@@ -62,7 +62,7 @@ impl GroupCoordinator {
         // Unknown topics and partitions come first in the response.
         topics.sort_by_key(|topic| !topic.partitions.iter().any(|row| is_missing(row.error_code)));
         let response = ResponseKind::OffsetCommit(OffsetCommitResponse::default().with_topics(topics));
-        vec![Decision { partition, records, replies: vec![(ctx.id, response)], ticket: None, log: Vec::new() }]
+        vec![Decision { partition, records, replies: vec![(ctx.id, response)], after_write: None, log: Vec::new() }]
     }
 
     pub(super) fn check_offset(
@@ -78,7 +78,7 @@ impl GroupCoordinator {
         if units > self.config.metadata_max_units { Err(ErrorCode::OffsetMetadataTooLarge) } else { Ok(()) }
     }
 
-    fn may_commit(
+    fn validate_commit(
         &mut self,
         ctx: &RequestContext<'_>,
         partition: i32,
@@ -90,8 +90,8 @@ impl GroupCoordinator {
         }
         let generation = r.generation_id_or_member_epoch;
         match shard.groups.get_mut(&*r.group_id.0) {
-            Some(Group::Classic(group)) => group.may_commit(ctx, r).map(|()| CommitCheck::All),
-            Some(Group::Consumer(group)) => group.may_commit(&r.member_id, generation, ctx.version),
+            Some(Group::Classic(group)) => group.validate_commit(ctx, r).map(|()| CommitCheck::All),
+            Some(Group::Consumer(group)) => group.validate_commit(&r.member_id, generation, ctx.version),
             Some(Group::Share(_)) => Err(ErrorCode::GroupIdNotFound),
             // For admin clients and manually assigned consumers, the first commit creates the group.
             None if generation < 0 => Ok(CommitCheck::All),
@@ -102,17 +102,17 @@ impl GroupCoordinator {
 
     pub(super) fn delete_offsets(&mut self, ctx: &RequestContext<'_>, r: &OffsetDeleteRequest) -> Vec<Decision> {
         let partition = self.partition_for(&r.group_id);
-        let refuse = |error: ErrorCode| {
+        let reject = |error: ErrorCode| {
             let response = OffsetDeleteResponse::default().with_error_code(error.code());
-            Self::answer(partition, ctx.id, ResponseKind::OffsetDelete(response))
+            Self::respond(partition, ctx.id, ResponseKind::OffsetDelete(response))
         };
         if r.group_id.is_empty() {
-            return refuse(ErrorCode::InvalidGroupId);
+            return reject(ErrorCode::InvalidGroupId);
         }
-        let Some(shard) = self.shards.get(&partition) else { return refuse(ErrorCode::NotCoordinator) };
-        let Some(group) = shard.groups.get(&*r.group_id.0) else { return refuse(ErrorCode::GroupIdNotFound) };
+        let Some(shard) = self.shards.get(&partition) else { return reject(ErrorCode::NotCoordinator) };
+        let Some(group) = shard.groups.get(&*r.group_id.0) else { return reject(ErrorCode::GroupIdNotFound) };
         if let Err(error) = group.check_offset_delete() {
-            return refuse(error);
+            return reject(error);
         }
         let offsets = shard.offsets.for_group(&r.group_id);
         let (mut records, mut topics) = (Vec::new(), Vec::new());
@@ -141,7 +141,7 @@ impl GroupCoordinator {
         }
         topics.sort_by_key(|topic| !topic.partitions.iter().any(|row| is_missing(row.error_code)));
         let response = ResponseKind::OffsetDelete(OffsetDeleteResponse::default().with_topics(topics));
-        vec![Decision { partition, records, replies: vec![(ctx.id, response)], ticket: None, log: Vec::new() }]
+        vec![Decision { partition, records, replies: vec![(ctx.id, response)], after_write: None, log: Vec::new() }]
     }
 }
 

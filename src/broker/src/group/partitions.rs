@@ -9,8 +9,8 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(crate) type Partitions = BTreeMap<Uuid, BTreeSet<i32>>;
 
 /// Encodes each topic ID with its partitions and no tagged fields.
-pub(crate) fn put_partitions(out: &mut BytesMut, all: &Partitions) {
-    put_list(out, all.iter(), |out, (topic, partitions)| {
+pub(crate) fn put_partitions(out: &mut BytesMut, by_topic: &Partitions) {
+    put_list(out, by_topic.iter(), |out, (topic, partitions)| {
         out.put_slice(topic.as_bytes());
         put_list(out, partitions.iter(), |out, partition| out.put_i32(*partition));
         put_tag_0(out, None);

@@ -42,35 +42,41 @@ pub(super) struct PendingOffsets {
 }
 
 impl PendingOffsets {
-    fn add(&mut self, producer_id: i64, group: String, place: (String, i32), committed: Committed) {
+    fn add(&mut self, producer_id: i64, group: String, topic_partition: (String, i32), committed: Committed) {
         self.next += 1;
         let pending = Pending { committed, order: self.next, is_superseded: false };
-        self.by_producer.entry(producer_id).or_default().insert((group, place), pending);
+        self.by_producer.entry(producer_id).or_default().insert((group, topic_partition), pending);
     }
 
     /// Marks pending offsets with a sequence number below `before` as superseded.
-    pub(super) fn supersede(&mut self, group: &str, place: &(String, i32), before: u64) {
-        for pending in self.by_producer.values_mut().flat_map(|all| all.iter_mut()) {
-            let ((of, at), pending) = pending;
-            pending.is_superseded |= of == group && at == place && pending.order < before;
+    pub(super) fn supersede(&mut self, group: &str, topic_partition: &(String, i32), before: u64) {
+        for pending in self.by_producer.values_mut().flat_map(|entries| entries.iter_mut()) {
+            let ((pending_group, pending_partition), pending) = pending;
+            pending.is_superseded |=
+                pending_group == group && pending_partition == topic_partition && pending.order < before;
         }
     }
 
     /// Removes every producer's pending offset for this group and partition.
-    pub(super) fn forget(&mut self, group: &str, place: &(String, i32)) {
-        self.by_producer.values_mut().for_each(|all| all.retain(|(of, at), _| of != group || at != place));
-        self.by_producer.retain(|_, all| !all.is_empty());
+    pub(super) fn forget(&mut self, group: &str, topic_partition: &(String, i32)) {
+        self.by_producer.values_mut().for_each(|entries| {
+            entries.retain(|(pending_group, pending_partition), _| {
+                pending_group != group || pending_partition != topic_partition
+            })
+        });
+        self.by_producer.retain(|_, entries| !entries.is_empty());
     }
 
     /// Whether this group and partition have a pending offset.
-    pub(super) fn has(&self, group: &str, place: &(String, i32)) -> bool {
-        self.for_group(group).any(|at| at == place) && !mutation::is(Mutation::PendingOffsetsIgnored)
+    pub(super) fn has(&self, group: &str, topic_partition: &(String, i32)) -> bool {
+        self.for_group(group).any(|pending_partition| pending_partition == topic_partition)
+            && !mutation::is(Mutation::PendingOffsetsIgnored)
     }
 
     /// The partitions for which a group has pending offsets.
     pub(super) fn for_group(&self, group: &str) -> impl Iterator<Item = &(String, i32)> {
-        let all = self.by_producer.values().flat_map(|all| all.keys());
-        all.filter(move |(of, _)| of == group).map(|(_, at)| at)
+        let entries = self.by_producer.values().flat_map(|entries| entries.keys());
+        entries.filter(move |(pending_group, _)| pending_group == group).map(|(_, pending_partition)| pending_partition)
     }
 }
 
@@ -84,18 +90,18 @@ impl GroupCoordinator {
     ) -> (Vec<GroupRecord>, TxnOffsetCommitResponse) {
         let check = match r.group_id.is_empty() {
             true => Err(ErrorCode::InvalidGroupId),
-            false => self.may_commit_in_transaction(ctx, r),
+            false => self.validate_txn_commit(ctx, r),
         };
         let (mut records, mut topics) = (Vec::new(), Vec::new());
         for topic in &r.topics {
             let mut rows = Vec::new();
             for p in &topic.partitions {
-                let plain = as_plain(p);
+                let plain = to_non_transactional(p);
                 let topic_id = ctx.topics.topic_id(&topic.name).unwrap_or_default();
                 let checked = match self.check_offset(ctx.topics, &topic.name, &plain) {
                     Err(ErrorCode::UnknownTopicOrPartition) => Err(ErrorCode::UnknownTopicOrPartition),
                     other => check.as_ref().map_err(|error| *error).and_then(|check| {
-                        check.allows(topic_id, p.partition_index).map_err(without_epochs)?;
+                        check.allows(topic_id, p.partition_index).map_err(to_producer_error)?;
                         other
                     }),
                 };
@@ -117,7 +123,7 @@ impl GroupCoordinator {
     }
 
     /// Validates the member, but only if the producer supplied one (`validateTransactionalOffsetCommit`).
-    fn may_commit_in_transaction(
+    fn validate_txn_commit(
         &mut self,
         ctx: &RequestContext<'_>,
         r: &TxnOffsetCommitRequest,
@@ -138,13 +144,13 @@ impl GroupCoordinator {
                     .with_generation_id_or_member_epoch(r.generation_id)
                     .with_member_id(r.member_id.clone())
                     .with_group_instance_id(r.group_instance_id.clone());
-                match group.may_commit(ctx, &plain) {
+                match group.validate_commit(ctx, &plain) {
                     Ok(()) | Err(ErrorCode::RebalanceInProgress) => Ok(CommitCheck::All),
                     Err(error) => Err(error),
                 }
             }
             Some(Group::Consumer(group)) => {
-                group.may_commit(&r.member_id, r.generation_id, i16::MAX).map_err(without_epochs)
+                group.validate_commit(&r.member_id, r.generation_id, i16::MAX).map_err(to_producer_error)
             }
         }
     }
@@ -170,17 +176,17 @@ impl GroupCoordinator {
     pub(crate) fn end_transaction(&mut self, partition: i32, producer_id: i64, commit: bool) {
         let Some(shard) = self.shards.get_mut(&partition) else { return };
         let ended = shard.pending.by_producer.remove(&producer_id).unwrap_or_default();
-        for ((group, place), pending) in ended {
+        for ((group, topic_partition), pending) in ended {
             if (commit || mutation::is(Mutation::OffsetsIgnoreAbort)) && !pending.is_superseded {
-                shard.pending.supersede(&group, &place, pending.order);
-                shard.offsets.replay(&group, place, Some(pending.committed));
+                shard.pending.supersede(&group, &topic_partition, pending.order);
+                shard.offsets.replay(&group, topic_partition, Some(pending.committed));
             }
         }
     }
 }
 
 /// Converts to the non-transactional request type.
-fn as_plain(p: &TxnOffsetCommitRequestPartition) -> OffsetCommitRequestPartition {
+fn to_non_transactional(p: &TxnOffsetCommitRequestPartition) -> OffsetCommitRequestPartition {
     OffsetCommitRequestPartition::default()
         .with_partition_index(p.partition_index)
         .with_committed_offset(p.committed_offset)
@@ -189,6 +195,6 @@ fn as_plain(p: &TxnOffsetCommitRequestPartition) -> OffsetCommitRequestPartition
 }
 
 /// Maps `STALE_MEMBER_EPOCH`, which producers do not handle, to `ILLEGAL_GENERATION`.
-fn without_epochs(error: ErrorCode) -> ErrorCode {
+fn to_producer_error(error: ErrorCode) -> ErrorCode {
     if error == ErrorCode::StaleMemberEpoch { ErrorCode::IllegalGeneration } else { error }
 }

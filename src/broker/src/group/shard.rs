@@ -3,16 +3,16 @@
 //! Every committed offset belongs to an existing group, and group IDs are unique across group types.
 
 use super::{
-    RequestError, StepContext,
+    RequestError, UpdateContext,
     classic::ClassicGroup,
     committed::Offsets,
-    consumer::{ConsumerGroup, migration::check_upgrade, record::ConsumerRecord, step::Step},
+    consumer::{ConsumerGroup, migration::check_upgrade, record::ConsumerRecord, step::GroupUpdate},
     decision::Outcome,
     kinds::Group,
     pending::PendingOffsets,
     record::GroupRecord,
     share::{ShareGroup, record::ShareGroupRecord},
-    timers::{Due, TimerChange, Timers},
+    timers::{TimerChange, TimerKind, Timers},
 };
 use crate::connections::RequestId;
 use ottla_wire::{ErrorCode, ResponseKind};
@@ -54,19 +54,19 @@ impl Shard {
     }
 
     /// Starts the members' timers after loading.
-    pub(super) fn loaded(&mut self, env: StepContext<'_>) {
+    pub(super) fn loaded(&mut self, env: UpdateContext<'_>) {
         for (id, group) in &mut self.groups {
             match group {
                 Group::Classic(group) => group.members.values_mut().for_each(|member| member.renew(env.clock)),
                 Group::Share(group) => {
                     let timeout_ms = env.config.share.session_timeout_ms;
                     for member in group.members.keys() {
-                        let change = TimerChange::Start(member.clone(), Due::Session, timeout_ms);
+                        let change = TimerChange::Start(member.clone(), TimerKind::Session, timeout_ms);
                         self.timers.apply(id, change, env.clock.now);
                     }
                 }
                 Group::Consumer(group) => {
-                    let mut step = Step::for_group(env, group);
+                    let mut step = GroupUpdate::for_group(env, group);
                     step.start_timers();
                     step.finish().1.into_iter().for_each(|change| self.timers.apply(id, change, env.clock.now));
                 }
@@ -81,7 +81,7 @@ impl Shard {
 
     /// Prepares a non-empty classic group for an upgrade when a consumer protocol member joins. Its pending requests fail with
     /// `REBALANCE_IN_PROGRESS`, so that their senders rejoin.
-    pub(super) fn prepare_upgrade(&mut self, id: &str, env: StepContext<'_>) -> Result<Replies, RequestError> {
+    pub(super) fn prepare_upgrade(&mut self, id: &str, env: UpdateContext<'_>) -> Result<Replies, RequestError> {
         let mut out = Outcome::default();
         if let Some(group) = self.classic_mut(id).filter(|group| !group.is_empty()) {
             check_upgrade(group, env.config)?;
@@ -96,15 +96,15 @@ impl Shard {
         match record {
             GroupRecord::Offset { .. } if loading && mutation::is(Mutation::OffsetsNotLoaded) => {}
             GroupRecord::Offset { group, topic, partition, value } => {
-                let place = (topic, partition);
+                let topic_partition = (topic, partition);
                 match &value {
                     Some(committed) => {
                         self.ensure_group(&group, committed.timestamp_ms);
-                        self.pending.supersede(&group, &place, u64::MAX);
+                        self.pending.supersede(&group, &topic_partition, u64::MAX);
                     }
-                    None => self.pending.forget(&group, &place),
+                    None => self.pending.forget(&group, &topic_partition),
                 }
-                self.offsets.replay(&group, place, value);
+                self.offsets.replay(&group, topic_partition, value);
             }
             GroupRecord::Classic { group, value: Some(stored) } if loading || !self.groups.contains_key(&group) => {
                 let restored = ClassicGroup::restored(&group, stored);

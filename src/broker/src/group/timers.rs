@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 /// The kind of timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Due {
+pub(crate) enum TimerKind {
     /// The session timeout.
     Session,
     /// The deadline for revoking partitions in this member epoch.
@@ -20,15 +20,15 @@ pub(crate) enum Due {
     Patterns,
 }
 
-impl Due {
+impl TimerKind {
     /// Timers of one kind replace each other.
     fn kind(self) -> u8 {
         match self {
-            Due::Session => 0,
-            Due::Rebalance { .. } => 1,
-            Due::Join => 2,
-            Due::Sync => 3,
-            Due::Patterns => 4,
+            TimerKind::Session => 0,
+            TimerKind::Rebalance { .. } => 1,
+            TimerKind::Join => 2,
+            TimerKind::Sync => 3,
+            TimerKind::Patterns => 4,
         }
     }
 }
@@ -37,48 +37,50 @@ impl Due {
 #[derive(Clone, Debug)]
 pub(crate) enum TimerChange {
     /// Starts or restarts a timer, with a delay in milliseconds.
-    Start(String, Due, i32),
+    Start(String, TimerKind, i32),
     /// Starts a timer unless it is already running.
-    StartIfNone(String, Due, i32),
-    Cancel(String, Due),
+    StartIfNone(String, TimerKind, i32),
+    Cancel(String, TimerKind),
     CancelAll(String),
 }
 
 /// The timers of a shard.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Timers {
-    all: BTreeMap<(String, String, u8), (Time, Due)>,
+    deadlines: BTreeMap<(String, String, u8), (Time, TimerKind)>,
 }
 
 impl Timers {
     pub(crate) fn apply(&mut self, group: &str, change: TimerChange, now: Time) {
-        let key = |member: String, due: Due| (group.to_owned(), member, due.kind());
+        let key = |member: String, due: TimerKind| (group.to_owned(), member, due.kind());
         let at = |ms: i32| now.plus_millis(ms.max(0) as u64);
         match change {
-            TimerChange::Start(member, due, ms) => drop(self.all.insert(key(member, due), (at(ms), due))),
+            TimerChange::Start(member, due, ms) => drop(self.deadlines.insert(key(member, due), (at(ms), due))),
             TimerChange::StartIfNone(member, due, ms) => {
-                self.all.entry(key(member, due)).or_insert((at(ms), due));
+                self.deadlines.entry(key(member, due)).or_insert((at(ms), due));
             }
-            TimerChange::Cancel(member, due) => drop(self.all.remove(&key(member, due))),
-            TimerChange::CancelAll(member) => self.all.retain(|(of, id, _), _| of != group || *id != member),
+            TimerChange::Cancel(member, due) => drop(self.deadlines.remove(&key(member, due))),
+            TimerChange::CancelAll(member) => {
+                self.deadlines.retain(|(group_id, id, _), _| group_id != group || *id != member)
+            }
         }
     }
 
     pub(crate) fn next(&self) -> Option<Time> {
-        self.all.values().map(|(at, _)| *at).min()
+        self.deadlines.values().map(|(at, _)| *at).min()
     }
 
     /// Removes the earliest expired timer and returns its group, member and kind. Timers are taken one at a time, because
     /// handling one may cancel others.
-    pub(crate) fn take_due(&mut self, now: Time) -> Option<(String, String, Due)> {
-        let (key, _) = self.all.iter().filter(|(_, (at, _))| *at <= now).min_by_key(|(_, (at, _))| *at)?;
-        let ((group, member, kind), (_, due)) = (key.clone(), self.all[key]);
-        self.all.remove(&(group.clone(), member.clone(), kind));
+    pub(crate) fn take_due(&mut self, now: Time) -> Option<(String, String, TimerKind)> {
+        let (key, _) = self.deadlines.iter().filter(|(_, (at, _))| *at <= now).min_by_key(|(_, (at, _))| *at)?;
+        let ((group, member, kind), (_, due)) = (key.clone(), self.deadlines[key]);
+        self.deadlines.remove(&(group.clone(), member.clone(), kind));
         Some((group, member, due))
     }
 
     /// Whether a regex refresh is scheduled for the group.
-    pub(crate) fn resolves_patterns(&self, group: &str) -> bool {
-        self.all.contains_key(&(group.to_owned(), String::new(), Due::Patterns.kind()))
+    pub(crate) fn is_regex_refresh_scheduled(&self, group: &str) -> bool {
+        self.deadlines.contains_key(&(group.to_owned(), String::new(), TimerKind::Patterns.kind()))
     }
 }

@@ -58,26 +58,26 @@ impl Broker {
             }
             _ => return,
         };
-        let mut is_open = rows.iter().map(|(_, outcome)| outcome.is_none());
-        let mut is_open = || is_open.next().unwrap_or_default();
+        let mut needs_forwarding = rows.iter().map(|(_, outcome)| outcome.is_none());
+        let mut needs_forwarding = || needs_forwarding.next().unwrap_or_default();
         let is_done = match &mut request.body {
             RequestKind::IncrementalAlterConfigs(body) => {
-                body.resources.retain(|_| is_open());
+                body.resources.retain(|_| needs_forwarding());
                 body.resources.is_empty()
             }
             RequestKind::AlterConfigs(body) => {
-                body.resources.retain(|_| is_open());
+                body.resources.retain(|_| needs_forwarding());
                 body.resources.is_empty()
             }
             _ => return,
         };
         let preprocessed = Preprocessed { rows };
         if is_done {
-            let nothing = match request.body {
+            let empty_response = match request.body {
                 RequestKind::AlterConfigs(_) => AlterConfigsResponse::default().into(),
                 _ => IncrementalAlterConfigsResponse::default().into(),
             };
-            return self.respond(cx, id, preprocessed.reassemble(nothing));
+            return self.respond(cx, id, preprocessed.reassemble(empty_response));
         }
         self.preprocessed_configs.insert(id, preprocessed);
         self.forward(cx, id, request);
@@ -106,8 +106,8 @@ impl Broker {
                 Err(text) => Some(invalid(text)),
                 Ok(()) => match key.0 {
                     BROKER_LOGGER if !replaces => {
-                        let done = self.loggers.alter(self.config.node_id, &key.1, changes, validate_only);
-                        Some(done.map_err(|error| RequestError::new(error.code, error.message)))
+                        let result = self.loggers.alter(self.config.node_id, &key.1, changes, validate_only);
+                        Some(result.map_err(|error| RequestError::new(error.code, error.message)))
                     }
                     BROKER => self.check_broker(&key.1, changes, replaces).err().map(Err),
                     other if CONTROLLER_RESOURCES.contains(&other) => None,
@@ -129,7 +129,7 @@ impl Broker {
             (_, Ok(_)) => return Err(invalid(format!("Unexpected broker id, expected {me}, but received {name}"))),
             (_, Err(_)) => return Err(invalid(format!("Node id must be an integer, but it is: {name}"))),
         };
-        let mut all = match replaces {
+        let mut configs = match replaces {
             true => BTreeMap::new(),
             false => self.image.configs(&target).cloned().unwrap_or_default(),
         };
@@ -139,12 +139,12 @@ impl Broker {
         for (name, operation, value) in changes {
             let value = value.unwrap_or_default();
             match *operation {
-                SET => drop(all.insert((*name).to_owned(), value.to_owned())),
-                DELETE => drop(all.remove(*name)),
+                SET => drop(configs.insert((*name).to_owned(), value.to_owned())),
+                DELETE => drop(configs.remove(*name)),
                 operation => check_list(name, operation)?,
             }
         }
-        self.check_dynamic(&all, &target).map_err(|text| match self.config.version {
+        self.check_dynamic(&configs, &target).map_err(|text| match self.config.version {
             KafkaVersion::V2_8 => {
                 invalid(format!("Invalid config value for resource ConfigResource(type=BROKER, name='{name}'): {text}"))
             }
@@ -166,11 +166,11 @@ fn check_changes(changes: &[Change<'_>]) -> Result<(), String> {
 /// Checks that an append or subtract targets a list setting. The controller applies the operation.
 fn check_list(name: &str, operation: i8) -> Outcome {
     let invalid = |text: String| Err(RequestError::new(ErrorCode::InvalidConfig, text));
-    let what = if operation == APPEND { "append" } else { "subtract" };
+    let verb = if operation == APPEND { "append" } else { "subtract" };
     match config_key(ConfigKind::Broker, name) {
         None => invalid(format!("Unknown config name: {name}")),
         Some(key) if key.ty != ConfigType::List => {
-            invalid(format!("Config value {what} is not allowed for config key: {name}"))
+            invalid(format!("Config value {verb} is not allowed for config key: {name}"))
         }
         Some(_) => Ok(()),
     }
@@ -178,9 +178,9 @@ fn check_list(name: &str, operation: i8) -> Outcome {
 
 impl Preprocessed {
     /// Combines the local results and the controller's results in request order.
-    fn reassemble(self, theirs: ResponseKind) -> ResponseKind {
-        let is_legacy = matches!(theirs, ResponseKind::AlterConfigs(_));
-        let decided: BTreeMap<Key, (i16, Option<StrBytes>)> = match theirs {
+    fn reassemble(self, response: ResponseKind) -> ResponseKind {
+        let is_legacy = matches!(response, ResponseKind::AlterConfigs(_));
+        let results: BTreeMap<Key, (i16, Option<StrBytes>)> = match response {
             ResponseKind::IncrementalAlterConfigs(body) => body
                 .responses
                 .into_iter()
@@ -197,7 +197,7 @@ impl Preprocessed {
             let (code, text) = match outcome {
                 Some(Ok(())) => (0, None),
                 Some(Err(RequestError { error, text })) => (error.code(), Some(str_bytes(&text))),
-                None => decided.get(&key).cloned().unwrap_or((ErrorCode::UnknownServerError.code(), None)),
+                None => results.get(&key).cloned().unwrap_or((ErrorCode::UnknownServerError.code(), None)),
             };
             (key, code, text)
         });

@@ -18,11 +18,11 @@ impl Broker {
         version: i16,
         request: &DescribeClusterRequest,
     ) {
-        if let Some(refusal) = wrong_endpoint(Role::Broker, version, request) {
-            return self.respond(cx, id, refusal.into());
+        if let Some(error_response) = wrong_endpoint(Role::Broker, version, request) {
+            return self.respond(cx, id, error_response.into());
         }
         let listener = self.listener_of(id);
-        let shown = self.image.brokers().values().filter(|b| !b.fenced || request.include_fenced_brokers);
+        let visible = self.image.brokers().values().filter(|b| !b.fenced || request.include_fenced_brokers);
         let row = |b: &ottla_controller::image::BrokerRegistration| {
             let (host, port) = b.address_on(&listener)?;
             Some(
@@ -34,8 +34,8 @@ impl Broker {
                     .with_is_fenced(b.fenced),
             )
         };
-        let brokers: Vec<DescribeClusterBroker> = shown.filter_map(row).collect();
-        let controller = self.named_controller(cx, brokers.iter().map(|broker| broker.broker_id));
+        let brokers: Vec<DescribeClusterBroker> = visible.filter_map(row).collect();
+        let controller = self.reported_controller(cx, brokers.iter().map(|broker| broker.broker_id));
         let operations = acl_ops::if_asked(request.include_cluster_authorized_operations, acl_ops::ON_CLUSTER);
         let response = DescribeClusterResponse::default()
             .with_endpoint_type(1)

@@ -29,28 +29,28 @@ impl Broker {
             Some(cursor) => (cursor.topic_name.to_string(), cursor.partition_index),
             None => (String::new(), 0),
         };
-        let everything = request.topics.is_empty();
-        let names: BTreeSet<String> = match everything {
+        let all_topics = request.topics.is_empty();
+        let names: BTreeSet<String> = match all_topics {
             true => self.image.topic_ids().range(from.clone()..).map(|(name, _)| name.clone()).collect(),
             false => request.topics.iter().map(|t| t.name.to_string()).filter(|name| *name >= from).collect(),
         };
         if let Some(cursor) = &request.cursor
-            && (cursor.partition_index < 0 || !(everything || names.contains(&from)))
+            && (cursor.partition_index < 0 || !(all_topics || names.contains(&from)))
         {
             return self.respond(cx, id, invalid_cursor_response(request));
         }
         let max = self.config.int("max.request.partition.size.limit");
-        let mut left = request.response_partition_limit.min(max).max(1) as usize;
+        let mut remaining = request.response_partition_limit.min(max).max(1) as usize;
         let mut response = DescribeTopicPartitionsResponse::default();
         let listener = self.listener_of(id);
         for name in names {
             let first = if name == from { first } else { 0 };
-            if left == 0 {
+            if remaining == 0 {
                 response.next_cursor = Some(cursor(&name, 0));
                 break;
             }
-            let (topic, next) = self.described_topic(&name, first, left, &listener);
-            left -= topic.partitions.len();
+            let (topic, next) = self.described_topic(&name, first, remaining, &listener);
+            remaining -= topic.partitions.len();
             response.topics.push(topic);
             if let Some(next) = next {
                 response.next_cursor = Some(cursor(&name, next));

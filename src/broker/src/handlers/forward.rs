@@ -23,7 +23,7 @@ const FORWARD_MS: u64 = 60_000;
 impl Broker {
     pub(crate) fn forward(&mut self, cx: &mut Context<'_>, id: RequestId, request: Request) {
         if self.observer.zookeeper().is_some() {
-            return self.administer(cx, id, request);
+            return self.handle_zk_admin_request(cx, id, request);
         }
         let purpose = Purpose::Forward(id, request.api_key, request.version);
         let client = request.client_id.as_deref();
@@ -43,11 +43,11 @@ impl Broker {
             .with_request_data(data)
             .with_request_principal(Some(Bytes::new()))
             .with_client_host_address(Bytes::from_static(&[127, 0, 0, 1]));
-        self.uplink.call(now, purpose, 0, RequestKind::Envelope(envelope), timeout_ms);
+        self.controller_client.call(now, purpose, 0, RequestKind::Envelope(envelope), timeout_ms);
     }
 
     /// Relays the controller's response to the client.
-    pub(crate) fn forwarded(
+    pub(crate) fn handle_envelope_response(
         &mut self,
         cx: &mut Context<'_>,
         id: RequestId,

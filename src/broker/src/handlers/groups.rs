@@ -1,7 +1,7 @@
 //! Handles FindCoordinator, passes group requests to the coordinator and appends its records. A response that depends on
 //! records is sent once the high watermark has passed them.
 
-use super::{topic_ids::name_topics, transactions::TRANSACTION_TOPIC};
+use super::{topic_ids::resolve_topic_names, transactions::TRANSACTION_TOPIC};
 use crate::{
     connections::RequestId,
     group::{AfterWrite, Decision, RequestContext},
@@ -35,23 +35,23 @@ const COMMIT_TIMEOUT_MS: u64 = 5000;
 /// Responses that are waiting for records to be committed.
 #[derive(Clone, Debug)]
 pub(crate) struct PendingReplies {
-    place: TopicIdPartition,
+    topic_partition: TopicIdPartition,
     required: i64,
     deadline: Time,
     replies: Vec<(RequestId, ResponseKind)>,
-    ticket: Option<AfterWrite>,
+    after_write: Option<AfterWrite>,
 }
 
 impl PendingReplies {
     /// A single response, sent when the high watermark reaches `required`.
     pub(crate) fn one(
         now: Time,
-        place: TopicIdPartition,
+        topic_partition: TopicIdPartition,
         required: i64,
         reply: (RequestId, ResponseKind),
     ) -> PendingReplies {
         let deadline = now.plus_millis(COMMIT_TIMEOUT_MS);
-        PendingReplies { place, required, deadline, replies: vec![reply], ticket: None }
+        PendingReplies { topic_partition, required, deadline, replies: vec![reply], after_write: None }
     }
 }
 
@@ -60,14 +60,14 @@ impl Broker {
         if let RequestKind::FindCoordinator(body) = &request.body {
             return self.find_coordinator(cx, id, request.version, body);
         }
-        if let Some(refusal) = self.classic_only(&request.body) {
-            return self.respond(cx, id, refusal);
+        if let Some(response) = self.reject_consumer_protocol(&request.body) {
+            return self.respond(cx, id, response);
         }
-        name_topics(&self.image, request.version, &mut request.body);
+        resolve_topic_names(&self.image, request.version, &mut request.body);
         let client_id = request.client_id.unwrap_or_default();
         let (now, wall_ms, version) = (cx.now(), cx.wall_ms(), request.version);
         let topics = self.image.as_ref();
-        let asked = RequestContext {
+        let context = RequestContext {
             id,
             now,
             wall_ms,
@@ -77,30 +77,32 @@ impl Broker {
             kafka: self.config.version,
             topics,
         };
-        match self.groups.handle(asked, &request.body) {
+        match self.groups.handle(context, &request.body) {
             Some(decisions) => {
                 let awaited = self.uncommitted_end_offset(&request.body);
                 for decision in decisions {
                     match awaited {
-                        Some((place, required)) if decision.records.is_empty() => {
+                        Some((topic_partition, required)) if decision.records.is_empty() => {
                             server_log::groups(cx, self.config.node_id, decision.partition, decision.log);
-                            let pending =
-                                decision.replies.into_iter().map(|r| PendingReplies::one(now, place, required, r));
+                            let pending = decision
+                                .replies
+                                .into_iter()
+                                .map(|r| PendingReplies::one(now, topic_partition, required, r));
                             self.pending_replies.extend(pending);
                         }
-                        _ => self.decide(cx, decision),
+                        _ => self.apply_decision(cx, decision),
                     }
                 }
             }
             None => {
                 cx.note(format!("{:?} is not served", request.api_key));
-                self.connections.refuse(cx, id);
+                self.connections.reject(cx, id);
             }
         }
     }
 
     /// Rejects consumer protocol requests in ZooKeeper mode, whose coordinator supports only classic groups.
-    fn classic_only(&self, body: &RequestKind) -> Option<ResponseKind> {
+    fn reject_consumer_protocol(&self, body: &RequestKind) -> Option<ResponseKind> {
         let code = ErrorCode::UnsupportedVersion.code();
         Some(match body {
             _ if !self.config.version.has_zookeeper() => return None,
@@ -126,9 +128,9 @@ impl Broker {
             RequestKind::ShareGroupHeartbeat(r) => &r.group_id,
             _ => return None,
         };
-        let place = (self.image.topic(OFFSETS_TOPIC)?.id, self.groups.partition_for(group));
-        let log = &self.replicas.partitions.get(&place).filter(|p| p.is_leader())?.log;
-        (log.high_watermark() < log.log_end_offset()).then(|| (place, log.log_end_offset()))
+        let topic_partition = (self.image.topic(OFFSETS_TOPIC)?.id, self.groups.partition_for(group));
+        let log = &self.replicas.partitions.get(&topic_partition).filter(|p| p.is_leader())?.log;
+        (log.high_watermark() < log.log_end_offset()).then(|| (topic_partition, log.log_end_offset()))
     }
 
     fn find_coordinator(&mut self, cx: &mut Context<'_>, id: RequestId, version: i16, r: &FindCoordinatorRequest) {
@@ -156,13 +158,13 @@ impl Broker {
         if version >= 4 {
             response = response.with_coordinators(rows);
         } else if let Some(row) = rows.into_iter().next() {
-            let words = match ErrorCode::from_code(row.error_code) {
+            let message = match ErrorCode::from_code(row.error_code) {
                 ErrorCode::None => "NONE",
                 error => error.message(),
             };
             response = response
                 .with_error_code(row.error_code)
-                .with_error_message(Some(str_bytes(words)))
+                .with_error_message(Some(str_bytes(message)))
                 .with_node_id(row.node_id)
                 .with_host(row.host)
                 .with_port(row.port);
@@ -189,8 +191,8 @@ impl Broker {
     }
 
     /// Appends a decision's records, and sends its responses once they are committed.
-    pub(crate) fn decide(&mut self, cx: &mut Context<'_>, decision: Decision) {
-        let Decision { partition, records, replies, ticket, log } = decision;
+    pub(crate) fn apply_decision(&mut self, cx: &mut Context<'_>, decision: Decision) {
+        let Decision { partition, records, replies, after_write, log } = decision;
         server_log::groups(cx, self.config.node_id, partition, log);
         if records.is_empty() {
             return replies.into_iter().for_each(|(id, reply)| self.respond(cx, id, reply));
@@ -201,65 +203,66 @@ impl Broker {
         for (key, value) in &encoded {
             batch.append(wall_ms, Some(key), value.as_deref(), &[]);
         }
-        let place = self.image.topic(OFFSETS_TOPIC).map(|t| (t.id, partition));
-        let appended = place.ok_or(ErrorCode::NotCoordinator).and_then(|place| {
-            let done = self.replicas.append_for_coordinator(cx, place, batch.build(0, -1), Verification::Off);
-            done.map(|required| (place, required)).map_err(coordinator_error)
+        let topic_partition = self.image.topic(OFFSETS_TOPIC).map(|t| (t.id, partition));
+        let appended = topic_partition.ok_or(ErrorCode::NotCoordinator).and_then(|topic_partition| {
+            let result =
+                self.replicas.append_for_coordinator(cx, topic_partition, batch.build(0, -1), Verification::Off);
+            result.map(|required| (topic_partition, required)).map_err(coordinator_error)
         });
         match appended {
-            Ok((place, required)) => {
+            Ok((topic_partition, required)) => {
                 for (key, value) in &encoded {
                     self.groups.replay(partition, key, value.as_ref(), false);
                 }
                 let deadline = cx.now().plus_millis(self.config.number("offsets.commit.timeout.ms"));
-                self.pending_replies.push(PendingReplies { place, required, deadline, replies, ticket });
+                self.pending_replies.push(PendingReplies { topic_partition, required, deadline, replies, after_write });
                 self.send_committed(cx);
             }
             Err(error) => {
                 for (id, reply) in replies {
-                    self.respond(cx, id, failed(reply, error));
+                    self.respond(cx, id, with_error(reply, error));
                 }
-                self.written(cx, ticket, Err(error));
+                self.written(cx, after_write, Err(error));
             }
         }
     }
 
-    fn written(&mut self, cx: &mut Context<'_>, ticket: Option<AfterWrite>, result: Result<(), ErrorCode>) {
-        let ticket = match ticket {
-            Some(AfterWrite::States(work)) => return self.group_states(cx, work, result),
-            Some(ticket) => ticket,
+    fn written(&mut self, cx: &mut Context<'_>, after_write: Option<AfterWrite>, result: Result<(), ErrorCode>) {
+        let after_write = match after_write {
+            Some(AfterWrite::States(work)) => return self.send_group_state_ops(cx, work, result),
+            Some(after_write) => after_write,
             None => return,
         };
-        for decision in self.groups.written(&ticket, cx.now(), cx.wall_ms(), result) {
-            self.decide(cx, decision);
+        for decision in self.groups.written(&after_write, cx.now(), cx.wall_ms(), result) {
+            self.apply_decision(cx, decision);
         }
     }
 
     /// Sends the responses whose writes have committed, failed or timed out.
     pub(crate) fn send_committed(&mut self, cx: &mut Context<'_>) {
-        let (now, mut left, mut tickets) = (cx.now(), Vec::new(), Vec::new());
+        let (now, mut remaining, mut after_writes) = (cx.now(), Vec::new(), Vec::new());
         for pending in std::mem::take(&mut self.pending_replies) {
-            let p = self.replicas.partitions.get(&pending.place);
+            let p = self.replicas.partitions.get(&pending.topic_partition);
             let error = match p {
                 Some(p) if !p.is_leader() => Some(ErrorCode::NotCoordinator),
                 Some(p) if p.log.high_watermark() >= pending.required => None,
                 Some(_) if pending.deadline <= now => Some(ErrorCode::CoordinatorNotAvailable),
                 Some(_) => {
-                    left.push(pending);
+                    remaining.push(pending);
                     continue;
                 }
                 None => Some(ErrorCode::NotCoordinator),
             };
-            tickets.push((pending.ticket, error.map_or(Ok(()), Err)));
+            after_writes.push((pending.after_write, error.map_or(Ok(()), Err)));
             for (id, reply) in pending.replies {
-                let reply = error.map_or_else(|| reply.clone(), |error| failed(reply.clone(), error));
+                let reply = error.map_or_else(|| reply.clone(), |error| with_error(reply.clone(), error));
                 self.respond(cx, id, reply);
             }
         }
-        left.append(&mut self.pending_replies);
-        self.pending_replies = left;
-        for (ticket, result) in tickets {
-            self.written(cx, ticket, result);
+        remaining.append(&mut self.pending_replies);
+        self.pending_replies = remaining;
+        for (after_write, result) in after_writes {
+            self.written(cx, after_write, result);
         }
     }
 
@@ -270,51 +273,51 @@ impl Broker {
 
     pub(crate) fn group_timers(&mut self, cx: &mut Context<'_>) {
         while self.groups.next_deadline().is_some_and(|at| at <= cx.now()) {
-            let mut late = Vec::new();
-            let decisions = self.groups.on_timer((cx.now(), cx.wall_ms()), self.image.as_ref(), &mut late);
-            late.into_iter().for_each(|member| cx.note(Fact::Member(member)));
-            decisions.into_iter().for_each(|decision| self.decide(cx, decision));
+            let mut timed_out = Vec::new();
+            let decisions = self.groups.on_timer((cx.now(), cx.wall_ms()), self.image.as_ref(), &mut timed_out);
+            timed_out.into_iter().for_each(|member| cx.note(Fact::Member(member)));
+            decisions.into_iter().for_each(|decision| self.apply_decision(cx, decision));
         }
         self.send_committed(cx);
     }
 
     /// Loads or unloads groups when the leadership of `__consumer_offsets` partitions changes.
-    pub(crate) fn follow_groups(&mut self, cx: &mut Context<'_>, changed: &[TopicIdPartition]) {
-        for place in changed {
-            let partition = self.replicas.partitions.get(place);
+    pub(crate) fn update_group_leadership(&mut self, cx: &mut Context<'_>, changed: &[TopicIdPartition]) {
+        for topic_partition in changed {
+            let partition = self.replicas.partitions.get(topic_partition);
             let is_offsets = match (partition, self.image.topic(OFFSETS_TOPIC)) {
                 (Some(p), _) => p.topic == OFFSETS_TOPIC,
                 // The replica was deleted with its topic or reassigned.
-                (None, topic) => topic.is_none_or(|topic| topic.id == place.0),
+                (None, topic) => topic.is_none_or(|topic| topic.id == topic_partition.0),
             };
             if !is_offsets {
                 continue;
             }
-            let (leads, index) = (partition.is_some_and(|p| p.is_leader()), place.1);
+            let (is_leader, index) = (partition.is_some_and(|p| p.is_leader()), topic_partition.1);
             for (id, reply) in self.groups.unload(index) {
                 self.respond(cx, id, reply);
             }
-            if leads {
-                self.load_groups(cx, *place, index);
+            if is_leader {
+                self.load_groups(cx, *topic_partition, index);
             }
         }
     }
 
     /// Deletes the groups' offsets and state metadata for deleted topics.
-    pub(crate) fn forget_offsets(&mut self, cx: &mut Context<'_>, topics: &BTreeSet<String>) {
+    pub(crate) fn delete_topic_offsets(&mut self, cx: &mut Context<'_>, topics: &BTreeSet<String>) {
         if !topics.is_empty() {
             let image = self.image.clone();
-            let states = self.groups.forget_states(|topic| image.topic_by_id(topic).is_some());
+            let states = self.groups.remove_deleted_topics(|topic| image.topic_by_id(topic).is_some());
             for decision in self.groups.topics_deleted(topics).into_iter().chain(states) {
-                self.decide(cx, decision);
+                self.apply_decision(cx, decision);
             }
         }
     }
 
-    fn load_groups(&mut self, cx: &mut Context<'_>, place: TopicIdPartition, index: i32) {
+    fn load_groups(&mut self, cx: &mut Context<'_>, topic_partition: TopicIdPartition, index: i32) {
         self.groups.load(index);
         let groups = &mut self.groups;
-        self.replicas.read_coordinator_log(cx, place, |batch| {
+        self.replicas.read_coordinator_log(cx, topic_partition, |batch| {
             let producer_id = batch.header.producer_id;
             for record in batch.records(&Limits::default()).unwrap_or_default() {
                 if batch.header.is_control() {
@@ -335,7 +338,7 @@ impl Broker {
 }
 
 /// Turns a response into an error response.
-fn failed(reply: ResponseKind, error: ErrorCode) -> ResponseKind {
+fn with_error(reply: ResponseKind, error: ErrorCode) -> ResponseKind {
     let code = error.code();
     match reply {
         ResponseKind::JoinGroup(r) => ResponseKind::JoinGroup(r.with_error_code(code)),

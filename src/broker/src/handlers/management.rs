@@ -36,7 +36,7 @@ impl Broker {
             let response = DescribeClientQuotasResponse::default().with_error_code(error.code()).with_entries(None);
             return self.respond(cx, id, response.with_error_message(Some(str_bytes(&text))).into());
         }
-        let fits = |entity: &Entity| {
+        let matches_filter = |entity: &Entity| {
             request.components.iter().all(|component| matches(component, entity))
                 && (!request.strict || entity.len() == request.components.len())
         };
@@ -49,7 +49,7 @@ impl Broker {
         };
         let mut found: Vec<_> = image.quotas().iter().collect();
         order_by_hash(&mut found, |(entity, _)| quota_entity_hash(entity), 16);
-        let entries = found.into_iter().filter(|(entity, _)| fits(entity)).map(|(entity, quotas)| {
+        let entries = found.into_iter().filter(|(entity, _)| matches_filter(entity)).map(|(entity, quotas)| {
             let entry = EntryData::default().with_entity(entity.iter().map(part).collect());
             entry.with_values(quotas.iter().map(value).collect())
         });
@@ -76,16 +76,16 @@ impl Broker {
         };
         let result = |user: &str| {
             let result = DescribeUserScramCredentialsResult::default().with_user(str_bytes(user));
-            let refused = |error: ErrorCode, text: String| {
+            let error_result = |error: ErrorCode, text: String| {
                 result.clone().with_error_code(error.code()).with_error_message(Some(str_bytes(&text)))
             };
-            let twice = "Cannot describe SCRAM credentials for the same user twice in a single request";
+            let duplicate = "Cannot describe SCRAM credentials for the same user twice in a single request";
             let missing = "Attempt to describe a user credential that does not exist";
             match found.get(user) {
                 _ if requested.iter().filter(|other| **other == user).count() > 1 => {
-                    refused(ErrorCode::DuplicateResource, format!("{twice}: {user}"))
+                    error_result(ErrorCode::DuplicateResource, format!("{duplicate}: {user}"))
                 }
-                None => refused(ErrorCode::ResourceNotFound, format!("{missing}: {user}")),
+                None => error_result(ErrorCode::ResourceNotFound, format!("{missing}: {user}")),
                 Some(infos) => result.clone().with_credential_infos(infos.clone()),
             }
         };
@@ -121,7 +121,9 @@ impl Broker {
                 }
                 4 | 8 => found.extend(self.image.brokers().keys().map(|broker| (*kind, broker.to_string()))),
                 other => found.extend(self.image.configured_resources().filter_map(|resource| match resource {
-                    ConfigResource::Other(of, name) if of == other => Some((*of, name.clone())),
+                    ConfigResource::Other(resource_type, name) if resource_type == other => {
+                        Some((*resource_type, name.clone()))
+                    }
                     _ => None,
                 })),
             }

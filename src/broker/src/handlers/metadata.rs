@@ -26,25 +26,25 @@ pub(crate) fn is_internal(name: &str) -> bool {
 
 /// Whether a topic may have this name (`Topic.isValid`).
 pub(crate) fn is_valid_name(name: &str) -> bool {
-    let fits = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-');
-    !name.is_empty() && name != "." && name != ".." && name.len() <= 249 && name.chars().all(fits)
+    let is_legal = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-');
+    !name.is_empty() && name != "." && name != ".." && name.len() <= 249 && name.chars().all(is_legal)
 }
 
 /// The first version whose clients know the error `LISTENER_NOT_FOUND`.
-const LISTENER_NOT_FOUND: i16 = 6;
+const LISTENER_NOT_FOUND_VERSION: i16 = 6;
 
 /// The first version that supports topic IDs in the request.
-const BY_ID: i16 = 12;
+const TOPIC_ID_VERSION: i16 = 12;
 
 /// Validates the requested topics and returns any error.
 fn validation_error(version: i16, topics: &[MetadataRequestTopic]) -> Option<ErrorCode> {
     let has_id = |topic: &MetadataRequestTopic| !topic.topic_id.is_nil();
-    if version < BY_ID {
+    if version < TOPIC_ID_VERSION {
         return topics.iter().any(|topic| topic.name.is_none() || has_id(topic)).then_some(ErrorCode::InvalidRequest);
     }
     // Kafka throws an unexpected exception for a topic with neither a name nor an ID.
-    let is_nothing = !topics.iter().any(has_id) && topics.iter().any(|topic| topic.name.is_none());
-    is_nothing.then_some(ErrorCode::UnknownServerError)
+    let is_unidentified = !topics.iter().any(has_id) && topics.iter().any(|topic| topic.name.is_none());
+    is_unidentified.then_some(ErrorCode::UnknownServerError)
 }
 
 /// Builds an error response (`MetadataRequest.getErrorResponse`).
@@ -61,7 +61,7 @@ fn error_response(version: i16, request: &MetadataRequest, error: ErrorCode) -> 
         .with_controller_id(BrokerId(-1))
         .with_cluster_authorized_operations(NOT_ASKED_FOR)
         .with_topics(request.topics.iter().flatten().map(row).collect())
-        .with_error_code(if version >= ERROR_CODE { error.code() } else { 0 })
+        .with_error_code(if version >= ERROR_CODE_VERSION { error.code() } else { 0 })
         .into()
 }
 
@@ -74,7 +74,7 @@ fn hide_missing_listeners(topics: &mut [MetadataResponseTopic]) {
 }
 
 /// The first version with a top-level error code.
-const ERROR_CODE: i16 = 13;
+const ERROR_CODE_VERSION: i16 = 13;
 
 /// An ID's slot in a Scala `LongMap` with eight slots, which orders brokers as 2, 3, 1.
 fn long_map_slot(id: i32) -> u32 {
@@ -98,19 +98,19 @@ impl Broker {
         if self.config.version.has_zookeeper() && brokers.len() <= 3 {
             brokers.sort_by_key(|broker| long_map_slot(broker.node_id.0));
         }
-        let everything =
+        let all_topics =
             request.topics.is_none() || (version == 0 && request.topics.as_ref().is_some_and(Vec::is_empty));
         if version == 0 && request.topics.is_none() {
             // The topic list is not nullable in version 0.
-            return self.connections.refuse(cx, id);
+            return self.connections.reject(cx, id);
         }
         if let Some(error) = validation_error(version, request.topics.as_deref().unwrap_or_default()) {
             return self.respond(cx, id, error_response(version, request, error));
         }
-        let creates = request.allow_auto_topic_creation && self.config.flag("auto.create.topics.enable");
+        let auto_create = request.allow_auto_topic_creation && self.config.flag("auto.create.topics.enable");
         let mut missing = Vec::new();
         let mut topics: Vec<MetadataResponseTopic> = match &request.topics {
-            Some(wanted) if !everything => self.wanted_topics(wanted, listener, &mut missing),
+            Some(requested) if !all_topics => self.requested_topics(requested, listener, &mut missing),
             _ => {
                 // Match the iteration order of Java's hash map.
                 let names = unsized_hash_map_order(self.image.topic_ids().keys().map(String::as_str));
@@ -121,14 +121,14 @@ impl Broker {
                     .collect()
             }
         };
-        if version < LISTENER_NOT_FOUND {
+        if version < LISTENER_NOT_FOUND_VERSION {
             hide_missing_listeners(&mut topics);
         }
         if request.include_topic_authorized_operations {
             let known = topics.iter_mut().filter(|topic| topic.name.is_some());
             known.for_each(|topic| topic.topic_authorized_operations = acl_ops::ON_TOPIC);
         }
-        if creates {
+        if auto_create {
             // Invalid topics come before topics that are being created.
             topics.sort_by_key(|topic| match ErrorCode::from_code(topic.error_code) {
                 ErrorCode::InvalidTopicException => 1,
@@ -147,7 +147,7 @@ impl Broker {
             }
         }
         let operations = acl_ops::if_asked(request.include_cluster_authorized_operations, acl_ops::ON_CLUSTER);
-        let controller = self.named_controller(cx, brokers.iter().map(|broker| broker.node_id));
+        let controller = self.reported_controller(cx, brokers.iter().map(|broker| broker.node_id));
         let response = MetadataResponse::default()
             .with_brokers(brokers)
             .with_cluster_id(Some(str_bytes(&self.config.cluster_id)))
@@ -158,7 +158,7 @@ impl Broker {
     }
 
     /// The controller ID reported to clients. In KRaft mode it is a random live broker.
-    pub(super) fn named_controller(
+    pub(super) fn reported_controller(
         &self,
         cx: &mut Context<'_>,
         mut live: impl ExactSizeIterator<Item = BrokerId>,
@@ -173,13 +173,13 @@ impl Broker {
 
     /// Describes each requested topic once. Uses IDs if the request has any; otherwise uses names and lists existing topics
     /// first.
-    fn wanted_topics(
+    fn requested_topics(
         &self,
-        wanted: &[MetadataRequestTopic],
+        requested: &[MetadataRequestTopic],
         listener: &str,
         missing: &mut Vec<String>,
     ) -> Vec<MetadataResponseTopic> {
-        let ids: IndexSet<Uuid> = wanted.iter().map(|topic| topic.topic_id).filter(|id| !id.is_nil()).collect();
+        let ids: IndexSet<Uuid> = requested.iter().map(|topic| topic.topic_id).filter(|id| !id.is_nil()).collect();
         if !ids.is_empty() {
             let unknown = |id: &Uuid| {
                 MetadataResponseTopic::default()
@@ -193,7 +193,7 @@ impl Broker {
                 ids.iter().filter_map(|id| self.image.topic_by_id(*id)).map(|topic| self.topic_row(topic, listener));
             return not_found.chain(known).collect();
         }
-        let names: IndexSet<&TopicName> = wanted.iter().filter_map(|topic| topic.name.as_ref()).collect();
+        let names: IndexSet<&TopicName> = requested.iter().filter_map(|topic| topic.name.as_ref()).collect();
         let (known, not_found): (Vec<_>, Vec<_>) = names.into_iter().partition(|name| self.image.topic(name).is_some());
         let known =
             known.into_iter().filter_map(|name| self.image.topic(name)).map(|topic| self.topic_row(topic, listener));
@@ -285,7 +285,7 @@ impl Broker {
     }
 
     /// Reports why the controller did not create a topic, unless another broker's request created it first.
-    pub(crate) fn auto_creation_answered(&mut self, cx: &mut Context<'_>, response: &ResponseKind) {
+    pub(crate) fn handle_auto_create_response(&mut self, cx: &mut Context<'_>, response: &ResponseKind) {
         self.creating.clear();
         let ResponseKind::Envelope(envelope) = response else { return };
         let data = envelope.response_data.clone().unwrap_or_default();
@@ -302,8 +302,8 @@ impl Broker {
     }
 }
 
-pub(super) fn ids(all: &[i32]) -> Vec<BrokerId> {
-    all.iter().map(|id| BrokerId(*id)).collect()
+pub(super) fn ids(broker_ids: &[i32]) -> Vec<BrokerId> {
+    broker_ids.iter().map(|id| BrokerId(*id)).collect()
 }
 
 fn missing_row(name: &TopicName, missing: &mut Vec<String>) -> MetadataResponseTopic {

@@ -62,7 +62,7 @@ impl Broker {
             RequestKind::DescribeConfigs(_) | RequestKind::DescribeClientQuotas(_)
                 if self.observer.zookeeper().is_some() =>
             {
-                self.read_settings_for(cx, id, request.body);
+                self.start_config_read(cx, id, request.body);
             }
             RequestKind::DescribeConfigs(body) => self.describe_configs(cx, id, &self.image.clone(), &body),
             RequestKind::ListPartitionReassignments(_)
@@ -76,7 +76,7 @@ impl Broker {
             | RequestKind::AlterUserScramCredentials(_)
             | RequestKind::UpdateFeatures(_)
             | RequestKind::UnregisterBroker(_) => self.forward(cx, id, request),
-            RequestKind::AlterPartition(_) => self.administer(cx, id, request),
+            RequestKind::AlterPartition(_) => self.handle_zk_admin_request(cx, id, request),
             RequestKind::IncrementalAlterConfigs(_) | RequestKind::AlterConfigs(_) => {
                 self.alter_configs(cx, id, request);
             }
@@ -98,7 +98,7 @@ impl Broker {
             RequestKind::ShareAcknowledge(body) => self.share_acknowledge(cx, id, version, &body),
             RequestKind::DescribeShareGroupOffsets(body) => self.describe_share_offsets(cx, id, version, &body),
             body if self.state_request(cx, id, &body) => {}
-            _ if has_unknown_kind(&request.body) => self.connections.refuse(cx, id),
+            _ if has_unknown_kind(&request.body) => self.connections.reject(cx, id),
             _ => match refusal(version, &request.body) {
                 Some(refusal) => self.respond(cx, id, refusal),
                 None => self.group_request(cx, id, request),

@@ -21,7 +21,13 @@ use std::collections::BTreeMap;
 
 impl Broker {
     /// Returns the partition if this broker is its leader. Debugging requests set `any_replica` to accept a follower too.
-    fn leading(&self, topic: &str, index: i32, epoch: i32, any_replica: bool) -> Result<&Partition, ErrorCode> {
+    fn leader_partition(
+        &self,
+        topic: &str,
+        index: i32,
+        epoch: i32,
+        any_replica: bool,
+    ) -> Result<&Partition, ErrorCode> {
         let Some(state) = self.image.partition(topic, index) else { return Err(ErrorCode::UnknownTopicOrPartition) };
         let partition = self.replicas.by_name(&self.image, topic, index);
         let known = partition.map_or(state.leader_epoch, |p| p.state.leader_epoch);
@@ -46,19 +52,27 @@ impl Broker {
         request: &ListOffsetsRequest,
     ) {
         let (committed, is_client) = (request.isolation_level == 1, request.replica_id.0 == CONSUMER);
-        let debugs = request.replica_id.0 == DEBUGGING;
+        let is_debugging = request.replica_id.0 == DEBUGGING;
         let mut topics = Vec::new();
         for topic in &request.topics {
             let mut rows = Vec::new();
-            let mut times: BTreeMap<i32, usize> = BTreeMap::new();
-            topic.partitions.iter().for_each(|wanted| *times.entry(wanted.partition_index).or_default() += 1);
-            for wanted in &topic.partitions {
+            let mut occurrences: BTreeMap<i32, usize> = BTreeMap::new();
+            topic
+                .partitions
+                .iter()
+                .for_each(|requested| *occurrences.entry(requested.partition_index).or_default() += 1);
+            for requested in &topic.partitions {
                 // A duplicated partition appears only once in the response.
-                let Some(times) = times.remove(&wanted.partition_index) else { continue };
+                let Some(occurrences) = occurrences.remove(&requested.partition_index) else { continue };
                 let found = match () {
-                    () if times > 1 => Err(ErrorCode::InvalidRequest),
-                    () if !is_known(wanted.timestamp, version) => Err(ErrorCode::UnsupportedVersion),
-                    () => self.leading(&topic.name, wanted.partition_index, wanted.current_leader_epoch, debugs),
+                    () if occurrences > 1 => Err(ErrorCode::InvalidRequest),
+                    () if !is_supported_timestamp(requested.timestamp, version) => Err(ErrorCode::UnsupportedVersion),
+                    () => self.leader_partition(
+                        &topic.name,
+                        requested.partition_index,
+                        requested.current_leader_epoch,
+                        is_debugging,
+                    ),
                 };
                 let found = found.and_then(|p| {
                     let bound = match () {
@@ -66,12 +80,12 @@ impl Broker {
                         () if committed => p.log.last_stable_offset(),
                         () => p.log.high_watermark(),
                     };
-                    match wanted.timestamp {
+                    match requested.timestamp {
                         time @ 0.. if version == 0 => Ok((time, last_segment_before(p, time), -1)),
                         time => lookup(cx, p, time, bound, is_client),
                     }
                 });
-                let row = ListOffsetsPartitionResponse::default().with_partition_index(wanted.partition_index);
+                let row = ListOffsetsPartitionResponse::default().with_partition_index(requested.partition_index);
                 rows.push(match found {
                     Ok((timestamp, offset, epoch)) => {
                         row.with_timestamp(timestamp).with_offset(offset).with_leader_epoch(epoch)
@@ -92,11 +106,12 @@ impl Broker {
         request: &OffsetForLeaderEpochRequest,
     ) {
         let row =
-            |topic: &str, wanted: &ottla_wire::messages::offset_for_leader_epoch_request::OffsetForLeaderPartition| {
-                let row = EpochEndOffset::default().with_partition(wanted.partition);
-                match self.leading(topic, wanted.partition, wanted.current_leader_epoch, false) {
+            |topic: &str,
+             requested: &ottla_wire::messages::offset_for_leader_epoch_request::OffsetForLeaderPartition| {
+                let row = EpochEndOffset::default().with_partition(requested.partition);
+                match self.leader_partition(topic, requested.partition, requested.current_leader_epoch, false) {
                     Ok(p) => {
-                        let end = p.log.end_offset_for_epoch(wanted.leader_epoch);
+                        let end = p.log.end_offset_for_epoch(requested.leader_epoch);
                         row.with_leader_epoch(end.epoch).with_end_offset(end.end_offset)
                     }
                     Err(error) => row.with_error_code(error.code()).with_leader_epoch(-1).with_end_offset(-1),
@@ -118,7 +133,7 @@ const DEBUGGING: i32 = -2;
 
 /// Whether a request version supports a special timestamp: latest, earliest, max timestamp or one for tiered storage
 /// (`ReplicaManager.timestampMinSupportedVersion`).
-fn is_known(timestamp: i64, version: i16) -> bool {
+fn is_supported_timestamp(timestamp: i64, version: i16) -> bool {
     match timestamp {
         -2.. => true,
         -3 => version >= 7,

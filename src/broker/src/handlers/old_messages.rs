@@ -8,14 +8,14 @@ use ottla_wire::{
 };
 
 /// The first Produce and Fetch versions that use record batches.
-const BATCHES_PRODUCED: i16 = 3;
-const BATCHES_FETCHED: i16 = 4;
+const PRODUCE_BATCH_VERSION: i16 = 3;
+const FETCH_BATCH_VERSION: i16 = 4;
 /// The first Fetch version that supports timestamps.
-const TIMESTAMPS_FETCHED: i16 = 2;
+const FETCH_TIMESTAMP_VERSION: i16 = 2;
 
 /// Up-converts legacy message sets. Malformed data is left unchanged for batch validation to reject.
 pub(super) fn up_convert_produce(version: i16, request: &mut ProduceRequest) {
-    if version >= BATCHES_PRODUCED {
+    if version >= PRODUCE_BATCH_VERSION {
         return;
     }
     for data in request.topic_data.iter_mut().flat_map(|topic| &mut topic.partition_data) {
@@ -27,10 +27,10 @@ pub(super) fn up_convert_produce(version: i16, request: &mut ProduceRequest) {
 
 /// Down-converts record batches for an old consumer.
 pub(super) fn down_convert_fetch(version: i16, response: &mut FetchResponse) {
-    if version >= BATCHES_FETCHED {
+    if version >= FETCH_BATCH_VERSION {
         return;
     }
-    let format = if version < TIMESTAMPS_FETCHED { MessageFormat::V0 } else { MessageFormat::V1 };
+    let format = if version < FETCH_TIMESTAMP_VERSION { MessageFormat::V0 } else { MessageFormat::V1 };
     for row in response.responses.iter_mut().flat_map(|topic| &mut topic.partitions) {
         let Some(records) = row.records.take() else { continue };
         match messages_of_batches(records, format, &Limits::default()) {

@@ -40,7 +40,7 @@ impl Broker {
     ) {
         let (acks, by_id) = (request.acks, version >= BY_ID_VERSION);
         let unknown = if by_id { ErrorCode::UnknownTopicId } else { ErrorCode::UnknownTopicOrPartition };
-        let mut waits_for = BTreeMap::new();
+        let mut pending_partitions = BTreeMap::new();
         let mut slots = BTreeMap::new();
         let mut responses = Vec::new();
         for topic in self.known_first(request.topic_data, by_id) {
@@ -50,29 +50,31 @@ impl Broker {
             let internal = known.is_some_and(|topic| is_internal(&topic.name));
             let mut rows = Vec::new();
             for data in topic.partition_data {
-                let place = topic_id.map(|id| (id, data.index));
-                let fault = check_batch(version, data.records.as_deref().unwrap_or_default()).err();
-                let appended = match place {
-                    Some(place) if self.image.partition_by_id(place.0, place.1).is_none() => {
+                let topic_partition = topic_id.map(|id| (id, data.index));
+                let error = check_batch(version, data.records.as_deref().unwrap_or_default()).err();
+                let appended = match topic_partition {
+                    Some(topic_partition)
+                        if self.image.partition_by_id(topic_partition.0, topic_partition.1).is_none() =>
+                    {
                         Err(Box::new(error_response(ErrorCode::UnknownTopicOrPartition)))
                     }
-                    Some(_) if let Some(fault) = fault => Err(Box::new(error_response(fault))),
+                    Some(_) if let Some(error) = error => Err(Box::new(error_response(error))),
                     _ if !matches!(acks, -1..=1) => Err(Box::new(error_response(ErrorCode::InvalidRequiredAcks))),
                     Some(_) if internal => Err(Box::new(error_response(ErrorCode::InvalidTopicException))),
-                    Some(place) if verified.errors.contains_key(&place) => {
-                        Err(Box::new(error_response(verified.errors[&place])))
+                    Some(topic_partition) if verified.errors.contains_key(&topic_partition) => {
+                        Err(Box::new(error_response(verified.errors[&topic_partition])))
                     }
-                    Some(place) => {
-                        let guard = verified.guards.get(&place).copied();
-                        self.append_metered(cx, place, data.records.unwrap_or_default(), (acks, guard))
+                    Some(topic_partition) => {
+                        let guard = verified.guards.get(&topic_partition).copied();
+                        self.append_metered(cx, topic_partition, data.records.unwrap_or_default(), (acks, guard))
                     }
                     None => Err(Box::new(error_response(unknown))),
                 };
                 let row = match appended {
                     Ok((row, required)) => {
-                        if let Some(place) = place {
-                            waits_for.insert(place, required);
-                            slots.insert(place, (responses.len(), rows.len()));
+                        if let Some(topic_partition) = topic_partition {
+                            pending_partitions.insert(topic_partition, required);
+                            slots.insert(topic_partition, (responses.len(), rows.len()));
                         }
                         row
                     }
@@ -87,11 +89,11 @@ impl Broker {
         let failed = |topic: &TopicProduceResponse| topic.partition_responses.iter().any(|row| row.error_code != 0);
         match acks {
             // With `acks=0`, closing the connection is the only way to report an error (`KafkaApis.handleProduceRequest`).
-            0 if response.responses.iter().any(failed) => self.connections.refuse(cx, id),
+            0 if response.responses.iter().any(failed) => self.connections.reject(cx, id),
             0 => self.no_response(cx, id),
-            -1 if !waits_for.is_empty() && !mutation::is(Mutation::AcksAllAfterLeaderAppend) => {
+            -1 if !pending_partitions.is_empty() && !mutation::is(Mutation::AcksAllAfterLeaderAppend) => {
                 let deadline = cx.now().plus_millis(u64::try_from(request.timeout_ms).unwrap_or(0));
-                let delayed = DelayedProduce { deadline, waits_for, response, slots };
+                let delayed = DelayedProduce { deadline, pending_partitions, response, slots };
                 self.purgatory.produces.insert(id, delayed);
                 self.try_produce(cx, id);
             }
@@ -137,7 +139,7 @@ impl Broker {
     }
 
     /// Rejects every partition of a request.
-    pub(crate) fn refuse_produce(
+    pub(crate) fn reject_produce(
         &mut self,
         cx: &mut Context<'_>,
         id: RequestId,
@@ -151,7 +153,7 @@ impl Broker {
         };
         let responses = request.topic_data.iter().map(topic).collect();
         match request.acks {
-            0 => self.connections.refuse(cx, id),
+            0 => self.connections.reject(cx, id),
             _ => self.respond(cx, id, ResponseKind::Produce(ProduceResponse::default().with_responses(responses))),
         }
     }
@@ -160,17 +162,17 @@ impl Broker {
     fn append_metered(
         &mut self,
         cx: &mut Context<'_>,
-        place: TopicIdPartition,
+        topic_partition: TopicIdPartition,
         records: Bytes,
-        terms: (i16, Option<VerificationGuard>),
+        params: (i16, Option<VerificationGuard>),
     ) -> Result<(PartitionProduceResponse, i64), Box<PartitionProduceResponse>> {
         let bytes = records.len() as u64;
-        let appended = self.append(cx, place, records, terms);
+        let appended = self.append(cx, topic_partition, records, params);
         let outcome = match &appended {
             Ok((row, end_offset)) => Ok(end_offset - row.base_offset),
             Err(row) => Err(ErrorCode::from_code(row.error_code)),
         };
-        self.replicas.meters.record_append(cx.now(), place.0, bytes, outcome);
+        self.replicas.meters.record_append(cx.now(), topic_partition.0, bytes, outcome);
         appended
     }
 
@@ -178,12 +180,12 @@ impl Broker {
     fn append(
         &mut self,
         cx: &mut Context<'_>,
-        place: TopicIdPartition,
+        topic_partition: TopicIdPartition,
         records: Bytes,
         (acks, guard): (i16, Option<VerificationGuard>),
     ) -> Result<(PartitionProduceResponse, i64), Box<PartitionProduceResponse>> {
-        let Some(partition) = self.replicas.partitions.get_mut(&place) else {
-            let exists = self.image.partition_by_id(place.0, place.1).is_some();
+        let Some(partition) = self.replicas.partitions.get_mut(&topic_partition) else {
+            let exists = self.image.partition_by_id(topic_partition.0, topic_partition.1).is_some();
             let error = if exists { ErrorCode::NotLeaderOrFollower } else { ErrorCode::UnknownTopicOrPartition };
             return Err(Box::new(error_response(error)));
         };
@@ -219,7 +221,7 @@ impl Broker {
                 let start = partition.log.log_start_offset();
                 server_log::append_failed(cx, self.config.node_id, partition, error.error_code(), &error);
                 self.replicas.note_error(cx, &name, &error);
-                return Err(Box::new(rejected(&error, start)));
+                return Err(Box::new(append_error_response(&error, start)));
             }
         };
         server_log::rolled(cx, &partition.log, info.rolled_segment);
@@ -227,18 +229,18 @@ impl Broker {
             .with_base_offset(info.first_offset)
             .with_log_append_time_ms(info.log_append_time_ms)
             .with_log_start_offset(info.log_start_offset);
-        self.replicas.moved.insert(place);
-        self.replicas.advance(place, cx.now());
+        self.replicas.moved.insert(topic_partition);
+        self.replicas.advance(topic_partition, cx.now());
         Ok((row, info.last_offset + 1))
     }
 
     /// Completes a delayed produce once every partition has succeeded or failed.
     pub(crate) fn try_produce(&mut self, cx: &mut Context<'_>, id: RequestId) {
         let Some(delayed) = self.purgatory.produces.get_mut(&id) else { return };
-        let late = delayed.deadline <= cx.now();
+        let timed_out = delayed.deadline <= cx.now();
         let mut errors = Vec::new();
-        delayed.waits_for.retain(|place, required| {
-            let error = match self.replicas.partitions.get(place) {
+        delayed.pending_partitions.retain(|topic_partition, required| {
+            let error = match self.replicas.partitions.get(topic_partition) {
                 Some(p) if !p.is_leader() => ErrorCode::NotLeaderOrFollower,
                 Some(p) if p.log.high_watermark() >= *required => {
                     if p.state.isr.len() >= p.min_isr(self.config.version) {
@@ -246,20 +248,20 @@ impl Broker {
                     }
                     ErrorCode::NotEnoughReplicasAfterAppend
                 }
-                Some(_) if late => ErrorCode::RequestTimedOut,
+                Some(_) if timed_out => ErrorCode::RequestTimedOut,
                 Some(_) => return true,
                 None => ErrorCode::UnknownTopicOrPartition,
             };
-            errors.push((*place, error));
+            errors.push((*topic_partition, error));
             false
         });
-        for (place, error) in errors {
-            if let Some((topic, row)) = delayed.slots.get(&place) {
+        for (topic_partition, error) in errors {
+            if let Some((topic, row)) = delayed.slots.get(&topic_partition) {
                 // Keep the offsets in the response, because the records were appended.
                 delayed.response.responses[*topic].partition_responses[*row].error_code = error.code();
             }
         }
-        if delayed.waits_for.is_empty()
+        if delayed.pending_partitions.is_empty()
             && let Some(done) = self.purgatory.produces.remove(&id)
         {
             self.respond_produce(cx, id, done.response);
@@ -306,7 +308,7 @@ fn error_response(error: ErrorCode) -> PartitionProduceResponse {
 }
 
 /// The response for a failed append (`ReplicaManager.appendRecordsToLocalLog`). Only record-level errors include a message.
-fn rejected(error: &LogError, log_start_offset: i64) -> PartitionProduceResponse {
+fn append_error_response(error: &LogError, log_start_offset: i64) -> PartitionProduceResponse {
     let rows = error.record_errors().iter().map(|r| {
         BatchIndexAndErrorMessage::default()
             .with_batch_index(r.batch_index)

@@ -20,30 +20,36 @@ impl Broker {
             return self.init_transactional(cx, id, transactional_id, request);
         }
         // The client retries until a block is available.
-        let (error, given) = match self.producer_ids.next() {
-            Some(given) => (ErrorCode::None, given),
+        let (error, next_id) = match self.producer_ids.next() {
+            Some(next_id) => (ErrorCode::None, next_id),
             None => (ErrorCode::CoordinatorLoadInProgress, -1),
         };
         self.request_producer_ids(cx.now());
-        self.respond(cx, id, init_response(error, given, if error.is_none() { 0 } else { -1 }));
+        self.respond(cx, id, init_response(error, next_id, if error.is_none() { 0 } else { -1 }));
     }
 
     /// Asks the controller, or ZooKeeper, for a block of ids when none is left.
     pub(crate) fn request_producer_ids(&mut self, now: Time) {
         if self.observer.zookeeper().is_some() {
             return if self.producer_ids.is_empty() {
-                self.take_producer_ids()
+                self.allocate_zk_producer_ids()
             };
         }
-        if self.producer_ids.is_empty() && !self.uplink.has(&Purpose::ProducerIds) {
+        if self.producer_ids.is_empty() && !self.controller_client.has(&Purpose::ProducerIds) {
             let request = AllocateProducerIdsRequest::default()
                 .with_broker_id(BrokerId(self.config.node_id))
                 .with_broker_epoch(self.lifecycle.epoch);
-            self.uplink.call(now, Purpose::ProducerIds, 0, RequestKind::AllocateProducerIds(request), 30_000);
+            self.controller_client.call(
+                now,
+                Purpose::ProducerIds,
+                0,
+                RequestKind::AllocateProducerIds(request),
+                30_000,
+            );
         }
     }
 
-    pub(crate) fn producer_ids_allocated(&mut self, response: &AllocateProducerIdsResponse) {
+    pub(crate) fn handle_producer_id_block(&mut self, response: &AllocateProducerIdsResponse) {
         if response.error_code == 0 {
             let start = response.producer_id_start.0;
             self.producer_ids = start..start + i64::from(response.producer_id_len.max(0));

@@ -11,13 +11,13 @@ const BYTES_PER_KEY: u64 = 24;
 
 impl Broker {
     /// Schedules the cleaner if there are compacted logs, and reschedules it if `log.cleaner.backoff.ms` changed.
-    pub(crate) fn arm_cleaner(&mut self, now: Time) {
+    pub(crate) fn schedule_cleaner(&mut self, now: Time) {
         let compacted = self.replicas.partitions.values().any(|p| p.log.config().cleanup_policy.compact);
         if !compacted || !self.config.flag("log.cleaner.enable") {
             self.log_tasks.next_cleaning = None;
             return;
         }
-        let backoff_ms = self.live_number("log.cleaner.backoff.ms").max(1);
+        let backoff_ms = self.dynamic_number("log.cleaner.backoff.ms").max(1);
         if self.log_tasks.next_cleaning.is_none() || self.log_tasks.backoff_ms != backoff_ms {
             // Align to a multiple of the backoff, as if the cleaner thread had been polling all along.
             let past_ms = now.millis_since(Time::ZERO);
@@ -33,8 +33,8 @@ impl Broker {
         let max_keys = self.max_keys();
         let mut cleaned = false;
         for _ in 0..self.replicas.partitions.len() {
-            let Some(place) = self.filthiest(wall_ms) else { break };
-            cleaned |= self.clean_log(cx, place, wall_ms, max_keys);
+            let Some(topic_partition) = self.filthiest(wall_ms) else { break };
+            cleaned |= self.clean_log(cx, topic_partition, wall_ms, max_keys);
         }
         if cleaned {
             self.replicas.checkpoint_cleaned(cx);
@@ -43,14 +43,20 @@ impl Broker {
 
     /// The cleanable log with the highest dirty ratio.
     fn filthiest(&self, wall_ms: i64) -> Option<TopicIdPartition> {
-        let may = |place: &TopicIdPartition| !self.log_tasks.uncleanable.contains(place);
-        let logs = self.replicas.partitions.iter().filter(|(place, _)| may(place));
-        let filthy = logs.filter_map(|(place, p)| Some((*place, p.log.cleanable(wall_ms)?)));
-        filthy.max_by(|(_, one), (_, two)| one.compare(two)).map(|(place, _)| place)
+        let is_cleanable = |topic_partition: &TopicIdPartition| !self.log_tasks.uncleanable.contains(topic_partition);
+        let logs = self.replicas.partitions.iter().filter(|(topic_partition, _)| is_cleanable(topic_partition));
+        let candidates = logs.filter_map(|(topic_partition, p)| Some((*topic_partition, p.log.cleanable(wall_ms)?)));
+        candidates.max_by(|(_, one), (_, two)| one.compare(two)).map(|(topic_partition, _)| topic_partition)
     }
 
-    fn clean_log(&mut self, cx: &mut Context<'_>, place: TopicIdPartition, wall_ms: i64, max_keys: u64) -> bool {
-        let Some(partition) = self.replicas.partitions.get_mut(&place) else { return false };
+    fn clean_log(
+        &mut self,
+        cx: &mut Context<'_>,
+        topic_partition: TopicIdPartition,
+        wall_ms: i64,
+        max_keys: u64,
+    ) -> bool {
+        let Some(partition) = self.replicas.partitions.get_mut(&topic_partition) else { return false };
         let name = format!("{}-{}", partition.topic, partition.index);
         let log = &mut partition.log;
         let Some(cleanable) = log.cleanable(wall_ms) else { return false };
@@ -60,12 +66,12 @@ impl Broker {
         match result {
             Ok(cleaned) => {
                 cx.note(Fact::Log(partition.name(), to_fact(&cleaned)));
-                self.replicas.moved.insert(place);
+                self.replicas.moved.insert(topic_partition);
                 true
             }
             Err(error) => {
                 if !matches!(error, LogError::Disk(_)) {
-                    self.log_tasks.uncleanable.insert(place);
+                    self.log_tasks.uncleanable.insert(topic_partition);
                 }
                 self.replicas.note_error(cx, &name, &error);
                 false
@@ -77,7 +83,7 @@ impl Broker {
     fn max_keys(&self) -> u64 {
         let load_factor =
             self.broker_setting("log.cleaner.io.buffer.load.factor").and_then(|part| part.trim().parse().ok());
-        let slots = self.live_number("log.cleaner.dedupe.buffer.size") / BYTES_PER_KEY;
+        let slots = self.dynamic_number("log.cleaner.dedupe.buffer.size") / BYTES_PER_KEY;
         (slots as f64 * load_factor.unwrap_or(1.0_f64)) as u64
     }
 }

@@ -95,7 +95,7 @@ impl Broker {
 
     /// Expires producers that have been inactive for `producer.id.expiration.ms`.
     fn expire_producers(&mut self, wall_ms: i64) {
-        let expiration_ms = i64::try_from(self.live_number("producer.id.expiration.ms")).unwrap_or(i64::MAX);
+        let expiration_ms = i64::try_from(self.dynamic_number("producer.id.expiration.ms")).unwrap_or(i64::MAX);
         for partition in self.replicas.partitions.values_mut() {
             partition.log.remove_expired_producers(wall_ms, expiration_ms);
         }
@@ -109,16 +109,16 @@ impl Broker {
                 failures.push((partition.log.name().to_owned(), error));
             }
         }
-        let all = failures.is_empty();
+        let all_closed = failures.is_empty();
         for (name, error) in failures {
             self.replicas.note_error(cx, &name, &error);
         }
         // Flush the broker's other files too.
-        all && cx.disk().flush_all().is_ok()
+        all_closed && cx.disk().flush_all().is_ok()
     }
 
     /// A numeric setting's dynamic value, falling back to its static value.
-    fn live_number(&self, key: &str) -> u64 {
+    fn dynamic_number(&self, key: &str) -> u64 {
         let live = self.image.broker_config(self.config.node_id, key);
         live.and_then(|(value, _)| value.trim().parse().ok()).unwrap_or_else(|| self.config.number(key))
     }

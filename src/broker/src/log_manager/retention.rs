@@ -11,7 +11,7 @@ impl Broker {
     pub(super) fn retain(&mut self, cx: &mut Context<'_>, applies_to: impl Fn(&LogConfig) -> bool) {
         let (now, wall_ms) = (cx.now(), cx.wall_ms());
         let mut failures = Vec::new();
-        for (place, partition) in &mut self.replicas.partitions {
+        for (topic_partition, partition) in &mut self.replicas.partitions {
             let (log, name) = (&mut partition.log, || PartitionName::new(&partition.topic, partition.index));
             if !applies_to(log.config()) {
                 continue;
@@ -20,9 +20,9 @@ impl Broker {
                 Ok(deleted) if deleted.segments.is_empty() => {}
                 Ok(deleted) => {
                     server_log::rolled(cx, log, deleted.rolled.then(|| log.log_end_offset()));
-                    let what = to_fact(&deleted, log.config(), log.log_start_offset());
-                    cx.note(Fact::Log(name(), what));
-                    self.replicas.moved.insert(*place);
+                    let fact = to_fact(&deleted, log.config(), log.log_start_offset());
+                    cx.note(Fact::Log(name(), fact));
+                    self.replicas.moved.insert(*topic_partition);
                 }
                 Err(error) => failures.push((name().to_string(), error)),
             }
@@ -43,7 +43,8 @@ fn to_fact(deleted: &Deleted, config: &LogConfig, log_start_offset: i64) -> LogF
         DeletionReason::RetentionSize => DeletionCause::Size(config.retention_bytes),
         DeletionReason::RetentionTime => DeletionCause::Time(config.retention_ms),
     };
-    let one = |(base, reason): &(i64, DeletionReason)| DeletedSegment { base_offset: *base, because: because(*reason) };
-    let segments = deleted.segments.iter().map(one).collect();
+    let to_segment =
+        |(base, reason): &(i64, DeletionReason)| DeletedSegment { base_offset: *base, because: because(*reason) };
+    let segments = deleted.segments.iter().map(to_segment).collect();
     LogFact::SegmentsDeleted { segments, rolled: deleted.rolled, log_start_offset }
 }

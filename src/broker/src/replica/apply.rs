@@ -40,30 +40,33 @@ impl ReplicaManager {
             }
         }
         let mut changed = Vec::new();
-        let mut wanted: BTreeSet<TopicIdPartition> = BTreeSet::new();
+        let mut assigned: BTreeSet<TopicIdPartition> = BTreeSet::new();
         for topic in image.topics() {
             let me = self.me;
             for (index, state) in topic.partitions.iter().filter(|(_, s)| s.replicas.contains(&me)) {
-                let place = (topic.id, *index);
-                wanted.insert(place);
-                if !self.partitions.contains_key(&place) && !self.open(cx, image, place, &topic.name, state) {
+                let topic_partition = (topic.id, *index);
+                assigned.insert(topic_partition);
+                if !self.partitions.contains_key(&topic_partition)
+                    && !self.open(cx, image, topic_partition, &topic.name, state)
+                {
                     continue;
                 }
-                if self.apply_state(cx, place, state) {
-                    changed.push(place);
+                if self.apply_state(cx, topic_partition, state) {
+                    changed.push(topic_partition);
                 }
             }
         }
-        let gone: Vec<TopicIdPartition> = self.partitions.keys().filter(|p| !wanted.contains(*p)).copied().collect();
-        for place in gone {
-            if let Some(partition) = self.partitions.remove(&place) {
+        let removed: Vec<TopicIdPartition> =
+            self.partitions.keys().filter(|p| !assigned.contains(*p)).copied().collect();
+        for topic_partition in removed {
+            if let Some(partition) = self.partitions.remove(&topic_partition) {
                 let unique = unique_name(cx);
                 match partition.log.delete_later(cx.disk(), &unique) {
                     Ok(files) => self.files_to_delete.extend(files),
                     Err(error) => self.note_error(cx, &partition.topic, &error),
                 }
-                self.moved.insert(place);
-                changed.push(place);
+                self.moved.insert(topic_partition);
+                changed.push(topic_partition);
             }
         }
         self.configure(image);
@@ -86,12 +89,13 @@ impl ReplicaManager {
                 continue;
             };
             let path = format!("{prefix}{dir}");
-            let Some(kept) = PartitionMetadata::load(cx.disk(), &path).ok().flatten() else { continue };
-            let known = image.topic(topic).filter(|t| uuid_text(t.id) == kept.topic_id);
-            let mine = known.and_then(|t| t.partitions.get(&index)).is_some_and(|p| p.replicas.contains(&self.me));
-            if !mine {
+            let Some(metadata) = PartitionMetadata::load(cx.disk(), &path).ok().flatten() else { continue };
+            let known = image.topic(topic).filter(|t| uuid_text(t.id) == metadata.topic_id);
+            let is_assigned =
+                known.and_then(|t| t.partitions.get(&index)).is_some_and(|p| p.replicas.contains(&self.me));
+            if !is_assigned {
                 let stray = format!("{path}.{}{STRAY_DIR_SUFFIX}", unique_name(cx));
-                cx.note(format!("{dir}: a stray log (topic id {}), renamed to {stray}", kept.topic_id));
+                cx.note(format!("{dir}: a stray log (topic id {}), renamed to {stray}", metadata.topic_id));
                 if let Err(error) = rename_log(cx.disk(), &path, &stray) {
                     self.note_error(cx, &dir, &error);
                 }
@@ -117,24 +121,24 @@ impl ReplicaManager {
         &mut self,
         cx: &mut Context<'_>,
         image: &MetadataImage,
-        place: TopicIdPartition,
+        topic_partition: TopicIdPartition,
         name: &str,
         state: &PartitionState,
     ) -> bool {
-        let dir = format!("{}/{name}-{}", self.log_dir, place.1);
-        let id = uuid_text(place.0);
+        let dir = format!("{}/{name}-{}", self.log_dir, topic_partition.1);
+        let id = uuid_text(topic_partition.0);
         let found = PartitionMetadata::load(cx.disk(), &dir).ok().flatten();
-        let kept = found.as_ref().is_some_and(|found| found.topic_id == id);
-        if found.is_some() && !kept {
+        let is_same_topic = found.as_ref().is_some_and(|found| found.topic_id == id);
+        if found.is_some() && !is_same_topic {
             // A deleted topic of the same name.
             cx.disk().remove_all(&format!("{dir}/"));
         }
-        let key = (name.to_owned(), place.1);
+        let key = (name.to_owned(), topic_partition.1);
         let config = self.log_config(image, name);
-        let recovery_point = self.checkpoints.recovery_points.get(&key).copied().filter(|_| kept).unwrap_or(0);
-        let after = if self.clean { Shutdown::Clean } else { Shutdown::UncleanAfter(recovery_point) };
+        let recovery_point = self.checkpoints.recovery_points.get(&key).copied().filter(|_| is_same_topic).unwrap_or(0);
+        let shutdown = if self.clean { Shutdown::Clean } else { Shutdown::UncleanAfter(recovery_point) };
         let wall_ms = cx.wall_ms();
-        let opened = PartitionLog::open(cx.disk(), &dir, config, after, wall_ms);
+        let opened = PartitionLog::open(cx.disk(), &dir, config, shutdown, wall_ms);
         let (mut log, recovery) = match opened {
             Ok(opened) => opened,
             Err(error) => {
@@ -143,10 +147,10 @@ impl ReplicaManager {
             }
         };
         if recovery.truncated_bytes > 0 {
-            let what = LogFact::TornTail { bytes: recovery.truncated_bytes };
-            cx.note(Fact::Log(ottla_fact::PartitionName::new(name, place.1), what));
+            let fact = LogFact::TornTail { bytes: recovery.truncated_bytes };
+            cx.note(Fact::Log(ottla_fact::PartitionName::new(name, topic_partition.1), fact));
         }
-        let restored = if kept {
+        let restored = if is_same_topic {
             self.restore(cx, &mut log, &key)
         } else {
             self.checkpoints
@@ -160,8 +164,8 @@ impl ReplicaManager {
         // Start at epoch -1, so that `apply_state` assigns the role.
         let mut state = state.clone();
         (state.leader_epoch, state.partition_epoch) = (-1, -1);
-        let (topic, topic_id, index) = (name.to_owned(), place.0, place.1);
-        self.partitions.insert(place, Partition { topic, topic_id, index, log, role: Role::Follower, state });
+        let (topic, topic_id, index) = (name.to_owned(), topic_partition.0, topic_partition.1);
+        self.partitions.insert(topic_partition, Partition { topic, topic_id, index, log, role: Role::Follower, state });
         true
     }
 
@@ -176,9 +180,9 @@ impl ReplicaManager {
     }
 
     /// Applies a partition's new state. Returns true if this broker gained or lost leadership.
-    fn apply_state(&mut self, cx: &mut Context<'_>, place: TopicIdPartition, state: &PartitionState) -> bool {
+    fn apply_state(&mut self, cx: &mut Context<'_>, topic_partition: TopicIdPartition, state: &PartitionState) -> bool {
         let (me, now) = (self.me, cx.now());
-        let Some(partition) = self.partitions.get_mut(&place) else { return false };
+        let Some(partition) = self.partitions.get_mut(&topic_partition) else { return false };
         if state.partition_epoch <= partition.state.partition_epoch {
             return false;
         }
@@ -190,7 +194,7 @@ impl ReplicaManager {
         self.meters.record_isr(now, partition, &state.isr);
         partition.state = state.clone();
         partition.assert_isr();
-        self.moved.insert(place);
+        self.moved.insert(topic_partition);
         if state.leader != me {
             partition.role = Role::Follower;
             if new_epoch && mutation::is(Mutation::TruncatesToHighWatermark) {
@@ -200,7 +204,7 @@ impl ReplicaManager {
             return was_leader;
         }
         if new_epoch || !was_leader {
-            partition.lead(me, now);
+            partition.make_leader(me, now);
             let end = partition.log.log_end_offset();
             if let Err(error) = partition.log.assign_epoch_start(cx.disk(), state.leader_epoch, end) {
                 let name = format!("{}-{}", partition.topic, partition.index);
@@ -214,7 +218,7 @@ impl ReplicaManager {
         } else {
             partition.update_followers(me);
         }
-        self.advance(place, now);
+        self.advance(topic_partition, now);
         !was_leader
     }
 }

@@ -52,10 +52,10 @@ impl Checkpoints {
 impl ReplicaManager {
     /// Writes the high watermarks (`replica.high.watermark.checkpoint.interval.ms`).
     pub(crate) fn checkpoint_high_watermarks(&mut self, cx: &mut Context<'_>) {
-        let now = self.offsets(|p| Some(p.log.high_watermark()));
-        if self.is_new(&self.checkpoints.high_watermarks, &now) {
-            let stored = HighWatermarks::store(cx.disk(), &self.log_dir, &now);
-            self.checkpoints.high_watermarks = now.into();
+        let current = self.offsets(|p| Some(p.log.high_watermark()));
+        if self.has_changed(&self.checkpoints.high_watermarks, &current) {
+            let stored = HighWatermarks::store(cx.disk(), &self.log_dir, &current);
+            self.checkpoints.high_watermarks = current.into();
             self.note_checkpoint(cx, HighWatermarks::FILE, stored);
         }
     }
@@ -63,37 +63,38 @@ impl ReplicaManager {
     /// Writes recovery points and log start offsets (`log.flush.offset.checkpoint.interval.ms`). A log start offset that equals
     /// the first segment's base offset is omitted.
     pub(crate) fn checkpoint_logs(&mut self, cx: &mut Context<'_>) {
-        let now = self.offsets(|p| Some(p.log.recovery_point()));
-        if self.is_new(&self.checkpoints.recovery_points, &now) {
-            let stored = RecoveryPoints::store(cx.disk(), &self.log_dir, &now);
-            self.checkpoints.recovery_points = now.into();
+        let current = self.offsets(|p| Some(p.log.recovery_point()));
+        if self.has_changed(&self.checkpoints.recovery_points, &current) {
+            let stored = RecoveryPoints::store(cx.disk(), &self.log_dir, &current);
+            self.checkpoints.recovery_points = current.into();
             self.note_checkpoint(cx, RecoveryPoints::FILE, stored);
         }
-        let now = self.offsets(|p| Some(p.log.log_start_offset()).filter(|start| *start > p.log.first_base_offset()));
-        if self.is_new(&self.checkpoints.log_starts, &now) {
-            let stored = LogStartOffsets::store(cx.disk(), &self.log_dir, &now);
-            self.checkpoints.log_starts = now.into();
+        let current =
+            self.offsets(|p| Some(p.log.log_start_offset()).filter(|start| *start > p.log.first_base_offset()));
+        if self.has_changed(&self.checkpoints.log_starts, &current) {
+            let stored = LogStartOffsets::store(cx.disk(), &self.log_dir, &current);
+            self.checkpoints.log_starts = current.into();
             self.note_checkpoint(cx, LogStartOffsets::FILE, stored);
         }
     }
 
     /// Writes the cleaner's offsets.
     pub(crate) fn checkpoint_cleaned(&mut self, cx: &mut Context<'_>) {
-        let now = self.offsets(|p| p.log.cleaned_to());
-        if self.is_new(&self.checkpoints.cleaned, &now) {
-            let stored = CleanerOffsets::store(cx.disk(), &self.log_dir, &now);
-            self.checkpoints.cleaned = now.into();
+        let current = self.offsets(|p| p.log.cleaned_to());
+        if self.has_changed(&self.checkpoints.cleaned, &current) {
+            let stored = CleanerOffsets::store(cx.disk(), &self.log_dir, &current);
+            self.checkpoints.cleaned = current.into();
             self.note_checkpoint(cx, CleanerOffsets::FILE, stored);
         }
     }
 
-    fn offsets(&self, of: impl Fn(&Partition) -> Option<i64>) -> PartitionOffsets {
-        let all = self.partitions.values();
-        all.filter_map(|p| Some(((p.topic.clone(), p.index), of(p)?))).collect()
+    fn offsets(&self, offset_of: impl Fn(&Partition) -> Option<i64>) -> PartitionOffsets {
+        let replicas = self.partitions.values();
+        replicas.filter_map(|p| Some(((p.topic.clone(), p.index), offset_of(p)?))).collect()
     }
 
-    fn is_new(&self, known: &PartitionOffsets, now: &PartitionOffsets) -> bool {
-        self.started && known != now
+    fn has_changed(&self, known: &PartitionOffsets, current: &PartitionOffsets) -> bool {
+        self.started && known != current
     }
 
     fn note_checkpoint(&mut self, cx: &mut Context<'_>, file: &str, stored: Result<(), LogError>) {

@@ -16,33 +16,33 @@ impl ReplicaManager {
     pub(crate) fn append_for_coordinator(
         &mut self,
         cx: &mut Context<'_>,
-        place: TopicIdPartition,
+        topic_partition: TopicIdPartition,
         batch: Bytes,
         verification: Verification,
     ) -> Result<i64, ErrorCode> {
-        self.append_from(cx, place, batch, (AppendOrigin::Coordinator, verification))
+        self.append_from(cx, topic_partition, batch, (AppendOrigin::Coordinator, verification))
     }
 
     /// Like `append_for_coordinator`, with an explicit append origin.
     pub(crate) fn append_from(
         &mut self,
         cx: &mut Context<'_>,
-        place: TopicIdPartition,
+        topic_partition: TopicIdPartition,
         batch: Bytes,
         (origin, verification): (AppendOrigin, Verification),
     ) -> Result<i64, ErrorCode> {
         let (wall_ms, bytes) = (cx.wall_ms(), batch.len() as u64);
-        let leading = self.partitions.get_mut(&place).filter(|p| p.is_leader());
-        let partition = leading.ok_or(ErrorCode::NotLeaderOrFollower)?;
+        let leader = self.partitions.get_mut(&topic_partition).filter(|p| p.is_leader());
+        let partition = leader.ok_or(ErrorCode::NotLeaderOrFollower)?;
         if partition.state.isr.len() < partition.min_isr(self.eligible.version) {
-            self.meters.record_append(cx.now(), place.0, bytes, Err(ErrorCode::NotEnoughReplicas));
+            self.meters.record_append(cx.now(), topic_partition.0, bytes, Err(ErrorCode::NotEnoughReplicas));
             return Err(ErrorCode::NotEnoughReplicas);
         }
         let at = (partition.state.leader_epoch, wall_ms);
-        let done = partition.log.append_verified(cx.disk(), batch, at, origin, verification);
-        let records = done.as_ref().map(|info| info.last_offset + 1 - info.first_offset);
-        self.meters.record_append(cx.now(), place.0, bytes, records.map_err(LogError::error_code));
-        let info = match done {
+        let result = partition.log.append_verified(cx.disk(), batch, at, origin, verification);
+        let records = result.as_ref().map(|info| info.last_offset + 1 - info.first_offset);
+        self.meters.record_append(cx.now(), topic_partition.0, bytes, records.map_err(LogError::error_code));
+        let info = match result {
             Ok(info) => info,
             Err(error) => {
                 let (name, code) = (partition.log.name().to_owned(), LogError::error_code(&error));
@@ -50,26 +50,26 @@ impl ReplicaManager {
                 return Err(code);
             }
         };
-        self.moved.insert(place);
-        self.advance(place, cx.now());
+        self.moved.insert(topic_partition);
+        self.advance(topic_partition, cx.now());
         Ok(info.last_offset + 1)
     }
 
-    /// Calls `each` for every batch, in order, up to the log end offset.
+    /// Calls `visit` for every batch, in order, up to the log end offset.
     pub(crate) fn read_coordinator_log(
         &self,
         cx: &mut Context<'_>,
-        place: TopicIdPartition,
-        mut each: impl FnMut(&Batch),
+        topic_partition: TopicIdPartition,
+        mut visit: impl FnMut(&Batch),
     ) {
-        let Some(partition) = self.partitions.get(&place) else { return };
+        let Some(partition) = self.partitions.get(&topic_partition) else { return };
         let (mut offset, end) = (partition.log.log_start_offset(), partition.log.log_end_offset());
         while offset < end {
             let Ok(bytes) = partition.log.read(cx.disk(), offset, LOAD_BYTES, end, true) else { break };
             let before = offset;
             for batch in Batches::new(bytes).map_while(Result::ok) {
                 offset = batch.header.next_offset();
-                each(&batch);
+                visit(&batch);
             }
             if offset == before {
                 break;

@@ -94,12 +94,12 @@ mod tests {
             ("caught up and then nothing new", &[(100, 7, 7), (600, 7, 7)], 600),
             ("thrown back by an unclean election elsewhere", &[(100, 7, 7), (200, 2, 7)], 100),
         ];
-        for (what, fetches, expected) in table {
+        for (fact, fetches, expected) in table {
             let mut state = FollowerState::new(Time::ZERO);
             for (at, offset, leader_end) in fetches {
                 state.fetched(fetch(*offset), *leader_end, Time::from_millis(*at));
             }
-            assert_eq!(state.last_caught_up, Time::from_millis(expected), "{what}");
+            assert_eq!(state.last_caught_up, Time::from_millis(expected), "{fact}");
         }
     }
 

@@ -99,40 +99,49 @@ impl ReplicaManager {
 
     /// The name of a topic that has replicas here.
     pub(crate) fn topic_of(&self, id: Uuid) -> Option<&str> {
-        self.partitions.range((id, 0)..).next().filter(|(place, _)| place.0 == id).map(|(_, p)| p.topic.as_str())
+        self.partitions
+            .range((id, 0)..)
+            .next()
+            .filter(|(topic_partition, _)| topic_partition.0 == id)
+            .map(|(_, p)| p.topic.as_str())
     }
 
     /// The settings of a topic's logs.
     pub(crate) fn log_config(&self, image: &MetadataImage, topic: &str) -> LogConfig {
-        let mut all = self.broker_defaults.clone();
+        let mut configs = self.broker_defaults.clone();
         for key in config_keys_in(self.eligible.version, ConfigKind::Topic) {
             // A broker setting in the metadata, in the unit of the topic setting.
             for synonym in key.synonyms.iter().rev() {
                 if let Some((value, _)) = image.broker_config(self.me, synonym.name) {
-                    all.insert(key.name.to_owned(), synonym.convert(value));
+                    configs.insert(key.name.to_owned(), synonym.convert(value));
                 }
             }
         }
-        if let Some(own) = image.configs(&ConfigResource::Topic(topic.to_owned())) {
-            all.extend(own.clone());
+        if let Some(overrides) = image.configs(&ConfigResource::Topic(topic.to_owned())) {
+            configs.extend(overrides.clone());
         }
-        LogConfig::from_configs(&all).unwrap_or_default()
+        LogConfig::from_configs(&configs).unwrap_or_default()
     }
 
     /// Records that the partition was idle in a follower's fetch session until `last_fetch`.
-    pub(crate) fn record_idle_fetches(&mut self, place: TopicIdPartition, follower: Option<i32>, last_fetch: Time) {
-        if let (Some(follower), Some(partition)) = (follower, self.partitions.get_mut(&place)) {
+    pub(crate) fn record_idle_fetches(
+        &mut self,
+        topic_partition: TopicIdPartition,
+        follower: Option<i32>,
+        last_fetch: Time,
+    ) {
+        if let (Some(follower), Some(partition)) = (follower, self.partitions.get_mut(&topic_partition)) {
             partition.record_idle_fetches(follower, last_fetch);
         }
     }
 
     /// Advances a partition's high watermark if possible.
-    pub(crate) fn advance(&mut self, place: TopicIdPartition, now: Time) {
-        let Some(partition) = self.partitions.get_mut(&place) else { return };
+    pub(crate) fn advance(&mut self, topic_partition: TopicIdPartition, now: Time) {
+        let Some(partition) = self.partitions.get_mut(&topic_partition) else { return };
         if partition.advance_high_watermark(now, &self.eligible) {
-            self.moved.insert(place);
+            self.moved.insert(topic_partition);
         }
-        partition.assert_marks();
+        partition.assert_offsets();
     }
 
     /// Reports a log error.
@@ -142,22 +151,22 @@ impl ReplicaManager {
 
     /// Returns a smaller ISR to propose for each partition with out-of-sync followers.
     pub(crate) fn shrink(&self, cx: &mut Context<'_>, allowed_ms: u64) -> Vec<(TopicIdPartition, Vec<i32>)> {
-        let mut smaller = Vec::new();
-        for (place, partition) in &self.partitions {
-            let late = partition.out_of_sync_followers(self.me, allowed_ms, cx.now());
-            if late.is_empty() {
+        let mut proposals = Vec::new();
+        for (topic_partition, partition) in &self.partitions {
+            let lagging = partition.out_of_sync_followers(self.me, allowed_ms, cx.now());
+            if lagging.is_empty() {
                 continue;
             }
-            for (follower, behind_ms) in &late {
+            for (follower, behind_ms) in &lagging {
                 let (follower, behind_ms) = (*follower, *behind_ms);
-                let what = LogFact::FollowerLate { follower, behind_ms, allowed_ms };
-                cx.note(Fact::Log(partition.name(), what));
+                let fact = LogFact::FollowerLate { follower, behind_ms, allowed_ms };
+                cx.note(Fact::Log(partition.name(), fact));
             }
-            let is_late = |id: &i32| late.iter().any(|(follower, _)| follower == id);
-            let isr: Vec<i32> = partition.state.isr.iter().filter(|id| !is_late(id)).copied().collect();
+            let is_lagging = |id: &i32| lagging.iter().any(|(follower, _)| follower == id);
+            let isr: Vec<i32> = partition.state.isr.iter().filter(|id| !is_lagging(id)).copied().collect();
             server_log::shrinking_isr(cx, self.me, partition, &isr);
-            smaller.push((*place, isr));
+            proposals.push((*topic_partition, isr));
         }
-        smaller
+        proposals
     }
 }

@@ -56,20 +56,20 @@ impl Partition {
 
     /// The ISR plus any replicas proposed to join it. The high watermark waits for all of them.
     pub(crate) fn maximal_isr(&self) -> Vec<i32> {
-        let mut all = self.state.isr.clone();
-        if let Role::Leader(leading) = &self.role
-            && let Some(proposal) = &leading.proposal
+        let mut isr = self.state.isr.clone();
+        if let Role::Leader(leader_state) = &self.role
+            && let Some(proposal) = &leader_state.proposal
         {
-            all.extend(proposal.isr.iter().filter(|id| !self.state.isr.contains(id)));
+            isr.extend(proposal.isr.iter().filter(|id| !self.state.isr.contains(id)));
         }
-        all
+        isr
     }
 
     /// Becomes leader for a new epoch (`Partition.makeLeader`). Follower offsets carry over only if this replica was already
     /// leader. In-sync followers count as caught up now.
-    pub(crate) fn lead(&mut self, me: i32, now: Time) {
+    pub(crate) fn make_leader(&mut self, me: i32, now: Time) {
         let mut known = match &mut self.role {
-            Role::Leader(leading) => std::mem::take(&mut leading.followers),
+            Role::Leader(leader_state) => std::mem::take(&mut leader_state.followers),
             _ => BTreeMap::new(),
         };
         let mut followers = BTreeMap::new();
@@ -91,12 +91,12 @@ impl Partition {
 
     /// Applies a change of replicas or ISR within the same leader epoch.
     pub(crate) fn update_followers(&mut self, me: i32) {
-        let Role::Leader(leading) = &mut self.role else { return };
-        leading.proposal = None;
+        let Role::Leader(leader_state) = &mut self.role else { return };
+        leader_state.proposal = None;
         let replicas = &self.state.replicas;
-        leading.followers.retain(|id, _| replicas.contains(id));
+        leader_state.followers.retain(|id, _| replicas.contains(id));
         for id in replicas.iter().filter(|id| **id != me) {
-            leading.followers.entry(*id).or_insert_with(|| FollowerState::new(Time::ZERO));
+            leader_state.followers.entry(*id).or_insert_with(|| FollowerState::new(Time::ZERO));
         }
     }
 
@@ -113,30 +113,30 @@ impl Partition {
 
     /// Asserts that log start offset <= high watermark <= log end offset, and that a leader's high watermark never decreases
     /// within an epoch.
-    pub(crate) fn assert_marks(&mut self) {
+    pub(crate) fn assert_offsets(&mut self) {
         let log = &self.log;
         let (start, mark, end) = (log.log_start_offset(), log.high_watermark(), log.log_end_offset());
         assert!(start <= mark && mark <= end, "{}: log start {start}, high watermark {mark}, end {end}", log.name());
-        if let Role::Leader(leading) = &mut self.role {
-            let before = std::mem::replace(&mut leading.high_watermark, mark);
+        if let Role::Leader(leader_state) = &mut self.role {
+            let before = std::mem::replace(&mut leader_state.high_watermark, mark);
             assert!(before <= mark, "{}: the high watermark went from {before} back to {mark}", log.name());
         }
     }
 
     fn follower_mut(&mut self, follower: i32) -> Option<&mut FollowerState> {
-        let Role::Leader(leading) = &mut self.role else { return None };
-        leading.followers.get_mut(&follower)
+        let Role::Leader(leader_state) = &mut self.role else { return None };
+        leader_state.followers.get_mut(&follower)
     }
 
     /// Whether this replica leads and has such a follower.
-    pub(crate) fn knows(&self, follower: i32) -> bool {
-        matches!(&self.role, Role::Leader(leading) if leading.followers.contains_key(&follower))
+    pub(crate) fn has_follower(&self, follower: i32) -> bool {
+        matches!(&self.role, Role::Leader(leader_state) if leader_state.followers.contains_key(&follower))
     }
 
     /// Where a follower's log ends and starts, if this replica leads and has such a follower.
     pub(crate) fn progress_of(&self, follower: i32) -> Option<(i64, i64)> {
-        let Role::Leader(leading) = &self.role else { return None };
-        leading.followers.get(&follower).map(|f| (f.log_end_offset, f.log_start_offset))
+        let Role::Leader(leader_state) = &self.role else { return None };
+        leader_state.followers.get(&follower).map(|f| (f.log_end_offset, f.log_start_offset))
     }
 
     /// Records a follower's fetch.
@@ -155,21 +155,21 @@ impl Partition {
     }
 
     /// Whether the follower is in the ISR and fully caught up, with no ISR change pending.
-    pub(crate) fn is_settled(&self, follower: i32) -> bool {
-        let Role::Leader(leading) = &self.role else { return false };
-        leading.proposal.is_none()
+    pub(crate) fn is_fully_caught_up(&self, follower: i32) -> bool {
+        let Role::Leader(leader_state) = &self.role else { return false };
+        leader_state.proposal.is_none()
             && self.state.isr.contains(&follower)
-            && leading.followers.get(&follower).is_some_and(|f| f.log_end_offset == self.log.log_end_offset())
+            && leader_state.followers.get(&follower).is_some_and(|f| f.log_end_offset == self.log.log_end_offset())
     }
 
     /// Whether a follower may join the ISR: it has reached both the high watermark and the start of this leader epoch, and its
     /// broker is eligible (`isFollowerInSync`, `isReplicaIsrEligible`).
     pub(crate) fn may_join_isr(&self, follower: i32, eligible: &Eligible) -> bool {
-        let Role::Leader(leading) = &self.role else { return false };
-        let Some(state) = leading.followers.get(&follower) else { return false };
-        leading.proposal.is_none()
+        let Role::Leader(leader_state) = &self.role else { return false };
+        let Some(state) = leader_state.followers.get(&follower) else { return false };
+        leader_state.proposal.is_none()
             && !self.state.isr.contains(&follower)
-            && (state.log_end_offset >= self.log.high_watermark().max(leading.epoch_start_offset)
+            && (state.log_end_offset >= self.log.high_watermark().max(leader_state.epoch_start_offset)
                 || mutation::is(Mutation::ExpandsBeforeCaughtUp))
             && eligible.allows(follower, state.broker_epoch)
     }
@@ -181,31 +181,32 @@ impl Partition {
 
     /// ISR members that have not caught up within `lag_ms`, each with its lag in milliseconds.
     pub(crate) fn out_of_sync_followers(&self, me: i32, lag_ms: u64, now: Time) -> Vec<(i32, u64)> {
-        let Role::Leader(leading) = &self.role else { return Vec::new() };
-        if leading.proposal.is_some() {
+        let Role::Leader(leader_state) = &self.role else { return Vec::new() };
+        if leader_state.proposal.is_some() {
             return Vec::new();
         }
         let end = self.log.log_end_offset();
-        let late = |id: &i32| match leading.followers.get(id) {
+        let lagging = |id: &i32| match leader_state.followers.get(id) {
             Some(state) if state.is_caught_up(end, lag_ms, now) => None,
             Some(state) => Some((*id, now.millis_since(state.last_caught_up))),
             None => Some((*id, lag_ms)),
         };
-        self.state.isr.iter().filter(|id| **id != me).filter_map(late).collect()
+        self.state.isr.iter().filter(|id| **id != me).filter_map(lagging).collect()
     }
 
     /// Advances the high watermark to the lowest end offset among in-sync replicas and those about to join, and returns whether
     /// it moved. Except in 2.8, it does not advance while the ISR is below its minimum size (`maybeIncrementLeaderHW`).
     pub(crate) fn advance_high_watermark(&mut self, now: Time, eligible: &Eligible) -> bool {
-        let Role::Leader(leading) = &self.role else { return false };
-        let waits = eligible.version > KafkaVersion::V2_8 && !mutation::is(Mutation::HighWatermarkIgnoresMinIsr);
-        if waits && self.state.isr.len() < self.min_isr(eligible.version) {
+        let Role::Leader(leader_state) = &self.role else { return false };
+        let requires_min_isr =
+            eligible.version > KafkaVersion::V2_8 && !mutation::is(Mutation::HighWatermarkIgnoresMinIsr);
+        if requires_min_isr && self.state.isr.len() < self.min_isr(eligible.version) {
             return false;
         }
         let maximal = self.maximal_isr();
         let end = self.log.log_end_offset();
         let mut lowest = end;
-        for (id, follower) in &leading.followers {
+        for (id, follower) in &leader_state.followers {
             let joins = || {
                 follower.is_caught_up(end, eligible.lag_ms, now)
                     && follower.last_caught_up > Time::ZERO
@@ -216,8 +217,9 @@ impl Partition {
             }
         }
         if mutation::is(Mutation::HighWatermarkIgnoresSlowest) {
-            let of = |id: &i32| leading.followers.get(id).map(|follower| follower.log_end_offset.max(0));
-            lowest = maximal.iter().filter_map(of).max().unwrap_or(end);
+            let end_offset_of =
+                |id: &i32| leader_state.followers.get(id).map(|follower| follower.log_end_offset.max(0));
+            lowest = maximal.iter().filter_map(end_offset_of).max().unwrap_or(end);
         }
         let before = self.log.high_watermark();
         lowest > before && self.log.set_high_watermark(lowest) > before
@@ -225,8 +227,8 @@ impl Partition {
 
     /// The effective `min.insync.replicas` (`effectiveMinIsr`). It is capped at the replication factor, except in 2.8.
     pub(crate) fn min_isr(&self, version: KafkaVersion) -> usize {
-        let wanted = self.log.config().min_insync_replicas.max(1) as usize;
-        if version == KafkaVersion::V2_8 { wanted } else { wanted.min(self.state.replicas.len()) }
+        let configured = self.log.config().min_insync_replicas.max(1) as usize;
+        if version == KafkaVersion::V2_8 { configured } else { configured.min(self.state.replicas.len()) }
     }
 }
 
@@ -242,7 +244,7 @@ pub(crate) struct Eligible {
 
 impl Eligible {
     /// Whether a fetch came from an earlier incarnation of a broker (`Replica.updateFetchStateOrThrow`).
-    pub(crate) fn outdates(&self, broker: i32, epoch: i64) -> bool {
+    pub(crate) fn is_stale_epoch(&self, broker: i32, epoch: i64) -> bool {
         epoch != -1 && self.epochs.get(&broker).is_some_and(|current| *current > epoch)
     }
 

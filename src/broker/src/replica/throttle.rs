@@ -77,22 +77,22 @@ impl ReplicationQuota {
     }
 
     /// Whether a partition is in the throttled replicas list.
-    pub(crate) fn is_throttled(&self, place: TopicIdPartition) -> bool {
-        match self.topics.get(&place.0) {
+    pub(crate) fn is_throttled(&self, topic_partition: TopicIdPartition) -> bool {
+        match self.topics.get(&topic_partition.0) {
             Some(ThrottledReplicas::All) => true,
-            Some(ThrottledReplicas::Some(partitions)) => partitions.contains(&place.1),
+            Some(ThrottledReplicas::Some(partitions)) => partitions.contains(&topic_partition.1),
             None => false,
         }
     }
 
     /// Whether a replica that is not in sync has to wait.
-    pub(crate) fn should_throttle(&self, place: TopicIdPartition, now: Time) -> bool {
-        self.is_throttled(place) && self.rate.is_some_and(|rate| self.window.exceeds(rate, now))
+    pub(crate) fn should_throttle(&self, topic_partition: TopicIdPartition, now: Time) -> bool {
+        self.is_throttled(topic_partition) && self.rate.is_some_and(|rate| self.window.exceeds(rate, now))
     }
 
     /// Records replicated bytes if the partition is throttled.
-    pub(crate) fn record(&mut self, place: TopicIdPartition, bytes: u64, now: Time) {
-        if bytes > 0 && self.is_throttled(place) {
+    pub(crate) fn record(&mut self, topic_partition: TopicIdPartition, bytes: u64, now: Time) {
+        if bytes > 0 && self.is_throttled(topic_partition) {
             self.window.record(bytes, now);
         }
     }
@@ -116,8 +116,9 @@ fn parse_throttled(list: &str, me: i32) -> ThrottledReplicas {
         return ThrottledReplicas::All;
     }
     let pairs = list.split(',').filter_map(|pair| pair.trim().split_once(':'));
-    let mine = pairs.filter(|(_, broker)| broker.parse() == Ok(me)).filter_map(|(partition, _)| partition.parse().ok());
-    ThrottledReplicas::Some(mine.collect())
+    let local =
+        pairs.filter(|(_, broker)| broker.parse() == Ok(me)).filter_map(|(partition, _)| partition.parse().ok());
+    ThrottledReplicas::Some(local.collect())
 }
 
 /// The leader and follower quotas.
@@ -135,10 +136,10 @@ impl Throttles {
 
     /// Reads the rates and throttled replicas from the metadata.
     pub(crate) fn configure(&mut self, me: i32, image: &MetadataImage) {
-        let of = |role: &str| {
+        let keys_for = |role: &str| {
             [format!("{role}.replication.throttled.rate"), format!("{role}.replication.throttled.replicas")]
         };
-        let [leader, follower] = [of("leader"), of("follower")];
+        let [leader, follower] = [keys_for("leader"), keys_for("follower")];
         self.leader.configure(me, image, &leader[0], &leader[1]);
         self.follower.configure(me, image, &follower[0], &follower[1]);
     }
@@ -150,7 +151,7 @@ mod tests {
 
     #[test]
     fn lists_name_partitions_of_brokers() {
-        let some = |all: &[i32]| ThrottledReplicas::Some(all.iter().copied().collect());
+        let some = |partitions: &[i32]| ThrottledReplicas::Some(partitions.iter().copied().collect());
         let table = [
             ("*", ThrottledReplicas::All),
             ("0:1,3:2,7:1", some(&[0, 7])),

@@ -1,7 +1,7 @@
 //! Resolves a share group's settings from the group's configuration, then the broker's, then Kafka's defaults
 //! (`ShareGroupConfigProvider`).
 
-use super::partition::Rules;
+use super::partition::DeliveryLimits;
 use crate::BrokerConfig;
 use ottla_controller::{MetadataImage, image::ConfigResource};
 use ottla_wire::{config::group_config, java::parse_duration_ms};
@@ -15,7 +15,7 @@ pub(crate) enum AutoOffsetReset {
     Earliest,
     Latest,
     /// A duration before now, in milliseconds (`by_duration`).
-    Ago(i64),
+    ByDuration(i64),
 }
 
 /// Reads a group's settings.
@@ -30,12 +30,12 @@ impl ShareConfig<'_> {
     fn text(&self, name: &str) -> Option<&str> {
         let resource = ConfigResource::Other(GROUP, self.group.to_owned());
         let config = group_config(name)?;
-        let of_broker = || {
+        let broker_value = || {
             let name = config.broker?;
             let dynamic = self.image.broker_config(self.broker.node_id, name).map(|(value, _)| value);
             dynamic.or_else(|| self.broker.setting(name))
         };
-        self.image.config(&resource, name).or_else(of_broker).or(config.key.default)
+        self.image.config(&resource, name).or_else(broker_value).or(config.key.default)
     }
 
     /// Returns an integer setting, or 0 if it is invalid.
@@ -44,8 +44,8 @@ impl ShareConfig<'_> {
     }
 
     /// The group's lock and delivery limits.
-    pub(crate) fn rules(&self) -> Rules {
-        Rules {
+    pub(crate) fn limits(&self) -> DeliveryLimits {
+        DeliveryLimits {
             lock_ms: self.number("share.record.lock.duration.ms").unsigned_abs(),
             deliveries: i16::try_from(self.number("share.delivery.count.limit")).unwrap_or(i16::MAX),
             in_flight: self.number("share.partition.max.record.locks"),
@@ -58,11 +58,11 @@ impl ShareConfig<'_> {
         self.text("share.isolation.level") == Some("read_committed")
     }
 
-    pub(crate) fn begin(&self) -> AutoOffsetReset {
+    pub(crate) fn auto_offset_reset(&self) -> AutoOffsetReset {
         match self.text("share.auto.offset.reset").unwrap_or("latest") {
             "earliest" => AutoOffsetReset::Earliest,
             text => match text.strip_prefix("by_duration:").and_then(parse_duration_ms) {
-                Some(ms) => AutoOffsetReset::Ago(ms),
+                Some(ms) => AutoOffsetReset::ByDuration(ms),
                 None => AutoOffsetReset::Latest,
             },
         }

@@ -35,7 +35,7 @@ pub(crate) struct ShareCoordinator {
     updates_per_snapshot: u64,
     cold_after_ms: i64,
     /// When to next snapshot cold partitions.
-    next_round: Option<Time>,
+    next_snapshot_at: Option<Time>,
     shards: BTreeMap<i32, Shard>,
 }
 
@@ -43,7 +43,7 @@ pub(crate) struct ShareCoordinator {
 type Records = Vec<(ShareKey, ShareRecord)>;
 
 /// The record to write, if any, and the state to return.
-pub(crate) type Decided = Result<(Option<ShareRecord>, ShareState), RequestError>;
+pub(crate) type OpOutcome = Result<(Option<ShareRecord>, ShareState), RequestError>;
 
 impl ShareCoordinator {
     pub(crate) fn new(config: &BrokerConfig) -> ShareCoordinator {
@@ -51,7 +51,7 @@ impl ShareCoordinator {
             partitions: config.int("share.coordinator.state.topic.num.partitions").max(1),
             updates_per_snapshot: config.number("share.coordinator.snapshot.update.records.per.snapshot"),
             cold_after_ms: i64::from(config.int("share.coordinator.cold.partition.snapshot.interval.ms")),
-            next_round: None,
+            next_snapshot_at: None,
             shards: BTreeMap::new(),
         }
     }
@@ -64,7 +64,7 @@ impl ShareCoordinator {
     /// Starts loading a partition. The caller then replays its records.
     pub(crate) fn load(&mut self, partition: i32, now: Time) {
         self.shards.insert(partition, Shard::default());
-        self.next_round.get_or_insert(now.plus_millis(u64::try_from(self.cold_after_ms).unwrap_or(0)));
+        self.next_snapshot_at.get_or_insert(now.plus_millis(u64::try_from(self.cold_after_ms).unwrap_or(0)));
     }
 
     /// Unloads a partition after losing its leadership.
@@ -73,9 +73,9 @@ impl ShareCoordinator {
     }
 
     /// Decides on a request about one share partition; `exists` says whether its topic has such a partition.
-    pub(crate) fn decide(&self, key: &ShareKey, op: &StateOp, exists: bool, wall_ms: i64) -> Decided {
+    pub(crate) fn decide(&self, key: &ShareKey, op: &StateOp, exists: bool, wall_ms: i64) -> OpOutcome {
         let shard = self.shards.get(&self.partition_for(key)).ok_or(ErrorCode::NotCoordinator)?;
-        if key.place.1 < 0 {
+        if key.topic_partition.1 < 0 {
             return Err(RequestError::new(ErrorCode::InvalidRequest, "The partition id cannot be a negative number."));
         }
         let stored = shard.states.get(key);
@@ -160,40 +160,40 @@ impl ShareCoordinator {
     }
 
     /// When to next snapshot cold partitions.
-    pub(crate) fn next_round(&self) -> Option<Time> {
-        self.next_round.filter(|_| !self.shards.is_empty())
+    pub(crate) fn next_snapshot_at(&self) -> Option<Time> {
+        self.next_snapshot_at.filter(|_| !self.shards.is_empty())
     }
 
     /// Snapshots cold share partitions so that the log can be pruned, unless all of a shard's are already cold
     /// (`snapshotColdPartitions`). Returns each shard's records and the offset before which its log is redundant.
-    pub(crate) fn round(&mut self, now: Time, wall_ms: i64) -> Vec<(i32, Records, i64)> {
-        if self.next_round().is_none_or(|at| at > now) {
+    pub(crate) fn snapshot_cold_partitions(&mut self, now: Time, wall_ms: i64) -> Vec<(i32, Records, i64)> {
+        if self.next_snapshot_at().is_none_or(|at| at > now) {
             return Vec::new();
         }
-        self.next_round = Some(now.plus_millis(u64::try_from(self.cold_after_ms).unwrap_or(0)));
-        let of_shard = |(partition, shard): (&i32, &Shard)| {
+        self.next_snapshot_at = Some(now.plus_millis(u64::try_from(self.cold_after_ms).unwrap_or(0)));
+        let for_shard = |(partition, shard): (&i32, &Shard)| {
             let is_cold = |stored: &StoredState| stored.snapshot.created_ms != stored.snapshot.written_ms;
-            let quiet = shard.states.values().all(is_cold);
+            let all_cold = shard.states.values().all(is_cold);
             let old = |stored: &StoredState| wall_ms - stored.snapshot.written_ms >= self.cold_after_ms;
-            let again = shard.states.iter().filter(|(_, stored)| !quiet && old(stored)).map(|(key, stored)| {
+            let snapshots = shard.states.iter().filter(|(_, stored)| !all_cold && old(stored)).map(|(key, stored)| {
                 let snapshot =
                     Snapshot { epoch: stored.snapshot.epoch + 1, written_ms: wall_ms, ..stored.snapshot.clone() };
                 (key.clone(), ShareRecord::Snapshot(Some(snapshot)))
             });
             let prune_offset = shard.offsets.values().min().copied().unwrap_or(0);
-            (*partition, again.collect(), prune_offset)
+            (*partition, snapshots.collect(), prune_offset)
         };
-        self.shards.iter().map(of_shard).collect()
+        self.shards.iter().map(for_shard).collect()
     }
 
     /// Tombstones for the state of deleted topics, by partition (`maybeCleanupShareState`).
     pub(crate) fn topics_deleted(&self, is_deleted: impl Fn(Uuid) -> bool) -> Vec<(i32, Records)> {
-        let of_shard = |(partition, shard): (&i32, &Shard)| {
-            let gone = shard.states.keys().filter(|key| is_deleted(key.place.0));
-            (*partition, gone.map(|key| (key.clone(), ShareRecord::Snapshot(None))).collect())
+        let for_shard = |(partition, shard): (&i32, &Shard)| {
+            let removed = shard.states.keys().filter(|key| is_deleted(key.topic_partition.0));
+            (*partition, removed.map(|key| (key.clone(), ShareRecord::Snapshot(None))).collect())
         };
-        let all: Vec<(i32, Vec<_>)> = self.shards.iter().map(of_shard).collect();
-        all.into_iter().filter(|(_, records)| !records.is_empty()).collect()
+        let tombstones: Vec<(i32, Vec<_>)> = self.shards.iter().map(for_shard).collect();
+        tombstones.into_iter().filter(|(_, records)| !records.is_empty()).collect()
     }
 }
 
@@ -203,7 +203,7 @@ fn check(known: Option<&ShareState>, op: &StateOp) -> Result<(), RequestError> {
         let message = format!("{verb} operation on uninitialized share partition not allowed.");
         Err(RequestError::new(ErrorCode::InvalidRequest, message))
     };
-    let fenced = |theirs: i32, ours: i32| theirs != -1 && theirs < ours;
+    let fenced = |requested: i32, current: i32| requested != -1 && requested < current;
     match (op, known) {
         (StateOp::Write(_), None) => unknown("Write"),
         (StateOp::Read { .. }, None) => unknown("Read"),

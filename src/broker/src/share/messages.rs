@@ -13,8 +13,8 @@ use ottla_wire::{
         WriteShareGroupStateResponse, delete_share_group_state_request as delete,
         delete_share_group_state_response as deleted, initialize_share_group_state_request as initialize,
         initialize_share_group_state_response as initialized, read_share_group_state_request as read,
-        read_share_group_state_response as was_read, read_share_group_state_summary_request as summary,
-        read_share_group_state_summary_response as summed, write_share_group_state_request as write,
+        read_share_group_state_response as read_result, read_share_group_state_summary_request as summary,
+        read_share_group_state_summary_response as summary_result, write_share_group_state_request as write,
         write_share_group_state_response as written,
     },
     str_bytes,
@@ -176,7 +176,7 @@ pub(crate) fn read_request(body: &RequestKind) -> Option<(StateApi, String, Stat
 
 fn read_write_row(row: &write::PartitionData) -> Option<ShareState> {
     let batch = |batch: &write::StateBatch| {
-        let delivery_state = DeliveryState::of_id(batch.delivery_state)?;
+        let delivery_state = DeliveryState::from_id(batch.delivery_state)?;
         let deliveries = batch.delivery_count;
         Some(StateBatch { first: batch.first_offset, last: batch.last_offset, delivery_state, deliveries })
     };
@@ -191,8 +191,8 @@ fn read_write_row(row: &write::PartitionData) -> Option<ShareState> {
 
 /// The error code and message of a result.
 fn error_fields(result: &StateResult) -> (i16, Option<ottla_wire::StrBytes>) {
-    let refusal = result.as_ref().err();
-    (refusal.map_or(0, |refusal| refusal.error.code()), refusal.map(|refusal| str_bytes(&refusal.text)))
+    let err = result.as_ref().err();
+    (err.map_or(0, |err| err.error.code()), err.map(|err| str_bytes(&err.text)))
 }
 
 /// Builds the response to a state request.
@@ -209,7 +209,7 @@ pub(crate) fn response(api: StateApi, rows: Vec<(TopicIdPartition, StateResult)>
             InitializeShareGroupStateResponse::default().with_results(by_topic(rows, row, topic)).into()
         }
         StateApi::Read => {
-            let topic = |id, rows| was_read::ReadStateResult::default().with_topic_id(id).with_partitions(rows);
+            let topic = |id, rows| read_result::ReadStateResult::default().with_topic_id(id).with_partitions(rows);
             ReadShareGroupStateResponse::default().with_results(by_topic(rows, state_row, topic)).into()
         }
         StateApi::Write => {
@@ -231,20 +231,21 @@ pub(crate) fn response(api: StateApi, rows: Vec<(TopicIdPartition, StateResult)>
             DeleteShareGroupStateResponse::default().with_results(by_topic(rows, row, topic)).into()
         }
         StateApi::Summary => {
-            let topic = |id, rows| summed::ReadStateSummaryResult::default().with_topic_id(id).with_partitions(rows);
+            let topic =
+                |id, rows| summary_result::ReadStateSummaryResult::default().with_topic_id(id).with_partitions(rows);
             ReadShareGroupStateSummaryResponse::default().with_results(by_topic(rows, summary_row, topic)).into()
         }
     }
 }
 
-fn state_row(index: i32, result: StateResult) -> was_read::PartitionResult {
+fn state_row(index: i32, result: StateResult) -> read_result::PartitionResult {
     let (code, message) = error_fields(&result);
     let batch = |batch: &StateBatch| {
-        let row = was_read::StateBatch::default().with_first_offset(batch.first).with_last_offset(batch.last);
+        let row = read_result::StateBatch::default().with_first_offset(batch.first).with_last_offset(batch.last);
         row.with_delivery_state(batch.delivery_state as i8).with_delivery_count(batch.deliveries)
     };
     let state = result.unwrap_or_default();
-    was_read::PartitionResult::default()
+    read_result::PartitionResult::default()
         .with_partition(index)
         .with_error_code(code)
         .with_error_message(message)
@@ -253,10 +254,10 @@ fn state_row(index: i32, result: StateResult) -> was_read::PartitionResult {
         .with_state_batches(state.batches.iter().map(batch).collect())
 }
 
-fn summary_row(index: i32, result: StateResult) -> summed::PartitionResult {
+fn summary_row(index: i32, result: StateResult) -> summary_result::PartitionResult {
     let (code, message) = error_fields(&result);
     let state = result.unwrap_or_default();
-    let mut row = summed::PartitionResult::default()
+    let mut row = summary_result::PartitionResult::default()
         .with_partition(index)
         .with_error_code(code)
         .with_error_message(message)
@@ -293,16 +294,16 @@ pub(crate) fn read_response(body: &ResponseKind) -> BTreeMap<TopicIdPartition, S
         }
         ResponseKind::WriteShareGroupState(r) => rows!(r, |_: &written::PartitionResult| ShareState::default()),
         ResponseKind::DeleteShareGroupState(r) => rows!(r, |_: &deleted::PartitionResult| ShareState::default()),
-        ResponseKind::ReadShareGroupState(r) => rows!(r, |p: &was_read::PartitionResult| {
-            let batch = |batch: &was_read::StateBatch| {
-                let delivery_state = DeliveryState::of_id(batch.delivery_state)?;
+        ResponseKind::ReadShareGroupState(r) => rows!(r, |p: &read_result::PartitionResult| {
+            let batch = |batch: &read_result::StateBatch| {
+                let delivery_state = DeliveryState::from_id(batch.delivery_state)?;
                 let deliveries = batch.delivery_count;
                 Some(StateBatch { first: batch.first_offset, last: batch.last_offset, delivery_state, deliveries })
             };
             let batches = p.state_batches.iter().filter_map(batch).collect();
             ShareState { state_epoch: p.state_epoch, start_offset: p.start_offset, batches, ..ShareState::default() }
         }),
-        ResponseKind::ReadShareGroupStateSummary(r) => rows!(r, |p: &summed::PartitionResult| ShareState {
+        ResponseKind::ReadShareGroupStateSummary(r) => rows!(r, |p: &summary_result::PartitionResult| ShareState {
             state_epoch: p.state_epoch,
             leader_epoch: p.leader_epoch,
             start_offset: p.start_offset,

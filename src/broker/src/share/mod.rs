@@ -40,12 +40,12 @@ pub(crate) const STATE_TOPIC: &str = "__share_group_state";
 
 /// The settings of that topic (`ShareCoordinatorService.shareGroupStateTopicConfigs`).
 pub(crate) fn topic_settings(config: &BrokerConfig) -> [(&'static str, String); 5] {
-    let own = |key: &str| config.setting(key).unwrap_or_default().to_owned();
+    let setting = |key: &str| config.setting(key).unwrap_or_default().to_owned();
     [
         ("cleanup.policy", "delete".to_owned()),
         ("compression.type", "producer".to_owned()),
-        ("segment.bytes", own("share.coordinator.state.topic.segment.bytes")),
-        ("min.insync.replicas", own("share.coordinator.state.topic.min.isr")),
+        ("segment.bytes", setting("share.coordinator.state.topic.segment.bytes")),
+        ("min.insync.replicas", setting("share.coordinator.state.topic.min.isr")),
         ("retention.ms", "-1".to_owned()),
     ]
 }
@@ -55,7 +55,7 @@ pub(crate) fn topic_settings(config: &BrokerConfig) -> [(&'static str, String); 
 pub(crate) struct Shares {
     coordinator: ShareCoordinator,
     /// State responses that are waiting for their records to be committed.
-    answers: Vec<PendingStateResponse>,
+    pending_responses: Vec<PendingStateResponse>,
     persister: Persister,
     pub(crate) partitions: SharePartitions,
     pub(crate) sessions: ShareSessions,
@@ -65,42 +65,44 @@ pub(crate) struct Shares {
     pub(crate) needs_retry: bool,
     state_tasks: StateTasks,
     /// Pending DescribeShareGroupOffsets requests.
-    described: BTreeMap<u64, PendingDescribe>,
-    last_described: u64,
+    pending_describe: BTreeMap<u64, PendingDescribe>,
+    last_describe_id: u64,
     /// The client that fetches end offsets from other leaders.
-    ends: Peers<EndOffsetsCall>,
+    end_offsets: Peers<EndOffsetsCall>,
 }
 
 impl Shares {
     pub(crate) fn new(config: &BrokerConfig) -> Shares {
         Shares {
             coordinator: ShareCoordinator::new(config),
-            answers: Vec::new(),
+            pending_responses: Vec::new(),
             persister: Persister::new(config),
             partitions: SharePartitions::default(),
             sessions: ShareSessions::new(config.number("group.share.max.share.sessions")),
             requests: BTreeMap::new(),
             needs_retry: false,
             state_tasks: StateTasks::default(),
-            described: BTreeMap::new(),
-            last_described: 0,
-            ends: Peers::new(config.node_id, "partition-metadata-client", config.number("request.timeout.ms")),
+            pending_describe: BTreeMap::new(),
+            last_describe_id: 0,
+            end_offsets: Peers::new(config.node_id, "partition-metadata-client", config.number("request.timeout.ms")),
         }
     }
 
     /// Marks pending requests for retry if any of their partitions changed.
     pub(crate) fn wake_requests(&mut self, moved: &BTreeSet<TopicIdPartition>) {
-        let waits = |request: &ShareRequest| request.places().any(|place| moved.contains(&place));
-        self.needs_retry |= !self.requests.is_empty() && self.requests.values().any(waits);
+        let is_affected =
+            |request: &ShareRequest| request.topic_partitions().any(|topic_partition| moved.contains(&topic_partition));
+        self.needs_retry |= !self.requests.is_empty() && self.requests.values().any(is_affected);
     }
 
     /// The earliest deadline.
     pub(crate) fn next_wakeup(&self) -> Option<Time> {
-        let answers = self.answers.iter().map(|answer| answer.deadline);
+        let pending_responses = self.pending_responses.iter().map(|response| response.deadline);
         let requests = self.requests.values().filter_map(ShareRequest::deadline);
-        let own = [self.coordinator.next_round(), self.persister.next_wakeup(), self.partitions.next_deadline()];
-        let own = own.into_iter().chain([self.ends.next_wakeup()]);
-        answers.chain(requests).chain(own.flatten()).min()
+        let timers =
+            [self.coordinator.next_snapshot_at(), self.persister.next_wakeup(), self.partitions.next_deadline()];
+        let timers = timers.into_iter().chain([self.end_offsets.next_wakeup()]);
+        pending_responses.chain(requests).chain(timers.flatten()).min()
     }
 }
 
@@ -113,7 +115,7 @@ impl Broker {
         loop {
             self.send_states(cx);
             self.send_state_responses(cx);
-            for (key, purpose, result) in self.shares.persister.take_ended() {
+            for (key, purpose, result) in self.shares.persister.take_completed() {
                 self.handle_state_result(cx, key, purpose, result);
             }
             self.retry_share_requests(cx);
@@ -127,7 +129,7 @@ impl Broker {
         match purpose {
             Purpose::Load => self.share_partition_loaded(cx, &key, result),
             Purpose::Write(write) => self.share_state_written(cx, &key, write, result.map(drop)),
-            Purpose::Work(id) => self.handle_task_result(cx, id, key, result),
+            Purpose::Task(id) => self.handle_task_result(cx, id, key, result),
         }
     }
 }

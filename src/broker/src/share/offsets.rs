@@ -35,10 +35,10 @@ pub(super) struct PendingDescribe {
     version: i16,
     /// Each group's response entry, prefilled with unknown topics, and the partitions to describe.
     groups: Vec<(GroupRow, BTreeSet<TopicIdPartition>)>,
-    answers: Vec<(ShareKey, StateResult)>,
-    ends: BTreeMap<TopicIdPartition, Result<i64, ErrorCode>>,
+    summaries: Vec<(ShareKey, StateResult)>,
+    end_offsets: BTreeMap<TopicIdPartition, Result<i64, ErrorCode>>,
     /// The number of outstanding ListOffsets requests.
-    open: usize,
+    pending_calls: usize,
 }
 
 /// The ID of the pending describe, and the partitions whose end offsets it needs.
@@ -63,16 +63,18 @@ impl Broker {
         let (mut groups, mut ops) = (Vec::new(), Vec::new());
         for group in &r.groups {
             let mut missing = Vec::new();
-            let mut of_group = GroupRow::default().with_group_id(group.group_id.clone());
-            let places: BTreeSet<TopicIdPartition> = match &group.topics {
+            let mut group_row = GroupRow::default().with_group_id(group.group_id.clone());
+            let topic_partitions: BTreeSet<TopicIdPartition> = match &group.topics {
                 None => match self.groups.initialized_states(&group.group_id) {
-                    Ok(all) => {
-                        let known = all.into_iter().filter(|(topic, _)| self.image.topic_by_id(*topic).is_some());
-                        known.flat_map(|(id, all)| all.into_iter().map(move |partition| (id, partition))).collect()
+                    Ok(entries) => {
+                        let known = entries.into_iter().filter(|(topic, _)| self.image.topic_by_id(*topic).is_some());
+                        known
+                            .flat_map(|(id, entries)| entries.into_iter().map(move |partition| (id, partition)))
+                            .collect()
                     }
-                    Err(refusal) => {
-                        of_group.error_code = refusal.error.code();
-                        of_group.error_message = Some(str_bytes(&refusal.text));
+                    Err(err) => {
+                        group_row.error_code = err.error.code();
+                        group_row.error_message = Some(str_bytes(&err.text));
                         BTreeSet::new()
                     }
                 },
@@ -82,67 +84,81 @@ impl Broker {
                         Some(known) => topic.partitions.iter().map(|partition| (known.id, *partition)).collect(),
                         None => {
                             let rows = topic.partitions.iter().map(|partition| row(*partition, UNKNOWN, -1, version));
-                            let of_topic = TopicRow::default().with_topic_name(topic.topic_name.clone());
-                            missing.push(of_topic.with_partitions(rows.collect()));
+                            let topic_row = TopicRow::default().with_topic_name(topic.topic_name.clone());
+                            missing.push(topic_row.with_partitions(rows.collect()));
                             Vec::new()
                         }
                     })
                     .collect(),
             };
-            ops.extend(places.iter().map(|place| (ShareKey::new(&group.group_id, *place), StateOp::Summary)));
-            groups.push((of_group.with_topics(missing), places));
+            ops.extend(
+                topic_partitions
+                    .iter()
+                    .map(|topic_partition| (ShareKey::new(&group.group_id, *topic_partition), StateOp::Summary)),
+            );
+            groups.push((group_row.with_topics(missing), topic_partitions));
         }
-        let described = PendingDescribe { id, version, groups, answers: Vec::new(), ends: BTreeMap::new(), open: 0 };
-        self.start_state_task(cx, ops, TaskPurpose::Describe(described));
+        let pending_describe = PendingDescribe {
+            id,
+            version,
+            groups,
+            summaries: Vec::new(),
+            end_offsets: BTreeMap::new(),
+            pending_calls: 0,
+        };
+        self.start_state_task(cx, ops, TaskPurpose::Describe(pending_describe));
     }
 
     /// Handles the state summaries, and requests the end offsets needed to compute lag.
     pub(super) fn handle_summaries(
         &mut self,
         cx: &mut Context<'_>,
-        mut described: PendingDescribe,
-        answers: Vec<(ShareKey, StateResult)>,
+        mut pending_describe: PendingDescribe,
+        summaries: Vec<(ShareKey, StateResult)>,
     ) {
         let has_lag = |result: &StateResult| {
             result.as_ref().is_ok_and(|state| state.start_offset != UNKNOWN && state.complete != -1)
         };
-        let places: BTreeSet<TopicIdPartition> =
-            answers.iter().filter(|(_, result)| has_lag(result)).map(|(key, _)| key.place).collect();
-        described.answers = answers;
+        let topic_partitions: BTreeSet<TopicIdPartition> =
+            summaries.iter().filter(|(_, result)| has_lag(result)).map(|(key, _)| key.topic_partition).collect();
+        pending_describe.summaries = summaries;
         let mut by_leader: BTreeMap<i32, Vec<TopicIdPartition>> = BTreeMap::new();
-        for place in places {
-            if let Some(p) = self.replicas.partitions.get(&place).filter(|p| p.is_leader()) {
-                described.ends.insert(place, Ok(p.log.high_watermark()));
+        for topic_partition in topic_partitions {
+            if let Some(p) = self.replicas.partitions.get(&topic_partition).filter(|p| p.is_leader()) {
+                pending_describe.end_offsets.insert(topic_partition, Ok(p.log.high_watermark()));
                 continue;
             }
-            let leader = self.image.partition_by_id(place.0, place.1).map_or(-1, |state| state.leader);
-            by_leader.entry(leader).or_default().push(place);
+            let leader =
+                self.image.partition_by_id(topic_partition.0, topic_partition.1).map_or(-1, |state| state.leader);
+            by_leader.entry(leader).or_default().push(topic_partition);
         }
-        self.shares.last_described += 1;
-        let number = self.shares.last_described;
-        for (leader, places) in by_leader {
+        self.shares.last_describe_id += 1;
+        let describe_id = self.shares.last_describe_id;
+        for (leader, topic_partitions) in by_leader {
             if self.image.broker(leader).is_none() {
-                let missing = places.into_iter().map(|place| (place, Err(ErrorCode::LeaderNotAvailable)));
-                described.ends.extend(missing);
+                let missing = topic_partitions
+                    .into_iter()
+                    .map(|topic_partition| (topic_partition, Err(ErrorCode::LeaderNotAvailable)));
+                pending_describe.end_offsets.extend(missing);
                 continue;
             }
-            let body = self.list_ends(&places);
-            self.shares.ends.call(cx.now(), leader, (number, places), LIST_OFFSETS_VERSION, body);
-            described.open += 1;
+            let body = self.end_offsets_request(&topic_partitions);
+            self.shares.end_offsets.call(cx.now(), leader, (describe_id, topic_partitions), LIST_OFFSETS_VERSION, body);
+            pending_describe.pending_calls += 1;
         }
-        self.shares.described.insert(number, described);
-        self.finish_described(cx, number);
+        self.shares.pending_describe.insert(describe_id, pending_describe);
+        self.maybe_complete_describe(cx, describe_id);
     }
 
-    fn list_ends(&self, places: &[TopicIdPartition]) -> RequestKind {
+    fn end_offsets_request(&self, topic_partitions: &[TopicIdPartition]) -> RequestKind {
         let mut topics: BTreeMap<Uuid, Vec<ListOffsetsPartition>> = BTreeMap::new();
-        for (topic, partition) in places {
+        for (topic, partition) in topic_partitions {
             let epoch = self.image.partition_by_id(*topic, *partition).map_or(-1, |state| state.leader_epoch);
-            let asked = ListOffsetsPartition::default()
+            let requested = ListOffsetsPartition::default()
                 .with_partition_index(*partition)
                 .with_current_leader_epoch(epoch)
                 .with_timestamp(LATEST);
-            topics.entry(*topic).or_default().push(asked);
+            topics.entry(*topic).or_default().push(requested);
         }
         let name = |id: Uuid| self.image.topic_by_id(id).map_or("", |topic| &topic.name);
         let topics = topics.into_iter().map(|(id, partitions)| {
@@ -153,30 +169,33 @@ impl Broker {
     }
 
     /// Handles an input if it is for a ListOffsets connection.
-    pub(crate) fn handle_ends_answer(&mut self, cx: &mut Context<'_>, input: &Input) -> bool {
-        self.shares.ends.handle(cx, input)
+    pub(crate) fn handle_end_offsets_input(&mut self, cx: &mut Context<'_>, input: &Input) -> bool {
+        self.shares.end_offsets.handle(cx, input)
     }
 
     /// Sends queued ListOffsets requests and handles their responses.
     pub(super) fn poll_end_offsets(&mut self, cx: &mut Context<'_>) {
-        self.shares.ends.poll(cx, &self.image, self.config.inter_broker_listener());
-        while let Some(((number, places), answer)) = self.shares.ends.next_response() {
-            let ends = match &answer {
-                Some(ResponseKind::ListOffsets(response)) => self.read_ends(response),
+        self.shares.end_offsets.poll(cx, &self.image, self.config.inter_broker_listener());
+        while let Some(((describe_id, topic_partitions), result)) = self.shares.end_offsets.next_response() {
+            let end_offsets = match &result {
+                Some(ResponseKind::ListOffsets(response)) => self.parse_end_offsets(response),
                 _ => BTreeMap::new(),
             };
-            let Some(described) = self.shares.described.get_mut(&number) else { continue };
-            described.open -= 1;
-            let end = |place: TopicIdPartition| {
-                (place, ends.get(&place).copied().unwrap_or(Err(ErrorCode::NetworkException)))
+            let Some(pending_describe) = self.shares.pending_describe.get_mut(&describe_id) else { continue };
+            pending_describe.pending_calls -= 1;
+            let end = |topic_partition: TopicIdPartition| {
+                (
+                    topic_partition,
+                    end_offsets.get(&topic_partition).copied().unwrap_or(Err(ErrorCode::NetworkException)),
+                )
             };
-            described.ends.extend(places.into_iter().map(end));
-            self.finish_described(cx, number);
+            pending_describe.end_offsets.extend(topic_partitions.into_iter().map(end));
+            self.maybe_complete_describe(cx, describe_id);
         }
     }
 
-    fn read_ends(&self, response: &ListOffsetsResponse) -> BTreeMap<TopicIdPartition, Result<i64, ErrorCode>> {
-        let mut ends = BTreeMap::new();
+    fn parse_end_offsets(&self, response: &ListOffsetsResponse) -> BTreeMap<TopicIdPartition, Result<i64, ErrorCode>> {
+        let mut end_offsets = BTreeMap::new();
         for topic in &response.topics {
             let Some(id) = self.image.topic(&topic.name).map(|known| known.id) else { continue };
             for p in &topic.partitions {
@@ -184,26 +203,40 @@ impl Broker {
                     ErrorCode::None => Ok(p.offset),
                     error => Err(error),
                 };
-                ends.insert((id, p.partition_index), end);
+                end_offsets.insert((id, p.partition_index), end);
             }
         }
-        ends
+        end_offsets
     }
 
-    fn finish_described(&mut self, cx: &mut Context<'_>, number: u64) {
-        if self.shares.described.get(&number).is_none_or(|described| described.open > 0) {
+    fn maybe_complete_describe(&mut self, cx: &mut Context<'_>, describe_id: u64) {
+        if self
+            .shares
+            .pending_describe
+            .get(&describe_id)
+            .is_none_or(|pending_describe| pending_describe.pending_calls > 0)
+        {
             return;
         }
-        let Some(described) = self.shares.described.remove(&number) else { return };
-        let PendingDescribe { id, version, groups, answers, ends, .. } = described;
+        let Some(pending_describe) = self.shares.pending_describe.remove(&describe_id) else { return };
+        let PendingDescribe { id, version, groups, summaries, end_offsets, .. } = pending_describe;
         let mut rows = Vec::new();
-        for (mut group, places) in groups {
+        for (mut group, topic_partitions) in groups {
             let mut topics: BTreeMap<Uuid, Vec<PartitionRow>> = BTreeMap::new();
-            let is_in_group = |key: &ShareKey| key.group == *group.group_id.0 && places.contains(&key.place);
-            let answers: BTreeMap<TopicIdPartition, &StateResult> =
-                answers.iter().filter(|(key, _)| is_in_group(key)).map(|(key, result)| (key.place, result)).collect();
-            for (place, result) in answers {
-                topics.entry(place.0).or_default().push(described_partition(place, result, &ends, version));
+            let is_in_group =
+                |key: &ShareKey| key.group == *group.group_id.0 && topic_partitions.contains(&key.topic_partition);
+            let summaries: BTreeMap<TopicIdPartition, &StateResult> = summaries
+                .iter()
+                .filter(|(key, _)| is_in_group(key))
+                .map(|(key, result)| (key.topic_partition, result))
+                .collect();
+            for (topic_partition, result) in summaries {
+                topics.entry(topic_partition.0).or_default().push(described_partition(
+                    topic_partition,
+                    result,
+                    &end_offsets,
+                    version,
+                ));
             }
             let name = |id: Uuid| self.image.topic_by_id(id).map_or("", |topic| &topic.name);
             let topics = topics.into_iter().map(|(id, partitions)| {
@@ -219,20 +252,20 @@ impl Broker {
 
 /// A share partition's response entry. If its state could not be read, its start offset is reported as unknown.
 fn described_partition(
-    place: TopicIdPartition,
+    topic_partition: TopicIdPartition,
     result: &StateResult,
-    ends: &BTreeMap<TopicIdPartition, Result<i64, ErrorCode>>,
+    end_offsets: &BTreeMap<TopicIdPartition, Result<i64, ErrorCode>>,
     version: i16,
 ) -> PartitionRow {
-    let Ok(state) = result else { return row(place.1, UNKNOWN, -1, version) };
-    match ends.get(&place) {
-        None => row(place.1, state.start_offset, -1, version).with_leader_epoch(state.leader_epoch),
+    let Ok(state) = result else { return row(topic_partition.1, UNKNOWN, -1, version) };
+    match end_offsets.get(&topic_partition) {
+        None => row(topic_partition.1, state.start_offset, -1, version).with_leader_epoch(state.leader_epoch),
         Some(Ok(end)) => {
             let lag = end - state.start_offset - i64::from(state.complete);
-            row(place.1, state.start_offset, lag, version).with_leader_epoch(state.leader_epoch)
+            row(topic_partition.1, state.start_offset, lag, version).with_leader_epoch(state.leader_epoch)
         }
         Some(Err(error)) => PartitionRow::default()
-            .with_partition_index(place.1)
+            .with_partition_index(topic_partition.1)
             .with_error_code(error.code())
             .with_error_message(Some(str_bytes(error.message()))),
     }

@@ -4,7 +4,7 @@
 use super::{
     Purpose, RequestError, STATE_TOPIC, ShareConfig, ShareKey, StateOp, StateResult,
     config::AutoOffsetReset,
-    partition::{Rules, SharePartition},
+    partition::{DeliveryLimits, SharePartition},
     session::Member,
     state::{StateBatch, UNKNOWN},
 };
@@ -25,13 +25,13 @@ pub(crate) enum Entry {
 /// All share partitions.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct SharePartitions {
-    pub(crate) all: BTreeMap<ShareKey, Entry>,
+    pub(crate) entries: BTreeMap<ShareKey, Entry>,
     last_write: u64,
 }
 
 impl SharePartitions {
     pub(crate) fn ready(&mut self, key: &ShareKey) -> Option<&mut SharePartition> {
-        match self.all.get_mut(key) {
+        match self.entries.get_mut(key) {
             Some(Entry::Ready(partition)) => Some(partition),
             _ => None,
         }
@@ -44,11 +44,11 @@ impl SharePartitions {
     }
 
     pub(crate) fn next_deadline(&self) -> Option<Time> {
-        let of = |entry: &Entry| match entry {
+        let deadline_of = |entry: &Entry| match entry {
             Entry::Loading(_) => None,
             Entry::Ready(partition) => partition.next_deadline(),
         };
-        self.all.values().filter_map(of).min()
+        self.entries.values().filter_map(deadline_of).min()
     }
 }
 
@@ -62,23 +62,23 @@ impl Broker {
         &mut self,
         now: Time,
         key: &ShareKey,
-    ) -> Result<Option<(&mut SharePartition, Rules)>, ErrorCode> {
-        let rules = self.share_config(&key.group).rules();
-        if !self.shares.partitions.all.contains_key(key) {
-            let exists = self.image.partition_by_id(key.place.0, key.place.1).is_some();
+    ) -> Result<Option<(&mut SharePartition, DeliveryLimits)>, ErrorCode> {
+        let limits = self.share_config(&key.group).limits();
+        if !self.shares.partitions.entries.contains_key(key) {
+            let exists = self.image.partition_by_id(key.topic_partition.0, key.topic_partition.1).is_some();
             let missing = if exists { ErrorCode::NotLeaderOrFollower } else { ErrorCode::UnknownTopicOrPartition };
-            let leads = self.replicas.partitions.get(&key.place).filter(|p| p.is_leader());
-            let leader_epoch = leads.ok_or(missing)?.state.leader_epoch;
-            self.shares.partitions.all.insert(key.clone(), Entry::Loading(leader_epoch));
+            let leader = self.replicas.partitions.get(&key.topic_partition).filter(|p| p.is_leader());
+            let leader_epoch = leader.ok_or(missing)?.state.leader_epoch;
+            self.shares.partitions.entries.insert(key.clone(), Entry::Loading(leader_epoch));
             self.queue_state_op(now, key.clone(), StateOp::Read { leader_epoch }, Purpose::Load);
         }
-        Ok(self.shares.partitions.ready(key).map(|partition| (partition, rules)))
+        Ok(self.shares.partitions.ready(key).map(|partition| (partition, limits)))
     }
 
     pub(crate) fn share_partition_loaded(&mut self, cx: &mut Context<'_>, key: &ShareKey, result: StateResult) {
-        let Some(Entry::Loading(leader_epoch)) = self.shares.partitions.all.get(key) else { return };
+        let Some(Entry::Loading(leader_epoch)) = self.shares.partitions.entries.get(key) else { return };
         let leader_epoch = *leader_epoch;
-        let loaded = result.map_err(from_coordinator).and_then(|state| {
+        let loaded = result.map_err(to_client_error).and_then(|state| {
             let start = match state.start_offset {
                 UNKNOWN => self.initial_start_offset(cx, key)?,
                 known => known,
@@ -86,12 +86,14 @@ impl Broker {
             Ok(SharePartition::load(leader_epoch, &state, start))
         });
         match loaded {
-            Ok(partition) => drop(self.shares.partitions.all.insert(key.clone(), Entry::Ready(partition))),
-            Err(refusal) => {
-                self.shares.partitions.all.remove(key);
+            Ok(partition) => drop(self.shares.partitions.entries.insert(key.clone(), Entry::Ready(partition))),
+            Err(err) => {
+                self.shares.partitions.entries.remove(key);
                 for request in self.shares.requests.values_mut().filter(|request| request.member.group == key.group) {
-                    if let Some(fetch) = request.fetch.as_mut().filter(|fetch| fetch.places.contains(&key.place)) {
-                        fetch.failed.insert(key.place, refusal.clone());
+                    if let Some(fetch) =
+                        request.fetch.as_mut().filter(|fetch| fetch.topic_partitions.contains(&key.topic_partition))
+                    {
+                        fetch.failed.insert(key.topic_partition, err.clone());
                     }
                 }
             }
@@ -101,12 +103,12 @@ impl Broker {
 
     /// The initial start offset, from `share.auto.offset.reset` (`startOffsetDuringInitialization`).
     fn initial_start_offset(&self, cx: &mut Context<'_>, key: &ShareKey) -> Result<i64, RequestError> {
-        let partition = self.replicas.partitions.get(&key.place).filter(|p| p.is_leader());
+        let partition = self.replicas.partitions.get(&key.topic_partition).filter(|p| p.is_leader());
         let log = &partition.ok_or(ErrorCode::NotLeaderOrFollower)?.log;
-        Ok(match self.share_config(&key.group).begin() {
+        Ok(match self.share_config(&key.group).auto_offset_reset() {
             AutoOffsetReset::Earliest => log.log_start_offset(),
             AutoOffsetReset::Latest => log.high_watermark(),
-            AutoOffsetReset::Ago(ms) => {
+            AutoOffsetReset::ByDuration(ms) => {
                 let since = Lookup::At(cx.wall_ms() - ms);
                 let found = log.offset_for_timestamp(cx.disk(), since);
                 let found = found.map_err(|error| error.error_code())?;
@@ -130,20 +132,20 @@ impl Broker {
         write: u64,
         result: Result<(), RequestError>,
     ) {
-        let (now, rules) = (cx.now(), self.share_config(&key.group).rules());
-        let result = result.map_err(from_coordinator);
+        let (now, limits) = (cx.now(), self.share_config(&key.group).limits());
+        let result = result.map_err(to_client_error);
         if let Some(partition) = self.shares.partitions.ready(key) {
-            partition.written(write, result.is_ok(), now, &rules);
+            partition.written(write, result.is_ok(), now, &limits);
         }
-        let refusal = result.err();
-        if refusal.as_ref().is_some_and(|refusal| is_fenced(refusal.error)) {
-            self.shares.partitions.all.remove(key);
+        let err = result.err();
+        if err.as_ref().is_some_and(|err| is_fenced(err.error)) {
+            self.shares.partitions.entries.remove(key);
         }
         for request in self.shares.requests.values_mut() {
-            if let Some(acks) = request.acks.get_mut(&key.place)
-                && matches!(acks, AcknowledgeStatus::Writing(of) if *of == write)
+            if let Some(acks) = request.acks.get_mut(&key.topic_partition)
+                && matches!(acks, AcknowledgeStatus::Writing(write_id) if *write_id == write)
             {
-                *acks = AcknowledgeStatus::Done(refusal.clone());
+                *acks = AcknowledgeStatus::Done(err.clone());
             }
         }
         self.shares.needs_retry = true;
@@ -155,11 +157,11 @@ impl Broker {
         if self.shares.partitions.next_deadline().is_none_or(|at| at > now) {
             return;
         }
-        let keys: Vec<ShareKey> = self.shares.partitions.all.keys().cloned().collect();
+        let keys: Vec<ShareKey> = self.shares.partitions.entries.keys().cloned().collect();
         for key in keys {
-            let rules = self.share_config(&key.group).rules();
+            let limits = self.share_config(&key.group).limits();
             let Some(partition) = self.shares.partitions.ready(&key) else { continue };
-            let changed = partition.expire(now, &rules);
+            let changed = partition.expire(now, &limits);
             if !changed.is_empty() {
                 let write = self.shares.partitions.next_write();
                 self.persist_changes(now, &key, write, changed);
@@ -173,58 +175,58 @@ impl Broker {
     /// (`onGroupEmpty`).
     pub(crate) fn end_share_session(&mut self, cx: &mut Context<'_>, member: &Member) {
         let now = cx.now();
-        for place in self.shares.sessions.end(member) {
-            let key = ShareKey::new(&member.group, place);
-            let (write, rules) = (self.shares.partitions.next_write(), self.share_config(&key.group).rules());
+        for topic_partition in self.shares.sessions.end(member) {
+            let key = ShareKey::new(&member.group, topic_partition);
+            let (write, limits) = (self.shares.partitions.next_write(), self.share_config(&key.group).limits());
             let Some(partition) = self.shares.partitions.ready(&key) else { continue };
-            let changed = partition.release(&member.id, &rules, write);
+            let changed = partition.release(&member.id, &limits, write);
             if !changed.is_empty() {
                 self.persist_changes(now, &key, write, changed);
             }
         }
         if !self.shares.sessions.has_group(&member.group) {
-            self.shares.partitions.all.retain(|key, _| key.group != member.group);
+            self.shares.partitions.entries.retain(|key, _| key.group != member.group);
         }
         self.shares.needs_retry = true;
     }
 
     /// Closes the sessions that were opened on a closed connection.
     pub(crate) fn share_connection_closed(&mut self, cx: &mut Context<'_>, connection: ConnectionId) {
-        for member in self.shares.sessions.of_connection(connection) {
+        for member in self.shares.sessions.members_on(connection) {
             self.end_share_session(cx, &member);
         }
     }
 
     /// After leadership changes, loads or unloads coordinator state and evicts the affected share partitions.
-    pub(crate) fn follow_shares(&mut self, cx: &mut Context<'_>, changed: &[TopicIdPartition]) {
-        for place in changed {
-            let topic = self.replicas.partitions.get(place).map(|p| p.topic.clone());
+    pub(crate) fn update_share_leadership(&mut self, cx: &mut Context<'_>, changed: &[TopicIdPartition]) {
+        for topic_partition in changed {
+            let topic = self.replicas.partitions.get(topic_partition).map(|p| p.topic.clone());
             let is_state = match (topic, self.image.topic(STATE_TOPIC)) {
                 (Some(topic), _) => topic == STATE_TOPIC,
-                (None, topic) => topic.is_some_and(|topic| topic.id == place.0),
+                (None, topic) => topic.is_some_and(|topic| topic.id == topic_partition.0),
             };
             if is_state {
-                self.follow_state_partition(cx, *place);
+                self.update_state_leadership(cx, *topic_partition);
             }
-            self.shares.partitions.all.retain(|key, _| key.place != *place);
+            self.shares.partitions.entries.retain(|key, _| key.topic_partition != *topic_partition);
             self.shares.needs_retry = true;
         }
     }
 }
 
 /// Maps a share coordinator's error to the error that members receive (`SharePartition.fetchPersisterError`).
-fn from_coordinator(refusal: RequestError) -> RequestError {
+fn to_client_error(err: RequestError) -> RequestError {
     use ErrorCode::{
         CoordinatorLoadInProgress, CoordinatorNotAvailable, FencedLeaderEpoch, FencedStateEpoch, GroupIdNotFound,
         NotCoordinator, NotLeaderOrFollower, UnknownServerError, UnknownTopicOrPartition,
     };
-    let error = match refusal.error {
+    let error = match err.error {
         NotCoordinator | CoordinatorNotAvailable | CoordinatorLoadInProgress => CoordinatorNotAvailable,
         FencedLeaderEpoch | FencedStateEpoch => NotLeaderOrFollower,
         error @ (GroupIdNotFound | UnknownTopicOrPartition | NotLeaderOrFollower) => error,
         _ => UnknownServerError,
     };
-    RequestError { error, ..refusal }
+    RequestError { error, ..err }
 }
 
 /// Whether the error requires evicting the share partition (`fencedSharePartitionHandler`).

@@ -26,7 +26,7 @@ pub(crate) enum Purpose {
     /// A leader is persisting changes, with this write ID.
     Write(u64),
     /// Part of the group coordinator or admin task with this ID.
-    Work(u64),
+    Task(u64),
 }
 
 /// An operation on one share partition.
@@ -46,28 +46,28 @@ pub(super) struct Persister {
     /// Whether operations were queued since the last send.
     has_new: bool,
     peers: Peers<Vec<StateCall>>,
-    ended: Vec<(ShareKey, Purpose, StateResult)>,
+    completed: Vec<(ShareKey, Purpose, StateResult)>,
 }
 
 impl Persister {
     pub(super) fn new(config: &BrokerConfig) -> Persister {
         let peers = Peers::new(config.node_id, "share-coordinator-sender", TIMEOUT_MS);
-        Persister { waiting: Vec::new(), has_new: false, peers, ended: Vec::new() }
+        Persister { waiting: Vec::new(), has_new: false, peers, completed: Vec::new() }
     }
 
-    /// Queues an operation. `take_ended` returns its result.
+    /// Queues an operation. `take_completed` returns its result.
     pub(super) fn enqueue(&mut self, now: Time, key: ShareKey, op: StateOp, purpose: Purpose) {
         self.waiting.push(StateCall { key, op, purpose, attempts: 0, not_before: now });
         self.has_new = true;
     }
 
-    pub(super) fn take_ended(&mut self) -> Vec<(ShareKey, Purpose, StateResult)> {
-        std::mem::take(&mut self.ended)
+    pub(super) fn take_completed(&mut self) -> Vec<(ShareKey, Purpose, StateResult)> {
+        std::mem::take(&mut self.completed)
     }
 
     /// Whether there are new operations or results to process.
     pub(super) fn has_work(&self) -> bool {
-        self.has_new || !self.ended.is_empty()
+        self.has_new || !self.completed.is_empty()
     }
 
     pub(super) fn next_wakeup(&self) -> Option<Time> {
@@ -76,19 +76,19 @@ impl Persister {
     }
 
     /// Completes operations, retrying those whose coordinator was unavailable.
-    pub(super) fn answered(&mut self, now: Time, answers: Vec<(StateCall, StateResult)>) {
-        for (call, result) in answers {
+    pub(super) fn complete_calls(&mut self, now: Time, results: Vec<(StateCall, StateResult)>) {
+        for (call, result) in results {
             match result {
-                Err(refusal) if is_coordinator_error(refusal.error) => self.try_later(now, call, refusal),
-                result => self.ended.push((call.key, call.purpose, result)),
+                Err(err) if is_coordinator_error(err.error) => self.schedule_retry(now, call, err),
+                result => self.completed.push((call.key, call.purpose, result)),
             }
         }
     }
 
-    fn try_later(&mut self, now: Time, call: StateCall, refusal: RequestError) {
+    fn schedule_retry(&mut self, now: Time, call: StateCall, err: RequestError) {
         let attempts = call.attempts + 1;
         if attempts >= MAX_ATTEMPTS {
-            return self.ended.push((call.key, call.purpose, Err(refusal)));
+            return self.completed.push((call.key, call.purpose, Err(err)));
         }
         let pause_ms = (BACKOFF_MS.0 << call.attempts).min(BACKOFF_MS.1);
         self.waiting.push(StateCall { attempts, not_before: now.plus_millis(pause_ms), ..call });
@@ -102,7 +102,7 @@ fn is_coordinator_error(error: ErrorCode) -> bool {
 
 impl Broker {
     /// Handles an input if it is for a share coordinator connection.
-    pub(crate) fn handle_state_answer(&mut self, cx: &mut Context<'_>, input: &Input) -> bool {
+    pub(crate) fn handle_persister_input(&mut self, cx: &mut Context<'_>, input: &Input) -> bool {
         self.shares.persister.peers.handle(cx, input)
     }
 
@@ -118,22 +118,22 @@ impl Broker {
         self.handle_state_responses(now);
         let mut by_node: BTreeMap<i32, Vec<StateCall>> = BTreeMap::new();
         // An operation waits behind earlier ones for the same share partition.
-        let mut held: BTreeSet<ShareKey> = BTreeSet::new();
+        let mut blocked: BTreeSet<ShareKey> = BTreeSet::new();
         for call in std::mem::take(&mut self.shares.persister.waiting) {
-            if call.not_before > now || held.contains(&call.key) {
-                held.insert(call.key.clone());
+            if call.not_before > now || blocked.contains(&call.key) {
+                blocked.insert(call.key.clone());
                 self.shares.persister.waiting.push(call);
                 continue;
             }
             match self.find_share_coordinator(now, &call.key) {
                 Ok(node) if self.shares.persister.peers.is_busy(node) => {
-                    held.insert(call.key.clone());
+                    blocked.insert(call.key.clone());
                     self.shares.persister.waiting.push(call);
                 }
                 Ok(node) => by_node.entry(node).or_default().push(call),
                 Err(error) => {
-                    held.insert(call.key.clone());
-                    self.shares.persister.try_later(now, call, error.into());
+                    blocked.insert(call.key.clone());
+                    self.shares.persister.schedule_retry(now, call, error.into());
                 }
             }
         }
@@ -144,16 +144,16 @@ impl Broker {
             }
             let mut requests: Vec<((StateApi, String), Vec<StateCall>)> = Vec::new();
             for call in calls {
-                let of = (call.op.api(), call.key.group.clone());
+                let batch_key = (call.op.api(), call.key.group.clone());
                 match requests.last_mut() {
-                    Some((last, calls)) if *last == of && calls.iter().all(|other| other.key != call.key) => {
+                    Some((last, calls)) if *last == batch_key && calls.iter().all(|other| other.key != call.key) => {
                         calls.push(call)
                     }
-                    _ => requests.push((of, vec![call])),
+                    _ => requests.push((batch_key, vec![call])),
                 }
             }
             for ((api, group), calls) in requests {
-                let ops = calls.iter().map(|call| (call.key.place, call.op.clone())).collect();
+                let ops = calls.iter().map(|call| (call.key.topic_partition, call.op.clone())).collect();
                 self.shares.persister.peers.call(now, node, calls, api.version(), request(api, &group, ops));
             }
         }
@@ -165,11 +165,11 @@ impl Broker {
             let mut rows = response.as_ref().map(|body: &ResponseKind| read_response(body)).unwrap_or_default();
             let missing = || Err(ErrorCode::CoordinatorNotAvailable.into());
             let result = |call: StateCall| {
-                let result = rows.remove(&call.key.place).unwrap_or_else(missing);
+                let result = rows.remove(&call.key.topic_partition).unwrap_or_else(missing);
                 (call, result)
             };
-            let answers = calls.into_iter().map(result).collect();
-            self.shares.persister.answered(now, answers);
+            let results = calls.into_iter().map(result).collect();
+            self.shares.persister.complete_calls(now, results);
         }
     }
 
@@ -177,8 +177,8 @@ impl Broker {
     pub(crate) fn share_state_partition(&self, key: &str) -> Option<i32> {
         let mut parts = key.rsplitn(3, ':');
         let (partition, topic, group) = (parts.next()?, parts.next()?, parts.next()?);
-        let place = (uuid_from_text(topic).ok()?, partition.parse().ok()?);
-        (!group.is_empty()).then(|| self.shares.coordinator.partition_for(&ShareKey::new(group, place)))
+        let topic_partition = (uuid_from_text(topic).ok()?, partition.parse().ok()?);
+        (!group.is_empty()).then(|| self.shares.coordinator.partition_for(&ShareKey::new(group, topic_partition)))
     }
 
     /// The broker whose share coordinator keeps a share partition's state.

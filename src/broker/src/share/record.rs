@@ -32,12 +32,12 @@ pub(crate) enum ShareRecord {
 
 impl ShareRecord {
     /// Encodes the key and value.
-    pub(crate) fn encode(&self, of: &ShareKey) -> (Bytes, Option<Bytes>) {
+    pub(crate) fn encode(&self, share_key: &ShareKey) -> (Bytes, Option<Bytes>) {
         let mut key = BytesMut::new();
         key.put_i16(if matches!(self, ShareRecord::Snapshot(_)) { SNAPSHOT } else { UPDATE });
-        put_string(&mut key, &of.group);
-        key.put_slice(of.place.0.as_bytes());
-        key.put_i32(of.place.1);
+        put_string(&mut key, &share_key.group);
+        key.put_slice(share_key.topic_partition.0.as_bytes());
+        key.put_i32(share_key.topic_partition.1);
         let mut value = BytesMut::new();
         value.put_i16(0);
         match self {
@@ -69,8 +69,8 @@ impl ShareRecord {
             return Err(RecordError::UnknownKey(kind));
         }
         let group = get_string(&mut key)?;
-        let of = ShareKey { group, place: (get_uuid(&mut key)?, get_i32(&mut key)?) };
-        let Some(value) = value else { return Ok((of, ShareRecord::Snapshot(None))) };
+        let share_key = ShareKey { group, topic_partition: (get_uuid(&mut key)?, get_i32(&mut key)?) };
+        let Some(value) = value else { return Ok((share_key, ShareRecord::Snapshot(None))) };
         let from = &mut value.clone();
         let version = get_i16(from)?;
         if version != 0 {
@@ -85,7 +85,7 @@ impl ShareRecord {
         let state = ShareState { state_epoch, leader_epoch, start_offset, complete, batches };
         let (created_ms, written_ms) = times;
         Ok((
-            of,
+            share_key,
             match kind {
                 SNAPSHOT => ShareRecord::Snapshot(Some(Snapshot { epoch, created_ms, written_ms, state })),
                 _ => ShareRecord::Update(epoch, state),
@@ -109,7 +109,7 @@ fn put_batches(out: &mut BytesMut, state: &ShareState) {
 
 fn get_batch(from: &mut Bytes) -> Result<StateBatch, RecordError> {
     let (first, last) = (get_i64(from)?, get_i64(from)?);
-    let delivery_state = DeliveryState::of_id(get_i8(from)?).ok_or(RecordError::BadLength)?;
+    let delivery_state = DeliveryState::from_id(get_i8(from)?).ok_or(RecordError::BadLength)?;
     let deliveries = get_i16(from)?;
     get_tag_0(from)?;
     Ok(StateBatch { first, last, delivery_state, deliveries })
@@ -122,7 +122,7 @@ mod tests {
 
     #[test]
     fn records_round_trip() {
-        let of = ShareKey::new("workers", (Uuid::from_u128(7), 2));
+        let share_key = ShareKey::new("workers", (Uuid::from_u128(7), 2));
         let batch = StateBatch { first: 3, last: 9, delivery_state: DeliveryState::Acknowledged, deliveries: 2 };
         let state = ShareState { state_epoch: 4, leader_epoch: 1, start_offset: 3, complete: 7, batches: vec![batch] };
         let snapshot = Snapshot { epoch: 5, created_ms: 10, written_ms: 11, state: state.clone() };
@@ -130,8 +130,8 @@ mod tests {
         let records =
             [ShareRecord::Snapshot(Some(snapshot)), ShareRecord::Update(5, update), ShareRecord::Snapshot(None)];
         for record in records {
-            let (key, value) = record.encode(&of);
-            assert_eq!(ShareRecord::decode(&key, value.as_ref()), Ok((of.clone(), record)));
+            let (key, value) = record.encode(&share_key);
+            assert_eq!(ShareRecord::decode(&key, value.as_ref()), Ok((share_key.clone(), record)));
             let shorter = value.map(|value| value.slice(..value.len() - 1));
             assert!(shorter.is_none_or(|value| ShareRecord::decode(&key, Some(&value)).is_err()));
         }

@@ -78,10 +78,10 @@ impl ShareSessions {
         forgotten: &BTreeSet<TopicIdPartition>,
     ) {
         if let Some(session) = self.sessions.get_mut(member) {
-            let new = added.iter().filter(|place| !session.partitions.contains(place)).copied();
+            let new = added.iter().filter(|topic_partition| !session.partitions.contains(topic_partition)).copied();
             let new: Vec<TopicIdPartition> = new.collect();
             session.partitions.extend(new);
-            session.partitions.retain(|place| !forgotten.contains(place));
+            session.partitions.retain(|topic_partition| !forgotten.contains(topic_partition));
         }
     }
 
@@ -91,12 +91,12 @@ impl ShareSessions {
     }
 
     /// Moves a partition that returned records to the end, for fairness.
-    pub(crate) fn had_records(&mut self, member: &Member, place: TopicIdPartition) {
+    pub(crate) fn move_to_end(&mut self, member: &Member, topic_partition: TopicIdPartition) {
         if let Some(session) = self.sessions.get_mut(member)
-            && let Some(at) = session.partitions.iter().position(|of| *of == place)
+            && let Some(at) = session.partitions.iter().position(|other| *other == topic_partition)
         {
             session.partitions.remove(at);
-            session.partitions.push(place);
+            session.partitions.push(topic_partition);
         }
     }
 
@@ -106,9 +106,9 @@ impl ShareSessions {
     }
 
     /// The members whose sessions were begun on a connection.
-    pub(crate) fn of_connection(&self, connection: ConnectionId) -> Vec<Member> {
-        let on = self.sessions.iter().filter(|(_, session)| session.connection == Some(connection));
-        on.map(|(member, _)| member.clone()).collect()
+    pub(crate) fn members_on(&self, connection: ConnectionId) -> Vec<Member> {
+        let matching = self.sessions.iter().filter(|(_, session)| session.connection == Some(connection));
+        matching.map(|(member, _)| member.clone()).collect()
     }
 
     /// Whether a member of the group has a session.

@@ -11,17 +11,17 @@ use std::collections::BTreeSet;
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct ShareKey {
     pub(crate) group: String,
-    pub(crate) place: TopicIdPartition,
+    pub(crate) topic_partition: TopicIdPartition,
 }
 
 impl ShareKey {
-    pub(crate) fn new(group: &str, place: TopicIdPartition) -> ShareKey {
-        ShareKey { group: group.to_owned(), place }
+    pub(crate) fn new(group: &str, topic_partition: TopicIdPartition) -> ShareKey {
+        ShareKey { group: group.to_owned(), topic_partition }
     }
 
     /// The key that is hashed to choose the `__share_group_state` partition (`asCoordinatorKey`).
     pub(crate) fn coordinator_key(&self) -> String {
-        format!("{}:{}:{}", self.group, uuid_text(self.place.0), self.place.1)
+        format!("{}:{}:{}", self.group, uuid_text(self.topic_partition.0), self.topic_partition.1)
     }
 }
 
@@ -34,7 +34,7 @@ pub(crate) enum DeliveryState {
 }
 
 impl DeliveryState {
-    pub(crate) fn of_id(id: i8) -> Option<DeliveryState> {
+    pub(crate) fn from_id(id: i8) -> Option<DeliveryState> {
         [DeliveryState::Available, DeliveryState::Acknowledged, DeliveryState::Archived]
             .into_iter()
             .find(|delivery_state| *delivery_state as i8 == id)
@@ -99,30 +99,32 @@ pub(crate) enum StateOp {
 /// Merges existing and new batches from `start_offset` on. Where they overlap, the higher delivery count wins, then the more
 /// advanced state (`PersisterStateBatchCombiner`).
 pub(crate) fn combine(known: &[StateBatch], new: &[StateBatch], start_offset: i64) -> Vec<StateBatch> {
-    let mut all: Vec<StateBatch> = known.iter().chain(new).copied().collect();
-    all.retain(|batch| batch.last >= start_offset && batch.first <= batch.last);
-    all.iter_mut().for_each(|batch| batch.first = batch.first.max(start_offset));
-    let edges: BTreeSet<i64> = all.iter().flat_map(|batch| [batch.first, batch.last.saturating_add(1)]).collect();
+    let mut batches: Vec<StateBatch> = known.iter().chain(new).copied().collect();
+    batches.retain(|batch| batch.last >= start_offset && batch.first <= batch.last);
+    batches.iter_mut().for_each(|batch| batch.first = batch.first.max(start_offset));
+    let edges: BTreeSet<i64> = batches.iter().flat_map(|batch| [batch.first, batch.last.saturating_add(1)]).collect();
     let edges: Vec<i64> = edges.into_iter().collect();
-    all.sort_by_key(|batch| batch.first);
-    let (mut joined, mut here): (Vec<StateBatch>, Vec<StateBatch>) = (Vec::new(), Vec::new());
-    let mut coming = all.into_iter().peekable();
+    batches.sort_by_key(|batch| batch.first);
+    let (mut merged, mut overlapping): (Vec<StateBatch>, Vec<StateBatch>) = (Vec::new(), Vec::new());
+    let mut remaining = batches.into_iter().peekable();
     for pair in edges.windows(2) {
         let (first, last) = (pair[0], pair[1] - 1);
-        here.retain(|batch| batch.last >= first);
-        here.extend(std::iter::from_fn(|| coming.next_if(|batch| batch.first <= first)));
-        let Some(latest) = here.iter().max_by_key(|batch| (batch.deliveries, batch.delivery_state)) else { continue };
-        match joined.last_mut() {
+        overlapping.retain(|batch| batch.last >= first);
+        overlapping.extend(std::iter::from_fn(|| remaining.next_if(|batch| batch.first <= first)));
+        let Some(latest) = overlapping.iter().max_by_key(|batch| (batch.deliveries, batch.delivery_state)) else {
+            continue;
+        };
+        match merged.last_mut() {
             Some(before)
                 if before.last + 1 == first
                     && (before.deliveries, before.delivery_state) == (latest.deliveries, latest.delivery_state) =>
             {
                 before.last = last;
             }
-            _ => joined.push(StateBatch { first, last, ..*latest }),
+            _ => merged.push(StateBatch { first, last, ..*latest }),
         }
     }
-    joined
+    merged
 }
 
 #[cfg(test)]

@@ -24,15 +24,15 @@ use ottla_world::{Context, Time};
 enum Requester {
     Peer(RequestId, StateApi),
     /// This broker itself.
-    Own(Vec<StateCall>),
+    Local(Vec<StateCall>),
 }
 
 /// One share partition's result, and the offset that must be committed before it is sent.
 #[derive(Clone, Debug)]
 struct Row {
-    place: TopicIdPartition,
+    topic_partition: TopicIdPartition,
     result: StateResult,
-    waits: Option<(TopicIdPartition, i64)>,
+    required_offset: Option<(TopicIdPartition, i64)>,
 }
 
 /// A response that is waiting for its records to be committed.
@@ -47,7 +47,7 @@ impl Broker {
     /// Handles another broker's state request. Returns false for any other request.
     pub(crate) fn state_request(&mut self, cx: &mut Context<'_>, id: RequestId, body: &RequestKind) -> bool {
         let Some((api, group, ops)) = read_request(body) else { return false };
-        let ops = ops.into_iter().map(|(place, op)| (ShareKey::new(&group, place), op)).collect();
+        let ops = ops.into_iter().map(|(topic_partition, op)| (ShareKey::new(&group, topic_partition), op)).collect();
         self.apply_state_ops(cx, Requester::Peer(id, api), ops);
         true
     }
@@ -55,31 +55,35 @@ impl Broker {
     /// Handles this broker's own state operations.
     pub(super) fn handle_local_state_calls(&mut self, cx: &mut Context<'_>, calls: Vec<StateCall>) {
         let ops = calls.iter().map(|call| (call.key.clone(), call.op.clone())).collect();
-        self.apply_state_ops(cx, Requester::Own(calls), ops);
+        self.apply_state_ops(cx, Requester::Local(calls), ops);
     }
 
     fn apply_state_ops(&mut self, cx: &mut Context<'_>, requester: Requester, ops: Vec<(ShareKey, StateOp)>) {
         let wall_ms = cx.wall_ms();
         let mut rows = Vec::new();
         for (key, op) in ops {
-            let place = key.place;
-            let exists = self.image.partition_by_id(place.0, place.1).is_some();
-            let decided = self.shares.coordinator.decide(&key, &op, exists, wall_ms);
-            let (result, waits) = match decided {
-                Err(refusal) => (Err(refusal), None),
+            let topic_partition = key.topic_partition;
+            let exists = self.image.partition_by_id(topic_partition.0, topic_partition.1).is_some();
+            let outcome = self.shares.coordinator.decide(&key, &op, exists, wall_ms);
+            let (result, required_offset) = match outcome {
+                Err(err) => (Err(err), None),
                 Ok((None, state)) => (Ok(state), None),
                 Ok((Some(record), state)) => {
                     let partition = self.shares.coordinator.partition_for(&key);
                     match self.write_states(cx, partition, vec![(key, record)]) {
-                        Ok(waits) => (Ok(state), Some(waits)),
+                        Ok(required_offset) => (Ok(state), Some(required_offset)),
                         Err(error) => (Err(error.into()), None),
                     }
                 }
             };
-            rows.push(Row { place, result, waits });
+            rows.push(Row { topic_partition, result, required_offset });
         }
         let timeout_ms = self.config.number("share.coordinator.write.timeout.ms");
-        self.shares.answers.push(PendingStateResponse { requester, rows, deadline: cx.now().plus_millis(timeout_ms) });
+        self.shares.pending_responses.push(PendingStateResponse {
+            requester,
+            rows,
+            deadline: cx.now().plus_millis(timeout_ms),
+        });
     }
 
     /// Appends and replays records. Returns the partition and the high watermark at which they are committed.
@@ -95,73 +99,80 @@ impl Broker {
         for (key, value) in &encoded {
             batch.append(wall_ms, Some(key), value.as_deref(), &[]);
         }
-        let place = (self.image.topic(STATE_TOPIC).ok_or(ErrorCode::NotCoordinator)?.id, partition);
-        let appended = self.replicas.append_for_coordinator(cx, place, batch.build(0, -1), Verification::Off);
+        let topic_partition = (self.image.topic(STATE_TOPIC).ok_or(ErrorCode::NotCoordinator)?.id, partition);
+        let appended = self.replicas.append_for_coordinator(cx, topic_partition, batch.build(0, -1), Verification::Off);
         let end = appended.map_err(coordinator_error)?;
         for ((key, record), offset) in records.into_iter().zip(end - encoded.len() as i64..) {
             self.shares.coordinator.replay(partition, offset, key, record);
         }
-        Ok((place, end))
+        Ok((topic_partition, end))
     }
 
     /// Sends the responses whose writes have committed, failed or timed out.
     pub(super) fn send_state_responses(&mut self, cx: &mut Context<'_>) {
-        let (now, mut left) = (cx.now(), Vec::new());
-        for mut answer in std::mem::take(&mut self.shares.answers) {
-            for row in &mut answer.rows {
-                let Some((place, required)) = row.waits else { continue };
-                let error = match self.replicas.partitions.get(&place).filter(|p| p.is_leader()) {
+        let (now, mut remaining) = (cx.now(), Vec::new());
+        for mut pending in std::mem::take(&mut self.shares.pending_responses) {
+            for row in &mut pending.rows {
+                let Some((topic_partition, required)) = row.required_offset else { continue };
+                let error = match self.replicas.partitions.get(&topic_partition).filter(|p| p.is_leader()) {
                     None => Some(ErrorCode::NotCoordinator),
                     Some(p) if p.log.high_watermark() >= required => None,
-                    Some(_) if answer.deadline <= now => Some(ErrorCode::CoordinatorNotAvailable),
+                    Some(_) if pending.deadline <= now => Some(ErrorCode::CoordinatorNotAvailable),
                     Some(_) => continue,
                 };
-                row.waits = None;
+                row.required_offset = None;
                 if let Some(error) = error {
                     row.result = Err(error.into());
                 }
             }
-            if answer.rows.iter().any(|row| row.waits.is_some()) {
-                left.push(answer);
+            if pending.rows.iter().any(|row| row.required_offset.is_some()) {
+                remaining.push(pending);
                 continue;
             }
-            let rows = answer.rows.into_iter().map(|row| (row.place, row.result));
-            match answer.requester {
+            let rows = pending.rows.into_iter().map(|row| (row.topic_partition, row.result));
+            match pending.requester {
                 Requester::Peer(id, api) => self.respond(cx, id, response(api, rows.collect())),
-                Requester::Own(calls) => {
-                    let ended = calls.into_iter().zip(rows).map(|(call, (_, result))| (call, result));
-                    self.shares.persister.answered(now, ended.collect());
+                Requester::Local(calls) => {
+                    let completed = calls.into_iter().zip(rows).map(|(call, (_, result))| (call, result));
+                    self.shares.persister.complete_calls(now, completed.collect());
                 }
             }
         }
-        self.shares.answers.append(&mut left);
+        self.shares.pending_responses.append(&mut remaining);
     }
 
     /// Loads or unloads a `__share_group_state` partition after a leadership change.
-    pub(super) fn follow_state_partition(&mut self, cx: &mut Context<'_>, place: TopicIdPartition) {
-        self.shares.coordinator.unload(place.1);
-        if self.replicas.partitions.get(&place).is_none_or(|p| !p.is_leader()) {
+    pub(super) fn update_state_leadership(&mut self, cx: &mut Context<'_>, topic_partition: TopicIdPartition) {
+        self.shares.coordinator.unload(topic_partition.1);
+        if self.replicas.partitions.get(&topic_partition).is_none_or(|p| !p.is_leader()) {
             return;
         }
-        self.shares.coordinator.load(place.1, cx.now());
+        self.shares.coordinator.load(topic_partition.1, cx.now());
         let coordinator = &mut self.shares.coordinator;
-        self.replicas.read_coordinator_log(cx, place, |batch| {
+        self.replicas.read_coordinator_log(cx, topic_partition, |batch| {
             for record in batch.records(&Limits::default()).unwrap_or_default() {
                 let Some(key) = &record.key else { continue };
-                // Skip unknown records, as Kafka does.
+                // Skip any record that fails to decode. Kafka skips unknown keys.
                 if let Ok((key, state)) = ShareRecord::decode(key, record.value.as_ref()) {
-                    coordinator.replay(place.1, record.offset, key, state);
+                    coordinator.replay(topic_partition.1, record.offset, key, state);
                 }
             }
         });
-        cx.note(Fact::Log(PartitionName::new(STATE_TOPIC, place.1), LogFact::Loaded(CoordinatorState::ShareStates)));
+        cx.note(Fact::Log(
+            PartitionName::new(STATE_TOPIC, topic_partition.1),
+            LogFact::Loaded(CoordinatorState::ShareStates),
+        ));
     }
 
     /// Periodically snapshots cold share partitions and prunes redundant records.
     pub(super) fn maintain_share_states(&mut self, cx: &mut Context<'_>) {
-        for (partition, records, prune_offset) in self.shares.coordinator.round(cx.now(), cx.wall_ms()) {
-            let Some(place) = self.image.topic(STATE_TOPIC).map(|topic| (topic.id, partition)) else { continue };
-            if let Some(p) = self.replicas.partitions.get_mut(&place)
+        for (partition, records, prune_offset) in
+            self.shares.coordinator.snapshot_cold_partitions(cx.now(), cx.wall_ms())
+        {
+            let Some(topic_partition) = self.image.topic(STATE_TOPIC).map(|topic| (topic.id, partition)) else {
+                continue;
+            };
+            if let Some(p) = self.replicas.partitions.get_mut(&topic_partition)
                 && prune_offset > p.log.log_start_offset()
                 && prune_offset <= p.log.high_watermark()
                 && let Err(error) = p.log.advance_log_start(cx.disk(), prune_offset)
@@ -176,7 +187,7 @@ impl Broker {
     }
 
     /// Deletes the state of deleted topics.
-    pub(crate) fn forget_share_states(&mut self, cx: &mut Context<'_>) {
+    pub(crate) fn delete_share_states(&mut self, cx: &mut Context<'_>) {
         let image = self.image.clone();
         let records = self.shares.coordinator.topics_deleted(|topic| image.topic_by_id(topic).is_none());
         for (partition, records) in records {

@@ -21,20 +21,25 @@ pub(super) enum TaskPurpose {
 #[derive(Clone, Debug)]
 struct StateTask {
     purpose: TaskPurpose,
-    open: usize,
-    answers: Vec<(ShareKey, StateResult)>,
+    pending_ops: usize,
+    results: Vec<(ShareKey, StateResult)>,
 }
 
 /// The pending tasks, by ID.
 #[derive(Clone, Debug, Default)]
 pub(super) struct StateTasks {
-    all: BTreeMap<u64, StateTask>,
+    tasks: BTreeMap<u64, StateTask>,
     last: u64,
 }
 
 impl Broker {
     /// Sends a group's operations once its records are committed, or fails them if the write failed.
-    pub(crate) fn group_states(&mut self, cx: &mut Context<'_>, work: StateWork, written: Result<(), ErrorCode>) {
+    pub(crate) fn send_group_state_ops(
+        &mut self,
+        cx: &mut Context<'_>,
+        work: StateWork,
+        written: Result<(), ErrorCode>,
+    ) {
         match written {
             Ok(()) => self.start_state_task(cx, work.ops, TaskPurpose::Group(work.then)),
             Err(error) => {
@@ -57,20 +62,20 @@ impl Broker {
         let state_tasks = &mut self.shares.state_tasks;
         state_tasks.last += 1;
         let id = state_tasks.last;
-        state_tasks.all.insert(id, StateTask { purpose, open: ops.len(), answers: Vec::new() });
+        state_tasks.tasks.insert(id, StateTask { purpose, pending_ops: ops.len(), results: Vec::new() });
         for (key, op) in ops {
-            self.queue_state_op(cx.now(), key, op, Purpose::Work(id));
+            self.queue_state_op(cx.now(), key, op, Purpose::Task(id));
         }
     }
 
     pub(super) fn handle_task_result(&mut self, cx: &mut Context<'_>, id: u64, key: ShareKey, result: StateResult) {
-        let Some(work) = self.shares.state_tasks.all.get_mut(&id) else { return };
-        work.answers.push((key, result));
-        work.open -= 1;
-        if work.open == 0
-            && let Some(work) = self.shares.state_tasks.all.remove(&id)
+        let Some(work) = self.shares.state_tasks.tasks.get_mut(&id) else { return };
+        work.results.push((key, result));
+        work.pending_ops -= 1;
+        if work.pending_ops == 0
+            && let Some(work) = self.shares.state_tasks.tasks.remove(&id)
         {
-            self.complete_state_task(cx, work.purpose, work.answers);
+            self.complete_state_task(cx, work.purpose, work.results);
         }
     }
 
@@ -78,16 +83,16 @@ impl Broker {
         &mut self,
         cx: &mut Context<'_>,
         purpose: TaskPurpose,
-        answers: Vec<(ShareKey, StateResult)>,
+        results: Vec<(ShareKey, StateResult)>,
     ) {
         match purpose {
-            TaskPurpose::Describe(described) => self.handle_summaries(cx, described, answers),
+            TaskPurpose::Describe(pending_describe) => self.handle_summaries(cx, pending_describe, results),
             TaskPurpose::Group(then) => {
-                let answers = answers.into_iter().map(|(key, result)| (key, result.map(drop))).collect();
+                let results = results.into_iter().map(|(key, result)| (key, result.map(drop))).collect();
                 let image = self.image.clone();
-                let scene = (cx.now(), cx.wall_ms(), image.as_ref() as &dyn crate::group::TopicLookup);
-                for decision in self.groups.handle_state_results(scene, then, answers) {
-                    self.decide(cx, decision);
+                let context = (cx.now(), cx.wall_ms(), image.as_ref() as &dyn crate::group::TopicLookup);
+                for decision in self.groups.handle_state_results(context, then, results) {
+                    self.apply_decision(cx, decision);
                 }
             }
         }

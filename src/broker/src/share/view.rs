@@ -11,7 +11,7 @@ fn run_view((first, run): (i64, &Run)) -> ShareRunView {
     };
     let (state, member) = match &run.state {
         RecordState::Available => (ShareRecordState::Available, None),
-        RecordState::Acquired(hold) => (ShareRecordState::Acquired, Some(hold.member.to_string())),
+        RecordState::Acquired(lock) => (ShareRecordState::Acquired, Some(lock.member.to_string())),
         // A pending transition is shown as its target state.
         RecordState::Changing { to, .. } => (to_view(*to), None),
         RecordState::Acknowledged => (ShareRecordState::Acknowledged, None),
@@ -27,13 +27,13 @@ impl Broker {
             let (start_offset, next_offset, runs) = partition.view();
             Some(SharePartitionView {
                 group: key.group.clone(),
-                topic: self.image.topic_by_id(key.place.0)?.name.clone(),
-                partition: key.place.1,
+                topic: self.image.topic_by_id(key.topic_partition.0)?.name.clone(),
+                partition: key.topic_partition.1,
                 start_offset,
                 next_offset,
                 runs: runs.map(run_view).collect(),
             })
         };
-        self.shares.partitions.all.iter().filter_map(view).collect()
+        self.shares.partitions.entries.iter().filter_map(view).collect()
     }
 }

@@ -42,14 +42,14 @@ impl TransactionCoordinator {
         let (_, _, transaction) = self.find_known(id)?;
         let current = &transaction.current;
         check_producer(current.producer, producer)?;
-        if current.state.is_ending() {
+        if current.state.is_prepared() {
             return Err(ErrorCode::ConcurrentTransactions);
         }
-        let verdict = |at: &TopicPartition| match current.partitions.contains(at) {
+        let validation = |at: &TopicPartition| match current.partitions.contains(at) {
             true => ErrorCode::None,
             false => ErrorCode::TransactionAbortable,
         };
-        Ok(partitions.iter().map(|at| (at.clone(), verdict(at))).collect())
+        Ok(partitions.iter().map(|at| (at.clone(), validation(at))).collect())
     }
 }
 

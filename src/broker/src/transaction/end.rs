@@ -19,17 +19,17 @@ impl TransactionCoordinator {
     ) -> Result<Step, ErrorCode> {
         let (partition, coordinator_epoch, transaction) = self.find_known(id)?;
         let current = &transaction.current;
-        let is_repeated = version.bumps_epoch() && is_repeated(current, producer);
-        let has_new_id = is_repeated && current.producer.id != producer.id;
+        let is_retry = version.bumps_epoch() && is_retry(current, producer);
+        let has_new_id = is_retry && current.producer.id != producer.id;
         if current.producer.id != producer.id && !has_new_id {
             return Err(ErrorCode::InvalidProducerIdMapping);
         }
         let is_valid = match current.state {
             _ if !version.bumps_epoch() => producer.epoch == current.producer.epoch,
             TransactionState::Empty | TransactionState::Ongoing => producer.epoch == current.producer.epoch,
-            TransactionState::PrepareCommit | TransactionState::PrepareAbort => is_repeated,
+            TransactionState::PrepareCommit | TransactionState::PrepareAbort => is_retry,
             TransactionState::CompleteCommit | TransactionState::CompleteAbort => {
-                is_repeated || producer.epoch == current.producer.epoch
+                is_retry || producer.epoch == current.producer.epoch
             }
         };
         if !is_valid {
@@ -41,8 +41,8 @@ impl TransactionCoordinator {
         match current.state {
             TransactionState::Ongoing => {}
             // An empty transaction may be aborted, which bumps the epoch.
-            _ if version.bumps_epoch() && !is_repeated && !commit => {}
-            TransactionState::CompleteCommit if commit && (is_repeated || !version.bumps_epoch()) => {
+            _ if version.bumps_epoch() && !is_retry && !commit => {}
+            TransactionState::CompleteCommit if commit && (is_retry || !version.bumps_epoch()) => {
                 return Ok(Step::Unchanged(current_producer(current, version)));
             }
             TransactionState::CompleteAbort if !commit => {
@@ -54,13 +54,13 @@ impl TransactionCoordinator {
             true => Some(context.producer_id()?),
             false => None,
         };
-        let next = current.ending(commit, version, next_id, context.wall_ms);
+        let next = current.prepare_end(commit, version, next_id, context.wall_ms);
         transaction.is_writing = true;
         Ok(Step::Write(Write { partition, coordinator_epoch, transactional_id: id.to_owned(), next: Some(next) }))
     }
 
     /// Aborts a transaction that timed out or whose producer was replaced, and fences the old epoch.
-    pub(super) fn abort_for_server(&mut self, context: &mut DecisionContext<'_>, id: &str) -> Result<Step, ErrorCode> {
+    pub(super) fn abort_and_fence(&mut self, context: &mut DecisionContext<'_>, id: &str) -> Result<Step, ErrorCode> {
         let version = context.version;
         let (partition, coordinator_epoch, transaction) = self.find_known(id)?;
         if transaction.is_busy() || transaction.current.state != TransactionState::Ongoing {
@@ -76,14 +76,14 @@ impl TransactionCoordinator {
             true => Some(context.producer_id()?),
             false => None,
         };
-        let next = current.ending(false, version, next_id, context.wall_ms);
+        let next = current.prepare_end(false, version, next_id, context.wall_ms);
         transaction.is_writing = true;
         Ok(Step::Write(Write { partition, coordinator_epoch, transactional_id: id.to_owned(), next: Some(next) }))
     }
 }
 
 /// Whether the request is a retry: its epoch is one behind, or is the last epoch of the previous producer ID.
-fn is_repeated(current: &Metadata, producer: Producer) -> bool {
+fn is_retry(current: &Metadata, producer: Producer) -> bool {
     let one_behind = current.producer.id == producer.id && current.producer.epoch == producer.epoch.saturating_add(1);
     let last_of_id = current.previous_producer_id == producer.id && producer.epoch == LAST_EPOCH;
     one_behind || (last_of_id && current.producer.epoch == 0)

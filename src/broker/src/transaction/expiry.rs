@@ -13,16 +13,16 @@ use ottla_world::{
 impl TransactionCoordinator {
     /// The earliest timer deadline.
     pub(crate) fn next_deadline(&self) -> Option<Time> {
-        [self.again_at, self.next_abort, self.next_expiry].into_iter().flatten().min()
+        [self.retry_at, self.next_abort, self.next_expiry].into_iter().flatten().min()
     }
 
     /// Starts any required timers that are not running.
-    pub(super) fn arm(&mut self, now: Time) {
-        let mut all = self.shards.values().flat_map(|shard| shard.transactions.values()).peekable();
-        if self.next_expiry.is_none() && all.peek().is_some() {
+    pub(super) fn schedule_timers(&mut self, now: Time) {
+        let mut transactions = self.shards.values().flat_map(|shard| shard.transactions.values()).peekable();
+        if self.next_expiry.is_none() && transactions.peek().is_some() {
             self.next_expiry = Some(next_tick(now, self.settings.expiry_interval_ms));
         }
-        if self.next_abort.is_none() && all.any(|t| t.current.state == TransactionState::Ongoing) {
+        if self.next_abort.is_none() && transactions.any(|t| t.current.state == TransactionState::Ongoing) {
             self.next_abort = Some(next_tick(now, self.settings.abort_interval_ms));
         }
     }
@@ -33,13 +33,13 @@ impl TransactionCoordinator {
         let wall_ms = context.wall_ms;
         if self.next_abort.is_some_and(|at| at <= now) {
             self.next_abort = None;
-            let is_late = |m: &Metadata| {
+            let is_timed_out = |m: &Metadata| {
                 m.state == TransactionState::Ongoing
                     && !mutation::is(Mutation::TransactionsNeverTimeOut)
                     && m.start_ms.saturating_add(i64::from(m.timeout_ms)) < wall_ms
             };
-            for (_, id) in self.idle_where(is_late) {
-                if let Ok(Step::Write(write)) = self.abort_for_server(context, &id) {
+            for (_, id) in self.idle_where(is_timed_out) {
+                if let Ok(Step::Write(write)) = self.abort_and_fence(context, &id) {
                     writes.push(write);
                 }
             }
@@ -48,7 +48,7 @@ impl TransactionCoordinator {
             self.next_expiry = None;
             let expired_ms = wall_ms.saturating_sub(self.settings.id_expiration_ms);
             let is_expired = |m: &Metadata| {
-                !m.state.is_ending() && m.state != TransactionState::Ongoing && m.last_update_ms <= expired_ms
+                !m.state.is_prepared() && m.state != TransactionState::Ongoing && m.last_update_ms <= expired_ms
             };
             for (partition, id) in self.idle_where(is_expired) {
                 let Some(shard) = self.shards.get_mut(&partition) else { continue };
@@ -59,17 +59,17 @@ impl TransactionCoordinator {
                 }
             }
         }
-        self.arm(now);
+        self.schedule_timers(now);
         writes
     }
 
     /// The transactional IDs that match the predicate and have no pending write.
-    fn idle_where(&self, holds: impl Fn(&Metadata) -> bool) -> Vec<(i32, String)> {
-        let of_shard = |(partition, shard): (&i32, &super::Shard)| {
-            let found = shard.transactions.iter().filter(|(_, t)| !t.is_writing && holds(&t.current));
+    fn idle_where(&self, predicate: impl Fn(&Metadata) -> bool) -> Vec<(i32, String)> {
+        let for_shard = |(partition, shard): (&i32, &super::Shard)| {
+            let found = shard.transactions.iter().filter(|(_, t)| !t.is_writing && predicate(&t.current));
             found.map(|(id, _)| (*partition, id.clone())).collect::<Vec<_>>()
         };
-        self.shards.iter().flat_map(of_shard).collect()
+        self.shards.iter().flat_map(for_shard).collect()
     }
 }
 

@@ -14,7 +14,7 @@ pub(crate) enum InitOutcome {
     /// Return the producer ID and epoch once this record is committed.
     Write(Write),
     /// Abort the open transaction with this record. The client must retry.
-    Fences(Write),
+    AbortFirst(Write),
 }
 
 impl TransactionCoordinator {
@@ -47,13 +47,13 @@ impl TransactionCoordinator {
         if expected.is_some_and(|expected| !is_valid_producer_id(current, expected)) {
             return Err(ErrorCode::ProducerFenced);
         }
-        if current.state.is_ending() {
+        if current.state.is_prepared() {
             return Err(ErrorCode::ConcurrentTransactions);
         }
         if current.state == TransactionState::Ongoing && !mutation::is(Mutation::OpenTransactionStays) {
             // The client retries and gets the epoch after the fencing epoch.
-            return match self.abort_for_server(context, id)? {
-                Step::Write(write) => Ok(InitOutcome::Fences(write)),
+            return match self.abort_and_fence(context, id)? {
+                Step::Write(write) => Ok(InitOutcome::AbortFirst(write)),
                 Step::Unchanged(_) => Err(ErrorCode::ConcurrentTransactions),
             };
         }

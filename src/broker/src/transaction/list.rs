@@ -20,26 +20,26 @@ pub(crate) struct Filter {
 }
 
 impl Filter {
-    fn matches(&self, id: &str, of: &Metadata, wall_ms: i64) -> bool {
-        let ran_ms = wall_ms.saturating_sub(of.start_ms);
-        (self.producer_ids.is_empty() || self.producer_ids.contains(&of.producer.id))
-            && (!self.by_state || self.states.contains(&of.state))
+    fn matches(&self, id: &str, metadata: &Metadata, wall_ms: i64) -> bool {
+        let ran_ms = wall_ms.saturating_sub(metadata.start_ms);
+        (self.producer_ids.is_empty() || self.producer_ids.contains(&metadata.producer.id))
+            && (!self.by_state || self.states.contains(&metadata.state))
             && (self.running_longer_than_ms < 0 || ran_ms > self.running_longer_than_ms)
             && self.pattern.as_ref().is_none_or(|pattern| pattern.is_match(id))
     }
 }
 
 /// Compiles a regex that must match the whole ID, like Java's `matches`.
-pub(crate) fn whole(pattern: &str) -> Result<Regex, ErrorCode> {
+pub(crate) fn compile_anchored(pattern: &str) -> Result<Regex, ErrorCode> {
     Regex::new(&format!(r"\A(?:{pattern})\z")).map_err(|_| ErrorCode::InvalidRegularExpression)
 }
 
 impl TransactionCoordinator {
     /// This coordinator's transactions that match the filter.
     pub(crate) fn list(&self, filter: &Filter, wall_ms: i64) -> Vec<(String, Metadata)> {
-        let all = self.shards.values().flat_map(|shard| &shard.transactions);
-        let wanted = all.filter(|(id, transaction)| filter.matches(id, &transaction.current, wall_ms));
-        wanted.map(|(id, transaction)| (id.clone(), transaction.current.clone())).collect()
+        let transactions = self.shards.values().flat_map(|shard| &shard.transactions);
+        let matching = transactions.filter(|(id, transaction)| filter.matches(id, &transaction.current, wall_ms));
+        matching.map(|(id, transaction)| (id.clone(), transaction.current.clone())).collect()
     }
 
     /// Describes a transaction, omitting partitions whose marker is already written.
@@ -50,8 +50,8 @@ impl TransactionCoordinator {
         let (_, _, found) = self.find(id)?;
         let transaction = found.ok_or(ErrorCode::TransactionalIdNotFound)?;
         let mut described = transaction.current.clone();
-        if described.state.is_ending() {
-            described.partitions.retain(|at| transaction.unmarked.contains_key(at));
+        if described.state.is_prepared() {
+            described.partitions.retain(|at| transaction.missing_markers.contains_key(at));
         }
         Ok(described)
     }

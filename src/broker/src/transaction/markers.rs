@@ -13,11 +13,11 @@ use std::collections::BTreeMap;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum MarkerDestination {
     /// The partition was deleted.
-    Gone,
+    Deleted,
     /// The partition has no leader.
-    Nowhere,
+    NoLeader,
     /// The ID of the partition's leader.
-    At(i32),
+    Leader(i32),
 }
 
 /// Markers of one transaction, to be written by one broker.
@@ -30,7 +30,7 @@ pub(crate) struct TxnMarkers {
     pub(crate) producer: Producer,
     pub(crate) commit: bool,
     pub(crate) version: TransactionVersion,
-    pub(crate) places: Vec<TopicPartition>,
+    pub(crate) topic_partitions: Vec<TopicPartition>,
 }
 
 /// The result of writing a marker.
@@ -39,7 +39,7 @@ pub(crate) enum MarkerResult {
     /// The marker was written or is not needed.
     Done,
     /// The write must be retried.
-    Again,
+    Retry,
 }
 
 impl MarkerResult {
@@ -51,7 +51,7 @@ impl MarkerResult {
             | ErrorCode::InvalidProducerEpoch
             | ErrorCode::UnsupportedForMessageFormat
             | ErrorCode::UnsupportedVersion => MarkerResult::Done,
-            _ => MarkerResult::Again,
+            _ => MarkerResult::Retry,
         }
     }
 }
@@ -61,33 +61,33 @@ const RETRY_BACKOFF_MS: u64 = 50;
 
 impl TransactionCoordinator {
     /// Returns the markers to send, by broker, and the final records of transactions whose markers are all written.
-    pub(crate) fn next_steps(
+    pub(crate) fn poll_prepared(
         &mut self,
         now: Time,
         wall_ms: i64,
         destination: impl Fn(&TopicPartition) -> MarkerDestination,
     ) -> (BTreeMap<i32, Vec<TxnMarkers>>, Vec<Write>) {
-        if self.again_at.is_some_and(|at| at <= now) {
-            self.again_at = None;
-            self.due.append(&mut self.later);
+        if self.retry_at.is_some_and(|at| at <= now) {
+            self.retry_at = None;
+            self.due.append(&mut self.backing_off);
         }
         let (mut txn_markers, mut writes) = (BTreeMap::new(), Vec::new());
         for (partition, id) in std::mem::take(&mut self.due) {
             let Some(shard) = self.shards.get_mut(&partition) else { continue };
             let coordinator_epoch = shard.epoch;
-            let Some(transaction) = shard.transactions.get_mut(&id).filter(|t| t.current.state.is_ending()) else {
+            let Some(transaction) = shard.transactions.get_mut(&id).filter(|t| t.current.state.is_prepared()) else {
                 continue;
             };
             let mut leaderless = false;
             let mut by_leader: BTreeMap<i32, Vec<TopicPartition>> = BTreeMap::new();
-            transaction.unmarked.retain(|at, is_sent| {
+            transaction.missing_markers.retain(|at, is_sent| {
                 if *is_sent {
                     return true;
                 }
                 match destination(at) {
-                    MarkerDestination::Gone => return false,
-                    MarkerDestination::Nowhere => leaderless = true,
-                    MarkerDestination::At(broker) => {
+                    MarkerDestination::Deleted => return false,
+                    MarkerDestination::NoLeader => leaderless = true,
+                    MarkerDestination::Leader(broker) => {
                         *is_sent = true;
                         by_leader.entry(broker).or_default().push(at.clone());
                     }
@@ -95,7 +95,7 @@ impl TransactionCoordinator {
                 true
             });
             let current = &transaction.current;
-            for (broker, places) in by_leader {
+            for (broker, topic_partitions) in by_leader {
                 let pending_markers = TxnMarkers {
                     partition,
                     coordinator_epoch,
@@ -103,11 +103,11 @@ impl TransactionCoordinator {
                     producer: current.producer,
                     commit: current.state == TransactionState::PrepareCommit,
                     version: current.client_version,
-                    places,
+                    topic_partitions,
                 };
                 txn_markers.entry(broker).or_insert_with(Vec::new).push(pending_markers);
             }
-            if transaction.unmarked.is_empty() && !transaction.is_writing {
+            if transaction.missing_markers.is_empty() && !transaction.is_writing {
                 transaction.is_writing = true;
                 let next = Some(current.complete(wall_ms));
                 writes.push(Write { partition, coordinator_epoch, transactional_id: id.clone(), next });
@@ -120,7 +120,7 @@ impl TransactionCoordinator {
     }
 
     /// Records the results of a WriteTxnMarkers request.
-    pub(crate) fn marked(
+    pub(crate) fn handle_marker_results(
         &mut self,
         pending_markers: &TxnMarkers,
         now: Time,
@@ -130,21 +130,21 @@ impl TransactionCoordinator {
             self.shards.get_mut(&pending_markers.partition).filter(|s| s.epoch == pending_markers.coordinator_epoch);
         let transaction = shard.and_then(|shard| shard.transactions.get_mut(&pending_markers.transactional_id));
         let is_same = |producer: Producer| producer == pending_markers.producer;
-        let Some(transaction) = transaction.filter(|t| t.current.state.is_ending() && is_same(t.current.producer))
+        let Some(transaction) = transaction.filter(|t| t.current.state.is_prepared() && is_same(t.current.producer))
         else {
             return;
         };
-        let mut again = false;
-        for at in &pending_markers.places {
+        let mut needs_retry = false;
+        for at in &pending_markers.topic_partitions {
             match result(at) {
-                MarkerResult::Done => drop(transaction.unmarked.remove(at)),
-                MarkerResult::Again => {
-                    again = true;
-                    transaction.unmarked.entry(at.clone()).and_modify(|is_sent| *is_sent = false);
+                MarkerResult::Done => drop(transaction.missing_markers.remove(at)),
+                MarkerResult::Retry => {
+                    needs_retry = true;
+                    transaction.missing_markers.entry(at.clone()).and_modify(|is_sent| *is_sent = false);
                 }
             }
         }
-        if again {
+        if needs_retry {
             self.schedule_retry(pending_markers.partition, &pending_markers.transactional_id, now);
         } else {
             self.due.insert((pending_markers.partition, pending_markers.transactional_id.clone()));
@@ -153,7 +153,7 @@ impl TransactionCoordinator {
 
     /// Schedules a prepared transaction for retry after the backoff.
     pub(super) fn schedule_retry(&mut self, partition: i32, id: &str, now: Time) {
-        self.later.insert((partition, id.to_owned()));
-        self.again_at.get_or_insert(now.plus_millis(RETRY_BACKOFF_MS));
+        self.backing_off.insert((partition, id.to_owned()));
+        self.retry_at.get_or_insert(now.plus_millis(RETRY_BACKOFF_MS));
     }
 }

@@ -16,7 +16,7 @@ pub(crate) mod state;
 mod tests;
 
 pub(crate) use init::InitOutcome;
-pub(crate) use list::{Filter, whole};
+pub(crate) use list::{Filter, compile_anchored};
 pub(crate) use markers::{MarkerDestination, MarkerResult, TxnMarkers};
 
 use crate::BrokerConfig;
@@ -74,17 +74,17 @@ struct Transaction {
     /// Whether a write is pending.
     is_writing: bool,
     /// For a prepared transaction, the partitions that still need a marker, and whether it has been sent.
-    unmarked: BTreeMap<TopicPartition, bool>,
+    missing_markers: BTreeMap<TopicPartition, bool>,
 }
 
 impl Transaction {
     fn new(current: Metadata) -> Transaction {
-        Transaction { current, is_writing: false, unmarked: BTreeMap::new() }
+        Transaction { current, is_writing: false, missing_markers: BTreeMap::new() }
     }
 
     /// Whether a write is pending or the transaction is completing.
     fn is_busy(&self) -> bool {
-        self.is_writing || self.current.state.is_ending()
+        self.is_writing || self.current.state.is_prepared()
     }
 }
 
@@ -112,9 +112,9 @@ pub(crate) struct TransactionCoordinator {
     shards: BTreeMap<i32, Shard>,
     /// Prepared transactions that are ready for their next step, by partition and ID.
     due: BTreeSet<(i32, String)>,
-    /// Prepared transactions that are backing off until `again_at`.
-    later: BTreeSet<(i32, String)>,
-    again_at: Option<Time>,
+    /// Prepared transactions that are backing off until `retry_at`.
+    backing_off: BTreeSet<(i32, String)>,
+    retry_at: Option<Time>,
     /// When to next check for timed-out transactions and expired IDs; `None` while there is nothing to check.
     next_abort: Option<Time>,
     next_expiry: Option<Time>,
@@ -133,8 +133,8 @@ impl TransactionCoordinator {
             settings,
             shards: BTreeMap::new(),
             due: BTreeSet::new(),
-            later: BTreeSet::new(),
-            again_at: None,
+            backing_off: BTreeSet::new(),
+            retry_at: None,
             next_abort: None,
             next_expiry: None,
         }
@@ -159,8 +159,8 @@ impl TransactionCoordinator {
     /// Unloads a partition after losing its leadership.
     pub(crate) fn unload(&mut self, partition: i32) {
         self.shards.remove(&partition);
-        self.due.retain(|(of, _)| *of != partition);
-        self.later.retain(|(of, _)| *of != partition);
+        self.due.retain(|(index, _)| *index != partition);
+        self.backing_off.retain(|(index, _)| *index != partition);
     }
 
     /// Applies a committed record.
@@ -183,7 +183,7 @@ impl TransactionCoordinator {
             decided.for_each(|transaction| transaction.current.state = TransactionState::PrepareAbort);
         }
         let ids: Vec<String> = shard.transactions.keys().cloned().collect();
-        ids.iter().for_each(|id| self.settle(partition, id, now));
+        ids.iter().for_each(|id| self.schedule_follow_up(partition, id, now));
     }
 
     /// Completes a write that committed or failed. Returns the producer ID and epoch for the response.
@@ -199,30 +199,31 @@ impl TransactionCoordinator {
         if let Err(error) = result {
             if let Some(transaction) = shard.transactions.get_mut(&id) {
                 transaction.is_writing = false;
-                if transaction.current.state.is_ending() {
+                if transaction.current.state.is_prepared() {
                     self.schedule_retry(partition, &id, now);
                 }
             }
             return Err(error);
         }
         // EndTxn returns the producer ID and epoch that apply after completion.
-        let resulting = next.as_ref().map(|next| if next.state.is_ending() { next.complete(0) } else { next.clone() });
+        let resulting =
+            next.as_ref().map(|next| if next.state.is_prepared() { next.complete(0) } else { next.clone() });
         self.replay(partition, &id, next);
-        self.settle(partition, &id, now);
+        self.schedule_follow_up(partition, &id, now);
         Ok(resulting.map_or(Producer::NONE, |resulting| resulting.producer))
     }
 
     /// Schedules markers and timers after a state change.
-    fn settle(&mut self, partition: i32, id: &str, now: Time) {
+    fn schedule_follow_up(&mut self, partition: i32, id: &str, now: Time) {
         let shard = self.shards.get_mut(&partition);
         let Some(transaction) = shard.and_then(|shard| shard.transactions.get_mut(id)) else { return };
-        if transaction.current.state.is_ending() {
+        if transaction.current.state.is_prepared() {
             let max = if mutation::is(Mutation::OneMarker) { 1 } else { usize::MAX };
             let partitions = transaction.current.partitions.iter().take(max);
-            transaction.unmarked = partitions.map(|at| (at.clone(), false)).collect();
+            transaction.missing_markers = partitions.map(|at| (at.clone(), false)).collect();
             self.due.insert((partition, id.to_owned()));
         }
-        self.arm(now);
+        self.schedule_timers(now);
     }
 
     /// Looks up a transactional ID, with its partition and coordinator epoch. Fails if this broker is not its coordinator.

@@ -41,7 +41,7 @@ impl TransactionState {
     }
 
     /// Whether the transaction is prepared and its markers are being written.
-    pub(crate) fn is_ending(self) -> bool {
+    pub(crate) fn is_prepared(self) -> bool {
         matches!(self, TransactionState::PrepareCommit | TransactionState::PrepareAbort)
     }
 }
@@ -187,7 +187,7 @@ impl Metadata {
     }
 
     /// Prepares to commit or abort (`prepareAbortOrCommit`). `next_producer_id` is set if the epochs are exhausted.
-    pub(crate) fn ending(
+    pub(crate) fn prepare_end(
         &self,
         commit: bool,
         version: TransactionVersion,

@@ -49,10 +49,10 @@ impl Fixture {
         fixture
     }
 
-    fn ask<T>(&mut self, ask: impl FnOnce(&mut TransactionCoordinator, &mut DecisionContext<'_>) -> T) -> T {
+    fn run<T>(&mut self, run: impl FnOnce(&mut TransactionCoordinator, &mut DecisionContext<'_>) -> T) -> T {
         let version = TransactionVersion::V2;
         let mut context = DecisionContext { wall_ms: self.wall_ms, version, producer_ids: &mut self.producer_ids };
-        ask(&mut self.coordinator, &mut context)
+        run(&mut self.coordinator, &mut context)
     }
 
     /// Sends EndTxn for `bank`, and returns the new state if it changes.
@@ -63,7 +63,7 @@ impl Fixture {
         version: TransactionVersion,
     ) -> Result<Option<TransactionState>, ErrorCode> {
         let producer = Producer { id: 1, epoch };
-        match self.ask(|coordinator, context| coordinator.end(context, "bank", producer, commit, version))? {
+        match self.run(|coordinator, context| coordinator.end(context, "bank", producer, commit, version))? {
             Step::Unchanged(_) => Ok(None),
             Step::Write(write) => Ok(write.next.map(|next| next.state)),
         }
@@ -71,9 +71,9 @@ impl Fixture {
 
     /// Sends InitProducerId for `bank` and commits the record immediately.
     fn begin(&mut self, expected: Option<Producer>) -> Result<Producer, ErrorCode> {
-        match self.ask(|coordinator, context| coordinator.init_producer(context, "bank", 60_000, expected))? {
+        match self.run(|coordinator, context| coordinator.init_producer(context, "bank", 60_000, expected))? {
             InitOutcome::Write(write) => self.coordinator.written(write, Ok(()), NOW),
-            InitOutcome::Fences(write) => {
+            InitOutcome::AbortFirst(write) => {
                 self.coordinator.written(write, Ok(()), NOW).unwrap();
                 Err(ErrorCode::ConcurrentTransactions)
             }
@@ -119,19 +119,19 @@ fn epochs_that_are_used_up_lead_to_another_producer_id() {
     let mut fixture = Fixture::with(TransactionState::Ongoing, LAST_EPOCH);
     let producer = Producer { id: 1, epoch: LAST_EPOCH };
     let version = TransactionVersion::V2;
-    let step = fixture.ask(|coordinator, context| coordinator.end(context, "bank", producer, true, version));
+    let step = fixture.run(|coordinator, context| coordinator.end(context, "bank", producer, true, version));
     let Ok(Step::Write(write)) = step else { panic!("{step:?}") };
     let next = write.next.clone().unwrap();
     assert_eq!((next.producer.epoch, next.next_producer_id), (i16::MAX, 1000));
     // The client receives the producer ID and epoch that apply after completion.
     let new = Producer { id: 1000, epoch: 0 };
     assert_eq!(fixture.coordinator.written(write, Ok(()), NOW), Ok(new));
-    let (txn_markers, writes) = fixture.coordinator.next_steps(NOW, 5000, |_| MarkerDestination::At(3));
+    let (txn_markers, writes) = fixture.coordinator.poll_prepared(NOW, 5000, |_| MarkerDestination::Leader(3));
     let pending_markers = &txn_markers[&3][0];
     assert!(writes.is_empty() && pending_markers.commit);
     assert_eq!(pending_markers.producer, Producer { id: 1, epoch: i16::MAX });
-    fixture.coordinator.marked(pending_markers, NOW, |_| MarkerResult::Done);
-    let (_, writes) = fixture.coordinator.next_steps(NOW, 5000, |_| MarkerDestination::At(3));
+    fixture.coordinator.handle_marker_results(pending_markers, NOW, |_| MarkerResult::Done);
+    let (_, writes) = fixture.coordinator.poll_prepared(NOW, 5000, |_| MarkerDestination::Leader(3));
     fixture.coordinator.written(writes[0].clone(), Ok(()), NOW).unwrap();
     assert_eq!(fixture.coordinator.describe("bank").unwrap().producer, new);
     // A retry is recognized by the previous producer ID.
@@ -173,10 +173,10 @@ fn unused_transactional_ids_expire() {
     let mut fixture = Fixture::with(TransactionState::CompleteCommit, 5);
     let hour = Time::from_millis(3_600_000);
     assert_eq!(fixture.coordinator.next_deadline(), Some(hour));
-    assert!(fixture.ask(|coordinator, context| coordinator.on_timer(hour, context)).is_empty());
+    assert!(fixture.run(|coordinator, context| coordinator.on_timer(hour, context)).is_empty());
     fixture.wall_ms = 4000 + 604_800_000;
     let later = fixture.coordinator.next_deadline().unwrap();
-    let writes = fixture.ask(|coordinator, context| coordinator.on_timer(later, context));
+    let writes = fixture.run(|coordinator, context| coordinator.on_timer(later, context));
     assert_eq!((writes.len(), &writes[0].next), (1, &None));
     fixture.coordinator.written(writes[0].clone(), Ok(()), later).unwrap();
     assert_eq!(fixture.coordinator.describe("bank"), Err(ErrorCode::TransactionalIdNotFound));

@@ -7,7 +7,7 @@
 
 use super::{
     PendingRequest, controller::ControllerRequest, error_messages, offsets, placement, to_controller::ControllerCall,
-    written,
+    to_zk_request,
 };
 use crate::{connections::RequestId, handlers::failure, node::Broker};
 use ottla_controller::{
@@ -44,8 +44,8 @@ pub(super) struct Task {
     requester: Option<RequestId>,
     body: RequestKind,
     response: ResponseKind,
-    left: usize,
-    refused: Option<ErrorCode>,
+    pending_ops: usize,
+    task_error: Option<ErrorCode>,
     /// The topics to wait for, each with the number of partitions that must have a leader. 0 means that the topic must
     /// be deleted.
     awaited: Vec<(String, usize)>,
@@ -57,20 +57,20 @@ const DEFAULT_TIMEOUT_MS: u64 = 30_000;
 
 impl Broker {
     /// Handles an admin request that changes the cluster.
-    pub(crate) fn administer(&mut self, cx: &mut Context<'_>, id: RequestId, request: Request) {
+    pub(crate) fn handle_zk_admin_request(&mut self, cx: &mut Context<'_>, id: RequestId, request: Request) {
         let body = request.body;
         let is_settings = matches!(
             body,
             RequestKind::IncrementalAlterConfigs(_) | RequestKind::AlterConfigs(_) | RequestKind::AlterClientQuotas(_)
         );
         if is_settings {
-            return self.read_settings_for(cx, id, body);
+            return self.start_config_read(cx, id, body);
         }
         if !self.is_controller() {
             let error = ApiError::from(ErrorCode::NotController);
             return match error_response(&body, &error) {
                 Some(response) => self.respond(cx, id, response),
-                None => self.refuse_client(cx, id, ErrorCode::NotController),
+                None => self.respond_with_error(cx, id, ErrorCode::NotController),
             };
         }
         match body {
@@ -80,12 +80,12 @@ impl Broker {
             | RequestKind::ListPartitionReassignments(_) => {
                 self.submit_to_zk_controller(Requester::Client(id), ControllerRequest::Kafka(Box::new(body)));
             }
-            body => self.change_cluster(cx, Some(id), &self.image.clone(), body),
+            body => self.apply_admin_request(cx, Some(id), &self.image.clone(), body),
         }
     }
 
     /// Validates a change to topics or configs and writes the result to ZooKeeper.
-    pub(super) fn change_cluster(
+    pub(super) fn apply_admin_request(
         &mut self,
         cx: &mut Context<'_>,
         requester: Option<RequestId>,
@@ -115,12 +115,12 @@ impl Broker {
             RequestKind::AlterConfigs(r) => controller.legacy_alter_configs(r).map(ResponseKind::AlterConfigs),
             RequestKind::AlterClientQuotas(r) => controller.alter_client_quotas(r).map(ResponseKind::AlterClientQuotas),
             _ => {
-                requester.into_iter().for_each(|id| self.refuse_client(cx, id, ErrorCode::UnsupportedVersion));
+                requester.into_iter().for_each(|id| self.respond_with_error(cx, id, ErrorCode::UnsupportedVersion));
                 return;
             }
         };
         let default_factor = self.config.int("default.replication.factor");
-        error_messages::put(self.config.version, image, default_factor, &body, &mut response);
+        error_messages::rewrite(self.config.version, image, default_factor, &body, &mut response);
         let is_topics = matches!(
             body,
             RequestKind::CreateTopics(_) | RequestKind::DeleteTopics(_) | RequestKind::CreatePartitions(_)
@@ -137,7 +137,13 @@ impl Broker {
         };
         let awaited = if requester.is_some() { self.awaited(&records) } else { Vec::new() };
         let deadline = cx.now().plus_millis(u64::try_from(timeout_ms).unwrap_or(0));
-        self.begin_task((requester, body), response, awaited, deadline, writes.into_iter().map(written).collect());
+        self.begin_task(
+            (requester, body),
+            response,
+            awaited,
+            deadline,
+            writes.into_iter().map(to_zk_request).collect(),
+        );
     }
 
     /// Sends a request's ZooKeeper operations. The response is sent once they and their effects are complete.
@@ -149,12 +155,13 @@ impl Broker {
         deadline: Time,
         zk_requests: Vec<ZkRequest>,
     ) {
-        let task = Task { requester, response, left: zk_requests.len(), refused: None, awaited, deadline, body };
+        let task =
+            Task { requester, response, pending_ops: zk_requests.len(), task_error: None, awaited, deadline, body };
         let Some(zk_broker) = self.observer.zookeeper_mut() else { return };
-        let number = zk_broker.next_task;
+        let task_id = zk_broker.next_task;
         zk_broker.next_task += 1;
-        zk_broker.tasks.insert(number, task);
-        zk_broker.send_all(&PendingRequest::Administered(number), zk_requests);
+        zk_broker.tasks.insert(task_id, task);
+        zk_broker.send_all(&PendingRequest::AdminTask(task_id), zk_requests);
     }
 
     /// Starts a request for offsets that are stored in ZooKeeper.
@@ -187,42 +194,42 @@ impl Broker {
         awaited
     }
 
-    pub(super) fn task_answered(
+    pub(super) fn handle_admin_response(
         &mut self,
         _: &mut Context<'_>,
-        number: u64,
+        task_id: u64,
         request: &ZkRequest,
-        answer: Result<Answer, ZkError>,
+        result: Result<Answer, ZkError>,
     ) {
         let Some(zk_broker) = self.observer.zookeeper_mut() else { return };
-        let refused = match (request, answer) {
-            (ZkRequest::GetData { path, .. }, answer) => {
-                if let (Some(task), Ok(Answer::Data { data, .. })) = (zk_broker.tasks.get_mut(&number), answer) {
-                    offsets::found(&task.body, &mut task.response, path, &data.unwrap_or_default());
+        let task_error = match (request, result) {
+            (ZkRequest::GetData { path, .. }, result) => {
+                if let (Some(task), Ok(Answer::Data { data, .. })) = (zk_broker.tasks.get_mut(&task_id), result) {
+                    offsets::fill_offset(&task.body, &mut task.response, path, &data.unwrap_or_default());
                 }
                 None
             }
             (_, Ok(_)) => None,
             // The znode for a config or an offset does not exist yet, and its parents may not either.
             (ZkRequest::SetData { path, data, version: -1 }, Err(ZkError::NoNode)) => {
-                let mut above = parent_of(path);
+                let mut ancestor = parent_of(path);
                 let mut missing = Vec::new();
-                while let Some(parent) = above.filter(|parent| parent.matches('/').count() > 1) {
+                while let Some(parent) = ancestor.filter(|parent| parent.matches('/').count() > 1) {
                     missing.push(ZkRequest::create(parent, None, CreateMode::Persistent));
-                    above = parent_of(parent);
+                    ancestor = parent_of(parent);
                 }
                 missing.reverse();
-                zk_broker.send_all(&PendingRequest::Nothing, missing);
+                zk_broker.send_all(&PendingRequest::Ignored, missing);
                 let create = ZkRequest::create(path.clone(), data.clone(), CreateMode::Persistent);
-                zk_broker.send(PendingRequest::Administered(number), create);
+                zk_broker.send(PendingRequest::AdminTask(task_id), create);
                 return;
             }
             (_, Err(ZkError::NodeExists)) => Some(ErrorCode::TopicAlreadyExists),
             (_, Err(_)) => Some(ErrorCode::UnknownServerError),
         };
-        if let Some(task) = zk_broker.tasks.get_mut(&number) {
-            task.left -= 1;
-            task.refused = task.refused.or(refused);
+        if let Some(task) = zk_broker.tasks.get_mut(&task_id) {
+            task.pending_ops -= 1;
+            task.task_error = task.task_error.or(task_error);
         }
     }
 
@@ -230,7 +237,7 @@ impl Broker {
     pub(super) fn poll_admin_tasks(&mut self, cx: &mut Context<'_>) {
         let Some(zk_broker) = self.observer.zookeeper_mut() else { return };
         let (image, now) = (&self.image, cx.now());
-        let is_there = |(name, partitions): &(String, usize)| match image.topic(name) {
+        let is_present = |(name, partitions): &(String, usize)| match image.topic(name) {
             None => *partitions == 0,
             Some(topic) => {
                 let led = topic.partitions.values().filter(|state| state.has_leader()).count();
@@ -238,52 +245,54 @@ impl Broker {
             }
         };
         let is_done = |task: &Task| {
-            let is_written = task.left == 0 && (task.refused.is_some() || task.awaited.iter().all(is_there));
+            let is_written =
+                task.pending_ops == 0 && (task.task_error.is_some() || task.awaited.iter().all(is_present));
             is_written || task.deadline <= now
         };
         let done: Vec<u64> =
-            zk_broker.tasks.iter().filter(|(_, task)| is_done(task)).map(|(number, _)| *number).collect();
-        let done: Vec<Task> = done.into_iter().filter_map(|number| zk_broker.tasks.remove(&number)).collect();
+            zk_broker.tasks.iter().filter(|(_, task)| is_done(task)).map(|(task_id, _)| *task_id).collect();
+        let done: Vec<Task> = done.into_iter().filter_map(|task_id| zk_broker.tasks.remove(&task_id)).collect();
         let ended: Vec<(Task, bool)> = done
             .into_iter()
             .map(|task| {
-                let is_late = task.left > 0 || (task.refused.is_none() && !task.awaited.iter().all(is_there));
-                (task, is_late)
+                let timed_out =
+                    task.pending_ops > 0 || (task.task_error.is_none() && !task.awaited.iter().all(is_present));
+                (task, timed_out)
             })
             .collect();
-        for (task, is_late) in ended {
-            let refused = task.refused.or(is_late.then_some(ErrorCode::RequestTimedOut));
-            self.task_ended(cx, task, refused);
+        for (task, timed_out) in ended {
+            let task_error = task.task_error.or(timed_out.then_some(ErrorCode::RequestTimedOut));
+            self.complete_task(cx, task, task_error);
         }
     }
 
     /// Fails all pending requests, because nothing can be written without a session.
     pub(super) fn fail_tasks(&mut self, cx: &mut Context<'_>) {
         let tasks = self.zk_broker().map(|zk_broker| std::mem::take(&mut zk_broker.tasks)).unwrap_or_default();
-        tasks.into_values().for_each(|task| self.task_ended(cx, task, Some(ErrorCode::RequestTimedOut)));
+        tasks.into_values().for_each(|task| self.complete_task(cx, task, Some(ErrorCode::RequestTimedOut)));
     }
 
-    fn task_ended(&mut self, cx: &mut Context<'_>, task: Task, refused: Option<ErrorCode>) {
+    fn complete_task(&mut self, cx: &mut Context<'_>, task: Task, task_error: Option<ErrorCode>) {
         let Some(id) = task.requester else {
             return self.creating.clear();
         };
-        let mut refusal = refused.and_then(|code| {
-            error_response(&task.body, &ApiError::from(code)).or_else(|| offsets::refused(&task.response, code))
+        let mut failed_response = task_error.and_then(|code| {
+            error_response(&task.body, &ApiError::from(code)).or_else(|| offsets::error_response(&task.response, code))
         });
-        if let Some(ResponseKind::CreateTopics(response)) = &mut refusal {
+        if let Some(ResponseKind::CreateTopics(response)) = &mut failed_response {
             let zk_controller = self.observer.zookeeper().and_then(|zk_broker| zk_broker.zk_controller.as_ref());
             let is_marked = |topic: &str| {
                 zk_controller
-                    .is_some_and(|zk_controller| zk_controller.mirror.names(DELETED_TOPICS).any(|name| name == topic))
+                    .is_some_and(|zk_controller| zk_controller.cache.names(DELETED_TOPICS).any(|name| name == topic))
             };
             error_messages::name_existing_topics(self.config.version, response, &is_marked);
         }
-        let response = self.with_preprocessed(id, refusal.unwrap_or(task.response));
+        let response = self.with_preprocessed(id, failed_response.unwrap_or(task.response));
         self.respond(cx, id, response);
     }
 
     /// Responds to a client with an error.
-    pub(super) fn refuse_client(&mut self, cx: &mut Context<'_>, id: RequestId, error: ErrorCode) {
+    pub(super) fn respond_with_error(&mut self, cx: &mut Context<'_>, id: RequestId, error: ErrorCode) {
         let Some(api_key) = self.connections.waiting(id).map(|waiting| waiting.api_key) else { return };
         let response = match api_key {
             ApiKey::AlterPartition => AlterPartitionResponse::default().with_error_code(error.code()).into(),
@@ -295,10 +304,10 @@ impl Broker {
 
 /// The resources whose configs were altered, including those with unchanged values. Brokers are notified in either
 /// case.
-fn altered(asked: &RequestKind, response: &ResponseKind) -> Vec<Entity> {
-    let done: Vec<(i8, &str)> = match (asked, response) {
-        (RequestKind::IncrementalAlterConfigs(asked), ResponseKind::IncrementalAlterConfigs(response))
-            if !asked.validate_only =>
+fn altered(request: &RequestKind, response: &ResponseKind) -> Vec<Entity> {
+    let done: Vec<(i8, &str)> = match (request, response) {
+        (RequestKind::IncrementalAlterConfigs(request), ResponseKind::IncrementalAlterConfigs(response))
+            if !request.validate_only =>
         {
             let done = response.responses.iter().filter(|row| row.error_code == 0);
             done.map(|row| (row.resource_type, &*row.resource_name)).collect()

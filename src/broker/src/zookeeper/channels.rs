@@ -68,10 +68,10 @@ impl<E> Channels<E> {
 
     /// Drops the channels to all brokers that do not match `brokers`, and returns the contexts of their pending
     /// requests.
-    pub(super) fn keep(&mut self, cx: &mut Context<'_>, brokers: impl Fn(i32) -> bool) -> Vec<E> {
-        let gone: Vec<i32> = self.channels.keys().copied().filter(|id| !brokers(*id)).collect();
+    pub(super) fn retain_brokers(&mut self, cx: &mut Context<'_>, brokers: impl Fn(i32) -> bool) -> Vec<E> {
+        let removed: Vec<i32> = self.channels.keys().copied().filter(|id| !brokers(*id)).collect();
         let mut dropped = Vec::new();
-        for channel in gone.into_iter().filter_map(|id| self.channels.remove(&id)) {
+        for channel in removed.into_iter().filter_map(|id| self.channels.remove(&id)) {
             channel.connection.into_iter().for_each(|connection| cx.close(connection));
             dropped.extend(channel.queue.into_iter().map(|call| call.purpose));
         }
@@ -94,8 +94,8 @@ impl<E> Channels<E> {
                 channel.open = true;
                 channel.pending_since = None;
             }
-            Input::Frame { frame, .. } => return Some(channel.answered(cx, self.version, frame)),
-            _ => channel.lost(cx.now()),
+            Input::Frame { frame, .. } => return Some(channel.handle_response(cx, self.version, frame)),
+            _ => channel.on_disconnect(cx.now()),
         }
         Some(None)
     }
@@ -106,7 +106,7 @@ impl<E> Channels<E> {
         for channel in self.channels.values_mut().filter(|channel| !channel.queue.is_empty()) {
             if let (true, Some(connection)) = (channel.has_timed_out(now), channel.connection) {
                 cx.close(connection);
-                channel.lost(now);
+                channel.on_disconnect(now);
             }
             if channel.not_before.is_some_and(|at| at > now) || (channel.pending_since.is_some()) {
                 continue;
@@ -140,14 +140,14 @@ impl<E> Channel<E> {
         self.pending_since.is_some_and(|at| at.plus_millis(SOCKET_TIMEOUT_MS) <= now)
     }
 
-    fn lost(&mut self, now: Time) {
+    fn on_disconnect(&mut self, now: Time) {
         self.connection = None;
         self.open = false;
         self.pending_since = None;
         self.not_before = Some(now.plus_millis(BACKOFF_MS));
     }
 
-    fn answered(&mut self, cx: &mut Context<'_>, kafka: KafkaVersion, frame: &Bytes) -> Option<(E, Response)> {
+    fn handle_response(&mut self, cx: &mut Context<'_>, kafka: KafkaVersion, frame: &Bytes) -> Option<(E, Response)> {
         self.pending_since = None;
         let call = self.queue.pop_front()?;
         let api_key = call.request.api_key();
@@ -162,7 +162,7 @@ impl<E> Channel<E> {
                 cx.note(format!("bad answer of another broker: {error}"));
                 self.queue.push_front(call);
                 self.connection.into_iter().for_each(|connection| cx.close(connection));
-                self.lost(cx.now());
+                self.on_disconnect(cx.now());
                 None
             }
         }

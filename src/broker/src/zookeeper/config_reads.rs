@@ -27,55 +27,62 @@ pub(super) struct PendingRead {
     requester: RequestId,
     body: RequestKind,
     /// The number of pending reads.
-    left: usize,
+    pending_ops: usize,
     /// The data that was read, or `None` for a znode that does not exist.
     nodes: BTreeMap<Entity, Option<Bytes>>,
 }
 
 impl Broker {
     /// Reads the relevant znodes, then handles a config or quota request.
-    pub(crate) fn read_settings_for(&mut self, cx: &mut Context<'_>, requester: RequestId, body: RequestKind) {
-        let mut reading = PendingRead { requester, body, left: 0, nodes: BTreeMap::new() };
-        let zk_requests = match &reading.body {
+    pub(crate) fn start_config_read(&mut self, cx: &mut Context<'_>, requester: RequestId, body: RequestKind) {
+        let mut pending_read = PendingRead { requester, body, pending_ops: 0, nodes: BTreeMap::new() };
+        let zk_requests = match &pending_read.body {
             RequestKind::DescribeClientQuotas(_) | RequestKind::AlterClientQuotas(_) => {
                 // Cached quotas count as deleted unless their znodes are found.
                 for entity in self.image.quotas().keys() {
-                    reading.nodes.insert(Entity::Quota(entity.clone()), None);
+                    pending_read.nodes.insert(Entity::Quota(entity.clone()), None);
                 }
                 QUOTAS.map(|parent| ZkRequest::children(parent, false)).to_vec()
             }
             body => {
-                let paths = resources(&self.image, body).into_iter().filter_map(|of| Entity::Resource(of).path());
+                let paths =
+                    resources(&self.image, body).into_iter().filter_map(|resource| Entity::Resource(resource).path());
                 paths.map(|path| ZkRequest::get(format!("/config/{path}"), false)).collect()
             }
         };
-        self.continue_config_read(cx, reading, zk_requests);
+        self.continue_config_read(cx, pending_read, zk_requests);
     }
 
     /// Issues further reads, or handles the request if none is pending.
-    fn continue_config_read(&mut self, cx: &mut Context<'_>, mut reading: PendingRead, zk_requests: Vec<ZkRequest>) {
-        reading.left += zk_requests.len();
-        if reading.left == 0 {
-            return self.finish_config_read(cx, reading);
+    fn continue_config_read(
+        &mut self,
+        cx: &mut Context<'_>,
+        mut pending_read: PendingRead,
+        zk_requests: Vec<ZkRequest>,
+    ) {
+        pending_read.pending_ops += zk_requests.len();
+        if pending_read.pending_ops == 0 {
+            return self.finish_config_read(cx, pending_read);
         }
         let Some(zk_broker) = self.zk_broker() else { return };
-        zk_broker.send_all(&PendingRequest::Read(reading.requester), zk_requests);
-        zk_broker.readings.insert(reading.requester, reading);
+        zk_broker.send_all(&PendingRequest::Read(pending_read.requester), zk_requests);
+        zk_broker.pending_reads.insert(pending_read.requester, pending_read);
     }
 
-    pub(super) fn reading_answered(
+    pub(super) fn handle_config_read_response(
         &mut self,
         cx: &mut Context<'_>,
         requester: RequestId,
         zk_request: &ZkRequest,
-        answer: Result<Answer, ZkError>,
+        result: Result<Answer, ZkError>,
     ) {
-        let Some(mut reading) = self.zk_broker().and_then(|zk_broker| zk_broker.readings.remove(&requester)) else {
+        let Some(mut pending_read) = self.zk_broker().and_then(|zk_broker| zk_broker.pending_reads.remove(&requester))
+        else {
             return;
         };
-        reading.left -= 1;
+        pending_read.pending_ops -= 1;
         let mut next = Vec::new();
-        match (zk_request, answer) {
+        match (zk_request, result) {
             (ZkRequest::GetChildren { path: parent, .. }, Ok(Answer::Children { names, .. })) => {
                 for path in names.iter().map(|name| child_of(parent, name)) {
                     if parent == USERS {
@@ -84,21 +91,24 @@ impl Broker {
                     next.push(ZkRequest::get(path, false));
                 }
             }
-            (ZkRequest::GetData { path, .. }, answer) => {
-                let data = if let Ok(Answer::Data { data, .. }) = answer { data } else { None };
+            (ZkRequest::GetData { path, .. }, result) => {
+                let data = if let Ok(Answer::Data { data, .. }) = result { data } else { None };
                 if let Some(entity) = path.strip_prefix("/config/").and_then(Entity::parse) {
-                    reading.nodes.insert(entity, data);
+                    pending_read.nodes.insert(entity, data);
                 }
             }
             _ => {}
         }
-        self.continue_config_read(cx, reading, next);
+        self.continue_config_read(cx, pending_read, next);
     }
 
     /// Restarts the pending reads after the session has expired.
-    pub(super) fn read_again(&mut self, cx: &mut Context<'_>) {
-        let readings = self.zk_broker().map(|zk_broker| std::mem::take(&mut zk_broker.readings)).unwrap_or_default();
-        readings.into_values().for_each(|reading| self.read_settings_for(cx, reading.requester, reading.body));
+    pub(super) fn restart_config_reads(&mut self, cx: &mut Context<'_>) {
+        let pending_reads =
+            self.zk_broker().map(|zk_broker| std::mem::take(&mut zk_broker.pending_reads)).unwrap_or_default();
+        pending_reads
+            .into_values()
+            .for_each(|pending_read| self.start_config_read(cx, pending_read.requester, pending_read.body));
     }
 
     fn finish_config_read(&mut self, cx: &mut Context<'_>, PendingRead { requester, body, nodes, .. }: PendingRead) {
@@ -111,7 +121,7 @@ impl Broker {
         match body {
             RequestKind::DescribeConfigs(body) => self.describe_configs(cx, requester, &image, &body),
             RequestKind::DescribeClientQuotas(body) => self.describe_client_quotas(cx, requester, &image, &body),
-            body => self.change_cluster(cx, Some(requester), &image, body),
+            body => self.apply_admin_request(cx, Some(requester), &image, body),
         }
     }
 }
@@ -119,12 +129,16 @@ impl Broker {
 /// The resources whose znodes must be read for a request: existing topics, and brokers unless they are only being
 /// described.
 fn resources(image: &MetadataImage, body: &RequestKind) -> Vec<ConfigResource> {
-    let of = ConfigResource::from_parts;
+    let to_resource = ConfigResource::from_parts;
     let mut named: Vec<ConfigResource> = match body {
-        RequestKind::DescribeConfigs(r) => r.resources.iter().map(|r| of(r.resource_type, &r.resource_name)).collect(),
-        RequestKind::AlterConfigs(r) => r.resources.iter().map(|r| of(r.resource_type, &r.resource_name)).collect(),
+        RequestKind::DescribeConfigs(r) => {
+            r.resources.iter().map(|r| to_resource(r.resource_type, &r.resource_name)).collect()
+        }
+        RequestKind::AlterConfigs(r) => {
+            r.resources.iter().map(|r| to_resource(r.resource_type, &r.resource_name)).collect()
+        }
         RequestKind::IncrementalAlterConfigs(r) => {
-            r.resources.iter().map(|r| of(r.resource_type, &r.resource_name)).collect()
+            r.resources.iter().map(|r| to_resource(r.resource_type, &r.resource_name)).collect()
         }
         _ => Vec::new(),
     };

@@ -9,7 +9,7 @@ use super::{
     admin::Requester,
     error_messages, plan,
     to_controller::{self, ControllerCall},
-    written,
+    to_zk_request,
     znode_cache::ZnodeCache,
 };
 use crate::{BrokerConfig, node::Broker};
@@ -42,7 +42,7 @@ type States = BTreeMap<(String, i32), (PartitionNode, i32)>;
 pub(super) enum ControllerRequest {
     Kafka(Box<RequestKind>),
     /// A broker requests a controlled shutdown.
-    Stop {
+    Shutdown {
         broker: i32,
         epoch: i64,
     },
@@ -62,7 +62,7 @@ struct Step {
     reason: Reason,
     records: Vec<MetadataRecord>,
     paths: Vec<String>,
-    left: usize,
+    pending_ops: usize,
     failed: bool,
     reply: Option<(Requester, Reply)>,
 }
@@ -74,7 +74,7 @@ enum Stage {
     Nodes,
     /// Reading the partition states.
     States {
-        open: usize,
+        pending_states: usize,
         read: States,
     },
     Ready(Box<Controller>),
@@ -86,42 +86,42 @@ pub(super) struct ZkController {
     epoch: i32,
     /// The version of the `/controller_epoch` znode. It changes when another controller is elected.
     epoch_version: i32,
-    pub(super) mirror: ZnodeCache,
+    pub(super) cache: ZnodeCache,
     stage: Stage,
     /// The brokers that were known before a reload. One that restarted meanwhile may have lost the end of its log, so
     /// its departure must still be processed.
-    known: Vec<MetadataRecord>,
+    known_brokers: Vec<MetadataRecord>,
     /// Whether the cache and the image are unchanged since planning last found nothing to do.
     is_up_to_date: bool,
     queue: VecDeque<(Requester, ControllerRequest)>,
     step: Option<Step>,
-    pub(super) orders: Channels<()>,
+    pub(super) channels: Channels<()>,
     /// The pending requests to its own broker.
-    own_orders: Vec<zk::Request>,
+    local_requests: Vec<zk::Request>,
     /// Topics that brokers were told are deleted but that are still in ZooKeeper.
     pending_deletions: BTreeSet<Uuid>,
     /// The time of the next preferred leader rebalance, and the interval in milliseconds.
-    balance: Option<(Time, u64)>,
+    next_rebalance: Option<(Time, u64)>,
     offset: i64,
 }
 
 impl ZkController {
     pub(super) fn new(config: &BrokerConfig, epoch: i32, epoch_version: i32, now: Time) -> ZkController {
-        let every_ms = config.number("leader.imbalance.check.interval.seconds").max(1).saturating_mul(1000);
+        let interval_ms = config.number("leader.imbalance.check.interval.seconds").max(1).saturating_mul(1000);
         let balances = config.flag("auto.leader.rebalance.enable");
         ZkController {
             epoch,
             epoch_version,
-            mirror: ZnodeCache::default(),
+            cache: ZnodeCache::default(),
             stage: Stage::Nodes,
-            known: Vec::new(),
+            known_brokers: Vec::new(),
             is_up_to_date: false,
             queue: VecDeque::new(),
             step: None,
-            orders: Channels::new(config.version, config.node_id),
-            own_orders: Vec::new(),
+            channels: Channels::new(config.version, config.node_id),
+            local_requests: Vec::new(),
             pending_deletions: BTreeSet::new(),
-            balance: balances.then(|| (now.plus_millis(every_ms), every_ms)),
+            next_rebalance: balances.then(|| (now.plus_millis(interval_ms), interval_ms)),
             offset: 0,
         }
     }
@@ -141,23 +141,23 @@ impl ZkController {
 
     pub(super) fn next_wakeup(&self) -> Option<Time> {
         // No decision is possible while a ZooKeeper request is pending, and its response wakes the controller.
-        let balance = self.balance.filter(|_| self.is_free() && matches!(self.stage, Stage::Ready(_)));
-        self.orders.next_wakeup().into_iter().chain(balance.map(|(at, _)| at)).min()
+        let next_rebalance = self.next_rebalance.filter(|_| self.is_idle() && matches!(self.stage, Stage::Ready(_)));
+        self.channels.next_wakeup().into_iter().chain(next_rebalance.map(|(at, _)| at)).min()
     }
 
     /// Whether no ZooKeeper read or write is pending.
-    fn is_free(&self) -> bool {
-        self.step.is_none() && self.mirror.is_settled()
+    fn is_idle(&self) -> bool {
+        self.step.is_none() && self.cache.is_loaded()
     }
 
     /// Handles a watch event and returns the follow-up reads.
-    pub(super) fn watched(&mut self, event: &WatchedEvent) -> Vec<Request> {
+    pub(super) fn on_watch_event(&mut self, event: &WatchedEvent) -> Vec<Request> {
         self.is_up_to_date = false;
-        self.mirror.watched(event)
+        self.cache.on_watch_event(event)
     }
 
     /// Applies config records, which leader elections depend on.
-    pub(super) fn learn(&mut self, now: Time, records: &[MetadataRecord]) {
+    pub(super) fn apply_configs(&mut self, now: Time, records: &[MetadataRecord]) {
         self.is_up_to_date = false;
         if let Stage::Ready(controller) = &mut self.stage {
             for record in records.iter().filter(|record| matches!(record, MetadataRecord::Config(_))) {
@@ -167,15 +167,15 @@ impl ZkController {
     }
 
     /// Builds an image from ZooKeeper's state and the configs that this broker knows.
-    fn image(&self, own: &MetadataImage, states: &States) -> MetadataImage {
+    fn image(&self, broker_image: &MetadataImage, states: &States) -> MetadataImage {
         let mut records: Vec<MetadataRecord> = Vec::new();
-        for (name, (data, stat)) in self.mirror.below(BROKER_IDS) {
+        for (name, (data, stat)) in self.cache.child_nodes(BROKER_IDS) {
             if let (Ok(id), Some(node)) = (name.parse(), BrokerNode::from_json(data)) {
                 records.push(MetadataRecord::RegisterBroker(node.registration(id, stat.czxid)));
             }
         }
-        records.extend(self.known.iter().cloned());
-        for (name, (data, _)) in self.mirror.below(TOPICS) {
+        records.extend(self.known_brokers.iter().cloned());
+        for (name, (data, _)) in self.cache.child_nodes(TOPICS) {
             let Some(TopicNode { id: Some(topic_id), partitions, adding, removing }) = TopicNode::from_json(data)
             else {
                 continue;
@@ -199,20 +199,20 @@ impl ZkController {
             }
         }
         let is_setting = |record: &MetadataRecord| matches!(record, MetadataRecord::Config(Config { .. }));
-        records.extend(own.to_records().into_iter().filter(is_setting));
+        records.extend(broker_image.to_records().into_iter().filter(is_setting));
         MetadataImage::from_records(&records, 0)
     }
 
     /// Makes a write conditional on the controller epoch.
     fn request(&self, write: Write) -> Request {
         let epoch = Request::Check { path: CONTROLLER_EPOCH.to_owned(), version: self.epoch_version };
-        Request::Multi(vec![epoch, written(write)])
+        Request::Multi(vec![epoch, to_zk_request(write)])
     }
 }
 
 /// The error of a failed write, if any. Its first operation is always the epoch check.
-fn write_error(request: &Request, answer: &Result<Answer, ZkError>) -> Option<ZkError> {
-    let error = match answer {
+fn write_error(request: &Request, result: &Result<Answer, ZkError>) -> Option<ZkError> {
+    let error = match result {
         Ok(Answer::Multi(parts)) => {
             parts.iter().find_map(|part| part.as_ref().err().filter(|e| **e != ZkError::RolledBack))
         }
@@ -245,9 +245,9 @@ impl Broker {
         let Some(mut zk_controller) = self.zk_broker().and_then(|zk_broker| zk_broker.zk_controller.take()) else {
             return;
         };
-        self.zk_broker().into_iter().for_each(ZkBroker::forget_controller_requests);
+        self.zk_broker().into_iter().for_each(ZkBroker::drop_controller_requests);
         cx.note(Fact::Controller(self.config.node_id, ControllerFact::NoLongerActive));
-        zk_controller.orders.keep(cx, |_| false);
+        zk_controller.channels.retain_brokers(cx, |_| false);
         let step = zk_controller.step.and_then(|step| step.reply).map(|(requester, _)| requester);
         for requester in step.into_iter().chain(zk_controller.queue.into_iter().map(|(requester, _)| requester)) {
             self.reject_request(cx, requester, ErrorCode::NotController);
@@ -268,25 +268,25 @@ impl Broker {
         let Some(zk_controller) = self.zk_broker().and_then(|zk_broker| zk_broker.zk_controller.as_mut()) else {
             return;
         };
-        zk_controller.orders.poll(cx);
-        for order in std::mem::take(&mut zk_controller.own_orders) {
-            self.handle_control_request(order);
+        zk_controller.channels.poll(cx);
+        for broker_request in std::mem::take(&mut zk_controller.local_requests) {
+            self.handle_control_request(broker_request);
         }
     }
 
     /// Performs one unit of work. Returns `false` if nothing more can be done for now.
     fn step_zk_controller(&mut self, cx: &mut Context<'_>, zk_controller: &mut ZkController) -> bool {
-        if !zk_controller.is_free() {
+        if !zk_controller.is_idle() {
             return false;
         }
         match &mut zk_controller.stage {
             Stage::Nodes => {
-                let states = zk_controller.mirror.below(TOPICS).flat_map(|(name, (data, _))| {
+                let states = zk_controller.cache.child_nodes(TOPICS).flat_map(|(name, (data, _))| {
                     let partitions = TopicNode::from_json(data).unwrap_or_default().partitions;
                     partitions.into_keys().map(|id| (name.to_owned(), id)).collect::<Vec<_>>()
                 });
                 let states: Vec<(String, i32)> = states.collect();
-                zk_controller.stage = Stage::States { open: states.len(), read: BTreeMap::new() };
+                zk_controller.stage = Stage::States { pending_states: states.len(), read: BTreeMap::new() };
                 for (topic, id) in states {
                     let path = state_path(&topic, id);
                     self.zk_broker()
@@ -294,40 +294,40 @@ impl Broker {
                 }
                 true
             }
-            Stage::States { open: 1.., .. } => false,
+            Stage::States { pending_states: 1.., .. } => false,
             Stage::States { read, .. } => {
                 let states = std::mem::take(read);
                 self.activate_zk_controller(cx, zk_controller, &states);
                 true
             }
             Stage::Ready(controller) => {
-                let draw = || plan::topic_id(|| cx.rng().uuid_bytes());
+                let generate = || plan::topic_id(|| cx.rng().uuid_bytes());
                 if !zk_controller.is_up_to_date
-                    && let Some(plan) = plan::next(controller, &zk_controller.mirror, draw)
+                    && let Some(plan) = plan::next(controller, &zk_controller.cache, generate)
                 {
                     self.begin_step(cx, zk_controller, plan, None);
                     return true;
                 }
                 zk_controller.is_up_to_date = true;
                 if let Some(topic_id) =
-                    plan::next_pending_deletion(controller, &zk_controller.mirror, &zk_controller.pending_deletions)
+                    plan::next_pending_deletion(controller, &zk_controller.cache, &zk_controller.pending_deletions)
                 {
-                    let gone = [MetadataRecord::RemoveTopic { topic_id }];
+                    let removed = [MetadataRecord::RemoveTopic { topic_id }];
                     let (before, mut after) = (controller.image().clone(), controller.image().as_ref().clone());
-                    after.replay(after.offset(), &gone[0]);
-                    let requests = orders(&before, &after, (self.config.node_id, zk_controller.epoch), &gone);
+                    after.replay(after.offset(), &removed[0]);
+                    let requests = orders(&before, &after, (self.config.node_id, zk_controller.epoch), &removed);
                     queue_broker_requests(zk_controller, &self.config, &after, requests);
                     zk_controller.pending_deletions.insert(topic_id);
                     return true;
                 }
                 if let Some(plan) =
-                    plan::take_offline(controller, &zk_controller.mirror, &zk_controller.pending_deletions)
+                    plan::take_offline(controller, &zk_controller.cache, &zk_controller.pending_deletions)
                 {
                     self.begin_step(cx, zk_controller, plan, None);
                     return true;
                 }
-                if let Some((at, every_ms)) = zk_controller.balance.filter(|(at, _)| *at <= cx.now()) {
-                    zk_controller.balance = Some((at.plus_millis(every_ms), every_ms));
+                if let Some((at, interval_ms)) = zk_controller.next_rebalance.filter(|(at, _)| *at <= cx.now()) {
+                    zk_controller.next_rebalance = Some((at.plus_millis(interval_ms), interval_ms));
                     let records = controller.balance_leaders().records;
                     let plan = plan::Plan { reason: Reason::Balance, records, writes: Vec::new() };
                     self.begin_step(cx, zk_controller, plan, None);
@@ -365,7 +365,7 @@ impl Broker {
     ) {
         let Stage::Ready(controller) = &zk_controller.stage else { return };
         let (reason, records, reply) = match controller_request {
-            ControllerRequest::Stop { broker, epoch } => match controller.check_broker_epoch(*broker, *epoch) {
+            ControllerRequest::Shutdown { broker, epoch } => match controller.check_broker_epoch(*broker, *epoch) {
                 Ok(()) => (Reason::Broker, controller.broker_stops(*broker), Reply::Remaining(*broker)),
                 Err(error) => return self.reject_request(cx, requester, error.code),
             },
@@ -375,9 +375,9 @@ impl Broker {
                         let decided = controller.alter_partition(request, 3);
                         decided.map(|decided| decided.map(ResponseKind::AlterPartition))
                     }
-                    RequestKind::ElectLeaders(request) => {
-                        controller.elect_leaders(request).map(|decided| decided.map(error_messages::elected))
-                    }
+                    RequestKind::ElectLeaders(request) => controller
+                        .elect_leaders(request)
+                        .map(|decided| decided.map(error_messages::rewrite_election_errors)),
                     RequestKind::AlterPartitionReassignments(request) => {
                         let decided = controller.alter_reassignments(request);
                         Ok(decided.map(ResponseKind::AlterPartitionReassignments))
@@ -414,15 +414,21 @@ impl Broker {
         writes.extend(plan.writes);
         let paths: Vec<String> = writes.iter().map(|write| write.path().to_owned()).collect();
         let requests: Vec<Request> = writes.into_iter().map(|write| zk_controller.request(write)).collect();
-        let step =
-            Step { reason: plan.reason, records: plan.records, paths, left: requests.len(), failed: false, reply };
+        let step = Step {
+            reason: plan.reason,
+            records: plan.records,
+            paths,
+            pending_ops: requests.len(),
+            failed: false,
+            reply,
+        };
         match requests.is_empty() {
             true => self.finish_step(cx, zk_controller, step),
             false => {
                 zk_controller.step = Some(step);
                 self.zk_broker()
                     .into_iter()
-                    .for_each(|zk_broker| zk_broker.send_all(&PendingRequest::Decided, requests.clone()));
+                    .for_each(|zk_broker| zk_broker.send_all(&PendingRequest::ControllerWrite, requests.clone()));
             }
         }
     }
@@ -444,30 +450,32 @@ impl Broker {
         }
         let after = controller.image().clone();
         let requests = orders(&before, &after, (self.config.node_id, zk_controller.epoch), &step.records);
-        zk_controller.orders.keep(cx, |id| after.broker(id).is_some());
+        zk_controller.channels.retain_brokers(cx, |id| after.broker(id).is_some());
         // A returning broker must get all topics, so that it can remove those being deleted.
-        let renews = |record: &MetadataRecord| {
+        let resets_deletions = |record: &MetadataRecord| {
             matches!(record, MetadataRecord::RegisterBroker(_) | MetadataRecord::RemoveTopic { .. })
         };
-        if step.records.iter().any(renews) {
+        if step.records.iter().any(resets_deletions) {
             zk_controller.pending_deletions.clear();
         }
         queue_broker_requests(zk_controller, &self.config, &after, requests);
-        let again = zk_controller.mirror.written(step.paths.iter().map(String::as_str));
-        self.zk_broker().into_iter().for_each(|zk_broker| zk_broker.send_all(&PendingRequest::Mirrored, again.clone()));
+        let reads = zk_controller.cache.refresh(step.paths.iter().map(String::as_str));
+        self.zk_broker()
+            .into_iter()
+            .for_each(|zk_broker| zk_broker.send_all(&PendingRequest::CacheRead, reads.clone()));
         match step.reply {
             Some((requester, Reply::Kafka(response))) => self.respond_to_requester(cx, &after, requester, *response),
             Some((requester, Reply::Remaining(broker))) => {
-                let of = |topic: &ottla_controller::image::TopicImage| {
+                let led_partitions = |topic: &ottla_controller::image::TopicImage| {
                     let led = topic.partitions.iter().filter(|(_, state)| state.leader == broker);
                     led.map(|(index, _)| RemainingPartition { topic: topic.name.clone(), index: *index })
                         .collect::<Vec<_>>()
                 };
-                let remaining = after.topics().flat_map(of).collect();
+                let remaining = after.topics().flat_map(led_partitions).collect();
                 let response =
                     zk::Response::ControlledShutdown(ControlledShutdownResponse { error_code: 0, remaining });
                 match requester {
-                    Requester::Broker(to) => self.answer_broker(cx, to, &response),
+                    Requester::Broker(to) => self.respond_to_broker(cx, to, &response),
                     Requester::Own(purpose) => self.handle_controller_response(cx, purpose, response),
                     Requester::Client(_) => {}
                 }
@@ -481,7 +489,7 @@ impl Broker {
         cx: &mut Context<'_>,
         purpose: PendingRequest,
         request: &Request,
-        answer: Result<Answer, ZkError>,
+        result: Result<Answer, ZkError>,
     ) {
         let Some(mut zk_controller) = self.zk_broker().and_then(|zk_broker| zk_broker.zk_controller.take()) else {
             return;
@@ -489,16 +497,16 @@ impl Broker {
         zk_controller.is_up_to_date = false;
         let mut is_fenced = false;
         match purpose {
-            PendingRequest::Mirrored => {
-                let next = zk_controller.mirror.answered(request, answer);
+            PendingRequest::CacheRead => {
+                let next = zk_controller.cache.handle_response(request, result);
                 self.zk_broker()
                     .into_iter()
-                    .for_each(|zk_broker| zk_broker.send_all(&PendingRequest::Mirrored, next.clone()));
+                    .for_each(|zk_broker| zk_broker.send_all(&PendingRequest::CacheRead, next.clone()));
             }
             PendingRequest::State(topic, id) => {
-                if let Stage::States { open, read } = &mut zk_controller.stage {
-                    *open -= 1;
-                    if let Ok(Answer::Data { data, stat }) = answer
+                if let Stage::States { pending_states, read } = &mut zk_controller.stage {
+                    *pending_states -= 1;
+                    if let Ok(Answer::Data { data, stat }) = result
                         && let Some(state) = PartitionNode::from_json(&data.unwrap_or_default())
                     {
                         read.insert((topic, id), (state, stat.version));
@@ -507,18 +515,18 @@ impl Broker {
             }
             _ => {
                 if let Some(step) = &mut zk_controller.step {
-                    step.left -= 1;
-                    let refused = write_error(request, &answer);
-                    step.failed |= refused.is_some();
+                    step.pending_ops -= 1;
+                    let error = write_error(request, &result);
+                    step.failed |= error.is_some();
                     // The epoch check failed, so there is another controller.
-                    is_fenced = matches!(&answer, Ok(Answer::Multi(parts)) if parts.first().is_some_and(|part| {
+                    is_fenced = matches!(&result, Ok(Answer::Multi(parts)) if parts.first().is_some_and(|part| {
                         matches!(part, Err(ZkError::BadVersion | ZkError::NoNode))
                     }));
                 }
-                if let Some(step) = zk_controller.step.take_if(|step| step.left == 0) {
+                if let Some(step) = zk_controller.step.take_if(|step| step.pending_ops == 0) {
                     match step.failed {
                         false => self.finish_step(cx, &mut zk_controller, step),
-                        true => self.start_over(cx, &mut zk_controller, step),
+                        true => self.reload_controller(cx, &mut zk_controller, step),
                     }
                 }
             }
@@ -533,15 +541,15 @@ impl Broker {
     }
 
     /// Reloads from ZooKeeper after a failed write, because the step may have been applied in part.
-    fn start_over(&mut self, cx: &mut Context<'_>, zk_controller: &mut ZkController, step: Step) {
+    fn reload_controller(&mut self, cx: &mut Context<'_>, zk_controller: &mut ZkController, step: Step) {
         if let Stage::Ready(controller) = std::mem::replace(&mut zk_controller.stage, Stage::Nodes) {
-            zk_controller.known = controller.image().to_records();
-            zk_controller.known.retain(|record| matches!(record, MetadataRecord::RegisterBroker(_)));
+            zk_controller.known_brokers = controller.image().to_records();
+            zk_controller.known_brokers.retain(|record| matches!(record, MetadataRecord::RegisterBroker(_)));
         }
-        let first = zk_controller.mirror.begin();
+        let first = zk_controller.cache.begin();
         self.zk_broker().into_iter().for_each(|zk_broker| {
-            zk_broker.forget_controller_requests();
-            zk_broker.send_all(&PendingRequest::Mirrored, first.clone());
+            zk_broker.drop_controller_requests();
+            zk_broker.send_all(&PendingRequest::CacheRead, first.clone());
         });
         if let Some((requester, _)) = step.reply {
             self.reject_request(cx, requester, ErrorCode::RequestTimedOut);
@@ -557,31 +565,31 @@ impl Broker {
     ) {
         let controller_request = match request {
             zk::Request::ControlledShutdown(request) => {
-                Some(ControllerRequest::Stop { broker: request.broker_id, epoch: request.broker_epoch })
+                Some(ControllerRequest::Shutdown { broker: request.broker_id, epoch: request.broker_epoch })
             }
             zk::Request::AlterIsr(request) => {
-                let image = self.observer.zookeeper().and_then(ZkBroker::decided_image);
+                let image = self.observer.zookeeper().and_then(ZkBroker::controller_image);
                 let request = image.map(|image| to_controller::alter_partition(image, &request));
                 request.map(|request| ControllerRequest::Kafka(Box::new(RequestKind::AlterPartition(request))))
             }
             _ => None,
         };
-        let requester = Requester::Broker((to, matches!(controller_request, Some(ControllerRequest::Stop { .. }))));
-        let asked = controller_request
+        let requester = Requester::Broker((to, matches!(controller_request, Some(ControllerRequest::Shutdown { .. }))));
+        let submitted = controller_request
             .is_some_and(|controller_request| self.submit_to_zk_controller(requester, controller_request));
-        if !asked {
+        if !submitted {
             self.reject_request(cx, requester, ErrorCode::NotController);
         }
     }
 
-    fn answer_broker(
+    fn respond_to_broker(
         &mut self,
         cx: &mut Context<'_>,
         ((connection, version, id), _): super::admin::ReplyAddress,
         response: &zk::Response,
     ) {
         if self.connections.has(connection) {
-            self.connections.answered(cx, connection, zk::encode_response(version, id, response));
+            self.connections.send_frame(cx, connection, zk::encode_response(version, id, response));
         }
     }
 
@@ -596,11 +604,11 @@ impl Broker {
         match (requester, response) {
             (Requester::Client(id), response) => self.respond(cx, id, response),
             (Requester::Broker(to), ResponseKind::AlterPartition(response)) => {
-                let response = to_controller::alter_isr_answer(image, &response);
-                self.answer_broker(cx, to, &zk::Response::AlterIsr(response));
+                let response = to_controller::to_alter_isr_response(image, &response);
+                self.respond_to_broker(cx, to, &zk::Response::AlterIsr(response));
             }
-            (Requester::Own(ControllerCall::Isr(place, at)), ResponseKind::AlterPartition(response)) => {
-                self.partition_altered(cx, (place, at), &response);
+            (Requester::Own(ControllerCall::Isr(topic_partition, at)), ResponseKind::AlterPartition(response)) => {
+                self.handle_alter_partition_response(cx, (topic_partition, at), &response);
             }
             _ => {}
         }
@@ -609,17 +617,19 @@ impl Broker {
     /// Rejects a request with an error.
     pub(super) fn reject_request(&mut self, cx: &mut Context<'_>, requester: Requester, error: ErrorCode) {
         match requester {
-            Requester::Client(id) => self.refuse_client(cx, id, error),
-            Requester::Own(ControllerCall::Isr(place, at)) => self.proposal_unanswered(cx.now(), place, at),
-            Requester::Own(ControllerCall::Stop) => {}
+            Requester::Client(id) => self.respond_with_error(cx, id, error),
+            Requester::Own(ControllerCall::Isr(topic_partition, at)) => {
+                self.schedule_isr_retry(cx.now(), topic_partition, at)
+            }
+            Requester::Own(ControllerCall::Shutdown) => {}
             Requester::Broker(to) if to.1 => {
                 let response = ControlledShutdownResponse { error_code: error.code(), remaining: Vec::new() };
-                self.answer_broker(cx, to, &zk::Response::ControlledShutdown(response));
+                self.respond_to_broker(cx, to, &zk::Response::ControlledShutdown(response));
             }
             Requester::Broker(to) => {
                 let response = AlterPartitionResponse::default().with_error_code(error.code());
-                let response = to_controller::alter_isr_answer(&MetadataImage::default(), &response);
-                self.answer_broker(cx, to, &zk::Response::AlterIsr(response));
+                let response = to_controller::to_alter_isr_response(&MetadataImage::default(), &response);
+                self.respond_to_broker(cx, to, &zk::Response::AlterIsr(response));
             }
         }
     }
@@ -628,15 +638,15 @@ impl Broker {
 impl ZkBroker {
     /// Forgets the controller's pending ZooKeeper requests. A reload counts its responses, so a stale one would make it
     /// finish early.
-    fn forget_controller_requests(&mut self) {
+    fn drop_controller_requests(&mut self) {
         let is_for_controller = |purpose: &PendingRequest| {
-            matches!(purpose, PendingRequest::Mirrored | PendingRequest::State(..) | PendingRequest::Decided)
+            matches!(purpose, PendingRequest::CacheRead | PendingRequest::State(..) | PendingRequest::ControllerWrite)
         };
         self.pending.retain(|_, (purpose, _)| !is_for_controller(purpose));
     }
 
     /// The controller's image, if this broker is the controller.
-    fn decided_image(&self) -> Option<&MetadataImage> {
+    fn controller_image(&self) -> Option<&MetadataImage> {
         match &self.zk_controller.as_ref()?.stage {
             Stage::Ready(controller) => Some(controller.image()),
             _ => None,
@@ -662,9 +672,9 @@ fn queue_broker_requests(
             _ => {}
         }
         if broker == config.node_id {
-            zk_controller.own_orders.push(request);
+            zk_controller.local_requests.push(request);
         } else if let Some(address) = image.address(broker, config.inter_broker_listener()) {
-            zk_controller.orders.call(broker, address, (), request);
+            zk_controller.channels.call(broker, address, (), request);
         }
     }
 }

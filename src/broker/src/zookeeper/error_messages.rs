@@ -15,24 +15,24 @@ const TOPIC: i8 = 2;
 const COLLIDES: &str = "collides with existing topic:";
 
 /// Rewrites the error messages in a response. `default_factor` is `default.replication.factor`.
-pub(super) fn put(
+pub(super) fn rewrite(
     version: KafkaVersion,
     image: &MetadataImage,
     default_factor: i32,
     request: &RequestKind,
-    answer: &mut ResponseKind,
+    response: &mut ResponseKind,
 ) {
-    match (request, answer) {
-        (RequestKind::CreateTopics(request), ResponseKind::CreateTopics(answer)) => {
-            let living = image.alive_brokers().count();
-            for row in &mut answer.topics {
+    match (request, response) {
+        (RequestKind::CreateTopics(request), ResponseKind::CreateTopics(response)) => {
+            let live_brokers = image.alive_brokers().count();
+            for row in &mut response.topics {
                 let topic = request.topics.iter().find(|topic| topic.name == row.name);
                 let factor = topic.map_or(0, |topic| i32::from(topic.replication_factor));
                 let factor = if factor == -1 { default_factor } else { factor };
-                let is_too_much =
-                    row.error_code == ErrorCode::InvalidReplicationFactor.code() && factor > living as i32;
-                if is_too_much {
-                    let text = format!("Replication factor: {factor} larger than available brokers: {living}.");
+                let exceeds_brokers =
+                    row.error_code == ErrorCode::InvalidReplicationFactor.code() && factor > live_brokers as i32;
+                if exceeds_brokers {
+                    let text = format!("Replication factor: {factor} larger than available brokers: {live_brokers}.");
                     row.error_message = Some(str_bytes(&text));
                 }
                 let text = row.error_message.as_deref().unwrap_or_default();
@@ -43,8 +43,8 @@ pub(super) fn put(
                 }
             }
         }
-        (RequestKind::CreatePartitions(request), ResponseKind::CreatePartitions(answer)) => {
-            for row in &mut answer.results {
+        (RequestKind::CreatePartitions(request), ResponseKind::CreatePartitions(response)) => {
+            for row in &mut response.results {
                 let count = request.topics.iter().find(|topic| topic.name == row.name).map_or(0, |topic| topic.count);
                 let existing = image.topic(&row.name).map_or(0, |topic| topic.partitions.len() as i32);
                 if row.error_code != ErrorCode::InvalidPartitions.code() || existing < count {
@@ -59,8 +59,8 @@ pub(super) fn put(
                 row.error_message = Some(str_bytes(&text));
             }
         }
-        (_, ResponseKind::IncrementalAlterConfigs(answer)) => {
-            answer.responses.iter_mut().for_each(|row| add_resource_name(version, row));
+        (_, ResponseKind::IncrementalAlterConfigs(response)) => {
+            response.responses.iter_mut().for_each(|row| add_resource_name(version, row));
         }
         _ => {}
     }
@@ -93,8 +93,8 @@ pub(super) fn name_existing_topics(
 }
 
 /// Rewrites the error messages in an `ElectLeaders` response.
-pub(super) fn elected(mut answer: ElectLeadersResponse) -> ResponseKind {
-    for topic in &mut answer.replica_election_results {
+pub(super) fn rewrite_election_errors(mut response: ElectLeadersResponse) -> ResponseKind {
+    for topic in &mut response.replica_election_results {
         for row in &mut topic.partition_result {
             let strategy = match ErrorCode::from_code(row.error_code) {
                 ErrorCode::PreferredLeaderNotAvailable => "PreferredReplicaPartitionLeaderElectionStrategy",
@@ -105,12 +105,12 @@ pub(super) fn elected(mut answer: ElectLeadersResponse) -> ResponseKind {
                 }
                 _ => continue,
             };
-            let place = format!("{}-{}", topic.topic.as_str(), row.partition_id);
-            let text = format!("Failed to elect leader for partition {place} under strategy {strategy}");
+            let partition = format!("{}-{}", topic.topic.as_str(), row.partition_id);
+            let text = format!("Failed to elect leader for partition {partition} under strategy {strategy}");
             row.error_message = Some(str_bytes(&text));
         }
     }
-    answer.into()
+    response.into()
 }
 
 /// Kafka 2.8's message for an invalid topic name (`Topic.validate`).

@@ -29,7 +29,7 @@ pub(super) enum MetadataChange {
     Metadata(UpdateMetadataRequest),
     /// An entity's configs, with the znode's data once it has been read.
     Settings {
-        of: Entity,
+        entity: Entity,
         request_id: RequestId,
         read: Option<Option<Bytes>>,
     },
@@ -38,21 +38,21 @@ pub(super) enum MetadataChange {
 impl ZkBroker {
     /// Lists the config change notifications and watches for the next one.
     pub(super) fn watch_config_changes(&mut self) {
-        self.send(PendingRequest::Changes, Request::children(CONFIG_CHANGES, true));
+        self.send(PendingRequest::ListConfigChanges, Request::children(CONFIG_CHANGES, true));
     }
 
-    fn read_settings(&mut self, of: Entity) {
-        let Some(path) = of.path() else { return };
+    fn read_configs(&mut self, entity: Entity) {
+        let Some(path) = entity.path() else { return };
         let request_id = self.send(PendingRequest::Config, Request::get(format!("/config/{path}"), false));
-        self.updates.push_back(MetadataChange::Settings { of, request_id, read: None });
+        self.updates.push_back(MetadataChange::Settings { entity, request_id, read: None });
     }
 
     /// Reissues the pending config reads on a new session, because later updates are waiting behind them.
     pub(super) fn retry_config_reads(&mut self) {
         let mut updates = std::mem::take(&mut self.updates);
         for updates in &mut updates {
-            if let MetadataChange::Settings { of, request_id, read: None } = updates
-                && let Some(path) = of.path()
+            if let MetadataChange::Settings { entity, request_id, read: None } = updates
+                && let Some(path) = entity.path()
             {
                 *request_id = self.send(PendingRequest::Config, Request::get(format!("/config/{path}"), false));
             }
@@ -61,51 +61,54 @@ impl ZkBroker {
     }
 
     /// Updates the id of a request that was retried.
-    pub(super) fn replace_request_id(&mut self, before: RequestId, now: RequestId) {
+    pub(super) fn replace_request_id(&mut self, old_id: RequestId, new_id: RequestId) {
         for updates in &mut self.updates {
             if let MetadataChange::Settings { request_id, .. } = updates
-                && *request_id == before
+                && *request_id == old_id
             {
-                *request_id = now;
+                *request_id = new_id;
             }
         }
     }
 
-    pub(super) fn settings_answered(
+    pub(super) fn handle_config_response(
         &mut self,
         id: RequestId,
         purpose: PendingRequest,
-        answer: Result<Answer, ZkError>,
+        result: Result<Answer, ZkError>,
     ) {
-        match (purpose, answer) {
-            (PendingRequest::Changes, Ok(Answer::Children { mut names, .. })) => {
+        match (purpose, result) {
+            (PendingRequest::ListConfigChanges, Ok(Answer::Children { mut names, .. })) => {
                 names.sort();
                 // At startup the broker reads all configs anyway, so earlier notifications are skipped.
                 let is_first = self.broker_epoch < 0;
                 let known = std::mem::replace(&mut self.changes, names.clone());
                 for name in names.iter().filter(|name| !is_first && !known.contains(*name)) {
-                    self.send(PendingRequest::Change, Request::get(child_of(CONFIG_CHANGES, name), false));
+                    self.send(PendingRequest::ReadConfigChange, Request::get(child_of(CONFIG_CHANGES, name), false));
                 }
             }
-            (PendingRequest::Change, Ok(Answer::Data { data, .. })) => {
-                if let Some(of) = Entity::changed(&data.unwrap_or_default()) {
-                    self.read_settings(of);
+            (PendingRequest::ReadConfigChange, Ok(Answer::Data { data, .. })) => {
+                if let Some(entity) = Entity::changed(&data.unwrap_or_default()) {
+                    self.read_configs(entity);
                 }
             }
-            (PendingRequest::Configured(parent), Ok(Answer::Children { names, .. })) => {
+            (PendingRequest::ListConfigs(parent), Ok(Answer::Children { names, .. })) => {
                 for name in names {
                     let path = child_of(&parent, &name);
-                    if let Some(of) = path.strip_prefix("/config/").and_then(Entity::parse) {
-                        self.read_settings(of);
+                    if let Some(entity) = path.strip_prefix("/config/").and_then(Entity::parse) {
+                        self.read_configs(entity);
                     }
                     if parent == "/config/users" {
-                        let below = child_of(&path, "clients");
-                        self.send(PendingRequest::Configured(below.clone()), Request::children(below, false));
+                        let clients_path = child_of(&path, "clients");
+                        self.send(
+                            PendingRequest::ListConfigs(clients_path.clone()),
+                            Request::children(clients_path, false),
+                        );
                     }
                 }
             }
-            (PendingRequest::Config, answer) => {
-                let data = match answer {
+            (PendingRequest::Config, result) => {
+                let data = match result {
                     Ok(Answer::Data { data, .. }) => Some(data.unwrap_or_default()),
                     _ => None,
                 };
@@ -142,7 +145,7 @@ impl ZkBroker {
 
 impl Broker {
     /// Applies the pending updates to the image. Returns whether there were any changes.
-    pub(crate) fn follow_controller(&mut self, cx: &mut Context<'_>) -> bool {
+    pub(crate) fn apply_controller_updates(&mut self, cx: &mut Context<'_>) -> bool {
         let mut changed_any = false;
         while let MetadataSource::ZooKeeper(zk_broker) = &mut self.observer
             && let Some(updates) = zk_broker.next_update()
@@ -150,18 +153,18 @@ impl Broker {
             let records = match &updates {
                 MetadataChange::Leaders(request) => heard_leaders(&self.image, request),
                 MetadataChange::Metadata(request) => heard_metadata(&self.image, request),
-                MetadataChange::Settings { of, read, .. } => {
-                    let records = config_records(&self.image, of, read.clone().flatten().as_deref());
+                MetadataChange::Settings { entity, read, .. } => {
+                    let records = config_records(&self.image, entity, read.clone().flatten().as_deref());
                     zk_broker
                         .zk_controller
                         .iter_mut()
-                        .for_each(|zk_controller| zk_controller.learn(cx.now(), &records));
+                        .for_each(|zk_controller| zk_controller.apply_configs(cx.now(), &records));
                     records
                 }
             };
             zk_broker.has_metadata |= !matches!(updates, MetadataChange::Settings { .. });
             zk_broker.unapplied = records;
-            changed_any |= self.follow_metadata(cx);
+            changed_any |= self.apply_metadata(cx);
         }
         changed_any
     }
@@ -176,7 +179,7 @@ impl Broker {
         let (version, correlation_id, request) = match zk::decode_request(frame) {
             Ok(read) => read,
             Err(error) => {
-                self.unreadable(cx, connection, &error);
+                self.on_decode_error(cx, connection, &error);
                 return true;
             }
         };
@@ -184,10 +187,10 @@ impl Broker {
             zk::Request::ControlledShutdown(_) | zk::Request::AlterIsr(_) => {
                 self.handle_broker_request(cx, (connection, version, correlation_id), request);
             }
-            order => {
-                if let Some(response) = self.handle_control_request(order) {
+            broker_request => {
+                if let Some(response) = self.handle_control_request(broker_request) {
                     let frame = zk::encode_response(version, correlation_id, &response);
-                    self.connections.answered(cx, connection, frame);
+                    self.connections.send_frame(cx, connection, frame);
                 }
             }
         }
@@ -195,8 +198,8 @@ impl Broker {
     }
 
     /// Handles a request from the controller.
-    pub(super) fn handle_control_request(&mut self, order: zk::Request) -> Option<Response> {
-        Some(match order {
+    pub(super) fn handle_control_request(&mut self, broker_request: zk::Request) -> Option<Response> {
+        Some(match broker_request {
             zk::Request::LeaderAndIsr(request) => Response::LeaderAndIsr(self.leader_and_isr(request)),
             zk::Request::UpdateMetadata(request) => Response::UpdateMetadata(self.update_metadata(request)),
             zk::Request::StopReplica(request) => Response::StopReplica(self.stop_replica(&request)),
@@ -204,7 +207,7 @@ impl Broker {
         })
     }
 
-    fn unreadable(&mut self, cx: &mut Context<'_>, connection: ConnectionId, error: &WireError) {
+    fn on_decode_error(&mut self, cx: &mut Context<'_>, connection: ConnectionId, error: &WireError) {
         cx.note(format!("a request that can't be read: {error}"));
         self.close_connection(cx, connection);
     }
@@ -222,7 +225,7 @@ impl Broker {
         });
         let response = LeaderAndIsrResponse { error_code: 0, topics: topics.collect() };
         for topic in request.topics.iter().filter(|topic| image.topic_by_id(topic.id).is_none()) {
-            zk_broker.read_settings(Entity::topic(&topic.name));
+            zk_broker.read_configs(Entity::topic(&topic.name));
         }
         zk_broker.updates.push_back(MetadataChange::Leaders(request));
         response
@@ -234,7 +237,7 @@ impl Broker {
         let error = zk_broker.check(request.controller_epoch, request.broker_epoch);
         if error == ErrorCode::None {
             for topic in request.topics.iter().filter(|topic| image.topic_by_id(topic.id).is_none()) {
-                zk_broker.read_settings(Entity::topic(&topic.name));
+                zk_broker.read_configs(Entity::topic(&topic.name));
             }
             zk_broker.controller_id = Some(request.controller_id);
             zk_broker.updates.push_back(MetadataChange::Metadata(request));
@@ -250,12 +253,12 @@ impl Broker {
         let stops = request.topics.iter().flat_map(|topic| &topic.partitions).any(|partition| !partition.delete);
         zk_broker.controller_client.is_stopped |= error == ErrorCode::None && stops;
         let partitions = request.topics.iter().flat_map(|topic| {
-            let of = |partition: &zk::StopReplicaPartition| StopReplicaError {
+            let entity = |partition: &zk::StopReplicaPartition| StopReplicaError {
                 topic: topic.name.clone(),
                 index: partition.index,
                 error_code: 0,
             };
-            topic.partitions.iter().map(of)
+            topic.partitions.iter().map(entity)
         });
         let partitions = if error == ErrorCode::None { partitions.collect() } else { Vec::new() };
         StopReplicaResponse { error_code: error.code(), partitions }

@@ -54,28 +54,28 @@ const SESSION_MS: u64 = 18_000;
 #[derive(Clone, Debug)]
 enum PendingRequest {
     /// The response is ignored.
-    Nothing,
-    Registered,
-    RegisteredBefore,
+    Ignored,
+    Register,
+    CheckRegistration,
     CurrentController,
     Epoch,
     /// An attempt to become the controller with this epoch.
-    Elected(i32),
-    Changes,
-    Change,
+    Elect(i32),
+    ListConfigChanges,
+    ReadConfigChange,
     /// Lists the children of a znode under `/config`.
-    Configured(String),
+    ListConfigs(String),
     Config,
     ProducerIds,
-    ProducerIdsTaken(i64),
+    ClaimProducerIds(i64),
     /// A read for the controller's cache.
-    Mirrored,
+    CacheRead,
     /// Reads a partition's state.
     State(String, i32),
     /// A write by the controller.
-    Decided,
+    ControllerWrite,
     /// An operation on behalf of a client request.
-    Administered(u64),
+    AdminTask(u64),
     /// A read that precedes a client request.
     Read(connections::RequestId),
 }
@@ -108,9 +108,9 @@ pub(crate) struct ZkBroker {
     controller_client: ControllerClient,
     tasks: BTreeMap<u64, Task>,
     next_task: u64,
-    readings: BTreeMap<connections::RequestId, PendingRead>,
+    pending_reads: BTreeMap<connections::RequestId, PendingRead>,
     /// Pending requests for automatic topic creation.
-    wanted: Vec<RequestKind>,
+    pending_creations: Vec<RequestKind>,
 }
 
 impl ZkBroker {
@@ -140,8 +140,8 @@ impl ZkBroker {
             controller_client: ControllerClient::new(config),
             tasks: BTreeMap::new(),
             next_task: 0,
-            readings: BTreeMap::new(),
-            wanted: Vec::new(),
+            pending_reads: BTreeMap::new(),
+            pending_creations: Vec::new(),
         };
         zk_broker.begin(config);
         zk_broker
@@ -189,7 +189,7 @@ impl ZkBroker {
 
     /// Queues an automatic topic creation.
     pub(crate) fn queue_creation(&mut self, request: RequestKind) {
-        self.wanted.push(request);
+        self.pending_creations.push(request);
     }
 
     /// The time of the next timer.
@@ -223,13 +223,13 @@ impl Broker {
         if zk_broker
             .zk_controller
             .as_mut()
-            .is_some_and(|zk_controller| zk_controller.orders.handle(cx, input).is_some())
+            .is_some_and(|zk_controller| zk_controller.channels.handle(cx, input).is_some())
         {
             return true;
         }
         match zk_broker.controller_client.channels.handle(cx, input) {
-            Some(answer) => {
-                answer
+            Some(result) => {
+                result
                     .into_iter()
                     .for_each(|(purpose, response)| self.handle_controller_response(cx, purpose, response));
                 true
@@ -246,8 +246,11 @@ impl Broker {
         self.find_controller();
         self.poll_zk_controller(cx);
         self.poll_controller_link(cx);
-        let wanted = self.zk_broker().map(|zk_broker| std::mem::take(&mut zk_broker.wanted)).unwrap_or_default();
-        wanted.into_iter().for_each(|request| self.change_cluster(cx, None, &self.image.clone(), request));
+        let pending_creations =
+            self.zk_broker().map(|zk_broker| std::mem::take(&mut zk_broker.pending_creations)).unwrap_or_default();
+        pending_creations
+            .into_iter()
+            .for_each(|request| self.apply_admin_request(cx, None, &self.image.clone(), request));
         self.poll_admin_tasks(cx);
         let Some(zk_broker) = self.zk_broker() else { return };
         let events = zk_broker.session.poll(cx);
@@ -267,15 +270,15 @@ impl Broker {
         match event {
             SessionEvent::Connected | SessionEvent::Disconnected | SessionEvent::Closed | SessionEvent::Expired => {}
             SessionEvent::Watched(event) => self.handle_watch_event(cx, &event),
-            SessionEvent::Answered(id, answer) => {
+            SessionEvent::Answered(id, result) => {
                 let Some((purpose, request)) = zk_broker.pending.remove(&id) else { return };
-                match answer {
+                match result {
                     // The outcome is unknown, so retry on the next connection (`retryRequestsUntilConnected`).
                     Err(ZkError::ConnectionLoss) => {
-                        let again = zk_broker.send(purpose, request);
-                        zk_broker.replace_request_id(id, again);
+                        let retry_id = zk_broker.send(purpose, request);
+                        zk_broker.replace_request_id(id, retry_id);
                     }
-                    answer => self.handle_zk_response(cx, id, purpose, &request, answer),
+                    result => self.handle_zk_response(cx, id, purpose, &request, result),
                 }
             }
         }
@@ -287,41 +290,41 @@ impl Broker {
         id: RequestId,
         purpose: PendingRequest,
         request: &Request,
-        answer: Result<Answer, ZkError>,
+        result: Result<Answer, ZkError>,
     ) {
         match purpose {
-            PendingRequest::Nothing => {}
-            PendingRequest::Registered
-            | PendingRequest::RegisteredBefore
+            PendingRequest::Ignored => {}
+            PendingRequest::Register
+            | PendingRequest::CheckRegistration
             | PendingRequest::CurrentController
             | PendingRequest::Epoch
-            | PendingRequest::Elected(_) => {
-                self.registration_answered(cx, &purpose, answer);
+            | PendingRequest::Elect(_) => {
+                self.handle_registration_response(cx, &purpose, result);
             }
-            PendingRequest::Changes
-            | PendingRequest::Change
-            | PendingRequest::Configured(_)
+            PendingRequest::ListConfigChanges
+            | PendingRequest::ReadConfigChange
+            | PendingRequest::ListConfigs(_)
             | PendingRequest::Config => {
                 if let Some(zk_broker) = self.zk_broker() {
-                    zk_broker.settings_answered(id, purpose, answer);
+                    zk_broker.handle_config_response(id, purpose, result);
                 }
             }
-            PendingRequest::ProducerIds | PendingRequest::ProducerIdsTaken(_) => {
-                self.producer_ids_answered(&purpose, answer)
+            PendingRequest::ProducerIds | PendingRequest::ClaimProducerIds(_) => {
+                self.handle_producer_ids_response(&purpose, result)
             }
-            PendingRequest::Mirrored | PendingRequest::State(..) | PendingRequest::Decided => {
-                self.on_zk_controller_response(cx, purpose, request, answer);
+            PendingRequest::CacheRead | PendingRequest::State(..) | PendingRequest::ControllerWrite => {
+                self.on_zk_controller_response(cx, purpose, request, result);
             }
-            PendingRequest::Administered(task) => self.task_answered(cx, task, request, answer),
-            PendingRequest::Read(requester) => self.reading_answered(cx, requester, request, answer),
+            PendingRequest::AdminTask(task) => self.handle_admin_response(cx, task, request, result),
+            PendingRequest::Read(requester) => self.handle_config_read_response(cx, requester, request, result),
         }
     }
 
     fn handle_watch_event(&mut self, cx: &mut Context<'_>, event: &WatchedEvent) {
         let Some(zk_broker) = self.observer.zookeeper_mut() else { return };
         if let Some(zk_controller) = &mut zk_broker.zk_controller {
-            let next = zk_controller.watched(event);
-            zk_broker.send_all(&PendingRequest::Mirrored, next);
+            let next = zk_controller.on_watch_event(event);
+            zk_broker.send_all(&PendingRequest::CacheRead, next);
         }
         match event.path.as_str() {
             ottla_controller::znodes::CONTROLLER => self.watch_controller(cx),
@@ -332,7 +335,7 @@ impl Broker {
 }
 
 /// Converts a write to a ZooKeeper request.
-fn written(write: Write) -> Request {
+fn to_zk_request(write: Write) -> Request {
     match write {
         Write::Create { path, data } => Request::create(path, data.map(Bytes::from), CreateMode::Persistent),
         Write::CreateNumbered { path, data } => {

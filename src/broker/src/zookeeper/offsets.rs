@@ -36,11 +36,11 @@ impl Broker {
                     ErrorCode::OffsetMetadataTooLarge
                 } else {
                     let path = path_of(&request.group_id, &topic.name, row.partition_index);
-                    zk_requests.push(super::written(Write::Put { path, data: row.committed_offset.to_string() }));
+                    zk_requests.push(super::to_zk_request(Write::Put { path, data: row.committed_offset.to_string() }));
                     ErrorCode::None
                 };
-                let answer = OffsetCommitResponsePartition::default().with_partition_index(row.partition_index);
-                answer.with_error_code(error.code())
+                let result = OffsetCommitResponsePartition::default().with_partition_index(row.partition_index);
+                result.with_error_code(error.code())
             });
             OffsetCommitResponseTopic::default().with_name(topic.name.clone()).with_partitions(rows.collect())
         });
@@ -70,21 +70,21 @@ impl Broker {
 }
 
 /// Copies the offset from a znode into the response.
-pub(super) fn found(asked: &RequestKind, response: &mut ResponseKind, path: &str, data: &[u8]) {
-    let (RequestKind::OffsetFetch(asked), ResponseKind::OffsetFetch(response)) = (asked, response) else { return };
+pub(super) fn fill_offset(request: &RequestKind, response: &mut ResponseKind, path: &str, data: &[u8]) {
+    let (RequestKind::OffsetFetch(request), ResponseKind::OffsetFetch(response)) = (request, response) else { return };
     let offset = std::str::from_utf8(data).ok().and_then(|text| text.trim().parse().ok());
     for topic in &mut response.topics {
-        let is_it = |row: &&mut OffsetFetchResponsePartition| {
-            path_of(&asked.group_id, &topic.name, row.partition_index) == path
+        let matches_path = |row: &&mut OffsetFetchResponsePartition| {
+            path_of(&request.group_id, &topic.name, row.partition_index) == path
         };
-        if let (Some(row), Some(offset)) = (topic.partitions.iter_mut().find(is_it), offset) {
+        if let (Some(row), Some(offset)) = (topic.partitions.iter_mut().find(matches_path), offset) {
             (row.committed_offset, row.error_code) = (offset, ErrorCode::None.code());
         }
     }
 }
 
 /// Builds the error response for an offset request that failed.
-pub(super) fn refused(response: &ResponseKind, error: ErrorCode) -> Option<ResponseKind> {
+pub(super) fn error_response(response: &ResponseKind, error: ErrorCode) -> Option<ResponseKind> {
     let mut response = response.clone();
     let codes: Vec<&mut i16> = match &mut response {
         ResponseKind::OffsetCommit(body) => {

@@ -31,7 +31,7 @@ fn added(brokers: &[i32], first: &[i32], partitions: std::ops::Range<usize>) -> 
     let size = brokers.len();
     let start = brokers.iter().position(|id| first.first().is_some_and(|first| id >= first)).unwrap_or(0);
     let mut shift = start;
-    let place = |partition: usize| {
+    let assign_partition = |partition: usize| {
         shift += usize::from(partition > 0 && partition.is_multiple_of(size));
         let leader = (partition + start) % size;
         // Each follower is at a different, non-zero distance from the leader.
@@ -39,7 +39,7 @@ fn added(brokers: &[i32], first: &[i32], partitions: std::ops::Range<usize>) -> 
         let followers = (1..first.len()).map(|index| follower(index - 1));
         std::iter::once(leader).chain(followers).map(|at| brokers[at]).collect()
     };
-    partitions.map(place).collect()
+    partitions.map(assign_partition).collect()
 }
 
 #[cfg(test)]

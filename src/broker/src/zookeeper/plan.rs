@@ -42,47 +42,47 @@ impl Plan {
 }
 
 /// The next step that ZooKeeper's state requires, if any. `new_id` generates a topic id.
-pub(super) fn next(controller: &Controller, mirror: &ZnodeCache, new_id: impl FnOnce() -> Uuid) -> Option<Plan> {
-    broker_gone(controller, mirror)
-        .or_else(|| broker_joined(controller, mirror))
+pub(super) fn next(controller: &Controller, cache: &ZnodeCache, new_id: impl FnOnce() -> Uuid) -> Option<Plan> {
+    broker_failure(controller, cache)
+        .or_else(|| broker_startup(controller, cache))
         .or_else(|| Plan::from_records(Reason::SessionOver, controller.forget_the_absent()))
-        .or_else(|| Plan::from_records(Reason::Broker, elections(controller, mirror)))
-        .or_else(|| deletion(controller, mirror))
-        .or_else(|| written_topic(controller, mirror, new_id))
-        .or_else(|| election(controller, mirror))
-        .or_else(|| reassignment(controller, mirror))
+        .or_else(|| Plan::from_records(Reason::Broker, elections(controller, cache)))
+        .or_else(|| deletion(controller, cache))
+        .or_else(|| topic_creation(controller, cache, new_id))
+        .or_else(|| election(controller, cache))
+        .or_else(|| reassignment(controller, cache))
 }
 
 /// Removes a broker that has left. Brokers are handled one at a time, so that each election sees the previous one's
 /// result.
-fn broker_gone(controller: &Controller, mirror: &ZnodeCache) -> Option<Plan> {
+fn broker_failure(controller: &Controller, cache: &ZnodeCache) -> Option<Plan> {
     let epoch =
-        |id: i32| mirror.below(BROKER_IDS).find(|(name, _)| name.parse() == Ok(id)).map(|(_, node)| node.1.czxid);
-    let gone = controller.image().brokers().values().find(|broker| epoch(broker.id) != Some(broker.epoch))?;
-    Plan::from_records(Reason::SessionOver, controller.broker_went(gone.id))
+        |id: i32| cache.child_nodes(BROKER_IDS).find(|(name, _)| name.parse() == Ok(id)).map(|(_, node)| node.1.czxid);
+    let removed = controller.image().brokers().values().find(|broker| epoch(broker.id) != Some(broker.epoch))?;
+    Plan::from_records(Reason::SessionOver, controller.broker_went(removed.id))
 }
 
-fn broker_joined(controller: &Controller, mirror: &ZnodeCache) -> Option<Plan> {
+fn broker_startup(controller: &Controller, cache: &ZnodeCache) -> Option<Plan> {
     let new = |(name, (data, stat)): (&str, &super::znode_cache::Node)| {
         let id = name.parse().ok().filter(|id| controller.image().broker(*id).is_none())?;
         Some(BrokerNode::from_json(data)?.registration(id, stat.czxid))
     };
-    let broker = mirror.below(BROKER_IDS).find_map(new)?;
+    let broker = cache.child_nodes(BROKER_IDS).find_map(new)?;
     Plan::from_records(Reason::Broker, controller.broker_came(broker))
 }
 
 /// Deletes a topic that is marked for deletion once all its replicas' brokers are alive (`TopicDeletionManager`).
-fn deletion(controller: &Controller, mirror: &ZnodeCache) -> Option<Plan> {
+fn deletion(controller: &Controller, cache: &ZnodeCache) -> Option<Plan> {
     let image = controller.image();
-    let lives =
+    let is_online =
         |state: &PartitionState| state.replicas.iter().all(|id| image.is_active(*id)) && !state.is_reassigning();
-    let can_go = |topic: &TopicImage| topic.partitions.values().all(lives);
-    mirror.names(DELETED_TOPICS).find_map(|name| match image.topic(name) {
-        Some(topic) if can_go(topic) => {
+    let can_delete = |topic: &TopicImage| topic.partitions.values().all(is_online);
+    cache.names(DELETED_TOPICS).find_map(|name| match image.topic(name) {
+        Some(topic) if can_delete(topic) => {
             Plan::from_records(Reason::Client, vec![MetadataRecord::RemoveTopic { topic_id: topic.id }])
         }
         Some(_) => None,
-        None if mirror.node(&topic_path(name)).is_some() => None,
+        None if cache.node(&topic_path(name)).is_some() => None,
         None => {
             let writes = vec![Write::Delete { path: format!("{DELETED_TOPICS}/{name}") }];
             Some(Plan { reason: Reason::Client, records: Vec::new(), writes })
@@ -94,32 +94,32 @@ fn deletion(controller: &Controller, mirror: &ZnodeCache) -> Option<Plan> {
 /// but it remains in ZooKeeper until those brokers return.
 pub(super) fn next_pending_deletion(
     controller: &Controller,
-    mirror: &ZnodeCache,
+    cache: &ZnodeCache,
     announced: &BTreeSet<Uuid>,
 ) -> Option<Uuid> {
-    let known = mirror.names(DELETED_TOPICS).filter_map(|name| controller.image().topic(name));
+    let known = cache.names(DELETED_TOPICS).filter_map(|name| controller.image().topic(name));
     known.map(|topic| topic.id).find(|id| !announced.contains(id))
 }
 
-fn is_marked_for_deletion(mirror: &ZnodeCache, topic: &TopicImage) -> bool {
-    mirror.names(DELETED_TOPICS).any(|name| *name == topic.name)
+fn is_marked_for_deletion(cache: &ZnodeCache, topic: &TopicImage) -> bool {
+    cache.names(DELETED_TOPICS).any(|name| *name == topic.name)
 }
 
 /// Leaders for the partitions that have none, unless their topic is marked for deletion.
-fn elections(controller: &Controller, mirror: &ZnodeCache) -> Vec<MetadataRecord> {
+fn elections(controller: &Controller, cache: &ZnodeCache) -> Vec<MetadataRecord> {
     let mut records = controller.elect_missing();
     records.retain(|record| {
         let MetadataRecord::PartitionChange(change) = record else { return true };
-        !controller.image().topic_by_id(change.topic_id).is_some_and(|topic| is_marked_for_deletion(mirror, topic))
+        !controller.image().topic_by_id(change.topic_id).is_some_and(|topic| is_marked_for_deletion(cache, topic))
     });
     records
 }
 
 /// Takes the replicas of topics whose deletion is pending offline: no leader remains, and the ISR keeps only its last member.
-pub(super) fn take_offline(controller: &Controller, mirror: &ZnodeCache, pending: &BTreeSet<Uuid>) -> Option<Plan> {
+pub(super) fn take_offline(controller: &Controller, cache: &ZnodeCache, pending: &BTreeSet<Uuid>) -> Option<Plan> {
     let topics = pending.iter().filter_map(|id| controller.image().topic_by_id(*id));
     let mut records = Vec::new();
-    for topic in topics.filter(|topic| is_marked_for_deletion(mirror, topic)) {
+    for topic in topics.filter(|topic| is_marked_for_deletion(cache, topic)) {
         for (index, state) in topic.partitions.iter().filter(|(_, state)| state.has_leader() && !state.is_reassigning())
         {
             let isr = state.isr.last().map(|last| vec![*last]);
@@ -131,9 +131,9 @@ pub(super) fn take_offline(controller: &Controller, mirror: &ZnodeCache, pending
 }
 
 /// Creates a topic or partitions that have been written to ZooKeeper.
-fn written_topic(controller: &Controller, mirror: &ZnodeCache, new_id: impl FnOnce() -> Uuid) -> Option<Plan> {
-    let is_deleted = |topic: &str| mirror.names(DELETED_TOPICS).any(|name| name == topic);
-    for (name, (data, stat)) in mirror.below(TOPICS).filter(|(name, _)| !is_deleted(name)) {
+fn topic_creation(controller: &Controller, cache: &ZnodeCache, new_id: impl FnOnce() -> Uuid) -> Option<Plan> {
+    let is_deleted = |topic: &str| cache.names(DELETED_TOPICS).any(|name| name == topic);
+    for (name, (data, stat)) in cache.child_nodes(TOPICS).filter(|(name, _)| !is_deleted(name)) {
         let Some(node) = TopicNode::from_json(data) else { continue };
         let Some(id) = node.id else {
             let data = TopicNode { id: Some(new_id()), ..node }.to_json();
@@ -149,12 +149,12 @@ fn written_topic(controller: &Controller, mirror: &ZnodeCache, new_id: impl FnOn
 }
 
 /// Runs a preferred leader election that a tool requested (`processZkPreferredReplicaLeaderElection`).
-fn election(controller: &Controller, mirror: &ZnodeCache) -> Option<Plan> {
-    let (data, _) = mirror.node(PREFERRED_ELECTION)?;
-    let wanted = named_partitions(data).into_iter().map(|(topic, partition, _)| {
+fn election(controller: &Controller, cache: &ZnodeCache) -> Option<Plan> {
+    let (data, _) = cache.node(PREFERRED_ELECTION)?;
+    let requested = named_partitions(data).into_iter().map(|(topic, partition, _)| {
         TopicPartitions::default().with_topic(topic_name(&topic)).with_partitions(vec![partition])
     });
-    let request = ElectLeadersRequest::default().with_topic_partitions(Some(wanted.collect()));
+    let request = ElectLeadersRequest::default().with_topic_partitions(Some(requested.collect()));
     let records = controller.elect_leaders(&request).map(|decided| decided.records).unwrap_or_default();
     let writes = vec![Write::Delete { path: PREFERRED_ELECTION.to_owned() }];
     Some(Plan { reason: Reason::Client, records, writes })
@@ -162,15 +162,15 @@ fn election(controller: &Controller, mirror: &ZnodeCache) -> Option<Plan> {
 
 /// Runs a reassignment that a tool requested (`processZkPartitionReassignment`). Its znode remains until all partitions
 /// have moved.
-fn reassignment(controller: &Controller, mirror: &ZnodeCache) -> Option<Plan> {
-    let (data, _) = mirror.node(REASSIGNMENT)?;
-    let wanted = named_partitions(data);
+fn reassignment(controller: &Controller, cache: &ZnodeCache) -> Option<Plan> {
+    let (data, _) = cache.node(REASSIGNMENT)?;
+    let requested = named_partitions(data);
     let target = |state: &PartitionState| -> Vec<i32> {
         state.replicas.iter().copied().filter(|id| !state.removing.contains(id)).collect()
     };
     let mut is_done = true;
     let mut request = AlterPartitionReassignmentsRequest::default().with_allow_replication_factor_change(true);
-    for (topic, partition, replicas) in wanted {
+    for (topic, partition, replicas) in requested {
         let Some(state) = controller.image().partition(&topic, partition) else { continue };
         is_done &= !state.is_reassigning();
         if target(state) != replicas {
@@ -189,6 +189,6 @@ fn reassignment(controller: &Controller, mirror: &ZnodeCache) -> Option<Plan> {
 }
 
 /// Generates a topic id from random bytes.
-pub(super) fn topic_id(draw: impl FnMut() -> [u8; 16]) -> Uuid {
-    ottla_wire::java::random_uuid(draw)
+pub(super) fn topic_id(generate: impl FnMut() -> [u8; 16]) -> Uuid {
+    ottla_wire::java::random_uuid(generate)
 }

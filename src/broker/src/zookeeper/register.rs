@@ -21,13 +21,13 @@ impl ZkBroker {
     /// Queues the initial requests: creates the persistent znodes and reads all configs.
     pub(super) fn begin(&mut self, config: &BrokerConfig) {
         for path in PERSISTENT {
-            self.send(PendingRequest::Nothing, Request::create(path, None, CreateMode::Persistent));
+            self.send(PendingRequest::Ignored, Request::create(path, None, CreateMode::Persistent));
         }
         let cluster = Bytes::from(cluster_json(&config.cluster_id));
-        self.send(PendingRequest::Nothing, Request::create(CLUSTER_ID, Some(cluster), CreateMode::Persistent));
+        self.send(PendingRequest::Ignored, Request::create(CLUSTER_ID, Some(cluster), CreateMode::Persistent));
         self.watch_config_changes();
         for path in CONFIGURED {
-            self.send(PendingRequest::Configured(path.to_owned()), Request::children(path, false));
+            self.send(PendingRequest::ListConfigs(path.to_owned()), Request::children(path, false));
         }
     }
 
@@ -37,7 +37,7 @@ impl ZkBroker {
         let rack = config.setting("broker.rack").map(str::to_owned);
         let data = BrokerNode { endpoints, rack }.to_json(cx.wall_ms());
         let path = format!("{BROKER_IDS}/{}", self.me);
-        self.send(PendingRequest::Registered, Request::create(path, Some(data.into()), CreateMode::Ephemeral));
+        self.send(PendingRequest::Register, Request::create(path, Some(data.into()), CreateMode::Ephemeral));
     }
 }
 
@@ -61,35 +61,35 @@ impl Broker {
         zk.begin(&self.config);
         self.register_in_zookeeper(cx);
         self.fail_tasks(cx);
-        self.read_again(cx);
+        self.restart_config_reads(cx);
     }
 
-    pub(super) fn registration_answered(
+    pub(super) fn handle_registration_response(
         &mut self,
         cx: &mut Context<'_>,
         purpose: &PendingRequest,
-        answer: Result<Answer, ZkError>,
+        result: Result<Answer, ZkError>,
     ) {
         let Some(zk) = self.observer.zookeeper_mut() else { return };
         let (session, path) = (zk.session.id(), format!("{BROKER_IDS}/{}", zk.me));
-        match (purpose, answer) {
-            (PendingRequest::Registered, Ok(Answer::Created { stat: Some(stat), .. })) => {
+        match (purpose, result) {
+            (PendingRequest::Register, Ok(Answer::Created { stat: Some(stat), .. })) => {
                 self.registered_in_zookeeper(cx, stat)
             }
-            (PendingRequest::Registered, Err(ZkError::NodeExists)) => {
-                zk.send(PendingRequest::RegisteredBefore, Request::get(path, false));
+            (PendingRequest::Register, Err(ZkError::NodeExists)) => {
+                zk.send(PendingRequest::CheckRegistration, Request::get(path, false));
             }
-            (PendingRequest::RegisteredBefore, Ok(Answer::Data { stat, .. })) if stat.ephemeral_owner == session => {
+            (PendingRequest::CheckRegistration, Ok(Answer::Data { stat, .. })) if stat.ephemeral_owner == session => {
                 self.registered_in_zookeeper(cx, stat);
             }
-            (PendingRequest::RegisteredBefore, Err(ZkError::NoNode)) => self.register_in_zookeeper(cx),
-            (PendingRequest::Registered | PendingRequest::RegisteredBefore, other) => {
+            (PendingRequest::CheckRegistration, Err(ZkError::NoNode)) => self.register_in_zookeeper(cx),
+            (PendingRequest::Register | PendingRequest::CheckRegistration, other) => {
                 // The znode belongs to a previous incarnation whose session has not expired yet.
                 if let Ok(Answer::Data { stat, .. }) = &other {
                     cx.note(crate::DuplicateBrokerId { owner: stat.ephemeral_owner, session });
                 }
-                let why = other.err().unwrap_or(ZkError::NodeExists);
-                cx.note(Fact::Fatal(format!("Fatal error during KafkaServer startup. Prepare to shutdown: {why}")));
+                let reason = other.err().unwrap_or(ZkError::NodeExists);
+                cx.note(Fact::Fatal(format!("Fatal error during KafkaServer startup. Prepare to shutdown: {reason}")));
                 self.halt(cx);
             }
             (PendingRequest::CurrentController, Ok(Answer::Data { data, stat })) => {
@@ -100,7 +100,7 @@ impl Broker {
                     // This broker created the znode but the response was lost. Delete it and run the election again
                     // with a new epoch.
                     (true, false) => {
-                        zk.send(PendingRequest::Nothing, Request::delete(CONTROLLER, stat.version));
+                        zk.send(PendingRequest::Ignored, Request::delete(CONTROLLER, stat.version));
                     }
                     (false, true) => self.resign(cx),
                     _ => {}
@@ -118,17 +118,17 @@ impl Broker {
             }
             (PendingRequest::Epoch, Err(_)) => {
                 let first = Some(Bytes::from_static(b"0"));
-                zk.send(PendingRequest::Nothing, Request::create(CONTROLLER_EPOCH, first, CreateMode::Persistent));
+                zk.send(PendingRequest::Ignored, Request::create(CONTROLLER_EPOCH, first, CreateMode::Persistent));
                 zk.send(PendingRequest::Epoch, Request::get(CONTROLLER_EPOCH, false));
             }
-            (PendingRequest::Elected(epoch), Ok(Answer::Multi(parts))) if parts.iter().all(Result::is_ok) => {
+            (PendingRequest::Elect(epoch), Ok(Answer::Multi(parts))) if parts.iter().all(Result::is_ok) => {
                 let version = parts.iter().find_map(|part| match part {
                     Ok(Answer::Stat(stat)) => Some(stat.version),
                     _ => None,
                 });
-                self.elected(cx, *epoch, version.unwrap_or_default());
+                self.on_elected(cx, *epoch, version.unwrap_or_default());
             }
-            // Another broker won the election.
+            // The election failed, usually because another broker won it.
             _ => self.watch_controller(cx),
         }
     }
@@ -150,20 +150,20 @@ impl Broker {
     pub(super) fn watch_controller(&mut self, _: &mut Context<'_>) {
         let Some(zk) = self.observer.zookeeper_mut() else { return };
         // Only `exists` can set a watch on a znode that does not exist.
-        zk.send(PendingRequest::Nothing, Request::exists(CONTROLLER, true));
+        zk.send(PendingRequest::Ignored, Request::exists(CONTROLLER, true));
         zk.send(PendingRequest::CurrentController, Request::get(CONTROLLER, false));
     }
 
-    fn elected(&mut self, cx: &mut Context<'_>, epoch: i32, epoch_version: i32) {
+    fn on_elected(&mut self, cx: &mut Context<'_>, epoch: i32, epoch_version: i32) {
         cx.note(Fact::Controller(self.config.node_id, ControllerFact::Active { epoch }));
         let Some(zk) = self.observer.zookeeper_mut() else { return };
         zk.controller_id = Some(zk.me);
         let feature = Some(Bytes::from(feature_json(zk.version)));
-        zk.send(PendingRequest::Nothing, Request::create(FEATURE, feature, CreateMode::Persistent));
+        zk.send(PendingRequest::Ignored, Request::create(FEATURE, feature, CreateMode::Persistent));
         let mut zk_controller = ZkController::new(&self.config, epoch, epoch_version, cx.now());
-        let first = zk_controller.mirror.begin();
+        let first = zk_controller.cache.begin();
         zk.zk_controller = Some(Box::new(zk_controller));
-        zk.send_all(&PendingRequest::Mirrored, first);
+        zk.send_all(&PendingRequest::CacheRead, first);
         self.watch_controller(cx);
     }
 
@@ -186,10 +186,10 @@ impl ZkBroker {
     /// (`registerControllerAndIncrementControllerEpoch`).
     fn run_for_controller(&mut self, epoch: i32, epoch_version: i32, wall_ms: i64) {
         let data = Bytes::from(controller_json(self.version, self.me, wall_ms));
-        let both = vec![
+        let operations = vec![
             Request::create(CONTROLLER, Some(data), CreateMode::Ephemeral),
             Request::set(CONTROLLER_EPOCH, epoch.to_string(), epoch_version),
         ];
-        self.send(PendingRequest::Elected(epoch), Request::Multi(both));
+        self.send(PendingRequest::Elect(epoch), Request::Multi(operations));
     }
 }

@@ -13,8 +13,8 @@ use ottla_controller::{
 use ottla_wire::{
     BrokerId, KafkaVersion, RequestKind,
     messages::{
-        AlterPartitionRequest, AlterPartitionResponse, alter_partition_request as asked,
-        alter_partition_response as altered,
+        AlterPartitionRequest, AlterPartitionResponse, alter_partition_request as request_types,
+        alter_partition_response as response_types,
     },
     zk::{
         AlterIsrPartition, AlterIsrRequest, AlterIsrResponse, AlterIsrTopic, AlteredIsrPartition, AlteredIsrTopic,
@@ -29,7 +29,7 @@ use ottla_zookeeper::{Answer, Request as ZkRequest, ZkError};
 pub(super) enum ControllerCall {
     /// An ISR for a partition, proposed at this partition epoch.
     Isr(TopicIdPartition, i32),
-    Stop,
+    Shutdown,
 }
 
 /// The broker's channel to the controller and its controlled shutdown state.
@@ -37,8 +37,8 @@ pub(super) enum ControllerCall {
 pub(super) struct ControllerClient {
     pub(super) channels: Channels<ControllerCall>,
     /// The remaining controlled shutdown attempts (`controlled.shutdown.max.retries`), and the time of the next one.
-    tries_left: u64,
-    stop_at: Option<Time>,
+    attempts_left: u64,
+    next_shutdown_attempt: Option<Time>,
     backoff_ms: u64,
     /// Whether the controller has told this broker to stop fetching.
     pub(super) is_stopped: bool,
@@ -51,15 +51,15 @@ impl ControllerClient {
         };
         ControllerClient {
             channels: Channels::new(config.version, config.node_id),
-            tries_left: number("controlled.shutdown.max.retries", 3),
-            stop_at: None,
+            attempts_left: number("controlled.shutdown.max.retries", 3),
+            next_shutdown_attempt: None,
             backoff_ms: number("controlled.shutdown.retry.backoff.ms", 5000),
             is_stopped: false,
         }
     }
 
     pub(super) fn next_wakeup(&self) -> Option<Time> {
-        self.channels.next_wakeup().into_iter().chain(self.stop_at).min()
+        self.channels.next_wakeup().into_iter().chain(self.next_shutdown_attempt).min()
     }
 }
 
@@ -71,17 +71,18 @@ impl ZkBroker {
 }
 
 impl Broker {
-    /// Proposes an ISR to the controller. Returns the request if it should be sent as `AlterPartition`, as in KRaft and
-    /// in 3.9.
+    /// Proposes an ISR in ZooKeeper mode. Returns the request for the caller to send as `AlterPartition` in KRaft mode, or in
+    /// 3.9 when another broker is the controller. Otherwise returns `None`: the request goes to the local controller, is sent
+    /// as 2.8's `AlterIsr`, or is retried later if no controller is known.
     pub(crate) fn propose_isr_in_zk_mode(
         &mut self,
         now: Time,
-        (place, partition_epoch): (TopicIdPartition, i32),
+        (topic_partition, partition_epoch): (TopicIdPartition, i32),
         request: AlterPartitionRequest,
     ) -> Option<AlterPartitionRequest> {
-        let purpose = ControllerCall::Isr(place, partition_epoch);
+        let purpose = ControllerCall::Isr(topic_partition, partition_epoch);
         let Some(zk_broker) = self.observer.zookeeper_mut() else { return Some(request) };
-        let is_asked = match zk_broker.controller {
+        let is_requested = match zk_broker.controller {
             None => false,
             Some(controller) if controller.node_id == zk_broker.me => self.submit_to_zk_controller(
                 Requester::Own(purpose),
@@ -100,43 +101,45 @@ impl Broker {
                 true
             }
         };
-        if !is_asked {
-            self.proposal_unanswered(now, place, partition_epoch);
+        if !is_requested {
+            self.schedule_isr_retry(now, topic_partition, partition_epoch);
         }
         None
     }
 
     /// Tracks controller changes and sends controlled shutdown requests.
     pub(super) fn poll_controller_link(&mut self, cx: &mut Context<'_>) {
-        let (now, stops) = (cx.now(), self.lifecycle.state() == BrokerStateName::ControlledShutdown);
+        let (now, is_shutting_down) = (cx.now(), self.lifecycle.state() == BrokerStateName::ControlledShutdown);
         let Some(zk_broker) = self.observer.zookeeper_mut() else { return };
         let controller = zk_broker.controller;
-        let given_up = zk_broker.controller_client.channels.keep(cx, |id| controller.is_some_and(|c| c.node_id == id));
-        if stops && zk_broker.controller_client.stop_at.is_none_or(|at| at <= now) {
-            if zk_broker.controller_client.tries_left == 0 {
-                return self.end(cx);
+        let dropped =
+            zk_broker.controller_client.channels.retain_brokers(cx, |id| controller.is_some_and(|c| c.node_id == id));
+        if is_shutting_down && zk_broker.controller_client.next_shutdown_attempt.is_none_or(|at| at <= now) {
+            if zk_broker.controller_client.attempts_left == 0 {
+                return self.shut_down(cx);
             }
-            zk_broker.controller_client.tries_left -= 1;
-            zk_broker.controller_client.stop_at = Some(now.plus_millis(zk_broker.controller_client.backoff_ms));
+            zk_broker.controller_client.attempts_left -= 1;
+            zk_broker.controller_client.next_shutdown_attempt =
+                Some(now.plus_millis(zk_broker.controller_client.backoff_ms));
             let (broker_id, broker_epoch) = (zk_broker.me, zk_broker.broker_epoch);
             if controller.is_some_and(|controller| controller.node_id == broker_id) {
-                let controller_request = ControllerRequest::Stop { broker: broker_id, epoch: broker_epoch };
-                self.submit_to_zk_controller(Requester::Own(ControllerCall::Stop), controller_request);
+                let controller_request = ControllerRequest::Shutdown { broker: broker_id, epoch: broker_epoch };
+                self.submit_to_zk_controller(Requester::Own(ControllerCall::Shutdown), controller_request);
             } else if let Some(controller) = controller {
                 let request = Request::ControlledShutdown(ControlledShutdownRequest { broker_id, broker_epoch });
                 let host = self.config.controller_host(&self.image, controller.node_id);
                 zk_broker.controller_client.channels.call(
                     controller.node_id,
                     (&host, controller.port),
-                    ControllerCall::Stop,
+                    ControllerCall::Shutdown,
                     request,
                 );
             }
         }
         self.zk_broker().into_iter().for_each(|zk_broker| zk_broker.controller_client.channels.poll(cx));
-        for purpose in given_up {
-            if let ControllerCall::Isr(place, at) = purpose {
-                self.proposal_unanswered(now, place, at);
+        for purpose in dropped {
+            if let ControllerCall::Isr(topic_partition, at) = purpose {
+                self.schedule_isr_retry(now, topic_partition, at);
             }
         }
     }
@@ -148,43 +151,43 @@ impl Broker {
         response: Response,
     ) {
         match (purpose, response) {
-            (ControllerCall::Isr(place, at), Response::AlterIsr(response)) => {
-                let response = alter_partition_answer(&self.image, &response);
-                self.partition_altered(cx, (place, at), &response);
+            (ControllerCall::Isr(topic_partition, at), Response::AlterIsr(response)) => {
+                let response = to_alter_partition_response(&self.image, &response);
+                self.handle_alter_partition_response(cx, (topic_partition, at), &response);
             }
-            (ControllerCall::Stop, Response::ControlledShutdown(response))
+            (ControllerCall::Shutdown, Response::ControlledShutdown(response))
                 if response.error_code == 0 && response.remaining.is_empty() =>
             {
-                self.end(cx);
+                self.shut_down(cx);
             }
             _ => {}
         }
     }
 
     /// Allocates the next block of producer ids (`ZkProducerIdManager`).
-    pub(crate) fn take_producer_ids(&mut self) {
+    pub(crate) fn allocate_zk_producer_ids(&mut self) {
         let Some(zk_broker) = self.observer.zookeeper_mut() else { return };
-        let is_asked = |purpose: &PendingRequest| {
-            matches!(purpose, PendingRequest::ProducerIds | PendingRequest::ProducerIdsTaken(_))
+        let is_requested = |purpose: &PendingRequest| {
+            matches!(purpose, PendingRequest::ProducerIds | PendingRequest::ClaimProducerIds(_))
         };
-        if !zk_broker.pending.values().any(|(purpose, _)| is_asked(purpose)) {
+        if !zk_broker.pending.values().any(|(purpose, _)| is_requested(purpose)) {
             zk_broker.send(PendingRequest::ProducerIds, ZkRequest::get(PRODUCER_IDS, false));
         }
     }
 
-    pub(super) fn producer_ids_answered(&mut self, purpose: &PendingRequest, answer: Result<Answer, ZkError>) {
+    pub(super) fn handle_producer_ids_response(&mut self, purpose: &PendingRequest, result: Result<Answer, ZkError>) {
         let Some(zk_broker) = self.observer.zookeeper_mut() else { return };
         let size = i64::from(PRODUCER_ID_BLOCK_SIZE);
-        match (purpose, answer) {
+        match (purpose, result) {
             (PendingRequest::ProducerIds, Ok(Answer::Data { data, stat })) => {
                 let first = producer_ids(&data.unwrap_or_default());
                 let block = Bytes::from(producer_ids_json(zk_broker.me, first, size));
                 zk_broker
-                    .send(PendingRequest::ProducerIdsTaken(first), ZkRequest::set(PRODUCER_IDS, block, stat.version));
+                    .send(PendingRequest::ClaimProducerIds(first), ZkRequest::set(PRODUCER_IDS, block, stat.version));
             }
-            (PendingRequest::ProducerIdsTaken(first), Ok(_)) => self.producer_ids = *first..*first + size,
-            // Another broker took this block.
-            (PendingRequest::ProducerIdsTaken(_), Err(_)) => {
+            (PendingRequest::ClaimProducerIds(first), Ok(_)) => self.producer_ids = *first..*first + size,
+            // Retry after any error. The usual one is a version conflict, because another broker claimed the block.
+            (PendingRequest::ClaimProducerIds(_), Err(_)) => {
                 zk_broker.send(PendingRequest::ProducerIds, ZkRequest::get(PRODUCER_IDS, false));
             }
             _ => {}
@@ -194,13 +197,13 @@ impl Broker {
 
 /// Converts `AlterPartition` to 2.8's `AlterIsr`, which has topic names and no broker epochs in the ISR.
 fn alter_isr(image: &MetadataImage, request: &AlterPartitionRequest) -> AlterIsrRequest {
-    let partition = |data: &asked::PartitionData| AlterIsrPartition {
+    let partition = |data: &request_types::PartitionData| AlterIsrPartition {
         index: data.partition_index,
         leader_epoch: data.leader_epoch,
         isr: data.new_isr_with_epochs.iter().map(|state| state.broker_id.0).collect(),
         partition_epoch: data.partition_epoch,
     };
-    let topic = |topic: &asked::TopicData| AlterIsrTopic {
+    let topic = |topic: &request_types::TopicData| AlterIsrTopic {
         name: image.topic_by_id(topic.topic_id).map(|topic| topic.name.clone()).unwrap_or_default(),
         partitions: topic.partitions.iter().map(partition).collect(),
     };
@@ -213,16 +216,16 @@ fn alter_isr(image: &MetadataImage, request: &AlterPartitionRequest) -> AlterIsr
 
 /// Converts `AlterIsr` to `AlterPartition`, for the controller.
 pub(super) fn alter_partition(image: &MetadataImage, request: &AlterIsrRequest) -> AlterPartitionRequest {
-    let member = |id: &i32| asked::BrokerState::default().with_broker_id(BrokerId(*id)).with_broker_epoch(-1);
+    let member = |id: &i32| request_types::BrokerState::default().with_broker_id(BrokerId(*id)).with_broker_epoch(-1);
     let partition = |partition: &AlterIsrPartition| {
-        asked::PartitionData::default()
+        request_types::PartitionData::default()
             .with_partition_index(partition.index)
             .with_leader_epoch(partition.leader_epoch)
             .with_new_isr_with_epochs(partition.isr.iter().map(member).collect())
             .with_partition_epoch(partition.partition_epoch)
     };
     let topic = |topic: &AlterIsrTopic| {
-        asked::TopicData::default()
+        request_types::TopicData::default()
             .with_topic_id(image.topic(&topic.name).map(|topic| topic.id).unwrap_or_default())
             .with_partitions(topic.partitions.iter().map(partition).collect())
     };
@@ -233,8 +236,8 @@ pub(super) fn alter_partition(image: &MetadataImage, request: &AlterIsrRequest) 
 }
 
 /// Converts the controller's response to 2.8's `AlterIsr` response.
-pub(super) fn alter_isr_answer(image: &MetadataImage, response: &AlterPartitionResponse) -> AlterIsrResponse {
-    let partition = |data: &altered::PartitionData| AlteredIsrPartition {
+pub(super) fn to_alter_isr_response(image: &MetadataImage, response: &AlterPartitionResponse) -> AlterIsrResponse {
+    let partition = |data: &response_types::PartitionData| AlteredIsrPartition {
         index: data.partition_index,
         error_code: data.error_code,
         leader: data.leader_id.0,
@@ -242,7 +245,7 @@ pub(super) fn alter_isr_answer(image: &MetadataImage, response: &AlterPartitionR
         isr: data.isr.iter().map(|id| id.0).collect(),
         partition_epoch: data.partition_epoch,
     };
-    let topic = |topic: &altered::TopicData| AlteredIsrTopic {
+    let topic = |topic: &response_types::TopicData| AlteredIsrTopic {
         name: image.topic_by_id(topic.topic_id).map(|topic| topic.name.clone()).unwrap_or_default(),
         partitions: topic.partitions.iter().map(partition).collect(),
     };
@@ -254,9 +257,9 @@ pub(super) fn alter_isr_answer(image: &MetadataImage, response: &AlterPartitionR
 }
 
 /// Converts an `AlterIsr` response to an `AlterPartition` response, for the leader.
-fn alter_partition_answer(image: &MetadataImage, response: &AlterIsrResponse) -> AlterPartitionResponse {
+fn to_alter_partition_response(image: &MetadataImage, response: &AlterIsrResponse) -> AlterPartitionResponse {
     let partition = |partition: &AlteredIsrPartition| {
-        altered::PartitionData::default()
+        response_types::PartitionData::default()
             .with_partition_index(partition.index)
             .with_error_code(partition.error_code)
             .with_leader_id(BrokerId(partition.leader))
@@ -265,7 +268,7 @@ fn alter_partition_answer(image: &MetadataImage, response: &AlterIsrResponse) ->
             .with_partition_epoch(partition.partition_epoch)
     };
     let topic = |topic: &AlteredIsrTopic| {
-        altered::TopicData::default()
+        response_types::TopicData::default()
             .with_topic_id(image.topic(&topic.name).map(|topic| topic.id).unwrap_or_default())
             .with_partitions(topic.partitions.iter().map(partition).collect())
     };

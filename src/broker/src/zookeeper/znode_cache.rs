@@ -20,7 +20,7 @@ pub(super) type Node = (Bytes, Stat);
 pub(super) struct ZnodeCache {
     children: BTreeMap<String, BTreeSet<String>>,
     nodes: BTreeMap<String, Node>,
-    open: usize,
+    pending_reads: usize,
 }
 
 impl ZnodeCache {
@@ -28,32 +28,32 @@ impl ZnodeCache {
     pub(super) fn begin(&mut self) -> Vec<Request> {
         *self = ZnodeCache::default();
         let parents = PARENTS.iter().map(|(path, _)| Request::children(*path, true));
-        self.asking(parents.chain(ADMIN_ZNODES.map(|path| Request::exists(path, true))).collect())
+        self.track_reads(parents.chain(ADMIN_ZNODES.map(|path| Request::exists(path, true))).collect())
     }
 
-    fn asking(&mut self, requests: Vec<Request>) -> Vec<Request> {
-        self.open += requests.len();
+    fn track_reads(&mut self, requests: Vec<Request>) -> Vec<Request> {
+        self.pending_reads += requests.len();
         requests
     }
 
     /// Whether no read is pending.
-    pub(super) fn is_settled(&self) -> bool {
-        self.open == 0
+    pub(super) fn is_loaded(&self) -> bool {
+        self.pending_reads == 0
     }
 
     /// Handles a response and returns the follow-up reads.
-    pub(super) fn answered(&mut self, request: &Request, answer: Result<Answer, ZkError>) -> Vec<Request> {
-        self.open -= 1;
-        let next = match (request, answer) {
+    pub(super) fn handle_response(&mut self, request: &Request, result: Result<Answer, ZkError>) -> Vec<Request> {
+        self.pending_reads -= 1;
+        let next = match (request, result) {
             (Request::GetChildren { path, .. }, Ok(Answer::Children { names, .. })) => {
                 let has_data = PARENTS.iter().any(|(parent, has_data)| parent == path && *has_data);
                 let names: BTreeSet<String> = names.into_iter().collect();
                 self.nodes.retain(|node, _| parent_of(node) != Some(path.as_str()) || names.contains(name_of(node)));
                 let paths =
                     names.iter().map(|name| format!("{path}/{name}")).filter(|node| !self.nodes.contains_key(node));
-                let wanted = paths.filter(|_| has_data).map(|node| Request::get(node, true)).collect();
+                let requested = paths.filter(|_| has_data).map(|node| Request::get(node, true)).collect();
                 self.children.insert(path.clone(), names);
-                wanted
+                requested
             }
             (Request::GetData { path, .. }, Ok(Answer::Data { data, stat })) => {
                 self.nodes.insert(path.clone(), (data.unwrap_or_default(), stat));
@@ -66,11 +66,11 @@ impl ZnodeCache {
             }
             _ => Vec::new(),
         };
-        self.asking(next)
+        self.track_reads(next)
     }
 
     /// Handles a watch event and returns the follow-up reads.
-    pub(super) fn watched(&mut self, event: &WatchedEvent) -> Vec<Request> {
+    pub(super) fn on_watch_event(&mut self, event: &WatchedEvent) -> Vec<Request> {
         let path = event.path.as_str();
         let next = match event.kind {
             EventKind::NodeChildrenChanged if self.children.contains_key(path) => vec![Request::children(path, true)],
@@ -82,36 +82,36 @@ impl ZnodeCache {
             }
             _ => Vec::new(),
         };
-        self.asking(next)
+        self.track_reads(next)
     }
 
     /// Returns the reads that refresh the cache after the controller itself has written these znodes.
-    pub(super) fn written<'a>(&mut self, paths: impl Iterator<Item = &'a str>) -> Vec<Request> {
-        let mut again = BTreeSet::new();
+    pub(super) fn refresh<'a>(&mut self, paths: impl Iterator<Item = &'a str>) -> Vec<Request> {
+        let mut reads = BTreeSet::new();
         for path in paths {
             if ADMIN_ZNODES.contains(&path) {
-                again.insert((path, 0));
+                reads.insert((path, 0));
             } else if self.nodes.contains_key(path) {
-                again.insert((path, 1));
+                reads.insert((path, 1));
             }
             let parent = parent_of(path).filter(|parent| self.children.contains_key(*parent));
-            again.extend(parent.map(|parent| (parent, 2)));
+            reads.extend(parent.map(|parent| (parent, 2)));
         }
         let request = |(path, kind): (&str, i32)| match kind {
             0 => Request::exists(path, true),
             1 => Request::get(path, true),
             _ => Request::children(path, true),
         };
-        let again = again.into_iter().map(request).collect();
-        self.asking(again)
+        let reads = reads.into_iter().map(request).collect();
+        self.track_reads(reads)
     }
 
     /// The cached children of a znode, by name.
-    pub(super) fn below<'a>(&'a self, parent: &'a str) -> impl Iterator<Item = (&'a str, &'a Node)> {
-        let of = move |(path, node): (&'a String, &'a Node)| {
+    pub(super) fn child_nodes<'a>(&'a self, parent: &'a str) -> impl Iterator<Item = (&'a str, &'a Node)> {
+        let as_child = move |(path, node): (&'a String, &'a Node)| {
             (parent_of(path) == Some(parent)).then(|| (name_of(path), node))
         };
-        self.nodes.iter().filter_map(of)
+        self.nodes.iter().filter_map(as_child)
     }
 
     /// The names of a znode's children.

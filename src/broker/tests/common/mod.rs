@@ -31,15 +31,15 @@ use std::{any::Any, collections::BTreeMap};
 
 /// A client that sends all its requests at once and records each response with its arrival time.
 #[derive(Clone, Debug)]
-struct Ask {
+struct TestClient {
     port: u16,
     frames: Vec<Bytes>,
     connection: Option<ConnectionId>,
-    answers: Vec<(Time, Bytes)>,
+    received: Vec<(Time, Bytes)>,
     closed: bool,
 }
 
-impl Process for Ask {
+impl Process for TestClient {
     fn name(&self) -> &str {
         "Ask"
     }
@@ -47,7 +47,7 @@ impl Process for Ask {
         match input {
             Input::Start => self.connection = Some(cx.connect("localhost", self.port)),
             Input::Connected { connection } => self.frames.iter().for_each(|frame| cx.send(connection, frame.clone())),
-            Input::Frame { frame, .. } => self.answers.push((cx.now(), frame)),
+            Input::Frame { frame, .. } => self.received.push((cx.now(), frame)),
             Input::Closed { .. } | Input::ConnectFailed { .. } => self.closed = true,
             _ => {}
         }
@@ -100,7 +100,7 @@ impl Cluster {
     }
 
     /// Starts a ZooKeeper-mode cluster with one ZooKeeper server.
-    pub fn start_beside_zookeeper(version: KafkaVersion, brokers: i32, settings: &[(&str, &str)]) -> Cluster {
+    pub fn start_with_zookeeper(version: KafkaVersion, brokers: i32, settings: &[(&str, &str)]) -> Cluster {
         let settings: Vec<_> = settings.iter().copied().chain([("zookeeper.connect", "localhost:2181")]).collect();
         Cluster::start_with(version, vec![ZOOKEEPER], brokers, &settings, &[])
     }
@@ -135,11 +135,11 @@ impl Cluster {
             cluster.start_node(id);
         }
         cluster.until("all brokers are unfenced", 30_000, |c| {
-            let knows_all = |v: BrokerView| {
-                let all = !version.has_zookeeper() || v.metadata.brokers().len() as i32 == brokers;
-                v.state == BrokerStateName::Running && all
+            let is_ready = |v: BrokerView| {
+                let sees_all_brokers = !version.has_zookeeper() || v.metadata.brokers().len() as i32 == brokers;
+                v.state == BrokerStateName::Running && sees_all_brokers
             };
-            (1..=brokers).all(|id| c.view(id).is_some_and(knows_all))
+            (1..=brokers).all(|id| c.view(id).is_some_and(is_ready))
         });
         cluster
     }
@@ -225,25 +225,25 @@ impl Cluster {
     }
 
     /// Sends a frame and returns the response, or `None` if the connection was closed.
-    pub fn ask_frame(&mut self, node_id: i32, frame: Bytes) -> Option<Bytes> {
-        self.ask_in_a_row(node_id, vec![frame]).pop().map(|(_, answer)| answer)
+    pub fn send_frame(&mut self, node_id: i32, frame: Bytes) -> Option<Bytes> {
+        self.send_pipelined(node_id, vec![frame]).pop().map(|(_, response)| response)
     }
 
     /// Pipelines frames on one connection, and returns the responses received before any close, with their times.
-    pub fn ask_in_a_row(&mut self, node_id: i32, frames: Vec<Bytes>) -> Vec<(Time, Bytes)> {
+    pub fn send_pipelined(&mut self, node_id: i32, frames: Vec<Bytes>) -> Vec<(Time, Bytes)> {
         let count = frames.len();
-        self.ask_for(node_id, frames, count)
+        self.exchange(node_id, frames, count)
     }
 
     /// Sends a frame, waits for the node to close the connection, and returns the number of responses.
-    pub fn wait_after(&mut self, node_id: i32, frame: Bytes) -> usize {
-        self.ask_for(node_id, vec![frame], usize::MAX).len()
+    pub fn send_until_closed(&mut self, node_id: i32, frame: Bytes) -> usize {
+        self.exchange(node_id, vec![frame], usize::MAX).len()
     }
 
-    fn ask_for(&mut self, node_id: i32, frames: Vec<Bytes>, count: usize) -> Vec<(Time, Bytes)> {
-        let ask = Ask { port: port(node_id), frames, connection: None, answers: Vec::new(), closed: false };
+    fn exchange(&mut self, node_id: i32, frames: Vec<Bytes>, count: usize) -> Vec<(Time, Bytes)> {
+        let client = TestClient { port: port(node_id), frames, connection: None, received: Vec::new(), closed: false };
         let spec = SpawnSpec {
-            process: Box::new(ask),
+            process: Box::new(client),
             host: self.laptop,
             stdio: Stdio::null(),
             command: "ask".to_owned(),
@@ -254,22 +254,22 @@ impl Cluster {
         let limit = self.world.now().plus_millis(60_000);
         loop {
             self.run_ms(1);
-            let ask = self.world.process::<Ask>(pid).expect("it never ends");
-            if ask.answers.len() == count || ask.closed {
-                let answers = ask.answers.clone();
+            let client = self.world.process::<TestClient>(pid).expect("it never ends");
+            if client.received.len() == count || client.closed {
+                let received = client.received.clone();
                 self.world.signal(pid, Signal::Kill);
-                return answers;
+                return received;
             }
             assert!(self.world.now() < limit, "no answer in a minute");
         }
     }
 
     /// Sends a request.
-    pub fn ask(&mut self, node_id: i32, version: i16, body: &RequestKind) -> ResponseKind {
+    pub fn call(&mut self, node_id: i32, version: i16, body: &RequestKind) -> ResponseKind {
         let frame = encode_request(version, 5, Some("test"), body).expect("it can be written");
-        let answer = self.ask_frame(node_id, frame).expect("it is answered");
+        let result = self.send_frame(node_id, frame).expect("it is answered");
         let (correlation_id, response) =
-            decode_response(request_api_key(body), version, &answer).expect("the answer can be read");
+            decode_response(request_api_key(body), version, &result).expect("the answer can be read");
         assert_eq!(correlation_id, 5);
         response
     }
@@ -285,14 +285,15 @@ impl Cluster {
             .with_replication_factor(replicas)
             .with_configs(configs.iter().map(config).collect());
         let request = CreateTopicsRequest::default().with_topics(vec![topic]).with_timeout_ms(10_000);
-        let response = self.ask(self.any(), 7, &RequestKind::CreateTopics(request));
+        let response = self.call(self.admin_broker(), 7, &RequestKind::CreateTopics(request));
         let ResponseKind::CreateTopics(response) = response else { panic!("{response:?}") };
         assert_eq!(ErrorCode::from_code(response.topics[0].error_code), ErrorCode::None, "{response:?}");
         let id = response.topics[0].topic_id;
         self.until("the topic has leaders", 5000, |c| {
             (0..partitions).all(|p| {
-                let all = c.running().into_iter().filter_map(|id| c.view(id));
-                all.flat_map(|v| v.partitions)
+                let views = c.running().into_iter().filter_map(|id| c.view(id));
+                views
+                    .flat_map(|v| v.partitions)
                     .any(|v| v.topic == name && v.partition == p && v.role == ottla_broker::ReplicaRole::Leader)
             })
         });
@@ -309,7 +310,7 @@ impl Cluster {
             .with_replication_factor(-1)
             .with_assignments(vec![assignment]);
         let request = CreateTopicsRequest::default().with_topics(vec![topic]).with_timeout_ms(10_000);
-        let response = self.ask(self.any(), 7, &RequestKind::CreateTopics(request));
+        let response = self.call(self.admin_broker(), 7, &RequestKind::CreateTopics(request));
         let ResponseKind::CreateTopics(response) = response else { panic!("{response:?}") };
         assert_eq!(ErrorCode::from_code(response.topics[0].error_code), ErrorCode::None, "{response:?}");
         self.until("it leads", 5000, |c| c.leader(name, 0) == replicas[0]);
@@ -322,7 +323,7 @@ impl Cluster {
     }
 
     /// The broker for topic admin requests, which must be the controller in ZooKeeper mode.
-    fn any(&self) -> i32 {
+    fn admin_broker(&self) -> i32 {
         let first = self.running()[0];
         let controller = || self.view(first).and_then(|view| view.controller_id);
         if self.version.has_zookeeper() { controller().unwrap_or(first) } else { first }
@@ -330,7 +331,7 @@ impl Cluster {
 
     /// The leader of a partition, as the brokers' metadata has it.
     pub fn leader(&self, topic: &str, partition: i32) -> i32 {
-        let view = self.view(self.any()).expect("it runs");
+        let view = self.view(self.admin_broker()).expect("it runs");
         view.metadata.partition(topic, partition).map_or(-1, |p| p.leader)
     }
 
@@ -361,14 +362,14 @@ impl Cluster {
         let data = PartitionProduceData::default().with_index(partition).with_records(Some(batch));
         let data = TopicProduceData::default().with_name(topic_name(topic)).with_partition_data(vec![data]);
         let request = ProduceRequest::default().with_acks(acks).with_timeout_ms(1500).with_topic_data(vec![data]);
-        let response = self.ask(node_id, 9, &RequestKind::Produce(request));
+        let response = self.call(node_id, 9, &RequestKind::Produce(request));
         let ResponseKind::Produce(response) = response else { panic!("{response:?}") };
         response.responses[0].partition_responses[0].clone()
     }
 
     /// Fetches once, as a consumer.
     pub fn fetch(&mut self, node_id: i32, topic: Uuid, partition: i32, offset: i64) -> PartitionData {
-        let wanted = FetchPartition::default()
+        let requested = FetchPartition::default()
             .with_partition(partition)
             .with_fetch_offset(offset)
             .with_partition_max_bytes(1 << 20);
@@ -377,8 +378,8 @@ impl Cluster {
             .with_min_bytes(1)
             .with_max_bytes(1 << 20)
             .with_session_epoch(-1)
-            .with_topics(vec![FetchTopic::default().with_topic_id(topic).with_partitions(vec![wanted])]);
-        let response = self.ask(node_id, 17, &RequestKind::Fetch(request));
+            .with_topics(vec![FetchTopic::default().with_topic_id(topic).with_partitions(vec![requested])]);
+        let response = self.call(node_id, 17, &RequestKind::Fetch(request));
         let ResponseKind::Fetch(response) = response else { panic!("{response:?}") };
         assert_eq!(response.error_code, 0);
         response.responses[0].partitions[0].clone()
@@ -393,10 +394,10 @@ impl Cluster {
 
     /// An offset by timestamp, -1 for the latest.
     pub fn offset(&mut self, node_id: i32, topic: &str, partition: i32, timestamp: i64) -> Result<i64, ErrorCode> {
-        let wanted = ListOffsetsPartition::default().with_partition_index(partition).with_timestamp(timestamp);
-        let topic = ListOffsetsTopic::default().with_name(topic_name(topic)).with_partitions(vec![wanted]);
+        let requested = ListOffsetsPartition::default().with_partition_index(partition).with_timestamp(timestamp);
+        let topic = ListOffsetsTopic::default().with_name(topic_name(topic)).with_partitions(vec![requested]);
         let request = ListOffsetsRequest::default().with_replica_id((-1).into()).with_topics(vec![topic]);
-        let response = self.ask(node_id, 7, &RequestKind::ListOffsets(request));
+        let response = self.call(node_id, 7, &RequestKind::ListOffsets(request));
         let ResponseKind::ListOffsets(response) = response else { panic!("{response:?}") };
         let row = &response.topics[0].partitions[0];
         let error = ErrorCode::from_code(row.error_code);

@@ -21,7 +21,7 @@ use ottla_wire::{
 
 /// A producer with its id, epoch and coordinator.
 #[derive(Clone, Debug)]
-pub struct Transactional {
+pub struct TransactionalProducer {
     pub name: String,
     pub coordinator: i32,
     pub id: i64,
@@ -33,7 +33,7 @@ pub struct Transactional {
 pub fn coordinator(cluster: &mut Cluster, name: &str) -> i32 {
     loop {
         let request = FindCoordinatorRequest::default().with_key_type(1).with_coordinator_keys(vec![str_bytes(name)]);
-        let response = cluster.ask(1, 6, &RequestKind::FindCoordinator(request));
+        let response = cluster.call(1, 6, &RequestKind::FindCoordinator(request));
         let ResponseKind::FindCoordinator(response) = response else { panic!("{response:?}") };
         match ErrorCode::from_code(response.coordinators[0].error_code) {
             ErrorCode::None => return response.coordinators[0].node_id.0,
@@ -43,12 +43,12 @@ pub fn coordinator(cluster: &mut Cluster, name: &str) -> i32 {
     }
 }
 
-impl Transactional {
+impl TransactionalProducer {
     /// Initializes the producer, retrying after retriable errors.
-    pub fn begin(cluster: &mut Cluster, name: &str, timeout_ms: i32) -> Transactional {
+    pub fn begin(cluster: &mut Cluster, name: &str, timeout_ms: i32) -> TransactionalProducer {
         let coordinator = coordinator(cluster, name);
         loop {
-            match Transactional::try_begin(cluster, coordinator, name, timeout_ms) {
+            match TransactionalProducer::try_begin(cluster, coordinator, name, timeout_ms) {
                 Ok(producer) => return producer,
                 Err(error) => assert!(error.is_retriable(), "{error}"),
             }
@@ -62,16 +62,16 @@ impl Transactional {
         coordinator: i32,
         name: &str,
         timeout_ms: i32,
-    ) -> Result<Transactional, ErrorCode> {
+    ) -> Result<TransactionalProducer, ErrorCode> {
         let request = InitProducerIdRequest::default()
             .with_transactional_id(Some(transactional_id(name)))
             .with_transaction_timeout_ms(timeout_ms)
             .with_producer_id(ProducerId(-1))
             .with_producer_epoch(-1);
-        let response = cluster.ask(coordinator, 5, &RequestKind::InitProducerId(request));
+        let response = cluster.call(coordinator, 5, &RequestKind::InitProducerId(request));
         let ResponseKind::InitProducerId(response) = response else { panic!("{response:?}") };
         match ErrorCode::from_code(response.error_code) {
-            ErrorCode::None => Ok(Transactional {
+            ErrorCode::None => Ok(TransactionalProducer {
                 name: name.to_owned(),
                 coordinator,
                 id: response.producer_id.0,
@@ -108,7 +108,7 @@ impl Transactional {
             .with_acks(-1)
             .with_timeout_ms(1500)
             .with_topic_data(vec![data]);
-        let response = cluster.ask(broker, version, &RequestKind::Produce(request));
+        let response = cluster.call(broker, version, &RequestKind::Produce(request));
         let ResponseKind::Produce(response) = response else { panic!("{response:?}") };
         let row = &response.responses[0].partition_responses[0];
         match ErrorCode::from_code(row.error_code) {
@@ -134,7 +134,7 @@ impl Transactional {
             .with_producer_id(ProducerId(self.id))
             .with_producer_epoch(self.epoch)
             .with_topics(vec![topic]);
-        let response = cluster.ask(broker, version, &RequestKind::TxnOffsetCommit(request));
+        let response = cluster.call(broker, version, &RequestKind::TxnOffsetCommit(request));
         let ResponseKind::TxnOffsetCommit(response) = response else { panic!("{response:?}") };
         match ErrorCode::from_code(response.topics[0].partitions[0].error_code) {
             ErrorCode::None => Ok(()),
@@ -149,7 +149,7 @@ impl Transactional {
             .with_producer_id(ProducerId(self.id))
             .with_producer_epoch(self.epoch)
             .with_committed(commit);
-        let response = cluster.ask(self.coordinator, 5, &RequestKind::EndTxn(request));
+        let response = cluster.call(self.coordinator, 5, &RequestKind::EndTxn(request));
         let ResponseKind::EndTxn(response) = response else { panic!("{response:?}") };
         match ErrorCode::from_code(response.error_code) {
             ErrorCode::None => {
@@ -171,7 +171,7 @@ pub fn committed_offset(
     let topic = OffsetFetchRequestTopics::default().with_name(topic_name(topic)).with_partition_indexes(vec![0]);
     let group = OffsetFetchRequestGroup::default().with_group_id(group_id(group)).with_topics(Some(vec![topic]));
     let request = OffsetFetchRequest::default().with_groups(vec![group]).with_require_stable(stable);
-    let response = cluster.ask(broker, 8, &RequestKind::OffsetFetch(request));
+    let response = cluster.call(broker, 8, &RequestKind::OffsetFetch(request));
     let ResponseKind::OffsetFetch(response) = response else { panic!("{response:?}") };
     let row = &response.groups[0].topics[0].partitions[0];
     match ErrorCode::from_code(row.error_code) {
@@ -182,7 +182,7 @@ pub fn committed_offset(
 
 /// Fetches once with `read_committed`.
 pub fn fetch_committed(cluster: &mut Cluster, broker: i32, topic: &str, offset: i64) -> PartitionData {
-    let wanted =
+    let requested =
         FetchPartition::default().with_partition(0).with_fetch_offset(offset).with_partition_max_bytes(1 << 20);
     let request = FetchRequest::default()
         .with_max_wait_ms(100)
@@ -190,8 +190,8 @@ pub fn fetch_committed(cluster: &mut Cluster, broker: i32, topic: &str, offset: 
         .with_max_bytes(1 << 20)
         .with_isolation_level(1)
         .with_session_epoch(-1)
-        .with_topics(vec![FetchTopic::default().with_topic(topic_name(topic)).with_partitions(vec![wanted])]);
-    let response = cluster.ask(broker, 12, &RequestKind::Fetch(request));
+        .with_topics(vec![FetchTopic::default().with_topic(topic_name(topic)).with_partitions(vec![requested])]);
+    let response = cluster.call(broker, 12, &RequestKind::Fetch(request));
     let ResponseKind::Fetch(response) = response else { panic!("{response:?}") };
     response.responses[0].partitions[0].clone()
 }

@@ -9,7 +9,7 @@ pub struct Comparison {
     ids: Vec<String>,
     unordered: Vec<String>,
     /// Maps Kafka's IDs to ours.
-    same: BTreeMap<String, String>,
+    id_mapping: BTreeMap<String, String>,
 }
 
 /// A field path with its expected and actual values.
@@ -18,31 +18,31 @@ pub type Difference = (String, String, String);
 impl Comparison {
     pub fn new(script: &Script) -> Comparison {
         let Script { any, ids, unordered, .. } = script.clone();
-        Comparison { any, ids, unordered, same: BTreeMap::new() }
+        Comparison { any, ids, unordered, id_mapping: BTreeMap::new() }
     }
 
-    pub fn compare(&mut self, theirs: &Value, ours: &Value) -> Vec<Difference> {
+    pub fn compare(&mut self, expected: &Value, actual: &Value) -> Vec<Difference> {
         let mut differences = Vec::new();
-        self.walk("", theirs, ours, &mut differences);
+        self.walk("", expected, actual, &mut differences);
         differences
     }
 
-    fn walk(&mut self, path: &str, theirs: &Value, ours: &Value, into: &mut Vec<Difference>) {
+    fn walk(&mut self, path: &str, expected: &Value, actual: &Value, into: &mut Vec<Difference>) {
         let step = |name: &str| if path.is_empty() { name.to_owned() } else { format!("{path}/{name}") };
         let name = path.rsplit('/').find(|step| step.parse::<u32>().is_err()).unwrap_or_default();
         if self.any.iter().any(|any| any == name) {
             return;
         }
-        match (theirs, ours) {
+        match (expected, actual) {
             (Value::Fields(left), Value::Fields(right)) => {
-                for (name, theirs) in left {
-                    match ours.get(name) {
-                        Some(ours) => self.walk(&step(name), theirs, ours, into),
-                        None => into.push((step(name), theirs.to_string(), "nothing".to_owned())),
+                for (name, expected) in left {
+                    match actual.get(name) {
+                        Some(actual) => self.walk(&step(name), expected, actual, into),
+                        None => into.push((step(name), expected.to_string(), "nothing".to_owned())),
                     }
                 }
-                let more = right.iter().filter(|(name, _)| theirs.get(name).is_none() && !self.any.contains(name));
-                into.extend(more.map(|(name, ours)| (step(name), "nothing".to_owned(), ours.to_string())));
+                let extra = right.iter().filter(|(name, _)| expected.get(name).is_none() && !self.any.contains(name));
+                into.extend(extra.map(|(name, actual)| (step(name), "nothing".to_owned(), actual.to_string())));
             }
             (Value::List(left), Value::List(right)) if left.len() == right.len() => {
                 let (mut left, mut right) = (left.iter().collect::<Vec<_>>(), right.iter().collect::<Vec<_>>());
@@ -50,19 +50,21 @@ impl Comparison {
                     left.sort_by_cached_key(|value| value.to_string());
                     right.sort_by_cached_key(|value| value.to_string());
                 }
-                for (at, (theirs, ours)) in left.into_iter().zip(right).enumerate() {
-                    self.walk(&step(&at.to_string()), theirs, ours, into);
+                for (at, (expected, actual)) in left.into_iter().zip(right).enumerate() {
+                    self.walk(&step(&at.to_string()), expected, actual, into);
                 }
             }
-            _ if theirs == ours => {}
-            _ if self.ids.iter().any(|id| id == name) && self.is_same(&theirs.plain(), &ours.plain()) => {}
-            _ => into.push((path.to_owned(), theirs.to_string(), ours.to_string())),
+            _ if expected == actual => {}
+            _ if self.ids.iter().any(|id| id == name) && self.is_same(&expected.unquoted(), &actual.unquoted()) => {}
+            _ => into.push((path.to_owned(), expected.to_string(), actual.to_string())),
         }
     }
 
-    fn is_same(&mut self, theirs: &str, ours: &str) -> bool {
+    fn is_same(&mut self, expected: &str, actual: &str) -> bool {
         // A missing ID never matches a real one.
         let none = |id: &str| matches!(id, "" | "null" | "-1" | "AAAAAAAAAAAAAAAAAAAAAA");
-        !none(theirs) && !none(ours) && self.same.entry(theirs.to_owned()).or_insert_with(|| ours.to_owned()) == ours
+        !none(expected)
+            && !none(actual)
+            && self.id_mapping.entry(expected.to_owned()).or_insert_with(|| actual.to_owned()) == actual
     }
 }

@@ -17,26 +17,26 @@ use std::{
 pub enum Outcome {
     Frame(Bytes),
     Closed,
-    Nothing,
+    NoResponse,
 }
 
 /// Node and label of a connection.
-pub type To = (usize, String);
+pub type Destination = (usize, String);
 
 pub trait Target {
     fn now_ms(&self) -> i64;
-    fn send(&mut self, to: &To, frame: Bytes);
-    fn answer(&mut self, to: &To, limit_ms: u64) -> Outcome;
+    fn send(&mut self, to: &Destination, frame: Bytes);
+    fn receive(&mut self, to: &Destination, limit_ms: u64) -> Outcome;
     fn sleep(&mut self, ms: u64);
     /// Closes a connection, so that the next request opens a new one.
-    fn forget(&mut self, to: &To);
+    fn disconnect(&mut self, to: &Destination);
     fn close(&mut self);
 }
 
 /// A simulated cluster.
 pub struct Simulated {
     cluster: Cluster,
-    connections: BTreeMap<To, ConnectionId>,
+    connections: BTreeMap<Destination, ConnectionId>,
     arrived: BTreeMap<ConnectionId, VecDeque<Outcome>>,
 }
 
@@ -52,7 +52,7 @@ impl Target for Simulated {
         self.cluster.world.wall_ms(self.cluster.laptop)
     }
 
-    fn send(&mut self, to: &To, frame: Bytes) {
+    fn send(&mut self, to: &Destination, frame: Bytes) {
         let node = if to.0 == 4 { 11 } else { to.0 as i32 };
         let world = &mut self.cluster.world;
         let laptop = self.cluster.laptop;
@@ -61,7 +61,7 @@ impl Target for Simulated {
         world.send_outside(connection, frame);
     }
 
-    fn answer(&mut self, to: &To, limit_ms: u64) -> Outcome {
+    fn receive(&mut self, to: &Destination, limit_ms: u64) -> Outcome {
         let Some(connection) = self.connections.get(to).copied() else { return Outcome::Closed };
         let limit = self.cluster.world.now().plus_millis(limit_ms);
         loop {
@@ -71,7 +71,7 @@ impl Target for Simulated {
                     return Outcome::Closed;
                 }
                 Some(outcome) => return outcome,
-                None if self.cluster.world.now() >= limit => return Outcome::Nothing,
+                None if self.cluster.world.now() >= limit => return Outcome::NoResponse,
                 None => self.sleep(1),
             }
         }
@@ -89,7 +89,7 @@ impl Target for Simulated {
         }
     }
 
-    fn forget(&mut self, to: &To) {
+    fn disconnect(&mut self, to: &Destination) {
         if let Some(connection) = self.connections.remove(to) {
             self.cluster.world.close_outside(connection);
         }
@@ -105,7 +105,7 @@ impl Target for Simulated {
 /// A cluster on this machine: three brokers and a controller by their ports.
 pub struct Real {
     pub ports: Vec<u16>,
-    pub connections: BTreeMap<To, TcpStream>,
+    pub connections: BTreeMap<Destination, TcpStream>,
 }
 
 impl Target for Real {
@@ -113,7 +113,7 @@ impl Target for Real {
         UNIX_EPOCH.elapsed().expect("after 1970").as_millis() as i64
     }
 
-    fn send(&mut self, to: &To, frame: Bytes) {
+    fn send(&mut self, to: &Destination, frame: Bytes) {
         let port = self.ports[to.0 - 1];
         let connect = || TcpStream::connect(("127.0.0.1", port)).expect("somebody listens");
         let stream = self.connections.entry(to.clone()).or_insert_with(connect);
@@ -121,7 +121,7 @@ impl Target for Real {
         drop(stream.write_all(&ottla_wire::length_prefixed(&frame)));
     }
 
-    fn answer(&mut self, to: &To, limit_ms: u64) -> Outcome {
+    fn receive(&mut self, to: &Destination, limit_ms: u64) -> Outcome {
         let Some(stream) = self.connections.get_mut(to) else { return Outcome::Closed };
         stream.set_read_timeout(Some(Duration::from_millis(limit_ms))).expect("a time-out");
         let mut size = [0; 4];
@@ -131,7 +131,7 @@ impl Target for Real {
                 stream.read_exact(&mut frame).expect("the rest of the frame");
                 Outcome::Frame(frame.into())
             }
-            Err(error) if matches!(error.kind(), ErrorKind::WouldBlock | ErrorKind::TimedOut) => Outcome::Nothing,
+            Err(error) if matches!(error.kind(), ErrorKind::WouldBlock | ErrorKind::TimedOut) => Outcome::NoResponse,
             Err(_) => {
                 self.connections.remove(to);
                 Outcome::Closed
@@ -143,7 +143,7 @@ impl Target for Real {
         std::thread::sleep(Duration::from_millis(ms));
     }
 
-    fn forget(&mut self, to: &To) {
+    fn disconnect(&mut self, to: &Destination) {
         self.connections.remove(to);
     }
 

@@ -13,33 +13,37 @@ pub fn batches(spec: &Value, now_ms: i64) -> Result<Bytes, String> {
         Some(Value::List(records)) => records.as_slice(),
         _ => &[],
     };
-    let one = match spec.whole("magic", 2) {
+    let one = match spec.integer_or("magic", 2) {
         2 => batch(spec, records, now_ms)?,
         magic => old_message(magic, now_ms),
     };
-    Ok(one.repeat(spec.whole("times", 1) as usize).into())
+    Ok(one.repeat(spec.integer_or("times", 1) as usize).into())
 }
 
 fn batch(spec: &Value, records: &[Value], now_ms: i64) -> Result<Bytes, String> {
     let is = |name: &str| spec.get(name) == Some(&Value::Bool(true));
-    let codec = spec.get("codec").map_or("none".to_owned(), Value::plain);
+    let codec = spec.get("codec").map_or("none".to_owned(), Value::unquoted);
     let codec = Compression::from_name(&codec).ok_or_else(|| format!("no codec {codec}"))?;
     let stamps = if spec.get("tt").is_some() { TimestampType::LogAppendTime } else { TimestampType::CreateTime };
     let mut batch = BatchBuilder::new(codec, None, stamps);
-    batch.set_producer(spec.whole("pid", -1), spec.whole("epoch", -1) as i16, spec.whole("seq", -1) as i32);
+    batch.set_producer(
+        spec.integer_or("pid", -1),
+        spec.integer_or("epoch", -1) as i16,
+        spec.integer_or("seq", -1) as i32,
+    );
     batch.set_transactional(is("txn"));
     batch.set_control(is("control"));
     for record in records {
-        let text = |name: &str| record.get(name).filter(|value| **value != Value::Null).map(Value::plain);
+        let text = |name: &str| record.get(name).filter(|value| **value != Value::Null).map(Value::unquoted);
         let value = match (record.get("size"), record.get("v")) {
-            (Some(_), _) => Some("\0".repeat(record.whole("size", 0) as usize)),
+            (Some(_), _) => Some("\0".repeat(record.integer_or("size", 0) as usize)),
             (None, None) => Some("x".to_owned()),
             (None, Some(_)) => text("v"),
         };
-        let timestamp = record.whole("ts", now_ms + record.whole("dt", 0));
+        let timestamp = record.integer_or("ts", now_ms + record.integer_or("dt", 0));
         batch.append(timestamp, text("k").as_ref().map(String::as_bytes), value.as_ref().map(String::as_bytes), &[]);
     }
-    let mut bytes = batch.build(spec.whole("base", 0), -1).to_vec();
+    let mut bytes = batch.build(spec.integer_or("base", 0), -1).to_vec();
     if is("corrupt") {
         bytes.last_mut().into_iter().for_each(|last| *last ^= 1);
     }

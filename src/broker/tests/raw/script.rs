@@ -6,28 +6,28 @@ use std::path::PathBuf;
 
 /// A request.
 #[derive(Clone, Debug, Default)]
-pub struct Ask {
+pub struct Request {
     pub line: String,
     /// Broker 1 to 3, 4 for the controller, or a `$NAME$` variable.
     pub node: String,
     /// Requests with different labels use separate connections.
     pub label: String,
     /// Whether the response is read only at the next `wait`.
-    pub later: bool,
+    pub deferred: bool,
     pub api: String,
     pub version: i16,
     pub body: String,
     /// Variables to capture from the response, with their paths.
     pub names: Vec<(String, String)>,
     /// Apache Kafka's recorded response.
-    pub answer: String,
+    pub response: String,
     /// Paths with known differences, each with its reason.
-    pub explained: Vec<(String, String)>,
+    pub known_differences: Vec<(String, String)>,
 }
 
 #[derive(Clone, Debug)]
 pub enum Step {
-    Ask(Box<Ask>),
+    Request(Box<Request>),
     Sleep(u64),
     Wait,
     Close,
@@ -65,12 +65,12 @@ impl Script {
         let mut script = Script::default();
         for line in text.lines() {
             match (line.strip_prefix("  "), script.steps.last_mut()) {
-                (Some(line), Some(Step::Ask(ask))) => match line.strip_prefix("! ") {
+                (Some(line), Some(Step::Request(request))) => match line.strip_prefix("! ") {
                     Some(line) => {
-                        let (path, why) = line.split_once(": ").expect("a path and a reason");
-                        ask.explained.push((path.to_owned(), why.to_owned()));
+                        let (path, reason) = line.split_once(": ").expect("a path and a reason");
+                        request.known_differences.push((path.to_owned(), reason.to_owned()));
                     }
-                    None => ask.answer.push_str(line),
+                    None => request.response.push_str(line),
                 },
                 _ => script.line(line),
             }
@@ -92,23 +92,26 @@ impl Script {
             "close" => Step::Close,
             _ if line.starts_with("sleep ") => Step::Sleep(line[6..].parse().expect("milliseconds")),
             _ if line.is_empty() || line.starts_with('#') || is_about_fields => Step::Other(line.to_owned()),
-            _ => Step::Ask(Box::new(Ask::parse(line))),
+            _ => Step::Request(Box::new(Request::parse(line))),
         });
     }
 
     pub fn write(&self, name: &str) {
         let mut text = String::new();
-        let mut say = |line: &str| text.push_str(&format!("{line}\n"));
+        let mut write_line = |line: &str| text.push_str(&format!("{line}\n"));
         for step in &self.steps {
             match step {
-                Step::Sleep(ms) => say(&format!("sleep {ms}")),
-                Step::Wait => say("wait"),
-                Step::Close => say("close"),
-                Step::Other(line) => say(line),
-                Step::Ask(ask) => {
-                    say(&ask.line);
-                    say(&format!("  {}", ask.answer));
-                    ask.explained.iter().for_each(|(path, why)| say(&format!("  ! {path}: {why}")));
+                Step::Sleep(ms) => write_line(&format!("sleep {ms}")),
+                Step::Wait => write_line("wait"),
+                Step::Close => write_line("close"),
+                Step::Other(line) => write_line(line),
+                Step::Request(request) => {
+                    write_line(&request.line);
+                    write_line(&format!("  {}", request.response));
+                    request
+                        .known_differences
+                        .iter()
+                        .for_each(|(path, reason)| write_line(&format!("  ! {path}: {reason}")));
                 }
             }
         }
@@ -116,33 +119,34 @@ impl Script {
     }
 }
 
-impl Ask {
+impl Request {
     /// `[@NODE] [%LABEL] [&] Api VERSION {fields} [=> NAME=path …]`
-    fn parse(line: &str) -> Ask {
-        let mut ask = Ask { line: line.to_owned(), node: "1".to_owned(), ..Ask::default() };
+    fn parse(line: &str) -> Request {
+        let mut request = Request { line: line.to_owned(), node: "1".to_owned(), ..Request::default() };
         let mut rest = line;
         loop {
-            let (word, behind) = rest.split_once(' ').unwrap_or((rest, ""));
+            let (word, tail) = rest.split_once(' ').unwrap_or((rest, ""));
             match word.as_bytes() {
-                [b'@', ..] => word[1..].clone_into(&mut ask.node),
-                [b'%', ..] => word[1..].clone_into(&mut ask.label),
-                b"&" => ask.later = true,
+                [b'@', ..] => word[1..].clone_into(&mut request.node),
+                [b'%', ..] => word[1..].clone_into(&mut request.label),
+                b"&" => request.deferred = true,
                 _ => break,
             }
-            rest = behind;
+            rest = tail;
         }
         let (rest, names) = rest.split_once(" => ").unwrap_or((rest, ""));
         let name = |pair: &str| pair.split_once('=').map(|(name, path)| (name.to_owned(), path.to_owned()));
-        ask.names = names.split_whitespace().filter_map(name).collect();
+        request.names = names.split_whitespace().filter_map(name).collect();
         let mut words = rest.splitn(3, ' ');
-        ask.api = words.next().unwrap_or_default().to_owned();
-        ask.version = words.next().and_then(|word| word.parse().ok()).unwrap_or_else(|| panic!("no version: {line}"));
-        ask.body = words.next().unwrap_or("{}").to_owned();
-        ask
+        request.api = words.next().unwrap_or_default().to_owned();
+        request.version =
+            words.next().and_then(|word| word.parse().ok()).unwrap_or_else(|| panic!("no version: {line}"));
+        request.body = words.next().unwrap_or("{}").to_owned();
+        request
     }
 
     /// Parses the recorded response.
     pub fn expected(&self) -> Value {
-        Value::parse(&self.answer).unwrap_or_else(|_| Value::Text(self.answer.clone()))
+        Value::parse(&self.response).unwrap_or_else(|_| Value::Text(self.response.clone()))
     }
 }

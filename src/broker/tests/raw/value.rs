@@ -24,7 +24,7 @@ impl Value {
         let value = parse(&mut input)?;
         match skip_whitespace(&mut input) {
             None => Ok(value),
-            Some(letter) => Err(format!("{letter} behind the value")),
+            Some(ch) => Err(format!("{ch} behind the value")),
         }
     }
 
@@ -46,7 +46,7 @@ impl Value {
     }
 
     /// Returns an integer field, or `default` if there is none.
-    pub fn whole(&self, name: &str, default: i64) -> i64 {
+    pub fn integer_or(&self, name: &str, default: i64) -> i64 {
         match self.get(name) {
             Some(Value::Number(number)) => number.parse().expect("a whole number"),
             _ => default,
@@ -54,7 +54,7 @@ impl Value {
     }
 
     /// Formats the value, without quotes if it is a string.
-    pub fn plain(&self) -> String {
+    pub fn unquoted(&self) -> String {
         match self {
             Value::Text(text) => text.clone(),
             other => other.to_string(),
@@ -63,7 +63,7 @@ impl Value {
 }
 
 fn skip_whitespace(input: &mut Peekable<Chars<'_>>) -> Option<char> {
-    while input.next_if(|letter| letter.is_whitespace()).is_some() {}
+    while input.next_if(|ch| ch.is_whitespace()).is_some() {}
     input.peek().copied()
 }
 
@@ -101,22 +101,22 @@ fn items<T>(
     item: impl Fn(&mut Peekable<Chars<'_>>) -> Result<T, String>,
 ) -> Result<Vec<T>, String> {
     input.next();
-    let mut all = Vec::new();
+    let mut values = Vec::new();
     loop {
         match skip_whitespace(input).ok_or(format!("no {end}"))? {
-            letter if letter == end => {
+            ch if ch == end => {
                 input.next();
-                return Ok(all);
+                return Ok(values);
             }
             ',' => drop(input.next()),
-            _ => all.push(item(input)?),
+            _ => values.push(item(input)?),
         }
     }
 }
 
 fn word(input: &mut Peekable<Chars<'_>>) -> String {
-    let fits = |letter: &char| letter.is_alphanumeric() || "_.+-$".contains(*letter);
-    std::iter::from_fn(|| input.next_if(fits)).collect()
+    let is_word_char = |ch: &char| ch.is_alphanumeric() || "_.+-$".contains(*ch);
+    std::iter::from_fn(|| input.next_if(is_word_char)).collect()
 }
 
 fn parse_text(input: &mut Peekable<Chars<'_>>) -> Result<String, String> {
@@ -124,7 +124,7 @@ fn parse_text(input: &mut Peekable<Chars<'_>>) -> Result<String, String> {
     let mut text = String::new();
     loop {
         match input.next().ok_or("a text does not end")? {
-            letter if Some(letter) == end => return Ok(text),
+            ch if Some(ch) == end => return Ok(text),
             '\\' => text.push(match input.next().ok_or("a text does not end")? {
                 'n' => '\n',
                 't' => '\t',
@@ -133,9 +133,9 @@ fn parse_text(input: &mut Peekable<Chars<'_>>) -> Result<String, String> {
                     let code: String = input.by_ref().take(4).collect();
                     u32::from_str_radix(&code, 16).ok().and_then(char::from_u32).ok_or("no such letter")?
                 }
-                letter => letter,
+                ch => ch,
             }),
-            letter => text.push(letter),
+            ch => text.push(ch),
         }
     }
 }

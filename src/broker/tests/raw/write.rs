@@ -9,7 +9,7 @@ use bytes::{BufMut, Bytes, BytesMut};
 use ottla_records::varint::put_unsigned_varint;
 use ottla_wire::{api::api_name, java::uuid_from_text};
 
-type Written = Result<(), String>;
+type WriteResult = Result<(), String>;
 
 struct Writer {
     out: BytesMut,
@@ -36,15 +36,15 @@ pub fn request(api: &str, version: i16, correlation_id: i32, body: &Value, now_m
 }
 
 impl Writer {
-    fn structure(&mut self, fields: &[Field], value: &Value) -> Written {
+    fn structure(&mut self, fields: &[Field], value: &Value) -> WriteResult {
         if let Value::Fields(given) = value {
             let known = |name: &str| fields.iter().any(|field| field.name == name && field.is_in(self.version));
             if let Some((name, _)) = given.iter().find(|(name, _)| !known(name)) {
                 return Err(format!("version {} has no field {name}", self.version));
             }
         }
-        let here: Vec<&Field> = fields.iter().filter(|field| field.is_in(self.version)).collect();
-        for field in here.iter().filter(|field| field.tag.is_none()) {
+        let present: Vec<&Field> = fields.iter().filter(|field| field.is_in(self.version)).collect();
+        for field in present.iter().filter(|field| field.tag.is_none()) {
             match value.get(&field.name) {
                 Some(value) => self.field(field, value)?,
                 None => self.field(field, &default(field))?,
@@ -54,7 +54,7 @@ impl Writer {
             return Ok(());
         }
         let mut tagged: Vec<(u32, &Field, &Value)> =
-            here.iter().filter_map(|field| Some((field.tag?, *field, value.get(&field.name)?))).collect();
+            present.iter().filter_map(|field| Some((field.tag?, *field, value.get(&field.name)?))).collect();
         tagged.sort_by_key(|(tag, ..)| *tag);
         put_unsigned_varint(&mut self.out, tagged.len() as u32);
         for (tag, field, value) in tagged {
@@ -67,7 +67,7 @@ impl Writer {
         Ok(())
     }
 
-    fn field(&mut self, field: &Field, value: &Value) -> Written {
+    fn field(&mut self, field: &Field, value: &Value) -> WriteResult {
         if !field.is_list {
             return self.value(field, value);
         }
@@ -97,11 +97,11 @@ impl Writer {
         }
     }
 
-    fn value(&mut self, field: &Field, value: &Value) -> Written {
-        let wrong = || format!("{} can't be {value}", field.name);
+    fn value(&mut self, field: &Field, value: &Value) -> WriteResult {
+        let invalid = || format!("{} can't be {value}", field.name);
         let number = || match value {
-            Value::Number(number) => number.parse::<i64>().map_err(|_| wrong()),
-            _ => Err(wrong()),
+            Value::Number(number) => number.parse::<i64>().map_err(|_| invalid()),
+            _ => Err(invalid()),
         };
         match field.ty.as_str() {
             "" if field.null_since.is_some() => match value {
@@ -117,10 +117,10 @@ impl Writer {
             "int16" | "uint16" => self.out.put_i16(number()? as i16),
             "int32" | "uint32" => self.out.put_i32(number()? as i32),
             "int64" => self.out.put_i64(number()?),
-            "float64" => self.out.put_f64(value.plain().parse().map_err(|_| wrong())?),
-            "uuid" => self.out.put_slice(uuid_from_text(&value.plain()).map_err(|_| wrong())?.as_bytes()),
-            "string" => self.bytes(2, (value != &Value::Null).then(|| Bytes::from(value.plain()))),
-            "bytes" => self.bytes(4, (value != &Value::Null).then(|| Bytes::from(value.plain()))),
+            "float64" => self.out.put_f64(value.unquoted().parse().map_err(|_| invalid())?),
+            "uuid" => self.out.put_slice(uuid_from_text(&value.unquoted()).map_err(|_| invalid())?.as_bytes()),
+            "string" => self.bytes(2, (value != &Value::Null).then(|| Bytes::from(value.unquoted()))),
+            "bytes" => self.bytes(4, (value != &Value::Null).then(|| Bytes::from(value.unquoted()))),
             "records" => {
                 let records = (value != &Value::Null).then(|| records::batches(value, self.now_ms)).transpose()?;
                 self.bytes(4, records);

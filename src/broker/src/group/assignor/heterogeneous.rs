@@ -47,7 +47,7 @@ impl Balance<'_> {
             for topic in &member.topics {
                 subscribers.entry(*topic).or_default().push(index);
                 let Some(owners) = owners.get_mut(topic) else { continue };
-                for partition in member.had.get(topic).into_iter().flatten() {
+                for partition in member.previous_assignment.get(topic).into_iter().flatten() {
                     if let Some(owner) = owners.get_mut(*partition as usize).filter(|owner| owner.is_none()) {
                         *owner = Some(index);
                         loads[index] += 1;
@@ -62,10 +62,10 @@ impl Balance<'_> {
     fn topics_in_order(&self) -> Vec<Uuid> {
         let mut topics: Vec<(&Uuid, usize)> =
             self.subscribers.iter().map(|(topic, subscribers)| (topic, subscribers.len())).collect();
-        topics.sort_by(|(a, of_a), (b, of_b)| {
+        topics.sort_by(|(a, count_a), (b, count_b)| {
             // Cross-multiply to avoid fractions.
-            let (left, right) = (self.spec.count(**a) as usize * of_b, self.spec.count(**b) as usize * of_a);
-            Reverse(left).cmp(&Reverse(right)).then(of_a.cmp(of_b)).then(a.cmp(b))
+            let (left, right) = (self.spec.count(**a) as usize * count_b, self.spec.count(**b) as usize * count_a);
+            Reverse(left).cmp(&Reverse(right)).then(count_a.cmp(count_b)).then(a.cmp(b))
         });
         topics.into_iter().map(|(topic, _)| *topic).collect()
     }
@@ -75,9 +75,9 @@ impl Balance<'_> {
     }
 
     fn assign_unowned(&mut self, topic: Uuid) {
-        let free: BTreeSet<usize> =
+        let unassigned: BTreeSet<usize> =
             (0..self.owners[&topic].len()).filter(|p| self.owners[&topic][*p].is_none()).collect();
-        for partition in free {
+        for partition in unassigned {
             if let Some(subscriber) = self.least_loaded(topic) {
                 self.assign_partition(topic, partition, subscriber);
             }
@@ -118,8 +118,8 @@ impl Balance<'_> {
             ids.iter().map(|id| ((*id).clone(), Partitions::new())).collect();
         for (topic, owners) in &self.owners {
             for (partition, owner) in owners.iter().enumerate() {
-                let given = owner.and_then(|owner| target.get_mut(ids[owner]));
-                given.map(|given| given.entry(*topic).or_default().insert(partition as i32));
+                let assigned = owner.and_then(|owner| target.get_mut(ids[owner]));
+                assigned.map(|assigned| assigned.entry(*topic).or_default().insert(partition as i32));
             }
         }
         target

@@ -15,18 +15,18 @@ pub(crate) const BUILT_IN: &[&str] = &["uniform", "range"];
 
 /// The assignor's input for one member (`MemberSubscription`).
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Candidate {
+pub(crate) struct MemberSubscription {
     pub(crate) instance_id: Option<String>,
     /// The subscribed topics, all of which exist.
     pub(crate) topics: BTreeSet<Uuid>,
     /// The previous target assignment.
-    pub(crate) had: Partitions,
+    pub(crate) previous_assignment: Partitions,
 }
 
 /// A group to assign (`GroupSpec`).
 #[derive(Clone, Debug, Default)]
 pub(crate) struct GroupSpec {
-    pub(crate) members: BTreeMap<String, Candidate>,
+    pub(crate) members: BTreeMap<String, MemberSubscription>,
     /// How many partitions each subscribed topic has.
     pub(crate) counts: BTreeMap<Uuid, i32>,
 }

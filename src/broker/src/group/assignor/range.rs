@@ -23,17 +23,17 @@ pub(super) fn assign(spec: &GroupSpec) -> BTreeMap<String, Partitions> {
     let mut left: BTreeMap<Uuid, RemainingPartitions> = spec.counts.iter().map(rest).collect();
     let mut target = BTreeMap::new();
     for (id, member) in members {
-        let mut given = Partitions::new();
+        let mut assigned = Partitions::new();
         for topic in &member.topics {
             let Some(rest) = left.get_mut(topic) else { continue };
             let end = rest.next + rest.quota + i32::from(rest.extra > 0);
             rest.extra = (rest.extra - 1).max(0);
             if rest.next < end {
-                given.insert(*topic, (rest.next..end).collect());
+                assigned.insert(*topic, (rest.next..end).collect());
             }
             rest.next = end;
         }
-        target.insert(id.clone(), given);
+        target.insert(id.clone(), assigned);
     }
     target
 }

@@ -1,6 +1,6 @@
 //! Table-driven tests for the assignors.
 
-use super::{Candidate, GroupSpec, assign};
+use super::{GroupSpec, MemberSubscription, assign};
 use ottla_wire::Uuid;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,23 +10,23 @@ fn topic(name: char) -> Uuid {
 
 /// `a012b3` is partitions 0, 1, 2 of topic a and 3 of b.
 fn parse(text: &str) -> BTreeMap<Uuid, BTreeSet<i32>> {
-    let (mut all, mut current) = (BTreeMap::new(), Uuid::nil());
-    for letter in text.chars() {
-        if let Some(digit) = letter.to_digit(10) {
-            all.entry(current).or_insert_with(BTreeSet::new).insert(digit as i32);
+    let (mut all_partitions, mut current) = (BTreeMap::new(), Uuid::nil());
+    for ch in text.chars() {
+        if let Some(digit) = ch.to_digit(10) {
+            all_partitions.entry(current).or_insert_with(BTreeSet::new).insert(digit as i32);
         } else {
-            current = topic(letter);
+            current = topic(ch);
         }
     }
-    all
+    all_partitions
 }
 
-fn show(all: &BTreeMap<Uuid, BTreeSet<i32>>) -> String {
-    let one = |(topic, partitions): (&Uuid, &BTreeSet<i32>)| {
+fn show(all_partitions: &BTreeMap<Uuid, BTreeSet<i32>>) -> String {
+    let format_topic = |(topic, partitions): (&Uuid, &BTreeSet<i32>)| {
         let name = topic.as_u128() as u8 as char;
         partitions.iter().fold(name.to_string(), |text, p| text + &p.to_string())
     };
-    all.iter().map(one).collect()
+    all_partitions.iter().map(format_topic).collect()
 }
 
 /// A member is written `topics` or `topics:previous assignment`; the prefix `name=` makes it static. In `counts`, `a3` is topic
@@ -36,9 +36,12 @@ fn check(assignor: &str, counts: &str, members: &[&str], expected: &[&str]) {
     let counts = pairs.chunks(2).map(|pair| (topic(pair[0]), pair[1].to_digit(10).unwrap() as i32)).collect();
     let member = |(index, text): (usize, &&str)| {
         let (instance, text) = text.split_once('=').map_or((None, *text), |(name, rest)| (Some(name.to_owned()), rest));
-        let (topics, had) = text.split_once(':').unwrap_or((text, ""));
-        let candidate =
-            Candidate { instance_id: instance, topics: topics.chars().map(topic).collect(), had: parse(had) };
+        let (topics, previous_assignment) = text.split_once(':').unwrap_or((text, ""));
+        let candidate = MemberSubscription {
+            instance_id: instance,
+            topics: topics.chars().map(topic).collect(),
+            previous_assignment: parse(previous_assignment),
+        };
         (format!("m{index}"), candidate)
     };
     let spec = GroupSpec { members: members.iter().enumerate().map(member).collect(), counts };

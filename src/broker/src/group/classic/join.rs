@@ -64,15 +64,15 @@ impl JoinParams {
 impl GroupCoordinator {
     pub(in crate::group) fn join(&mut self, ctx: RequestContext<'_>, r: &JoinGroupRequest) -> Vec<Decision> {
         let partition = self.partition_for(&r.group_id);
-        let refuse = |error| Self::answer(partition, ctx.id, error_response(error, &r.member_id));
+        let reject = |error| Self::respond(partition, ctx.id, error_response(error, &r.member_id));
         if r.group_id.is_empty() {
-            return refuse(ErrorCode::InvalidGroupId);
+            return reject(ErrorCode::InvalidGroupId);
         }
         if !(self.config.min_session_timeout_ms..=self.config.max_session_timeout_ms).contains(&r.session_timeout_ms) {
-            return refuse(ErrorCode::InvalidSessionTimeout);
+            return reject(ErrorCode::InvalidSessionTimeout);
         }
         let (delay_ms, max_size) = (self.config.initial_rebalance_delay_ms, self.config.max_size);
-        let Some(shard) = self.shards.get_mut(&partition) else { return refuse(ErrorCode::NotCoordinator) };
+        let Some(shard) = self.shards.get_mut(&partition) else { return reject(ErrorCode::NotCoordinator) };
         let name = r.group_id.to_string();
         let mut before = Vec::new();
         match shard.groups.get(&name) {
@@ -86,20 +86,20 @@ impl GroupCoordinator {
         }
         let is_new = !shard.groups.contains_key(&name);
         if !r.member_id.is_empty() && is_new {
-            return refuse(ErrorCode::UnknownMemberId);
+            return reject(ErrorCode::UnknownMemberId);
         }
         let wall_ms = ctx.wall_ms;
         let group = shard.groups.entry(name).or_insert_with(|| Group::Classic(ClassicGroup::new(&r.group_id, wall_ms)));
-        let Group::Classic(group) = group else { return refuse(ErrorCode::UnknownMemberId) };
+        let Group::Classic(group) = group else { return reject(ErrorCode::UnknownMemberId) };
         // A new group is written to the log as empty, before its first member joins.
         before.push(group.record(&BTreeMap::new()));
         let creation = Outcome { records: before, ..Outcome::default() };
         let mut out = Outcome::default();
         let joining = JoinParams::new(ctx.version, r);
-        if !group.has_room_for(&r.member_id, max_size) {
+        if !group.accepts_member(&r.member_id, max_size) {
             group.remove(&r.member_id);
             out.reply(ctx.id, error_response(ErrorCode::GroupMaxSizeReached, ""));
-        } else if !group.fits(&joining.protocol_type, &joining.protocols) {
+        } else if !group.supports_protocols(&joining.protocol_type, &joining.protocols) {
             out.reply(ctx.id, error_response(ErrorCode::InconsistentGroupProtocol, &r.member_id));
         } else if r.member_id.is_empty() {
             group.join_new(ctx, joining, delay_ms, &mut out);
@@ -120,11 +120,11 @@ impl ClassicGroup {
         if let Some(old) = old {
             self.replace_static(&ctx, joining, &old, &id, delay_ms, out);
         } else if ctx.version >= MEMBER_ID_REQUIRED_VERSION && joining.instance_id.is_none() {
-            let ends = ctx.now.plus_millis(joining.session_timeout_ms.max(0) as u64);
-            self.pending_members.insert(id.clone(), ends);
+            let deadline = ctx.now.plus_millis(joining.session_timeout_ms.max(0) as u64);
+            self.pending_members.insert(id.clone(), deadline);
             out.reply(ctx.id, error_response(ErrorCode::MemberIdRequired, &id));
         } else {
-            self.admit(&ctx, joining, &id, delay_ms, out);
+            self.add_new_member(&ctx, joining, &id, delay_ms, out);
         }
     }
 
@@ -137,7 +137,7 @@ impl ClassicGroup {
         out: &mut Outcome,
     ) {
         if joining.instance_id.is_none() && self.pending_members.contains_key(id) {
-            return self.admit(ctx, joining, id, delay_ms, out);
+            return self.add_new_member(ctx, joining, id, delay_ms, out);
         }
         if let Err(error) = self.check_member(id, joining.instance_id.as_deref()) {
             return out.reply(ctx.id, error_response(error, id));
@@ -170,7 +170,14 @@ impl ClassicGroup {
         member.joining = Some(ctx.id);
     }
 
-    fn admit(&mut self, ctx: &RequestContext<'_>, joining: JoinParams, id: &str, delay_ms: u64, out: &mut Outcome) {
+    fn add_new_member(
+        &mut self,
+        ctx: &RequestContext<'_>,
+        joining: JoinParams,
+        id: &str,
+        delay_ms: u64,
+        out: &mut Outcome,
+    ) {
         let instance = joining.instance_id.as_deref().unwrap_or("null");
         let reason =
             format!("Adding new member {id} with group instance id {instance}; client reason: {}", joining.reason);
@@ -186,7 +193,7 @@ impl ClassicGroup {
             ..Member::new(id)
         };
         member.renew_for(ctx.clock(), NEW_MEMBER_JOIN_TIMEOUT_MS);
-        self.newcomer |=
+        self.new_member_added |=
             self.state == ClassicGroupState::PreparingRebalance && self.previous == ClassicGroupState::Empty;
         self.add(member, &joining.protocol_type);
         self.rebalance(ctx.clock(), delay_ms, &reason, out);
@@ -237,7 +244,9 @@ impl ClassicGroup {
             ClassicGroupState::Stable | ClassicGroupState::CompletingRebalance => {
                 self.prepare_rebalance(ctx.clock(), delay_ms, &reason, out);
             }
-            ClassicGroupState::PreparingRebalance | ClassicGroupState::Empty => self.maybe_end_join(ctx.clock(), out),
+            ClassicGroupState::PreparingRebalance | ClassicGroupState::Empty => {
+                self.maybe_complete_join(ctx.clock(), out)
+            }
         }
     }
 

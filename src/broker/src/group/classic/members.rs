@@ -25,21 +25,21 @@ impl GroupCoordinator {
             Some(shard) if shard.is_consumer_type(&r.group_id) => self.heartbeat_consumer_group(ctx, r),
             Some(shard) => match shard.classic_mut(&r.group_id) {
                 None => ErrorCode::UnknownMemberId,
-                Some(group) => group.beat(ctx, r).err().unwrap_or(ErrorCode::None),
+                Some(group) => group.handle_heartbeat(ctx, r).err().unwrap_or(ErrorCode::None),
             },
         };
         let response = HeartbeatResponse::default().with_error_code(error.code());
-        Self::answer(partition, ctx.id, ResponseKind::Heartbeat(response))
+        Self::respond(partition, ctx.id, ResponseKind::Heartbeat(response))
     }
 
     pub(in crate::group) fn leave(&mut self, ctx: &mut RequestContext<'_>, r: &LeaveGroupRequest) -> Vec<Decision> {
         let partition = self.partition_for(&r.group_id);
-        let refuse = |error: ErrorCode| {
+        let reject = |error: ErrorCode| {
             let response = LeaveGroupResponse::default().with_error_code(error.code());
-            Self::answer(partition, ctx.id, ResponseKind::LeaveGroup(response))
+            Self::respond(partition, ctx.id, ResponseKind::LeaveGroup(response))
         };
         if r.group_id.is_empty() {
-            return refuse(ErrorCode::InvalidGroupId);
+            return reject(ErrorCode::InvalidGroupId);
         }
         let leaving = if ctx.version >= BATCH_VERSION {
             r.members.clone()
@@ -47,7 +47,7 @@ impl GroupCoordinator {
             vec![MemberIdentity::default().with_member_id(r.member_id.clone())]
         };
         let delay_ms = self.config.initial_rebalance_delay_ms;
-        let Some(shard) = self.shards.get_mut(&partition) else { return refuse(ErrorCode::NotCoordinator) };
+        let Some(shard) = self.shards.get_mut(&partition) else { return reject(ErrorCode::NotCoordinator) };
         let mut out = Outcome::default();
         let results: Vec<Result<(), ErrorCode>> = match shard.classic_mut(&r.group_id) {
             None => self.leave_consumer_group(ctx, &r.group_id, &leaving, &mut out),
@@ -97,7 +97,7 @@ fn log_departures(
 }
 
 impl ClassicGroup {
-    fn beat(&mut self, ctx: &RequestContext<'_>, r: &HeartbeatRequest) -> Result<(), ErrorCode> {
+    fn handle_heartbeat(&mut self, ctx: &RequestContext<'_>, r: &HeartbeatRequest) -> Result<(), ErrorCode> {
         self.check_current(&r.member_id, r.group_instance_id.as_deref(), r.generation_id)?;
         if let Some(member) = self.members.get_mut(&*r.member_id) {
             member.renew(ctx.clock());
@@ -125,7 +125,7 @@ impl ClassicGroup {
     }
 
     /// Validates an offset commit (`ClassicGroup.validateOffsetCommit`). A commit also renews the member's session.
-    pub(in crate::group) fn may_commit(
+    pub(in crate::group) fn validate_commit(
         &mut self,
         ctx: &RequestContext<'_>,
         r: &OffsetCommitRequest,

@@ -62,7 +62,7 @@ pub(crate) struct Member {
     /// Whether the member has yet to complete its first join phase.
     pub(crate) is_new: bool,
     /// When the session expires; `None` while no heartbeats are required.
-    pub(crate) session_ends: Option<Time>,
+    pub(crate) session_deadline: Option<Time>,
     /// The order in which members joined.
     pub(crate) joined: u64,
 }
@@ -82,7 +82,7 @@ impl Member {
             joining: None,
             syncing: None,
             is_new: false,
-            session_ends: None,
+            session_deadline: None,
             joined: 0,
         }
     }
@@ -94,7 +94,7 @@ impl Member {
 
     /// Sets the session to expire after `timeout_ms`.
     pub(crate) fn renew_for(&mut self, clock: Clock, timeout_ms: i32) {
-        self.session_ends = Some(clock.now.plus_millis(timeout_ms.max(0) as u64));
+        self.session_deadline = Some(clock.now.plus_millis(timeout_ms.max(0) as u64));
     }
 
     /// Whether a pending JoinGroup or SyncGroup keeps the session alive. New members expire regardless
@@ -141,7 +141,7 @@ pub(crate) struct ClassicGroup {
     pub(crate) sync_deadline: Option<Time>,
     pub(crate) join_timer: Option<JoinTimer>,
     /// Whether a member joined during the initial rebalance delay.
-    pub(crate) newcomer: bool,
+    pub(crate) new_member_added: bool,
     pub(crate) joins: u64,
     /// The time of the last state change, or -1 if unknown.
     pub(crate) state_since_ms: i64,
@@ -162,7 +162,7 @@ impl ClassicGroup {
             pending_syncs: BTreeSet::new(),
             sync_deadline: None,
             join_timer: None,
-            newcomer: false,
+            new_member_added: false,
             joins: 0,
             state_since_ms: wall_ms,
         }
@@ -199,8 +199,8 @@ impl ClassicGroup {
 
     /// The id of the static member of this instance.
     pub(crate) fn static_member(&self, instance_id: &str) -> Option<&str> {
-        let of = |m: &&Member| m.instance_id.as_deref() == Some(instance_id);
-        self.members.values().find(of).map(|m| m.id.as_str())
+        let has_instance = |m: &&Member| m.instance_id.as_deref() == Some(instance_id);
+        self.members.values().find(has_instance).map(|m| m.id.as_str())
     }
 
     /// Checks that the member exists and that no other member holds its instance ID (`validateMember`).
@@ -227,7 +227,7 @@ impl ClassicGroup {
     }
 
     /// Whether `group.max.size` allows this member to join (`acceptJoiningMember`).
-    pub(in crate::group) fn has_room_for(&self, id: &str, max_size: u64) -> bool {
+    pub(in crate::group) fn accepts_member(&self, id: &str, max_size: u64) -> bool {
         let member = self.members.get(id);
         match self.state {
             ClassicGroupState::Empty => true,
@@ -247,7 +247,7 @@ impl ClassicGroup {
     }
 
     /// Whether a member with these protocols may join (`supportsProtocols`).
-    pub(in crate::group) fn fits(&self, protocol_type: &str, protocols: &[(String, Bytes)]) -> bool {
+    pub(in crate::group) fn supports_protocols(&self, protocol_type: &str, protocols: &[(String, Bytes)]) -> bool {
         if self.state == ClassicGroupState::Empty {
             return !protocol_type.is_empty() && !protocols.is_empty();
         }
@@ -289,11 +289,11 @@ impl ClassicGroup {
         if !self.is_consumer_type() {
             return None;
         }
-        let mut all = BTreeSet::new();
+        let mut topics = BTreeSet::new();
         for member in self.members.values() {
-            all.extend(consumer_protocol::subscribed(&member.metadata(self.protocol.as_deref())).ok()?);
+            topics.extend(consumer_protocol::subscribed(&member.metadata(self.protocol.as_deref())).ok()?);
         }
-        Some(all)
+        Some(topics)
     }
 
     /// Whether the group subscribes to a topic. Consumers with unknown subscriptions count as subscribed to every topic.
@@ -359,7 +359,7 @@ impl ClassicGroup {
     }
 
     /// When an offset's retention period starts, or `None` if it cannot expire now (`offsetExpirationCondition`).
-    pub(in crate::group) fn retention_counts_from(&self, committed: &Committed) -> Option<i64> {
+    pub(in crate::group) fn retention_start_ms(&self, committed: &Committed) -> Option<i64> {
         let standalone = self.protocol_type.is_empty();
         match self.state {
             _ if standalone => Some(committed.timestamp_ms),

@@ -14,7 +14,7 @@ impl ClassicGroup {
     /// Starts a join phase, or completes the current one if all members have joined.
     pub(super) fn rebalance(&mut self, clock: Clock, initial_delay_ms: u64, reason: &str, out: &mut Outcome) {
         if self.state == ClassicGroupState::PreparingRebalance {
-            self.maybe_end_join(clock, out);
+            self.maybe_complete_join(clock, out);
         } else {
             self.prepare_rebalance(clock, initial_delay_ms, reason, out);
         }
@@ -23,7 +23,7 @@ impl ClassicGroup {
     /// Begins a join phase. The first members of a group wait for each other (`group.initial.rebalance.delay.ms`).
     pub(super) fn prepare_rebalance(&mut self, clock: Clock, initial_delay_ms: u64, reason: &str, out: &mut Outcome) {
         if self.state == ClassicGroupState::CompletingRebalance {
-            self.refuse_syncs(clock, ErrorCode::RebalanceInProgress, out);
+            self.fail_pending_syncs(clock, ErrorCode::RebalanceInProgress, out);
         }
         self.pending_syncs.clear();
         self.sync_deadline = None;
@@ -36,10 +36,10 @@ impl ClassicGroup {
         if initial {
             let remaining_ms = self.rebalance_timeout_ms().saturating_sub(initial_delay_ms);
             let at = clock.now.plus_millis(initial_delay_ms);
-            self.newcomer = false;
+            self.new_member_added = false;
             self.join_timer = Some(JoinTimer { at, initial: Some((initial_delay_ms, remaining_ms)) });
         } else if self.all_joined() {
-            self.end_join(clock, out);
+            self.complete_join(clock, out);
         } else {
             self.wait_for_members(clock);
         }
@@ -51,7 +51,7 @@ impl ClassicGroup {
     }
 
     /// Clears the assignments and fails pending SyncGroup requests, so that the members rejoin.
-    pub(super) fn refuse_syncs(&mut self, clock: Clock, error: ErrorCode, out: &mut Outcome) {
+    pub(super) fn fail_pending_syncs(&mut self, clock: Clock, error: ErrorCode, out: &mut Outcome) {
         for member in self.members.values_mut() {
             member.assignment.clear();
             if let Some(id) = member.syncing.take() {
@@ -62,10 +62,11 @@ impl ClassicGroup {
     }
 
     /// Completes the join phase if all members have joined. An initial rebalance always waits for its delay.
-    pub(super) fn maybe_end_join(&mut self, clock: Clock, out: &mut Outcome) {
-        let waits = self.state == ClassicGroupState::PreparingRebalance && self.previous != ClassicGroupState::Empty;
-        if waits && self.all_joined() {
-            self.end_join(clock, out);
+    pub(super) fn maybe_complete_join(&mut self, clock: Clock, out: &mut Outcome) {
+        let can_complete =
+            self.state == ClassicGroupState::PreparingRebalance && self.previous != ClassicGroupState::Empty;
+        if can_complete && self.all_joined() {
+            self.complete_join(clock, out);
         }
     }
 
@@ -73,19 +74,19 @@ impl ClassicGroup {
     pub(super) fn join_timer_fired(&mut self, clock: Clock, initial_delay_ms: u64, out: &mut Outcome) {
         let Some(timer) = self.join_timer.take() else { return };
         match timer.initial {
-            Some((delay_ms, remaining_ms)) if self.newcomer && remaining_ms > 0 => {
+            Some((delay_ms, remaining_ms)) if self.new_member_added && remaining_ms > 0 => {
                 // A new member joined, so wait again, but not beyond the rebalance timeout.
-                self.newcomer = false;
+                self.new_member_added = false;
                 let next_ms = initial_delay_ms.min(remaining_ms);
                 let initial = Some((next_ms, remaining_ms.saturating_sub(delay_ms)));
                 self.join_timer = Some(JoinTimer { at: clock.now.plus_millis(next_ms), initial });
             }
-            _ => self.end_join(clock, out),
+            _ => self.complete_join(clock, out),
         }
     }
 
     /// Completes the join phase and starts a new generation (`completeClassicGroupJoin`).
-    pub(super) fn end_join(&mut self, clock: Clock, out: &mut Outcome) {
+    pub(super) fn complete_join(&mut self, clock: Clock, out: &mut Outcome) {
         self.join_timer = None;
         let missing = |m: &&Member| m.joining.is_none() && m.instance_id.is_none();
         let missing: Vec<String> = self.members.values().filter(missing).map(|m| m.id.clone()).collect();
@@ -114,10 +115,10 @@ impl ClassicGroup {
             out.records.push(self.record(&BTreeMap::new()));
             return;
         }
-        let answers: Vec<ResponseKind> = self.members.keys().map(|id| self.join_response(id)).collect();
-        for (member, answer) in self.members.values_mut().zip(answers) {
+        let responses: Vec<ResponseKind> = self.members.keys().map(|id| self.join_response(id)).collect();
+        for (member, response) in self.members.values_mut().zip(responses) {
             if let Some(request) = member.joining.take() {
-                out.reply(request, answer);
+                out.reply(request, response);
             }
             member.renew(clock);
             member.is_new = false;
@@ -128,8 +129,8 @@ impl ClassicGroup {
 
     /// Keeps the leader if it has rejoined, or elects the oldest member that has. Returns false if none has.
     fn elect_joined_leader(&mut self) -> bool {
-        let is_there = |id: &String| self.members.get(id).is_some_and(|m| m.joining.is_some());
-        if self.leader.as_ref().is_some_and(is_there) {
+        let is_present = |id: &String| self.members.get(id).is_some_and(|m| m.joining.is_some());
+        if self.leader.as_ref().is_some_and(is_present) {
             return true;
         }
         let joined = self.members.values().filter(|m| m.joining.is_some()).min_by_key(|m| m.joined);

@@ -13,7 +13,7 @@ use ottla_wire::{
 use std::collections::BTreeMap;
 
 /// From this version on, the request includes the protocol type and name.
-const NAMES_PROTOCOL: i16 = 5;
+const PROTOCOL_NAME_VERSION: i16 = 5;
 
 /// Builds a SyncGroup error response.
 pub(in crate::group) fn error_response(error: ErrorCode) -> ResponseKind {
@@ -23,20 +23,20 @@ pub(in crate::group) fn error_response(error: ErrorCode) -> ResponseKind {
 impl GroupCoordinator {
     pub(in crate::group) fn sync(&mut self, ctx: &mut RequestContext<'_>, r: &SyncGroupRequest) -> Vec<Decision> {
         let partition = self.partition_for(&r.group_id);
-        let refuse = |error| Self::answer(partition, ctx.id, error_response(error));
-        if ctx.version >= NAMES_PROTOCOL && (r.protocol_type.is_none() || r.protocol_name.is_none()) {
-            return refuse(ErrorCode::InconsistentGroupProtocol);
+        let reject = |error| Self::respond(partition, ctx.id, error_response(error));
+        if ctx.version >= PROTOCOL_NAME_VERSION && (r.protocol_type.is_none() || r.protocol_name.is_none()) {
+            return reject(ErrorCode::InconsistentGroupProtocol);
         }
         if r.group_id.is_empty() {
-            return refuse(ErrorCode::InvalidGroupId);
+            return reject(ErrorCode::InvalidGroupId);
         }
-        let Some(shard) = self.shards.get_mut(&partition) else { return refuse(ErrorCode::NotCoordinator) };
+        let Some(shard) = self.shards.get_mut(&partition) else { return reject(ErrorCode::NotCoordinator) };
         if shard.is_consumer_type(&r.group_id) {
             return self.sync_consumer_group(ctx, r);
         }
-        let Some(group) = shard.classic_mut(&r.group_id) else { return refuse(ErrorCode::UnknownMemberId) };
+        let Some(group) = shard.classic_mut(&r.group_id) else { return reject(ErrorCode::UnknownMemberId) };
         if let Err(error) = group.check_sync(r) {
-            return refuse(error);
+            return reject(error);
         }
         group.pending_syncs.remove(&*r.member_id);
         if group.pending_syncs.is_empty() {
@@ -44,7 +44,7 @@ impl GroupCoordinator {
         }
         if group.state == ClassicGroupState::Stable {
             let assignment = group.members.get(&*r.member_id).map(|m| m.assignment.clone()).unwrap_or_default();
-            return Self::answer(partition, ctx.id, group.sync_response(assignment));
+            return Self::respond(partition, ctx.id, group.sync_response(assignment));
         }
         if let Some(member) = group.members.get_mut(&*r.member_id) {
             member.syncing = Some(ctx.id);
@@ -56,28 +56,29 @@ impl GroupCoordinator {
             r.assignments.iter().map(|a| (a.member_id.to_string(), a.assignment.clone())).collect();
         let records = vec![group.record(&assignments)];
         let (group, generation) = (group.id.clone(), group.generation);
-        let ticket = Some(AfterWrite::Assignment { partition, group, generation, assignments });
-        vec![Decision { partition, records, replies: Vec::new(), ticket, log: Vec::new() }]
+        let after_write = Some(AfterWrite::Assignment { partition, group, generation, assignments });
+        vec![Decision { partition, records, replies: Vec::new(), after_write, log: Vec::new() }]
     }
 
     /// Runs a decision's follow-up action after its write has committed or failed.
     pub(crate) fn written(
         &mut self,
-        ticket: &AfterWrite,
+        after_write: &AfterWrite,
         now: ottla_world::Time,
         wall_ms: i64,
         result: Result<(), ErrorCode>,
     ) -> Vec<Decision> {
         let (clock, mut out) = (Clock { now, wall_ms }, Outcome::default());
         let delay_ms = self.config.initial_rebalance_delay_ms;
-        let (AfterWrite::Assignment { partition, group, .. } | AfterWrite::Downgrade { partition, group, .. }) = ticket
+        let (AfterWrite::Assignment { partition, group, .. } | AfterWrite::Downgrade { partition, group, .. }) =
+            after_write
         else {
             return Vec::new();
         };
         let Some(group) = self.shards.get_mut(partition).and_then(|shard| shard.classic_mut(group)) else {
             return Vec::new();
         };
-        match ticket {
+        match after_write {
             AfterWrite::Assignment { generation, assignments, .. } => {
                 group.assignment_written(clock, *generation, assignments, delay_ms, result, &mut out);
             }
@@ -111,7 +112,7 @@ impl ClassicGroup {
         match result {
             Ok(()) => self.assign(clock, assignments, out),
             Err(error) => {
-                self.refuse_syncs(clock, error, out);
+                self.fail_pending_syncs(clock, error, out);
                 let (name, leader) = (error.name(), self.leader.as_deref().unwrap_or_default());
                 // The missing space is Kafka's.
                 let reason = format!("Error {name} when storing group assignmentduring SyncGroup (member: {leader}).");
@@ -122,8 +123,9 @@ impl ClassicGroup {
 
     fn check_sync(&self, r: &SyncGroupRequest) -> Result<(), ErrorCode> {
         self.check_current(&r.member_id, r.group_instance_id.as_deref(), r.generation_id)?;
-        let differs =
-            |theirs: Option<&str>, ours: Option<&str>| theirs.zip(ours).is_some_and(|(theirs, ours)| theirs != ours);
+        let differs = |requested: Option<&str>, current: Option<&str>| {
+            requested.zip(current).is_some_and(|(requested, current)| requested != current)
+        };
         if differs(r.protocol_type.as_deref(), Some(self.protocol_type.as_str()))
             || differs(r.protocol_name.as_deref(), self.protocol.as_deref())
         {
@@ -140,11 +142,11 @@ impl ClassicGroup {
         let ids: Vec<String> = self.members.keys().cloned().collect();
         for id in ids {
             let assignment = assignments.get(&id).cloned().unwrap_or_default();
-            let answer = self.sync_response(assignment.clone());
+            let response = self.sync_response(assignment.clone());
             let Some(member) = self.members.get_mut(&id) else { continue };
             member.assignment = assignment;
             if let Some(request) = member.syncing.take() {
-                out.reply(request, answer);
+                out.reply(request, response);
                 member.renew(clock);
             }
         }

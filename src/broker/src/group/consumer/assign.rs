@@ -1,12 +1,12 @@
 //! Computes the target assignment for a group epoch from the members' subscriptions (`TargetAssignmentBuilder`).
 
 use super::{
-    super::assignor::{self, BUILT_IN, Candidate, GroupSpec},
+    super::assignor::{self, BUILT_IN, GroupSpec, MemberSubscription},
     ConsumerRecord,
-    step::Step,
+    step::GroupUpdate,
 };
 
-impl Step<'_> {
+impl GroupUpdate<'_> {
     /// Computes a new target assignment if the group epoch has advanced and `group.consumer.assignment.interval.ms` has
     /// elapsed.
     pub(super) fn maybe_assign(&mut self) {
@@ -37,8 +37,16 @@ impl Step<'_> {
         for (id, member) in &self.members {
             let topics = self.topics_of(&member.subscription, lookup);
             spec.counts.extend(topics.iter().map(|topic| (*topic, lookup.partition_count(*topic))));
-            let (instance_id, had) = (member.subscription.instance_id.clone(), self.target.members.get(id).cloned());
-            spec.members.insert(id.clone(), Candidate { instance_id, topics, had: had.unwrap_or_default() });
+            let (instance_id, previous_assignment) =
+                (member.subscription.instance_id.clone(), self.target.members.get(id).cloned());
+            spec.members.insert(
+                id.clone(),
+                MemberSubscription {
+                    instance_id,
+                    topics,
+                    previous_assignment: previous_assignment.unwrap_or_default(),
+                },
+            );
         }
         spec
     }

@@ -4,17 +4,17 @@
 
 use super::{
     super::{
-        CLIENT_HOST, Decision, GroupCoordinator, RequestContext, RequestError, StepContext,
+        CLIENT_HOST, Decision, GroupCoordinator, RequestContext, RequestError, UpdateContext,
         classic::{MEMBER_ID_REQUIRED_VERSION, join_error, sync_error},
-        consumer_protocol::{self, PROTOCOL_TYPE, Subscribed},
+        consumer_protocol::{self, PROTOCOL_TYPE, ProtocolSubscription},
         decision::Outcome,
         kinds::Group,
         partitions::Partitions,
-        timers::{Due, TimerChange},
+        timers::{TimerChange, TimerKind},
     },
     ConsumerGroup, ConsumerMember,
     record::{ClassicMetadata, MemberState, Subscription},
-    step::Step,
+    step::GroupUpdate,
 };
 use ottla_wire::{
     ErrorCode, ResponseKind, Uuid, java,
@@ -32,19 +32,19 @@ impl GroupCoordinator {
         &mut self,
         ctx: &mut RequestContext<'_>,
         group_id: &str,
-        work: impl FnOnce(&mut Step<'_>, &mut RequestContext<'_>, i32) -> Result<T, RequestError>,
+        work: impl FnOnce(&mut GroupUpdate<'_>, &mut RequestContext<'_>, i32) -> Result<T, RequestError>,
     ) -> Result<(Outcome, T), RequestError> {
         let partition = self.partition_for(group_id);
-        let env = StepContext { clock: ctx.clock(), topics: ctx.topics, config: &self.config };
+        let env = UpdateContext { clock: ctx.clock(), topics: ctx.topics, config: &self.config };
         let shard = self.shards.get_mut(&partition).ok_or(ErrorCode::NotCoordinator)?;
         let Some(Group::Consumer(group)) = shard.groups.get(group_id) else {
             return Err(ErrorCode::UnknownMemberId.into());
         };
-        let mut step = Step::for_group(env, group);
-        let answer = work(&mut step, ctx, partition)?;
-        let (out, timers) = step.finish();
+        let mut update = GroupUpdate::for_group(env, group);
+        let response = work(&mut update, ctx, partition)?;
+        let (out, timers) = update.finish();
         timers.into_iter().for_each(|change| shard.timers.apply(group_id, change, ctx.now));
-        Ok((out, answer))
+        Ok((out, response))
     }
 
     fn with_response(
@@ -52,9 +52,9 @@ impl GroupCoordinator {
         group_id: &str,
         ctx: &RequestContext<'_>,
         mut out: Outcome,
-        answer: ResponseKind,
+        response: ResponseKind,
     ) -> Vec<Decision> {
-        out.reply(ctx.id, answer);
+        out.reply(ctx.id, response);
         out.decision(self.partition_for(group_id)).into_iter().collect()
     }
 
@@ -63,10 +63,10 @@ impl GroupCoordinator {
         mut ctx: RequestContext<'_>,
         r: &JoinGroupRequest,
     ) -> Vec<Decision> {
-        let done = self.with_consumer_group(&mut ctx, &r.group_id, |step, ctx, partition| step.join(ctx, partition, r));
-        let (out, answer) =
-            done.unwrap_or_else(|refusal| (Outcome::default(), join_error(refusal.error, &r.member_id)));
-        self.with_response(&r.group_id, &ctx, out, answer)
+        let result =
+            self.with_consumer_group(&mut ctx, &r.group_id, |update, ctx, partition| update.join(ctx, partition, r));
+        let (out, response) = result.unwrap_or_else(|err| (Outcome::default(), join_error(err.error, &r.member_id)));
+        self.with_response(&r.group_id, &ctx, out, response)
     }
 
     pub(in crate::group) fn sync_consumer_group(
@@ -74,9 +74,9 @@ impl GroupCoordinator {
         ctx: &mut RequestContext<'_>,
         r: &SyncGroupRequest,
     ) -> Vec<Decision> {
-        let done = self.with_consumer_group(ctx, &r.group_id, |step, _, _| step.sync(r));
-        let (out, answer) = done.unwrap_or_else(|refusal| (Outcome::default(), sync_error(refusal.error)));
-        self.with_response(&r.group_id, ctx, out, answer)
+        let result = self.with_consumer_group(ctx, &r.group_id, |update, _, _| update.sync(r));
+        let (out, response) = result.unwrap_or_else(|err| (Outcome::default(), sync_error(err.error)));
+        self.with_response(&r.group_id, ctx, out, response)
     }
 
     /// Handles a classic Heartbeat and returns its error code.
@@ -85,8 +85,8 @@ impl GroupCoordinator {
         ctx: &mut RequestContext<'_>,
         r: &HeartbeatRequest,
     ) -> ErrorCode {
-        let done = self.with_consumer_group(ctx, &r.group_id, |step, _, _| step.classic_heartbeat(r));
-        done.map_or_else(|refusal| refusal.error, |(_, error)| error)
+        let result = self.with_consumer_group(ctx, &r.group_id, |update, _, _| update.classic_heartbeat(r));
+        result.map_or_else(|err| err.error, |(_, error)| error)
     }
 
     /// Removes the leaving members and returns a result for each.
@@ -97,39 +97,39 @@ impl GroupCoordinator {
         leaving: &[MemberIdentity],
         out: &mut Outcome,
     ) -> Vec<Result<(), ErrorCode>> {
-        let done = self.with_consumer_group(ctx, group_id, |step, _, partition| {
+        let result = self.with_consumer_group(ctx, group_id, |update, _, partition| {
             let found: Vec<Result<String, ErrorCode>> =
-                leaving.iter().map(|identity| step.leaving_member_id(identity)).collect();
+                leaving.iter().map(|identity| update.leaving_member_id(identity)).collect();
             let ids: BTreeSet<String> = found.iter().flatten().cloned().collect();
-            step.fence(partition, &Vec::from_iter(ids));
+            update.fence(partition, &Vec::from_iter(ids));
             Ok(found.into_iter().map(|id| id.map(drop)).collect())
         });
-        match done {
-            Ok((done, results)) => {
-                *out = done;
+        match result {
+            Ok((result, results)) => {
+                *out = result;
                 results
             }
-            Err(refusal) => leaving.iter().map(|_| Err(refusal.error)).collect(),
+            Err(err) => leaving.iter().map(|_| Err(err.error)).collect(),
         }
     }
 }
 
 impl ConsumerGroup {
     /// Whether all classic members support one of the request's protocols (`supportsClassicProtocols`).
-    fn fits(&self, r: &JoinGroupRequest) -> bool {
-        let knows = |member: &ConsumerMember, name: &str| {
+    fn supports_protocols(&self, r: &JoinGroupRequest) -> bool {
+        let supports = |member: &ConsumerMember, name: &str| {
             member
                 .subscription
                 .classic
                 .as_ref()
                 .is_none_or(|classic| classic.protocols.iter().any(|(known, _)| known == name))
         };
-        let is_common = |name: &str| self.members.values().all(|member| knows(member, name));
+        let is_common = |name: &str| self.members.values().all(|member| supports(member, name));
         &*r.protocol_type == PROTOCOL_TYPE && r.protocols.iter().any(|protocol| is_common(&protocol.name))
     }
 }
 
-impl Step<'_> {
+impl GroupUpdate<'_> {
     fn join(
         &mut self,
         ctx: &mut RequestContext<'_>,
@@ -137,7 +137,7 @@ impl Step<'_> {
         r: &JoinGroupRequest,
     ) -> Result<ResponseKind, RequestError> {
         let policy = self.env.config.consumer.migration;
-        if (!policy.upgrades && !policy.downgrades) || !self.fits(r) {
+        if (!policy.upgrades && !policy.downgrades) || !self.supports_protocols(r) {
             return Err(ErrorCode::InconsistentGroupProtocol.into());
         }
         let is_unknown = r.member_id.is_empty();
@@ -149,13 +149,13 @@ impl Step<'_> {
         if is_unknown && r.group_instance_id.is_none() && ctx.version >= MEMBER_ID_REQUIRED_VERSION {
             return Ok(join_error(ErrorCode::MemberIdRequired, &id));
         }
-        let decoded = r.protocols.first().map(|protocol| Subscribed::read(&protocol.metadata));
+        let decoded = r.protocols.first().map(|protocol| ProtocolSubscription::read(&protocol.metadata));
         let decoded = decoded.and_then(Result::ok).ok_or(ErrorCode::UnknownServerError)?;
         let replaces_consumer = self.replace_static_member(&id, r.group_instance_id.as_deref(), is_unknown)?;
         let old = self.members.get(&id).map(|m| m.subscription.clone()).unwrap_or_default();
-        let new = joined(&old, ctx.client_id, r, &decoded);
+        let new = classic_subscription(&old, ctx.client_id, r, &decoded);
         let (resubscribed, _) = self.subscribe(&id, &old, new)?;
-        self.refresh(resubscribed);
+        self.maybe_bump_epoch(resubscribed);
         let owned = self.ids(&decoded.owned);
         if replaces_consumer && self.may_downgrade() {
             let rebalances = self.target.epoch < self.epoch;
@@ -166,9 +166,9 @@ impl Step<'_> {
         } else {
             self.maybe_assign();
             self.reconcile(&id, Some(&owned), resubscribed);
-            self.timers.push(TimerChange::Cancel(id.clone(), Due::Join));
+            self.timers.push(TimerChange::Cancel(id.clone(), TimerKind::Join));
             self.renew_session(&id);
-            self.start(&id, Due::Sync, r.rebalance_timeout_ms);
+            self.start(&id, TimerKind::Sync, r.rebalance_timeout_ms);
         }
         let protocol = r.protocols.first().map(|protocol| protocol.name.clone());
         let epoch = self.members.get(&id).map_or(0, |m| m.current.epoch);
@@ -196,8 +196,9 @@ impl Step<'_> {
     }
 
     fn ids(&self, named: &[(String, Vec<i32>)]) -> Partitions {
-        let row =
-            |(name, all): &(String, Vec<i32>)| Some((self.env.topics.topic_id(name)?, all.iter().copied().collect()));
+        let row = |(name, partitions): &(String, Vec<i32>)| {
+            Some((self.env.topics.topic_id(name)?, partitions.iter().copied().collect()))
+        };
         named.iter().filter_map(row).collect()
     }
 
@@ -215,13 +216,13 @@ impl Step<'_> {
 
     fn wait_for_join(&mut self, id: &str) {
         let timeout_ms = self.members.get(id).map_or(0, |m| m.subscription.rebalance_timeout_ms);
-        self.timers.push(TimerChange::StartIfNone(id.to_owned(), Due::Join, timeout_ms));
+        self.timers.push(TimerChange::StartIfNone(id.to_owned(), TimerKind::Join, timeout_ms));
     }
 
     fn sync(&mut self, r: &SyncGroupRequest) -> Result<ResponseKind, RequestError> {
         let member = self.classic_member(&r.member_id, r.group_instance_id.as_deref(), r.generation_id)?;
         let first = member.subscription.classic.as_ref().and_then(|classic| classic.protocols.first());
-        let differs = |theirs: Option<&str>, ours: Option<&str>| theirs.is_some() && theirs != ours;
+        let differs = |requested: Option<&str>, current: Option<&str>| requested.is_some() && requested != current;
         if differs(r.protocol_type.as_deref(), Some(PROTOCOL_TYPE))
             || differs(r.protocol_name.as_deref(), first.map(|(name, _)| name.as_str()))
         {
@@ -234,14 +235,18 @@ impl Step<'_> {
             self.wait_for_join(&id);
             return Ok(sync_error(ErrorCode::RebalanceInProgress));
         }
-        let assigned: Partitions =
-            member.current.assigned.iter().map(|(topic, all)| (*topic, all.keys().copied().collect())).collect();
+        let assigned: Partitions = member
+            .current
+            .assigned
+            .iter()
+            .map(|(topic, partitions)| (*topic, partitions.keys().copied().collect()))
+            .collect();
         let version = consumer_protocol::version(first.map(|(_, metadata)| metadata));
         let response = SyncGroupResponse::default()
             .with_protocol_type(r.protocol_type.clone())
             .with_protocol_name(r.protocol_name.clone())
             .with_assignment(consumer_protocol::write_assignment(version, &self.names(&assigned)));
-        self.timers.push(TimerChange::Cancel(r.member_id.to_string(), Due::Sync));
+        self.timers.push(TimerChange::Cancel(r.member_id.to_string(), TimerKind::Sync));
         self.renew_session(&r.member_id);
         Ok(ResponseKind::SyncGroup(response))
     }
@@ -251,7 +256,7 @@ impl Step<'_> {
         let must_join = member.current.epoch < self.target.epoch
             || member.current.state == MemberState::UnrevokedPartitions
             || (member.current.state == MemberState::UnreleasedPartitions
-                && !self.waits_for_others(&r.member_id, member));
+                && !self.has_unreleased_partitions(&r.member_id, member));
         self.renew_session(&r.member_id);
         if must_join {
             self.wait_for_join(&r.member_id);
@@ -260,13 +265,20 @@ impl Step<'_> {
     }
 
     /// Whether other members still own partitions in this member's target assignment (`waitingOnUnreleasedPartition`).
-    fn waits_for_others(&self, id: &str, member: &ConsumerMember) -> bool {
-        let wanted =
-            self.target.members.get(id).into_iter().flatten().flat_map(|(t, all)| all.iter().map(move |p| (*t, *p)));
+    fn has_unreleased_partitions(&self, id: &str, member: &ConsumerMember) -> bool {
+        let target_partitions = self
+            .target
+            .members
+            .get(id)
+            .into_iter()
+            .flatten()
+            .flat_map(|(t, partitions)| partitions.iter().map(move |p| (*t, *p)));
         let has = |topic: &Uuid, partition: &i32| {
-            member.current.assigned.get(topic).is_some_and(|all| all.contains_key(partition))
+            member.current.assigned.get(topic).is_some_and(|partitions| partitions.contains_key(partition))
         };
-        wanted.into_iter().any(|(topic, partition)| !has(&topic, &partition) && self.is_owned(topic, partition))
+        target_partitions
+            .into_iter()
+            .any(|(topic, partition)| !has(&topic, &partition) && self.is_owned(topic, partition))
     }
 
     /// Resolves a leaving member's ID. Admin clients identify a static member by its instance ID alone.
@@ -276,13 +288,18 @@ impl Step<'_> {
             instance.and_then(|instance| self.static_member(instance)).filter(|_| identity.member_id.is_empty());
         match holder {
             Some(holder) => Ok(holder.to_owned()),
-            None => self.validate_member(&identity.member_id, instance).map_err(|refusal| refusal.error),
+            None => self.validate_member(&identity.member_id, instance).map_err(|err| err.error),
         }
     }
 }
 
 /// A classic member's subscription after JoinGroup. It never has a regex.
-fn joined(old: &Subscription, client_id: &str, r: &JoinGroupRequest, decoded: &Subscribed) -> Subscription {
+fn classic_subscription(
+    old: &Subscription,
+    client_id: &str,
+    r: &JoinGroupRequest,
+    decoded: &ProtocolSubscription,
+) -> Subscription {
     let protocols = r.protocols.iter().map(|p| (p.name.to_string(), p.metadata.clone())).collect();
     Subscription {
         instance_id: r.group_instance_id.as_ref().map(|id| id.to_string()).or_else(|| old.instance_id.clone()),

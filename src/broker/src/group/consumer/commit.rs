@@ -15,22 +15,27 @@ pub(crate) enum CommitCheck {
     /// The request has a stale epoch, so only partitions owned since that epoch are allowed.
     Since {
         epoch: i32,
-        had: Vec<Owned>,
+        previous_assignment: Vec<Owned>,
         error: ErrorCode,
     },
 }
 
 impl CommitCheck {
     pub(crate) fn allows(&self, topic: Uuid, partition: i32) -> Result<(), ErrorCode> {
-        let CommitCheck::Since { epoch, had, error } = self else { return Ok(()) };
-        let since = had.iter().find_map(|owned| owned.get(&topic)?.get(&partition));
+        let CommitCheck::Since { epoch, previous_assignment, error } = self else { return Ok(()) };
+        let since = previous_assignment.iter().find_map(|owned| owned.get(&topic)?.get(&partition));
         if since.is_some_and(|since| since <= epoch) { Ok(()) } else { Err(*error) }
     }
 }
 
 impl ConsumerGroup {
     /// Validates an offset commit. Admin clients and manually assigned consumers send a negative epoch.
-    pub(in crate::group) fn may_commit(&self, id: &str, epoch: i32, version: i16) -> Result<CommitCheck, ErrorCode> {
+    pub(in crate::group) fn validate_commit(
+        &self,
+        id: &str,
+        epoch: i32,
+        version: i16,
+    ) -> Result<CommitCheck, ErrorCode> {
         if epoch < 0 && self.members.is_empty() {
             return Ok(CommitCheck::All);
         }
@@ -44,13 +49,13 @@ impl ConsumerGroup {
         } else if epoch > member.current.epoch {
             Err(error)
         } else {
-            let had = vec![member.current.assigned.clone(), member.current.revoking.clone()];
-            Ok(CommitCheck::Since { epoch, had, error })
+            let previous_assignment = vec![member.current.assigned.clone(), member.current.revoking.clone()];
+            Ok(CommitCheck::Since { epoch, previous_assignment, error })
         }
     }
 
     /// Validates the member ID and epoch of an OffsetFetch.
-    pub(in crate::group) fn may_fetch(&self, id: &str, epoch: i32) -> Result<(), ErrorCode> {
+    pub(in crate::group) fn validate_fetch(&self, id: &str, epoch: i32) -> Result<(), ErrorCode> {
         let member = self.members.get(id).ok_or(ErrorCode::UnknownMemberId)?;
         match member.current.epoch == epoch {
             true => Ok(()),

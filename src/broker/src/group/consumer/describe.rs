@@ -18,30 +18,32 @@ use std::collections::BTreeMap;
 impl ConsumerMember {
     /// The member's assigned partitions plus those pending revocation.
     fn owned(&self) -> Partitions {
-        let mut all = Partitions::new();
-        let places = |owned: &Owned| -> Vec<(Uuid, i32)> {
+        let mut by_topic = Partitions::new();
+        let topic_partitions = |owned: &Owned| -> Vec<(Uuid, i32)> {
             owned.iter().flat_map(|(topic, partitions)| partitions.keys().map(move |p| (*topic, *p))).collect()
         };
-        for (topic, partition) in places(&self.current.assigned).into_iter().chain(places(&self.current.revoking)) {
-            all.entry(topic).or_default().insert(partition);
+        for (topic, partition) in
+            topic_partitions(&self.current.assigned).into_iter().chain(topic_partitions(&self.current.revoking))
+        {
+            by_topic.entry(topic).or_default().insert(partition);
         }
-        all
+        by_topic
     }
 }
 
-fn assignment(all: &Partitions, topics: &dyn TopicLookup) -> Assignment {
+fn assignment(by_topic: &Partitions, topics: &dyn TopicLookup) -> Assignment {
     let row = |(id, partitions): (&Uuid, &std::collections::BTreeSet<i32>)| {
         let row = TopicPartitions::default().with_topic_id(*id).with_partitions(partitions.iter().copied().collect());
         topics.topic_name(*id).map(|name| row.with_topic_name(topic_name(&name)))
     };
-    Assignment::default().with_topic_partitions(all.iter().filter_map(row).collect())
+    Assignment::default().with_topic_partitions(by_topic.iter().filter_map(row).collect())
 }
 
-fn named(all: &Partitions, topics: &dyn TopicLookup) -> BTreeMap<String, Vec<i32>> {
+fn named(by_topic: &Partitions, topics: &dyn TopicLookup) -> BTreeMap<String, Vec<i32>> {
     let row = |(id, partitions): (&Uuid, &std::collections::BTreeSet<i32>)| {
         topics.topic_name(*id).map(|name| (name, partitions.iter().copied().collect()))
     };
-    all.iter().filter_map(row).collect()
+    by_topic.iter().filter_map(row).collect()
 }
 
 impl ConsumerGroup {

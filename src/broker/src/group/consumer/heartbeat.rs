@@ -3,13 +3,13 @@
 
 use super::{
     super::{
-        CLIENT_HOST, Decision, GroupCoordinator, RequestContext, RequestError, StepContext, decision::Outcome,
+        CLIENT_HOST, Decision, GroupCoordinator, RequestContext, RequestError, UpdateContext, decision::Outcome,
         kinds::Group, partitions::Partitions, record::GroupRecord,
     },
     ConsumerMember, LEAVE_EPOCH, STATIC_LEAVE_EPOCH,
     patterns::PatternChange,
     record::{Owned, Subscription},
-    step::Step,
+    step::GroupUpdate,
 };
 use ottla_wire::{
     ErrorCode, ResponseKind, Uuid, java,
@@ -31,45 +31,49 @@ impl GroupCoordinator {
         r: &ConsumerGroupHeartbeatRequest,
     ) -> Vec<Decision> {
         let partition = self.partition_for(&r.group_id);
-        let done = check_request(ctx.version, r, &self.config.consumer.assignors)
-            .and_then(|()| self.take_heartbeat(ctx, partition, r));
-        let (mut out, response) = done.unwrap_or_else(|refusal| {
+        let result = check_request(ctx.version, r, &self.config.consumer.assignors)
+            .and_then(|()| self.try_consumer_heartbeat(ctx, partition, r));
+        let (mut out, response) = result.unwrap_or_else(|err| {
             let response = ConsumerGroupHeartbeatResponse::default()
-                .with_error_code(refusal.error.code())
-                .with_error_message(refusal.message());
+                .with_error_code(err.error.code())
+                .with_error_message(err.message());
             (Outcome::default(), response)
         });
         out.reply(ctx.id, ResponseKind::ConsumerGroupHeartbeat(response));
         out.decision(partition).into_iter().collect()
     }
 
-    fn take_heartbeat(
+    fn try_consumer_heartbeat(
         &mut self,
         ctx: &mut RequestContext<'_>,
         partition: i32,
         r: &ConsumerGroupHeartbeatRequest,
     ) -> Result<(Outcome, ConsumerGroupHeartbeatResponse), RequestError> {
-        let env = StepContext { clock: ctx.clock(), topics: ctx.topics, config: &self.config };
+        let env = UpdateContext { clock: ctx.clock(), topics: ctx.topics, config: &self.config };
         let shard = self.shards.get_mut(&partition).ok_or(ErrorCode::NotCoordinator)?;
         let is_joining = r.member_epoch == 0;
-        let is_busy = shard.timers.resolves_patterns(&r.group_id);
+        let is_scheduled = shard.timers.is_regex_refresh_scheduled(&r.group_id);
         let waiting = if is_joining { shard.prepare_upgrade(&r.group_id, env)? } else { Vec::new() };
-        let mut step = match shard.groups.get(&*r.group_id.0) {
-            Some(Group::Consumer(group)) => Step::for_group(env, group),
+        let mut update = match shard.groups.get(&*r.group_id.0) {
+            Some(Group::Consumer(group)) => GroupUpdate::for_group(env, group),
             Some(Group::Classic(group)) if is_joining && group.is_empty() => {
                 let before = vec![GroupRecord::Classic { group: group.id.clone(), value: None }];
-                Step::first(env, &r.group_id, before)
+                GroupUpdate::first(env, &r.group_id, before)
             }
-            Some(Group::Classic(group)) if is_joining => Step::upgraded(env, group)?,
-            None if is_joining => Step::first(env, &r.group_id, Vec::new()),
+            Some(Group::Classic(group)) if is_joining => GroupUpdate::upgraded(env, group)?,
+            None if is_joining => GroupUpdate::first(env, &r.group_id, Vec::new()),
             Some(_) => return Err(not_found(format!("Group {} is not a consumer group.", &*r.group_id.0))),
             None if r.member_epoch > 0 => {
                 return Err(not_found(format!("Consumer group {} not found.", &*r.group_id.0)));
             }
             None => return Err(not_found(format!("Group {} not found.", &*r.group_id.0))),
         };
-        let response = if r.member_epoch < 0 { step.handle_leave(partition, r)? } else { step.beat(ctx, is_busy, r)? };
-        let (mut out, timers) = step.finish();
+        let response = if r.member_epoch < 0 {
+            update.handle_leave(partition, r)?
+        } else {
+            update.handle_heartbeat(ctx, is_scheduled, r)?
+        };
+        let (mut out, timers) = update.finish();
         out.replies.extend(waiting);
         timers.into_iter().for_each(|change| shard.timers.apply(&r.group_id, change, ctx.now));
         Ok((out, response))
@@ -95,7 +99,7 @@ fn check_request(version: i16, r: &ConsumerGroupHeartbeatRequest, assignors: &[S
     }
     match r.member_epoch {
         0 if r.rebalance_timeout_ms == -1 => return invalid("RebalanceTimeoutMs must be provided in first request."),
-        0 if r.topic_partitions.as_ref().is_none_or(|all| !all.is_empty()) => {
+        0 if r.topic_partitions.as_ref().is_none_or(|partitions| !partitions.is_empty()) => {
             return invalid("TopicPartitions must be empty when (re-)joining.");
         }
         0 if r.subscribed_topic_names.is_none() && r.subscribed_topic_regex.is_none() => {
@@ -121,11 +125,11 @@ fn owned(r: &ConsumerGroupHeartbeatRequest) -> Option<Partitions> {
     Some(topics.iter().map(|t| (t.topic_id, t.partitions.iter().copied().collect())).collect())
 }
 
-impl Step<'_> {
-    fn beat(
+impl GroupUpdate<'_> {
+    fn handle_heartbeat(
         &mut self,
         ctx: &mut RequestContext<'_>,
-        is_busy: bool,
+        is_scheduled: bool,
         r: &ConsumerGroupHeartbeatRequest,
     ) -> Result<ConsumerGroupHeartbeatResponse, RequestError> {
         self.check_capacity(&r.member_id)?;
@@ -134,12 +138,12 @@ impl Step<'_> {
             false => r.member_id.to_string(),
         };
         let owned = owned(r);
-        self.admit(&id, r, owned.as_ref())?;
-        let before = self.members.get(&id).cloned().unwrap_or_else(ConsumerMember::newcomer);
-        let subscription = renewed(&before.subscription, ctx.client_id, r);
+        self.validate_sender(&id, r, owned.as_ref())?;
+        let before = self.members.get(&id).cloned().unwrap_or_else(ConsumerMember::new_member);
+        let subscription = updated_subscription(&before.subscription, ctx.client_id, r);
         let (resubscribed, bumps) = self.subscribe(&id, &before.subscription, subscription)?;
-        self.maybe_refresh_patterns(is_busy);
-        self.refresh(bumps);
+        self.maybe_refresh_patterns(is_scheduled);
+        self.maybe_bump_epoch(bumps);
         self.maybe_assign();
         self.reconcile(&id, owned.as_ref(), resubscribed);
         self.renew_session(&id);
@@ -172,7 +176,7 @@ impl Step<'_> {
     }
 
     /// Checks that the sender is a member or may join (`getOrMaybeSubscribe…ConsumerGroupMember`).
-    fn admit(
+    fn validate_sender(
         &mut self,
         id: &str,
         r: &ConsumerGroupHeartbeatRequest,
@@ -209,7 +213,7 @@ impl Step<'_> {
         let Some(member) = self.members.get(id) else { return Err(self.unknown_member(id)) };
         let current = &member.current;
         let is_retry =
-            epoch == current.previous_epoch && owned.is_some_and(|owned| is_within(owned, &current.assigned));
+            epoch == current.previous_epoch && owned.is_some_and(|owned| is_subset(owned, &current.assigned));
         if epoch == current.epoch || (epoch < current.epoch && is_retry) {
             return Ok(());
         }
@@ -239,7 +243,7 @@ impl Step<'_> {
 }
 
 /// The subscription after a heartbeat. Omitted fields keep their values.
-fn renewed(old: &Subscription, client_id: &str, r: &ConsumerGroupHeartbeatRequest) -> Subscription {
+fn updated_subscription(old: &Subscription, client_id: &str, r: &ConsumerGroupHeartbeatRequest) -> Subscription {
     let text = |new: Option<&str>, old: &Option<String>| new.map(str::to_owned).or_else(|| old.clone());
     let topics = r.subscribed_topic_names.as_ref().map(|names| names.iter().map(|name| name.to_string()).collect());
     Subscription {
@@ -258,9 +262,10 @@ fn renewed(old: &Subscription, client_id: &str, r: &ConsumerGroupHeartbeatReques
     }
 }
 
-fn is_within(owned: &Partitions, assigned: &Owned) -> bool {
-    let is_there = |topic: &Uuid, partition: &i32| assigned.get(topic).is_some_and(|all| all.contains_key(partition));
-    owned.iter().all(|(topic, partitions)| partitions.iter().all(|partition| is_there(topic, partition)))
+fn is_subset(owned: &Partitions, assigned: &Owned) -> bool {
+    let is_present =
+        |topic: &Uuid, partition: &i32| assigned.get(topic).is_some_and(|by_topic| by_topic.contains_key(partition));
+    owned.iter().all(|(topic, partitions)| partitions.iter().all(|partition| is_present(topic, partition)))
 }
 
 fn assignment(assigned: &Owned) -> Assignment {

@@ -3,11 +3,11 @@
 use super::{
     super::{
         RequestError,
-        timers::{Due, TimerChange},
+        timers::{TimerChange, TimerKind},
     },
     ConsumerRecord, STATIC_LEAVE_EPOCH,
     record::{CurrentAssignment, MemberState, Owned},
-    step::Step,
+    step::GroupUpdate,
 };
 use ottla_fact::MissedDeadline;
 use ottla_wire::{
@@ -16,7 +16,7 @@ use ottla_wire::{
     str_bytes,
 };
 
-impl Step<'_> {
+impl GroupUpdate<'_> {
     /// Handles a leave heartbeat. A static member may leave temporarily.
     pub(super) fn handle_leave(
         &mut self,
@@ -104,9 +104,9 @@ impl Step<'_> {
             return self.downgrade(partition, true);
         }
         let patterns = self.patterns();
-        let unread: Vec<String> = self.regexes.keys().filter(|pattern| !patterns.contains(*pattern)).cloned().collect();
-        unread.into_iter().for_each(|pattern| self.write(ConsumerRecord::Regex(pattern, None)));
-        self.refresh(true);
+        let unused: Vec<String> = self.regexes.keys().filter(|pattern| !patterns.contains(*pattern)).cloned().collect();
+        unused.into_iter().for_each(|pattern| self.write(ConsumerRecord::Regex(pattern, None)));
+        self.maybe_bump_epoch(true);
     }
 
     /// Starts the members' timers after the group is loaded.
@@ -117,25 +117,25 @@ impl Step<'_> {
             let member = self.members.get(&id).filter(|m| m.current.state == MemberState::UnrevokedPartitions);
             let wait = member.map(|m| (m.current.epoch, m.subscription.rebalance_timeout_ms));
             if let Some((epoch, timeout_ms)) = wait {
-                self.start(&id, Due::Rebalance { epoch }, timeout_ms);
+                self.start(&id, TimerKind::Rebalance { epoch }, timeout_ms);
             }
         }
     }
 
     /// Handles an expired timer: resolves regexes, or fences the member.
-    pub(in crate::group) fn on_timeout(&mut self, partition: i32, id: &str, due: Due) {
+    pub(in crate::group) fn on_timeout(&mut self, partition: i32, id: &str, due: TimerKind) {
         match due {
-            Due::Patterns => self.resolve_patterns(),
+            TimerKind::Patterns => self.resolve_patterns(),
             // The member has already left that epoch.
-            Due::Rebalance { epoch } if self.members.get(id).is_none_or(|m| m.current.epoch != epoch) => {}
+            TimerKind::Rebalance { epoch } if self.members.get(id).is_none_or(|m| m.current.epoch != epoch) => {}
             _ => {
                 let Some(member) = self.members.get(id) else { return };
                 let (missed, allowed_ms) = match due {
-                    Due::Session => (MissedDeadline::Heartbeat, self.session_timeout_ms(id)),
+                    TimerKind::Session => (MissedDeadline::Heartbeat, self.session_timeout_ms(id)),
                     _ => (MissedDeadline::Rebalance, member.subscription.rebalance_timeout_ms),
                 };
                 let reason = match due {
-                    Due::Session => "the member session expired".to_owned(),
+                    TimerKind::Session => "the member session expired".to_owned(),
                     _ => format!("it failed to transition from epoch {} within {allowed_ms}ms", member.current.epoch),
                 };
                 self.log(&format!("Member {id} fenced from the group because {reason}."));

@@ -2,7 +2,7 @@
 
 use super::{
     super::{
-        RequestError, StepContext,
+        RequestError, UpdateContext,
         classic::{ClassicGroup, Member},
         config::GroupConfig,
         consumer_protocol,
@@ -11,14 +11,14 @@ use super::{
     },
     ConsumerRecord,
     record::{ClassicMetadata, CurrentAssignment, MemberState, Owned, StoredEpoch, Subscription},
-    step::Step,
+    step::GroupUpdate,
 };
 use bytes::Bytes;
 use ottla_wire::{ErrorCode, Uuid};
 use std::collections::{BTreeMap, BTreeSet};
 
-fn upgrade_error(group: &str, why: &str) -> RequestError {
-    let text = format!("Cannot upgrade classic group {group} to consumer group because {why}.");
+fn upgrade_error(group: &str, reason: &str) -> RequestError {
+    let text = format!("Cannot upgrade classic group {group} to consumer group because {reason}.");
     RequestError::new(ErrorCode::GroupIdNotFound, text)
 }
 
@@ -36,25 +36,26 @@ pub(in crate::group) fn check_upgrade(group: &ClassicGroup, config: &GroupConfig
 }
 
 /// Converts a classic member's subscription and assignment for a consumer group.
-fn converted(
+fn convert_member(
     group: &ClassicGroup,
     member: &Member,
-    env: StepContext<'_>,
+    env: UpdateContext<'_>,
 ) -> Result<(Subscription, Partitions), RequestError> {
     let malformed = |_| upgrade_error(&group.id, "the embedded consumer protocol is malformed");
-    let details =
-        consumer_protocol::Subscribed::read(&member.metadata(group.protocol.as_deref())).map_err(malformed)?;
+    let details = consumer_protocol::ProtocolSubscription::read(&member.metadata(group.protocol.as_deref()))
+        .map_err(malformed)?;
     let (assignment, user_data) = match member.assignment.is_empty() {
         true => Default::default(),
         false => consumer_protocol::read_assignment(&member.assignment).map_err(malformed)?,
     };
     if !user_data.is_empty() {
-        let why = "an unsupported custom assignor is in use. Please refer to the documentation or switch to a default assignor \
+        let reason = "an unsupported custom assignor is in use. Please refer to the documentation or switch to a default assignor \
                    before re-attempting the upgrade";
-        return Err(upgrade_error(&group.id, why));
+        return Err(upgrade_error(&group.id, reason));
     }
-    let known = assignment.into_iter().filter_map(|(name, all)| Some((env.topics.topic_id(&name)?, all)));
-    let had: Partitions = known.map(|(topic, all)| (topic, all.into_iter().collect::<BTreeSet<i32>>())).collect();
+    let known = assignment.into_iter().filter_map(|(name, partitions)| Some((env.topics.topic_id(&name)?, partitions)));
+    let previous_assignment: Partitions =
+        known.map(|(topic, partitions)| (topic, partitions.into_iter().collect::<BTreeSet<i32>>())).collect();
     let subscription = Subscription {
         instance_id: member.instance_id.clone(),
         rack_id: details.rack_id,
@@ -69,45 +70,46 @@ fn converted(
             protocols: member.protocols.clone(),
         }),
     };
-    Ok((subscription, had.into_iter().filter(|(_, all)| !all.is_empty()).collect()))
+    Ok((subscription, previous_assignment.into_iter().filter(|(_, partitions)| !partitions.is_empty()).collect()))
 }
 
 /// Gives every partition the same assignment epoch.
-fn with_epoch(had: &Partitions, epoch: i32) -> Owned {
-    let row =
-        |(topic, all): (&Uuid, &BTreeSet<i32>)| (*topic, all.iter().map(|partition| (*partition, epoch)).collect());
-    had.iter().map(row).collect()
+fn with_epoch(previous_assignment: &Partitions, epoch: i32) -> Owned {
+    let row = |(topic, partitions): (&Uuid, &BTreeSet<i32>)| {
+        (*topic, partitions.iter().map(|partition| (*partition, epoch)).collect())
+    };
+    previous_assignment.iter().map(row).collect()
 }
 
-impl<'a> Step<'a> {
+impl<'a> GroupUpdate<'a> {
     /// Converts a non-empty classic group into a consumer group. Its members keep their assignments.
-    pub(super) fn upgraded(env: StepContext<'a>, group: &ClassicGroup) -> Result<Step<'a>, RequestError> {
+    pub(super) fn upgraded(env: UpdateContext<'a>, group: &ClassicGroup) -> Result<GroupUpdate<'a>, RequestError> {
         let epoch = group.generation;
         let mut members = BTreeMap::new();
         for (id, member) in &group.members {
-            members.insert(id.clone(), converted(group, member, env)?);
+            members.insert(id.clone(), convert_member(group, member, env)?);
         }
         let before = vec![GroupRecord::Classic { group: group.id.clone(), value: None }];
-        let mut step = Step::first(env, &group.id, before);
+        let mut update = GroupUpdate::first(env, &group.id, before);
         for (id, (subscription, _)) in &members {
-            step.write(ConsumerRecord::Member(id.clone(), Some(subscription.clone())));
+            update.write(ConsumerRecord::Member(id.clone(), Some(subscription.clone())));
         }
-        step.write(ConsumerRecord::Group(Some(StoredEpoch { epoch, metadata_hash: step.current_hash() })));
-        for (id, (_, had)) in &members {
-            step.write(ConsumerRecord::Target(id.clone(), Some(had.clone())));
+        update.write(ConsumerRecord::Group(Some(StoredEpoch { epoch, metadata_hash: update.current_hash() })));
+        for (id, (_, previous_assignment)) in &members {
+            update.write(ConsumerRecord::Target(id.clone(), Some(previous_assignment.clone())));
         }
-        step.write(ConsumerRecord::TargetEpoch(Some((epoch, 0))));
-        for (id, (_, had)) in &members {
-            let (state, assigned) = (MemberState::Stable, with_epoch(had, epoch));
+        update.write(ConsumerRecord::TargetEpoch(Some((epoch, 0))));
+        for (id, (_, previous_assignment)) in &members {
+            let (state, assigned) = (MemberState::Stable, with_epoch(previous_assignment, epoch));
             let current = CurrentAssignment { epoch, previous_epoch: epoch, state, assigned, revoking: Owned::new() };
-            step.write(ConsumerRecord::Current(id.clone(), Some(current)));
-            step.renew_session(id);
+            update.write(ConsumerRecord::Current(id.clone(), Some(current)));
+            update.renew_session(id);
         }
-        Ok(step)
+        Ok(update)
     }
 }
 
-impl Step<'_> {
+impl GroupUpdate<'_> {
     /// Whether only classic members remain and the configuration allows a downgrade (`validateOnlineDowngrade…`).
     pub(super) fn may_downgrade(&self) -> bool {
         let config = self.env.config;
@@ -145,10 +147,10 @@ impl Step<'_> {
     }
 
     /// Resolves topic IDs to names, skipping deleted topics.
-    pub(super) fn names(&self, all: &Partitions) -> Vec<(String, Vec<i32>)> {
+    pub(super) fn names(&self, by_topic: &Partitions) -> Vec<(String, Vec<i32>)> {
         let row = |(topic, partitions): (&Uuid, &BTreeSet<i32>)| {
             Some((self.env.topics.topic_name(*topic)?, partitions.iter().copied().collect()))
         };
-        all.iter().filter_map(row).collect()
+        by_topic.iter().filter_map(row).collect()
     }
 }

@@ -55,7 +55,7 @@ pub(crate) struct ConsumerMember {
 
 impl ConsumerMember {
     /// A new member with no previous epoch.
-    fn newcomer() -> ConsumerMember {
+    fn new_member() -> ConsumerMember {
         let current = CurrentAssignment { previous_epoch: -1, ..CurrentAssignment::default() };
         ConsumerMember { current, ..ConsumerMember::default() }
     }
@@ -165,8 +165,9 @@ impl ConsumerGroup {
 
     /// The id of the static member of this instance.
     pub(crate) fn static_member(&self, instance_id: &str) -> Option<&str> {
-        let of = |(_, m): &(&String, &ConsumerMember)| m.subscription.instance_id.as_deref() == Some(instance_id);
-        self.members.iter().find(of).map(|(id, _)| id.as_str())
+        let has_instance =
+            |(_, m): &(&String, &ConsumerMember)| m.subscription.instance_id.as_deref() == Some(instance_id);
+        self.members.iter().find(has_instance).map(|(id, _)| id.as_str())
     }
 
     /// Whether any member owns the partition, including pending revocations.

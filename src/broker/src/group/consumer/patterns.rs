@@ -4,11 +4,11 @@
 use super::{
     super::{
         RequestError,
-        timers::{Due, TimerChange},
+        timers::{TimerChange, TimerKind},
     },
     ConsumerRecord,
     record::Resolved,
-    step::Step,
+    step::GroupUpdate,
 };
 use ottla_wire::{ErrorCode, java};
 use regex::Regex;
@@ -28,15 +28,15 @@ pub(super) enum PatternChange {
 
 /// Compiles a regex that must match the whole topic name. Errors use RE2/J's wording.
 fn compile(pattern: &str) -> Result<Regex, RequestError> {
-    let whole = Regex::new(pattern).and_then(|_| Regex::new(&format!("^(?:{pattern})$")));
-    whole.map_err(|error| {
-        let words = java::regex_complaint(&error.to_string());
-        let text = format!("SubscribedTopicRegex `{pattern}` is not a valid regular expression: {words}.");
+    let anchored = Regex::new(pattern).and_then(|_| Regex::new(&format!("^(?:{pattern})$")));
+    anchored.map_err(|error| {
+        let reason = java::regex_complaint(&error.to_string());
+        let text = format!("SubscribedTopicRegex `{pattern}` is not a valid regular expression: {reason}.");
         RequestError::new(ErrorCode::InvalidRegularExpression, text)
     })
 }
 
-impl Step<'_> {
+impl GroupUpdate<'_> {
     fn subscribers(&self, pattern: &str) -> usize {
         self.members.values().filter(|m| m.subscription.regex == pattern).count()
     }
@@ -56,17 +56,17 @@ impl Step<'_> {
         Ok(if is_known { PatternChange::Resolved } else { PatternChange::Unresolved })
     }
 
-    /// Schedules a regex refresh if one is needed. `is_busy` means that one is already scheduled.
-    pub(super) fn maybe_refresh_patterns(&mut self, is_busy: bool) {
+    /// Schedules a regex refresh if one is needed. `is_scheduled` means that one is already scheduled.
+    pub(super) fn maybe_refresh_patterns(&mut self, is_scheduled: bool) {
         let patterns = self.patterns();
         let last_ms = self.regexes.values().next().map(|resolved| resolved.timestamp_ms);
         let age_ms = last_ms.map(|last_ms| self.env.clock.wall_ms.saturating_sub(last_ms));
-        if is_busy || patterns.is_empty() || age_ms.is_some_and(|age_ms| age_ms <= MIN_REFRESH_INTERVAL_MS) {
+        if is_scheduled || patterns.is_empty() || age_ms.is_some_and(|age_ms| age_ms <= MIN_REFRESH_INTERVAL_MS) {
             return;
         }
         let is_old = age_ms.is_some_and(|age_ms| age_ms > self.env.config.consumer.regex_refresh_interval_ms);
         if is_old || patterns.len() != self.regexes.len() || self.has_new_matches(&patterns) {
-            self.timers.push(TimerChange::Start(String::new(), Due::Patterns, 0));
+            self.timers.push(TimerChange::Start(String::new(), TimerKind::Patterns, 0));
         }
     }
 
@@ -92,6 +92,6 @@ impl Step<'_> {
             has_changed |= self.regexes.get(&pattern).map_or(!topics.is_empty(), |known| known.topics != topics);
             self.write(ConsumerRecord::Regex(pattern, Some(Resolved { topics, version, timestamp_ms })));
         }
-        self.refresh(has_changed);
+        self.maybe_bump_epoch(has_changed);
     }
 }

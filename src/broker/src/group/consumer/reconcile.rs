@@ -5,16 +5,16 @@
 use super::{
     super::{
         partitions::Partitions,
-        timers::{Due, TimerChange},
+        timers::{TimerChange, TimerKind},
     },
     ConsumerRecord,
     record::{CurrentAssignment, MemberState, Owned},
-    step::Step,
+    step::GroupUpdate,
 };
 use ottla_wire::Uuid;
 use std::collections::BTreeSet;
 
-impl Step<'_> {
+impl GroupUpdate<'_> {
     /// Moves a member towards its target assignment. `owned` holds the partitions that it reported, if any. `resubscribed`
     /// means that its subscription changed, which takes effect immediately.
     pub(super) fn reconcile(&mut self, id: &str, owned: Option<&Partitions>, resubscribed: bool) {
@@ -23,17 +23,17 @@ impl Step<'_> {
         if is_reconciled && !resubscribed {
             return;
         }
-        let waits =
-            member.current.state == MemberState::UnrevokedPartitions && has_any(owned, &member.current.revoking);
+        let is_revoking =
+            member.current.state == MemberState::UnrevokedPartitions && owns_any(owned, &member.current.revoking);
         let topics = self.topics_of(&member.subscription, self.env.topics);
-        let next = if is_reconciled || waits {
+        let next = if is_reconciled || is_revoking {
             resubscribed.then(|| drop_topics(&member.current, &topics, owned)).flatten()
         } else {
             Some(self.next(id, &member.current, &topics, owned))
         };
         let Some(next) = next.filter(|next| *next != member.current) else { return };
         let (is_classic, timeout_ms) = (member.is_classic(), member.subscription.rebalance_timeout_ms);
-        let due = Due::Rebalance { epoch: next.epoch };
+        let due = TimerKind::Rebalance { epoch: next.epoch };
         let revokes = next.state == MemberState::UnrevokedPartitions;
         self.write(ConsumerRecord::Current(id.to_owned(), Some(next)));
         if revokes && !is_classic {
@@ -52,13 +52,14 @@ impl Step<'_> {
         owned: Option<&Partitions>,
     ) -> CurrentAssignment {
         let target = self.target.members.get(id).cloned().unwrap_or_default();
-        let wanted: BTreeSet<(Uuid, i32)> = target
+        let target_partitions: BTreeSet<(Uuid, i32)> = target
             .iter()
             .filter(|(topic, _)| topics.contains(*topic))
-            .flat_map(|(t, all)| all.iter().map(|p| (*t, *p)))
+            .flat_map(|(t, by_topic)| by_topic.iter().map(|p| (*t, *p)))
             .collect();
-        let (mut assigned, revoking) = split(&current.assigned, |place| wanted.contains(&place));
-        if has_any(owned, &revoking) {
+        let (mut assigned, revoking) =
+            split(&current.assigned, |topic_partition| target_partitions.contains(&topic_partition));
+        if owns_any(owned, &revoking) {
             let state = MemberState::UnrevokedPartitions;
             return CurrentAssignment {
                 epoch: current.epoch,
@@ -69,7 +70,7 @@ impl Step<'_> {
             };
         }
         let mut state = MemberState::Stable;
-        for (topic, partition) in wanted {
+        for (topic, partition) in target_partitions {
             if assigned.get(&topic).is_some_and(|partitions| partitions.contains_key(&partition)) {
                 continue;
             }
@@ -92,14 +93,14 @@ fn drop_topics(
     topics: &BTreeSet<Uuid>,
     owned: Option<&Partitions>,
 ) -> Option<CurrentAssignment> {
-    let (assigned, gone) = split(&current.assigned, |(topic, _)| topics.contains(&topic));
-    if gone.is_empty() {
+    let (assigned, removed) = split(&current.assigned, |(topic, _)| topics.contains(&topic));
+    if removed.is_empty() {
         return None;
     }
     let mut revoking = current.revoking.clone();
-    gone.into_iter().for_each(|(topic, partitions)| revoking.entry(topic).or_default().extend(partitions));
+    removed.into_iter().for_each(|(topic, partitions)| revoking.entry(topic).or_default().extend(partitions));
     let next = CurrentAssignment { previous_epoch: current.epoch, assigned, ..current.clone() };
-    let must_revoke = has_any(owned, &revoking);
+    let must_revoke = owns_any(owned, &revoking);
     Some(if must_revoke {
         CurrentAssignment { state: MemberState::UnrevokedPartitions, revoking, ..next }
     } else {
@@ -107,12 +108,12 @@ fn drop_topics(
     })
 }
 
-/// Splits partitions into those that satisfy `stays` and the rest.
-fn split(all: &Owned, stays: impl Fn((Uuid, i32)) -> bool) -> (Owned, Owned) {
+/// Splits partitions into those that satisfy `predicate` and the rest.
+fn split(by_topic: &Owned, predicate: impl Fn((Uuid, i32)) -> bool) -> (Owned, Owned) {
     let (mut left, mut right) = (Owned::new(), Owned::new());
-    for (topic, partitions) in all {
+    for (topic, partitions) in by_topic {
         for (partition, epoch) in partitions {
-            let side = if stays((*topic, *partition)) { &mut left } else { &mut right };
+            let side = if predicate((*topic, *partition)) { &mut left } else { &mut right };
             side.entry(*topic).or_default().insert(*partition, *epoch);
         }
     }
@@ -120,10 +121,12 @@ fn split(all: &Owned, stays: impl Fn((Uuid, i32)) -> bool) -> (Owned, Owned) {
 }
 
 /// Whether a member still owns any of these partitions. A member that sent no list is assumed to own them all.
-fn has_any(owned: Option<&Partitions>, these: &Owned) -> bool {
-    let Some(owned) = owned else { return !these.is_empty() };
-    let among = |(topic, partitions): (&Uuid, &BTreeSet<i32>)| {
-        these.get(topic).is_some_and(|these| partitions.iter().any(|partition| these.contains_key(partition)))
+fn owns_any(owned: Option<&Partitions>, candidates: &Owned) -> bool {
+    let Some(owned) = owned else { return !candidates.is_empty() };
+    let overlaps = |(topic, partitions): (&Uuid, &BTreeSet<i32>)| {
+        candidates
+            .get(topic)
+            .is_some_and(|candidates| partitions.iter().any(|partition| candidates.contains_key(partition)))
     };
-    owned.iter().any(among)
+    owned.iter().any(overlaps)
 }

@@ -316,8 +316,8 @@ impl CurrentAssignment {
     }
 }
 
-fn put_owned(out: &mut BytesMut, all: &Owned) {
-    put_list(out, all.iter(), |out, (topic, partitions)| {
+fn put_owned(out: &mut BytesMut, by_topic: &Owned) {
+    put_list(out, by_topic.iter(), |out, (topic, partitions)| {
         out.put_slice(topic.as_bytes());
         put_list(out, partitions.keys(), |out, partition| out.put_i32(*partition));
         let mut epochs = BytesMut::new();

@@ -3,11 +3,11 @@
 
 use super::{
     super::{
-        AfterWrite, StepContext,
+        AfterWrite, UpdateContext,
         decision::Outcome,
         metadata_hash::metadata_hash,
         record::GroupRecord,
-        timers::{Due, TimerChange},
+        timers::{TimerChange, TimerKind},
     },
     ConsumerGroup, ConsumerRecord,
     record::StoredEpoch,
@@ -15,14 +15,14 @@ use super::{
 use std::{borrow::Cow, ops::Deref};
 
 /// The records and timer changes of one operation. Dereferences to the updated group.
-pub(in crate::group) struct Step<'a> {
-    pub(in crate::group) env: StepContext<'a>,
+pub(in crate::group) struct GroupUpdate<'a> {
+    pub(in crate::group) env: UpdateContext<'a>,
     group: Cow<'a, ConsumerGroup>,
     pub(super) out: Outcome,
     pub(in crate::group) timers: Vec<TimerChange>,
 }
 
-impl Deref for Step<'_> {
+impl Deref for GroupUpdate<'_> {
     type Target = ConsumerGroup;
 
     fn deref(&self) -> &ConsumerGroup {
@@ -30,16 +30,16 @@ impl Deref for Step<'_> {
     }
 }
 
-impl<'a> Step<'a> {
+impl<'a> GroupUpdate<'a> {
     /// Starts an update of an existing group.
-    pub(in crate::group) fn for_group(env: StepContext<'a>, group: &'a ConsumerGroup) -> Step<'a> {
-        Step { env, group: Cow::Borrowed(group), out: Outcome::default(), timers: Vec::new() }
+    pub(in crate::group) fn for_group(env: UpdateContext<'a>, group: &'a ConsumerGroup) -> GroupUpdate<'a> {
+        GroupUpdate { env, group: Cow::Borrowed(group), out: Outcome::default(), timers: Vec::new() }
     }
 
     /// Starts a new group. `before` holds the tombstones of any group that it replaces.
-    pub(in crate::group) fn first(env: StepContext<'a>, id: &str, before: Vec<GroupRecord>) -> Step<'a> {
+    pub(in crate::group) fn first(env: UpdateContext<'a>, id: &str, before: Vec<GroupRecord>) -> GroupUpdate<'a> {
         let out = Outcome { records: before, ..Outcome::default() };
-        Step { env, group: Cow::Owned(ConsumerGroup::new(id)), out, timers: Vec::new() }
+        GroupUpdate { env, group: Cow::Owned(ConsumerGroup::new(id)), out, timers: Vec::new() }
     }
 
     pub(super) fn write(&mut self, record: ConsumerRecord) {
@@ -52,7 +52,7 @@ impl<'a> Step<'a> {
     }
 
     /// Bumps the group epoch if `has_changed` is set or the subscribed topics' metadata changed.
-    pub(super) fn refresh(&mut self, has_changed: bool) {
+    pub(super) fn maybe_bump_epoch(&mut self, has_changed: bool) {
         let hash = self.current_hash();
         if has_changed || hash != self.metadata_hash {
             let epoch = self.epoch.saturating_add(1);
@@ -67,7 +67,7 @@ impl<'a> Step<'a> {
         self.out.log.push(message);
     }
 
-    pub(super) fn start(&mut self, member: &str, due: Due, after_ms: i32) {
+    pub(super) fn start(&mut self, member: &str, due: TimerKind, after_ms: i32) {
         self.timers.push(TimerChange::Start(member.to_owned(), due, after_ms));
     }
 
@@ -83,12 +83,12 @@ impl<'a> Step<'a> {
     /// Restarts the member's session timer.
     pub(super) fn renew_session(&mut self, member: &str) {
         let timeout_ms = self.session_timeout_ms(member);
-        self.start(member, Due::Session, timeout_ms);
+        self.start(member, TimerKind::Session, timeout_ms);
     }
 
     /// Schedules the downgrade to complete once the records are committed.
     pub(super) fn schedule_downgrade(&mut self, partition: i32, rebalances: bool) {
-        self.out.ticket = Some(AfterWrite::Downgrade { partition, group: self.id.clone(), rebalances });
+        self.out.after_write = Some(AfterWrite::Downgrade { partition, group: self.id.clone(), rebalances });
     }
 
     /// Returns the outcome and the timer changes to apply.

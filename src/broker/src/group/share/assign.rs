@@ -36,10 +36,10 @@ pub(crate) fn assign(group: &ShareGroup, lookup: &dyn TopicLookup) -> BTreeMap<S
     let mut target: BTreeMap<String, Partitions> =
         group.members.keys().map(|id| (id.clone(), Partitions::new())).collect();
     for (members, partitions) in rounds {
-        for (id, places) in distribute(&members, &partitions, &group.target.members) {
-            let of_member = target.entry(id.to_owned()).or_default();
-            places.into_iter().for_each(|(topic, partition)| {
-                of_member.entry(topic).or_default().insert(partition);
+        for (id, topic_partitions) in distribute(&members, &partitions, &group.target.members) {
+            let assignment = target.entry(id.to_owned()).or_default();
+            topic_partitions.into_iter().for_each(|(topic, partition)| {
+                assignment.entry(topic).or_default().insert(partition);
             });
         }
     }
@@ -56,36 +56,38 @@ fn distribute<'a>(
         return Shares::new();
     }
     let sharing = members.len().div_ceil(partitions.len());
-    let wanted = |index: usize| {
+    let quota = |index: usize| {
         let until = |index: usize| (sharing * partitions.len() * index).div_ceil(members.len());
         until(index + 1) - until(index)
     };
-    let wanted: BTreeMap<&str, usize> = members.iter().enumerate().map(|(index, id)| (*id, wanted(index))).collect();
-    let mut count: BTreeMap<TopicIdPartition, usize> = partitions.iter().map(|place| (*place, 0)).collect();
+    let quota: BTreeMap<&str, usize> = members.iter().enumerate().map(|(index, id)| (*id, quota(index))).collect();
+    let mut count: BTreeMap<TopicIdPartition, usize> =
+        partitions.iter().map(|topic_partition| (*topic_partition, 0)).collect();
     let mut shares = Shares::new();
     // Keep previous assignments while both the member and the partition are within their quotas.
     for id in members {
         let share = shares.entry(id).or_default();
-        let old = previous.get(*id).into_iter().flatten().flat_map(|(topic, all)| all.iter().map(|p| (*topic, *p)));
-        for place in old {
-            if let Some(count) = count.get_mut(&place).filter(|count| **count < sharing)
-                && share.len() < wanted[id]
+        let old =
+            previous.get(*id).into_iter().flatten().flat_map(|(topic, entries)| entries.iter().map(|p| (*topic, *p)));
+        for topic_partition in old {
+            if let Some(count) = count.get_mut(&topic_partition).filter(|count| **count < sharing)
+                && share.len() < quota[id]
             {
                 *count += 1;
-                share.insert(place);
+                share.insert(topic_partition);
             }
         }
     }
     // Assign the rest round-robin.
-    let mut turn = 0;
-    for (place, count) in &mut count {
+    let mut cursor = 0;
+    for (topic_partition, count) in &mut count {
         let mut passed = 0;
         while *count < sharing && passed < members.len() {
-            let id = members[turn % members.len()];
-            turn += 1;
+            let id = members[cursor % members.len()];
+            cursor += 1;
             passed += 1;
             let share = shares.entry(id).or_default();
-            if share.len() < wanted[id] && share.insert(*place) {
+            if share.len() < quota[id] && share.insert(*topic_partition) {
                 *count += 1;
                 passed = 0;
             }
@@ -100,15 +102,15 @@ mod tests {
 
     fn shares(members: &[&str], partitions: i32, previous: &[(&str, &[i32])]) -> Vec<(String, Vec<i32>)> {
         let topic = Uuid::from_u128(7);
-        let places: Vec<TopicIdPartition> = (0..partitions).map(|partition| (topic, partition)).collect();
+        let topic_partitions: Vec<TopicIdPartition> = (0..partitions).map(|partition| (topic, partition)).collect();
         let old = |(id, partitions): &(&str, &[i32])| {
             ((*id).to_owned(), Partitions::from([(topic, partitions.iter().copied().collect())]))
         };
         let previous = previous.iter().map(old).collect();
-        let row = |(id, places): (&str, BTreeSet<TopicIdPartition>)| {
-            (id.to_owned(), places.into_iter().map(|(_, p)| p).collect())
+        let row = |(id, topic_partitions): (&str, BTreeSet<TopicIdPartition>)| {
+            (id.to_owned(), topic_partitions.into_iter().map(|(_, p)| p).collect())
         };
-        distribute(members, &places, &previous).into_iter().map(row).collect()
+        distribute(members, &topic_partitions, &previous).into_iter().map(row).collect()
     }
 
     #[test]

@@ -45,21 +45,24 @@ impl GroupCoordinator {
                 .with_error_message(text.as_deref().map(str_bytes))
                 .with_authorized_operations(i32::MIN)
         };
-        let groups = self.to_describe(&r.group_ids).into_iter().map(row).collect();
+        let groups = self.describe_order(&r.group_ids).into_iter().map(row).collect();
         let response = ShareGroupDescribeResponse::default().with_groups(groups);
-        Self::answer(0, ctx.id, ResponseKind::ShareGroupDescribe(response))
+        Self::respond(0, ctx.id, ResponseKind::ShareGroupDescribe(response))
     }
 }
 
-fn named<'a>(all: &'a Partitions, topics: &'a dyn TopicLookup) -> impl Iterator<Item = (Uuid, String, Vec<i32>)> + 'a {
+fn named<'a>(
+    entries: &'a Partitions,
+    topics: &'a dyn TopicLookup,
+) -> impl Iterator<Item = (Uuid, String, Vec<i32>)> + 'a {
     let row = |(id, partitions): (&Uuid, &BTreeSet<i32>)| {
         topics.topic_name(*id).map(|name| (*id, name, partitions.iter().copied().collect()))
     };
-    all.iter().filter_map(row)
+    entries.iter().filter_map(row)
 }
 
-fn by_name(all: &Partitions, topics: &dyn TopicLookup) -> BTreeMap<String, Vec<i32>> {
-    named(all, topics).map(|(_, name, partitions)| (name, partitions)).collect()
+fn by_name(entries: &Partitions, topics: &dyn TopicLookup) -> BTreeMap<String, Vec<i32>> {
+    named(entries, topics).map(|(_, name, partitions)| (name, partitions)).collect()
 }
 
 impl ShareGroup {

@@ -1,13 +1,13 @@
 //! Handles ShareGroupHeartbeat (`shareGroupHeartbeat`), which members use to join, subscribe and leave. A rejected request
 //! changes nothing.
 
-use super::{MemberMetadata, ShareGroupRecord, ShareMember, step::ShareStep};
+use super::{MemberMetadata, ShareGroupRecord, ShareMember, step::ShareGroupUpdate};
 use crate::group::{
-    CLIENT_HOST, Decision, GroupCoordinator, RequestContext, RequestError, StepContext,
+    CLIENT_HOST, Decision, GroupCoordinator, RequestContext, RequestError, UpdateContext,
     decision::Outcome,
     kinds::Group,
     partitions::Partitions,
-    timers::{Due, TimerChange},
+    timers::{TimerChange, TimerKind},
 };
 use ottla_wire::{
     ErrorCode, ResponseKind, Uuid,
@@ -29,11 +29,11 @@ impl GroupCoordinator {
         r: &ShareGroupHeartbeatRequest,
     ) -> Vec<Decision> {
         let partition = self.partition_for(&r.group_id);
-        let done = check_request(r).and_then(|()| self.try_share_heartbeat(ctx, partition, r));
-        let (mut out, response) = done.unwrap_or_else(|refusal| {
+        let result = check_request(r).and_then(|()| self.try_share_heartbeat(ctx, partition, r));
+        let (mut out, response) = result.unwrap_or_else(|err| {
             let response = ShareGroupHeartbeatResponse::default()
-                .with_error_code(refusal.error.code())
-                .with_error_message(refusal.message());
+                .with_error_code(err.error.code())
+                .with_error_message(err.message());
             (Outcome::default(), response)
         });
         out.reply(ctx.id, ResponseKind::ShareGroupHeartbeat(response));
@@ -46,36 +46,37 @@ impl GroupCoordinator {
         partition: i32,
         r: &ShareGroupHeartbeatRequest,
     ) -> Result<(Outcome, ShareGroupHeartbeatResponse), RequestError> {
-        let env = StepContext { clock: ctx.clock(), topics: ctx.topics, config: &self.config };
+        let env = UpdateContext { clock: ctx.clock(), topics: ctx.topics, config: &self.config };
         let shard = self.shards.get_mut(&partition).ok_or(ErrorCode::NotCoordinator)?;
         let id = &*r.group_id.0;
         let not_found = |text: String| Err(RequestError::new(ErrorCode::GroupIdNotFound, text));
-        let mut step = match shard.groups.get(id) {
-            Some(Group::Share(group)) => ShareStep::for_group(env, group),
+        let mut update = match shard.groups.get(id) {
+            Some(Group::Share(group)) => ShareGroupUpdate::for_group(env, group),
             Some(_) => return not_found(format!("Group {id} is not a share group.")),
-            None if r.member_epoch == 0 => ShareStep::first(env, id),
+            None if r.member_epoch == 0 => ShareGroupUpdate::first(env, id),
             None if r.member_epoch == LEAVE_EPOCH => return not_found(format!("Group {id} not found.")),
             None => return not_found(format!("Share group {id} not found.")),
         };
         let member = r.member_id.to_string();
         if r.member_epoch == LEAVE_EPOCH {
-            step.check_member(&member)?;
-            step.fence(&member);
+            update.check_member(&member)?;
+            update.fence(&member);
             shard.timers.apply(id, TimerChange::CancelAll(member), ctx.now);
             let response = ShareGroupHeartbeatResponse::default()
                 .with_member_id(Some(r.member_id.clone()))
                 .with_member_epoch(LEAVE_EPOCH);
-            return Ok((step.finish(), response));
+            return Ok((update.finish(), response));
         }
         let retries = shard.states_due.get(id).is_none_or(|at| *at <= ctx.now);
-        let response = step.handle_heartbeat(ctx.client_id, r)?;
-        if step.begin_states(retries) {
+        let response = update.handle_heartbeat(ctx.client_id, r)?;
+        if update.initialize_states(retries) {
             let at = ctx.now.plus_millis(env.config.share.initialize_retry_interval_ms);
             shard.states_due.insert(id.to_owned(), at);
         }
-        let timeout_ms = step.env.setting_ms(&step.id, "share.session.timeout.ms", env.config.share.session_timeout_ms);
-        let out = step.finish();
-        shard.timers.apply(id, TimerChange::Start(member, Due::Session, timeout_ms), ctx.now);
+        let timeout_ms =
+            update.env.setting_ms(&update.id, "share.session.timeout.ms", env.config.share.session_timeout_ms);
+        let out = update.finish();
+        shard.timers.apply(id, TimerChange::Start(member, TimerKind::Session, timeout_ms), ctx.now);
         Ok((out, response))
     }
 }
@@ -99,17 +100,18 @@ fn check_request(r: &ShareGroupHeartbeatRequest) -> Result<(), RequestError> {
     }
 }
 
-impl ShareStep<'_> {
+impl ShareGroupUpdate<'_> {
     fn handle_heartbeat(
         &mut self,
         client_id: &str,
         r: &ShareGroupHeartbeatRequest,
     ) -> Result<ShareGroupHeartbeatResponse, RequestError> {
         let id = r.member_id.to_string();
-        self.admit(&id, r.member_epoch)?;
+        self.validate_sender(&id, r.member_epoch)?;
         let before = self.members.get(&id).cloned().unwrap_or_default();
         let topics = r.subscribed_topic_names.as_ref();
-        let topics: Option<BTreeSet<String>> = topics.map(|all| all.iter().map(|name| name.to_string()).collect());
+        let topics: Option<BTreeSet<String>> =
+            topics.map(|partitions| partitions.iter().map(|name| name.to_string()).collect());
         let is_full = topics.is_some();
         let metadata = MemberMetadata {
             rack_id: r.rack_id.as_ref().map(|rack| rack.to_string()).or(before.metadata.rack_id.clone()),
@@ -122,7 +124,7 @@ impl ShareStep<'_> {
             self.write(ShareGroupRecord::Member(id.clone(), Some(metadata)));
         }
         let pending = self.target.epoch >= self.epoch && self.has_unassigned();
-        self.refresh(resubscribed || pending);
+        self.maybe_bump_epoch(resubscribed || pending);
         self.maybe_assign();
         self.reconcile(&id);
         let after = self.members.get(&id).map(|member| member.current.clone()).unwrap_or_default();
@@ -143,7 +145,7 @@ impl ShareStep<'_> {
 
     /// Checks the group size and member epoch. The previous epoch is accepted, because the member may have missed the last
     /// response (`throwIfShareGroupIsFull`, `throwIfShareGroupMemberEpochIsInvalid`).
-    fn admit(&self, id: &str, epoch: i32) -> Result<(), RequestError> {
+    fn validate_sender(&self, id: &str, epoch: i32) -> Result<(), RequestError> {
         let max = self.env.config.share.max_size;
         if self.members.len() as u64 >= max && !self.members.contains_key(id) {
             let text = format!("The share group has reached its maximum capacity of {max} members.");

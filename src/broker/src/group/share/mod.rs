@@ -14,7 +14,7 @@ mod step;
 mod work;
 
 pub(crate) use config::ShareGroupConfig;
-pub(in crate::group) use step::ShareStep;
+pub(in crate::group) use step::ShareGroupUpdate;
 pub(crate) use work::{Continuation, StateWork};
 
 use super::{record::GroupRecord, target_assignment::TargetAssignment};
@@ -94,9 +94,9 @@ impl ShareGroup {
         let read = self.states.initialized.iter().filter(|(_, topic)| subscribed.contains(&topic.name));
         let mut read = read.map(|(id, topic)| (id, &topic.partitions));
         read.any(|(id, partitions)| {
-            let given: BTreeSet<i32> =
-                self.target.members.values().filter_map(|all| all.get(id)).flatten().copied().collect();
-            given != *partitions
+            let assigned: BTreeSet<i32> =
+                self.target.members.values().filter_map(|entries| entries.get(id)).flatten().copied().collect();
+            assigned != *partitions
         })
     }
 

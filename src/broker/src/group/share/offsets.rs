@@ -4,13 +4,13 @@
 
 use super::{
     Continuation, ShareGroupRecord, StateWork,
-    states::{Topic, Topics, places},
-    step::ShareStep,
+    states::{Topic, Topics, topic_partitions},
+    step::ShareGroupUpdate,
 };
 use crate::{
     connections::RequestId,
     group::{
-        AfterWrite, Clock, Decision, GroupCoordinator, RequestContext, RequestError, StepContext, TopicLookup,
+        AfterWrite, Clock, Decision, GroupCoordinator, RequestContext, RequestError, TopicLookup, UpdateContext,
         decision::Outcome, kinds::Group,
     },
     replica::TopicIdPartition,
@@ -38,14 +38,14 @@ fn text(error: ErrorCode) -> Option<ottla_wire::StrBytes> {
     (error != ErrorCode::None).then(|| str_bytes(error.message()))
 }
 
-fn altered(partition: i32, error: ErrorCode) -> AlteredPartition {
+fn altered_partition(partition: i32, error: ErrorCode) -> AlteredPartition {
     AlteredPartition::default()
         .with_partition_index(partition)
         .with_error_code(error.code())
         .with_error_message(text(error))
 }
 
-fn deleted(id: Uuid, name: &str, error: ErrorCode) -> DeletedTopic {
+fn deleted_topic(id: Uuid, name: &str, error: ErrorCode) -> DeletedTopic {
     DeletedTopic::default()
         .with_topic_id(id)
         .with_topic_name(topic_name(name))
@@ -54,16 +54,16 @@ fn deleted(id: Uuid, name: &str, error: ErrorCode) -> DeletedTopic {
 }
 
 /// Builds an AlterShareGroupOffsets error response.
-pub(crate) fn failed_alter(refusal: &RequestError) -> AlterShareGroupOffsetsResponse {
+pub(crate) fn alter_error_response(err: &RequestError) -> AlterShareGroupOffsetsResponse {
     AlterShareGroupOffsetsResponse::default()
-        .with_error_code(refusal.error.code())
-        .with_error_message(Some(str_bytes(&refusal.text)))
+        .with_error_code(err.error.code())
+        .with_error_message(Some(str_bytes(&err.text)))
 }
 
-pub(crate) fn failed_delete(refusal: &RequestError) -> DeleteShareGroupOffsetsResponse {
+pub(crate) fn delete_error_response(err: &RequestError) -> DeleteShareGroupOffsetsResponse {
     DeleteShareGroupOffsetsResponse::default()
-        .with_error_code(refusal.error.code())
-        .with_error_message(Some(str_bytes(&refusal.text)))
+        .with_error_code(err.error.code())
+        .with_error_message(Some(str_bytes(&err.text)))
 }
 
 impl GroupCoordinator {
@@ -74,32 +74,33 @@ impl GroupCoordinator {
         r: &AlterShareGroupOffsetsRequest,
     ) -> Vec<Decision> {
         let (partition, id, topics) = (self.partition_for(&r.group_id), ctx.id, ctx.topics);
-        let env = StepContext { clock: ctx.clock(), topics, config: &self.config };
+        let env = UpdateContext { clock: ctx.clock(), topics, config: &self.config };
         let group = self.share_group(&r.group_id, true);
         let group = group.and_then(|group| match group {
             Some(group) if !group.members.is_empty() => Err(ErrorCode::NonEmptyGroup.into()),
             group => Ok(group),
         });
-        let mut step = match group {
-            Ok(Some(group)) => ShareStep::for_group(env, group),
-            Ok(None) => ShareStep::first(env, &r.group_id),
-            Err(refusal) => {
-                return Self::answer(partition, id, ResponseKind::AlterShareGroupOffsets(failed_alter(&refusal)));
+        let mut update = match group {
+            Ok(Some(group)) => ShareGroupUpdate::for_group(env, group),
+            Ok(None) => ShareGroupUpdate::first(env, &r.group_id),
+            Err(err) => {
+                return Self::respond(partition, id, ResponseKind::AlterShareGroupOffsets(alter_error_response(&err)));
             }
         };
-        let (mut rows, mut begun, mut ops) = (Vec::new(), Topics::new(), Vec::new());
+        let (mut rows, mut initializing, mut ops) = (Vec::new(), Topics::new(), Vec::new());
         for topic in &r.topics {
             let known = topics.topic_id(&topic.topic_name);
             let mut partitions = Vec::new();
             for p in &topic.partitions {
-                let place = known.filter(|_| topics.has_partition(&topic.topic_name, p.partition_index));
-                let error = place.map_or(ErrorCode::UnknownTopicOrPartition, |_| ErrorCode::None);
-                partitions.push(altered(p.partition_index, error));
-                let Some(topic_id) = place else { continue };
+                let valid_topic_id = known.filter(|_| topics.has_partition(&topic.topic_name, p.partition_index));
+                let error = valid_topic_id.map_or(ErrorCode::UnknownTopicOrPartition, |_| ErrorCode::None);
+                partitions.push(altered_partition(p.partition_index, error));
+                let Some(topic_id) = valid_topic_id else { continue };
                 let name = topic.topic_name.to_string();
-                let of_topic = begun.entry(topic_id).or_insert_with(|| Topic { name, partitions: BTreeSet::new() });
-                of_topic.partitions.insert(p.partition_index);
-                let op = StateOp::Initialize { state_epoch: step.epoch, start_offset: p.start_offset };
+                let topic_entry =
+                    initializing.entry(topic_id).or_insert_with(|| Topic { name, partitions: BTreeSet::new() });
+                topic_entry.partitions.insert(p.partition_index);
+                let op = StateOp::Initialize { state_epoch: update.epoch, start_offset: p.start_offset };
                 ops.push((ShareKey::new(&r.group_id, (topic_id, p.partition_index)), op));
             }
             let row = AlteredTopic::default().with_topic_name(topic.topic_name.clone());
@@ -107,12 +108,12 @@ impl GroupCoordinator {
         }
         let response = AlterShareGroupOffsetsResponse::default().with_responses(rows);
         if ops.is_empty() {
-            return Self::answer(partition, id, ResponseKind::AlterShareGroupOffsets(response));
+            return Self::respond(partition, id, ResponseKind::AlterShareGroupOffsets(response));
         }
-        step.mark_initializing(&begun);
+        update.mark_initializing(&initializing);
         let then = Continuation::Altered { id, group: r.group_id.to_string(), response };
-        step.out.ticket = Some(AfterWrite::States(StateWork { ops, then }));
-        step.finish().decision(partition).into_iter().collect()
+        update.out.after_write = Some(AfterWrite::States(StateWork { ops, then }));
+        update.finish().decision(partition).into_iter().collect()
     }
 
     /// Looks up a share group. A missing group is `None` if `may_be_new` is set, and an error otherwise.
@@ -135,46 +136,46 @@ impl GroupCoordinator {
         r: &DeleteShareGroupOffsetsRequest,
     ) -> Vec<Decision> {
         let (partition, id, topics) = (self.partition_for(&r.group_id), ctx.id, ctx.topics);
-        let env = StepContext { clock: ctx.clock(), topics, config: &self.config };
-        let answer = |response| Self::answer(partition, id, ResponseKind::DeleteShareGroupOffsets(response));
+        let env = UpdateContext { clock: ctx.clock(), topics, config: &self.config };
+        let respond = |response| Self::respond(partition, id, ResponseKind::DeleteShareGroupOffsets(response));
         let group = match self.share_group(&r.group_id, false) {
             Ok(Some(group)) if !group.members.is_empty() => {
-                return answer(failed_delete(&ErrorCode::NonEmptyGroup.into()));
+                return respond(delete_error_response(&ErrorCode::NonEmptyGroup.into()));
             }
             Ok(Some(group)) => group,
-            Ok(None) => return answer(failed_delete(&ErrorCode::GroupIdNotFound.into())),
-            Err(refusal) => return answer(failed_delete(&refusal)),
+            Ok(None) => return respond(delete_error_response(&ErrorCode::GroupIdNotFound.into())),
+            Err(err) => return respond(delete_error_response(&err)),
         };
-        let (mut rows, mut gone) = (Vec::new(), Topics::new());
+        let (mut rows, mut removed) = (Vec::new(), Topics::new());
         for topic in &r.topics {
             let name = topic.topic_name.to_string();
             let Some(topic_id) = topics.topic_id(&name) else {
-                rows.push(deleted(Uuid::nil(), &name, ErrorCode::UnknownTopicOrPartition));
+                rows.push(deleted_topic(Uuid::nil(), &name, ErrorCode::UnknownTopicOrPartition));
                 continue;
             };
             if let Some(known) = group.states.initialized.get(&topic_id) {
-                gone.insert(topic_id, known.clone());
+                removed.insert(topic_id, known.clone());
             } else if group.states.deleting.contains_key(&topic_id) {
-                gone.insert(topic_id, Topic { name, partitions: (0..topics.partition_count(topic_id)).collect() });
+                removed.insert(topic_id, Topic { name, partitions: (0..topics.partition_count(topic_id)).collect() });
             } else {
-                let row = deleted(Uuid::nil(), &name, ErrorCode::UnknownTopicOrPartition);
+                let row = deleted_topic(Uuid::nil(), &name, ErrorCode::UnknownTopicOrPartition);
                 rows.push(row.with_error_message(Some(str_bytes("There is no offset information to delete."))));
             }
         }
         let response = DeleteShareGroupOffsetsResponse::default().with_responses(rows);
-        if gone.is_empty() {
-            return answer(response);
+        if removed.is_empty() {
+            return respond(response);
         }
-        let op = |place: TopicIdPartition| (ShareKey::new(&r.group_id, place), StateOp::Delete);
-        let ops = places(&gone).map(op).collect();
-        let mut step = ShareStep::for_group(env, group);
-        step.change_states(|states| {
-            states.initialized.retain(|topic, _| !gone.contains_key(topic));
-            states.deleting.extend(gone.into_iter().map(|(id, topic)| (id, topic.name)));
+        let op = |topic_partition: TopicIdPartition| (ShareKey::new(&r.group_id, topic_partition), StateOp::Delete);
+        let ops = topic_partitions(&removed).map(op).collect();
+        let mut update = ShareGroupUpdate::for_group(env, group);
+        update.update_states(|states| {
+            states.initialized.retain(|topic, _| !removed.contains_key(topic));
+            states.deleting.extend(removed.into_iter().map(|(id, topic)| (id, topic.name)));
         });
         let then = Continuation::OffsetsDeleted { id, group: r.group_id.to_string(), response };
-        step.out.ticket = Some(AfterWrite::States(StateWork { ops, then }));
-        step.finish().decision(partition).into_iter().collect()
+        update.out.after_write = Some(AfterWrite::States(StateWork { ops, then }));
+        update.finish().decision(partition).into_iter().collect()
     }
 
     /// Starts DeleteGroups by deleting share partition state (`sharePartitionDeleteRequests`). Returns `None` if there is no
@@ -191,19 +192,21 @@ impl GroupCoordinator {
             if !share.members.is_empty() {
                 continue;
             }
-            let mut step =
-                ShareStep::for_group(StepContext { clock: ctx.clock(), topics, config: &self.config }, share);
-            let mut gone = Vec::new();
-            step.change_states(|states| gone = states.delete_all(topics));
-            if !gone.is_empty() {
-                ops.extend(gone.into_iter().map(|place| (ShareKey::new(group, place), StateOp::Delete)));
-                records.entry(self.partition_for(group)).or_default().records.append(&mut step.finish().records);
+            let mut update =
+                ShareGroupUpdate::for_group(UpdateContext { clock: ctx.clock(), topics, config: &self.config }, share);
+            let mut removed = Vec::new();
+            update.update_states(|states| removed = states.delete_all(topics));
+            if !removed.is_empty() {
+                ops.extend(
+                    removed.into_iter().map(|topic_partition| (ShareKey::new(group, topic_partition), StateOp::Delete)),
+                );
+                records.entry(self.partition_for(group)).or_default().records.append(&mut update.finish().records);
             }
         }
         let mut decisions: Vec<Decision> =
             records.into_iter().filter_map(|(partition, out)| out.decision(partition)).collect();
         let then = Continuation::GroupsDeleted { id: ctx.id, groups: groups.to_vec() };
-        decisions.last_mut()?.ticket = Some(AfterWrite::States(StateWork { ops, then }));
+        decisions.last_mut()?.after_write = Some(AfterWrite::States(StateWork { ops, then }));
         Some(decisions)
     }
 
@@ -212,36 +215,36 @@ impl GroupCoordinator {
         &mut self,
         (now, wall_ms, topics): (ottla_world::Time, i64, &dyn TopicLookup),
         then: Continuation,
-        answers: StateResults,
+        results: StateResults,
     ) -> Vec<Decision> {
-        let env = StepContext { clock: Clock { now, wall_ms }, topics, config: &self.config };
-        let error = answers.iter().find_map(|(_, result)| result.as_ref().err()).cloned();
-        let places = answers.iter().map(|(key, _)| key.place);
+        let env = UpdateContext { clock: Clock { now, wall_ms }, topics, config: &self.config };
+        let error = results.iter().find_map(|(_, result)| result.as_ref().err()).cloned();
+        let topic_partitions = results.iter().map(|(key, _)| key.topic_partition);
         let (group, reply) = match then {
-            Continuation::Begun { group } => (group, None),
+            Continuation::Initialized { group } => (group, None),
             Continuation::Altered { id, group, response } => {
-                let reply = (id, ResponseKind::AlterShareGroupOffsets(with_errors(response, &answers)));
+                let reply = (id, ResponseKind::AlterShareGroupOffsets(with_errors(response, &results)));
                 if error.is_some() {
-                    return Self::answer(0, reply.0, reply.1);
+                    return Self::respond(0, reply.0, reply.1);
                 }
                 (group, Some(reply))
             }
             Continuation::OffsetsDeleted { id, group, response } => {
-                return self.offsets_deleted(env, id, &group, response, &answers);
+                return self.offsets_deleted(env, id, &group, response, &results);
             }
             Continuation::GroupsDeleted { id, groups } => {
-                let failed = answers.iter().filter_map(|(key, result)| {
-                    result.as_ref().err().map(|refusal| (key.group.clone(), refusal.error))
-                });
+                let failed = results
+                    .iter()
+                    .filter_map(|(key, result)| result.as_ref().err().map(|err| (key.group.clone(), err.error)));
                 return self.delete_now(id, &groups, &failed.collect());
             }
         };
         let partition = self.partition_for(&group);
         let mut out = Outcome::default();
         if let Ok(Some(share)) = self.share_group(&group, true) {
-            let mut step = ShareStep::for_group(env, share);
-            step.change_states(|states| states.end(places, error.is_none()));
-            out = step.finish();
+            let mut update = ShareGroupUpdate::for_group(env, share);
+            update.update_states(|states| states.end(topic_partitions, error.is_none()));
+            out = update.finish();
         }
         out.replies.extend(reply);
         out.decision(partition).into_iter().collect()
@@ -249,37 +252,38 @@ impl GroupCoordinator {
 
     fn offsets_deleted(
         &self,
-        env: StepContext<'_>,
+        env: UpdateContext<'_>,
         id: RequestId,
         group: &str,
         mut response: DeleteShareGroupOffsetsResponse,
-        answers: &StateResults,
+        results: &StateResults,
     ) -> Vec<Decision> {
         let mut topics: BTreeMap<Uuid, ErrorCode> = BTreeMap::new();
-        for (key, result) in answers {
-            let error = result.as_ref().err().map_or(ErrorCode::None, |refusal| refusal.error);
-            let of_topic = topics.entry(key.place.0).or_insert(ErrorCode::None);
-            if *of_topic == ErrorCode::None {
-                *of_topic = error;
+        for (key, result) in results {
+            let error = result.as_ref().err().map_or(ErrorCode::None, |err| err.error);
+            let topic_entry = topics.entry(key.topic_partition.0).or_insert(ErrorCode::None);
+            if *topic_entry == ErrorCode::None {
+                *topic_entry = error;
             }
         }
         let name = |topic: Uuid| env.topics.topic_name(topic).unwrap_or_default();
-        let mut rows: Vec<DeletedTopic> = topics.iter().map(|(id, error)| deleted(*id, &name(*id), *error)).collect();
+        let mut rows: Vec<DeletedTopic> =
+            topics.iter().map(|(id, error)| deleted_topic(*id, &name(*id), *error)).collect();
         rows.append(&mut response.responses);
         let mut out = Outcome::default();
         if let Ok(Some(share)) = self.share_group(group, true) {
-            let mut step = ShareStep::for_group(env, share);
-            step.change_states(|states| {
+            let mut update = ShareGroupUpdate::for_group(env, share);
+            update.update_states(|states| {
                 states.deleting.retain(|topic, _| topics.get(topic) != Some(&ErrorCode::None));
             });
-            out = step.finish();
+            out = update.finish();
         }
         out.reply(id, ResponseKind::DeleteShareGroupOffsets(response.with_responses(rows)));
         out.decision(self.partition_for(group)).into_iter().collect()
     }
 
     /// Removes deleted topics from the share groups' state metadata (`maybeCleanupShareGroupState`).
-    pub(crate) fn forget_states(&self, exists: impl Fn(Uuid) -> bool) -> Vec<Decision> {
+    pub(crate) fn remove_deleted_topics(&self, exists: impl Fn(Uuid) -> bool) -> Vec<Decision> {
         let mut decisions = Vec::new();
         for (partition, shard) in &self.shards {
             let mut out = Outcome::default();
@@ -306,14 +310,14 @@ impl GroupCoordinator {
 }
 
 /// Adds per-partition errors to an AlterShareGroupOffsets response.
-fn with_errors(mut response: AlterShareGroupOffsetsResponse, answers: &StateResults) -> AlterShareGroupOffsetsResponse {
+fn with_errors(mut response: AlterShareGroupOffsetsResponse, results: &StateResults) -> AlterShareGroupOffsetsResponse {
     let failed: BTreeMap<TopicIdPartition, &RequestError> =
-        answers.iter().filter_map(|(key, result)| Some((key.place, result.as_ref().err()?))).collect();
+        results.iter().filter_map(|(key, result)| Some((key.topic_partition, result.as_ref().err()?))).collect();
     for topic in &mut response.responses {
         for partition in &mut topic.partitions {
-            if let Some(refusal) = failed.get(&(topic.topic_id, partition.partition_index)) {
-                partition.error_code = refusal.error.code();
-                partition.error_message = Some(str_bytes(&refusal.text));
+            if let Some(err) = failed.get(&(topic.topic_id, partition.partition_index)) {
+                partition.error_code = err.error.code();
+                partition.error_message = Some(str_bytes(&err.text));
             }
         }
     }

@@ -99,9 +99,9 @@ impl ShareGroupRecord {
                 out.put_i32(stored.epoch);
                 out.put_i64(stored.metadata_hash);
             }),
-            ShareGroupRecord::TargetEpoch(value) => value.iter().for_each(|(epoch, made_ms)| {
+            ShareGroupRecord::TargetEpoch(value) => value.iter().for_each(|(epoch, timestamp_ms)| {
                 out.put_i32(*epoch);
-                tag = (*made_ms != 0).then(|| made_ms.to_be_bytes());
+                tag = (*timestamp_ms != 0).then(|| timestamp_ms.to_be_bytes());
             }),
             ShareGroupRecord::Target(_, value) => value.iter().for_each(|target| put_partitions(&mut out, target)),
             ShareGroupRecord::Current(_, value) => value.iter().for_each(|current| {
@@ -144,8 +144,8 @@ impl ShareGroupRecord {
 
 fn get_target_epoch(from: &mut Bytes) -> Result<(i32, i64), RecordError> {
     let epoch = get_i32(from)?;
-    let made_ms = get_tag_0(from)?.map(|mut field| get_i64(&mut field)).transpose()?;
-    Ok((epoch, made_ms.unwrap_or(0)))
+    let timestamp_ms = get_tag_0(from)?.map(|mut field| get_i64(&mut field)).transpose()?;
+    Ok((epoch, timestamp_ms.unwrap_or(0)))
 }
 
 impl MemberMetadata {
@@ -191,13 +191,13 @@ impl States {
 
     fn get(from: &mut Bytes) -> Result<States, RecordError> {
         let topics = |from: &mut Bytes| -> Result<Topics, RecordError> {
-            let all = get_list(from, |from| {
+            let entries = get_list(from, |from| {
                 let (id, name) = (get_uuid(from)?, get_compact_string(from)?);
                 let partitions = get_list(from, get_i32)?.into_iter().collect();
                 get_tag_0(from)?;
                 Ok((id, Topic { name, partitions }))
             })?;
-            Ok(all.into_iter().collect())
+            Ok(entries.into_iter().collect())
         };
         let (initializing, initialized) = (topics(from)?, topics(from)?);
         let deleting = get_list(from, |from| {

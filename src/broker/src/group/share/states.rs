@@ -24,26 +24,27 @@ pub(crate) struct States {
     pub(crate) deleting: BTreeMap<Uuid, String>,
 }
 
-fn has(topics: &Topics, place: TopicIdPartition) -> bool {
-    topics.get(&place.0).is_some_and(|topic| topic.partitions.contains(&place.1))
+fn has(topics: &Topics, topic_partition: TopicIdPartition) -> bool {
+    topics.get(&topic_partition.0).is_some_and(|topic| topic.partitions.contains(&topic_partition.1))
 }
 
-fn add(topics: &mut Topics, place: TopicIdPartition, name: &str) {
-    let topic = topics.entry(place.0).or_insert_with(|| Topic { name: name.to_owned(), partitions: BTreeSet::new() });
-    topic.partitions.insert(place.1);
+fn add(topics: &mut Topics, topic_partition: TopicIdPartition, name: &str) {
+    let topic =
+        topics.entry(topic_partition.0).or_insert_with(|| Topic { name: name.to_owned(), partitions: BTreeSet::new() });
+    topic.partitions.insert(topic_partition.1);
 }
 
-fn take(topics: &mut Topics, place: TopicIdPartition) {
-    if let Some(topic) = topics.get_mut(&place.0) {
-        topic.partitions.remove(&place.1);
+fn take(topics: &mut Topics, topic_partition: TopicIdPartition) {
+    if let Some(topic) = topics.get_mut(&topic_partition.0) {
+        topic.partitions.remove(&topic_partition.1);
         if topic.partitions.is_empty() {
-            topics.remove(&place.0);
+            topics.remove(&topic_partition.0);
         }
     }
 }
 
 /// All partitions of these topics.
-pub(crate) fn places(topics: &Topics) -> impl Iterator<Item = TopicIdPartition> {
+pub(crate) fn topic_partitions(topics: &Topics) -> impl Iterator<Item = TopicIdPartition> {
     topics.iter().flat_map(|(id, topic)| topic.partitions.iter().map(|partition| (*id, *partition)))
 }
 
@@ -53,9 +54,9 @@ impl States {
     pub(crate) fn missing(&self, topics: &BTreeSet<String>, lookup: &dyn TopicLookup, retries: bool) -> Topics {
         let mut missing = Topics::new();
         for (name, id) in topics.iter().filter_map(|name| Some((name, lookup.topic_id(name)?))) {
-            for place in (0..lookup.partition_count(id)).map(|partition| (id, partition)) {
-                if !has(&self.initialized, place) && (retries || !has(&self.initializing, place)) {
-                    add(&mut missing, place, name);
+            for topic_partition in (0..lookup.partition_count(id)).map(|partition| (id, partition)) {
+                if !has(&self.initialized, topic_partition) && (retries || !has(&self.initializing, topic_partition)) {
+                    add(&mut missing, topic_partition, name);
                 }
             }
         }
@@ -64,36 +65,40 @@ impl States {
 
     /// Marks partitions as initializing.
     pub(crate) fn begin(&mut self, topics: &Topics) {
-        for place in places(topics) {
-            add(&mut self.initializing, place, topics.get(&place.0).map_or("", |topic| &topic.name));
-            self.deleting.remove(&place.0);
+        for topic_partition in topic_partitions(topics) {
+            add(
+                &mut self.initializing,
+                topic_partition,
+                topics.get(&topic_partition.0).map_or("", |topic| &topic.name),
+            );
+            self.deleting.remove(&topic_partition.0);
         }
     }
 
     /// Ends initialization, and marks the partitions as initialized if it succeeded.
-    pub(crate) fn end(&mut self, all: impl IntoIterator<Item = TopicIdPartition>, succeeded: bool) {
-        for place in all {
-            let name = self.initializing.get(&place.0).map(|topic| topic.name.clone());
-            take(&mut self.initializing, place);
+    pub(crate) fn end(&mut self, partitions: impl IntoIterator<Item = TopicIdPartition>, succeeded: bool) {
+        for topic_partition in partitions {
+            let name = self.initializing.get(&topic_partition.0).map(|topic| topic.name.clone());
+            take(&mut self.initializing, topic_partition);
             if let Some(name) = name.filter(|_| succeeded) {
-                add(&mut self.initialized, place, &name);
+                add(&mut self.initialized, topic_partition, &name);
             }
         }
     }
 
     /// Marks all state for deletion and returns the partitions that may have any (`shareGroupBuildPartitionDeleteRequest`).
     pub(crate) fn delete_all(&mut self, lookup: &dyn TopicLookup) -> Vec<TopicIdPartition> {
-        let mut gone: BTreeSet<TopicIdPartition> =
-            places(&self.initialized).chain(places(&self.initializing)).collect();
+        let mut removed: BTreeSet<TopicIdPartition> =
+            topic_partitions(&self.initialized).chain(topic_partitions(&self.initializing)).collect();
         for topic in self.deleting.keys() {
-            gone.extend((0..lookup.partition_count(*topic)).map(|partition| (*topic, partition)));
+            removed.extend((0..lookup.partition_count(*topic)).map(|partition| (*topic, partition)));
         }
         let topics = self.initialized.iter().chain(&self.initializing);
         let mut deleting: BTreeMap<Uuid, String> = topics.map(|(id, topic)| (*id, topic.name.clone())).collect();
         deleting
             .extend(std::mem::take(&mut self.deleting).into_iter().filter(|(id, _)| lookup.partition_count(*id) > 0));
         *self = States { deleting, ..States::default() };
-        gone.into_iter().collect()
+        removed.into_iter().collect()
     }
 
     /// Removes deleted topics (`maybeCleanupShareGroupState`).

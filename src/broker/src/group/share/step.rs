@@ -2,9 +2,9 @@
 //! when they are appended to the log.
 
 use super::{
-    super::{AfterWrite, StepContext, decision::Outcome, metadata_hash::metadata_hash, record::GroupRecord},
+    super::{AfterWrite, UpdateContext, decision::Outcome, metadata_hash::metadata_hash, record::GroupRecord},
     Continuation, CurrentAssignment, ShareGroup, ShareGroupRecord, StateWork, assign,
-    states::{States, Topics, places},
+    states::{States, Topics, topic_partitions},
 };
 use crate::{
     group::consumer::record::StoredEpoch,
@@ -14,13 +14,13 @@ use ottla_fact::MissedDeadline;
 use std::{borrow::Cow, ops::Deref};
 
 /// The records of one operation. Dereferences to the updated group.
-pub(in crate::group) struct ShareStep<'a> {
-    pub(super) env: StepContext<'a>,
+pub(in crate::group) struct ShareGroupUpdate<'a> {
+    pub(super) env: UpdateContext<'a>,
     group: Cow<'a, ShareGroup>,
     pub(super) out: Outcome,
 }
 
-impl Deref for ShareStep<'_> {
+impl Deref for ShareGroupUpdate<'_> {
     type Target = ShareGroup;
 
     fn deref(&self) -> &ShareGroup {
@@ -28,15 +28,15 @@ impl Deref for ShareStep<'_> {
     }
 }
 
-impl<'a> ShareStep<'a> {
+impl<'a> ShareGroupUpdate<'a> {
     /// Starts an update of an existing group.
-    pub(in crate::group) fn for_group(env: StepContext<'a>, group: &'a ShareGroup) -> ShareStep<'a> {
-        ShareStep { env, group: Cow::Borrowed(group), out: Outcome::default() }
+    pub(in crate::group) fn for_group(env: UpdateContext<'a>, group: &'a ShareGroup) -> ShareGroupUpdate<'a> {
+        ShareGroupUpdate { env, group: Cow::Borrowed(group), out: Outcome::default() }
     }
 
     /// Starts a new group.
-    pub(super) fn first(env: StepContext<'a>, id: &str) -> ShareStep<'a> {
-        ShareStep { env, group: Cow::Owned(ShareGroup::new(id)), out: Outcome::default() }
+    pub(super) fn first(env: UpdateContext<'a>, id: &str) -> ShareGroupUpdate<'a> {
+        ShareGroupUpdate { env, group: Cow::Owned(ShareGroup::new(id)), out: Outcome::default() }
     }
 
     pub(super) fn write(&mut self, record: ShareGroupRecord) {
@@ -45,7 +45,7 @@ impl<'a> ShareStep<'a> {
     }
 
     /// Bumps the group epoch if `has_changed` is set or the subscribed topics' metadata changed.
-    pub(super) fn refresh(&mut self, has_changed: bool) {
+    pub(super) fn maybe_bump_epoch(&mut self, has_changed: bool) {
         let hash = metadata_hash(&self.subscribed_topics(), self.env.topics);
         if has_changed || hash != self.metadata_hash {
             let epoch = self.epoch.saturating_add(1);
@@ -73,9 +73,9 @@ impl<'a> ShareStep<'a> {
     pub(super) fn reconcile(&mut self, id: &str) {
         let Some(member) = self.members.get(id) else { return };
         let mut assigned = self.target.members.get(id).cloned().unwrap_or_default();
-        let reads =
+        let is_subscribed =
             |topic| self.env.topics.topic_name(topic).is_some_and(|name| member.metadata.topics.contains(&name));
-        assigned.retain(|topic, partitions| !partitions.is_empty() && reads(*topic));
+        assigned.retain(|topic, partitions| !partitions.is_empty() && is_subscribed(*topic));
         let (epoch, before) = (self.target.epoch, &member.current);
         if epoch != before.epoch || assigned != before.assigned {
             let current = CurrentAssignment { epoch, previous_epoch: before.epoch, assigned };
@@ -89,7 +89,7 @@ impl<'a> ShareStep<'a> {
             self.write(ShareGroupRecord::Current(id.to_owned(), None));
             self.write(ShareGroupRecord::Target(id.to_owned(), None));
             self.write(ShareGroupRecord::Member(id.to_owned(), None));
-            self.refresh(true);
+            self.maybe_bump_epoch(true);
         }
     }
 
@@ -105,28 +105,28 @@ impl<'a> ShareStep<'a> {
 
     /// Requests initialization of missing share partition state, and returns whether there was any. `retries` includes
     /// partitions that are already initializing.
-    pub(super) fn begin_states(&mut self, retries: bool) -> bool {
+    pub(super) fn initialize_states(&mut self, retries: bool) -> bool {
         let missing = self.states.missing(&self.subscribed_topics(), self.env.topics, retries);
         if missing.is_empty() {
             return false;
         }
         self.mark_initializing(&missing);
-        let begin = |place| {
+        let begin = |topic_partition| {
             let op = StateOp::Initialize { state_epoch: self.epoch, start_offset: UNKNOWN };
-            (ShareKey::new(&self.id, place), op)
+            (ShareKey::new(&self.id, topic_partition), op)
         };
-        let ops = places(&missing).map(begin).collect();
-        self.out.ticket =
-            Some(AfterWrite::States(StateWork { ops, then: Continuation::Begun { group: self.id.clone() } }));
+        let ops = topic_partitions(&missing).map(begin).collect();
+        self.out.after_write =
+            Some(AfterWrite::States(StateWork { ops, then: Continuation::Initialized { group: self.id.clone() } }));
         true
     }
 
     /// Records that these partitions are initializing.
     pub(super) fn mark_initializing(&mut self, topics: &Topics) {
-        self.change_states(|states| states.begin(topics));
+        self.update_states(|states| states.begin(topics));
     }
 
-    pub(super) fn change_states(&mut self, change: impl FnOnce(&mut States)) {
+    pub(super) fn update_states(&mut self, change: impl FnOnce(&mut States)) {
         let mut states = self.states.clone();
         change(&mut states);
         self.write(ShareGroupRecord::States(Some(states)));

@@ -22,7 +22,7 @@ pub(crate) struct StateWork {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Continuation {
     /// Mark the partitions as initialized, so that they can be assigned.
-    Begun { group: String },
+    Initialized { group: String },
     /// Respond to AlterShareGroupOffsets.
     Altered { id: RequestId, group: String, response: AlterShareGroupOffsetsResponse },
     /// Respond to DeleteShareGroupOffsets.

@@ -72,18 +72,18 @@ impl TopicLookup for Topics {
     }
 }
 
-pub(super) struct Bench {
+pub(super) struct Harness {
     pub(super) coordinator: GroupCoordinator,
     pub(super) topics: Topics,
     pub(super) now: Time,
     rng: Rng,
     next: u64,
     pub(super) log: Vec<(i32, Bytes, Option<Bytes>)>,
-    pub(super) answers: BTreeMap<u64, ResponseKind>,
+    pub(super) responses: BTreeMap<u64, ResponseKind>,
     /// The result that every append returns.
     pub(super) append: Result<(), ErrorCode>,
     /// Members that were removed for missing a deadline.
-    pub(super) late: Vec<MemberFact>,
+    pub(super) missed_deadlines: Vec<MemberFact>,
 }
 
 fn config(settings: &[(&str, &str)]) -> BrokerConfig {
@@ -124,18 +124,18 @@ pub(super) fn assignment(partitions: &[i32]) -> Bytes {
     out.freeze()
 }
 
-impl Bench {
-    pub(super) fn new(settings: &[(&str, &str)]) -> Bench {
-        let mut bench = Bench {
+impl Harness {
+    pub(super) fn new(settings: &[(&str, &str)]) -> Harness {
+        let mut bench = Harness {
             coordinator: GroupCoordinator::new(&config(settings)),
             topics: Topics::default(),
             now: Time::ZERO,
             rng: Rng::new(1),
             next: 0,
             log: Vec::new(),
-            answers: BTreeMap::new(),
+            responses: BTreeMap::new(),
             append: Ok(()),
-            late: Vec::new(),
+            missed_deadlines: Vec::new(),
         };
         let partition = bench.coordinator.partition_for(GROUP);
         bench.coordinator.load(partition);
@@ -147,7 +147,7 @@ impl Bench {
         WALL_MS + self.now.as_millis() as i64
     }
 
-    pub(super) fn carry_out(&mut self, decisions: Vec<Decision>) {
+    pub(super) fn apply_decisions(&mut self, decisions: Vec<Decision>) {
         for decision in decisions {
             let result = if decision.records.is_empty() { Ok(()) } else { self.append };
             if result.is_ok() {
@@ -156,19 +156,19 @@ impl Bench {
                     self.log.push((decision.partition, key, value));
                 }
             }
-            self.answers.extend(decision.replies.into_iter().map(|(id, reply)| (id.0, reply)));
-            if let Some(ticket) = decision.ticket {
-                let more = match ticket {
+            self.responses.extend(decision.replies.into_iter().map(|(id, reply)| (id.0, reply)));
+            if let Some(after_write) = decision.after_write {
+                let follow_ups = match after_write {
                     // Simulate share coordinators that accept every operation.
                     AfterWrite::States(work) => {
-                        let answers =
+                        let responses =
                             work.ops.into_iter().map(|(key, _)| (key, result.map_err(RequestError::from))).collect();
                         let env = (self.now, self.wall_ms(), &self.topics as &dyn TopicLookup);
-                        self.coordinator.handle_state_results(env, work.then, answers)
+                        self.coordinator.handle_state_results(env, work.then, responses)
                     }
-                    ticket => self.coordinator.written(&ticket, self.now, self.wall_ms(), result),
+                    after_write => self.coordinator.written(&after_write, self.now, self.wall_ms(), result),
                 };
-                self.carry_out(more);
+                self.apply_decisions(follow_ups);
             }
         }
     }
@@ -188,22 +188,23 @@ impl Bench {
         };
         let decisions = self.coordinator.handle(ctx, &request).expect("an API of the coordinator");
         let id = self.next;
-        self.carry_out(decisions);
+        self.apply_decisions(decisions);
         id
     }
 
-    pub(super) fn ask(&mut self, version: i16, request: RequestKind) -> ResponseKind {
+    pub(super) fn call(&mut self, version: i16, request: RequestKind) -> ResponseKind {
         let id = self.send("admin", version, request);
-        self.answers.remove(&id).expect("an answer at once")
+        self.responses.remove(&id).expect("an answer at once")
     }
 
     /// Advances time, firing each timer at its deadline.
-    pub(super) fn pass_ms(&mut self, ms: u64) {
+    pub(super) fn advance_ms(&mut self, ms: u64) {
         let end = self.now.plus_millis(ms);
         while let Some(at) = self.coordinator.next_deadline().filter(|at| *at <= end) {
             self.now = at.max(self.now);
-            let decisions = self.coordinator.on_timer((self.now, self.wall_ms()), &self.topics, &mut self.late);
-            self.carry_out(decisions);
+            let decisions =
+                self.coordinator.on_timer((self.now, self.wall_ms()), &self.topics, &mut self.missed_deadlines);
+            self.apply_decisions(decisions);
         }
         self.now = end;
     }
@@ -213,7 +214,7 @@ impl Bench {
     }
 
     pub(super) fn joined(&mut self, id: u64) -> JoinGroupResponse {
-        match self.answers.remove(&id) {
+        match self.responses.remove(&id) {
             Some(ResponseKind::JoinGroup(response)) => response,
             other => panic!("no JoinGroup answer but {other:?}"),
         }
@@ -222,11 +223,11 @@ impl Bench {
     /// Sends both JoinGroup requests of a new member. Returns the member ID and the pending request's ID.
     pub(super) fn join_new_member(&mut self, client_id: &str) -> (String, u64) {
         let first = self.send_join(client_id, 9, join(""));
-        let answer = self.joined(first);
-        assert_eq!(ErrorCode::from_code(answer.error_code), ErrorCode::MemberIdRequired);
-        let id = answer.member_id.to_string();
-        let parked = self.send_join(client_id, 9, join(&id));
-        (id, parked)
+        let response = self.joined(first);
+        assert_eq!(ErrorCode::from_code(response.error_code), ErrorCode::MemberIdRequired);
+        let id = response.member_id.to_string();
+        let pending = self.send_join(client_id, 9, join(&id));
+        (id, pending)
     }
 
     pub(super) fn send_sync(&mut self, id: &str, generation: i32, assignments: &[(&str, &[i32])]) -> u64 {
@@ -242,18 +243,18 @@ impl Bench {
     }
 
     pub(super) fn synced(&mut self, id: u64) -> SyncGroupResponse {
-        match self.answers.remove(&id) {
+        match self.responses.remove(&id) {
             Some(ResponseKind::SyncGroup(response)) => response,
             other => panic!("no SyncGroup answer but {other:?}"),
         }
     }
 
-    pub(super) fn beat(&mut self, id: &str, generation: i32) -> ErrorCode {
+    pub(super) fn classic_heartbeat(&mut self, id: &str, generation: i32) -> ErrorCode {
         let request = HeartbeatRequest::default()
             .with_group_id(group_id(GROUP))
             .with_generation_id(generation)
             .with_member_id(str_bytes(id));
-        match self.ask(4, RequestKind::Heartbeat(request)) {
+        match self.call(4, RequestKind::Heartbeat(request)) {
             ResponseKind::Heartbeat(response) => ErrorCode::from_code(response.error_code),
             other => panic!("{other:?}"),
         }
@@ -265,7 +266,7 @@ impl Bench {
         };
         let members = members.iter().map(row).collect();
         let request = LeaveGroupRequest::default().with_group_id(group_id(GROUP)).with_members(members);
-        match self.ask(5, RequestKind::LeaveGroup(request)) {
+        match self.call(5, RequestKind::LeaveGroup(request)) {
             ResponseKind::LeaveGroup(response) => response,
             other => panic!("{other:?}"),
         }
@@ -282,7 +283,7 @@ impl Bench {
             .with_generation_id_or_member_epoch(generation)
             .with_member_id(str_bytes(id))
             .with_topics(vec![topic]);
-        match self.ask(version, RequestKind::OffsetCommit(request)) {
+        match self.call(version, RequestKind::OffsetCommit(request)) {
             ResponseKind::OffsetCommit(r) => ErrorCode::from_code(r.topics[0].partitions[0].error_code),
             other => panic!("{other:?}"),
         }
@@ -292,7 +293,7 @@ impl Bench {
     pub(super) fn two_members(&mut self) -> (String, String) {
         let (first, first_join) = self.join_new_member("c1");
         let (second, second_join) = self.join_new_member("c2");
-        self.pass_ms(10_000);
+        self.advance_ms(10_000);
         assert_eq!(self.joined(first_join).members.len(), 2);
         assert!(self.joined(second_join).members.is_empty());
         let waiting = self.send_sync(&second, 1, &[]);
@@ -311,8 +312,8 @@ impl Bench {
     }
 
     /// Another coordinator that has read the log.
-    pub(super) fn failover(&self) -> Bench {
-        let mut other = Bench::new(&[]);
+    pub(super) fn failover(&self) -> Harness {
+        let mut other = Harness::new(&[]);
         let partition = other.coordinator.partition_for(GROUP);
         other.coordinator.load(partition);
         for (partition, key, value) in &self.log {

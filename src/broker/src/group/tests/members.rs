@@ -1,7 +1,7 @@
 //! Test helpers that simulate members of the consumer protocol (KIP-848). Like real members, they send their subscription only
 //! when joining.
 
-use super::bench::{Bench, GROUP, id_of};
+use super::bench::{GROUP, Harness, id_of};
 use ottla_wire::{
     ErrorCode, RequestKind, ResponseKind, group_id,
     messages::{
@@ -21,7 +21,7 @@ pub(super) struct Consumer {
 }
 
 /// A heartbeat that changes nothing.
-pub(super) fn beat(id: &str, epoch: i32) -> ConsumerGroupHeartbeatRequest {
+pub(super) fn heartbeat_request(id: &str, epoch: i32) -> ConsumerGroupHeartbeatRequest {
     ConsumerGroupHeartbeatRequest::default()
         .with_group_id(group_id(GROUP))
         .with_member_id(str_bytes(id))
@@ -29,22 +29,22 @@ pub(super) fn beat(id: &str, epoch: i32) -> ConsumerGroupHeartbeatRequest {
 }
 
 /// The first heartbeat of a member that reads these topics.
-pub(super) fn first(id: &str, topics: &[&str]) -> ConsumerGroupHeartbeatRequest {
-    beat(id, 0)
+pub(super) fn join_request(id: &str, topics: &[&str]) -> ConsumerGroupHeartbeatRequest {
+    heartbeat_request(id, 0)
         .with_rebalance_timeout_ms(60_000)
         .with_subscribed_topic_names(Some(topics.iter().map(|name| topic_name(name)).collect()))
         .with_topic_partitions(Some(Vec::new()))
 }
 
-impl Bench {
+impl Harness {
     pub(super) fn heartbeat(&mut self, request: ConsumerGroupHeartbeatRequest) -> ConsumerGroupHeartbeatResponse {
-        match self.ask(1, RequestKind::ConsumerGroupHeartbeat(request)) {
+        match self.call(1, RequestKind::ConsumerGroupHeartbeat(request)) {
             ResponseKind::ConsumerGroupHeartbeat(response) => response,
             other => panic!("{other:?}"),
         }
     }
 
-    pub(super) fn refused(&mut self, request: ConsumerGroupHeartbeatRequest) -> (ErrorCode, String) {
+    pub(super) fn heartbeat_error(&mut self, request: ConsumerGroupHeartbeatRequest) -> (ErrorCode, String) {
         let response = self.heartbeat(request);
         (
             ErrorCode::from_code(response.error_code),
@@ -53,32 +53,32 @@ impl Bench {
     }
 
     /// A consumer of `orders` joins.
-    pub(super) fn enter(&mut self, id: &str, instance: Option<&str>) -> Consumer {
+    pub(super) fn join_consumer(&mut self, id: &str, instance: Option<&str>) -> Consumer {
         let mut consumer =
             Consumer { id: id.into(), epoch: 0, owned: Vec::new(), instance: instance.map(str::to_owned) };
-        let request = first(id, &["orders"]).with_instance_id(instance.map(str_bytes));
+        let request = join_request(id, &["orders"]).with_instance_id(instance.map(str_bytes));
         let response = self.heartbeat(request);
-        consumer.take(&response);
+        consumer.apply_response(&response);
         consumer
     }
 
     /// Sends a heartbeat that acknowledges the current assignment, applies the response and returns the owned partitions.
-    pub(super) fn follow(&mut self, consumer: &mut Consumer) -> Vec<i32> {
+    pub(super) fn reconcile(&mut self, consumer: &mut Consumer) -> Vec<i32> {
         let owned = TopicPartitions::default().with_topic_id(id_of("orders")).with_partitions(consumer.owned.clone());
-        let all = if consumer.owned.is_empty() { Vec::new() } else { vec![owned] };
-        let request = beat(&consumer.id, consumer.epoch)
+        let partitions = if consumer.owned.is_empty() { Vec::new() } else { vec![owned] };
+        let request = heartbeat_request(&consumer.id, consumer.epoch)
             .with_instance_id(consumer.instance.as_deref().map(str_bytes))
-            .with_topic_partitions(Some(all));
+            .with_topic_partitions(Some(partitions));
         let response = self.heartbeat(request);
-        consumer.take(&response);
+        consumer.apply_response(&response);
         consumer.owned.clone()
     }
 
     /// Sends a heartbeat from every consumer each second until the group is stable.
-    pub(super) fn settle(&mut self, consumers: &mut [&mut Consumer]) {
+    pub(super) fn run_until_stable(&mut self, consumers: &mut [&mut Consumer]) {
         for _ in 0..20 {
-            self.pass_ms(1000);
-            consumers.iter_mut().for_each(|consumer| drop(self.follow(consumer)));
+            self.advance_ms(1000);
+            consumers.iter_mut().for_each(|consumer| drop(self.reconcile(consumer)));
             if self.state() == "Stable" {
                 return;
             }
@@ -88,7 +88,7 @@ impl Bench {
 }
 
 impl Consumer {
-    fn take(&mut self, response: &ConsumerGroupHeartbeatResponse) {
+    fn apply_response(&mut self, response: &ConsumerGroupHeartbeatResponse) {
         assert_eq!(response.error_code, 0, "{response:?}");
         self.epoch = response.member_epoch;
         if let Some(assignment) = &response.assignment {

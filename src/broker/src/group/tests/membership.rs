@@ -1,17 +1,17 @@
 //! Tests for joining, syncing, leaving and session expiry in classic groups.
 
-use super::bench::{Bench, GROUP, join, protocols};
+use super::bench::{GROUP, Harness, join, protocols};
 use ottla_wire::{ErrorCode, RequestKind, ResponseKind, group_id, messages::*, str_bytes};
 
 #[test]
 fn the_first_rebalance_waits_for_newcomers() {
-    let mut bench = Bench::new(&[]);
+    let mut bench = Harness::new(&[]);
     let (first, first_join) = bench.join_new_member("c1");
-    bench.pass_ms(2000);
+    bench.advance_ms(2000);
     let (_, second_join) = bench.join_new_member("c2");
-    bench.pass_ms(3999);
-    assert_eq!((bench.state().as_str(), bench.answers.len()), ("PreparingRebalance", 0));
-    bench.pass_ms(1);
+    bench.advance_ms(3999);
+    assert_eq!((bench.state().as_str(), bench.responses.len()), ("PreparingRebalance", 0));
+    bench.advance_ms(1);
     let (leader, follower) = (bench.joined(first_join), bench.joined(second_join));
     assert_eq!((leader.generation_id, leader.members.len(), &*leader.leader), (1, 2, first.as_str()));
     assert_eq!((follower.generation_id, follower.members.len(), &*follower.leader), (1, 0, first.as_str()));
@@ -21,44 +21,47 @@ fn the_first_rebalance_waits_for_newcomers() {
 
 #[test]
 fn one_member_alone_waits_once() {
-    let mut bench = Bench::new(&[]);
-    let (id, parked) = bench.join_new_member("c1");
-    bench.pass_ms(2999);
-    assert!(bench.answers.is_empty());
-    bench.pass_ms(1);
-    assert_eq!(bench.joined(parked).generation_id, 1);
+    let mut bench = Harness::new(&[]);
+    let (id, pending) = bench.join_new_member("c1");
+    bench.advance_ms(2999);
+    assert!(bench.responses.is_empty());
+    bench.advance_ms(1);
+    assert_eq!(bench.joined(pending).generation_id, 1);
     assert_eq!(bench.state(), "CompletingRebalance");
-    assert_eq!(bench.beat(&id, 1), ErrorCode::None);
+    assert_eq!(bench.classic_heartbeat(&id, 1), ErrorCode::None);
     // The first record says that there is a group; it has no members yet.
     assert_eq!(bench.log.len(), 1);
 }
 
 #[test]
 fn a_third_member_makes_the_others_join_again() {
-    let mut bench = Bench::new(&[]);
+    let mut bench = Harness::new(&[]);
     let (first, second) = bench.two_members();
     let (third, third_join) = bench.join_new_member("c3");
     assert_eq!(bench.state(), "PreparingRebalance");
-    assert_eq!(bench.beat(&first, 1), ErrorCode::RebalanceInProgress);
+    assert_eq!(bench.classic_heartbeat(&first, 1), ErrorCode::RebalanceInProgress);
     let first_join = bench.send_join("c1", 9, join(&first));
     let second_join = bench.send_join("c2", 9, join(&second));
     let leader = bench.joined(first_join);
     assert_eq!((leader.generation_id, leader.members.len()), (2, 3));
     assert_eq!(bench.joined(second_join).generation_id, 2);
     assert_eq!(&*bench.joined(third_join).member_id, third.as_str());
-    assert_eq!(bench.beat(&second, 1), ErrorCode::IllegalGeneration);
+    assert_eq!(bench.classic_heartbeat(&second, 1), ErrorCode::IllegalGeneration);
     assert_eq!(bench.commit(8, &second, 2, "orders", 1), ErrorCode::RebalanceInProgress);
 }
 
 #[test]
 fn leaving_rebalances_and_the_last_leave_empties_the_group() {
-    let mut bench = Bench::new(&[]);
+    let mut bench = Harness::new(&[]);
     let (first, second) = bench.two_members();
     let left = bench.leave(&[(&second, None)]);
     assert_eq!(left.members[0].error_code, 0);
-    assert_eq!((bench.state().as_str(), bench.beat(&second, 1)), ("PreparingRebalance", ErrorCode::UnknownMemberId));
-    let parked = bench.send_join("c1", 9, join(&first));
-    assert_eq!(bench.joined(parked).generation_id, 2);
+    assert_eq!(
+        (bench.state().as_str(), bench.classic_heartbeat(&second, 1)),
+        ("PreparingRebalance", ErrorCode::UnknownMemberId)
+    );
+    let pending = bench.send_join("c1", 9, join(&first));
+    assert_eq!(bench.joined(pending).generation_id, 2);
     let synced = bench.send_sync(&first, 2, &[(&first, &[0, 1, 2, 3])]);
     assert_eq!(bench.synced(synced).error_code, 0);
     let left = bench.leave(&[(&first, None), ("nobody", None)]);
@@ -69,72 +72,72 @@ fn leaving_rebalances_and_the_last_leave_empties_the_group() {
 
 #[test]
 fn member_is_removed_when_its_session_expires() {
-    let mut bench = Bench::new(&[]);
+    let mut bench = Harness::new(&[]);
     let (first, second) = bench.two_members();
     for _ in 0..14 {
-        bench.pass_ms(3000);
-        assert_eq!(bench.beat(&first, 1), ErrorCode::None);
+        bench.advance_ms(3000);
+        assert_eq!(bench.classic_heartbeat(&first, 1), ErrorCode::None);
     }
-    bench.pass_ms(2999);
+    bench.advance_ms(2999);
     assert_eq!(bench.state(), "Stable");
-    bench.pass_ms(1);
+    bench.advance_ms(1);
     assert_eq!(bench.state(), "PreparingRebalance");
-    assert_eq!(bench.beat(&second, 1), ErrorCode::UnknownMemberId);
-    let parked = bench.send_join("c1", 9, join(&first));
-    assert_eq!(bench.joined(parked).members.len(), 1);
+    assert_eq!(bench.classic_heartbeat(&second, 1), ErrorCode::UnknownMemberId);
+    let pending = bench.send_join("c1", 9, join(&first));
+    assert_eq!(bench.joined(pending).members.len(), 1);
     // The remaining leader sends nothing more, so the group eventually becomes empty.
-    bench.pass_ms(200_000);
+    bench.advance_ms(200_000);
     assert_eq!(bench.state(), "Empty");
 }
 
 #[test]
 fn rebalance_timeout_removes_members_that_did_not_rejoin() {
-    let mut bench = Bench::new(&[]);
+    let mut bench = Harness::new(&[]);
     let (first, second) = bench.two_members();
-    let parked = bench.send_join("c1", 9, join(&first).with_rebalance_timeout_ms(20_000));
+    let pending = bench.send_join("c1", 9, join(&first).with_rebalance_timeout_ms(20_000));
     for _ in 0..99 {
-        bench.pass_ms(3000);
-        bench.beat(&second, 1);
+        bench.advance_ms(3000);
+        bench.classic_heartbeat(&second, 1);
     }
-    assert!(bench.answers.is_empty());
-    bench.pass_ms(3000);
-    let answer = bench.joined(parked);
-    assert_eq!((answer.generation_id, answer.members.len()), (2, 1));
-    assert_eq!(bench.beat(&second, 1), ErrorCode::UnknownMemberId);
+    assert!(bench.responses.is_empty());
+    bench.advance_ms(3000);
+    let response = bench.joined(pending);
+    assert_eq!((response.generation_id, response.members.len()), (2, 1));
+    assert_eq!(bench.classic_heartbeat(&second, 1), ErrorCode::UnknownMemberId);
 }
 
 #[test]
 fn member_that_never_syncs_is_removed_after_the_rebalance_timeout() {
-    let mut bench = Bench::new(&[]);
+    let mut bench = Harness::new(&[]);
     let (first, _) = bench.join_new_member("c1");
     let (second, _) = bench.join_new_member("c2");
-    bench.pass_ms(6000);
-    let parked = bench.send_sync(&second, 1, &[]);
+    bench.advance_ms(6000);
+    let pending = bench.send_sync(&second, 1, &[]);
     for _ in 0..100 {
-        bench.pass_ms(3000);
-        bench.beat(&first, 1);
+        bench.advance_ms(3000);
+        bench.classic_heartbeat(&first, 1);
     }
-    assert_eq!(ErrorCode::from_code(bench.synced(parked).error_code), ErrorCode::RebalanceInProgress);
-    assert_eq!(bench.beat(&first, 1), ErrorCode::UnknownMemberId);
-    assert_eq!(bench.beat(&second, 1), ErrorCode::RebalanceInProgress);
+    assert_eq!(ErrorCode::from_code(bench.synced(pending).error_code), ErrorCode::RebalanceInProgress);
+    assert_eq!(bench.classic_heartbeat(&first, 1), ErrorCode::UnknownMemberId);
+    assert_eq!(bench.classic_heartbeat(&second, 1), ErrorCode::RebalanceInProgress);
 }
 
 #[test]
 fn an_assignment_that_cannot_be_written_is_not_sent() {
-    let mut bench = Bench::new(&[]);
+    let mut bench = Harness::new(&[]);
     let (first, _) = bench.join_new_member("c1");
-    bench.pass_ms(3000);
+    bench.advance_ms(3000);
     bench.append = Err(ErrorCode::CoordinatorNotAvailable);
     let sync = bench.send_sync(&first, 1, &[(&first, &[0])]);
-    let answer = bench.synced(sync);
-    assert_eq!(ErrorCode::from_code(answer.error_code), ErrorCode::CoordinatorNotAvailable);
-    assert!(answer.assignment.is_empty());
+    let response = bench.synced(sync);
+    assert_eq!(ErrorCode::from_code(response.error_code), ErrorCode::CoordinatorNotAvailable);
+    assert!(response.assignment.is_empty());
     assert_eq!(bench.state(), "PreparingRebalance");
 }
 
 #[test]
 fn requests_that_are_refused() {
-    let mut bench = Bench::new(&[("group.max.size", "2")]);
+    let mut bench = Harness::new(&[("group.max.size", "2")]);
     let (first, _) = bench.two_members();
     let rows: [(JoinGroupRequest, ErrorCode); 7] = [
         (join("").with_group_id(group_id("")), ErrorCode::InvalidGroupId),
@@ -154,62 +157,62 @@ fn requests_that_are_refused() {
 
 #[test]
 fn rejoining_unchanged_changes_nothing_unless_the_leader_does() {
-    let mut bench = Bench::new(&[]);
+    let mut bench = Harness::new(&[]);
     let (first, second) = bench.two_members();
-    let again = bench.send_join("c2", 9, join(&second));
-    assert_eq!((bench.joined(again).generation_id, bench.state().as_str()), (1, "Stable"));
+    let retry = bench.send_join("c2", 9, join(&second));
+    assert_eq!((bench.joined(retry).generation_id, bench.state().as_str()), (1, "Stable"));
     let changed = join(&second).with_protocols(protocols(&["range"], &["payments"]));
     bench.send_join("c2", 9, changed);
     assert_eq!(bench.state(), "PreparingRebalance");
-    let parked = bench.send_join("c1", 9, join(&first));
-    assert_eq!(bench.joined(parked).generation_id, 2);
+    let pending = bench.send_join("c1", 9, join(&first));
+    assert_eq!(bench.joined(pending).generation_id, 2);
 }
 
 #[test]
 fn most_votes_choose_the_protocol() {
-    let mut bench = Bench::new(&[]);
-    let mut parked = 0;
+    let mut bench = Harness::new(&[]);
+    let mut pending = 0;
     for names in [["range", "sticky"], ["sticky", "range"], ["sticky", "range"]] {
-        parked = bench.send_join("c", 1, join("").with_protocols(protocols(&names, &["orders"])));
+        pending = bench.send_join("c", 1, join("").with_protocols(protocols(&names, &["orders"])));
     }
-    bench.pass_ms(10_000);
-    assert_eq!(bench.joined(parked).protocol_name.as_deref(), Some("sticky"));
+    bench.advance_ms(10_000);
+    assert_eq!(bench.joined(pending).protocol_name.as_deref(), Some("sticky"));
 }
 
 #[test]
 fn failover_keeps_members_and_restarts_sessions() {
-    let mut bench = Bench::new(&[]);
+    let mut bench = Harness::new(&[]);
     let (first, second) = bench.two_members();
     bench.commit(9, &first, 1, "orders", 5);
-    bench.pass_ms(40_000);
+    bench.advance_ms(40_000);
     let mut other = bench.failover();
     assert_eq!(other.views(), bench.views());
-    other.pass_ms(44_000);
-    assert_eq!(other.beat(&first, 1), ErrorCode::None);
-    other.pass_ms(1000);
-    assert_eq!(other.beat(&second, 1), ErrorCode::UnknownMemberId);
-    assert_eq!(other.beat(&first, 1), ErrorCode::RebalanceInProgress);
+    other.advance_ms(44_000);
+    assert_eq!(other.classic_heartbeat(&first, 1), ErrorCode::None);
+    other.advance_ms(1000);
+    assert_eq!(other.classic_heartbeat(&second, 1), ErrorCode::UnknownMemberId);
+    assert_eq!(other.classic_heartbeat(&first, 1), ErrorCode::RebalanceInProgress);
 }
 
 #[test]
 fn pending_joins_fail_when_the_coordinator_moves() {
-    let mut bench = Bench::new(&[]);
-    let (_, parked) = bench.join_new_member("c1");
+    let mut bench = Harness::new(&[]);
+    let (_, pending) = bench.join_new_member("c1");
     let partition = bench.coordinator.partition_for(GROUP);
     let replies = bench.coordinator.unload(partition);
-    assert_eq!((replies.len(), replies[0].0.0), (1, parked));
-    let ResponseKind::JoinGroup(answer) = &replies[0].1 else { panic!("{replies:?}") };
-    assert_eq!(ErrorCode::from_code(answer.error_code), ErrorCode::NotCoordinator);
-    assert_eq!(bench.beat("x", 1), ErrorCode::NotCoordinator);
+    assert_eq!((replies.len(), replies[0].0.0), (1, pending));
+    let ResponseKind::JoinGroup(response) = &replies[0].1 else { panic!("{replies:?}") };
+    assert_eq!(ErrorCode::from_code(response.error_code), ErrorCode::NotCoordinator);
+    assert_eq!(bench.classic_heartbeat("x", 1), ErrorCode::NotCoordinator);
 }
 
 #[test]
 fn descriptions() {
-    let mut bench = Bench::new(&[]);
+    let mut bench = Harness::new(&[]);
     bench.two_members();
     bench.join_new_member("c3");
     let request = |name| DescribeGroupsRequest::default().with_groups(vec![group_id(name)]);
-    let ResponseKind::DescribeGroups(mut r) = bench.ask(6, RequestKind::DescribeGroups(request(GROUP))) else {
+    let ResponseKind::DescribeGroups(mut r) = bench.call(6, RequestKind::DescribeGroups(request(GROUP))) else {
         panic!("another answer")
     };
     let group = r.groups.remove(0);
@@ -218,7 +221,7 @@ fn descriptions() {
     assert_eq!((&*group.group_state, group.members.len(), without), ("PreparingRebalance", 3, 1));
     assert!(group.protocol_data.is_empty() && group.members.iter().all(|m| m.member_metadata.is_empty()));
     let request = ConsumerGroupDescribeRequest::default().with_group_ids(vec![group_id(GROUP)]);
-    let ResponseKind::ConsumerGroupDescribe(r) = bench.ask(1, RequestKind::ConsumerGroupDescribe(request)) else {
+    let ResponseKind::ConsumerGroupDescribe(r) = bench.call(1, RequestKind::ConsumerGroupDescribe(request)) else {
         panic!("another answer")
     };
     assert_eq!(r.groups[0].error_message.as_deref(), Some("Group billing is not a consumer group."));
@@ -228,7 +231,7 @@ fn descriptions() {
         )
     };
     for (filter, count) in [(&["preparingrebalance"][..], 1), (&["Stable", "Empty"], 0), (&[], 1)] {
-        let ResponseKind::ListGroups(r) = bench.ask(5, states(filter)) else { panic!("another answer") };
+        let ResponseKind::ListGroups(r) = bench.call(5, states(filter)) else { panic!("another answer") };
         assert_eq!(r.groups.len(), count, "{filter:?}");
     }
 }

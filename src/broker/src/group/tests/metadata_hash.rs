@@ -5,9 +5,9 @@ use ottla_wire::Uuid;
 use std::collections::BTreeSet;
 
 /// One topic with two partitions, the first on rack `west`.
-struct One;
+struct SingleTopic;
 
-impl TopicLookup for One {
+impl TopicLookup for SingleTopic {
     fn topic_id(&self, topic: &str) -> Option<Uuid> {
         (topic == "orders").then_some(Uuid::from_u64_pair(1, 9))
     }
@@ -44,6 +44,6 @@ impl TopicLookup for One {
 #[test]
 fn hash_matches_kafka() {
     let topics = |names: &[&str]| names.iter().map(|name| (*name).to_owned()).collect::<BTreeSet<_>>();
-    assert_eq!(metadata_hash(&topics(&["orders", "nope"]), &One), 1_241_902_009_251_055_735);
-    assert_eq!(metadata_hash(&topics(&["nope"]), &One), 0);
+    assert_eq!(metadata_hash(&topics(&["orders", "nope"]), &SingleTopic), 1_241_902_009_251_055_735);
+    assert_eq!(metadata_hash(&topics(&["nope"]), &SingleTopic), 0);
 }

@@ -50,10 +50,10 @@ fn records_round_trip() {
         members: vec![member],
     };
     let expiring = Committed { leader_epoch: -1, expire_timestamp_ms: Some(6), topic_id: Uuid::nil(), ..committed() };
-    let of_group = |value| GroupRecord::Classic { group: "g".into(), value };
+    let group_record = |value| GroupRecord::Classic { group: "g".into(), value };
     let unknown_topic = Committed { topic_id: Uuid::nil(), ..committed() };
     let offsets = [Some(committed()), Some(expiring), Some(unknown_topic), None].map(offset);
-    for record in offsets.into_iter().chain([of_group(Some(group)), of_group(None)]) {
+    for record in offsets.into_iter().chain([group_record(Some(group)), group_record(None)]) {
         let (key, value) = record.encode();
         assert_eq!(GroupRecord::decode(&key, value.as_ref()), Ok(record));
     }

@@ -1,14 +1,14 @@
 //! Members with a group.instance.id (KIP-345).
 
-use super::bench::{Bench, assignment, join, protocols, static_join};
+use super::bench::{Harness, assignment, join, protocols, static_join};
 use ottla_wire::ErrorCode;
 
 /// Sets up a stable group with one static member, and returns its member ID.
-fn single_static_member(bench: &mut Bench) -> String {
-    let parked = bench.send_join("c1", 9, static_join("", "till-1"));
-    bench.pass_ms(3000);
-    let answer = bench.joined(parked);
-    let id = answer.member_id.to_string();
+fn single_static_member(bench: &mut Harness) -> String {
+    let pending = bench.send_join("c1", 9, static_join("", "till-1"));
+    bench.advance_ms(3000);
+    let response = bench.joined(pending);
+    let id = response.member_id.to_string();
     assert!(id.starts_with("till-1-"));
     let synced = bench.send_sync(&id, 1, &[(&id, &[0, 1])]);
     assert_eq!(bench.synced(synced).error_code, 0);
@@ -17,15 +17,15 @@ fn single_static_member(bench: &mut Bench) -> String {
 
 #[test]
 fn a_restart_within_the_session_keeps_the_assignment() {
-    let mut bench = Bench::new(&[]);
+    let mut bench = Harness::new(&[]);
     let old = single_static_member(&mut bench);
-    bench.pass_ms(30_000);
-    let back = bench.send_join("c9", 9, static_join("", "till-1"));
-    let answer = bench.joined(back);
-    assert_eq!((answer.generation_id, answer.skip_assignment, bench.state().as_str()), (1, true, "Stable"));
-    assert_ne!(&*answer.member_id, old.as_str());
-    assert_eq!(answer.leader, answer.member_id);
-    let synced = bench.send_sync(&answer.member_id, 1, &[]);
+    bench.advance_ms(30_000);
+    let rejoin = bench.send_join("c9", 9, static_join("", "till-1"));
+    let response = bench.joined(rejoin);
+    assert_eq!((response.generation_id, response.skip_assignment, bench.state().as_str()), (1, true, "Stable"));
+    assert_ne!(&*response.member_id, old.as_str());
+    assert_eq!(response.leader, response.member_id);
+    let synced = bench.send_sync(&response.member_id, 1, &[]);
     assert_eq!(bench.synced(synced).assignment, assignment(&[0, 1]));
     // The member is replaced, keeps the old `client.id` and survives a failover.
     let views = bench.views();
@@ -35,20 +35,20 @@ fn a_restart_within_the_session_keeps_the_assignment() {
 
 #[test]
 fn an_older_client_is_not_told_that_it_leads() {
-    let mut bench = Bench::new(&[]);
+    let mut bench = Harness::new(&[]);
     let old = single_static_member(&mut bench);
-    let back = bench.send_join("c1", 5, static_join("", "till-1"));
-    let answer = bench.joined(back);
-    assert_eq!((&*answer.leader, answer.members.len(), answer.skip_assignment), (old.as_str(), 0, false));
+    let rejoin = bench.send_join("c1", 5, static_join("", "till-1"));
+    let response = bench.joined(rejoin);
+    assert_eq!((&*response.leader, response.members.len(), response.skip_assignment), (old.as_str(), 0, false));
 }
 
 #[test]
 fn replaced_member_is_fenced() {
-    let mut bench = Bench::new(&[]);
+    let mut bench = Harness::new(&[]);
     let old = single_static_member(&mut bench);
     bench.send_join("c9", 9, static_join("", "till-1"));
-    let again = bench.send_join("c1", 9, static_join(&old, "till-1"));
-    assert_eq!(ErrorCode::from_code(bench.joined(again).error_code), ErrorCode::FencedInstanceId);
+    let retry = bench.send_join("c1", 9, static_join(&old, "till-1"));
+    assert_eq!(ErrorCode::from_code(bench.joined(retry).error_code), ErrorCode::FencedInstanceId);
     let left = bench.leave(&[(&old, Some("till-1")), ("", Some("till-1")), ("", Some("till-7"))]);
     let codes: Vec<ErrorCode> = left.members.iter().map(|m| ErrorCode::from_code(m.error_code)).collect();
     assert_eq!(codes, [ErrorCode::FencedInstanceId, ErrorCode::None, ErrorCode::UnknownMemberId]);
@@ -57,24 +57,24 @@ fn replaced_member_is_fenced() {
 
 #[test]
 fn another_protocol_rebalances() {
-    let mut bench = Bench::new(&[]);
+    let mut bench = Harness::new(&[]);
     single_static_member(&mut bench);
     let request = static_join("", "till-1").with_protocols(protocols(&["cooperative-sticky", "range"], &["orders"]));
-    let back = bench.send_join("c1", 9, request);
-    let answer = bench.joined(back);
-    assert_eq!((answer.generation_id, answer.protocol_name.as_deref()), (2, Some("cooperative-sticky")));
+    let rejoin = bench.send_join("c1", 9, request);
+    let response = bench.joined(rejoin);
+    assert_eq!((response.generation_id, response.protocol_name.as_deref()), (2, Some("cooperative-sticky")));
 }
 
 #[test]
 fn absent_member_is_removed_when_its_session_expires() {
-    let mut bench = Bench::new(&[]);
-    let gone = single_static_member(&mut bench);
-    let (_, parked) = bench.join_new_member("c2");
-    bench.pass_ms(44_999);
+    let mut bench = Harness::new(&[]);
+    let removed = single_static_member(&mut bench);
+    let (_, pending) = bench.join_new_member("c2");
+    bench.advance_ms(44_999);
     assert_eq!(bench.views()[0].members.len(), 2);
-    bench.pass_ms(1);
-    let answer = bench.joined(parked);
-    assert_eq!((answer.generation_id, answer.members.len()), (2, 1));
-    let late = bench.send_join("c1", 9, join(&gone));
+    bench.advance_ms(1);
+    let response = bench.joined(pending);
+    assert_eq!((response.generation_id, response.members.len()), (2, 1));
+    let late = bench.send_join("c1", 9, join(&removed));
     assert_eq!(ErrorCode::from_code(bench.joined(late).error_code), ErrorCode::UnknownMemberId);
 }

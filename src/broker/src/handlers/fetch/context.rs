@@ -19,7 +19,7 @@ use ottla_world::{ConnectionId, Context};
 
 /// The fetcher's identity and isolation level (`FetchParams`).
 #[derive(Clone, Debug)]
-pub(crate) struct Reader {
+pub(crate) struct FetchClient {
     /// A follower: its id and the epoch of its broker (-1 where the request has none).
     pub(crate) follower: Option<(i32, i64)>,
     /// Whether the isolation level is `read_committed`.
@@ -32,7 +32,7 @@ pub(crate) struct Reader {
 /// The parameters of a fetch.
 #[derive(Clone, Debug)]
 pub(crate) struct FetchParams {
-    pub(crate) reader: Reader,
+    pub(crate) client: FetchClient,
     pub(crate) min_bytes: u64,
     pub(crate) max_bytes: u64,
 }
@@ -41,7 +41,7 @@ pub(crate) struct FetchParams {
 #[derive(Clone, Debug)]
 pub(crate) struct PartitionFetch {
     /// The topic ID and partition, or `None` if the topic is unknown.
-    pub(crate) place: Option<TopicIdPartition>,
+    pub(crate) topic_partition: Option<TopicIdPartition>,
     /// The topic as given in the request, by name or by ID.
     pub(crate) topic: TopicName,
     pub(crate) id: Uuid,
@@ -61,30 +61,30 @@ pub(crate) enum FetchScope {
 
 impl FetchScope {
     pub(crate) fn is_empty(&self) -> bool {
-        matches!(self, FetchScope::Sessionless(all) if all.is_empty())
+        matches!(self, FetchScope::Sessionless(partitions) if partitions.is_empty())
     }
 
     /// The partitions that a fetch without a session waits for.
-    pub(crate) fn places(&self) -> impl Iterator<Item = TopicIdPartition> {
-        let all = match self {
-            FetchScope::Sessionless(all) => all.as_slice(),
+    pub(crate) fn topic_partitions(&self) -> impl Iterator<Item = TopicIdPartition> {
+        let partitions = match self {
+            FetchScope::Sessionless(partitions) => partitions.as_slice(),
             FetchScope::Session(_) => &[],
         };
-        all.iter().filter_map(|wanted| wanted.place)
+        partitions.iter().filter_map(|fetch| fetch.topic_partition)
     }
 }
 
 impl FetchParams {
     pub(crate) fn from_request(request: &FetchRequest, version: i16) -> FetchParams {
         let follower = follower_of(request);
-        let reader = Reader {
+        let client = FetchClient {
             follower,
             committed: request.isolation_level == 1,
             by_id: version >= 13,
             rack: (version >= 11 && follower.is_none()).then(|| request.rack_id.to_string()),
         };
         let bytes = |n: i32| u64::try_from(n).unwrap_or(0);
-        FetchParams { reader, min_bytes: bytes(request.min_bytes), max_bytes: bytes(request.max_bytes) }
+        FetchParams { client, min_bytes: bytes(request.min_bytes), max_bytes: bytes(request.max_bytes) }
     }
 }
 
@@ -102,11 +102,11 @@ impl Broker {
     pub(super) fn resolve_fetch_scope(
         &mut self,
         cx: &mut Context<'_>,
-        terms: &FetchParams,
+        params: &FetchParams,
         request: FetchRequest,
     ) -> Result<FetchScope, ErrorCode> {
         let now = cx.now();
-        let kind = self.sessions.kind(&request, terms.reader.by_id)?;
+        let kind = self.sessions.kind(&request, params.client.by_id)?;
         let id = match kind {
             Kind::Incremental(id) => {
                 self.sessions.advance(id);
@@ -115,9 +115,9 @@ impl Broker {
             Kind::Sessionless | Kind::Full => {
                 self.end_session(request.session_id);
                 if kind == Kind::Sessionless {
-                    return Ok(FetchScope::Sessionless(self.wanted(terms, request.topics)));
+                    return Ok(FetchScope::Sessionless(self.resolve_partitions(params, request.topics)));
                 }
-                let follower = terms.reader.follower.map(|(id, _)| id);
+                let follower = params.client.follower.map(|(id, _)| id);
                 let size = request.topics.iter().map(|topic| topic.partitions.len()).sum();
                 let (id, evicted) = self.sessions.begin(cx.rng(), follower, size, now);
                 if let Some(evicted) = evicted {
@@ -125,7 +125,7 @@ impl Broker {
                 }
                 if size == 0 || id == NO_SESSION {
                     self.end_session(id);
-                    return Ok(FetchScope::Sessionless(self.wanted(terms, request.topics)));
+                    return Ok(FetchScope::Sessionless(self.resolve_partitions(params, request.topics)));
                 }
                 id
             }
@@ -143,17 +143,17 @@ impl Broker {
         }
     }
 
-    fn wanted(&self, terms: &FetchParams, topics: Vec<FetchTopic>) -> Vec<PartitionFetch> {
-        let mut all = Vec::new();
+    fn resolve_partitions(&self, params: &FetchParams, topics: Vec<FetchTopic>) -> Vec<PartitionFetch> {
+        let mut partitions = Vec::new();
         for topic in topics {
-            let id = match terms.reader.by_id {
+            let id = match params.client.by_id {
                 true => Some(topic.topic_id).filter(|id| self.image.topic_by_id(*id).is_some()),
                 false => self.image.topic(&topic.topic).map(|t| t.id),
             };
             for partition in topic.partitions {
-                let place = id.map(|id| (id, partition.partition));
-                all.push(PartitionFetch {
-                    place,
+                let topic_partition = id.map(|id| (id, partition.partition));
+                partitions.push(PartitionFetch {
+                    topic_partition,
                     topic: topic.topic.clone(),
                     id: topic.topic_id,
                     known: id.is_some(),
@@ -161,7 +161,7 @@ impl Broker {
                 });
             }
         }
-        all
+        partitions
     }
 
     /// Applies the request's changed and forgotten partitions to the session.
@@ -172,25 +172,25 @@ impl Broker {
         for topic in request.topics {
             let known = self.image.topic_by_id(topic.topic_id).is_some();
             for partition in topic.partitions {
-                let place = (topic.topic_id, partition.partition);
-                was_idle.extend(session.is_idle(place).then_some(place));
-                session.update_partition(place, partition, known);
+                let topic_partition = (topic.topic_id, partition.partition);
+                was_idle.extend(session.is_idle(topic_partition).then_some(topic_partition));
+                session.update_partition(topic_partition, partition, known);
             }
         }
         for topic in request.forgotten_topics_data {
-            for place in topic.partitions.into_iter().map(|index| (topic.topic_id, index)) {
-                was_idle.extend(session.is_idle(place).then_some(place));
-                session.forget(place);
+            for topic_partition in topic.partitions.into_iter().map(|index| (topic.topic_id, index)) {
+                was_idle.extend(session.is_idle(topic_partition).then_some(topic_partition));
+                session.remove_partition(topic_partition);
             }
         }
-        for place in was_idle {
-            self.replicas.record_idle_fetches(place, follower, last_fetch);
+        for topic_partition in was_idle {
+            self.replicas.record_idle_fetches(topic_partition, follower, last_fetch);
         }
     }
 
     /// The session ID for a throttled response. A session that this fetch just created is closed.
-    pub(super) fn throttled_session_id(&mut self, what: &FetchScope) -> i32 {
-        let FetchScope::Session(id) = what else { return NO_SESSION };
+    pub(super) fn throttled_session_id(&mut self, scope: &FetchScope) -> i32 {
+        let FetchScope::Session(id) = scope else { return NO_SESSION };
         let is_incremental = self.sessions.get_mut(*id).is_some_and(|session| session.epoch > 1);
         if !is_incremental {
             self.end_session(*id);
@@ -205,8 +205,8 @@ impl Broker {
     }
 
     fn session_ended(&mut self, session: &Session) {
-        for place in session.idle() {
-            self.replicas.record_idle_fetches(place, session.follower, session.last_fetch);
+        for topic_partition in session.idle() {
+            self.replicas.record_idle_fetches(topic_partition, session.follower, session.last_fetch);
         }
     }
 
@@ -221,16 +221,16 @@ impl Broker {
     /// Detaches a connection's session and marks its idle partitions active.
     pub(crate) fn detach_session(&mut self, connection: ConnectionId) {
         self.wake_sessions();
-        for (place, follower, last_fetch) in self.sessions.detach(connection) {
-            self.replicas.record_idle_fetches(place, Some(follower), last_fetch);
+        for (topic_partition, follower, last_fetch) in self.sessions.detach(connection) {
+            self.replicas.record_idle_fetches(topic_partition, Some(follower), last_fetch);
         }
     }
 
     /// Notifies the sessions of changed partitions.
     pub(crate) fn wake_sessions(&mut self) {
-        for place in self.replicas.moved.clone() {
-            for (follower, last_fetch) in self.sessions.wake(place) {
-                self.replicas.record_idle_fetches(place, Some(follower), last_fetch);
+        for topic_partition in self.replicas.moved.clone() {
+            for (follower, last_fetch) in self.sessions.wake(topic_partition) {
+                self.replicas.record_idle_fetches(topic_partition, Some(follower), last_fetch);
             }
         }
     }

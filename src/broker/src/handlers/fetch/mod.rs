@@ -7,7 +7,7 @@ mod context;
 mod read;
 mod selector;
 
-pub(crate) use context::{FetchParams, FetchScope, PartitionFetch, Reader};
+pub(crate) use context::{FetchClient, FetchParams, FetchScope, PartitionFetch};
 
 use super::old_messages;
 use crate::{connections::RequestId, node::Broker, purgatory::DelayedFetch, replica::TopicIdPartition};
@@ -25,12 +25,12 @@ use std::collections::BTreeSet;
 
 /// The read result for one partition.
 struct PartitionResult {
-    place: Option<TopicIdPartition>,
+    topic_partition: Option<TopicIdPartition>,
     topic: TopicName,
     id: Uuid,
     data: PartitionData,
     /// Whether the fetcher is caught up, so that the partition can become idle.
-    settled: bool,
+    caught_up: bool,
 }
 
 /// The read results of a fetch.
@@ -39,13 +39,13 @@ struct ReadResults {
     rows: Vec<PartitionResult>,
     bytes: u64,
     /// Whether to respond immediately, because of an error, a diverging epoch or a preferred read replica.
-    urgent: bool,
+    respond_now: bool,
 }
 
 impl ReadResults {
     fn add(&mut self, row: PartitionResult) {
         self.bytes += row.data.records.as_ref().map_or(0, |records| records.len() as u64);
-        self.urgent |= row.data.error_code != 0
+        self.respond_now |= row.data.error_code != 0
             || row.data.diverging_epoch.end_offset >= 0
             || row.data.preferred_read_replica.0 >= 0;
         self.rows.push(row);
@@ -55,94 +55,95 @@ impl ReadResults {
 impl Broker {
     pub(crate) fn fetch(&mut self, cx: &mut Context<'_>, id: RequestId, version: i16, request: FetchRequest) {
         self.wake_sessions();
-        let mut terms = FetchParams::from_request(&request, version);
-        if terms.reader.follower.is_none() {
-            terms.max_bytes = terms.max_bytes.min(self.max_fetch_bytes(id));
-            terms.min_bytes = terms.min_bytes.min(terms.max_bytes);
+        let mut params = FetchParams::from_request(&request, version);
+        if params.client.follower.is_none() {
+            params.max_bytes = params.max_bytes.min(self.max_fetch_bytes(id));
+            params.min_bytes = params.min_bytes.min(params.max_bytes);
         }
         let max_wait_ms = u64::try_from(request.max_wait_ms).unwrap_or(0);
-        let what = match self.resolve_fetch_scope(cx, &terms, request) {
-            Ok(what) => what,
+        let scope = match self.resolve_fetch_scope(cx, &params, request) {
+            Ok(scope) => scope,
             Err(error) => {
                 let response = FetchResponse::default().with_error_code(error.code());
                 return self.respond(cx, id, ResponseKind::Fetch(response));
             }
         };
-        if let (FetchScope::Session(session), Some(connection)) = (&what, self.connections.connection_of(id)) {
+        if let (FetchScope::Session(session), Some(connection)) = (&scope, self.connections.connection_of(id)) {
             self.attach_session(connection, *session);
         }
-        let found = self.read_partitions(cx, &terms, &what, true);
-        if found.urgent || found.bytes >= terms.min_bytes || max_wait_ms == 0 || what.is_empty() {
-            return self.send_fetch_response(cx, id, (&terms.reader, &what), found);
+        let results = self.read_partitions(cx, &params, &scope, true);
+        if results.respond_now || results.bytes >= params.min_bytes || max_wait_ms == 0 || scope.is_empty() {
+            return self.send_fetch_response(cx, id, (&params.client, &scope), results);
         }
-        self.mark_caught_up_idle(&what, &found);
+        self.mark_caught_up_idle(&scope, &results);
         let deadline = cx.now().plus_millis(max_wait_ms);
-        self.purgatory.fetches.insert(id, DelayedFetch { deadline, terms, what });
+        self.purgatory.fetches.insert(id, DelayedFetch { deadline, params, scope });
     }
 
     /// Completes a delayed fetch if it is satisfied or has timed out.
     pub(crate) fn try_fetch(&mut self, cx: &mut Context<'_>, id: RequestId) {
         let Some(delayed) = self.purgatory.fetches.remove(&id) else { return };
-        let found = self.read_partitions(cx, &delayed.terms, &delayed.what, false);
-        if found.urgent || found.bytes >= delayed.terms.min_bytes || delayed.deadline <= cx.now() {
-            self.send_fetch_response(cx, id, (&delayed.terms.reader, &delayed.what), found);
+        let results = self.read_partitions(cx, &delayed.params, &delayed.scope, false);
+        if results.respond_now || results.bytes >= delayed.params.min_bytes || delayed.deadline <= cx.now() {
+            self.send_fetch_response(cx, id, (&delayed.params.client, &delayed.scope), results);
         } else {
-            self.mark_caught_up_idle(&delayed.what, &found);
+            self.mark_caught_up_idle(&delayed.scope, &results);
             self.purgatory.fetches.insert(id, delayed);
         }
     }
 
-    /// Reads all partitions of a sessionless fetch, or the active ones of a session. On the first attempt (`fresh`), also
-    /// records a follower's progress.
+    /// Reads all partitions of a sessionless fetch, or the active ones of a session. If `first_attempt` is set, also records a
+    /// follower's progress.
     fn read_partitions(
         &mut self,
         cx: &mut Context<'_>,
-        terms: &FetchParams,
-        what: &FetchScope,
-        fresh: bool,
+        params: &FetchParams,
+        scope: &FetchScope,
+        first_attempt: bool,
     ) -> ReadResults {
-        let of_session;
-        let all: &[PartitionFetch] = match what {
-            FetchScope::Sessionless(all) => all,
+        let session_partitions;
+        let partitions: &[PartitionFetch] = match scope {
+            FetchScope::Sessionless(partitions) => partitions,
             FetchScope::Session(id) => {
                 self.sessions.clear_woken(*id);
                 let active = self.sessions.get_mut(*id).map(|session| session.active()).unwrap_or_default();
-                let wanted = |(place, partition, known): (TopicIdPartition, _, bool)| PartitionFetch {
-                    place: Some(place),
+                let fetch = |(topic_partition, partition, known): (TopicIdPartition, _, bool)| PartitionFetch {
+                    topic_partition: Some(topic_partition),
                     topic: TopicName::default(),
-                    id: place.0,
+                    id: topic_partition.0,
                     known,
                     partition,
                 };
-                of_session = active.into_iter().map(wanted).collect::<Vec<_>>();
-                &of_session
+                session_partitions = active.into_iter().map(fetch).collect::<Vec<_>>();
+                &session_partitions
             }
         };
         let max = self.config.number("fetch.max.bytes").max(1);
-        let max = if terms.reader.follower.is_some() { terms.max_bytes.max(1) } else { terms.max_bytes.clamp(1, max) };
-        let mut found = ReadResults::default();
-        for wanted in all {
-            let room = read::ReadLimit { bytes: max.saturating_sub(found.bytes), min_one: found.bytes == 0 };
-            let (data, settled) = self.read_partition_or_error(cx, wanted, &terms.reader, room, fresh);
-            let data = data.with_partition_index(wanted.partition.partition);
-            found.add(PartitionResult {
-                place: wanted.place,
-                topic: wanted.topic.clone(),
-                id: wanted.id,
+        let max =
+            if params.client.follower.is_some() { params.max_bytes.max(1) } else { params.max_bytes.clamp(1, max) };
+        let mut results = ReadResults::default();
+        for fetch in partitions {
+            let limit = read::ReadLimit { bytes: max.saturating_sub(results.bytes), min_one: results.bytes == 0 };
+            let (data, caught_up) = self.read_partition_or_error(cx, fetch, &params.client, limit, first_attempt);
+            let data = data.with_partition_index(fetch.partition.partition);
+            results.add(PartitionResult {
+                topic_partition: fetch.topic_partition,
+                topic: fetch.topic.clone(),
+                id: fetch.id,
                 data,
-                settled,
+                caught_up,
             });
         }
-        found
+        results
     }
 
     /// Marks caught-up partitions as idle while the fetch waits in purgatory.
-    fn mark_caught_up_idle(&mut self, what: &FetchScope, found: &ReadResults) {
-        let FetchScope::Session(id) = what else { return };
+    fn mark_caught_up_idle(&mut self, scope: &FetchScope, results: &ReadResults) {
+        let FetchScope::Session(id) = scope else { return };
         let Some(session) = self.sessions.get_mut(*id) else { return };
-        for row in found.rows.iter().filter(|row| row.settled) {
-            if let Some(place) = row.place {
-                session.mark_idle(place, &row.data);
+        for row in results.rows.iter().filter(|row| row.caught_up) {
+            if let Some(topic_partition) = row.topic_partition {
+                session.mark_idle(topic_partition, &row.data);
             }
         }
     }
@@ -152,29 +153,29 @@ impl Broker {
         &mut self,
         cx: &mut Context<'_>,
         id: RequestId,
-        (reader, what): (&Reader, &FetchScope),
-        found: ReadResults,
+        (client, scope): (&FetchClient, &FetchScope),
+        results: ReadResults,
     ) {
-        if reader.follower.is_none()
-            && let Some(empty) = self.throttled_fetch(cx, id, found.bytes)
+        if client.follower.is_none()
+            && let Some(empty) = self.throttled_fetch(cx, id, results.bytes)
         {
-            let session_id = self.throttled_session_id(what);
+            let session_id = self.throttled_session_id(scope);
             return self.respond(cx, id, ResponseKind::Fetch(empty.with_session_id(session_id)));
         }
         let mut response = FetchResponse::default();
-        let mut rows = found.rows;
-        if let FetchScope::Session(session_id) = what {
+        let mut rows = results.rows;
+        if let FetchScope::Session(session_id) = scope {
             match self.sessions.get_mut(*session_id) {
                 Some(session) => {
                     response.session_id = *session_id;
                     rows.retain(|row| {
-                        let Some(place) = row.place else { return true };
-                        let has_changes = session.has_changes(place, &row.data);
+                        let Some(topic_partition) = row.topic_partition else { return true };
+                        let has_changes = session.has_changes(topic_partition, &row.data);
                         if has_changes {
-                            session.mark_sent(place, &row.data);
+                            session.mark_sent(topic_partition, &row.data);
                         }
-                        if row.settled {
-                            session.mark_idle(place, &row.data);
+                        if row.caught_up {
+                            session.mark_idle(topic_partition, &row.data);
                         }
                         has_changes
                     });
@@ -187,9 +188,11 @@ impl Broker {
             }
         }
         for row in rows {
-            self.record_bytes_out(cx, reader, &row);
-            if let (Some(_), Some(place), Some(records)) = (reader.follower, row.place, &row.data.records) {
-                self.replicas.throttles.leader.record(place, records.len() as u64, cx.now());
+            self.record_bytes_out(cx, client, &row);
+            if let (Some(_), Some(topic_partition), Some(records)) =
+                (client.follower, row.topic_partition, &row.data.records)
+            {
+                self.replicas.throttles.leader.record(topic_partition, records.len() as u64, cx.now());
             }
             match response.responses.last_mut() {
                 Some(last) if last.topic_id == row.id && last.topic == row.topic => last.partitions.push(row.data),
@@ -201,7 +204,7 @@ impl Broker {
                 ),
             }
         }
-        if reader.follower.is_none() {
+        if client.follower.is_none() {
             response.node_endpoints = self.new_leaders(id, &response);
         }
         old_messages::down_convert_fetch(self.connections.version_of(id).unwrap_or(i16::MAX), &mut response);
@@ -209,12 +212,12 @@ impl Broker {
     }
 
     /// Counts a partition of a response in the broker's metrics.
-    fn record_bytes_out(&mut self, cx: &Context<'_>, reader: &Reader, row: &PartitionResult) {
-        let Some(place) = row.place.filter(|_| row.data.error_code == 0) else { return };
+    fn record_bytes_out(&mut self, cx: &Context<'_>, client: &FetchClient, row: &PartitionResult) {
+        let Some(topic_partition) = row.topic_partition.filter(|_| row.data.error_code == 0) else { return };
         let bytes = row.data.records.as_ref().map_or(0, |records| records.len() as u64);
-        match reader.follower {
+        match client.follower {
             Some(_) => self.replicas.meters.replication_bytes_out.mark(cx.now(), bytes),
-            None => self.replicas.meters.mark(cx.now(), place.0, crate::TopicMeter::BytesOut, bytes),
+            None => self.replicas.meters.mark(cx.now(), topic_partition.0, crate::TopicMeter::BytesOut, bytes),
         }
     }
 

@@ -1,7 +1,7 @@
 //! Reads one partition for a fetch (`Partition.fetchRecords`). A follower whose log diverges gets the diverging epoch instead
 //! of records, and its progress is not recorded.
 
-use super::{PartitionFetch, Reader};
+use super::{FetchClient, PartitionFetch};
 use crate::{
     node::Broker,
     replica::{FollowerFetch, Partition, Role, TopicIdPartition},
@@ -32,43 +32,47 @@ impl Broker {
     pub(super) fn read_partition_or_error(
         &mut self,
         cx: &mut Context<'_>,
-        wanted: &PartitionFetch,
-        reader: &Reader,
-        room: ReadLimit,
-        fresh: bool,
+        fetch: &PartitionFetch,
+        client: &FetchClient,
+        limit: ReadLimit,
+        first_attempt: bool,
     ) -> (PartitionData, bool) {
-        let read = self.read(cx, wanted, reader, room, fresh);
+        let read = self.read(cx, fetch, client, limit, first_attempt);
         let (row, bound) = match read {
             Ok(read) => read,
-            Err(error) => return (self.fetch_error(wanted.place, error, reader.follower.is_some()), false),
+            Err(error) => return (self.fetch_error(fetch.topic_partition, error, client.follower.is_some()), false),
         };
-        let at_end = wanted.partition.fetch_offset >= bound;
-        let partition = wanted.place.and_then(|place| self.replicas.partitions.get(&place));
-        let settled = match reader.follower {
-            Some((follower, _)) => partition.is_some_and(|p| p.is_settled(follower)),
+        let at_end = fetch.partition.fetch_offset >= bound;
+        let partition =
+            fetch.topic_partition.and_then(|topic_partition| self.replicas.partitions.get(&topic_partition));
+        let caught_up = match client.follower {
+            Some((follower, _)) => partition.is_some_and(|p| p.is_fully_caught_up(follower)),
             None => partition.is_some(),
         };
-        (row, at_end && settled)
+        (row, at_end && caught_up)
     }
 
     /// Returns the partition's data and the offset up to which this fetcher may read.
     fn read(
         &mut self,
         cx: &mut Context<'_>,
-        wanted: &PartitionFetch,
-        reader: &Reader,
-        room: ReadLimit,
-        fresh: bool,
+        fetch: &PartitionFetch,
+        client: &FetchClient,
+        limit: ReadLimit,
+        first_attempt: bool,
     ) -> Result<(PartitionData, i64), ErrorCode> {
-        let unknown = match reader.by_id && !wanted.known {
+        let unknown = match client.by_id && !fetch.known {
             true => ErrorCode::UnknownTopicId,
             false => ErrorCode::UnknownTopicOrPartition,
         };
-        let place = wanted.place.filter(|place| self.image.topic_by_id(place.0).is_some()).ok_or(unknown)?;
-        let requested = &wanted.partition;
-        let partition = self.check_fetch(place, requested, reader)?;
-        if let Some((follower, _)) = reader.follower
-            && !partition.knows(follower)
+        let topic_partition = fetch
+            .topic_partition
+            .filter(|topic_partition| self.image.topic_by_id(topic_partition.0).is_some())
+            .ok_or(unknown)?;
+        let requested = &fetch.partition;
+        let partition = self.check_fetch(topic_partition, requested, client)?;
+        if let Some((follower, _)) = client.follower
+            && !partition.has_follower(follower)
         {
             // The leader does not know this replica, so one of them has stale metadata (`followerReplicaOrThrow`).
             let error = match requested.current_leader_epoch {
@@ -85,34 +89,35 @@ impl Broker {
             .with_aborted_transactions(None)
             .with_preferred_read_replica(BrokerId(-1))
             .with_records(Some(Bytes::new()));
-        let bound = match reader.follower {
+        let bound = match client.follower {
             Some(_) => log.log_end_offset(),
             None if mutation::is(Mutation::ReadsAboveHighWatermark) => log.log_end_offset(),
-            None if reader.committed => log.last_stable_offset(),
+            None if client.committed => log.last_stable_offset(),
             None => log.high_watermark(),
         };
-        if let Some(preferred) = self.preferred_read_replica(partition, requested.fetch_offset, reader) {
+        if let Some(preferred) = self.preferred_read_replica(partition, requested.fetch_offset, client) {
             return Ok((row.with_preferred_read_replica(BrokerId(preferred)), bound));
         }
         if let Some(diverging) = divergence(partition, requested)? {
             return Ok((row.with_diverging_epoch(diverging), bound));
         }
-        let max = u64::try_from(requested.partition_max_bytes).unwrap_or(0).min(room.bytes);
-        let read = log.read(cx.disk(), requested.fetch_offset, max, bound, room.min_one);
+        let max = u64::try_from(requested.partition_max_bytes).unwrap_or(0).min(limit.bytes);
+        let read = log.read(cx.disk(), requested.fetch_offset, max, bound, limit.min_one);
         let records = read.map_err(|error| error.error_code())?;
-        let is_throttled = reader.follower.is_some_and(|(follower, _)| {
-            !partition.state.isr.contains(&follower) && self.replicas.throttles.leader.should_throttle(place, cx.now())
+        let is_throttled = client.follower.is_some_and(|(follower, _)| {
+            !partition.state.isr.contains(&follower)
+                && self.replicas.throttles.leader.should_throttle(topic_partition, cx.now())
         });
         row.records = Some(if is_throttled { Bytes::new() } else { records });
-        if reader.committed {
+        if client.committed {
             let aborted = log.aborted_transactions(requested.fetch_offset, bound).into_iter().map(|t| {
                 let row = AbortedTransaction::default().with_producer_id(ProducerId(t.producer_id));
                 row.with_first_offset(t.first_offset)
             });
             row.aborted_transactions = Some(aborted.collect());
         }
-        if let (true, Some(follower)) = (fresh, reader.follower) {
-            self.follower_fetched(cx, place, follower, requested)?;
+        if let (true, Some(follower)) = (first_attempt, client.follower) {
+            self.follower_fetched(cx, topic_partition, follower, requested)?;
         }
         Ok((row, bound))
     }
@@ -121,22 +126,22 @@ impl Broker {
     /// may use any replica (`Partition.localLogWithEpochOrThrow`).
     fn check_fetch(
         &self,
-        place: TopicIdPartition,
+        topic_partition: TopicIdPartition,
         requested: &FetchPartition,
-        reader: &Reader,
+        client: &FetchClient,
     ) -> Result<&Partition, ErrorCode> {
-        let exists = self.image.partition_by_id(place.0, place.1).is_some();
+        let exists = self.image.partition_by_id(topic_partition.0, topic_partition.1).is_some();
         let missing = if exists { ErrorCode::NotLeaderOrFollower } else { ErrorCode::UnknownTopicOrPartition };
-        let partition = self.replicas.partitions.get(&place).ok_or(missing)?;
+        let partition = self.replicas.partitions.get(&topic_partition).ok_or(missing)?;
         match (requested.current_leader_epoch, partition.state.leader_epoch) {
-            (theirs, ours) if theirs >= 0 && theirs < ours => return Err(ErrorCode::FencedLeaderEpoch),
-            (theirs, ours) if theirs > ours => return Err(ErrorCode::UnknownLeaderEpoch),
+            (received, current) if received >= 0 && received < current => return Err(ErrorCode::FencedLeaderEpoch),
+            (received, current) if received > current => return Err(ErrorCode::UnknownLeaderEpoch),
             _ => {}
         }
         match partition.role {
             Role::Offline => Err(ErrorCode::KafkaStorageError),
             Role::Leader(_) => Ok(partition),
-            Role::Follower if reader.rack.is_some() => Ok(partition),
+            Role::Follower if client.rack.is_some() => Ok(partition),
             Role::Follower => Err(ErrorCode::NotLeaderOrFollower),
         }
     }
@@ -145,37 +150,44 @@ impl Broker {
     fn follower_fetched(
         &mut self,
         cx: &mut Context<'_>,
-        place: TopicIdPartition,
+        topic_partition: TopicIdPartition,
         (follower, broker_epoch): (i32, i64),
         requested: &FetchPartition,
     ) -> Result<(), ErrorCode> {
         let now = cx.now();
-        if self.replicas.eligible.outdates(follower, broker_epoch) {
+        if self.replicas.eligible.is_stale_epoch(follower, broker_epoch) {
             // A delayed fetch from an earlier broker epoch (KIP-903).
             return Err(ErrorCode::NotLeaderOrFollower);
         }
-        let Some(partition) = self.replicas.partitions.get_mut(&place) else { return Ok(()) };
+        let Some(partition) = self.replicas.partitions.get_mut(&topic_partition) else { return Ok(()) };
         let (offset, log_start_offset) = (requested.fetch_offset, requested.log_start_offset);
         let before = partition.progress_of(follower);
         if before.is_some_and(|(_, start)| start != log_start_offset) {
             // Delayed DeleteRecords requests may now complete.
-            self.replicas.moved.insert(place);
+            self.replicas.moved.insert(topic_partition);
         }
         partition.follower_fetched(follower, FollowerFetch { offset, log_start_offset, broker_epoch }, now);
         if partition.may_join_isr(follower, &self.replicas.eligible) {
             let mut isr = partition.state.isr.clone();
             isr.push(follower);
-            self.propose_isr(cx, place, isr);
+            self.propose_isr(cx, topic_partition, isr);
         }
         if before.is_none_or(|(end, _)| end != offset) {
-            self.replicas.advance(place, now);
+            self.replicas.advance(topic_partition, now);
         }
         Ok(())
     }
 
-    fn fetch_error(&self, place: Option<TopicIdPartition>, error: ErrorCode, is_follower: bool) -> PartitionData {
+    fn fetch_error(
+        &self,
+        topic_partition: Option<TopicIdPartition>,
+        error: ErrorCode,
+        is_follower: bool,
+    ) -> PartitionData {
         // An out-of-range follower resumes at this log start offset. In Kafka it would send ListOffsets.
-        let partition = place.filter(|_| is_follower).and_then(|place| self.replicas.partitions.get(&place));
+        let partition = topic_partition
+            .filter(|_| is_follower)
+            .and_then(|topic_partition| self.replicas.partitions.get(&topic_partition));
         let is_unknown = matches!(error, ErrorCode::UnknownTopicOrPartition | ErrorCode::UnknownTopicId);
         let row = PartitionData::default()
             .with_error_code(error.code())
@@ -185,7 +197,7 @@ impl Broker {
             .with_aborted_transactions(is_unknown.then(Vec::new))
             .with_preferred_read_replica(BrokerId(-1))
             .with_records(Some(Bytes::new()));
-        match place.and_then(|(id, n)| self.image.partition_by_id(id, n)) {
+        match topic_partition.and_then(|(id, n)| self.image.partition_by_id(id, n)) {
             Some(s) if matches!(error, ErrorCode::NotLeaderOrFollower | ErrorCode::FencedLeaderEpoch) => {
                 let current = LeaderIdAndEpoch::default().with_leader_id(BrokerId(s.leader));
                 row.with_current_leader(current.with_leader_epoch(s.leader_epoch))

@@ -33,8 +33,8 @@ impl Broker {
         version: i16,
         request: &ShareAcknowledgeRequest,
     ) {
-        let refuse = |refusal: RequestError| {
-            let response = ShareAcknowledgeResponse::default().with_error_code(refusal.error.code());
+        let reject = |err: RequestError| {
+            let response = ShareAcknowledgeResponse::default().with_error_code(err.error.code());
             ResponseKind::ShareAcknowledge(response)
         };
         let epoch = request.share_session_epoch;
@@ -48,7 +48,7 @@ impl Broker {
         });
         let member = match member {
             Ok(member) => member,
-            Err(refusal) => return self.respond(cx, id, refuse(refusal)),
+            Err(err) => return self.respond(cx, id, reject(err)),
         };
         let mut all_acks = Acknowledgements::new();
         for topic in &request.topics {
@@ -64,7 +64,7 @@ impl Broker {
         let renews = version >= 2 && IS_RENEW_ACK.get(&request.unknown_tagged_fields) != 0;
         let acks = self.apply_acknowledgements(cx, &member, all_acks, renews);
         let kind = Kind::Acknowledge;
-        let request = ShareRequest { kind, version, member, epoch, acks, fetch: None, found: BTreeMap::new() };
+        let request = ShareRequest { kind, version, member, epoch, acks, fetch: None, result: BTreeMap::new() };
         self.try_share_request(cx, id, request);
     }
 
@@ -76,33 +76,33 @@ impl Broker {
         all_acks: Acknowledgements,
         renews: bool,
     ) -> BTreeMap<TopicIdPartition, AcknowledgeStatus> {
-        let mut all = BTreeMap::new();
-        for (place, acks) in all_acks.into_iter().filter(|(_, acks)| !acks.is_empty()) {
-            let taken = self.acknowledge_partition(cx, member, place, &acks, renews);
-            all.insert(place, taken.unwrap_or_else(|refusal| AcknowledgeStatus::Done(Some(refusal))));
+        let mut statuses = BTreeMap::new();
+        for (topic_partition, acks) in all_acks.into_iter().filter(|(_, acks)| !acks.is_empty()) {
+            let status = self.acknowledge_partition(cx, member, topic_partition, &acks, renews);
+            statuses.insert(topic_partition, status.unwrap_or_else(|err| AcknowledgeStatus::Done(Some(err))));
         }
-        all
+        statuses
     }
 
     fn acknowledge_partition(
         &mut self,
         cx: &mut Context<'_>,
         member: &Member,
-        place: TopicIdPartition,
+        topic_partition: TopicIdPartition,
         acks: &[Acknowledgement],
         renews: bool,
     ) -> Result<AcknowledgeStatus, RequestError> {
         if !is_valid(acks, renews) {
             return Err(ErrorCode::InvalidRequest.into());
         }
-        if self.image.topic_by_id(place.0).is_none() {
+        if self.image.topic_by_id(topic_partition.0).is_none() {
             return Err(ErrorCode::UnknownTopicId.into());
         }
-        let key = ShareKey::new(&member.group, place);
+        let key = ShareKey::new(&member.group, topic_partition);
         let (now, write) = (cx.now(), self.shares.partitions.next_write());
-        let rules = self.share_config(&key.group).rules();
+        let limits = self.share_config(&key.group).limits();
         let partition = self.shares.partitions.ready(&key).ok_or(ErrorCode::UnknownTopicOrPartition)?;
-        let changed = partition.acknowledge(&member.id, acks, (&rules, now, write))?;
+        let changed = partition.acknowledge(&member.id, acks, (&limits, now, write))?;
         if changed.is_empty() {
             return Ok(AcknowledgeStatus::Done(None));
         }
@@ -114,7 +114,7 @@ impl Broker {
 /// Validates the group ID and member ID.
 pub(super) fn member_of(group: Option<&str>, id: Option<&str>) -> Result<Member, RequestError> {
     let invalid =
-        |what: &str| RequestError::new(ErrorCode::InvalidRequest, format!("Invalid {what} id in the request."));
+        |field: &str| RequestError::new(ErrorCode::InvalidRequest, format!("Invalid {field} id in the request."));
     let group = group.ok_or_else(|| invalid("group"))?;
     let id = id.filter(|id| !id.is_empty() && id.len() <= 36).ok_or_else(|| invalid("member"))?;
     Ok(Member { group: group.to_owned(), id: id.to_owned() })

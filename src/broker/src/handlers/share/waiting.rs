@@ -36,7 +36,7 @@ pub(crate) enum AcknowledgeStatus {
 #[derive(Clone, Debug)]
 pub(crate) struct Fetch {
     pub(crate) deadline: Time,
-    pub(crate) places: Vec<TopicIdPartition>,
+    pub(crate) topic_partitions: Vec<TopicIdPartition>,
     pub(crate) min_bytes: u64,
     pub(crate) max_bytes: u64,
     pub(crate) records: i64,
@@ -48,8 +48,8 @@ pub(crate) struct Fetch {
 
 /// The fetch result for one partition.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Found {
-    pub(crate) refusal: Option<RequestError>,
+pub(crate) struct PartitionResult {
+    pub(crate) err: Option<RequestError>,
     pub(crate) records: Bytes,
     pub(crate) acquired: Vec<Acquired>,
 }
@@ -74,7 +74,7 @@ pub(crate) struct ShareRequest {
     pub(crate) acks: BTreeMap<TopicIdPartition, AcknowledgeStatus>,
     /// `None` if the fetch has completed or there is nothing to fetch.
     pub(crate) fetch: Option<Fetch>,
-    pub(crate) found: BTreeMap<TopicIdPartition, Found>,
+    pub(crate) result: BTreeMap<TopicIdPartition, PartitionResult>,
 }
 
 impl ShareRequest {
@@ -83,8 +83,8 @@ impl ShareRequest {
     }
 
     /// The partitions it waits for.
-    pub(crate) fn places(&self) -> impl Iterator<Item = TopicIdPartition> {
-        self.fetch.iter().flat_map(|fetch| fetch.places.iter().copied())
+    pub(crate) fn topic_partitions(&self) -> impl Iterator<Item = TopicIdPartition> {
+        self.fetch.iter().flat_map(|fetch| fetch.topic_partitions.iter().copied())
     }
 
     fn is_writing(&self) -> bool {
@@ -109,9 +109,9 @@ impl Broker {
     /// Tries the fetch, and responds if nothing is still pending.
     pub(crate) fn try_share_request(&mut self, cx: &mut Context<'_>, id: RequestId, mut request: ShareRequest) {
         if let Some(fetch) = &request.fetch
-            && let Some(found) = self.read_shared(cx, &request.member, fetch)
+            && let Some(result) = self.read_share_partitions(cx, &request.member, fetch)
         {
-            (request.found, request.fetch) = (found, None);
+            (request.result, request.fetch) = (result, None);
         }
         if request.fetch.is_some() || request.is_writing() {
             self.shares.requests.insert(id, request);
@@ -129,37 +129,43 @@ impl Broker {
     }
 
     fn build_share_fetch_response(&mut self, id: RequestId, request: ShareRequest, is_first: bool) -> ResponseKind {
-        let lock_ms = self.share_config(&request.member.group).rules().lock_ms;
-        let mut places: BTreeSet<TopicIdPartition> = request.acks.keys().copied().collect();
-        let must_include = |found: &Found| is_first || found.refusal.is_some() || !found.acquired.is_empty();
-        places.extend(request.found.iter().filter(|(_, found)| must_include(found)).map(|(place, _)| *place));
+        let lock_ms = self.share_config(&request.member.group).limits().lock_ms;
+        let mut topic_partitions: BTreeSet<TopicIdPartition> = request.acks.keys().copied().collect();
+        let must_include = |result: &PartitionResult| is_first || result.err.is_some() || !result.acquired.is_empty();
+        topic_partitions.extend(
+            request
+                .result
+                .iter()
+                .filter(|(_, result)| must_include(result))
+                .map(|(topic_partition, _)| *topic_partition),
+        );
         let (mut topics, mut leaders) = (BTreeMap::<Uuid, Vec<_>>::new(), BTreeSet::new());
-        for place in places {
-            let found = request.found.get(&place).cloned().unwrap_or_default();
-            if !found.acquired.is_empty() {
-                self.shares.sessions.had_records(&request.member, place);
+        for topic_partition in topic_partitions {
+            let result = request.result.get(&topic_partition).cloned().unwrap_or_default();
+            if !result.acquired.is_empty() {
+                self.shares.sessions.move_to_end(&request.member, topic_partition);
             }
             let acquired = |acquired: &Acquired| {
                 let row = fetched::AcquiredRecords::default().with_first_offset(acquired.first);
                 row.with_last_offset(acquired.last).with_delivery_count(acquired.deliveries)
             };
-            let (code, message) = error_fields(found.refusal.as_ref());
-            let acks = request.acks.get(&place).and_then(acknowledge_error);
+            let (code, message) = error_fields(result.err.as_ref());
+            let acks = request.acks.get(&topic_partition).and_then(acknowledge_error);
             let (acknowledge_code, acknowledge_message) = error_fields(acks);
             let mut row = fetched::PartitionData::default()
-                .with_partition_index(place.1)
+                .with_partition_index(topic_partition.1)
                 .with_error_code(code)
                 .with_error_message(message)
                 .with_acknowledge_error_code(acknowledge_code)
                 .with_acknowledge_error_message(acknowledge_message)
-                .with_acquired_records(found.acquired.iter().map(acquired).collect())
-                .with_records(Some(found.records));
-            if let Some((leader, epoch)) = self.new_leader(place, [found.refusal.as_ref(), acks]) {
+                .with_acquired_records(result.acquired.iter().map(acquired).collect())
+                .with_records(Some(result.records));
+            if let Some((leader, epoch)) = self.new_leader(topic_partition, [result.err.as_ref(), acks]) {
                 let current = fetched::LeaderIdAndEpoch::default().with_leader_id(leader);
                 row.current_leader = current.with_leader_epoch(epoch);
                 leaders.insert(leader);
             }
-            topics.entry(place.0).or_default().push(row);
+            topics.entry(topic_partition.0).or_default().push(row);
         }
         let topic =
             |(id, rows)| fetched::ShareFetchableTopicResponse::default().with_topic_id(id).with_partitions(rows);
@@ -176,17 +182,17 @@ impl Broker {
 
     fn build_acknowledge_response(&self, id: RequestId, request: ShareRequest) -> ResponseKind {
         let (mut topics, mut leaders) = (BTreeMap::<Uuid, Vec<_>>::new(), BTreeSet::new());
-        for (place, acks) in &request.acks {
+        for (topic_partition, acks) in &request.acks {
             let acks = acknowledge_error(acks);
             let (code, message) = error_fields(acks);
-            let row = acknowledged::PartitionData::default().with_partition_index(place.1);
+            let row = acknowledged::PartitionData::default().with_partition_index(topic_partition.1);
             let mut row = row.with_error_code(code).with_error_message(message);
-            if let Some((leader, epoch)) = self.new_leader(*place, [acks, None]) {
+            if let Some((leader, epoch)) = self.new_leader(*topic_partition, [acks, None]) {
                 let current = acknowledged::LeaderIdAndEpoch::default().with_leader_id(leader);
                 row.current_leader = current.with_leader_epoch(epoch);
                 leaders.insert(leader);
             }
-            topics.entry(place.0).or_default().push(row);
+            topics.entry(topic_partition.0).or_default().push(row);
         }
         let topic =
             |(id, rows)| acknowledged::ShareAcknowledgeTopicResponse::default().with_topic_id(id).with_partitions(rows);
@@ -198,7 +204,7 @@ impl Broker {
             .with_responses(topics.into_iter().map(topic).collect())
             .with_node_endpoints(self.addresses(id, &leaders).map(node).collect());
         if request.version >= 2 {
-            let lock_ms = self.share_config(&request.member.group).rules().lock_ms;
+            let lock_ms = self.share_config(&request.member.group).limits().lock_ms;
             let lock_ms = i64::try_from(lock_ms).unwrap_or(0);
             ACQUISITION_LOCK_TIMEOUT_MS.set(&mut response.unknown_tagged_fields, lock_ms);
         }
@@ -206,12 +212,11 @@ impl Broker {
     }
 
     /// The current leader and its epoch, if either error shows that leadership has moved.
-    fn new_leader(&self, place: TopicIdPartition, refusals: [Option<&RequestError>; 2]) -> Option<(i32, i32)> {
-        let moved = |refusal: &&RequestError| {
-            matches!(refusal.error, ErrorCode::NotLeaderOrFollower | ErrorCode::FencedLeaderEpoch)
-        };
-        refusals.into_iter().flatten().find(moved)?;
-        self.image.partition_by_id(place.0, place.1).map(|state| (state.leader, state.leader_epoch))
+    fn new_leader(&self, topic_partition: TopicIdPartition, errors: [Option<&RequestError>; 2]) -> Option<(i32, i32)> {
+        let moved =
+            |err: &&RequestError| matches!(err.error, ErrorCode::NotLeaderOrFollower | ErrorCode::FencedLeaderEpoch);
+        errors.into_iter().flatten().find(moved)?;
+        self.image.partition_by_id(topic_partition.0, topic_partition.1).map(|state| (state.leader, state.leader_epoch))
     }
 
     fn addresses(&self, request: RequestId, brokers: &BTreeSet<i32>) -> impl Iterator<Item = (i32, String, u16)> {
@@ -224,11 +229,11 @@ impl Broker {
 
 fn acknowledge_error(acks: &AcknowledgeStatus) -> Option<&RequestError> {
     match acks {
-        AcknowledgeStatus::Done(refusal) => refusal.as_ref(),
+        AcknowledgeStatus::Done(err) => err.as_ref(),
         AcknowledgeStatus::Writing(_) => None,
     }
 }
 
-fn error_fields(refusal: Option<&RequestError>) -> (i16, Option<StrBytes>) {
-    (refusal.map_or(0, |refusal| refusal.error.code()), refusal.map(|refusal| str_bytes(&refusal.text)))
+fn error_fields(err: Option<&RequestError>) -> (i16, Option<StrBytes>) {
+    (err.map_or(0, |err| err.error.code()), err.map(|err| str_bytes(&err.text)))
 }

@@ -4,9 +4,9 @@
 use crate::{
     connections::RequestId,
     node::Broker,
-    transaction::{Filter, state::TransactionState, whole},
+    transaction::{Filter, compile_anchored, state::TransactionState},
 };
-use ottla_log::ProducerState as Known;
+use ottla_log::ProducerState as LogProducerState;
 use ottla_wire::{
     ErrorCode, ProducerId, ResponseKind, StrBytes, TransactionalId,
     messages::{
@@ -30,7 +30,7 @@ impl Broker {
         let is_unknown = |name: &&StrBytes| state_of(name).is_none() && !TRANSIENT_STATES.contains(&&***name);
         let unknown: Vec<StrBytes> = r.state_filters.iter().filter(is_unknown).cloned().collect();
         let pattern = r.transactional_id_pattern.as_deref().filter(|pattern| !pattern.is_empty());
-        let pattern = match pattern.map(whole).transpose() {
+        let pattern = match pattern.map(compile_anchored).transpose() {
             Ok(pattern) => pattern,
             Err(error) => {
                 let response = ListTransactionsResponse::default().with_error_code(error.code());
@@ -44,11 +44,11 @@ impl Broker {
             running_longer_than_ms: r.duration_filter,
             pattern,
         };
-        let row = |(id, of): (String, crate::transaction::state::Metadata)| {
+        let row = |(id, metadata): (String, crate::transaction::state::Metadata)| {
             Listed::default()
                 .with_transactional_id(TransactionalId(str_bytes(&id)))
-                .with_producer_id(ProducerId(of.producer.id))
-                .with_transaction_state(str_bytes(of.state.name()))
+                .with_producer_id(ProducerId(metadata.producer.id))
+                .with_transaction_state(str_bytes(metadata.state.name()))
         };
         let found = self.transactions.coordinator.list(&filter, cx.wall_ms()).into_iter().map(row).collect();
         let response = ListTransactionsResponse::default().with_unknown_state_filters(unknown);
@@ -86,7 +86,7 @@ impl Broker {
     }
 
     pub(crate) fn describe_producers(&mut self, cx: &mut Context<'_>, id: RequestId, r: &DescribeProducersRequest) {
-        let producer = |known: &Known| {
+        let producer = |known: &LogProducerState| {
             ProducerState::default()
                 .with_producer_id(ProducerId(known.producer_id))
                 .with_producer_epoch(i32::from(known.producer_epoch))
@@ -97,15 +97,15 @@ impl Broker {
         };
         let partition = |topic: &str, index: i32| {
             let row = PartitionResponse::default().with_partition_index(index);
-            let refused = |error: ErrorCode, text: &str| {
+            let error_row = |error: ErrorCode, text: &str| {
                 row.clone().with_error_code(error.code()).with_error_message(Some(str_bytes(text)))
             };
             if let Some(fault) = topic_name_fault(topic) {
-                return refused(ErrorCode::InvalidTopicException, &fault);
+                return error_row(ErrorCode::InvalidTopicException, &fault);
             }
             if self.image.topic(topic).is_none() {
                 let error = ErrorCode::UnknownTopicOrPartition;
-                return refused(error, error.message());
+                return error_row(error, error.message());
             }
             if self.image.partition(topic, index).is_none() {
                 return row.with_error_code(ErrorCode::UnknownTopicOrPartition.code());

@@ -34,7 +34,7 @@ pub(super) const fn version(kafka: KafkaVersion) -> i16 {
 pub(crate) struct DelayedMarkers {
     pub(crate) deadline: Time,
     /// Each marker's partition, required high watermark and position in the response (marker, topic, partition).
-    pub(crate) waits_for: Vec<(TopicIdPartition, i64, [usize; 3])>,
+    pub(crate) pending_partitions: Vec<(TopicIdPartition, i64, [usize; 3])>,
     response: WriteTxnMarkersResponse,
 }
 
@@ -42,7 +42,7 @@ pub(crate) struct DelayedMarkers {
 pub(super) fn request(txn_markers: &[TxnMarkers]) -> RequestKind {
     let marker = |pending_markers: &TxnMarkers| {
         let mut topics: BTreeMap<&str, Vec<i32>> = BTreeMap::new();
-        pending_markers.places.iter().for_each(|at| topics.entry(&at.topic).or_default().push(at.partition));
+        pending_markers.topic_partitions.iter().for_each(|at| topics.entry(&at.topic).or_default().push(at.partition));
         let topic = |(name, partitions): (&str, _)| {
             WritableTxnMarkerTopic::default().with_name(topic_name(name)).with_partition_indexes(partitions)
         };
@@ -62,7 +62,7 @@ pub(super) fn request(txn_markers: &[TxnMarkers]) -> RequestKind {
 
 impl Broker {
     pub(crate) fn write_txn_markers(&mut self, cx: &mut Context<'_>, id: RequestId, r: &WriteTxnMarkersRequest) {
-        let (mut waits_for, mut results) = (Vec::new(), Vec::new());
+        let (mut pending_partitions, mut results) = (Vec::new(), Vec::new());
         for marker in &r.markers {
             let mut topics = Vec::new();
             for topic in &marker.topics {
@@ -70,7 +70,8 @@ impl Broker {
                 for index in &topic.partition_indexes {
                     let written = self.write_marker(cx, marker, &topic.name, *index);
                     let slot = [results.len(), topics.len(), rows.len()];
-                    waits_for.extend(written.ok().map(|(place, required)| (place, required, slot)));
+                    pending_partitions
+                        .extend(written.ok().map(|(topic_partition, required)| (topic_partition, required, slot)));
                     let code = written.err().unwrap_or(ErrorCode::None).code();
                     let row = WritableTxnMarkerPartitionResult::default().with_partition_index(*index);
                     rows.push(row.with_error_code(code));
@@ -82,7 +83,7 @@ impl Broker {
         }
         let response = WriteTxnMarkersResponse::default().with_markers(results);
         let deadline = cx.now().plus_millis(self.config.number("request.timeout.ms"));
-        self.purgatory.markers.insert(id, DelayedMarkers { deadline, waits_for, response });
+        self.purgatory.markers.insert(id, DelayedMarkers { deadline, pending_partitions, response });
         self.try_markers(cx, id);
     }
 
@@ -93,9 +94,10 @@ impl Broker {
         topic: &str,
         index: i32,
     ) -> Result<(TopicIdPartition, i64), ErrorCode> {
-        let place = self.image.topic(topic).map(|topic| (topic.id, index));
-        let place = place.filter(|place| self.replicas.partitions.contains_key(place));
-        let place = place.ok_or(ErrorCode::UnknownTopicOrPartition)?;
+        let topic_partition = self.image.topic(topic).map(|topic| (topic.id, index));
+        let topic_partition =
+            topic_partition.filter(|topic_partition| self.replicas.partitions.contains_key(topic_partition));
+        let topic_partition = topic_partition.ok_or(ErrorCode::UnknownTopicOrPartition)?;
         let (committed, coordinator_epoch) = (marker.transaction_result, marker.coordinator_epoch);
         let batch = EndTransactionMarker { committed, coordinator_epoch };
         let batch = batch.batch(marker.producer_id.0, marker.producer_epoch, cx.wall_ms());
@@ -103,30 +105,30 @@ impl Broker {
             2.. => AppendOrigin::EpochMarker,
             _ => AppendOrigin::Coordinator,
         };
-        let required = self.replicas.append_from(cx, place, batch, (origin, Verification::Off))?;
+        let required = self.replicas.append_from(cx, topic_partition, batch, (origin, Verification::Off))?;
         if topic == super::OFFSETS_TOPIC {
             self.groups.end_transaction(index, marker.producer_id.0, committed);
         }
-        Ok((place, required))
+        Ok((topic_partition, required))
     }
 
     /// Completes a delayed request once all its markers are replicated or have failed.
     pub(crate) fn try_markers(&mut self, cx: &mut Context<'_>, id: RequestId) {
         let Some(delayed) = self.purgatory.markers.get_mut(&id) else { return };
-        let late = delayed.deadline <= cx.now();
+        let timed_out = delayed.deadline <= cx.now();
         let results = &mut delayed.response.markers;
-        delayed.waits_for.retain(|(place, required, [marker, topic, row])| {
-            let error = match self.replicas.partitions.get(place) {
+        delayed.pending_partitions.retain(|(topic_partition, required, [marker, topic, row])| {
+            let error = match self.replicas.partitions.get(topic_partition) {
                 Some(p) if !p.is_leader() => ErrorCode::NotLeaderOrFollower,
                 Some(p) if p.log.high_watermark() >= *required => return false,
-                Some(_) if late => ErrorCode::RequestTimedOut,
+                Some(_) if timed_out => ErrorCode::RequestTimedOut,
                 Some(_) => return true,
                 None => ErrorCode::UnknownTopicOrPartition,
             };
             results[*marker].topics[*topic].partitions[*row].error_code = error.code();
             false
         });
-        if delayed.waits_for.is_empty()
+        if delayed.pending_partitions.is_empty()
             && let Some(done) = self.purgatory.markers.remove(&id)
         {
             self.respond(cx, id, ResponseKind::WriteTxnMarkers(done.response));
@@ -138,20 +140,20 @@ impl Broker {
         &mut self,
         cx: &mut Context<'_>,
         txn_markers: &[TxnMarkers],
-        answer: Option<ResponseKind>,
+        peer_response: Option<ResponseKind>,
     ) {
-        let results = match answer {
+        let results = match peer_response {
             Some(ResponseKind::WriteTxnMarkers(response)) => response.markers,
             _ => Vec::new(),
         };
         for pending_markers in txn_markers {
-            let of_producer = results.iter().find(|result| result.producer_id.0 == pending_markers.producer.id);
+            let producer_result = results.iter().find(|result| result.producer_id.0 == pending_markers.producer.id);
             let error_at = |TopicPartition { topic, partition }: &TopicPartition| {
-                let topic = of_producer?.topics.iter().find(|result| **result.name == **topic)?;
+                let topic = producer_result?.topics.iter().find(|result| **result.name == **topic)?;
                 topic.partitions.iter().find(|row| row.partition_index == *partition).map(|row| row.error_code)
             };
-            self.transactions.coordinator.marked(pending_markers, cx.now(), |at| {
-                error_at(at).map_or(MarkerResult::Again, |code| MarkerResult::from_error(ErrorCode::from_code(code)))
+            self.transactions.coordinator.handle_marker_results(pending_markers, cx.now(), |at| {
+                error_at(at).map_or(MarkerResult::Retry, |code| MarkerResult::from_error(ErrorCode::from_code(code)))
             });
         }
     }

@@ -23,7 +23,7 @@ use crate::{
     },
 };
 use ottla_fact::{CoordinatorState, Fact, LogFact, PartitionName};
-use ottla_log::Verification as Proof;
+use ottla_log::Verification as LogVerification;
 use ottla_records::{BatchBuilder, Compression, Limits, TimestampType};
 use ottla_wire::{ApiKey, ErrorCode, Request, TopicPartition};
 use ottla_world::{Context, Time};
@@ -51,14 +51,14 @@ pub(crate) struct Transactions {
     /// Records that are not committed yet.
     writes: Vec<PendingWrite>,
     /// AddPartitionsToTxn requests of which some transactions are not decided yet.
-    gathering: BTreeMap<RequestId, PendingAddPartitions>,
+    pending_adds: BTreeMap<RequestId, PendingAddPartitions>,
     /// Requests that are waiting for partition verification.
     verifying: BTreeMap<RequestId, Verification>,
 }
 
 #[derive(Clone, Debug)]
 struct PendingWrite {
-    place: TopicIdPartition,
+    topic_partition: TopicIdPartition,
     required: i64,
     deadline: Time,
     write: Write,
@@ -71,14 +71,14 @@ impl Transactions {
             coordinator: TransactionCoordinator::new(config),
             peers: Peers::new(config.node_id, "txn-marker-sender", config.number("request.timeout.ms")),
             writes: Vec::new(),
-            gathering: BTreeMap::new(),
+            pending_adds: BTreeMap::new(),
             verifying: BTreeMap::new(),
         }
     }
 
     pub(crate) fn next_wakeup(&self) -> Option<Time> {
         let writes = self.writes.iter().map(|write| write.deadline).min();
-        let retries = self.verifying.values().filter_map(Verification::again_at).min();
+        let retries = self.verifying.values().filter_map(Verification::retry_at).min();
         [self.coordinator.next_deadline(), self.peers.next_wakeup(), writes, retries].into_iter().flatten().min()
     }
 }
@@ -93,28 +93,29 @@ impl Broker {
     fn with_decision_context<T>(
         &mut self,
         cx: &mut Context<'_>,
-        ask: impl FnOnce(&mut TransactionCoordinator, &mut DecisionContext<'_>) -> T,
+        operation: impl FnOnce(&mut TransactionCoordinator, &mut DecisionContext<'_>) -> T,
     ) -> T {
         let version = self.transaction_version();
         let mut context = DecisionContext { wall_ms: cx.wall_ms(), version, producer_ids: &mut self.producer_ids };
-        let answer = ask(&mut self.transactions.coordinator, &mut context);
+        let result = operation(&mut self.transactions.coordinator, &mut context);
         self.request_producer_ids(cx.now());
-        answer
+        result
     }
 
-    /// Runs all pending transaction work, and returns whether there was any.
-    pub(crate) fn work_on_transactions(&mut self, cx: &mut Context<'_>) -> bool {
+    /// Runs pending transaction work. Returns true if it completed a write, advanced a prepared transaction, or handled a local
+    /// request or a peer's response. Timer writes and verification retries alone do not count.
+    pub(crate) fn poll_transactions(&mut self, cx: &mut Context<'_>) -> bool {
         let now = cx.now();
-        let mut worked = self.finish_writes(cx);
+        let mut made_progress = self.finish_writes(cx);
         if self.transactions.coordinator.next_deadline().is_some_and(|at| at <= now) {
             for write in self.with_decision_context(cx, |coordinator, context| coordinator.on_timer(now, context)) {
-                self.append_transaction_record(cx, write, Waiter::Nobody);
+                self.append_transaction_record(cx, write, Waiter::NoRequest);
             }
         }
-        worked |= self.end_transactions(cx);
+        made_progress |= self.end_transactions(cx);
         self.retry_verifications(cx);
         while let Some((purpose, version, body)) = self.transactions.peers.next_local() {
-            worked = true;
+            made_progress = true;
             let id = self.connections.begin_local();
             self.transactions.peers.local_started(id, purpose);
             let api_key: ApiKey = ottla_wire::request_api_key(&body);
@@ -128,14 +129,14 @@ impl Broker {
             self.transactions.peers.complete_local(id, response);
         }
         self.transactions.peers.poll(cx, &self.image, self.config.inter_broker_listener());
-        while let Some((purpose, answer)) = self.transactions.peers.next_response() {
-            worked = true;
+        while let Some((purpose, peer_response)) = self.transactions.peers.next_response() {
+            made_progress = true;
             match purpose {
-                PeerRequest::Markers(txn_markers) => self.handle_markers_response(cx, &txn_markers, answer),
-                PeerRequest::Verification(id) => self.verified(cx, id, answer),
+                PeerRequest::Markers(txn_markers) => self.handle_markers_response(cx, &txn_markers, peer_response),
+                PeerRequest::Verification(id) => self.handle_verification_response(cx, id, peer_response),
             }
         }
-        worked
+        made_progress
     }
 
     /// Appends a coordinator record. The waiter is notified when it commits or fails.
@@ -144,16 +145,17 @@ impl Broker {
         let (key, value) = record::encode(&write.transactional_id, write.next.as_ref(), version);
         let mut batch = BatchBuilder::new(Compression::None, None, TimestampType::CreateTime);
         batch.append(cx.wall_ms(), Some(&key), value.as_deref(), &[]);
-        let place = self.image.topic(TRANSACTION_TOPIC).map(|topic| (topic.id, write.partition));
-        let appended = place.ok_or(ErrorCode::NotLeaderOrFollower).and_then(|place| {
-            let done = self.replicas.append_for_coordinator(cx, place, batch.build(0, -1), Proof::Off);
-            done.map(|required| (place, required))
+        let topic_partition = self.image.topic(TRANSACTION_TOPIC).map(|topic| (topic.id, write.partition));
+        let appended = topic_partition.ok_or(ErrorCode::NotLeaderOrFollower).and_then(|topic_partition| {
+            let done =
+                self.replicas.append_for_coordinator(cx, topic_partition, batch.build(0, -1), LogVerification::Off);
+            done.map(|required| (topic_partition, required))
         });
         match appended {
-            Ok((place, required)) => {
+            Ok((topic_partition, required)) => {
                 let timeout_ms = write.next.as_ref().map_or(0, |next| u64::try_from(next.timeout_ms).unwrap_or(0));
                 let deadline = cx.now().plus_millis(timeout_ms.max(1));
-                self.transactions.writes.push(PendingWrite { place, required, deadline, write, waiter });
+                self.transactions.writes.push(PendingWrite { topic_partition, required, deadline, write, waiter });
             }
             Err(error) => {
                 let outcome = self.transactions.coordinator.written(write, Err(coordinator_error(error)), cx.now());
@@ -164,84 +166,86 @@ impl Broker {
 
     /// Completes the writes that have committed, failed or timed out.
     fn finish_writes(&mut self, cx: &mut Context<'_>) -> bool {
-        let (now, mut left, mut done) = (cx.now(), Vec::new(), Vec::new());
+        let (now, mut remaining, mut done) = (cx.now(), Vec::new(), Vec::new());
         for pending in std::mem::take(&mut self.transactions.writes) {
-            let result = match self.replicas.partitions.get(&pending.place) {
+            let result = match self.replicas.partitions.get(&pending.topic_partition) {
                 Some(p) if !p.is_leader() => Err(ErrorCode::NotCoordinator),
                 Some(p) if p.log.high_watermark() >= pending.required => Ok(()),
                 Some(_) if pending.deadline <= now => Err(ErrorCode::CoordinatorNotAvailable),
                 Some(_) => {
-                    left.push(pending);
+                    remaining.push(pending);
                     continue;
                 }
                 None => Err(ErrorCode::NotCoordinator),
             };
             done.push((pending, result));
         }
-        self.transactions.writes = left;
-        let worked = !done.is_empty();
+        self.transactions.writes = remaining;
+        let made_progress = !done.is_empty();
         for (pending, result) in done {
             let outcome = self.transactions.coordinator.written(pending.write, result, now);
             self.notify_waiter(cx, pending.waiter, outcome);
         }
-        worked
+        made_progress
     }
 
     /// Sends outstanding markers, and writes the final record of each transaction whose markers are complete.
     fn end_transactions(&mut self, cx: &mut Context<'_>) -> bool {
         let (now, image) = (cx.now(), &self.image);
-        let home = |at: &TopicPartition| match image.partition(&at.topic, at.partition) {
-            None => MarkerDestination::Gone,
-            Some(state) if !state.has_leader() => MarkerDestination::Nowhere,
-            Some(state) => MarkerDestination::At(state.leader),
+        let destination = |at: &TopicPartition| match image.partition(&at.topic, at.partition) {
+            None => MarkerDestination::Deleted,
+            Some(state) if !state.has_leader() => MarkerDestination::NoLeader,
+            Some(state) => MarkerDestination::Leader(state.leader),
         };
-        let (txn_markers, writes) = self.transactions.coordinator.next_steps(now, cx.wall_ms(), home);
-        let worked = !txn_markers.is_empty() || !writes.is_empty();
+        let (txn_markers, writes) = self.transactions.coordinator.poll_prepared(now, cx.wall_ms(), destination);
+        let made_progress = !txn_markers.is_empty() || !writes.is_empty();
         for (broker, txn_markers) in txn_markers {
             let body = markers::request(&txn_markers);
             let version = markers::version(self.config.version);
             self.transactions.peers.call(now, broker, PeerRequest::Markers(txn_markers), version, body);
         }
         for write in writes {
-            self.append_transaction_record(cx, write, Waiter::Nobody);
+            self.append_transaction_record(cx, write, Waiter::NoRequest);
         }
-        worked
+        made_progress
     }
 
     /// Loads or unloads `__transaction_state` partitions after leadership changes. A new leader epoch forces a reload, even on
     /// the same broker.
-    pub(crate) fn follow_transactions(&mut self, cx: &mut Context<'_>) {
+    pub(crate) fn update_transaction_leadership(&mut self, cx: &mut Context<'_>) {
         let mut led = BTreeMap::new();
         if let Some(topic) = self.image.topic(TRANSACTION_TOPIC) {
             let range = (topic.id, i32::MIN)..=(topic.id, i32::MAX);
-            let leading = self.replicas.partitions.range(range).filter(|(_, p)| p.is_leader());
-            led.extend(leading.map(|(place, p)| (place.1, (*place, p.state.leader_epoch))));
+            let leader_state = self.replicas.partitions.range(range).filter(|(_, p)| p.is_leader());
+            led.extend(
+                leader_state.map(|(topic_partition, p)| (topic_partition.1, (*topic_partition, p.state.leader_epoch))),
+            );
         }
         let before = self.transactions.coordinator.led();
         for partition in before.keys().filter(|partition| !led.contains_key(partition)) {
             self.transactions.coordinator.unload(*partition);
         }
-        for (partition, (place, epoch)) in led {
+        for (partition, (topic_partition, epoch)) in led {
             if before.get(&partition) != Some(&epoch) {
-                self.load_transactions(cx, place, epoch);
+                self.load_transactions(cx, topic_partition, epoch);
             }
         }
     }
 
-    fn load_transactions(&mut self, cx: &mut Context<'_>, place: TopicIdPartition, epoch: i32) {
+    fn load_transactions(&mut self, cx: &mut Context<'_>, topic_partition: TopicIdPartition, epoch: i32) {
         let coordinator = &mut self.transactions.coordinator;
-        coordinator.load(place.1, epoch);
-        self.replicas.read_coordinator_log(cx, place, |batch| {
+        coordinator.load(topic_partition.1, epoch);
+        self.replicas.read_coordinator_log(cx, topic_partition, |batch| {
             for stored in batch.records(&Limits::default()).unwrap_or_default() {
                 let Some(key) = &stored.key else { continue };
-                // Skip unknown keys, as Kafka does.
+                // Skip any record that fails to decode. Kafka skips unknown keys.
                 if let Ok((id, state)) = record::decode(key, stored.value.as_ref()) {
-                    coordinator.replay(place.1, &id, state);
+                    coordinator.replay(topic_partition.1, &id, state);
                 }
             }
         });
-        coordinator.loaded(place.1, cx.now());
-        let what = LogFact::Loaded(CoordinatorState::Transactions(epoch));
-        cx.note(Fact::Log(PartitionName::new(TRANSACTION_TOPIC, place.1), what));
+        coordinator.loaded(topic_partition.1, cx.now());
+        let fact = LogFact::Loaded(CoordinatorState::Transactions(epoch));
+        cx.note(Fact::Log(PartitionName::new(TRANSACTION_TOPIC, topic_partition.1), fact));
     }
 }

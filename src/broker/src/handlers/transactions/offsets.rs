@@ -3,7 +3,7 @@
 
 use super::{
     OFFSETS_TOPIC,
-    verify::{Parked, SupportedOperation, Unverified, Verified},
+    verify::{DeferredRequest, SupportedOperation, Unverified, Verified},
 };
 use crate::{
     connections::RequestId,
@@ -49,18 +49,18 @@ impl Broker {
             _ => SupportedOperation::OldErrors,
         };
         let is_needed = support == SupportedOperation::Add || self.config.verifies_transactions();
-        let Some(place) = self.offsets_place(&request.group_id).filter(|_| is_needed) else {
+        let Some(topic_partition) = self.offsets_partition(&request.group_id).filter(|_| is_needed) else {
             return self.commit_verified(cx, id, version, &request, &Verified::default());
         };
         let producer = Producer { id: request.producer_id.0, epoch: request.producer_epoch };
-        let name = TopicPartition::new(OFFSETS_TOPIC, place.1);
-        let batches = vec![Unverified { place, name, base_sequence: NO_SEQUENCE }];
+        let name = TopicPartition::new(OFFSETS_TOPIC, topic_partition.1);
+        let batches = vec![Unverified { topic_partition, name, base_sequence: NO_SEQUENCE }];
         let transactional_id = request.transactional_id.clone();
-        let parked = Parked::Offsets(version, request);
-        self.verify(cx, id, parked, (transactional_id, producer, support), batches);
+        let deferred = DeferredRequest::Offsets(version, request);
+        self.verify(cx, id, deferred, (transactional_id, producer, support), batches);
     }
 
-    fn offsets_place(&self, group: &str) -> Option<TopicIdPartition> {
+    fn offsets_partition(&self, group: &str) -> Option<TopicIdPartition> {
         self.image.topic(OFFSETS_TOPIC).map(|topic| (topic.id, self.groups.partition_for(group)))
     }
 
@@ -73,12 +73,12 @@ impl Broker {
         request: &TxnOffsetCommitRequest,
         verified: &Verified,
     ) {
-        let place = self.offsets_place(&request.group_id).ok_or(ErrorCode::NotCoordinator);
-        if let Some(error) = place.ok().and_then(|place| verified.errors.get(&place)) {
+        let topic_partition = self.offsets_partition(&request.group_id).ok_or(ErrorCode::NotCoordinator);
+        if let Some(error) = topic_partition.ok().and_then(|topic_partition| verified.errors.get(&topic_partition)) {
             return self.respond(cx, id, error_response(request, coordinator_error(*error), version).into());
         }
         let (now, wall_ms, topics) = (cx.now(), cx.wall_ms(), self.image.as_ref());
-        let asked = RequestContext {
+        let context = RequestContext {
             id,
             now,
             wall_ms,
@@ -88,7 +88,7 @@ impl Broker {
             kafka: self.config.version,
             topics,
         };
-        let (records, response) = self.groups.commit_in_transaction(&asked, request);
+        let (records, response) = self.groups.commit_in_transaction(&context, request);
         if records.is_empty() {
             return self.respond(cx, id, ResponseKind::TxnOffsetCommit(response));
         }
@@ -97,21 +97,21 @@ impl Broker {
         batch.set_transactional(true);
         let encoded: Vec<_> = records.iter().map(|record| record.encode()).collect();
         encoded.iter().for_each(|(key, value)| batch.append(wall_ms, Some(key), value.as_deref(), &[]));
-        let appended = place.and_then(|place| {
+        let appended = topic_partition.and_then(|topic_partition| {
             let verification = match self.config.verifies_transactions() {
-                true => Verification::Needed(verified.guards.get(&place).copied()),
+                true => Verification::Needed(verified.guards.get(&topic_partition).copied()),
                 false => Verification::Off,
             };
-            let done = self.replicas.append_for_coordinator(cx, place, batch.build(0, -1), verification);
-            done.map(|required| (place, required)).map_err(coordinator_error)
+            let done = self.replicas.append_for_coordinator(cx, topic_partition, batch.build(0, -1), verification);
+            done.map(|required| (topic_partition, required)).map_err(coordinator_error)
         });
         match appended {
-            Ok((place, required)) => {
+            Ok((topic_partition, required)) => {
                 for (key, value) in &encoded {
-                    self.groups.replay_in_transaction(place.1, request.producer_id.0, key, value.as_ref());
+                    self.groups.replay_in_transaction(topic_partition.1, request.producer_id.0, key, value.as_ref());
                 }
                 let reply = (id, ResponseKind::TxnOffsetCommit(response));
-                self.pending_replies.push(PendingReplies::one(now, place, required, reply));
+                self.pending_replies.push(PendingReplies::one(now, topic_partition, required, reply));
                 self.send_committed(cx);
             }
             Err(error) => self.respond(cx, id, error_response(request, error, version).into()),
@@ -126,8 +126,8 @@ fn error_response(request: &TxnOffsetCommitRequest, error: ErrorCode, version: i
         error => error,
     };
     let topics = request.topics.iter().map(|topic| {
-        let row = |asked: &TxnOffsetCommitRequestPartition| {
-            let row = TxnOffsetCommitResponsePartition::default().with_partition_index(asked.partition_index);
+        let row = |requested: &TxnOffsetCommitRequestPartition| {
+            let row = TxnOffsetCommitResponsePartition::default().with_partition_index(requested.partition_index);
             row.with_error_code(error.code())
         };
         let rows = topic.partitions.iter().map(row).collect();

@@ -1,7 +1,7 @@
 //! The transactional checks of a Produce request (`ReplicaManager.handleProduceAppend`). Before the append, each partition is
 //! verified with the coordinator or added to the transaction.
 
-use super::verify::{Parked, SupportedOperation, Unverified};
+use super::verify::{DeferredRequest, SupportedOperation, Unverified};
 use crate::{connections::RequestId, node::Broker, transaction::state::Producer};
 use bytes::Bytes;
 use ottla_records::Batches;
@@ -22,7 +22,7 @@ const IS_TRANSACTIONAL: u8 = 1 << 4;
 impl Broker {
     pub(crate) fn produce(&mut self, cx: &mut Context<'_>, id: RequestId, version: i16, request: ProduceRequest) {
         if request.transactional_id.is_none() && has_transactional_records(&request) {
-            return self.refuse_produce(cx, id, &request, ErrorCode::TransactionalIdAuthorizationFailed);
+            return self.reject_produce(cx, id, &request, ErrorCode::TransactionalIdAuthorizationFailed);
         }
         let support = match version {
             ADDS_PARTITIONS_VERSION.. => SupportedOperation::Add,
@@ -45,23 +45,30 @@ impl Broker {
                     .map_while(Result::ok)
                     .filter(|b| b.header.has_producer_id() && b.header.is_transactional())
                 {
-                    let of = Producer { id: batch.header.producer_id, epoch: batch.header.producer_epoch };
-                    if *producer.get_or_insert(of) != of {
-                        return self.refuse_produce(cx, id, &request, ErrorCode::InvalidProducerIdMapping);
+                    let batch_producer = Producer { id: batch.header.producer_id, epoch: batch.header.producer_epoch };
+                    if *producer.get_or_insert(batch_producer) != batch_producer {
+                        return self.reject_produce(cx, id, &request, ErrorCode::InvalidProducerIdMapping);
                     }
-                    let place = (known.id, data.index);
-                    let is_first = batches.last().is_none_or(|last: &Unverified| last.place != place);
+                    let topic_partition = (known.id, data.index);
+                    let is_first =
+                        batches.last().is_none_or(|last: &Unverified| last.topic_partition != topic_partition);
                     if is_first {
                         let name = TopicPartition::new(known.name.clone(), data.index);
                         let base_sequence = batch.header.base_sequence;
-                        batches.push(Unverified { place, name, base_sequence });
+                        batches.push(Unverified { topic_partition, name, base_sequence });
                     }
                 }
             }
         }
         match producer {
             Some(producer) => {
-                self.verify(cx, id, Parked::Produce(version, request), (transactional_id, producer, support), batches);
+                self.verify(
+                    cx,
+                    id,
+                    DeferredRequest::Produce(version, request),
+                    (transactional_id, producer, support),
+                    batches,
+                );
             }
             None => self.produce_verified(cx, id, (version, request), &Default::default()),
         }

@@ -36,13 +36,13 @@ pub(crate) enum Waiter {
     AddPartitions(RequestId, TransactionalId, BTreeSet<TopicPartition>),
     AddOffsets(RequestId),
     EndTransaction(RequestId),
-    Nobody,
+    NoRequest,
 }
 
 /// An AddPartitionsToTxn request with several transactions.
 #[derive(Clone, Debug)]
 pub(crate) struct PendingAddPartitions {
-    missing: usize,
+    expected_results: usize,
     results: Vec<AddPartitionsToTxnResult>,
 }
 
@@ -63,14 +63,14 @@ impl Broker {
             (-1, _) | (_, -1) => Err(ErrorCode::InvalidRequest),
             (id, epoch) => Ok(Some(Producer { id, epoch })),
         };
-        let begun = expected.and_then(|expected| {
+        let outcome = expected.and_then(|expected| {
             self.with_decision_context(cx, |coordinator, context| {
                 coordinator.init_producer(context, transactional_id, r.transaction_timeout_ms, expected)
             })
         });
-        match begun {
+        match outcome {
             Ok(InitOutcome::Write(write)) => self.append_transaction_record(cx, write, Waiter::InitProducerId(id)),
-            Ok(InitOutcome::Fences(write)) => self.append_transaction_record(cx, write, Waiter::Fencing(id)),
+            Ok(InitOutcome::AbortFirst(write)) => self.append_transaction_record(cx, write, Waiter::Fencing(id)),
             Err(error) => self.notify_waiter(cx, Waiter::InitProducerId(id), Err(error)),
         }
     }
@@ -80,7 +80,7 @@ impl Broker {
         let producer = result.unwrap_or(Producer::NONE);
         let error = result.err().unwrap_or(ErrorCode::None);
         let response = match waiter {
-            Waiter::Nobody => return,
+            Waiter::NoRequest => return,
             Waiter::InitProducerId(id) => {
                 let code = self.error_for_version(id, 4, error);
                 return self.respond(cx, id, producer_ids::init_response(code, producer.id, producer.epoch));
@@ -96,7 +96,7 @@ impl Broker {
             Waiter::AddPartitions(id, transactional_id, partitions) => {
                 let error = self.error_for_version(id, 2, error);
                 let results = partitions.into_iter().map(|at| (at, error));
-                return self.gather(cx, id, result_of(transactional_id, results));
+                return self.add_transaction_result(cx, id, result_of(transactional_id, results));
             }
             Waiter::AddOffsets(id) => {
                 let response =
@@ -141,8 +141,8 @@ impl Broker {
         if transactions.is_empty() {
             return self.respond(cx, id, ResponseKind::AddPartitionsToTxn(AddPartitionsToTxnResponse::default()));
         }
-        let gathering = PendingAddPartitions { missing: transactions.len(), results: Vec::new() };
-        self.transactions.gathering.insert(id, gathering);
+        let pending_adds = PendingAddPartitions { expected_results: transactions.len(), results: Vec::new() };
+        self.transactions.pending_adds.insert(id, pending_adds);
         for transaction in transactions {
             self.add_partitions_for_transaction(cx, id, transaction);
         }
@@ -154,26 +154,26 @@ impl Broker {
         id: RequestId,
         r: AddPartitionsToTxnTransaction,
     ) {
-        let of_topic = |topic: &AddPartitionsToTxnTopic| {
+        let partitions_of = |topic: &AddPartitionsToTxnTopic| {
             let name = topic.name.to_string();
             topic.partitions.iter().map(move |index| TopicPartition::new(name.clone(), *index)).collect::<Vec<_>>()
         };
-        let partitions: BTreeSet<TopicPartition> = r.topics.iter().flat_map(of_topic).collect();
+        let partitions: BTreeSet<TopicPartition> = r.topics.iter().flat_map(partitions_of).collect();
         let exists = |at: &TopicPartition| self.image.partition(&at.topic, at.partition).is_some();
         if !partitions.iter().all(exists) {
-            let verdict = |at: &TopicPartition| match exists(at) {
+            let validation = |at: &TopicPartition| match exists(at) {
                 true => ErrorCode::OperationNotAttempted,
                 false => ErrorCode::UnknownTopicOrPartition,
             };
-            let results: Vec<_> = partitions.iter().map(|at| (at.clone(), verdict(at))).collect();
-            return self.gather(cx, id, result_of(r.transactional_id, results.into_iter()));
+            let results: Vec<_> = partitions.iter().map(|at| (at.clone(), validation(at))).collect();
+            return self.add_transaction_result(cx, id, result_of(r.transactional_id, results.into_iter()));
         }
         let producer = Producer { id: r.producer_id.0, epoch: r.producer_epoch };
         let coordinator = &mut self.transactions.coordinator;
         if r.verify_only {
-            let verdict = coordinator.verify_partitions(&r.transactional_id, producer, &partitions);
-            let results = verdict.unwrap_or_else(|error| partitions.into_iter().map(|at| (at, error)).collect());
-            return self.gather(cx, id, result_of(r.transactional_id, results.into_iter()));
+            let validation = coordinator.verify_partitions(&r.transactional_id, producer, &partitions);
+            let results = validation.unwrap_or_else(|error| partitions.into_iter().map(|at| (at, error)).collect());
+            return self.add_transaction_result(cx, id, result_of(r.transactional_id, results.into_iter()));
         }
         // Under `transaction.version` 2, brokers send this request on behalf of clients.
         let by_broker = self.connections.version_of(id).is_none_or(|version| version >= BROKERS_VERSION);
@@ -192,14 +192,14 @@ impl Broker {
     }
 
     /// Adds one transaction's result to an AddPartitionsToTxn response, and sends it after the last one.
-    fn gather(&mut self, cx: &mut Context<'_>, id: RequestId, result: AddPartitionsToTxnResult) {
-        let Some(gathering) = self.transactions.gathering.get_mut(&id) else { return };
-        gathering.results.push(result);
-        if gathering.results.len() < gathering.missing {
+    fn add_transaction_result(&mut self, cx: &mut Context<'_>, id: RequestId, result: AddPartitionsToTxnResult) {
+        let Some(pending_adds) = self.transactions.pending_adds.get_mut(&id) else { return };
+        pending_adds.results.push(result);
+        if pending_adds.results.len() < pending_adds.expected_results {
             return;
         }
-        let gathering = self.transactions.gathering.remove(&id);
-        let mut results = gathering.map(|gathering| gathering.results).unwrap_or_default();
+        let pending_adds = self.transactions.pending_adds.remove(&id);
+        let mut results = pending_adds.map(|pending_adds| pending_adds.results).unwrap_or_default();
         for result in &mut results {
             order_by_hash(&mut result.topic_results, |topic| string_hash(&topic.name), 16);
         }

@@ -36,7 +36,7 @@ pub(crate) enum SupportedOperation {
 
 /// The request to resume after verification, with its version.
 #[derive(Clone, Debug)]
-pub(crate) enum Parked {
+pub(crate) enum DeferredRequest {
     Produce(i16, ProduceRequest),
     Offsets(i16, TxnOffsetCommitRequest),
 }
@@ -44,7 +44,7 @@ pub(crate) enum Parked {
 /// A request that waits for the coordinator.
 #[derive(Clone, Debug)]
 pub(crate) struct Verification {
-    parked: Parked,
+    deferred: DeferredRequest,
     transactional_id: TransactionalId,
     producer: Producer,
     support: SupportedOperation,
@@ -53,7 +53,7 @@ pub(crate) struct Verification {
     verified: Verified,
     /// The deadline for retrying after `CONCURRENT_TRANSACTIONS`.
     retry_until: Time,
-    again_at: Option<Time>,
+    retry_at: Option<Time>,
 }
 
 /// The verification results by partition.
@@ -66,14 +66,14 @@ pub(crate) struct Verified {
 /// A request's first transactional batch of a partition.
 #[derive(Clone, Debug)]
 pub(crate) struct Unverified {
-    pub(crate) place: TopicIdPartition,
+    pub(crate) topic_partition: TopicIdPartition,
     pub(crate) name: TopicPartition,
     pub(crate) base_sequence: i32,
 }
 
 impl Verification {
-    pub(super) fn again_at(&self) -> Option<Time> {
-        self.again_at
+    pub(super) fn retry_at(&self) -> Option<Time> {
+        self.retry_at
     }
 }
 
@@ -83,19 +83,19 @@ impl Broker {
         &mut self,
         cx: &mut Context<'_>,
         id: RequestId,
-        parked: Parked,
+        deferred: DeferredRequest,
         (transactional_id, producer, support): (TransactionalId, Producer, SupportedOperation),
         batches: Vec<Unverified>,
     ) {
         let (requested, verified) = self.acquire_guards(cx, producer, support, &batches);
         if requested.is_empty() || mutation::is(Mutation::PartitionsNotAdded) {
-            return self.resume_verified(cx, id, parked, &verified);
+            return self.resume_verified(cx, id, deferred, &verified);
         }
         let timeout_ms = self.config.number("add.partitions.to.txn.retry.backoff.max.ms");
         let retry_until = cx.now().plus_millis(timeout_ms);
-        let again_at = Some(cx.now());
+        let retry_at = Some(cx.now());
         let verification = Verification {
-            parked,
+            deferred,
             transactional_id,
             producer,
             support,
@@ -103,7 +103,7 @@ impl Broker {
             requested,
             verified,
             retry_until,
-            again_at,
+            retry_at,
         };
         self.transactions.verifying.insert(id, verification);
     }
@@ -118,8 +118,8 @@ impl Broker {
         batches: &[Unverified],
     ) -> (BTreeMap<TopicPartition, TopicIdPartition>, Verified) {
         let (mut requested, mut verified) = (BTreeMap::new(), Verified::default());
-        for Unverified { place, name, base_sequence } in batches {
-            let Some(partition) = self.replicas.partitions.get_mut(place).filter(|p| p.is_leader()) else {
+        for Unverified { topic_partition, name, base_sequence } in batches {
+            let Some(partition) = self.replicas.partitions.get_mut(topic_partition).filter(|p| p.is_leader()) else {
                 // The append reports the error.
                 continue;
             };
@@ -132,10 +132,10 @@ impl Broker {
             match partition.log.begin_verification(first, cx.wall_ms()) {
                 Ok(None) => {}
                 Ok(Some(guard)) => {
-                    verified.guards.insert(*place, guard);
-                    requested.insert(name.clone(), *place);
+                    verified.guards.insert(*topic_partition, guard);
+                    requested.insert(name.clone(), *topic_partition);
                 }
-                Err(error) => drop(verified.errors.insert(*place, error.error_code())),
+                Err(error) => drop(verified.errors.insert(*topic_partition, error.error_code())),
             }
         }
         (requested, verified)
@@ -147,7 +147,7 @@ impl Broker {
         let (connections, verifying) = (&self.connections, &mut self.transactions.verifying);
         verifying.retain(|id, _| connections.is_waiting(*id));
         let is_due =
-            |(_, verification): &(&RequestId, &Verification)| verification.again_at.is_some_and(|at| at <= now);
+            |(_, verification): &(&RequestId, &Verification)| verification.retry_at.is_some_and(|at| at <= now);
         let due: Vec<RequestId> = verifying.iter().filter(is_due).map(|(id, _)| *id).collect();
         for id in due {
             let Some(Verification { producer, support, batches, .. }) = self.transactions.verifying.get(&id).cloned()
@@ -156,7 +156,7 @@ impl Broker {
             };
             let (requested, verified) = self.acquire_guards(cx, producer, support, &batches);
             let Some(verification) = self.transactions.verifying.get_mut(&id) else { continue };
-            (verification.again_at, verification.requested, verification.verified) = (None, requested, verified);
+            (verification.retry_at, verification.requested, verification.verified) = (None, requested, verified);
             let body = verification_request(verification);
             let transactional_id = verification.transactional_id.to_string();
             match self.coordinator(now, 1, &transactional_id) {
@@ -167,8 +167,13 @@ impl Broker {
     }
 
     /// Handles the coordinator's response, which is `None` after a disconnect or timeout.
-    pub(super) fn verified(&mut self, cx: &mut Context<'_>, id: RequestId, answer: Option<ResponseKind>) {
-        let response = match answer {
+    pub(super) fn handle_verification_response(
+        &mut self,
+        cx: &mut Context<'_>,
+        id: RequestId,
+        peer_response: Option<ResponseKind>,
+    ) {
+        let response = match peer_response {
             Some(ResponseKind::AddPartitionsToTxn(response)) if response.error_code == 0 => response,
             Some(ResponseKind::AddPartitionsToTxn(response)) => {
                 return self.complete_verification(cx, id, |_| ErrorCode::from_code(response.error_code));
@@ -187,52 +192,53 @@ impl Broker {
         &mut self,
         cx: &mut Context<'_>,
         id: RequestId,
-        of: impl Fn(&TopicPartition) -> ErrorCode,
+        error_for: impl Fn(&TopicPartition) -> ErrorCode,
     ) {
         let now = cx.now();
         let Some(verification) = self.transactions.verifying.get_mut(&id) else { return };
         let support = verification.support;
-        let is_busy = verification.requested.keys().any(|at| of(at) == ErrorCode::ConcurrentTransactions);
-        let may_wait = support == SupportedOperation::Add && matches!(verification.parked, Parked::Produce(..));
+        let is_busy = verification.requested.keys().any(|at| error_for(at) == ErrorCode::ConcurrentTransactions);
+        let may_wait =
+            support == SupportedOperation::Add && matches!(verification.deferred, DeferredRequest::Produce(..));
         if is_busy && may_wait && now < verification.retry_until {
             // The previous transaction's markers are being written. Retrying here is cheaper than having the producer resend.
             let pause_ms = self.config.number("add.partitions.to.txn.retry.backoff.ms");
-            verification.again_at = Some(now.plus_millis(pause_ms));
+            verification.retry_at = Some(now.plus_millis(pause_ms));
             return;
         }
         let Some(mut done) = self.transactions.verifying.remove(&id) else { return };
-        for (at, place) in &done.requested {
-            let error = match of(at) {
+        for (at, topic_partition) in &done.requested {
+            let error = match error_for(at) {
                 ErrorCode::None => continue,
                 ErrorCode::ProducerFenced => ErrorCode::InvalidProducerEpoch,
                 ErrorCode::TransactionAbortable if support == SupportedOperation::OldErrors => {
                     ErrorCode::InvalidTxnState
                 }
-                other => done.parked.translated(other, support),
+                other => done.deferred.to_client_error(other, support),
             };
-            done.verified.errors.insert(*place, error);
+            done.verified.errors.insert(*topic_partition, error);
         }
-        self.resume_verified(cx, id, done.parked, &done.verified);
+        self.resume_verified(cx, id, done.deferred, &done.verified);
     }
 
-    fn resume_verified(&mut self, cx: &mut Context<'_>, id: RequestId, parked: Parked, verified: &Verified) {
-        match parked {
-            Parked::Produce(version, request) => self.produce_verified(cx, id, (version, request), verified),
-            Parked::Offsets(version, request) => self.commit_verified(cx, id, version, &request, verified),
+    fn resume_verified(&mut self, cx: &mut Context<'_>, id: RequestId, deferred: DeferredRequest, verified: &Verified) {
+        match deferred {
+            DeferredRequest::Produce(version, request) => self.produce_verified(cx, id, (version, request), verified),
+            DeferredRequest::Offsets(version, request) => self.commit_verified(cx, id, version, &request, verified),
         }
     }
 }
 
-impl Parked {
+impl DeferredRequest {
     /// Maps transient coordinator errors to errors that this request's clients retry.
-    fn translated(&self, error: ErrorCode, support: SupportedOperation) -> ErrorCode {
+    fn to_client_error(&self, error: ErrorCode, support: SupportedOperation) -> ErrorCode {
         match (self, error) {
-            (Parked::Offsets(..), ErrorCode::NetworkException) => ErrorCode::CoordinatorLoadInProgress,
-            (Parked::Produce(..), ErrorCode::ConcurrentTransactions) if support != SupportedOperation::Add => {
+            (DeferredRequest::Offsets(..), ErrorCode::NetworkException) => ErrorCode::CoordinatorLoadInProgress,
+            (DeferredRequest::Produce(..), ErrorCode::ConcurrentTransactions) if support != SupportedOperation::Add => {
                 ErrorCode::NotEnoughReplicas
             }
             (
-                Parked::Produce(..),
+                DeferredRequest::Produce(..),
                 ErrorCode::NetworkException
                 | ErrorCode::CoordinatorLoadInProgress
                 | ErrorCode::CoordinatorNotAvailable

@@ -67,8 +67,8 @@ impl SessionState {
     }
 
     /// The position last sent for a partition.
-    pub(super) fn last_position(&self, place: TopicIdPartition) -> Option<FetchPosition> {
-        self.partitions.get(&place).copied()
+    pub(super) fn last_position(&self, topic_partition: TopicIdPartition) -> Option<FetchPosition> {
+        self.partitions.get(&topic_partition).copied()
     }
 
     /// Updates the session ID and epoch from a response (`FetchSessionHandler.handleResponse`).
@@ -90,7 +90,7 @@ impl SessionState {
 }
 
 /// The parameters shared by all fetch requests.
-pub(super) struct Sender<'a> {
+pub(super) struct FetchContext<'a> {
     pub(super) settings: &'a FetchSettings,
     pub(super) client_id: &'a str,
     /// The Fetch API version.
@@ -138,7 +138,7 @@ impl LeaderFetcher {
         server_log::fetch_failed(cx, me, leader, &self.address, failure);
     }
 
-    pub(super) fn lost(&mut self, until: Time) {
+    pub(super) fn on_disconnect(&mut self, until: Time) {
         self.connection = None;
         self.open = false;
         self.pending_since = None;
@@ -153,21 +153,22 @@ impl LeaderFetcher {
     }
 
     /// Sends the next fetch unless one is in flight.
-    pub(super) fn send(&mut self, cx: &mut Context<'_>, replicas: &ReplicaManager, sender: &Sender<'_>) {
+    pub(super) fn send(&mut self, cx: &mut Context<'_>, replicas: &ReplicaManager, context: &FetchContext<'_>) {
         let (true, None, Some(connection)) = (self.open, self.pending_since, self.connection) else { return };
         let (now, quota) = (cx.now(), &replicas.throttles.follower);
-        let waits = |place: &TopicIdPartition| quota.should_throttle(*place, now);
-        let waiting: BTreeSet<TopicIdPartition> = self.throttled.iter().filter(|place| waits(place)).copied().collect();
+        let is_delayed = |topic_partition: &TopicIdPartition| quota.should_throttle(*topic_partition, now);
+        let waiting: BTreeSet<TopicIdPartition> =
+            self.throttled.iter().filter(|topic_partition| is_delayed(topic_partition)).copied().collect();
         if waiting.len() == self.assigned.len() {
             // Nothing may be fetched now (`AbstractFetcherThread.maybeFetch`).
-            self.not_before = Some(now.plus_millis(sender.settings.backoff_ms));
+            self.not_before = Some(now.plus_millis(context.settings.backoff_ms));
             return;
         }
         self.changed.extend(&self.throttled);
-        let body = self.request(replicas, sender, &waiting);
+        let body = self.request(replicas, context, &waiting);
         self.correlation_id = self.correlation_id.wrapping_add(1) & i32::MAX;
         let (id, kind) = (self.correlation_id, RequestKind::Fetch(body));
-        match ottla_wire::encode_request(sender.version, id, Some(sender.client_id), &kind) {
+        match ottla_wire::encode_request(context.version, id, Some(context.client_id), &kind) {
             Ok(frame) => {
                 cx.send(connection, frame);
                 self.pending_since = Some(cx.now());
@@ -179,7 +180,7 @@ impl LeaderFetcher {
     fn request(
         &mut self,
         replicas: &ReplicaManager,
-        sender: &Sender<'_>,
+        context: &FetchContext<'_>,
         waiting: &BTreeSet<TopicIdPartition>,
     ) -> FetchRequest {
         let is_full = self.session.epoch == 0;
@@ -189,43 +190,43 @@ impl LeaderFetcher {
         }
         let mut topics: BTreeMap<Uuid, Vec<FetchPartition>> = BTreeMap::new();
         let mut forgotten: BTreeMap<Uuid, Vec<i32>> = BTreeMap::new();
-        for place in std::mem::take(&mut self.changed) {
-            let is_wanted = self.assigned.contains(&place) && !waiting.contains(&place);
-            let wanted = replicas.partitions.get(&place).filter(|_| is_wanted).map(FetchPosition::now);
-            match wanted {
-                Some(wanted) => {
-                    if self.session.partitions.insert(place, wanted) != Some(wanted) {
-                        let row = wanted.row(place.1, sender.settings.max_bytes);
-                        topics.entry(place.0).or_default().push(row);
+        for topic_partition in std::mem::take(&mut self.changed) {
+            let should_fetch = self.assigned.contains(&topic_partition) && !waiting.contains(&topic_partition);
+            let position = replicas.partitions.get(&topic_partition).filter(|_| should_fetch).map(FetchPosition::now);
+            match position {
+                Some(position) => {
+                    if self.session.partitions.insert(topic_partition, position) != Some(position) {
+                        let row = position.row(topic_partition.1, context.settings.max_bytes);
+                        topics.entry(topic_partition.0).or_default().push(row);
                     }
                 }
                 None => {
-                    if self.session.partitions.remove(&place).is_some() {
-                        forgotten.entry(place.0).or_default().push(place.1);
+                    if self.session.partitions.remove(&topic_partition).is_some() {
+                        forgotten.entry(topic_partition.0).or_default().push(topic_partition.1);
                     }
                 }
             }
         }
-        let by_id = sender.version >= BY_ID;
+        let by_id = context.version >= BY_ID;
         let name = |id: Uuid| topic_name(replicas.topic_of(id).unwrap_or_default());
-        let topics = topics.into_iter().map(|(id, all)| match by_id {
-            true => FetchTopic::default().with_topic_id(id).with_partitions(all),
-            false => FetchTopic::default().with_topic(name(id)).with_partitions(all),
+        let topics = topics.into_iter().map(|(id, partitions)| match by_id {
+            true => FetchTopic::default().with_topic_id(id).with_partitions(partitions),
+            false => FetchTopic::default().with_topic(name(id)).with_partitions(partitions),
         });
-        let forget = |(id, all)| match by_id {
-            true => ForgottenTopic::default().with_topic_id(id).with_partitions(all),
-            false => ForgottenTopic::default().with_topic(name(id)).with_partitions(all),
+        let forget = |(id, partitions)| match by_id {
+            true => ForgottenTopic::default().with_topic_id(id).with_partitions(partitions),
+            false => ForgottenTopic::default().with_topic(name(id)).with_partitions(partitions),
         };
         let me = BrokerId(replicas.me);
         let request = match by_id {
             true => FetchRequest::default()
-                .with_replica_state(ReplicaState::default().with_replica_id(me).with_replica_epoch(sender.epoch)),
+                .with_replica_state(ReplicaState::default().with_replica_id(me).with_replica_epoch(context.epoch)),
             false => FetchRequest::default().with_replica_id(me),
         };
         request
-            .with_max_wait_ms(sender.settings.wait_max_ms)
-            .with_min_bytes(sender.settings.min_bytes)
-            .with_max_bytes(sender.settings.response_max_bytes)
+            .with_max_wait_ms(context.settings.wait_max_ms)
+            .with_min_bytes(context.settings.min_bytes)
+            .with_max_bytes(context.settings.response_max_bytes)
             .with_session_id(self.session.id)
             .with_session_epoch(self.session.epoch)
             .with_topics(topics.collect())

@@ -96,7 +96,7 @@ impl Fetchers {
             }
             _ => {
                 fetcher.log_failure(cx, replicas.me, *leader, FetchFailure::Disconnected);
-                fetcher.lost(cx.now().plus_millis(self.settings.backoff_ms));
+                fetcher.on_disconnect(cx.now().plus_millis(self.settings.backoff_ms));
             }
         }
         true
@@ -111,21 +111,23 @@ impl Fetchers {
         epoch: i64,
     ) {
         let now = cx.now();
-        let over = self.delayed.iter().filter(|(_, (at, _))| *at <= now).map(|(place, _)| *place);
-        self.touched.extend(over);
+        let expired =
+            self.delayed.iter().filter(|(_, (at, _))| *at <= now).map(|(topic_partition, _)| *topic_partition);
+        self.touched.extend(expired);
         self.delayed.retain(|_, (at, _)| *at > now);
-        for place in std::mem::take(&mut self.touched) {
-            self.assign(replicas, place);
+        for topic_partition in std::mem::take(&mut self.touched) {
+            self.assign(replicas, topic_partition);
         }
         let version = fetch_version(config.version);
-        let sender = leader_session::Sender { settings: &self.settings, client_id: &self.client_id, version, epoch };
+        let context =
+            leader_session::FetchContext { settings: &self.settings, client_id: &self.client_id, version, epoch };
         self.by_leader.retain(|leader, fetcher| {
             fetcher.not_before = fetcher.not_before.filter(|at| *at > now);
-            let silent_ms = fetcher.pending_since.map_or(0, |at| now.millis_since(at));
-            if silent_ms >= self.settings.socket_timeout_ms {
+            let pending_ms = fetcher.pending_since.map_or(0, |at| now.millis_since(at));
+            if pending_ms >= self.settings.socket_timeout_ms {
                 fetcher.log_failure(cx, replicas.me, *leader, FetchFailure::TimedOut);
                 fetcher.close(cx);
-                fetcher.lost(now);
+                fetcher.on_disconnect(now);
             }
             if fetcher.assigned.is_empty() {
                 // There is nothing left to fetch from this leader.
@@ -139,47 +141,47 @@ impl Fetchers {
                 if fetcher.connection.is_none() {
                     fetcher.connect(cx, host, port);
                 }
-                fetcher.send(cx, replicas, &sender);
+                fetcher.send(cx, replicas, &context);
             }
             true
         });
     }
 
     /// Assigns a partition to its leader's fetcher, or removes it if it should not be fetched.
-    fn assign(&mut self, replicas: &ReplicaManager, place: TopicIdPartition) {
-        let leader = replicas.partitions.get(&place).and_then(|partition| {
+    fn assign(&mut self, replicas: &ReplicaManager, topic_partition: TopicIdPartition) {
+        let leader = replicas.partitions.get(&topic_partition).and_then(|partition| {
             let (leader, epoch) = (partition.state.leader, partition.state.leader_epoch);
             let follows = matches!(partition.role, Role::Follower) && leader >= 0 && leader != replicas.me;
-            let waits = self.delayed.get(&place).is_some_and(|(_, delayed)| *delayed >= epoch);
-            (follows && !waits).then_some(leader)
+            let is_delayed = self.delayed.get(&topic_partition).is_some_and(|(_, delayed)| *delayed >= epoch);
+            (follows && !is_delayed).then_some(leader)
         });
         let before = match leader {
-            Some(leader) => self.leader_of.insert(place, leader),
-            None => self.leader_of.remove(&place),
+            Some(leader) => self.leader_of.insert(topic_partition, leader),
+            None => self.leader_of.remove(&topic_partition),
         };
         if let Some(before) = before.filter(|before| Some(*before) != leader)
             && let Some(fetcher) = self.by_leader.get_mut(&before)
         {
-            fetcher.assigned.remove(&place);
-            fetcher.throttled.remove(&place);
-            fetcher.changed.insert(place);
+            fetcher.assigned.remove(&topic_partition);
+            fetcher.throttled.remove(&topic_partition);
+            fetcher.changed.insert(topic_partition);
         }
         if let Some(leader) = leader {
             let fetcher = self.by_leader.entry(leader).or_default();
-            if before != Some(leader) && replicas.throttles.follower.is_throttled(place) {
+            if before != Some(leader) && replicas.throttles.follower.is_throttled(topic_partition) {
                 // Assume that the replica lags until the first response.
-                fetcher.throttled.insert(place);
+                fetcher.throttled.insert(topic_partition);
             }
-            fetcher.assigned.insert(place);
-            fetcher.changed.insert(place);
+            fetcher.assigned.insert(topic_partition);
+            fetcher.changed.insert(topic_partition);
         }
     }
 
     /// When `poll` must next be called.
     pub(crate) fn next_wakeup(&self) -> Option<Time> {
         let timeout_ms = self.settings.socket_timeout_ms;
-        let of = |c: &LeaderFetcher| [c.not_before, c.pending_since.map(|at| at.plus_millis(timeout_ms))];
-        let deadlines = self.by_leader.values().flat_map(of).flatten();
+        let deadlines_of = |c: &LeaderFetcher| [c.not_before, c.pending_since.map(|at| at.plus_millis(timeout_ms))];
+        let deadlines = self.by_leader.values().flat_map(deadlines_of).flatten();
         deadlines.chain(self.delayed.values().map(|(at, _)| *at)).min()
     }
 
@@ -204,9 +206,10 @@ impl Fetchers {
         };
         if let Err(error) = fetcher.session.update_from(&response) {
             cx.note(format!("broker {leader} ends the fetch session: {}", error.name()));
-            let is_over = matches!(error, ErrorCode::FetchSessionIdNotFound | ErrorCode::InvalidFetchSessionEpoch);
+            let is_session_lost =
+                matches!(error, ErrorCode::FetchSessionIdNotFound | ErrorCode::InvalidFetchSessionEpoch);
             // Recreate a lost session immediately, but back off after other errors.
-            fetcher.not_before = (!is_over).then_some(until);
+            fetcher.not_before = (!is_session_lost).then_some(until);
             return;
         }
         for topic in response.responses {
@@ -225,41 +228,47 @@ impl Fetchers {
         cx: &mut Context<'_>,
         replicas: &mut ReplicaManager,
         leader: i32,
-        place: TopicIdPartition,
+        topic_partition: TopicIdPartition,
         data: PartitionData,
     ) {
         // Ignore data that was not requested, or was requested at a different position.
-        let requested = self.by_leader.get(&leader).and_then(|fetcher| fetcher.session.last_position(place));
-        let Some(partition) = replicas.partitions.get_mut(&place) else { return };
-        let is_followed = self.leader_of.get(&place) == Some(&leader) && matches!(partition.role, Role::Follower);
+        let requested = self.by_leader.get(&leader).and_then(|fetcher| fetcher.session.last_position(topic_partition));
+        let Some(partition) = replicas.partitions.get_mut(&topic_partition) else { return };
+        let is_followed =
+            self.leader_of.get(&topic_partition) == Some(&leader) && matches!(partition.role, Role::Follower);
         if !is_followed || requested != Some(FetchPosition::now(partition)) {
             return;
         }
         let epoch = partition.state.leader_epoch;
         let bytes = data.records.as_ref().map_or(0, |records| records.len() as u64);
-        let mark = data.high_watermark;
-        let taken = process::process_partition(cx, partition, data);
-        let is_behind = mark > partition.log.log_end_offset();
-        replicas.meters.record_replication(cx.now(), place, bytes, mark - partition.log.log_end_offset());
-        replicas.throttles.follower.record(place, bytes, cx.now());
+        let high_watermark = data.high_watermark;
+        let result = process::process_partition(cx, partition, data);
+        let is_behind = high_watermark > partition.log.log_end_offset();
+        replicas.meters.record_replication(
+            cx.now(),
+            topic_partition,
+            bytes,
+            high_watermark - partition.log.log_end_offset(),
+        );
+        replicas.throttles.follower.record(topic_partition, bytes, cx.now());
         if let Some(fetcher) = self.by_leader.get_mut(&leader) {
-            match is_behind && replicas.throttles.follower.is_throttled(place) {
-                true => _ = fetcher.throttled.insert(place),
-                false => _ = fetcher.throttled.remove(&place),
+            match is_behind && replicas.throttles.follower.is_throttled(topic_partition) {
+                true => _ = fetcher.throttled.insert(topic_partition),
+                false => _ = fetcher.throttled.remove(&topic_partition),
             }
         }
-        if let (Err(error), Some(partition)) = (taken, replicas.partitions.get(&place)) {
+        if let (Err(error), Some(partition)) = (result, replicas.partitions.get(&topic_partition)) {
             let name = format!("{}-{}", partition.topic, partition.index);
             match error {
-                ProcessError::Refused(error) => cx.note(format!("{name}: leader {leader} says {}", error.name())),
+                ProcessError::Leader(error) => cx.note(format!("{name}: leader {leader} says {}", error.name())),
                 ProcessError::Log(error) => replicas.note_error(cx, &name, &error),
             }
-            self.delayed.insert(place, (cx.now().plus_millis(self.settings.backoff_ms), epoch));
+            self.delayed.insert(topic_partition, (cx.now().plus_millis(self.settings.backoff_ms), epoch));
         }
-        if let Some(partition) = replicas.partitions.get_mut(&place) {
-            partition.assert_marks();
+        if let Some(partition) = replicas.partitions.get_mut(&topic_partition) {
+            partition.assert_offsets();
         }
-        replicas.moved.insert(place);
-        self.touched.insert(place);
+        replicas.moved.insert(topic_partition);
+        self.touched.insert(topic_partition);
     }
 }

@@ -13,7 +13,7 @@ use ottla_world::{
 /// Why the partition's data could not be applied.
 pub(super) enum ProcessError {
     /// The leader returned an error.
-    Refused(ErrorCode),
+    Leader(ErrorCode),
     /// The local log returned an error.
     Log(LogError),
 }
@@ -43,7 +43,7 @@ pub(super) fn process_partition(
             cx.note(Fact::Log(partition.name(), LogFact::BegunAnew { end, start }));
             return Ok(partition.log.truncate_fully_and_start_at(cx.disk(), start)?);
         }
-        error => return Err(ProcessError::Refused(error)),
+        error => return Err(ProcessError::Leader(error)),
     }
     if data.diverging_epoch.end_offset >= 0 && mutation::is(Mutation::FollowerKeepsDivergence) {
         return Ok(());
@@ -71,11 +71,11 @@ pub(super) fn process_partition(
 /// The offset to truncate to, given that `epoch` ends at `leader_end` on the leader. If this log lacks that epoch, it is
 /// truncated to the end of the previous one and the next fetch checks again (`getOffsetTruncationState`, KIP-279).
 fn truncation_offset(partition: &Partition, epoch: i32, leader_end: i64) -> i64 {
-    let (own, end) = (partition.log.end_offset_for_epoch(epoch), partition.log.log_end_offset());
-    let to = match own {
-        own if own.is_undefined() => leader_end,
-        own if own.epoch == epoch => own.end_offset.min(leader_end),
-        own => own.end_offset,
+    let (local, end) = (partition.log.end_offset_for_epoch(epoch), partition.log.log_end_offset());
+    let to = match local {
+        local if local.is_undefined() => leader_end,
+        local if local.epoch == epoch => local.end_offset.min(leader_end),
+        local => local.end_offset,
     };
     to.min(end)
 }

@@ -1,7 +1,7 @@
 //! Applies acknowledgements to acquired records (`SharePartition.acknowledge`). A request's acknowledgements for one partition
 //! are atomic.
 
-use super::{RecordState, Rules, SharePartition};
+use super::{DeliveryLimits, RecordState, SharePartition};
 use crate::share::state::{DeliveryState, RequestError, StateBatch};
 use ottla_wire::ErrorCode;
 use ottla_world::Time;
@@ -24,18 +24,18 @@ pub(crate) struct Acknowledgement {
 
 impl Acknowledgement {
     /// Runs of records of the same type.
-    fn pieces(&self) -> Vec<(i64, i64, i8)> {
+    fn ranges(&self) -> Vec<(i64, i64, i8)> {
         if let [only] = self.types[..] {
             return vec![(self.first, self.last, only)];
         }
-        let mut pieces: Vec<(i64, i64, i8)> = Vec::new();
+        let mut ranges: Vec<(i64, i64, i8)> = Vec::new();
         for (offset, kind) in (self.first..=self.last).zip(&self.types) {
-            match pieces.last_mut() {
-                Some(piece) if piece.2 == *kind => piece.1 = offset,
-                _ => pieces.push((offset, offset, *kind)),
+            match ranges.last_mut() {
+                Some(segment) if segment.2 == *kind => segment.1 = offset,
+                _ => ranges.push((offset, offset, *kind)),
             }
         }
-        pieces
+        ranges
     }
 }
 
@@ -49,10 +49,10 @@ impl SharePartition {
         &mut self,
         member: &str,
         acks: &[Acknowledgement],
-        (rules, now, write): (&Rules, Time, u64),
+        (limits, now, write): (&DeliveryLimits, Time, u64),
     ) -> Result<Vec<StateBatch>, RequestError> {
         let before = self.clone();
-        let changed = acks.iter().map(|acks| self.acknowledge_batch(member, acks, (rules, now, write)));
+        let changed = acks.iter().map(|acks| self.acknowledge_batch(member, acks, (limits, now, write)));
         let changed: Result<Vec<Vec<StateBatch>>, RequestError> = changed.collect();
         if changed.is_err() {
             *self = before;
@@ -65,7 +65,7 @@ impl SharePartition {
         &mut self,
         member: &str,
         acks: &Acknowledgement,
-        (rules, now, write): (&Rules, Time, u64),
+        (limits, now, write): (&DeliveryLimits, Time, u64),
     ) -> Result<Vec<StateBatch>, RequestError> {
         if acks.types.iter().any(|kind| !(GAP..=RENEW).contains(kind)) {
             return Err(RequestError::new(
@@ -78,9 +78,9 @@ impl SharePartition {
         }
         self.check_range(acks)?;
         let mut changed = Vec::new();
-        for (first, last, kind) in acks.pieces() {
+        for (first, last, kind) in acks.ranges() {
             for (first, run) in self.split_range(first.max(self.start_offset), last) {
-                let RecordState::Acquired(hold) = &run.state else {
+                let RecordState::Acquired(lock) = &run.state else {
                     return Err(invalid_state(match run.state {
                         RecordState::Changing { .. } => {
                             "The record state is invalid. The acknowledgement of delivery could not be completed."
@@ -91,29 +91,29 @@ impl SharePartition {
                         _ => "The offset cannot be acknowledged. The offset is not acquired.",
                     }));
                 };
-                if *hold.member != *member {
+                if *lock.member != *member {
                     return Err(invalid_state(match run.batch == (first, run.last) {
                         true => "Member is not the owner of batch record",
                         false => "Member is not the owner of offset",
                     }));
                 }
-                let mut hold = hold.clone();
+                let mut lock = lock.clone();
                 let to = match kind {
-                    RENEW if !rules.may_renew => {
+                    RENEW if !limits.may_renew => {
                         return Err(invalid_state("Renewing acquisition locks is not enabled for the group."));
                     }
                     RENEW => {
-                        hold.until = now.plus_millis(rules.lock_ms);
-                        run.state = RecordState::Acquired(hold);
+                        lock.until = now.plus_millis(limits.lock_ms);
+                        run.state = RecordState::Acquired(lock);
                         continue;
                     }
                     ACCEPT => DeliveryState::Acknowledged,
-                    RELEASE => run.state_after_release(rules.deliveries),
+                    RELEASE => run.state_after_release(limits.deliveries),
                     GAP | REJECT => DeliveryState::Archived,
                     _ => unreachable!("checked above"),
                 };
                 changed.push(StateBatch { first, last: run.last, delivery_state: to, deliveries: run.deliveries });
-                run.state = RecordState::Changing { to, hold, write };
+                run.state = RecordState::Changing { to, lock, write };
             }
         }
         Ok(changed)

@@ -2,7 +2,7 @@
 //!
 //! To isolate poison pills, repeatedly redelivered records are sent in ever smaller batches, and finally alone.
 
-use super::{AcquisitionLock, RecordState, Rules, Run, SharePartition};
+use super::{AcquisitionLock, DeliveryLimits, RecordState, Run, SharePartition};
 use std::ops::ControlFlow;
 
 /// A range of acquired records (`AcquiredRecords`).
@@ -17,7 +17,7 @@ pub(crate) struct Acquired {
 #[derive(Clone, Debug)]
 pub(crate) struct AcquireParams {
     /// The member, and when its lock would end.
-    pub(crate) hold: AcquisitionLock,
+    pub(crate) lock: AcquisitionLock,
     /// The record limit. Unless `exact` is set, it is rounded up to a batch boundary.
     pub(crate) records: i64,
     pub(crate) exact: bool,
@@ -35,10 +35,10 @@ pub(crate) struct Fetched {
 /// An acquisition in progress.
 struct Acquisition<'a> {
     params: &'a AcquireParams,
-    rules: &'a Rules,
+    limits: &'a DeliveryLimits,
     /// The first and last offset that may be acquired.
     range: (i64, i64),
-    room: i64,
+    capacity: i64,
     taken: i64,
     acquired: Vec<Acquired>,
 }
@@ -50,21 +50,27 @@ fn throttled_from(limit: i16) -> i16 {
 
 impl SharePartition {
     /// Acquires as many of the fetched records as the limits allow.
-    pub(crate) fn acquire(&mut self, params: &AcquireParams, rules: &Rules, fetched: &Fetched) -> Vec<Acquired> {
+    pub(crate) fn acquire(
+        &mut self,
+        params: &AcquireParams,
+        limits: &DeliveryLimits,
+        fetched: &Fetched,
+    ) -> Vec<Acquired> {
         let (Some((base, _)), Some((_, last))) = (fetched.batches.first(), fetched.batches.last()) else {
             return Vec::new();
         };
-        let (room, last) = self.room(params, rules, fetched.offset, *last);
-        if room <= 0 || last < self.start_offset {
+        let (capacity, last) = self.capacity(params, limits, fetched.offset, *last);
+        if capacity <= 0 || last < self.start_offset {
             return Vec::new();
         }
         self.archive_missing(fetched.offset, *base);
-        let mut progress = Acquisition { params, rules, range: (*base, last), room, taken: 0, acquired: Vec::new() };
+        let mut progress =
+            Acquisition { params, limits, range: (*base, last), capacity, taken: 0, acquired: Vec::new() };
         let mut batches: Vec<(i64, i64)> = self.runs.values().map(|run| run.batch).collect();
         batches.dedup();
         let within = batches.into_iter().filter(|batch| batch.0 <= last && batch.1 >= *base);
         let taken = within.into_iter().try_for_each(|batch| self.reacquire(batch, &mut progress));
-        if taken.is_continue() && progress.taken < progress.room && self.next_offset <= last {
+        if taken.is_continue() && progress.taken < progress.capacity && self.next_offset <= last {
             self.acquire_new(&mut progress, &fetched.batches);
         }
         self.join();
@@ -72,10 +78,10 @@ impl SharePartition {
     }
 
     /// The maximum record count and last offset to acquire (`lastOffsetAndMaxRecordsToAcquire`).
-    fn room(&self, params: &AcquireParams, rules: &Rules, offset: i64, last: i64) -> (i64, i64) {
-        let room = params.records.min(rules.in_flight - self.in_flight());
-        match room {
-            1.. => (room, last),
+    fn capacity(&self, params: &AcquireParams, limits: &DeliveryLimits, offset: i64, last: i64) -> (i64, i64) {
+        let capacity = params.records.min(limits.in_flight - self.in_flight());
+        match capacity {
+            1.. => (capacity, last),
             // At the in-flight limit, only redeliveries are allowed.
             _ if offset < self.next_offset => {
                 (params.records.min(self.next_offset - offset), last.min(self.next_offset - 1))
@@ -97,7 +103,7 @@ impl SharePartition {
 
     /// Reacquires the available records of an in-flight batch.
     fn reacquire(&mut self, batch: (i64, i64), progress: &mut Acquisition<'_>) -> ControlFlow<()> {
-        if progress.taken >= progress.room {
+        if progress.taken >= progress.capacity {
             return ControlFlow::Break(());
         }
         let (first, last) = (batch.0.max(progress.range.0), batch.1.min(progress.range.1));
@@ -109,7 +115,7 @@ impl SharePartition {
         let Some(max) = ready.iter().map(|(_, _, deliveries)| *deliveries).max() else {
             return ControlFlow::Continue(());
         };
-        let throttled = max >= throttled_from(progress.rules.deliveries);
+        let throttled = max >= throttled_from(progress.limits.deliveries);
         if throttled && progress.taken > 0 {
             return ControlFlow::Break(());
         }
@@ -117,7 +123,7 @@ impl SharePartition {
         for (first, last, deliveries) in redelivery_ranges(&ready, batch, progress) {
             for (_, run) in self.split_range(first, last) {
                 run.deliveries = deliveries + 1;
-                run.state = RecordState::Acquired(progress.params.hold.clone());
+                run.state = RecordState::Acquired(progress.params.lock.clone());
             }
             progress.take(Acquired { first, last, deliveries: deliveries + 1 }, before == progress.taken);
         }
@@ -127,11 +133,14 @@ impl SharePartition {
     /// Acquires records for their first delivery (`acquireNewBatchRecords`).
     fn acquire_new(&mut self, progress: &mut Acquisition<'_>, fetched: &[(i64, i64)]) {
         let first = progress.range.0.max(self.next_offset).max(self.start_offset);
-        let (room, mut last) = (progress.room - progress.taken, progress.range.1);
-        if room < last - first + 1 {
+        let (capacity, mut last) = (progress.capacity - progress.taken, progress.range.1);
+        if capacity < last - first + 1 {
             // Round up to the end of the batch that contains the last record.
-            let wanted = first + room - 1;
-            last = fetched.iter().find(|(base, end)| (*base..=*end).contains(&wanted)).map_or(wanted, |(_, end)| *end);
+            let requested = first + capacity - 1;
+            last = fetched
+                .iter()
+                .find(|(base, end)| (*base..=*end).contains(&requested))
+                .map_or(requested, |(_, end)| *end);
         }
         if self.runs.is_empty() {
             self.start_offset = first;
@@ -147,19 +156,19 @@ impl SharePartition {
         }
         self.acquire_batch(from, last, progress);
         self.next_offset = last + 1;
-        if progress.params.exact && last - first + 1 > room {
+        if progress.params.exact && last - first + 1 > capacity {
             // The whole batch is in flight, but records beyond the limit stay available.
-            for (_, run) in self.split_range(first + room, last) {
+            for (_, run) in self.split_range(first + capacity, last) {
                 (run.state, run.deliveries) = (RecordState::Available, 0);
             }
             if let Some(acquired) = progress.acquired.last_mut() {
-                acquired.last = first + room - 1;
+                acquired.last = first + capacity - 1;
             }
         }
     }
 
     fn acquire_batch(&mut self, first: i64, last: i64, progress: &mut Acquisition<'_>) {
-        let state = RecordState::Acquired(progress.params.hold.clone());
+        let state = RecordState::Acquired(progress.params.lock.clone());
         self.runs.insert(first, Run { last, deliveries: 1, state, batch: (first, last) });
         progress.take(Acquired { first, last, deliveries: 1 }, true);
     }
@@ -167,10 +176,12 @@ impl SharePartition {
 
 impl Acquisition<'_> {
     /// Adds an acquired range, merging adjacent ranges of the same batch (`accumulateAcquiredRecords`).
-    fn take(&mut self, acquired: Acquired, apart: bool) {
+    fn take(&mut self, acquired: Acquired, starts_batch: bool) {
         self.taken += acquired.last - acquired.first + 1;
         match self.acquired.last_mut() {
-            Some(before) if !apart && before.last + 1 == acquired.first && before.deliveries == acquired.deliveries => {
+            Some(before)
+                if !starts_batch && before.last + 1 == acquired.first && before.deliveries == acquired.deliveries =>
+            {
                 before.last = acquired.last;
             }
             _ => self.acquired.push(acquired),
@@ -181,10 +192,10 @@ impl Acquisition<'_> {
 /// Selects which of a batch's available records to redeliver together (`acquireSubsetBatchRecords`). From half the delivery
 /// limit on, the batch size halves with each delivery. A record's final delivery contains only that record.
 fn redelivery_ranges(ready: &[(i64, i64, i16)], batch: (i64, i64), progress: &Acquisition<'_>) -> Vec<(i64, i64, i16)> {
-    let (limit, throttled) = (progress.rules.deliveries, throttled_from(progress.rules.deliveries));
+    let (limit, throttled) = (progress.limits.deliveries, throttled_from(progress.limits.deliveries));
     let (mut out, mut taken, mut max) = (Vec::new(), 0, i64::MAX);
     if progress.params.exact {
-        max = progress.room - progress.taken;
+        max = progress.capacity - progress.taken;
     }
     let mut is_small = false;
     for (first, last, deliveries) in ready.iter().copied() {

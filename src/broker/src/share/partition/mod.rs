@@ -20,7 +20,7 @@ use std::collections::BTreeMap;
 
 /// A group's lock and delivery limits (`ShareGroupConfigProvider`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Rules {
+pub(crate) struct DeliveryLimits {
     /// `share.record.lock.duration.ms`.
     pub(crate) lock_ms: u64,
     /// `share.delivery.count.limit`.
@@ -85,17 +85,17 @@ impl SharePartition {
     }
 
     /// Whether records await redelivery or the in-flight limit allows new ones (`canAcquireRecords`).
-    pub(crate) fn has_room(&self, rules: &Rules) -> bool {
-        self.next_fetch_offset() != self.next_offset || self.in_flight() < rules.in_flight
+    pub(crate) fn can_acquire(&self, limits: &DeliveryLimits) -> bool {
+        self.next_fetch_offset() != self.next_offset || self.in_flight() < limits.in_flight
     }
 
     /// The earliest lock expiry.
     pub(crate) fn next_deadline(&self) -> Option<Time> {
-        let holds = self.runs.values().filter_map(|run| match &run.state {
-            RecordState::Acquired(hold) => Some(hold.until),
+        let deadlines = self.runs.values().filter_map(|run| match &run.state {
+            RecordState::Acquired(lock) => Some(lock.until),
             _ => None,
         });
-        holds.min()
+        deadlines.min()
     }
 
     /// Advances the start offset past completed records (`maybeUpdateCachedStateAndOffsets`).
@@ -107,7 +107,7 @@ impl SharePartition {
     }
 
     /// Drops records before a new log start offset (`updateCacheAndOffsets`).
-    pub(crate) fn log_starts_at(&mut self, offset: i64) {
+    pub(crate) fn advance_to_log_start(&mut self, offset: i64) {
         if offset > self.start_offset {
             self.split(offset);
             self.runs = self.runs.split_off(&offset);

@@ -1,20 +1,20 @@
 //! Releases acquired records and completes state writes. A released record that has reached the delivery limit is archived.
 
-use super::{RecordState, Rules, SharePartition};
+use super::{DeliveryLimits, RecordState, SharePartition};
 use crate::share::state::StateBatch;
 use ottla_world::Time;
 
 impl SharePartition {
     /// Releases a departed member's records. They become available once the write succeeds (`releaseAcquiredRecords`).
-    pub(crate) fn release(&mut self, member: &str, rules: &Rules, write: u64) -> Vec<StateBatch> {
+    pub(crate) fn release(&mut self, member: &str, limits: &DeliveryLimits, write: u64) -> Vec<StateBatch> {
         let mut changed = Vec::new();
         for (first, run) in &mut self.runs {
-            let delivery_state = run.state_after_release(rules.deliveries);
-            if let RecordState::Acquired(hold) = &run.state
-                && *hold.member == *member
+            let delivery_state = run.state_after_release(limits.deliveries);
+            if let RecordState::Acquired(lock) = &run.state
+                && *lock.member == *member
             {
                 changed.push(StateBatch { first: *first, last: run.last, delivery_state, deliveries: run.deliveries });
-                run.state = RecordState::Changing { to: delivery_state, hold: hold.clone(), write };
+                run.state = RecordState::Changing { to: delivery_state, lock: lock.clone(), write };
             }
         }
         changed
@@ -22,11 +22,11 @@ impl SharePartition {
 
     /// Releases records whose locks have expired, without waiting for the share coordinator
     /// (`releaseAcquisitionLockOnTimeout`).
-    pub(crate) fn expire(&mut self, now: Time, rules: &Rules) -> Vec<StateBatch> {
+    pub(crate) fn expire(&mut self, now: Time, limits: &DeliveryLimits) -> Vec<StateBatch> {
         let mut changed = Vec::new();
         for (first, run) in &mut self.runs {
-            if matches!(&run.state, RecordState::Acquired(hold) if hold.until <= now) {
-                let delivery_state = run.state_after_release(rules.deliveries);
+            if matches!(&run.state, RecordState::Acquired(lock) if lock.until <= now) {
+                let delivery_state = run.state_after_release(limits.deliveries);
                 changed.push(StateBatch { first: *first, last: run.last, delivery_state, deliveries: run.deliveries });
                 run.state = delivery_state.into();
             }
@@ -36,16 +36,16 @@ impl SharePartition {
     }
 
     /// Completes a state write. If it failed, the member keeps the records unless its lock has expired.
-    pub(crate) fn written(&mut self, write: u64, succeeded: bool, now: Time, rules: &Rules) {
+    pub(crate) fn written(&mut self, write: u64, succeeded: bool, now: Time, limits: &DeliveryLimits) {
         for run in self.runs.values_mut() {
-            let returned = run.state_after_release(rules.deliveries);
-            if let RecordState::Changing { to, hold, write: of } = &run.state
-                && *of == write
+            let returned = run.state_after_release(limits.deliveries);
+            if let RecordState::Changing { to, lock, write: write_id } = &run.state
+                && *write_id == write
             {
-                run.state = match (succeeded, hold.until <= now) {
+                run.state = match (succeeded, lock.until <= now) {
                     (true, _) => (*to).into(),
                     (false, true) => returned.into(),
-                    (false, false) => RecordState::Acquired(hold.clone()),
+                    (false, false) => RecordState::Acquired(lock.clone()),
                 };
             }
         }
@@ -54,7 +54,7 @@ impl SharePartition {
     }
 
     /// Archives acquired records that belong to an aborted transaction (`filterAbortedTransactionalAcquiredRecords`).
-    pub(crate) fn withhold(&mut self, first: i64, last: i64) {
+    pub(crate) fn archive_aborted(&mut self, first: i64, last: i64) {
         for (_, run) in self.split_range(first, last) {
             if matches!(run.state, RecordState::Acquired(_)) {
                 run.state = RecordState::Archived;

@@ -19,7 +19,7 @@ pub(crate) enum RecordState {
     /// A transition that is waiting for the share coordinator's write.
     Changing {
         to: DeliveryState,
-        hold: AcquisitionLock,
+        lock: AcquisitionLock,
         write: u64,
     },
     Acknowledged,

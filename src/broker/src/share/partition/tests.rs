@@ -9,11 +9,11 @@ use ottla_controller::{MetadataImage, MetadataRecord, record::Config};
 use ottla_wire::{ErrorCode, config::group_config};
 use std::collections::BTreeMap;
 
-const RULES: Rules = Rules { lock_ms: 30_000, deliveries: 5, in_flight: 2000, may_renew: true };
+const LIMITS: DeliveryLimits = DeliveryLimits { lock_ms: 30_000, deliveries: 5, in_flight: 2000, may_renew: true };
 
 fn params(member: &str, records: i64) -> AcquireParams {
-    let hold = AcquisitionLock { member: member.into(), until: Time::ZERO.plus_millis(30_000) };
-    AcquireParams { hold, records, exact: false, batch_size: 500 }
+    let lock = AcquisitionLock { member: member.into(), until: Time::ZERO.plus_millis(30_000) };
+    AcquireParams { lock, records, exact: false, batch_size: 500 }
 }
 
 fn fetched(offset: i64, batches: &[(i64, i64)]) -> Fetched {
@@ -26,7 +26,7 @@ fn partition(start: i64) -> SharePartition {
 
 fn get(p: &mut SharePartition, member: &str, records: i64, batches: &[(i64, i64)]) -> Vec<(i64, i64, i16)> {
     let offset = p.next_fetch_offset();
-    let acquired = p.acquire(&params(member, records), &RULES, &fetched(offset, batches));
+    let acquired = p.acquire(&params(member, records), &LIMITS, &fetched(offset, batches));
     acquired.into_iter().map(|a| (a.first, a.last, a.deliveries)).collect()
 }
 
@@ -38,17 +38,17 @@ fn ack(
     types: &[i8],
 ) -> Result<Vec<StateBatch>, ErrorCode> {
     let acks = Acknowledgement { first, last, types: types.to_vec() };
-    let changed = p.acknowledge(member, &[acks], (&RULES, Time::ZERO, 1)).map_err(|refusal| refusal.error)?;
-    p.written(1, true, Time::ZERO, &RULES);
+    let changed = p.acknowledge(member, &[acks], (&LIMITS, Time::ZERO, 1)).map_err(|err| err.error)?;
+    p.written(1, true, Time::ZERO, &LIMITS);
     Ok(changed)
 }
 
 /// Formats each run's offsets, state and delivery count.
-fn shown(p: &SharePartition) -> String {
+fn format_runs(p: &SharePartition) -> String {
     let run = |(first, run): (i64, &Run)| {
         let state = match &run.state {
             RecordState::Available => "free".to_owned(),
-            RecordState::Acquired(hold) => hold.member.to_string(),
+            RecordState::Acquired(lock) => lock.member.to_string(),
             RecordState::Changing { .. } => "?".to_owned(),
             RecordState::Acknowledged => "done".to_owned(),
             RecordState::Archived => "gone".to_owned(),
@@ -65,27 +65,27 @@ fn members_share_a_partition() {
     assert_eq!(get(&mut p, "a", 3, &[(0, 3), (4, 9)]), [(0, 3, 1)], "the batch comes whole");
     assert_eq!(get(&mut p, "b", 3, &[(4, 9)]), [(4, 9, 1)]);
     ack(&mut p, "b", 4, 9, &[1]).unwrap();
-    assert_eq!(shown(&p), "0..10: 0-3 a 1, 4-9 done 1");
+    assert_eq!(format_runs(&p), "0..10: 0-3 a 1, 4-9 done 1");
     assert_eq!(p.change(vec![]).complete, 6);
     ack(&mut p, "a", 0, 3, &[1, 2, 3, 1]).unwrap();
-    assert_eq!(shown(&p), "1..10: 1-1 free 1, 2-2 gone 1, 3-3 done 1, 4-9 done 1");
+    assert_eq!(format_runs(&p), "1..10: 1-1 free 1, 2-2 gone 1, 3-3 done 1, 4-9 done 1");
     assert_eq!(get(&mut p, "b", 3, &[(0, 3), (4, 9)]), [(1, 1, 2)]);
     ack(&mut p, "b", 1, 1, &[1]).unwrap();
-    assert_eq!(shown(&p), "10..10: ");
+    assert_eq!(format_runs(&p), "10..10: ");
 }
 
 #[test]
 fn only_the_lock_holder_can_acknowledge() {
     let mut p = partition(0);
     get(&mut p, "a", 4, &[(0, 3)]);
-    let before = shown(&p);
+    let before = format_runs(&p);
     assert_eq!(ack(&mut p, "b", 0, 3, &[1]), Err(ErrorCode::InvalidRecordState));
     assert_eq!(ack(&mut p, "a", 0, 4, &[1]), Err(ErrorCode::InvalidRequest));
     assert_eq!(ack(&mut p, "a", 7, 8, &[1]), Err(ErrorCode::InvalidRequest));
     assert_eq!(ack(&mut p, "a", 0, 3, &[9]), Err(ErrorCode::InvalidRequest));
     let twice = [(0, 3), (2, 2)].map(|(first, last)| Acknowledgement { first, last, types: vec![1] });
-    assert!(p.acknowledge("a", &twice, (&RULES, Time::ZERO, 1)).is_err());
-    assert_eq!(shown(&p), before, "nothing of a wrong request counts");
+    assert!(p.acknowledge("a", &twice, (&LIMITS, Time::ZERO, 1)).is_err());
+    assert_eq!(format_runs(&p), before, "nothing of a wrong request counts");
     ack(&mut p, "a", 0, 1, &[1]).unwrap();
     assert_eq!(ack(&mut p, "a", 0, 1, &[1]), Ok(vec![]), "what is done with is passed over");
 }
@@ -93,18 +93,18 @@ fn only_the_lock_holder_can_acknowledge() {
 #[test]
 fn record_is_archived_after_five_lock_timeouts() {
     let mut p = partition(0);
-    let over = Time::ZERO.plus_millis(30_000);
+    let expiry = Time::ZERO.plus_millis(30_000);
     for deliveries in 1..=5 {
         assert_eq!(get(&mut p, "a", 10, &[(0, 0)]), [(0, 0, deliveries)]);
-        assert_eq!(p.next_deadline(), Some(over));
+        assert_eq!(p.next_deadline(), Some(expiry));
         assert_eq!(
-            p.expire(over, &RULES)[0].delivery_state,
+            p.expire(expiry, &LIMITS)[0].delivery_state,
             if deliveries < 5 { DeliveryState::Available } else { DeliveryState::Archived }
         );
     }
     assert_eq!(get(&mut p, "a", 10, &[(0, 0)]), []);
-    p.written(7, true, over, &RULES);
-    assert_eq!(shown(&p), "1..1: ");
+    p.written(7, true, expiry, &LIMITS);
+    assert_eq!(format_runs(&p), "1..1: ");
 }
 
 #[test]
@@ -127,33 +127,33 @@ fn a_write_that_fails_leaves_the_record_with_its_member() {
     let mut p = partition(0);
     get(&mut p, "a", 4, &[(0, 3)]);
     let acks = Acknowledgement { first: 0, last: 3, types: vec![1] };
-    p.acknowledge("a", &[acks], (&RULES, Time::ZERO, 1)).unwrap();
-    assert_eq!((shown(&p).as_str(), p.change(vec![]).complete), ("0..4: 0-3 ? 1", 4));
-    p.written(1, false, Time::ZERO, &RULES);
-    assert_eq!(shown(&p), "0..4: 0-3 a 1");
-    assert_eq!(p.release("a", &RULES, 2).len(), 1);
-    p.written(2, false, Time::ZERO.plus_millis(30_000), &RULES);
-    assert_eq!(shown(&p), "0..4: 0-3 free 1");
+    p.acknowledge("a", &[acks], (&LIMITS, Time::ZERO, 1)).unwrap();
+    assert_eq!((format_runs(&p).as_str(), p.change(vec![]).complete), ("0..4: 0-3 ? 1", 4));
+    p.written(1, false, Time::ZERO, &LIMITS);
+    assert_eq!(format_runs(&p), "0..4: 0-3 a 1");
+    assert_eq!(p.release("a", &LIMITS, 2).len(), 1);
+    p.written(2, false, Time::ZERO.plus_millis(30_000), &LIMITS);
+    assert_eq!(format_runs(&p), "0..4: 0-3 free 1");
 }
 
 #[test]
 fn exact_mode_respects_the_record_limit() {
     let mut p = partition(0);
     let exact = AcquireParams { exact: true, ..params("a", 2) };
-    assert_eq!(p.acquire(&exact, &RULES, &fetched(0, &[(0, 9)])), [Acquired { first: 0, last: 1, deliveries: 1 }]);
-    assert_eq!(shown(&p), "0..10: 0-1 a 1, 2-9 free 0");
-    assert_eq!(p.acquire(&exact, &RULES, &fetched(2, &[(0, 9)])), [Acquired { first: 2, last: 3, deliveries: 1 }]);
+    assert_eq!(p.acquire(&exact, &LIMITS, &fetched(0, &[(0, 9)])), [Acquired { first: 0, last: 1, deliveries: 1 }]);
+    assert_eq!(format_runs(&p), "0..10: 0-1 a 1, 2-9 free 0");
+    assert_eq!(p.acquire(&exact, &LIMITS, &fetched(2, &[(0, 9)])), [Acquired { first: 2, last: 3, deliveries: 1 }]);
 }
 
 #[test]
 fn in_flight_limit_is_enforced() {
-    let rules = Rules { in_flight: 4, ..RULES };
+    let limits = DeliveryLimits { in_flight: 4, ..LIMITS };
     let mut p = partition(0);
-    assert_eq!(p.acquire(&params("a", 9), &rules, &fetched(0, &[(0, 1), (2, 3), (4, 5)])).len(), 1);
-    assert!(!p.has_room(&rules));
+    assert_eq!(p.acquire(&params("a", 9), &limits, &fetched(0, &[(0, 1), (2, 3), (4, 5)])).len(), 1);
+    assert!(!p.can_acquire(&limits));
     ack(&mut p, "a", 1, 1, &[2]).unwrap();
-    assert!(p.has_room(&rules));
-    let again = p.acquire(&params("b", 9), &rules, &fetched(1, &[(0, 1), (2, 3), (4, 5)]));
+    assert!(p.can_acquire(&limits));
+    let again = p.acquire(&params("b", 9), &limits, &fetched(1, &[(0, 1), (2, 3), (4, 5)]));
     assert_eq!(again, [Acquired { first: 1, last: 1, deliveries: 2 }]);
 }
 
@@ -167,16 +167,16 @@ fn persisted_state_is_restored_after_a_failover() {
     ];
     let state = ShareState { start_offset: 2, batches, ..ShareState::default() };
     let mut p = SharePartition::load(3, &state, state.start_offset);
-    assert_eq!(shown(&p), "2..11: 2-2 free 0, 3-4 done 1, 5-6 free 0, 7-9 free 2, 10-10 gone 5");
-    p.log_starts_at(8);
-    assert_eq!(shown(&p), "8..11: 8-9 free 2, 10-10 gone 5");
-    p.log_starts_at(20);
-    assert_eq!(shown(&p), "20..20: ");
+    assert_eq!(format_runs(&p), "2..11: 2-2 free 0, 3-4 done 1, 5-6 free 0, 7-9 free 2, 10-10 gone 5");
+    p.advance_to_log_start(8);
+    assert_eq!(format_runs(&p), "8..11: 8-9 free 2, 10-10 gone 5");
+    p.advance_to_log_start(20);
+    assert_eq!(format_runs(&p), "20..20: ");
     assert_eq!(ShareState::default().start_offset, UNKNOWN);
 }
 
 /// The limits that result from one group or broker setting.
-fn rules_with(name: &str, value: &str) -> Rules {
+fn limits_with(name: &str, value: &str) -> DeliveryLimits {
     let mut image = MetadataImage::default();
     let mut settings = BTreeMap::new();
     if group_config(name).is_some() {
@@ -195,43 +195,43 @@ fn rules_with(name: &str, value: &str) -> Rules {
         log_dir: "node-1".into(),
         settings,
     };
-    ShareConfig { image: &image, broker: &broker, group: "shoppers" }.rules()
+    ShareConfig { image: &image, broker: &broker, group: "shoppers" }.limits()
 }
 
 /// The duration of a renewed lock in milliseconds, or 0 if renewal is rejected.
-fn renewed_for(rules: &Rules) -> i64 {
+fn renewed_for(limits: &DeliveryLimits) -> i64 {
     let mut p = partition(0);
     get(&mut p, "a", 1, &[(0, 0)]);
     let acks = Acknowledgement { first: 0, last: 0, types: vec![4] };
-    let renewed = p.acknowledge("a", &[acks], (rules, Time::ZERO, 1));
+    let renewed = p.acknowledge("a", &[acks], (limits, Time::ZERO, 1));
     renewed.map_or(0, |_| p.next_deadline().map_or(0, |at| at.as_millis() as i64))
 }
 
 /// The number of deliveries of a record that is always released.
-fn delivery_count(rules: &Rules) -> i64 {
+fn delivery_count(limits: &DeliveryLimits) -> i64 {
     let mut p = partition(0);
     let times = (0..20).take_while(|write| {
-        let is_there = !get(&mut p, "a", 1, &[(0, 0)]).is_empty();
-        p.release("a", rules, *write);
-        p.written(*write, true, Time::ZERO, rules);
-        is_there
+        let is_present = !get(&mut p, "a", 1, &[(0, 0)]).is_empty();
+        p.release("a", limits, *write);
+        p.written(*write, true, Time::ZERO, limits);
+        is_present
     });
     times.count() as i64
 }
 
 /// The number of in-flight records at which acquisition stops.
-fn in_flight(rules: &Rules) -> i64 {
+fn in_flight(limits: &DeliveryLimits) -> i64 {
     let mut p = partition(0);
-    while p.has_room(rules) {
+    while p.can_acquire(limits) {
         let next = p.next_fetch_offset();
-        p.acquire(&params("a", 100), rules, &fetched(next, &[(next, next + 99)]));
+        p.acquire(&params("a", 100), limits, &fetched(next, &[(next, next + 99)]));
     }
     p.next_fetch_offset()
 }
 
 #[test]
 fn each_setting_has_its_effect() {
-    type Measure = fn(&Rules) -> i64;
+    type Measure = fn(&DeliveryLimits) -> i64;
     let rows: [(&str, &str, Measure, i64, i64); 7] = [
         ("share.record.lock.duration.ms", "20000", renewed_for, 30_000, 20_000),
         ("group.share.record.lock.duration.ms", "20000", renewed_for, 30_000, 20_000),
@@ -242,6 +242,6 @@ fn each_setting_has_its_effect() {
         ("group.share.partition.max.record.locks", "500", in_flight, 2000, 500),
     ];
     let found =
-        rows.map(|(name, value, measure, ..)| (measure(&rules_with("", "")), measure(&rules_with(name, value))));
+        rows.map(|(name, value, measure, ..)| (measure(&limits_with("", "")), measure(&limits_with(name, value))));
     assert_eq!(found, rows.map(|(.., usual, other)| (usual, other)));
 }
