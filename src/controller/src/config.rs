@@ -23,7 +23,7 @@ impl ControllerConfig {
     pub fn given(&self) -> BTreeMap<String, String> {
         let voters: Vec<String> = self.voters.iter().map(|(id, port)| format!("{id}@localhost:{port}")).collect();
         let port = self.port_of(self.node_id).unwrap_or_default();
-        let own = [
+        let node_properties = [
             ("controller.listener.names", "CONTROLLER".to_owned()),
             ("controller.quorum.voters", voters.join(",")),
             ("listeners", format!("CONTROLLER://localhost:{port}")),
@@ -31,9 +31,10 @@ impl ControllerConfig {
             ("node.id", self.node_id.to_string()),
             ("process.roles", "controller".to_owned()),
         ];
-        let mut all: BTreeMap<String, String> = own.map(|(name, value)| (name.to_owned(), value)).into();
-        all.extend(self.settings.clone());
-        all
+        let mut properties: BTreeMap<String, String> =
+            node_properties.map(|(name, value)| (name.to_owned(), value)).into();
+        properties.extend(self.settings.clone());
+        properties
     }
 
     /// The port of a voter.

@@ -10,45 +10,49 @@ use std::collections::BTreeMap;
 pub struct IdleConnections {
     /// The idle timeout, or `None` if it is disabled.
     limit_ms: Option<u64>,
-    last: BTreeMap<ConnectionId, Time>,
+    last_active: BTreeMap<ConnectionId, Time>,
     next_check: Time,
 }
 
 impl IdleConnections {
     /// Creates an empty tracker. A negative limit disables expiry.
     pub fn new(limit_ms: i64) -> IdleConnections {
-        IdleConnections { limit_ms: u64::try_from(limit_ms).ok(), last: BTreeMap::new(), next_check: Time::ZERO }
+        IdleConnections { limit_ms: u64::try_from(limit_ms).ok(), last_active: BTreeMap::new(), next_check: Time::ZERO }
     }
 
     /// Records activity on a connection.
     pub fn touch(&mut self, connection: ConnectionId, now: Time) {
         let Some(limit_ms) = self.limit_ms else { return };
-        if self.last.is_empty() {
+        if self.last_active.is_empty() {
             self.next_check = now.plus_millis(limit_ms);
         }
-        self.last.insert(connection, now);
+        self.last_active.insert(connection, now);
     }
 
     /// Stops tracking a closed connection.
     pub fn forget(&mut self, connection: ConnectionId) {
-        self.last.remove(&connection);
+        self.last_active.remove(&connection);
     }
 
     /// Removes and returns the expired connections.
     pub fn take_expired(&mut self, now: Time) -> Vec<ConnectionId> {
-        let Some(limit_ms) = self.limit_ms.filter(|_| !self.last.is_empty() && self.next_check <= now) else {
+        let Some(limit_ms) = self.limit_ms.filter(|_| !self.last_active.is_empty() && self.next_check <= now) else {
             return Vec::new();
         };
-        let is_expired = |last: &Time| last.plus_millis(limit_ms) <= now;
-        let expired =
-            self.last.iter().filter(|(_, last)| is_expired(last)).map(|(connection, _)| *connection).collect();
-        self.last.retain(|_, last| !is_expired(last));
-        self.next_check = self.last.values().min().map_or(now, |last| last.plus_millis(limit_ms));
+        let is_expired = |last_active: &Time| last_active.plus_millis(limit_ms) <= now;
+        let expired = self
+            .last_active
+            .iter()
+            .filter(|(_, last_active)| is_expired(last_active))
+            .map(|(connection, _)| *connection)
+            .collect();
+        self.last_active.retain(|_, last_active| !is_expired(last_active));
+        self.next_check = self.last_active.values().min().map_or(now, |last_active| last_active.plus_millis(limit_ms));
         expired
     }
 
     /// The time of the next expiry check.
     pub fn next_wakeup(&self) -> Option<Time> {
-        (!self.last.is_empty()).then_some(self.next_check)
+        (!self.last_active.is_empty()).then_some(self.next_check)
     }
 }

@@ -97,8 +97,9 @@ impl MetadataObserver {
                 Committed::Batch(BatchContent::Records(records)) => update.records.extend(records),
                 Committed::Batch(_) => {}
                 Committed::Snapshot(records) => {
-                    let at = |record| (batch.last_offset, record);
-                    update = MetadataUpdate { from_snapshot: true, records: records.into_iter().map(at).collect() };
+                    let with_offset = |record| (batch.last_offset, record);
+                    update =
+                        MetadataUpdate { from_snapshot: true, records: records.into_iter().map(with_offset).collect() };
                 }
             }
         }

@@ -45,7 +45,7 @@ const DEFINED_FIRST: [&str; 7] = [
 ];
 
 /// A config synonym: name, value and source.
-type Layer = (String, String, i8);
+type ConfigSynonym = (String, String, i8);
 
 /// The state from which a server describes its own configs and those of topics and groups.
 #[derive(Clone, Debug)]
@@ -68,7 +68,7 @@ impl NodeConfigs<'_> {
 
     /// Builds the DescribeConfigs response with the config definitions of the given Kafka version.
     pub fn describe_in(&self, version: KafkaVersion, request: &DescribeConfigsRequest) -> DescribeConfigsResponse {
-        DescribeContext { node: self, version }.answer(request)
+        DescribeContext { node: self, version }.build_response(request)
     }
 }
 
@@ -78,13 +78,13 @@ struct DescribeContext<'a> {
 }
 
 impl DescribeContext<'_> {
-    fn answer(&self, request: &DescribeConfigsRequest) -> DescribeConfigsResponse {
+    fn build_response(&self, request: &DescribeConfigsRequest) -> DescribeConfigsResponse {
         // One unknown resource type fails the whole request.
         if request.resources.iter().any(|r| !KNOWN_TYPES.contains(&r.resource_type)) {
-            return reject(request, ErrorCode::InvalidRequest);
+            return error_response(request, ErrorCode::InvalidRequest);
         }
         let result = |r: &DescribeConfigsResource| {
-            let row = DescribeConfigsResult::default()
+            let entry = DescribeConfigsResult::default()
                 .with_resource_type(r.resource_type)
                 .with_resource_name(r.resource_name.clone());
             match self.describe_resource(r) {
@@ -100,9 +100,9 @@ impl DescribeContext<'_> {
                             config.documentation = None;
                         }
                     }
-                    row.with_configs(configs)
+                    entry.with_configs(configs)
                 }
-                Err((error, text)) => row.with_error_code(error.code()).with_error_message(Some(str_bytes(&text))),
+                Err((error, text)) => entry.with_error_code(error.code()).with_error_message(Some(str_bytes(&text))),
             }
         };
         DescribeConfigsResponse::default().with_results(request.resources.iter().map(result).collect())
@@ -132,8 +132,8 @@ impl DescribeContext<'_> {
                 ))
             }
             ConfigResource::Broker(id) if id != self.node.node_id => {
-                let me = self.node.node_id;
-                reject(&format!("Unexpected broker id, expected {me} or empty string, but received {id}"))
+                let node_id = self.node.node_id;
+                reject(&format!("Unexpected broker id, expected {node_id} or empty string, but received {id}"))
             }
             ConfigResource::Broker(_) => {
                 Ok(in_hash_order(Some((self.version, ConfigKind::Broker)), self.broker_configs()))
@@ -153,8 +153,8 @@ impl DescribeContext<'_> {
             ConfigResource::Other(8, name) => match name.parse::<i32>() {
                 Ok(id) if id == self.node.node_id => Ok(self.node.loggers.levels().map(logger).collect()),
                 Ok(_) => {
-                    let me = self.node.node_id;
-                    reject(&format!("Unexpected broker id, expected {me} but received {name}"))
+                    let node_id = self.node.node_id;
+                    reject(&format!("Unexpected broker id, expected {node_id} but received {name}"))
                 }
                 Err(_) if name.is_empty() => reject("Broker id must not be empty"),
                 Err(_) => reject(&format!("Broker id must be an integer, but it is: {name}")),
@@ -164,83 +164,87 @@ impl DescribeContext<'_> {
     }
 
     /// The effective value of a broker config, ignoring its synonyms.
-    fn effective(&self, name: &str) -> Option<String> {
-        let highest_precedence = self.layers_of(&[name]).into_iter().next();
+    fn effective_value(&self, name: &str) -> Option<String> {
+        let highest_precedence = self.lookup_synonyms(&[name]).into_iter().next();
         highest_precedence.map(|(_, value, _)| value)
     }
 
     /// All values of `names` in order of precedence: per-broker, cluster-wide, static, default.
-    fn layers_of(&self, names: &[&str]) -> Vec<Layer> {
-        let own = ConfigResource::Broker(self.node.node_id);
-        let changed = |resource: &ConfigResource, name: &str| self.node.image.config(resource, name).map(str::to_owned);
+    fn lookup_synonyms(&self, names: &[&str]) -> Vec<ConfigSynonym> {
+        let local_broker = ConfigResource::Broker(self.node.node_id);
+        let dynamic = |resource: &ConfigResource, name: &str| self.node.image.config(resource, name).map(str::to_owned);
         let default = |name: &str| config_key_in(self.version, ConfigKind::Broker, name)?.default.map(str::to_owned);
         let value = |name: &str, source: i8| match source {
-            DYNAMIC_BROKER => changed(&own, name),
-            DYNAMIC_DEFAULT_BROKER => changed(&ConfigResource::DefaultBroker, name),
+            DYNAMIC_BROKER => dynamic(&local_broker, name),
+            DYNAMIC_DEFAULT_BROKER => dynamic(&ConfigResource::DefaultBroker, name),
             STATIC_BROKER => self.node.given.get(name).cloned(),
             _ => default(name),
         };
         let sources = [DYNAMIC_BROKER, DYNAMIC_DEFAULT_BROKER, STATIC_BROKER, DEFAULT];
-        let layer = |source: i8| {
-            let found = move |name: &&str| Some(((*name).to_owned(), value(name, source)?, source));
-            names.iter().filter_map(found)
+        let for_source = |source: i8| {
+            let lookup = move |name: &&str| Some(((*name).to_owned(), value(name, source)?, source));
+            names.iter().filter_map(lookup)
         };
-        sources.into_iter().flat_map(layer).collect()
+        sources.into_iter().flat_map(for_source).collect()
     }
 
     /// The synonyms to report for `name`, starting at the first entry with exactly that name.
-    fn synonyms(&self, name: &str) -> Vec<Layer> {
+    fn synonyms(&self, name: &str) -> Vec<ConfigSynonym> {
         let names = broker_synonyms(name);
-        let all = self.layers_of(if names.is_empty() { std::slice::from_ref(&name) } else { names });
-        all.into_iter().skip_while(|(other, ..)| other != name).collect()
+        let candidates = self.lookup_synonyms(if names.is_empty() { std::slice::from_ref(&name) } else { names });
+        candidates.into_iter().skip_while(|(other, ..)| other != name).collect()
     }
 
     fn topic_config(&self, topic: &str, key: &ConfigKey) -> DescribeConfigsResourceResult {
-        let mut layers = key.synonym().map(|name| self.synonyms(name)).unwrap_or_default();
-        let own =
-            self.node.image.config(&ConfigResource::Topic(topic.to_owned()), key.name).map(|own| normalize(key, own));
-        let of_broker = || {
-            let set = key.synonyms.iter().find_map(|s| self.effective(s.name).map(|value| s.convert(&value)));
-            set.map(|value| normalize(key, &value)).or_else(|| key.default.map(str::to_owned))
+        let mut config_synonyms = key.synonym().map(|name| self.synonyms(name)).unwrap_or_default();
+        let override_value = self
+            .node
+            .image
+            .config(&ConfigResource::Topic(topic.to_owned()), key.name)
+            .map(|override_value| normalize(key, override_value));
+        let broker_value = || {
+            let configured =
+                key.synonyms.iter().find_map(|s| self.effective_value(s.name).map(|value| s.convert(&value)));
+            configured.map(|value| normalize(key, &value)).or_else(|| key.default.map(str::to_owned))
         };
-        let value = own.clone().or_else(of_broker);
-        if let Some(own) = own {
-            layers.insert(0, (key.name.to_owned(), own, DYNAMIC_TOPIC));
+        let value = override_value.clone().or_else(broker_value);
+        if let Some(override_value) = override_value {
+            config_synonyms.insert(0, (key.name.to_owned(), override_value, DYNAMIC_TOPIC));
         }
-        describe_config(key, value, layers)
+        describe_config(key, value, config_synonyms)
     }
 
     fn group_config(&self, group: &str, config: &GroupConfigKey) -> DescribeConfigsResourceResult {
         let GroupConfigKey { key, broker, .. } = config;
-        let own = self
+        let override_value = self
             .node
             .image
             .config(&ConfigResource::Other(32, group.to_owned()), key.name)
-            .map(|own| normalize(key, own));
+            .map(|override_value| normalize(key, override_value));
         let built_in = || key.default.map(|value| (key.name.to_owned(), value.to_owned(), DEFAULT));
-        let mut layers = match broker {
+        let mut config_synonyms = match broker {
             Some(name) => self.synonyms(name),
             None => built_in().into_iter().collect(),
         };
-        if let Some(own) = own {
-            layers.insert(0, (key.name.to_owned(), own, GROUP));
+        if let Some(override_value) = override_value {
+            config_synonyms.insert(0, (key.name.to_owned(), override_value, GROUP));
         }
-        let value = layers.first().map(|(_, value, _)| normalize(key, value));
-        describe_config(key, value, layers)
+        let value = config_synonyms.first().map(|(_, value, _)| normalize(key, value));
+        describe_config(key, value, config_synonyms)
     }
 
     /// Describes one config of a client metrics subscription.
     fn client_metrics_config(&self, resource: &ConfigResource, key: &ConfigKey) -> DescribeConfigsResourceResult {
-        let layer = |source| move |value: &str| (key.name.to_owned(), value.to_owned(), source);
-        let layers: Vec<Layer> =
-            self.node.image.config(resource, key.name).map(layer(CLIENT_METRICS)).into_iter().collect();
-        let value = layers.first().map(|(_, value, _)| value.clone());
-        describe_config(key, value.or_else(|| key.default.map(str::to_owned)), layers)
+        let for_source = |source| move |value: &str| (key.name.to_owned(), value.to_owned(), source);
+        let config_synonyms: Vec<ConfigSynonym> =
+            self.node.image.config(resource, key.name).map(for_source(CLIENT_METRICS)).into_iter().collect();
+        let value = config_synonyms.first().map(|(_, value, _)| value.clone());
+        describe_config(key, value.or_else(|| key.default.map(str::to_owned)), config_synonyms)
     }
 
     /// Describes the cluster-wide dynamic broker configs.
     fn default_configs(&self) -> Vec<DescribeConfigsResourceResult> {
-        let changed = self.node.image.configs(&ConfigResource::DefaultBroker).into_iter().flatten();
+        let dynamic = self.node.image.configs(&ConfigResource::DefaultBroker).into_iter().flatten();
         let config = |(name, value): (&String, &String)| {
             broker_config(
                 self.version,
@@ -249,19 +253,20 @@ impl DescribeContext<'_> {
                 vec![(name.clone(), value.clone(), DYNAMIC_DEFAULT_BROKER)],
             )
         };
-        changed.map(config).collect()
+        dynamic.map(config).collect()
     }
 
     /// Describes every public broker config, plus any other key that has been set.
     fn broker_configs(&self) -> Vec<DescribeConfigsResourceResult> {
-        let shown = config_keys_in(self.version, ConfigKind::Broker).filter(|key| !key.is_internal).map(|key| key.name);
-        let mut names: BTreeSet<&str> = shown.collect();
+        let public_names =
+            config_keys_in(self.version, ConfigKind::Broker).filter(|key| !key.is_internal).map(|key| key.name);
+        let mut names: BTreeSet<&str> = public_names.collect();
         names.extend(self.node.given.keys().map(String::as_str));
         for resource in [ConfigResource::Broker(self.node.node_id), ConfigResource::DefaultBroker] {
             names.extend(self.node.image.configs(&resource).into_iter().flatten().map(|(name, _)| name.as_str()));
         }
         let value = |name: &str| {
-            let value = self.effective(name)?;
+            let value = self.effective_value(name)?;
             Some(
                 config_key_in(self.version, ConfigKind::Broker, name)
                     .map_or_else(|| value.clone(), |key| normalize(key, &value)),
@@ -292,19 +297,19 @@ fn in_hash_order(
 
 /// A logger with its level.
 fn logger((name, level): (&str, &str)) -> DescribeConfigsResourceResult {
-    row(name, Some(level.to_owned()), BROKER_LOGGER).with_documentation(Some(StrBytes::default()))
+    entry(name, Some(level.to_owned()), BROKER_LOGGER).with_documentation(Some(StrBytes::default()))
 }
 
 /// Builds a response that fails every resource (`DescribeConfigsRequest.getErrorResponse`).
-fn reject(request: &DescribeConfigsRequest, error: ErrorCode) -> DescribeConfigsResponse {
-    let row = |r: &DescribeConfigsResource| {
+fn error_response(request: &DescribeConfigsRequest, error: ErrorCode) -> DescribeConfigsResponse {
+    let entry = |r: &DescribeConfigsResource| {
         DescribeConfigsResult::default()
             .with_error_code(error.code())
             .with_error_message(Some(str_bytes(error.message())))
             .with_resource_type(r.resource_type)
             .with_resource_name(r.resource_name.clone())
     };
-    DescribeConfigsResponse::default().with_results(request.resources.iter().map(row).collect())
+    DescribeConfigsResponse::default().with_results(request.resources.iter().map(entry).collect())
 }
 
 /// Parses and reformats a value, which trims whitespace and prints numbers as Java does (`ConfigDef.convertToString`).
@@ -324,26 +329,30 @@ fn broker_config(
     version: KafkaVersion,
     name: &str,
     value: Option<String>,
-    layers: Vec<Layer>,
+    config_synonyms: Vec<ConfigSynonym>,
 ) -> DescribeConfigsResourceResult {
     match config_key_in(version, ConfigKind::Broker, name) {
-        Some(key) => describe_config(key, value, layers).with_read_only(key.update == UpdateMode::ReadOnly),
+        Some(key) => describe_config(key, value, config_synonyms).with_read_only(key.update == UpdateMode::ReadOnly),
         None if THROTTLES.contains(&name) => {
-            with_layers(row(name, value, DEFAULT), layers).with_config_type(type_id(ConfigType::Long))
+            attach_synonyms(entry(name, value, DEFAULT), config_synonyms).with_config_type(type_id(ConfigType::Long))
         }
-        None => redact(with_layers(row(name, value, DEFAULT), layers)).with_read_only(true),
+        None => redact(attach_synonyms(entry(name, value, DEFAULT), config_synonyms)).with_read_only(true),
     }
 }
 
-fn describe_config(key: &ConfigKey, value: Option<String>, layers: Vec<Layer>) -> DescribeConfigsResourceResult {
-    let row = row(key.name, value, DEFAULT)
+fn describe_config(
+    key: &ConfigKey,
+    value: Option<String>,
+    config_synonyms: Vec<ConfigSynonym>,
+) -> DescribeConfigsResourceResult {
+    let entry = entry(key.name, value, DEFAULT)
         .with_config_type(type_id(key.ty))
         .with_documentation(Some(StrBytes::from_static_str(key.doc)));
-    let row = with_layers(row, layers);
-    if key.ty == ConfigType::Password { redact(row) } else { row }
+    let entry = attach_synonyms(entry, config_synonyms);
+    if key.ty == ConfigType::Password { redact(entry) } else { entry }
 }
 
-fn row(name: &str, value: Option<String>, source: i8) -> DescribeConfigsResourceResult {
+fn entry(name: &str, value: Option<String>, source: i8) -> DescribeConfigsResourceResult {
     DescribeConfigsResourceResult::default()
         .with_name(str_bytes(name))
         .with_value(value.map(StrBytes::from_string))
@@ -351,20 +360,23 @@ fn row(name: &str, value: Option<String>, source: i8) -> DescribeConfigsResource
         .with_documentation(None)
 }
 
-fn with_layers(row: DescribeConfigsResourceResult, layers: Vec<Layer>) -> DescribeConfigsResourceResult {
-    let source = layers.first().map_or(DEFAULT, |(_, _, source)| *source);
-    let synonym = |(name, value, source): Layer| {
+fn attach_synonyms(
+    entry: DescribeConfigsResourceResult,
+    config_synonyms: Vec<ConfigSynonym>,
+) -> DescribeConfigsResourceResult {
+    let source = config_synonyms.first().map_or(DEFAULT, |(_, _, source)| *source);
+    let synonym = |(name, value, source): ConfigSynonym| {
         DescribeConfigsSynonym::default()
             .with_name(StrBytes::from_string(name))
             .with_value(Some(StrBytes::from_string(value)))
             .with_source(source)
     };
-    row.with_config_source(source).with_synonyms(layers.into_iter().map(synonym).collect())
+    entry.with_config_source(source).with_synonyms(config_synonyms.into_iter().map(synonym).collect())
 }
 
-fn redact(row: DescribeConfigsResourceResult) -> DescribeConfigsResourceResult {
-    let synonyms = row.synonyms.iter().map(|synonym| synonym.clone().with_value(None)).collect();
-    row.with_is_sensitive(true).with_value(None).with_synonyms(synonyms)
+fn redact(entry: DescribeConfigsResourceResult) -> DescribeConfigsResourceResult {
+    let synonyms = entry.synonyms.iter().map(|synonym| synonym.clone().with_value(None)).collect();
+    entry.with_is_sensitive(true).with_value(None).with_synonyms(synonyms)
 }
 
 /// `DescribeConfigsResponse.ConfigType`.

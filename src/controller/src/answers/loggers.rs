@@ -23,15 +23,21 @@ pub type Change<'a> = (&'a str, i8, Option<&'a str>);
 pub struct Loggers(BTreeMap<String, String>);
 
 impl Loggers {
-    /// Sets or deletes log levels atomically. `me` is this node's ID and `node` is the resource name in the request.
-    pub fn alter(&mut self, me: i32, node: &str, changes: &[Change<'_>], validate_only: bool) -> Result<(), ApiError> {
+    /// Sets or deletes log levels atomically. `local_id` is this node's ID and `node` is the resource name in the request.
+    pub fn alter(
+        &mut self,
+        local_id: i32,
+        node: &str,
+        changes: &[Change<'_>],
+        validate_only: bool,
+    ) -> Result<(), ApiError> {
         let invalid = |text: String| Err(ApiError::new(ErrorCode::InvalidRequest, text));
         match node.parse::<i32>() {
-            Ok(id) if id == me => {}
-            Ok(id) => return invalid(format!("Unexpected node id. Expected {me}, but received {id}")),
+            Ok(id) if id == local_id => {}
+            Ok(id) => return invalid(format!("Unexpected node id. Expected {local_id}, but received {id}")),
             Err(_) => return invalid(format!("Node id must be an integer, but it is: {node}")),
         }
-        changes.iter().try_for_each(check)?;
+        changes.iter().try_for_each(validate_change)?;
         if !validate_only {
             for (name, operation, level) in changes {
                 match level.filter(|_| *operation == 0) {
@@ -50,29 +56,29 @@ impl Loggers {
     }
 }
 
-fn check((name, operation, level): &Change<'_>) -> Result<(), ApiError> {
-    let refuse = |error, text: String| Err(ApiError::new(error, text));
+fn validate_change((name, operation, level): &Change<'_>) -> Result<(), ApiError> {
+    let fail = |error, text: String| Err(ApiError::new(error, text));
     let level = level.unwrap_or_default();
     match *operation {
-        0 | 1 if !exists(name) => refuse(ErrorCode::InvalidConfig, format!("Logger {name} does not exist!")),
+        0 | 1 if !exists(name) => fail(ErrorCode::InvalidConfig, format!("Logger {name} does not exist!")),
         0 if !LEVELS.contains(&level) => {
             let valid = LEVELS.join(", ");
             let text = format!(
                 "Cannot set the log level of {name} to {level} as it is not a supported log level. Valid log levels are {valid}"
             );
-            refuse(ErrorCode::InvalidConfig, text)
+            fail(ErrorCode::InvalidConfig, text)
         }
         1 if *name == ROOT => {
-            refuse(ErrorCode::InvalidRequest, format!("Removing the log level of the {ROOT} logger is not allowed"))
+            fail(ErrorCode::InvalidRequest, format!("Removing the log level of the {ROOT} logger is not allowed"))
         }
         0 | 1 => Ok(()),
         other => {
-            let what = match other {
+            let operation_name = match other {
                 2 => "APPEND operation".to_owned(),
                 3 => "SUBTRACT operation".to_owned(),
                 other => format!("Unknown operation type {other}"),
             };
-            refuse(ErrorCode::InvalidRequest, format!("{what} is not allowed for the BROKER_LOGGER resource"))
+            fail(ErrorCode::InvalidRequest, format!("{operation_name} is not allowed for the BROKER_LOGGER resource"))
         }
     }
 }

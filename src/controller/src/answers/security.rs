@@ -14,65 +14,68 @@ use ottla_wire::{
 
 /// The principal of unauthenticated clients.
 const PRINCIPAL: (&str, &str) = ("User", "ANONYMOUS");
-const NO_TOKENS: i16 = ErrorCode::DelegationTokenRequestNotAllowed as i16;
+const TOKEN_REQUEST_NOT_ALLOWED: i16 = ErrorCode::DelegationTokenRequestNotAllowed as i16;
 
 /// The error response to an ACL, SASL, delegation token or voter change request. Returns `None` for other requests.
 pub fn refusal(version: i16, request: &RequestKind) -> Option<ResponseKind> {
-    let no_state = ErrorCode::IllegalSaslState.code();
-    let fixed = |what: &str| {
-        let text = format!("Cluster doesn't support {what} voter because the kraft.version feature is 0");
+    let illegal_sasl_state = ErrorCode::IllegalSaslState.code();
+    let static_quorum_error = |action: &str| {
+        let text = format!("Cluster doesn't support {action} voter because the kraft.version feature is 0");
         (ErrorCode::UnsupportedVersion.code(), Some(str_bytes(&text)))
     };
-    let no_authorizer = ErrorCode::SecurityDisabled.code();
+    let security_disabled = ErrorCode::SecurityDisabled.code();
     // ACL changes are forwarded, so this is the controller's message.
-    let of_controller = Some(str_bytes("No Authorizer is configured."));
+    let controller_message = Some(str_bytes("No Authorizer is configured."));
     Some(match request {
         RequestKind::CreateAcls(body) => {
-            let result = AclCreationResult::default().with_error_code(no_authorizer).with_error_message(of_controller);
+            let result =
+                AclCreationResult::default().with_error_code(security_disabled).with_error_message(controller_message);
             CreateAclsResponse::default().with_results(vec![result; body.creations.len()]).into()
         }
         RequestKind::DeleteAcls(body) => {
-            let result = DeleteAclsFilterResult::default().with_error_code(no_authorizer);
-            let result = result.with_error_message(of_controller);
+            let result = DeleteAclsFilterResult::default().with_error_code(security_disabled);
+            let result = result.with_error_message(controller_message);
             DeleteAclsResponse::default().with_filter_results(vec![result; body.filters.len()]).into()
         }
         RequestKind::DescribeAcls(_) => {
             let text = Some(str_bytes("No Authorizer is configured on the broker"));
-            DescribeAclsResponse::default().with_error_code(no_authorizer).with_error_message(text).into()
+            DescribeAclsResponse::default().with_error_code(security_disabled).with_error_message(text).into()
         }
-        RequestKind::SaslHandshake(_) => SaslHandshakeResponse::default().with_error_code(no_state).into(),
+        RequestKind::SaslHandshake(_) => SaslHandshakeResponse::default().with_error_code(illegal_sasl_state).into(),
         RequestKind::SaslAuthenticate(_) => {
             let text = "SaslAuthenticate request received after successful authentication";
-            let response = SaslAuthenticateResponse::default().with_error_code(no_state);
+            let response = SaslAuthenticateResponse::default().with_error_code(illegal_sasl_state);
             response.with_error_message(Some(str_bytes(text))).into()
         }
-        RequestKind::CreateDelegationToken(body) => no_token(version, body).into(),
-        RequestKind::RenewDelegationToken(_) => {
-            RenewDelegationTokenResponse::default().with_error_code(NO_TOKENS).with_expiry_timestamp_ms(-1).into()
-        }
-        RequestKind::ExpireDelegationToken(_) => {
-            ExpireDelegationTokenResponse::default().with_error_code(NO_TOKENS).with_expiry_timestamp_ms(-1).into()
-        }
+        RequestKind::CreateDelegationToken(body) => create_token_error(version, body).into(),
+        RequestKind::RenewDelegationToken(_) => RenewDelegationTokenResponse::default()
+            .with_error_code(TOKEN_REQUEST_NOT_ALLOWED)
+            .with_expiry_timestamp_ms(-1)
+            .into(),
+        RequestKind::ExpireDelegationToken(_) => ExpireDelegationTokenResponse::default()
+            .with_error_code(TOKEN_REQUEST_NOT_ALLOWED)
+            .with_expiry_timestamp_ms(-1)
+            .into(),
         RequestKind::DescribeDelegationToken(_) => {
-            DescribeDelegationTokenResponse::default().with_error_code(NO_TOKENS).into()
+            DescribeDelegationTokenResponse::default().with_error_code(TOKEN_REQUEST_NOT_ALLOWED).into()
         }
         RequestKind::AddRaftVoter(_) => {
-            let (code, text) = fixed("adding");
+            let (code, text) = static_quorum_error("adding");
             AddRaftVoterResponse::default().with_error_code(code).with_error_message(text).into()
         }
         RequestKind::RemoveRaftVoter(_) => {
-            let (code, text) = fixed("removing");
+            let (code, text) = static_quorum_error("removing");
             RemoveRaftVoterResponse::default().with_error_code(code).with_error_message(text).into()
         }
         _ => return None,
     })
 }
 
-fn no_token(version: i16, request: &CreateDelegationTokenRequest) -> CreateDelegationTokenResponse {
+fn create_token_error(version: i16, request: &CreateDelegationTokenRequest) -> CreateDelegationTokenResponse {
     let (kind, name) = (str_bytes(PRINCIPAL.0), str_bytes(PRINCIPAL.1));
     let owner = request.owner_principal_name.as_ref().filter(|name| !name.is_empty());
     let response = CreateDelegationTokenResponse::default()
-        .with_error_code(NO_TOKENS)
+        .with_error_code(TOKEN_REQUEST_NOT_ALLOWED)
         .with_principal_type(owner.and(request.owner_principal_type.clone()).unwrap_or_else(|| kind.clone()))
         .with_principal_name(owner.cloned().unwrap_or_else(|| name.clone()))
         .with_issue_timestamp_ms(-1)

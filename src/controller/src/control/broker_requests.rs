@@ -32,20 +32,20 @@ struct Sender<'a> {
 pub fn greetings(image: &MetadataImage, (id, epoch): (i32, i32), brokers: &[i32]) -> BrokerRequests {
     let sender = Sender { image, id, epoch };
     let partition_keys = |is_affected: &dyn Fn(&PartitionState) -> bool| -> BTreeSet<TopicIdPartition> {
-        let all =
+        let states =
             image.topics().flat_map(|topic| topic.partitions.iter().map(move |(id, state)| (topic.id, *id, state)));
-        all.filter(|(_, _, state)| is_affected(state)).map(|(topic, id, _)| (topic, id)).collect()
+        states.filter(|(_, _, state)| is_affected(state)).map(|(topic, id, _)| (topic, id)).collect()
     };
-    let everything = partition_keys(&|_| true);
-    let mut orders = Vec::new();
+    let all_partitions = partition_keys(&|_| true);
+    let mut requests = Vec::new();
     for broker in brokers {
-        orders.push((*broker, sender.metadata(*broker, &everything)));
-        let own = partition_keys(&|state| state.replicas.contains(broker));
-        if !own.is_empty() {
-            orders.push((*broker, sender.leaders(*broker, &own, false)));
+        requests.push((*broker, sender.update_metadata_request(*broker, &all_partitions)));
+        let hosted = partition_keys(&|state| state.replicas.contains(broker));
+        if !hosted.is_empty() {
+            requests.push((*broker, sender.leader_and_isr_request(*broker, &hosted, false)));
         }
     }
-    orders
+    requests
 }
 
 /// The requests that propagate `records` to the brokers. `before` and `after` are the images before and after replaying them.
@@ -73,52 +73,55 @@ pub fn orders(
     }
     let (id, epoch) = sender;
     let sender = Sender { image: after, id, epoch };
-    let mut orders = greetings(after, (id, epoch), &registered);
+    let mut requests = greetings(after, (id, epoch), &registered);
     for broker in after.brokers().keys() {
-        let (mut own, mut created, mut stopped) = (BTreeSet::new(), BTreeSet::new(), BTreeMap::new());
+        let (mut hosted, mut created, mut stopped) = (BTreeSet::new(), BTreeSet::new(), BTreeMap::new());
         for partition_key in &changed {
             let state = |image: &MetadataImage| {
                 image.partition_by_id(partition_key.0, partition_key.1).cloned().unwrap_or_default()
             };
-            let (old, now) = (state(before), state(after));
+            let (old, current) = (state(before), state(after));
             // A change to the ISR alone needs no LeaderAndIsr, because the leader proposed it.
-            let is_affected =
-                new.contains(partition_key) || old.leader_epoch != now.leader_epoch || old.replicas != now.replicas;
-            let stops = after.broker(*broker).is_some_and(|b| b.in_controlled_shutdown) && old.leader != *broker;
-            match (now.replicas.contains(broker), old.replicas.contains(broker)) {
-                (true, _) if is_affected && stops => drop(stopped.insert(*partition_key, (now.leader_epoch, false))),
+            let is_affected = new.contains(partition_key)
+                || old.leader_epoch != current.leader_epoch
+                || old.replicas != current.replicas;
+            let is_stopping = after.broker(*broker).is_some_and(|b| b.in_controlled_shutdown) && old.leader != *broker;
+            match (current.replicas.contains(broker), old.replicas.contains(broker)) {
+                (true, _) if is_affected && is_stopping => {
+                    stopped.insert(*partition_key, (current.leader_epoch, false));
+                }
                 (true, _) if new.contains(partition_key) => drop(created.insert(*partition_key)),
-                (true, _) if is_affected => drop(own.insert(*partition_key)),
-                (false, true) => drop(stopped.insert(*partition_key, (now.leader_epoch, true))),
+                (true, _) if is_affected => drop(hosted.insert(*partition_key)),
+                (false, true) => drop(stopped.insert(*partition_key, (current.leader_epoch, true))),
                 _ => {}
             }
         }
-        for (partition_keys, is_new) in [(&created, true), (&own, false)] {
+        for (partition_keys, is_new) in [(&created, true), (&hosted, false)] {
             if !partition_keys.is_empty() {
-                orders.push((*broker, sender.leaders(*broker, partition_keys, is_new)));
+                requests.push((*broker, sender.leader_and_isr_request(*broker, partition_keys, is_new)));
             }
         }
         if !changed.is_empty() || broker_removed || (!registered.is_empty() && !registered.contains(broker)) {
-            orders.push((*broker, sender.metadata(*broker, &changed)));
+            requests.push((*broker, sender.update_metadata_request(*broker, &changed)));
         }
         if !stopped.is_empty() {
-            orders.push((*broker, sender.stops(*broker, after, &stopped)));
+            requests.push((*broker, sender.stop_replica_request(*broker, after, &stopped)));
         }
         for topic in &deleted {
-            orders.push((*broker, sender.deletion(*broker, topic)));
-            let own = topic.partitions.iter().filter(|(_, state)| state.replicas.contains(broker));
-            let own: BTreeMap<TopicIdPartition, (i32, bool)> =
-                own.map(|(index, _)| ((topic.id, *index), (DURING_DELETE, true))).collect();
-            if !own.is_empty() {
-                orders.push((*broker, sender.stops(*broker, before, &own)));
+            requests.push((*broker, sender.topic_deletion_request(*broker, topic)));
+            let hosted = topic.partitions.iter().filter(|(_, state)| state.replicas.contains(broker));
+            let hosted: BTreeMap<TopicIdPartition, (i32, bool)> =
+                hosted.map(|(index, _)| ((topic.id, *index), (DURING_DELETE, true))).collect();
+            if !hosted.is_empty() {
+                requests.push((*broker, sender.stop_replica_request(*broker, before, &hosted)));
             }
         }
     }
-    orders
+    requests
 }
 
 impl Sender<'_> {
-    fn epoch_of(&self, broker: i32) -> i64 {
+    fn registered_epoch(&self, broker: i32) -> i64 {
         self.image.broker(broker).map_or(-1, |broker| broker.epoch)
     }
 
@@ -133,7 +136,12 @@ impl Sender<'_> {
         topics.into_iter().filter_map(|(id, partitions)| Some((self.image.topic_by_id(id)?, partitions))).collect()
     }
 
-    fn leaders(&self, broker: i32, partition_keys: &BTreeSet<TopicIdPartition>, is_new: bool) -> Request {
+    fn leader_and_isr_request(
+        &self,
+        broker: i32,
+        partition_keys: &BTreeSet<TopicIdPartition>,
+        is_new: bool,
+    ) -> Request {
         let partition = |(index, state): (i32, &PartitionState)| LeaderAndIsrPartition {
             index,
             controller_epoch: self.epoch,
@@ -149,7 +157,7 @@ impl Sender<'_> {
         };
         let topics = self.by_topic(partition_keys);
         let leaders: BTreeSet<i32> =
-            topics.iter().flat_map(|(_, all)| all.iter().map(|(_, state)| state.leader)).collect();
+            topics.iter().flat_map(|(_, states)| states.iter().map(|(_, state)| state.leader)).collect();
         let live = |id: &i32| {
             let (host, port) = self.image.broker(*id)?.address()?;
             Some(LiveLeader { broker_id: *id, host: host.to_owned(), port: i32::from(port) })
@@ -157,13 +165,13 @@ impl Sender<'_> {
         Request::LeaderAndIsr(LeaderAndIsrRequest {
             controller_id: self.id,
             controller_epoch: self.epoch,
-            broker_epoch: self.epoch_of(broker),
+            broker_epoch: self.registered_epoch(broker),
             topics: topics
                 .into_iter()
-                .map(|(topic, all)| LeaderAndIsrTopic {
+                .map(|(topic, states)| LeaderAndIsrTopic {
                     name: topic.name.clone(),
                     id: topic.id,
-                    partitions: all.into_iter().map(partition).collect(),
+                    partitions: states.into_iter().map(partition).collect(),
                 })
                 .collect(),
             live_leaders: leaders.iter().filter_map(live).collect(),
@@ -171,19 +179,22 @@ impl Sender<'_> {
         })
     }
 
-    fn metadata(&self, broker: i32, partition_keys: &BTreeSet<TopicIdPartition>) -> Request {
-        let topics = self.by_topic(partition_keys).into_iter().map(|(topic, all)| UpdateMetadataTopic {
+    fn update_metadata_request(&self, broker: i32, partition_keys: &BTreeSet<TopicIdPartition>) -> Request {
+        let topics = self.by_topic(partition_keys).into_iter().map(|(topic, states)| UpdateMetadataTopic {
             name: topic.name.clone(),
             id: topic.id,
-            partitions: all.into_iter().map(|(index, state)| self.partition(index, state, None)).collect(),
+            partitions: states.into_iter().map(|(index, state)| self.partition(index, state, None)).collect(),
         });
-        self.update(broker, topics.collect())
+        self.build_update_metadata(broker, topics.collect())
     }
 
-    fn deletion(&self, broker: i32, topic: &TopicImage) -> Request {
+    fn topic_deletion_request(&self, broker: i32, topic: &TopicImage) -> Request {
         let partition = |(index, state): (&i32, &PartitionState)| self.partition(*index, state, Some(DURING_DELETE));
         let partitions = topic.partitions.iter().map(partition).collect();
-        self.update(broker, vec![UpdateMetadataTopic { name: topic.name.clone(), id: topic.id, partitions }])
+        self.build_update_metadata(
+            broker,
+            vec![UpdateMetadataTopic { name: topic.name.clone(), id: topic.id, partitions }],
+        )
     }
 
     fn partition(&self, index: i32, state: &PartitionState, leader: Option<i32>) -> UpdateMetadataPartition {
@@ -200,7 +211,7 @@ impl Sender<'_> {
         }
     }
 
-    fn update(&self, broker: i32, topics: Vec<UpdateMetadataTopic>) -> Request {
+    fn build_update_metadata(&self, broker: i32, topics: Vec<UpdateMetadataTopic>) -> Request {
         let live = self.image.brokers().values().map(|broker| UpdateMetadataBroker {
             id: broker.id,
             endpoints: broker
@@ -218,7 +229,7 @@ impl Sender<'_> {
         Request::UpdateMetadata(UpdateMetadataRequest {
             controller_id: self.id,
             controller_epoch: self.epoch,
-            broker_epoch: self.epoch_of(broker),
+            broker_epoch: self.registered_epoch(broker),
             topics,
             live_brokers: live.collect(),
             ..UpdateMetadataRequest::default()
@@ -226,7 +237,7 @@ impl Sender<'_> {
     }
 
     /// Builds a StopReplica request. Each partition maps to its leader epoch and delete flag; `names` resolves topic IDs.
-    fn stops(
+    fn stop_replica_request(
         &self,
         broker: i32,
         names: &MetadataImage,
@@ -244,7 +255,7 @@ impl Sender<'_> {
         Request::StopReplica(StopReplicaRequest {
             controller_id: self.id,
             controller_epoch: self.epoch,
-            broker_epoch: self.epoch_of(broker),
+            broker_epoch: self.registered_epoch(broker),
             topics,
             ..StopReplicaRequest::default()
         })

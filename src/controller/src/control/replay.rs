@@ -14,8 +14,8 @@ use std::collections::BTreeSet;
 /// The records for an UpdateMetadata request, which lists all live brokers and the changed partitions.
 pub fn heard_metadata(image: &MetadataImage, request: &UpdateMetadataRequest) -> Vec<MetadataRecord> {
     let live: BTreeSet<i32> = request.live_brokers.iter().map(|broker| broker.id).collect();
-    let gone = image.brokers().values().filter(|broker| !live.contains(&broker.id));
-    let mut records: Vec<MetadataRecord> = gone
+    let removed = image.brokers().values().filter(|broker| !live.contains(&broker.id));
+    let mut records: Vec<MetadataRecord> = removed
         .map(|broker| {
             MetadataRecord::UnregisterBroker(UnregisterBroker { broker_id: broker.id, broker_epoch: broker.epoch })
         })
@@ -23,22 +23,22 @@ pub fn heard_metadata(image: &MetadataImage, request: &UpdateMetadataRequest) ->
     records.extend(request.live_brokers.iter().filter_map(|broker| registration(image, broker)));
     for topic in &request.topics {
         if topic.partitions.iter().any(|partition| partition.leader == DURING_DELETE) {
-            let known = image.topic_by_id(topic.id).or_else(|| image.topic(&topic.name));
-            records.extend(known.map(|known| MetadataRecord::RemoveTopic { topic_id: known.id }));
+            let existing = image.topic_by_id(topic.id).or_else(|| image.topic(&topic.name));
+            records.extend(existing.map(|existing| MetadataRecord::RemoveTopic { topic_id: existing.id }));
             continue;
         }
-        records.extend(new_topic(image, &topic.name, topic.id));
+        records.extend(new_topic_records(image, &topic.name, topic.id));
         let partitions = topic.partitions.iter().map(|received| {
-            let known = image.partition_by_id(topic.id, received.index).cloned().unwrap_or_default();
+            let existing = image.partition_by_id(topic.id, received.index).cloned().unwrap_or_default();
             Partition {
                 partition_id: received.index,
                 topic_id: topic.id,
                 replicas: received.replicas.clone(),
                 isr: received.isr.clone(),
                 // Only LeaderAndIsr carries these fields, so keep their current values.
-                removing_replicas: known.removing,
-                adding_replicas: known.adding,
-                leader_recovery_state: known.leader_recovery_state,
+                removing_replicas: existing.removing,
+                adding_replicas: existing.adding,
+                leader_recovery_state: existing.leader_recovery_state,
                 leader: received.leader,
                 leader_epoch: received.leader_epoch,
                 partition_epoch: received.partition_epoch,
@@ -54,7 +54,7 @@ pub fn heard_metadata(image: &MetadataImage, request: &UpdateMetadataRequest) ->
 pub fn heard_leaders(image: &MetadataImage, request: &LeaderAndIsrRequest) -> Vec<MetadataRecord> {
     let mut records = Vec::new();
     for topic in &request.topics {
-        records.extend(new_topic(image, &topic.name, topic.id));
+        records.extend(new_topic_records(image, &topic.name, topic.id));
         let partitions = topic.partitions.iter().map(|received| Partition {
             partition_id: received.index,
             topic_id: topic.id,
@@ -74,7 +74,7 @@ pub fn heard_leaders(image: &MetadataImage, request: &LeaderAndIsrRequest) -> Ve
 }
 
 /// The records that add an unknown topic, first removing any topic with the same name and a different ID.
-fn new_topic(image: &MetadataImage, name: &str, topic_id: Uuid) -> Vec<MetadataRecord> {
+fn new_topic_records(image: &MetadataImage, name: &str, topic_id: Uuid) -> Vec<MetadataRecord> {
     if image.topic_by_id(topic_id).is_some() {
         return Vec::new();
     }
@@ -83,10 +83,10 @@ fn new_topic(image: &MetadataImage, name: &str, topic_id: Uuid) -> Vec<MetadataR
 }
 
 fn is_update(image: &MetadataImage, partition: &Partition) -> bool {
-    let known = image.partition_by_id(partition.topic_id, partition.partition_id);
-    known.is_none_or(|known| {
-        let is_older = partition.partition_epoch < known.partition_epoch;
-        !is_older && *known != crate::image::PartitionState::new(partition)
+    let existing = image.partition_by_id(partition.topic_id, partition.partition_id);
+    existing.is_none_or(|existing| {
+        let is_older = partition.partition_epoch < existing.partition_epoch;
+        !is_older && *existing != crate::image::PartitionState::new(partition)
     })
 }
 
@@ -101,8 +101,8 @@ fn registration(image: &MetadataImage, broker: &UpdateMetadataBroker) -> Option<
             security_protocol: endpoint.security_protocol,
         })
         .collect();
-    let known = image.broker(broker.id);
-    if known.is_some_and(|known| *known.endpoints == *endpoints && known.rack == broker.rack) {
+    let existing = image.broker(broker.id);
+    if existing.is_some_and(|existing| *existing.endpoints == *endpoints && existing.rack == broker.rack) {
         return None;
     }
     Some(MetadataRecord::RegisterBroker(RegisterBroker {

@@ -10,19 +10,19 @@ use ottla_wire::{
 use uuid::Uuid;
 
 /// The request to broker 2 after the topic `orders` was created on three brokers.
-const LEADERS: &str = "0004000500000001000131000000000100000001000000000000003f0002076f726465727300ad79c0056b4a2f9aa3c0e8aab8df81040000\
+const LEADER_AND_ISR: &str = "0004000500000001000131000000000100000001000000000000003f0002076f726465727300ad79c0056b4a2f9aa3c0e8aab8df81040000\
      0000000000010000000100000000040000000100000002000000030000000004000000010000000200000003010101000000000100000001\
      0000000200000000040000000200000003000000010000000004000000020000000300000001010101000000000200000001000000030000\
      0000040000000300000001000000020000000004000000030000000100000002010101000004000000030a6c6f63616c686f737400002386\
      00000000010a6c6f63616c686f73740000238400000000020a6c6f63616c686f7374000023850000";
-const METADATA: &str = "0006000700000002000131000000000100000001000000000000003f02076f726465727300ad79c0056b4a2f9aa3c0e8aab8df8104000000\
+const UPDATE_METADATA: &str = "0006000700000002000131000000000100000001000000000000003f02076f726465727300ad79c0056b4a2f9aa3c0e8aab8df8104000000\
      0000000001000000010000000004000000010000000200000003000000000400000001000000020000000301000000000100000001000000\
      0200000000040000000200000003000000010000000004000000020000000300000001010000000002000000010000000300000000040000\
      000300000001000000020000000004000000030000000100000002010000040000000102000023840a6c6f63616c686f73740a504c41494e\
      5445585400000000000000000202000023850a6c6f63616c686f73740a504c41494e5445585400000000000000000302000023860a6c6f63\
      616c686f73740a504c41494e54455854000000000000";
 
-fn real(hex: &str) -> Request {
+fn decode_captured(hex: &str) -> Request {
     let digits: Vec<u8> = hex.bytes().map(|digit| (digit as char).to_digit(16).unwrap() as u8).collect();
     decode_request(&digits.chunks(2).map(|pair| pair[0] << 4 | pair[1]).collect()).unwrap().2
 }
@@ -77,24 +77,24 @@ fn cluster() -> (MetadataImage, Vec<MetadataRecord>) {
     (image, [topic].into_iter().chain(partitions).collect())
 }
 
-fn to(broker: i32, orders: &BrokerRequests) -> Vec<Request> {
-    orders.iter().filter(|(to, _)| *to == broker).map(|(_, request)| request.clone()).collect()
+fn requests_for(broker: i32, requests: &BrokerRequests) -> Vec<Request> {
+    requests.iter().filter(|(destination, _)| *destination == broker).map(|(_, request)| request.clone()).collect()
 }
 
 #[test]
 fn new_topic_requests_match_kafka() {
     let (before, records) = cluster();
-    let orders = orders(&before, &replayed(&before, &records), (1, 1), &records);
-    let Request::LeaderAndIsr(mut leaders) = real(LEADERS) else { panic!("another request") };
+    let requests = orders(&before, &replayed(&before, &records), (1, 1), &records);
+    let Request::LeaderAndIsr(mut leaders) = decode_captured(LEADER_AND_ISR) else { panic!("another request") };
     // Kafka sends a Scala set, in hash order.
     leaders.live_leaders.sort_by_key(|leader| leader.broker_id);
-    assert_eq!(to(2, &orders), [Request::LeaderAndIsr(leaders), real(METADATA)]);
-    assert_eq!(orders.len(), 6);
+    assert_eq!(requests_for(2, &requests), [Request::LeaderAndIsr(leaders), decode_captured(UPDATE_METADATA)]);
+    assert_eq!(requests.len(), 6);
 }
 
 /// Applies all requests addressed to `broker` to its image.
-fn apply_requests(mut image: MetadataImage, broker: i32, orders: &BrokerRequests) -> MetadataImage {
-    for request in to(broker, orders) {
+fn apply_requests(mut image: MetadataImage, broker: i32, requests: &BrokerRequests) -> MetadataImage {
+    for request in requests_for(broker, requests) {
         let records = match &request {
             Request::LeaderAndIsr(request) => heard_leaders(&image, request),
             Request::UpdateMetadata(request) => heard_metadata(&image, request),
@@ -105,17 +105,17 @@ fn apply_requests(mut image: MetadataImage, broker: i32, orders: &BrokerRequests
     image
 }
 
-fn assert_same_metadata(ours: &MetadataImage, theirs: &MetadataImage) {
-    assert_eq!(ours.topics().collect::<Vec<_>>(), theirs.topics().collect::<Vec<_>>());
-    assert!(ours.brokers().keys().eq(theirs.brokers().keys()));
+fn assert_same_metadata(actual: &MetadataImage, expected: &MetadataImage) {
+    assert_eq!(actual.topics().collect::<Vec<_>>(), expected.topics().collect::<Vec<_>>());
+    assert!(actual.brokers().keys().eq(expected.brokers().keys()));
 }
 
 #[test]
 fn broker_image_converges_to_controller_image() {
     let (before, records) = cluster();
     let controller = replayed(&before, &records);
-    let sent = apply_requests(MetadataImage::default(), 3, &greetings(&controller, (1, 1), &[1, 2, 3]));
-    assert_same_metadata(&sent, &controller);
+    let broker_image = apply_requests(MetadataImage::default(), 3, &greetings(&controller, (1, 1), &[1, 2, 3]));
+    assert_same_metadata(&broker_image, &controller);
 
     let unregistration = UnregisterBroker { broker_id: 2, broker_epoch: 0x3f };
     let change = |index, leader, isr: &[i32]| {
@@ -132,11 +132,11 @@ fn broker_image_converges_to_controller_image() {
         vec![broker(2, 0x50)],
         vec![MetadataRecord::RemoveTopic { topic_id: id() }],
     ];
-    let (mut controller, mut sent) = (controller, sent);
+    let (mut controller, mut broker_image) = (controller, broker_image);
     for records in steps {
         let after = replayed(&controller, &records);
-        sent = apply_requests(sent, 3, &orders(&controller, &after, (1, 1), &records));
-        assert_same_metadata(&sent, &after);
+        broker_image = apply_requests(broker_image, 3, &orders(&controller, &after, (1, 1), &records));
+        assert_same_metadata(&broker_image, &after);
         controller = after;
     }
     assert!(controller.topics().next().is_none());
@@ -148,6 +148,6 @@ fn isr_shrink_sends_no_leader_and_isr() {
     let before = replayed(&before, &records);
     let change = PartitionChange { isr: Some(vec![1, 2]), ..PartitionChange::new(id(), 0) };
     let records = [MetadataRecord::PartitionChange(change)];
-    let orders = orders(&before, &replayed(&before, &records), (1, 1), &records);
-    assert!(orders.len() == 3 && orders.iter().all(|(_, request)| matches!(request, Request::UpdateMetadata(_))));
+    let requests = orders(&before, &replayed(&before, &records), (1, 1), &records);
+    assert!(requests.len() == 3 && requests.iter().all(|(_, request)| matches!(request, Request::UpdateMetadata(_))));
 }

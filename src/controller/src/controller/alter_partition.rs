@@ -8,7 +8,7 @@ use super::result::{ApiError, ControllerResult};
 use crate::image::PartitionState;
 use crate::record::{MetadataRecord, NO_LEADER_CHANGE};
 use ottla_wire::messages::alter_partition_request::{BrokerState, PartitionData};
-use ottla_wire::messages::alter_partition_response as answer;
+use ottla_wire::messages::alter_partition_response as response;
 use ottla_wire::messages::{AlterPartitionRequest, AlterPartitionResponse};
 use ottla_wire::{BrokerId, ErrorCode};
 use ottla_world::mutation::{self, Mutation};
@@ -30,27 +30,28 @@ impl Controller {
         let mut records = Vec::new();
         let mut topics = Vec::new();
         for topic in &request.topics {
-            let decide = |data: &PartitionData| {
+            let alter = |data: &PartitionData| {
                 let index = data.partition_index;
-                let decided = self.alter_one(request.broker_id.0, topic.topic_id, data, version, &mut records);
-                decided.unwrap_or_else(|error| {
-                    answer::PartitionData::default().with_partition_index(index).with_error_code(error.code())
+                let outcome =
+                    self.alter_partition_state(request.broker_id.0, topic.topic_id, data, version, &mut records);
+                outcome.unwrap_or_else(|error| {
+                    response::PartitionData::default().with_partition_index(index).with_error_code(error.code())
                 })
             };
-            let partitions = topic.partitions.iter().map(decide).collect();
-            topics.push(answer::TopicData::default().with_topic_id(topic.topic_id).with_partitions(partitions));
+            let partitions = topic.partitions.iter().map(alter).collect();
+            topics.push(response::TopicData::default().with_topic_id(topic.topic_id).with_partitions(partitions));
         }
         Ok(ControllerResult::new(records, AlterPartitionResponse::default().with_topics(topics)))
     }
 
-    fn alter_one(
+    fn alter_partition_state(
         &self,
         broker_id: i32,
         topic_id: ottla_wire::Uuid,
         data: &PartitionData,
         version: i16,
         records: &mut Vec<MetadataRecord>,
-    ) -> Result<answer::PartitionData, ErrorCode> {
+    ) -> Result<response::PartitionData, ErrorCode> {
         let topic = self.image.topic_by_id(topic_id).ok_or(ErrorCode::UnknownTopicId)?;
         let partition = topic.partitions.get(&data.partition_index).ok_or(ErrorCode::UnknownTopicOrPartition)?;
         let states: Vec<BrokerState> = if version >= 3 {
@@ -59,7 +60,7 @@ impl Controller {
             let state = |id: &BrokerId| BrokerState::default().with_broker_id(*id).with_broker_epoch(-1);
             data.new_isr.iter().map(state).collect()
         };
-        self.check_proposal(broker_id, partition, data, &states)?;
+        self.validate_partition_data(broker_id, partition, data, &states)?;
         let mut isr: Vec<i32> = states.iter().map(|state| state.broker_id.0).collect();
         // Kafka's leader keeps the ISR in a Java `HashSet`, which yields small IDs in ascending order. ZooKeeper clusters,
         // which have no features, keep the order in which followers joined.
@@ -72,7 +73,7 @@ impl Controller {
             .election(if unclean { Election::Unclean } else { Election::Online })
             .target_isr(isr)
             .recovery_state(data.leader_recovery_state)
-            .build(|id| self.may_lead(partition, id));
+            .build(|id| self.is_acceptable_leader(partition, id));
         let mut after = partition.clone();
         if let Some(change) = change {
             after = after.changed(&change);
@@ -83,7 +84,7 @@ impl Controller {
                 return Err(ErrorCode::NewLeaderElected);
             }
         }
-        Ok(answer::PartitionData::default()
+        Ok(response::PartitionData::default()
             .with_partition_index(data.partition_index)
             .with_leader_id(BrokerId(after.leader))
             .with_leader_epoch(after.leader_epoch)
@@ -93,7 +94,7 @@ impl Controller {
     }
 
     /// `validateAlterPartitionData`.
-    fn check_proposal(
+    fn validate_partition_data(
         &self,
         broker_id: i32,
         partition: &PartitionState,
@@ -116,14 +117,14 @@ impl Controller {
             }
         }
         let isr: Vec<i32> = states.iter().map(|state| state.broker_id.0).collect();
-        let repeated = |(at, id): (usize, &i32)| isr[..at].contains(id);
+        let is_duplicate = |(index, id): (usize, &i32)| isr[..index].contains(id);
         let valid = !isr.is_empty()
-            && !isr.iter().enumerate().any(repeated)
+            && !isr.iter().enumerate().any(is_duplicate)
             && isr.iter().all(|id| partition.replicas.contains(id))
             && isr.contains(&broker_id);
         let recovering = data.leader_recovery_state == 1;
-        let backwards = recovering && partition.leader_recovery_state == 0;
-        if !valid || (recovering && isr.len() > 1) || backwards {
+        let reenters_recovery = recovering && partition.leader_recovery_state == 0;
+        if !valid || (recovering && isr.len() > 1) || reenters_recovery {
             return Err(ErrorCode::InvalidRequest);
         }
         if states.iter().any(|state| self.is_ineligible(state)) {

@@ -72,14 +72,14 @@ impl Controller {
         }
         let mut sorted = replicas.to_vec();
         sorted.sort_unstable();
-        for (at, id) in sorted.iter().enumerate() {
+        for (index, id) in sorted.iter().enumerate() {
             // In ZooKeeper mode, an offline broker cannot be distinguished from one that never existed.
             if self.image.broker(*id).is_none() && !self.version.has_zookeeper() {
                 return fail(format!(
                     "The manual partition assignment includes broker {id}, but no such broker is registered."
                 ));
             }
-            if sorted[..at].contains(id) {
+            if sorted[..index].contains(id) {
                 return fail(format!("The manual partition assignment includes the broker {id} more than once."));
             }
         }

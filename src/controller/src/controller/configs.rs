@@ -22,7 +22,7 @@ use ottla_wire::{ErrorCode, StrBytes, java::hash_map_order, topic_name_fault};
 use std::collections::BTreeMap;
 
 /// Type and name of a resource.
-type Name<'a> = (i8, &'a StrBytes);
+type ResourceKey<'a> = (i8, &'a StrBytes);
 
 /// The config resource types: topic, broker, broker logger, client metrics and group.
 const KNOWN_TYPES: [i8; 5] = [2, 4, LOGGERS, 16, 32];
@@ -39,13 +39,13 @@ impl Controller {
     ) -> ControllerResult<IncrementalAlterConfigsResponse> {
         let mut records = Vec::new();
         let mut responses = Vec::new();
-        let names: Vec<Name> = request.resources.iter().map(|r| (r.resource_type, &r.resource_name)).collect();
+        let names: Vec<ResourceKey> = request.resources.iter().map(|r| (r.resource_type, &r.resource_name)).collect();
         // Each server handles its log levels locally.
-        for (at, resource) in request.resources.iter().enumerate().filter(|(_, r)| r.resource_type != LOGGERS) {
+        for (index, resource) in request.resources.iter().enumerate().filter(|(_, r)| r.resource_type != LOGGERS) {
             let response = AlterConfigsResourceResponse::default()
                 .with_resource_type(resource.resource_type)
                 .with_resource_name(resource.resource_name.clone());
-            let Some(checked) = check_names(&names, at) else { continue };
+            let Some(checked) = validate_resource(&names, index) else { continue };
             responses.push(match checked.and_then(|()| self.alter_resource(resource)) {
                 Ok(changes) => {
                     records.extend(changes);
@@ -78,7 +78,7 @@ impl Controller {
         resource: &ConfigResource,
         changes: &BTreeMap<String, Option<String>>,
     ) -> Result<Vec<MetadataRecord>, ApiError> {
-        self.check_alteration(resource, changes)?;
+        self.validate_changes(resource, changes)?;
         self.check_supported(resource, changes)?;
         let mut records = Vec::new();
         for key in hash_map_order(changes.keys().map(String::as_str)) {
@@ -107,7 +107,7 @@ impl Controller {
         resource: &ConfigResource,
         changes: &BTreeMap<String, Option<String>>,
     ) -> Result<(), ApiError> {
-        let absent = |(name, value): (&String, &Option<String>)| {
+        let unsupported_reason = |(name, value): (&String, &Option<String>)| {
             let value = value.as_deref().filter(|value| self.image.config(resource, name) != Some(*value))?;
             match resource {
                 ConfigResource::Broker(_) | ConfigResource::DefaultBroker => {
@@ -117,7 +117,7 @@ impl Controller {
                 _ => None,
             }
         };
-        match changes.iter().find_map(absent) {
+        match changes.iter().find_map(unsupported_reason) {
             Some(text) => Err(ApiError::new(ErrorCode::InvalidConfig, text)),
             None => Ok(()),
         }
@@ -127,17 +127,17 @@ impl Controller {
     pub fn legacy_alter_configs(&self, request: &AlterConfigsRequest) -> ControllerResult<AlterConfigsResponse> {
         let mut records = Vec::new();
         let mut responses = Vec::new();
-        let names: Vec<Name> = request.resources.iter().map(|r| (r.resource_type, &r.resource_name)).collect();
-        for (at, resource) in request.resources.iter().enumerate() {
-            let Some(checked) = check_names(&names, at) else { continue };
+        let names: Vec<ResourceKey> = request.resources.iter().map(|r| (r.resource_type, &r.resource_name)).collect();
+        for (index, resource) in request.resources.iter().enumerate() {
+            let Some(checked) = validate_resource(&names, index) else { continue };
             let response = legacy_response::AlterConfigsResourceResponse::default()
                 .with_resource_type(resource.resource_type)
                 .with_resource_name(resource.resource_name.clone());
             let target = ConfigResource::from_parts(resource.resource_type, &resource.resource_name);
             let current = self.image.configs(&target).into_iter().flat_map(|configs| configs.keys());
             let mut changes: BTreeMap<String, Option<String>> = current.map(|key| (key.clone(), None)).collect();
-            let named = |c: &AlterableLegacy| (c.name.to_string(), c.value.as_ref().map(|value| value.to_string()));
-            changes.extend(resource.configs.iter().map(named));
+            let to_change = |c: &AlterableLegacy| (c.name.to_string(), c.value.as_ref().map(|value| value.to_string()));
+            changes.extend(resource.configs.iter().map(to_change));
             responses.push(match checked.and_then(|()| self.config_records(&target, &changes)) {
                 Ok(changes) => {
                     records.extend(changes);
@@ -186,11 +186,11 @@ impl Controller {
     }
 
     /// Checks all settings that a topic will have (`LogConfig.validate` in a controller).
-    pub(super) fn check_topic_configs(&self, all: &BTreeMap<String, String>) -> Result<(), ApiError> {
+    pub(super) fn check_topic_configs(&self, configs: &BTreeMap<String, String>) -> Result<(), ApiError> {
         let invalid = |message: String| ApiError::new(ErrorCode::InvalidConfig, message);
-        validate_topic_configs_in(self.version, all).map_err(|error| invalid(error.to_string()))?;
+        validate_topic_configs_in(self.version, configs).map_err(|error| invalid(error.to_string()))?;
         // Tiered storage is not supported.
-        if all.get("remote.storage.enable").is_some_and(|text| text.trim().eq_ignore_ascii_case("true")) {
+        if configs.get("remote.storage.enable").is_some_and(|text| text.trim().eq_ignore_ascii_case("true")) {
             return Err(invalid(
                 "Tiered Storage functionality is disabled in the broker. Topic cannot be configured with remote log \
                  storage."
@@ -206,22 +206,22 @@ impl Controller {
         resource: &ConfigResource,
         changes: &BTreeMap<String, Option<String>>,
     ) -> BTreeMap<String, String> {
-        let mut all = self.image.configs(resource).cloned().unwrap_or_default();
+        let mut merged = self.image.configs(resource).cloned().unwrap_or_default();
         for (key, value) in changes {
             match value {
-                Some(value) => all.insert(key.clone(), value.clone()),
-                None => all.remove(key),
+                Some(value) => merged.insert(key.clone(), value.clone()),
+                None => merged.remove(key),
             };
         }
-        all
+        merged
     }
 
-    fn check_alteration(
+    fn validate_changes(
         &self,
         resource: &ConfigResource,
         changes: &BTreeMap<String, Option<String>>,
     ) -> Result<(), ApiError> {
-        let mut all = self.merged_configs(resource, changes);
+        let mut merged = self.merged_configs(resource, changes);
         let min_isr = changes.get(MIN_ISR).filter(|_| self.image.elr_enabled());
         let invalid = |message: String| Err(ApiError::new(ErrorCode::InvalidConfig, message));
         match (resource, min_isr) {
@@ -243,10 +243,10 @@ impl Controller {
                     return Err(ApiError::new(ErrorCode::InvalidTopicException, fault));
                 }
                 // Stored keys that this version does not define must not block other changes.
-                all.retain(|key, _| {
+                merged.retain(|key, _| {
                     changes.contains_key(key) || config_key_in(self.version, ConfigKind::Topic, key).is_some()
                 });
-                self.check_topic_configs(&all)?;
+                self.check_topic_configs(&merged)?;
                 match self.image.topic(name) {
                     Some(_) => Ok(()),
                     None => {
@@ -257,8 +257,8 @@ impl Controller {
             }
             ConfigResource::Broker(..0) => Err(ApiError::new(ErrorCode::InvalidRequest, "Invalid negative broker ID.")),
             ConfigResource::Broker(id) => {
-                let known = self.image.broker(*id).is_some() || self.image.controllers().contains_key(id);
-                match known {
+                let is_registered = self.image.broker(*id).is_some() || self.image.controllers().contains_key(id);
+                match is_registered {
                     true => Ok(()),
                     false => {
                         let message = format!("No node with id {id} found.");
@@ -270,8 +270,8 @@ impl Controller {
             ConfigResource::Other(GROUP, name) if name.is_empty() => {
                 Err(ApiError::new(ErrorCode::InvalidRequest, "Default group resources are not allowed."))
             }
-            ConfigResource::Other(GROUP, _) => check_group_configs(&all, &self.settings.properties),
-            ConfigResource::Other(16, name) => check_client_metrics(name, &all),
+            ConfigResource::Other(GROUP, _) => check_group_configs(&merged, &self.settings.properties),
+            ConfigResource::Other(16, name) => check_client_metrics(name, &merged),
             ConfigResource::Other(4, _) => {
                 let message = "Unable to parse broker name as a base 10 number.";
                 Err(ApiError::new(ErrorCode::InvalidRequest, message))
@@ -285,16 +285,16 @@ impl Controller {
 
 /// Checks for an unknown type or a duplicate resource. Returns `None` for later duplicates, because Kafka reports the error
 /// once (`ControllerApis`).
-fn check_names(names: &[Name], at: usize) -> Option<Result<(), ApiError>> {
-    let name = names[at];
+fn validate_resource(names: &[ResourceKey], index: usize) -> Option<Result<(), ApiError>> {
+    let name = names[index];
     if !KNOWN_TYPES.contains(&name.0) {
         let text = format!("Unknown resource type {}.", name.0);
         return Some(Err(ApiError::new(ErrorCode::UnsupportedVersion, text)));
     }
-    if names[..at].contains(&name) {
+    if names[..index].contains(&name) {
         return None;
     }
-    let is_duplicate = names[at + 1..].contains(&name);
+    let is_duplicate = names[index + 1..].contains(&name);
     Some(if is_duplicate { Err(ApiError::new(ErrorCode::InvalidRequest, "Duplicate resource.")) } else { Ok(()) })
 }
 

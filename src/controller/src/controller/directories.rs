@@ -8,7 +8,7 @@ use super::isr_updates::BrokerChange;
 use super::result::{ApiError, ControllerResult};
 use crate::image::PartitionState;
 use crate::record::{BrokerRegistrationChange, MetadataRecord};
-use ottla_wire::messages::assign_replicas_to_dirs_response as answer;
+use ottla_wire::messages::assign_replicas_to_dirs_response as response;
 use ottla_wire::messages::{AssignReplicasToDirsRequest, AssignReplicasToDirsResponse};
 use ottla_wire::{ErrorCode, Uuid};
 
@@ -19,7 +19,7 @@ const MIGRATING: Uuid = Uuid::from_u128(2);
 
 impl Controller {
     /// Whether a replica can be the leader: its broker is active and its directory is online (`LeaderAcceptor`).
-    pub(super) fn may_lead(&self, partition: &PartitionState, id: i32) -> bool {
+    pub(super) fn is_acceptable_leader(&self, partition: &PartitionState, id: i32) -> bool {
         self.image.is_active(id) && self.has_online_dir(partition, id)
     }
 
@@ -38,20 +38,22 @@ impl Controller {
     /// Handles the failed directories that a broker reports, ignoring those already offline.
     pub(super) fn handle_directories_offline(&self, id: i32, offline: &[Uuid], records: &mut Vec<MetadataRecord>) {
         let Some(broker) = self.image.broker(id) else { return };
-        let lost: Vec<Uuid> = broker.log_dirs.iter().copied().filter(|dir| offline.contains(dir)).collect();
-        if lost.is_empty() {
+        let failed_dirs: Vec<Uuid> = broker.log_dirs.iter().copied().filter(|dir| offline.contains(dir)).collect();
+        if failed_dirs.is_empty() {
             return;
         }
-        let moved = BrokerChange { remove: Some(id), ..BrokerChange::default() };
-        let concerns = |p: &PartitionState| p.directory(id).is_some_and(|dir| lost.contains(&dir));
-        self.leader_and_isr_updates(records, moved, |p| concerns(p) && (p.isr.contains(&id) || p.leader == id));
-        let left = broker.log_dirs.iter().copied().filter(|dir| !lost.contains(dir)).collect();
+        let broker_change = BrokerChange { remove: Some(id), ..BrokerChange::default() };
+        let is_affected = |p: &PartitionState| p.directory(id).is_some_and(|dir| failed_dirs.contains(&dir));
+        self.leader_and_isr_updates(records, broker_change, |p| {
+            is_affected(p) && (p.isr.contains(&id) || p.leader == id)
+        });
+        let online_dirs = broker.log_dirs.iter().copied().filter(|dir| !failed_dirs.contains(dir)).collect();
         records.push(MetadataRecord::BrokerRegistrationChange(BrokerRegistrationChange {
             broker_id: id,
             broker_epoch: broker.epoch,
             fenced: 0,
             in_controlled_shutdown: 0,
-            log_dirs: left,
+            log_dirs: online_dirs,
             cordoned_log_dirs: None,
         }));
     }
@@ -73,14 +75,14 @@ impl Controller {
             for topic in &directory.topics {
                 let assign = |partition: i32| {
                     let outcome = self.assign(broker, directory.id, (topic.topic_id, partition), &mut records);
-                    answer::PartitionData::default()
+                    response::PartitionData::default()
                         .with_partition_index(partition)
                         .with_error_code(outcome.err().map_or(0, |code| code.code()))
                 };
                 let partitions = topic.partitions.iter().map(|p| p.partition_index).map(assign).collect();
-                topics.push(answer::TopicData::default().with_topic_id(topic.topic_id).with_partitions(partitions));
+                topics.push(response::TopicData::default().with_topic_id(topic.topic_id).with_partitions(partitions));
             }
-            directories.push(answer::DirectoryData::default().with_id(directory.id).with_topics(topics));
+            directories.push(response::DirectoryData::default().with_id(directory.id).with_topics(topics));
         }
         Ok(ControllerResult::new(records, AssignReplicasToDirsResponse::default().with_directories(directories)))
     }
@@ -94,17 +96,18 @@ impl Controller {
     ) -> Result<(), ErrorCode> {
         let topic = self.image.topic_by_id(topic_id).ok_or(ErrorCode::UnknownTopicId)?;
         let partition = topic.partitions.get(&index).ok_or(ErrorCode::UnknownTopicOrPartition)?;
-        let at = partition.replicas.iter().position(|id| *id == broker).ok_or(ErrorCode::NotLeaderOrFollower)?;
+        let replica_index =
+            partition.replicas.iter().position(|id| *id == broker).ok_or(ErrorCode::NotLeaderOrFollower)?;
         let mut directories = partition.directories.clone();
         directories.resize(partition.replicas.len(), UNASSIGNED);
-        directories[at] = directory;
-        let online = self.image.broker(broker).is_some_and(|known| known.log_dirs.contains(&directory));
-        let stays = |id: &i32| online || *id != broker;
+        directories[replica_index] = directory;
+        let online = self.image.broker(broker).is_some_and(|registration| registration.log_dirs.contains(&directory));
+        let is_retained = |id: &i32| online || *id != broker;
         let change = self
             .change(topic, index, partition)
             .directories(directories)
-            .target_isr(partition.isr.iter().copied().filter(stays).collect())
-            .build(|id| stays(&id) && self.may_lead(partition, id));
+            .target_isr(partition.isr.iter().copied().filter(is_retained).collect())
+            .build(|id| is_retained(&id) && self.is_acceptable_leader(partition, id));
         records.extend(change.map(MetadataRecord::PartitionChange));
         Ok(())
     }

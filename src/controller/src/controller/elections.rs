@@ -68,14 +68,14 @@ impl Controller {
         let partition = topic.partitions.get(&partition_id);
         let partition =
             partition.ok_or_else(|| missing(format!("No such partition as {}-{partition_id}", topic.name)))?;
-        let needless = match election {
+        let not_needed = match election {
             Election::Preferred => partition.has_preferred_leader(),
             Election::Online | Election::Unclean => partition.has_leader(),
         };
-        if needless {
+        if not_needed {
             return Err(ErrorCode::ElectionNotNeeded.into());
         }
-        let change = self.elected(topic, partition_id, partition, election);
+        let change = self.election_record(topic, partition_id, partition, election);
         let failure = match election {
             Election::Preferred => ErrorCode::PreferredLeaderNotAvailable,
             Election::Online | Election::Unclean => ErrorCode::EligibleLeadersNotAvailable,
@@ -84,7 +84,7 @@ impl Controller {
         Ok(())
     }
 
-    fn elected(
+    fn election_record(
         &self,
         topic: &TopicImage,
         partition_id: i32,
@@ -92,7 +92,7 @@ impl Controller {
         election: Election,
     ) -> Option<MetadataRecord> {
         let builder = self.change(topic, partition_id, partition).election(election);
-        builder.build(|id| self.may_lead(partition, id)).map(MetadataRecord::PartitionChange)
+        builder.build(|id| self.is_acceptable_leader(partition, id)).map(MetadataRecord::PartitionChange)
     }
 
     /// Gives leadership back to preferred replicas (`maybeBalancePartitionLeaders`), at most 1000 at a time; the response
@@ -102,12 +102,12 @@ impl Controller {
         for topic in self.image.topics() {
             for (id, partition) in &topic.partitions {
                 if records.len() < MAX_ELECTIONS && !partition.has_preferred_leader() {
-                    records.extend(self.elected(topic, *id, partition, Election::Preferred));
+                    records.extend(self.election_record(topic, *id, partition, Election::Preferred));
                 }
             }
         }
-        let more = records.len() >= MAX_ELECTIONS;
-        ControllerResult::new(records, more)
+        let has_more = records.len() >= MAX_ELECTIONS;
+        ControllerResult::new(records, has_more)
     }
 
     /// Runs unclean elections for leaderless partitions whose topic allows it (`maybeElectUncleanLeaders`).
@@ -116,12 +116,12 @@ impl Controller {
         for topic in self.image.topics().filter(|topic| self.unclean_election_enabled(&topic.name)) {
             for (id, partition) in &topic.partitions {
                 if records.len() < MAX_ELECTIONS && !partition.has_leader() {
-                    records.extend(self.elected(topic, *id, partition, Election::Unclean));
+                    records.extend(self.election_record(topic, *id, partition, Election::Unclean));
                 }
             }
         }
-        let more = records.len() >= MAX_ELECTIONS;
-        ControllerResult::new(records, more)
+        let has_more = records.len() >= MAX_ELECTIONS;
+        ControllerResult::new(records, has_more)
     }
 }
 

@@ -44,7 +44,7 @@ impl Cluster {
                 name: "eligible.leader.replicas.version".into(),
                 feature_level: 1,
             }),
-            setting(4, "", min_isr),
+            min_isr_record(4, "", min_isr),
         ]);
         (1..=3).for_each(|id| cluster.start(id, -1));
         cluster.apply(vec![
@@ -120,7 +120,7 @@ impl Cluster {
         panic!("broker {id} is not let go");
     }
 
-    fn in_sync(&mut self, isr: &str) {
+    fn alter_isr(&mut self, isr: &str) {
         let partition = self.controller.image().partition("t", 0).unwrap().clone();
         let state = |id: &str| {
             let id: i32 = id.parse().unwrap();
@@ -149,7 +149,7 @@ impl Cluster {
         result.response.replica_election_results[0].partition_result[0].error_code
     }
 
-    fn set(&mut self, key: &str, value: &str) {
+    fn set_config(&mut self, key: &str, value: &str) {
         let config = AlterableConfig::default().with_name(str_bytes(key)).with_value(Some(str_bytes(value)));
         let resource = AlterConfigsResource::default().with_resource_type(2).with_resource_name(str_bytes("t"));
         let request =
@@ -179,7 +179,7 @@ impl Cluster {
             // A crash leaves no clean shutdown marker. After a clean stop, the marker holds the last broker epoch.
             "restart-after-kill" => self.start(id(), -1),
             "restart-after-stop" => self.start(id(), self.epoch(id())),
-            "in-sync" => self.in_sync(rest),
+            "in-sync" => self.alter_isr(rest),
             "preferred" | "unclean" => {
                 let code = self.elect(i8::from(verb == "unclean"));
                 if code != 0 {
@@ -188,7 +188,7 @@ impl Cluster {
             }
             "set" => {
                 let (key, value) = rest.split_once('=').unwrap();
-                self.set(key, value);
+                self.set_config(key, value);
             }
             "balance" => {
                 let result = self.controller.balance_leaders();
@@ -204,7 +204,7 @@ impl Cluster {
     }
 }
 
-fn setting(resource_type: i8, resource_name: &str, min_isr: &str) -> MetadataRecord {
+fn min_isr_record(resource_type: i8, resource_name: &str, min_isr: &str) -> MetadataRecord {
     MetadataRecord::Config(record::Config {
         resource_type,
         resource_name: resource_name.into(),
@@ -360,7 +360,7 @@ fn directory_failure_takes_replicas_offline() {
     assert_eq!(assign(&mut cluster, 3, 1003).0, 6, "it has no replica of it");
     let directories = |cluster: &Cluster| cluster.controller.image().partition("t", 0).unwrap().directories.clone();
     assert_eq!(directories(&cluster), [Uuid::from_u128(1001), Uuid::from_u128(1002)]);
-    let lose = |cluster: &mut Cluster, directory: u128| {
+    let fail_directory = |cluster: &mut Cluster, directory: u128| {
         let request = BrokerHeartbeatRequest::default()
             .with_broker_id(BrokerId(1))
             .with_broker_epoch(cluster.epoch(1))
@@ -371,8 +371,8 @@ fn directory_failure_takes_replicas_offline() {
         cluster.apply(records);
         (count, cluster.describe())
     };
-    assert_eq!(lose(&mut cluster, 77), (0, "1 1,2||".to_owned()), "none of its own");
-    assert_eq!(lose(&mut cluster, 1001), (2, "2 2||".to_owned()));
+    assert_eq!(fail_directory(&mut cluster, 77), (0, "1 1,2||".to_owned()), "none of its own");
+    assert_eq!(fail_directory(&mut cluster, 1001), (2, "2 2||".to_owned()));
     // A replica in an offline directory cannot be elected.
     assert_eq!(cluster.step("preferred"), "error 80");
 }

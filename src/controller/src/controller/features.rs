@@ -26,10 +26,10 @@ pub(crate) const FEATURES: &[(&str, i16, i16, i16)] = &[
 const METADATA_VERSION: &str = "metadata.version";
 const ELR_VERSION: &str = "eligible.leader.replicas.version";
 /// `MetadataVersion.IBP_4_0_IV1`, the first version that supports eligible leader replicas.
-const ELR_NEEDS: i16 = 23;
+const ELR_MIN_METADATA_VERSION: i16 = 23;
 /// The `metadata.version` levels that changed the record format (`MetadataVersion.didMetadataChange`). Downgrading past one
 /// might lose metadata.
-const NEW_RECORDS: &[i16] = &[7, 8, 11, 13, 14, 15, 17, 23, 30];
+const METADATA_CHANGE_LEVELS: &[i16] = &[7, 8, 11, 13, 14, 15, 17, 23, 30];
 
 /// `FeatureUpdate.UpgradeType`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -117,9 +117,12 @@ impl Controller {
         }
         if name == METADATA_VERSION {
             check_metadata_version(level, current, upgrade)?;
-        } else if name == ELR_VERSION && level >= 1 && proposed.get(METADATA_VERSION).is_none_or(|l| *l < ELR_NEEDS) {
+        } else if name == ELR_VERSION
+            && level >= 1
+            && proposed.get(METADATA_VERSION).is_none_or(|l| *l < ELR_MIN_METADATA_VERSION)
+        {
             return invalid(&format!(
-                "{name} could not be set to {level} because it depends on {METADATA_VERSION} level {ELR_NEEDS}"
+                "{name} could not be set to {level} because it depends on {METADATA_VERSION} level {ELR_MIN_METADATA_VERSION}"
             ));
         }
         let mut records = Vec::new();
@@ -134,26 +137,30 @@ impl Controller {
     /// The reason why a node does not support a level, if any (`reasonNotSupported`). Checks this controller, then the brokers,
     /// then the other controllers.
     fn reason_not_supported(&self, name: &str, level: i16) -> Option<String> {
-        let check = |what: String, range: Option<(i16, i16)>| match range.unwrap_or((0, 0)) {
+        let check = |node: String, range: Option<(i16, i16)>| match range.unwrap_or((0, 0)) {
             (min, max) if (min..=max).contains(&level) => None,
-            (_, 0) => Some(format!("{what} does not support this feature.")),
-            (min, max) => Some(format!("{what} only supports versions {min}-{max}")),
+            (_, 0) => Some(format!("{node} does not support this feature.")),
+            (min, max) => Some(format!("{node} only supports versions {min}-{max}")),
         };
-        let own = FEATURES.iter().find(|feature| feature.0 == name).map(|(_, min, max, _)| (*min, *max));
-        let of = |features: &[FeatureRange]| {
+        let local_range = FEATURES.iter().find(|feature| feature.0 == name).map(|(_, min, max, _)| (*min, *max));
+        let supported_range = |features: &[FeatureRange]| {
             let range = features.iter().find(|range| range.name == name);
             range.map(|range| (range.min_supported_version, range.max_supported_version))
         };
-        let me = self.settings.node_id;
-        let local = check(format!("Local controller {me}"), own);
-        let brokers = || self.image.brokers().values().find_map(|b| check(format!("Broker {}", b.id), of(&b.features)));
+        let local_id = self.settings.node_id;
+        let local = check(format!("Local controller {local_id}"), local_range);
+        let brokers = || {
+            self.image.brokers().values().find_map(|b| check(format!("Broker {}", b.id), supported_range(&b.features)))
+        };
         let registered = self.image.controllers();
         let others = || {
-            let mut others = registered.values().filter(|controller| controller.id != me);
-            others.find_map(|controller| check(format!("Controller {}", controller.id), of(&controller.features)))
+            let mut others = registered.values().filter(|controller| controller.id != local_id);
+            others.find_map(|controller| {
+                check(format!("Controller {}", controller.id), supported_range(&controller.features))
+            })
         };
         let missing = || {
-            let id = self.settings.voter_ids.iter().find(|id| **id != me && !registered.contains_key(id))?;
+            let id = self.settings.voter_ids.iter().find(|id| **id != local_id && !registered.contains_key(id))?;
             Some(format!("controller {id} has not registered, and may not support this feature"))
         };
         local.or_else(brokers).or_else(others).or_else(missing)
@@ -169,8 +176,8 @@ impl Controller {
         let cluster = crate::image::ConfigResource::DefaultBroker;
         let mut records = Vec::new();
         if self.image.config(&cluster, key).is_none() {
-            let own = self.settings.properties.get(key).cloned().unwrap_or_else(|| "1".to_owned());
-            records.push(record(String::new(), Some(own)));
+            let static_value = self.settings.properties.get(key).cloned().unwrap_or_else(|| "1".to_owned());
+            records.push(record(String::new(), Some(static_value)));
         }
         let brokers = self.image.configured_resources().filter(|resource| {
             matches!(resource, crate::image::ConfigResource::Broker(_)) && self.image.config(resource, key).is_some()
@@ -182,8 +189,8 @@ impl Controller {
 
 /// `updateMetadataVersion`.
 fn check_metadata_version(level: i16, current: i16, upgrade: UpgradeType) -> Result<(), String> {
-    let loses = NEW_RECORDS.iter().any(|newer| level < *newer && *newer <= current);
-    if !loses {
+    let may_lose_metadata = METADATA_CHANGE_LEVELS.iter().any(|newer| level < *newer && *newer <= current);
+    if !may_lose_metadata {
         return Ok(());
     }
     let reason = match upgrade {
@@ -194,6 +201,6 @@ fn check_metadata_version(level: i16, current: i16, upgrade: UpgradeType) -> Res
 }
 
 /// Builds an UpdateFeatures error response.
-pub(crate) fn update_refused(error: &ApiError) -> UpdateFeaturesResponse {
+pub(crate) fn update_features_error_response(error: &ApiError) -> UpdateFeaturesResponse {
     UpdateFeaturesResponse::default().with_error_code(error.code.code()).with_error_message(error.text())
 }

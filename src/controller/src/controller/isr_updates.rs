@@ -26,8 +26,9 @@ impl Controller {
         &'a self,
         predicate: impl Fn(&PartitionState) -> bool + 'a,
     ) -> impl Iterator<Item = (&'a TopicImage, i32, &'a PartitionState)> {
-        let all = self.image.topics().flat_map(|topic| topic.partitions.iter().map(move |(id, p)| (topic, *id, p)));
-        all.filter(move |(_, _, partition)| predicate(partition))
+        let all_partitions =
+            self.image.topics().flat_map(|topic| topic.partitions.iter().map(move |(id, p)| (topic, *id, p)));
+        all_partitions.filter(move |(_, _, partition)| predicate(partition))
     }
 
     /// Creates a change builder with the topic's min ISR and the cluster's ELR setting.
@@ -46,22 +47,22 @@ impl Controller {
     pub(super) fn leader_and_isr_updates(
         &self,
         records: &mut Vec<MetadataRecord>,
-        moved: BrokerChange,
+        transition: BrokerChange,
         predicate: impl Fn(&PartitionState) -> bool,
     ) {
         let acceptable = |partition: &PartitionState, id: i32| {
-            let gone = moved.remove == Some(id) || moved.unclean_shutdown == Some(id);
-            let serves = moved.add == Some(id) || self.image.is_active(id);
-            !gone && serves && self.has_online_dir(partition, id)
+            let is_excluded = transition.remove == Some(id) || transition.unclean_shutdown == Some(id);
+            let is_available = transition.add == Some(id) || self.image.is_active(id);
+            !is_excluded && is_available && self.has_online_dir(partition, id)
         };
         for (topic, partition_id, partition) in self.partitions_where(predicate) {
-            let stays = |id: &i32| moved.remove != Some(*id) && moved.unclean_shutdown != Some(*id);
-            let isr = partition.isr.iter().copied().filter(stays).collect();
+            let is_retained = |id: &i32| transition.remove != Some(*id) && transition.unclean_shutdown != Some(*id);
+            let isr = partition.isr.iter().copied().filter(is_retained).collect();
             let unclean = self.unclean_election_enabled(&topic.name);
             let change = self
                 .change(topic, partition_id, partition)
                 .election(if unclean { Election::Unclean } else { Election::Online })
-                .unclean_shutdown(moved.unclean_shutdown)
+                .unclean_shutdown(transition.unclean_shutdown)
                 .target_isr(isr)
                 .build(|id| acceptable(partition, id));
             records.extend(change.map(MetadataRecord::PartitionChange));
@@ -81,25 +82,25 @@ impl Controller {
 
     /// `handleBrokerFenced`.
     pub(super) fn fence_broker(&self, id: i32, records: &mut Vec<MetadataRecord>) {
-        let moved = BrokerChange { remove: Some(id), ..BrokerChange::default() };
-        self.leader_and_isr_updates(records, moved, |partition| partition.isr.contains(&id));
+        let transition = BrokerChange { remove: Some(id), ..BrokerChange::default() };
+        self.leader_and_isr_updates(records, transition, |partition| partition.isr.contains(&id));
         records.push(self.registration_change(id, 1, 0));
     }
 
     /// Unfences a broker and retries elections for leaderless partitions (`handleBrokerUnfenced`).
     pub(super) fn unfence_broker(&self, id: i32, records: &mut Vec<MetadataRecord>) {
         records.push(self.registration_change(id, -1, 0));
-        let moved = BrokerChange { add: Some(id), ..BrokerChange::default() };
-        self.leader_and_isr_updates(records, moved, |partition| !partition.has_leader());
+        let transition = BrokerChange { add: Some(id), ..BrokerChange::default() };
+        self.leader_and_isr_updates(records, transition, |partition| !partition.has_leader());
     }
 
     /// `handleBrokerInControlledShutdown`.
-    pub(super) fn shut_broker_down(&self, id: i32, records: &mut Vec<MetadataRecord>) {
+    pub(super) fn handle_controlled_shutdown(&self, id: i32, records: &mut Vec<MetadataRecord>) {
         if self.image.broker(id).is_some_and(|broker| !broker.in_controlled_shutdown) {
             records.push(self.registration_change(id, 0, 1));
         }
-        let moved = BrokerChange { remove: Some(id), ..BrokerChange::default() };
-        self.leader_and_isr_updates(records, moved, |partition| partition.isr.contains(&id));
+        let transition = BrokerChange { remove: Some(id), ..BrokerChange::default() };
+        self.leader_and_isr_updates(records, transition, |partition| partition.isr.contains(&id));
     }
 
     /// Cleans up after a broker's previous incarnation when it registers again (`handleBrokerShutdown`).
@@ -108,18 +109,18 @@ impl Controller {
             return;
         }
         if clean || !self.image.elr_enabled() {
-            let moved = BrokerChange { remove: Some(id), ..BrokerChange::default() };
-            self.leader_and_isr_updates(records, moved, |partition| partition.isr.contains(&id));
+            let transition = BrokerChange { remove: Some(id), ..BrokerChange::default() };
+            self.leader_and_isr_updates(records, transition, |partition| partition.isr.contains(&id));
         } else {
-            let moved = BrokerChange { unclean_shutdown: Some(id), ..BrokerChange::default() };
-            self.leader_and_isr_updates(records, moved, |p| p.isr.contains(&id) || p.elr.contains(&id));
+            let transition = BrokerChange { unclean_shutdown: Some(id), ..BrokerChange::default() };
+            self.leader_and_isr_updates(records, transition, |p| p.isr.contains(&id) || p.elr.contains(&id));
         }
     }
 
     /// `handleBrokerUnregistered`.
     pub(super) fn unregister(&self, id: i32, broker_epoch: i64, records: &mut Vec<MetadataRecord>) {
-        let moved = BrokerChange { remove: Some(id), ..BrokerChange::default() };
-        self.leader_and_isr_updates(records, moved, |p| p.isr.contains(&id) || p.elr.contains(&id));
+        let transition = BrokerChange { remove: Some(id), ..BrokerChange::default() };
+        self.leader_and_isr_updates(records, transition, |p| p.isr.contains(&id) || p.elr.contains(&id));
         records.push(MetadataRecord::UnregisterBroker(UnregisterBroker { broker_id: id, broker_epoch }));
     }
 

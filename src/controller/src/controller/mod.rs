@@ -32,7 +32,7 @@ mod failure_tests;
 mod tests;
 
 pub use active::{Controller, DecisionSettings};
-pub(crate) use features::{FEATURES, update_refused};
+pub(crate) use features::{FEATURES, update_features_error_response};
 pub use heartbeat::{BrokerControlState, BrokerHeartbeat, BrokerHeartbeats};
 pub use mutation_quota::Allowance;
 pub(crate) use mutation_quota::MutationQuotas;

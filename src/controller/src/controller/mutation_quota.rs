@@ -18,7 +18,7 @@ const USER: &str = "ANONYMOUS";
 #[derive(Clone, Copy, Debug)]
 struct Bucket {
     tokens: f64,
-    at: Time,
+    updated_at: Time,
 }
 
 /// The token buckets of clients that have a quota.
@@ -47,9 +47,9 @@ impl MutationQuotas {
         let quota = if image.quotas().is_empty() { None } else { image.client_quota(KEY, USER, client) };
         let balance = quota.map(|(share, rate)| {
             let max = rate * self.window_seconds;
-            let bucket = self.buckets.entry(share).or_insert(Bucket { tokens: max, at: now });
-            let earned = rate * now.since(bucket.at) as f64 / 1_000_000.0;
-            *bucket = Bucket { tokens: (bucket.tokens + earned).min(max), at: now };
+            let bucket = self.buckets.entry(share).or_insert(Bucket { tokens: max, updated_at: now });
+            let refill = rate * now.since(bucket.updated_at) as f64 / 1_000_000.0;
+            *bucket = Bucket { tokens: (bucket.tokens + refill).min(max), updated_at: now };
             TokenBalance { tokens: &mut bucket.tokens, rate, is_strict }
         });
         Allowance { balance, throttle_ms: 0 }
@@ -77,15 +77,15 @@ impl Allowance<'_> {
     /// `THROTTLING_QUOTA_EXCEEDED` if the quota is strict and the balance is negative.
     pub(super) fn take(&mut self, partitions: usize) -> Result<(), ApiError> {
         let Some(balance) = &mut self.balance else { return Ok(()) };
-        let is_refused = balance.is_strict && *balance.tokens < 0.0;
-        if !is_refused {
+        let is_rejected = balance.is_strict && *balance.tokens < 0.0;
+        if !is_rejected {
             *balance.tokens -= partitions as f64;
         }
-        if is_refused || (!balance.is_strict && *balance.tokens < 0.0) {
+        if is_rejected || (!balance.is_strict && *balance.tokens < 0.0) {
             // The cast saturates at `i32::MAX`, which is longer than any client waits.
             self.throttle_ms = (-*balance.tokens / balance.rate * 1000.0 + 0.5) as i32;
         }
-        if is_refused { Err(ErrorCode::ThrottlingQuotaExceeded.into()) } else { Ok(()) }
+        if is_rejected { Err(ErrorCode::ThrottlingQuotaExceeded.into()) } else { Ok(()) }
     }
 
     /// Sets the response's throttle time.
@@ -127,9 +127,9 @@ mod tests {
         ];
         for (second, is_strict, partitions, expected, throttle_ms) in table {
             let mut allowance = quotas.allowance(&image, "app", is_strict, Time::from_millis(second * 1000));
-            let taken = allowance.take(partitions);
+            let outcome = allowance.take(partitions);
             assert_eq!(
-                (taken.map_err(|_| ()), allowance.throttle_ms),
+                (outcome.map_err(|_| ()), allowance.throttle_ms),
                 (expected, throttle_ms),
                 "{second}: {partitions}"
             );

@@ -1,7 +1,8 @@
 //! How a partition's ISR, ELR and leader change (`PartitionChangeBuilder`, KIP-966).
 //!
-//! Unless the election is unclean, the leader comes from the ISR, or from the ELR if the ISR is empty. The ISR and ELR are
-//! disjoint, and the ELR is empty when the ISR has at least min ISR members.
+//! The leader comes from the ISR, or from the ELR if the ISR is empty. If both are empty, the last known leader is elected, which
+//! counts as unclean. `Election::Unclean` also allows any other replica.
+//! The ISR and ELR are disjoint. The ELR is cleared when the target ISR has at least min ISR members.
 
 use crate::image::PartitionState;
 use crate::record::{NO_LEADER, NO_LEADER_CHANGE, PartitionChange};
@@ -13,7 +14,7 @@ use uuid::Uuid;
 pub enum Election {
     /// Elects the preferred replica if it is in sync, and otherwise behaves like `Online`.
     Preferred,
-    /// Elects any in-sync replica, preferring the current leader.
+    /// Keeps the current leader if possible. Otherwise it tries the ISR, the ELR and the last known leader, in that order.
     Online,
     /// Falls back to any live replica if none is in sync. Records may be lost.
     Unclean,
@@ -38,7 +39,7 @@ pub struct PartitionChangeBuilder<'a> {
     directories: Option<Vec<Uuid>>,
 }
 
-struct Elected {
+struct ElectionResult {
     leader: i32,
     unclean: bool,
 }
@@ -118,12 +119,12 @@ impl<'a> PartitionChangeBuilder<'a> {
             // Bump the leader epoch to fence the removed replica.
             record.leader = self.partition.leader;
         }
-        self.put_elr(&mut record);
+        self.update_record_elr(&mut record);
         if record.isr.is_none() && (!self.isr.is_empty() || self.elr_enabled) && self.isr != self.partition.isr {
             record.isr = Some(self.isr.clone());
         }
-        self.put_last_known_leader(&mut record);
-        self.put_assignment(&mut record);
+        self.update_last_known_leader(&mut record);
+        self.set_assignment_changes(&mut record);
         if self.recovery_state != self.partition.leader_recovery_state {
             record.leader_recovery_state = self.recovery_state;
         }
@@ -135,12 +136,13 @@ impl<'a> PartitionChangeBuilder<'a> {
         if self.adding.is_empty() && self.removing.is_empty() {
             return;
         }
-        let keep = |ids: &[i32]| -> Vec<i32> { ids.iter().copied().filter(|id| !self.removing.contains(id)).collect() };
-        let (replicas, isr) = (keep(&self.replicas), keep(&self.isr));
+        let without_removing =
+            |ids: &[i32]| -> Vec<i32> { ids.iter().copied().filter(|id| !self.removing.contains(id)).collect() };
+        let (replicas, isr) = (without_removing(&self.replicas), without_removing(&self.isr));
         let complete = !isr.is_empty() && self.adding.iter().all(|id| isr.contains(id));
         // The remaining ISR must be a subset of the remaining replicas.
-        let merged = !replicas.is_empty() && isr.iter().all(|id| replicas.contains(id));
-        if complete && merged {
+        let is_valid_isr = !replicas.is_empty() && isr.iter().all(|id| replicas.contains(id));
+        if complete && is_valid_isr {
             self.isr = isr;
             self.replicas = replicas;
             self.adding.clear();
@@ -152,8 +154,8 @@ impl<'a> PartitionChangeBuilder<'a> {
         if !self.elr_enabled {
             return;
         }
-        let enough = self.isr.len() as i64 >= i64::from(self.min_isr);
-        if enough && !mutation::is(Mutation::ElrIgnoresMinIsr) {
+        let has_min_isr = self.isr.len() as i64 >= i64::from(self.min_isr);
+        if has_min_isr && !mutation::is(Mutation::ElrIgnoresMinIsr) {
             self.elr.clear();
             return;
         }
@@ -169,8 +171,8 @@ impl<'a> PartitionChangeBuilder<'a> {
         (self.isr.contains(&id) || (self.isr.is_empty() && self.elr.contains(&id))) && acceptable(id)
     }
 
-    fn elect(&self, acceptable: &impl Fn(i32) -> bool) -> Elected {
-        let clean = |leader| Elected { leader, unclean: false };
+    fn elect(&self, acceptable: &impl Fn(i32) -> bool) -> ElectionResult {
+        let clean = |leader| ElectionResult { leader, unclean: false };
         let valid = |id: &i32| self.is_valid_leader(*id, acceptable);
         let current = self.partition.leader;
         if self.election == Election::Preferred && self.replicas.first().is_some_and(valid) {
@@ -183,12 +185,12 @@ impl<'a> PartitionChangeBuilder<'a> {
             return clean(id);
         }
         if let Some(leader) = self.last_known_leader(acceptable) {
-            return Elected { leader, unclean: true };
+            return ElectionResult { leader, unclean: true };
         }
         let unclean = || self.replicas.iter().copied().find(|id| acceptable(*id));
         let unclean_allowed = self.election == Election::Unclean || mutation::is(Mutation::UncleanWithoutPermission);
         match if unclean_allowed { unclean() } else { None } {
-            Some(leader) => Elected { leader, unclean: true },
+            Some(leader) => ElectionResult { leader, unclean: true },
             None => clean(NO_LEADER),
         }
     }
@@ -219,7 +221,7 @@ impl<'a> PartitionChangeBuilder<'a> {
         }
     }
 
-    fn put_elr(&mut self, record: &mut PartitionChange) {
+    fn update_record_elr(&mut self, record: &mut PartitionChange) {
         // Only an unclean election has set the ISR so far.
         if record.isr.is_some() || !self.elr_enabled {
             self.elr.clear();
@@ -229,20 +231,21 @@ impl<'a> PartitionChangeBuilder<'a> {
         }
     }
 
-    fn put_last_known_leader(&self, record: &mut PartitionChange) {
+    fn update_last_known_leader(&self, record: &mut PartitionChange) {
         if !self.elr_enabled {
             return;
         }
-        let (known, leader) = (&self.partition.last_known_elr, self.partition.leader);
+        let (last_known, leader) = (&self.partition.last_known_elr, self.partition.leader);
         let emptied = record.isr.as_ref().is_some_and(Vec::is_empty);
-        if emptied && known[..] != [leader] {
+        if emptied && last_known[..] != [leader] {
             record.last_known_elr = Some(vec![leader]);
-        } else if (record.leader >= 0 || (leader != NO_LEADER && record.leader != NO_LEADER)) && !known.is_empty() {
+        } else if (record.leader >= 0 || (leader != NO_LEADER && record.leader != NO_LEADER)) && !last_known.is_empty()
+        {
             record.last_known_elr = Some(Vec::new());
         }
     }
 
-    fn put_assignment(&self, record: &mut PartitionChange) {
+    fn set_assignment_changes(&self, record: &mut PartitionChange) {
         if self.replicas != self.partition.replicas {
             record.replicas = Some(self.replicas.clone());
         }
@@ -252,16 +255,16 @@ impl<'a> PartitionChangeBuilder<'a> {
         if self.removing != self.partition.removing {
             record.removing_replicas = Some(self.removing.clone());
         }
-        let of = |ids: &[i32], directories: &[Uuid], id: i32| {
+        let find_directory = |ids: &[i32], directories: &[Uuid], id: i32| {
             ids.iter().position(|other| *other == id).and_then(|at| directories.get(at)).copied()
         };
-        let old = |id: &i32| of(&self.partition.replicas, &self.partition.directories, *id);
+        let current_directory = |id: &i32| find_directory(&self.partition.replicas, &self.partition.directories, *id);
         let directories = match &self.directories {
             Some(directories) => directories.clone(),
-            None => self.replicas.iter().map(|id| old(id).unwrap_or_default()).collect(),
+            None => self.replicas.iter().map(|id| current_directory(id).unwrap_or_default()).collect(),
         };
-        let concerned = self.directories.is_some() || self.replicas != self.partition.replicas;
-        if concerned && directories != self.partition.directories {
+        let may_change = self.directories.is_some() || self.replicas != self.partition.replicas;
+        if may_change && directories != self.partition.directories {
             record.directories = Some(directories);
         }
     }

@@ -150,8 +150,8 @@ impl<'a> RackList<'a> {
         }
     }
 
-    fn rack(&mut self, at: usize) -> &mut Rack {
-        &mut self.racks[self.order[at]].1
+    fn rack(&mut self, rack_index: usize) -> &mut Rack {
+        &mut self.racks[self.order[rack_index]].1
     }
 
     fn place(&mut self, replicas: usize) -> Vec<i32> {
@@ -170,14 +170,14 @@ impl<'a> RackList<'a> {
         };
         let mut placed = vec![leader];
         let mut skip = Some(first);
-        let mut at = self.offset;
+        let mut rack_index = self.offset;
         while placed.len() < replicas {
-            if skip == Some(at) {
+            if skip == Some(rack_index) {
                 skip = None;
             } else {
-                placed.extend(self.rack(at).next(epoch));
+                placed.extend(self.rack(rack_index).next(epoch));
             }
-            at = (at + 1) % racks;
+            rack_index = (rack_index + 1) % racks;
         }
         self.epoch += 1;
         self.offset += 1;
@@ -223,7 +223,7 @@ mod tests {
         }
     }
 
-    fn java_bounded(first: i32, bound: u32, mut again: impl FnMut(()) -> i32) -> u32 {
+    fn java_bounded(first: i32, bound: u32, mut next_bits: impl FnMut(()) -> i32) -> u32 {
         let bound = bound as i32;
         if bound & (bound - 1) == 0 {
             return ((i64::from(bound) * i64::from(first)) >> 31) as u32;
@@ -234,7 +234,7 @@ mod tests {
             if bits.wrapping_sub(value).wrapping_add(bound - 1) >= 0 {
                 return value as u32;
             }
-            bits = again(());
+            bits = next_bits(());
         }
     }
 
@@ -267,7 +267,7 @@ mod tests {
         text.split(' ').map(broker).collect()
     }
 
-    fn show(placed: Result<Vec<Vec<i32>>, PlacementError>) -> String {
+    fn format_assignment(placed: Result<Vec<Vec<i32>>, PlacementError>) -> String {
         placed.unwrap().iter().map(|replicas| format!("{replicas:?}").replace(' ', "")).collect()
     }
 
@@ -288,7 +288,7 @@ mod tests {
         ];
         for (seed, ids, partitions, replicas, expected) in cases {
             let placed = place(&mut JavaRandom::new(seed), &brokers(ids), partitions, replicas);
-            assert_eq!(show(placed), expected, "seed {seed}, brokers {ids}");
+            assert_eq!(format_assignment(placed), expected, "seed {seed}, brokers {ids}");
         }
     }
 
@@ -301,18 +301,18 @@ mod tests {
         ];
         for (ids, partitions, replicas, expected) in cases {
             let placed = place(&mut MockRandom(17), &brokers(ids), partitions, replicas);
-            assert_eq!(show(placed), expected, "brokers {ids}");
+            assert_eq!(format_assignment(placed), expected, "brokers {ids}");
         }
         let racks = "1/10 1/11 2/20f 2/21 3/30 3/31";
-        let placed = show(place(&mut MockRandom(17), &brokers(racks), 3, 4));
+        let placed = format_assignment(place(&mut MockRandom(17), &brokers(racks), 3, 4));
         assert_eq!(placed, "[11,21,31,10][21,30,10,20][31,11,21,30]");
     }
 
     #[test]
     fn impossible_placements_return_errors() {
-        let fails = |ids: &str, factor| place(&mut MockRandom(17), &brokers(ids), 1, factor).unwrap_err();
-        assert_eq!(fails("1 2", 3), PlacementError::TooFewBrokers { wanted: 3, registered: 2 });
-        assert_eq!(fails("1f 2f", 1), PlacementError::AllFenced);
-        assert_eq!(fails("1", 0), PlacementError::NotPositive(0));
+        let placement_error = |ids: &str, factor| place(&mut MockRandom(17), &brokers(ids), 1, factor).unwrap_err();
+        assert_eq!(placement_error("1 2", 3), PlacementError::TooFewBrokers { wanted: 3, registered: 2 });
+        assert_eq!(placement_error("1f 2f", 1), PlacementError::AllFenced);
+        assert_eq!(placement_error("1", 0), PlacementError::NotPositive(0));
     }
 }

@@ -5,7 +5,7 @@ use super::result::{ApiError, ControllerResult};
 use crate::image::{QuotaEntity, quota_entity_hash};
 use crate::record::{ClientQuota, MetadataRecord};
 use ottla_wire::messages::alter_client_quotas_request::{EntryData, OpData};
-use ottla_wire::messages::alter_client_quotas_response as answer;
+use ottla_wire::messages::alter_client_quotas_response as response;
 use ottla_wire::messages::{AlterClientQuotasRequest, AlterClientQuotasResponse};
 use ottla_wire::{
     ErrorCode, StrBytes,
@@ -37,7 +37,8 @@ impl Controller {
             let is_duplicate = |op: &OpData| entry.ops.iter().filter(|other| other.key == op.key).count() > 1;
             let outcome = match results.contains_key(&entity) || entry.ops.iter().any(is_duplicate) {
                 true => {
-                    let text = format!("Ignoring duplicate entity ClientQuotaEntity(entries={})", java_text(&entity));
+                    let text =
+                        format!("Ignoring duplicate entity ClientQuotaEntity(entries={})", format_entity(&entity));
                     Err(ApiError::new(ErrorCode::InvalidRequest, text))
                 }
                 false => self.alter_quota(&entity, entry).map(|changes| records.extend(changes)),
@@ -50,12 +51,12 @@ impl Controller {
         let mut results: Vec<_> = results.into_iter().collect();
         order_by_hash(&mut results, |(entity, _)| quota_entity_hash(entity), 16);
         let part = |(entity_type, name): (String, Option<String>)| {
-            let part = answer::EntityData::default().with_entity_type(str_bytes(&entity_type));
+            let part = response::EntityData::default().with_entity_type(str_bytes(&entity_type));
             part.with_entity_name(name.as_deref().map(str_bytes))
         };
         let entry = |(mut entity, outcome): (QuotaEntity, Result<(), ApiError>)| {
             order_by_hash(&mut entity, |(entity_type, _)| string_hash(entity_type), 4);
-            let entry = answer::EntryData::default().with_entity(entity.into_iter().map(part).collect());
+            let entry = response::EntryData::default().with_entity(entity.into_iter().map(part).collect());
             match outcome {
                 Ok(()) => entry.with_error_message(None),
                 Err(error) => entry.with_error_code(error.code.code()).with_error_message(error.text()),
@@ -68,14 +69,14 @@ impl Controller {
     fn alter_quota(&self, entity: &QuotaEntity, entry: &EntryData) -> Result<Vec<MetadataRecord>, ApiError> {
         check_entity(entity)?;
         let is_ip = entity.iter().any(|(entity_type, _)| entity_type == "ip");
-        let known = self.image.quotas().get(entity);
+        let existing = self.image.quotas().get(entity);
         let mut records = Vec::new();
         for op in &entry.ops {
             check_op(op, if is_ip { IP_KEYS } else { CLIENT_KEYS })?;
             let bits = op.value.to_bits();
-            let current = known.and_then(|quotas| quotas.get(op.key.as_str())).copied();
-            let changes = if op.remove { current.is_some() } else { current != Some(bits) };
-            if changes {
+            let current = existing.and_then(|quotas| quotas.get(op.key.as_str())).copied();
+            let is_changed = if op.remove { current.is_some() } else { current != Some(bits) };
+            if is_changed {
                 records.push(MetadataRecord::ClientQuota(ClientQuota {
                     entity: entity.clone(),
                     key: op.key.to_string(),
@@ -96,7 +97,7 @@ fn entity_of(entry: &EntryData) -> QuotaEntity {
 }
 
 /// Formats an entity like Java's `Map.toString`.
-fn java_text(entity: &QuotaEntity) -> String {
+fn format_entity(entity: &QuotaEntity) -> String {
     let parts = entity.iter().map(|(key, name)| format!("{key}={}", name.as_deref().unwrap_or("null")));
     format!("{{{}}}", parts.collect::<Vec<_>>().join(", "))
 }
@@ -118,7 +119,7 @@ fn check_entity(entity: &QuotaEntity) -> Result<(), ApiError> {
         }
         [_] => Ok(()),
         // The typo is in Kafka's message.
-        several if several.iter().any(|(entity_type, _)| entity_type == "ip") => {
+        components if components.iter().any(|(entity_type, _)| entity_type == "ip") => {
             invalid("Invalid quota entity combination, IP entity shouldnot be combined with User or ClientId")
         }
         _ => Ok(()),
@@ -136,13 +137,13 @@ fn check_op(op: &OpData, keys: &[(&str, bool)]) -> Result<(), ApiError> {
     if op.remove {
         return Ok(());
     }
-    let Some((_, whole)) = keys.iter().find(|(known, _)| *known == key) else {
+    let Some((_, is_integer)) = keys.iter().find(|(name, _)| *name == key) else {
         return invalid(format!("Invalid configuration key {key}"));
     };
     if op.value.is_nan() || op.value <= 0.0 {
         return invalid(format!("Quota {key} must be greater than 0"));
     }
-    if *whole && op.value.fract() != 0.0 {
+    if *is_integer && op.value.fract() != 0.0 {
         return invalid(format!("{key} cannot be a fractional value."));
     }
     Ok(())

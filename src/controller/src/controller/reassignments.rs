@@ -9,7 +9,7 @@ use super::result::{ApiError, ControllerResult};
 use crate::image::{PartitionState, TopicImage};
 use crate::record::MetadataRecord;
 use ottla_wire::messages::alter_partition_reassignments_request::ReassignablePartition;
-use ottla_wire::messages::alter_partition_reassignments_response as answer;
+use ottla_wire::messages::alter_partition_reassignments_response as reassign_response;
 use ottla_wire::messages::list_partition_reassignments_response::{
     OngoingPartitionReassignment, OngoingTopicReassignment,
 };
@@ -29,7 +29,7 @@ impl Controller {
         &self,
         request: &ListPartitionReassignmentsRequest,
     ) -> ListPartitionReassignmentsResponse {
-        let wanted = |topic: &TopicImage, id: i32| {
+        let is_requested = |topic: &TopicImage, id: i32| {
             request.topics.as_ref().is_none_or(|topics| {
                 topics.iter().any(|t| t.name.as_str() == topic.name && t.partition_indexes.contains(&id))
             })
@@ -43,8 +43,8 @@ impl Controller {
                     .with_adding_replicas(broker_ids(&partition.adding))
                     .with_removing_replicas(broker_ids(&partition.removing))
             };
-            let moving = topic.partitions.iter().filter(|(id, p)| p.is_reassigning() && wanted(topic, **id));
-            let partitions: Vec<_> = moving.map(ongoing).collect();
+            let reassigning = topic.partitions.iter().filter(|(id, p)| p.is_reassigning() && is_requested(topic, **id));
+            let partitions: Vec<_> = reassigning.map(ongoing).collect();
             if !partitions.is_empty() {
                 let topic = OngoingTopicReassignment::default().with_name(topic_name(&topic.name));
                 topics.push(topic.with_partitions(partitions));
@@ -63,7 +63,7 @@ impl Controller {
         for topic in &request.topics {
             let mut partitions = Vec::new();
             for partition in &topic.partitions {
-                let result = answer::ReassignablePartitionResponse::default()
+                let result = reassign_response::ReassignablePartitionResponse::default()
                     .with_partition_index(partition.partition_index)
                     .with_error_message(None);
                 partitions.push(match self.reassign(&topic.name, partition, request.allow_replication_factor_change) {
@@ -74,7 +74,7 @@ impl Controller {
                     Err(error) => result.with_error_code(error.code.code()).with_error_message(error.text()),
                 });
             }
-            let response = answer::ReassignableTopicResponse::default().with_name(topic.name.clone());
+            let response = reassign_response::ReassignableTopicResponse::default().with_name(topic.name.clone());
             responses.push(response.with_partitions(partitions));
         }
         if request.topics.is_empty() {
@@ -126,16 +126,16 @@ impl Controller {
         target: Vec<i32>,
     ) -> Option<crate::record::PartitionChange> {
         // Replicas that an earlier reassignment was still adding do not count as existing replicas.
-        let settled: Vec<i32> = partition.replicas.iter().copied().filter(|r| !partition.adding.contains(r)).collect();
+        let existing: Vec<i32> = partition.replicas.iter().copied().filter(|r| !partition.adding.contains(r)).collect();
         let removing: Vec<i32> = sorted(partition.replicas.iter().copied().filter(|r| !target.contains(r)));
-        let adding: Vec<i32> = sorted(target.iter().copied().filter(|r| !settled.contains(r)));
+        let adding: Vec<i32> = sorted(target.iter().copied().filter(|r| !existing.contains(r)));
         let replicas: Vec<i32> = target.iter().chain(removing.iter()).copied().collect();
         let directories = self.directories_for(partition, &replicas);
         self.change(topic, id, partition)
             .target_replicas(replicas, adding, removing)
             .directories(directories)
             .election(self.election_for(topic))
-            .build(|id| self.may_lead(partition, id))
+            .build(|id| self.is_acceptable_leader(partition, id))
     }
 
     /// Reverts to the original replicas (`cancelPartitionReassignment`).
@@ -148,9 +148,9 @@ impl Controller {
         if !partition.is_reassigning() {
             return Err(ApiError::silent(ErrorCode::NoReassignmentInProgress));
         }
-        let stays = |r: &i32| !partition.adding.contains(r);
-        let replicas: Vec<i32> = partition.replicas.iter().copied().filter(stays).collect();
-        let isr: Vec<i32> = partition.isr.iter().copied().filter(stays).collect();
+        let is_original = |r: &i32| !partition.adding.contains(r);
+        let replicas: Vec<i32> = partition.replicas.iter().copied().filter(is_original).collect();
+        let isr: Vec<i32> = partition.isr.iter().copied().filter(is_original).collect();
         if isr.is_empty() && !self.unclean_election_enabled(&topic.name) {
             let message = format!(
                 "Unable to revert partition assignment for {}:{id} because it would require an unclean leader election.",
@@ -165,7 +165,7 @@ impl Controller {
             .target_replicas(replicas, Vec::new(), Vec::new())
             .directories(directories)
             .election(self.election_for(topic));
-        Ok(change.build(|id| self.may_lead(partition, id)))
+        Ok(change.build(|id| self.is_acceptable_leader(partition, id)))
     }
 
     fn election_for(&self, topic: &TopicImage) -> Election {
@@ -173,9 +173,12 @@ impl Controller {
     }
 
     fn directories_for(&self, partition: &PartitionState, replicas: &[i32]) -> Vec<uuid::Uuid> {
-        let old =
+        let current_directory =
             |id: &i32| partition.replicas.iter().position(|r| r == id).and_then(|at| partition.directories.get(at));
-        replicas.iter().map(|id| old(id).copied().unwrap_or_else(|| self.default_directory(*id))).collect()
+        replicas
+            .iter()
+            .map(|id| current_directory(id).copied().unwrap_or_else(|| self.default_directory(*id)))
+            .collect()
     }
 }
 

@@ -103,12 +103,12 @@ impl Controller {
         if request.log_dirs.is_empty() {
             return fail(ErrorCode::InvalidRegistration, "No directories specified in request".to_owned());
         }
-        for (at, directory) in request.log_dirs.iter().enumerate() {
+        for (index, directory) in request.log_dirs.iter().enumerate() {
             // `DirectoryId.reserved`: the first hundred ids.
             if directory.as_u128() < 100 {
                 return fail(ErrorCode::InvalidRegistration, "Reserved directory ID in request".to_owned());
             }
-            if request.log_dirs[..at].contains(directory) {
+            if request.log_dirs[..index].contains(directory) {
                 return fail(ErrorCode::InvalidRegistration, "Duplicate directory ID in request".to_owned());
             }
             let owner = self.image.brokers().values().find(|b| b.id != id && b.log_dirs.contains(directory));
@@ -138,7 +138,7 @@ impl Controller {
             match next {
                 BrokerControlState::Fenced | BrokerControlState::ShutdownNow => self.fence_broker(id, &mut records),
                 BrokerControlState::Unfenced => self.unfence_broker(id, &mut records),
-                BrokerControlState::ControlledShutdown => self.shut_broker_down(id, &mut records),
+                BrokerControlState::ControlledShutdown => self.handle_controlled_shutdown(id, &mut records),
             }
         }
         self.handle_directories_offline(id, &request.offline_log_dirs, &mut records);

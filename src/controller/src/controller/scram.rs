@@ -24,14 +24,16 @@ impl Controller {
         let upsertions = request.upsertions.iter().map(|upsertion| (&upsertion.name, set_credential(upsertion)));
         let mut users: BTreeMap<String, Change> = BTreeMap::new();
         for (user, change) in deletions.chain(upsertions) {
-            let twice = || {
+            let duplicate_error = || {
                 let text = "A user credential cannot be altered twice in the same request";
                 Err(ApiError::new(ErrorCode::DuplicateResource, text))
             };
             // Keep the first error for each user.
             users
                 .entry(user.to_string())
-                .and_modify(|known| *known = known.as_ref().map_or_else(|error| Err(error.clone()), |_| twice()))
+                .and_modify(|existing| {
+                    *existing = existing.as_ref().map_or_else(|error| Err(error.clone()), |_| duplicate_error())
+                })
                 .or_insert(change);
         }
         let result = |(user, change): (&String, &Change)| {
@@ -49,7 +51,7 @@ impl Controller {
     }
 
     fn delete_credential(&self, deletion: &ScramCredentialDeletion) -> Change {
-        let mechanism = check(&deletion.name, deletion.mechanism)?.code();
+        let mechanism = validate_user_and_mechanism(&deletion.name, deletion.mechanism)?.code();
         let name = deletion.name.to_string();
         if !self.image.credentials().contains_key(&(name.clone(), mechanism)) {
             let text = "Attempt to delete a user credential that does not exist";
@@ -60,11 +62,11 @@ impl Controller {
 }
 
 fn set_credential(upsertion: &ScramCredentialUpsertion) -> Change {
-    let mechanism = check(&upsertion.name, upsertion.mechanism)?;
-    let refused = |text: &str| Err(ApiError::new(ErrorCode::UnacceptableCredential, text));
+    let mechanism = validate_user_and_mechanism(&upsertion.name, upsertion.mechanism)?;
+    let invalid = |text: &str| Err(ApiError::new(ErrorCode::UnacceptableCredential, text));
     match upsertion.iterations {
-        ..MIN_ITERATIONS => return refused("Too few iterations"),
-        iterations if iterations > MAX_ITERATIONS => return refused("Too many iterations"),
+        ..MIN_ITERATIONS => return invalid("Too few iterations"),
+        iterations if iterations > MAX_ITERATIONS => return invalid("Too many iterations"),
         _ => {}
     }
     let keys = mechanism.keys(&upsertion.salted_password);
@@ -78,7 +80,7 @@ fn set_credential(upsertion: &ScramCredentialUpsertion) -> Change {
     }))
 }
 
-fn check(user: &str, mechanism: i8) -> Result<ScramMechanism, ApiError> {
+fn validate_user_and_mechanism(user: &str, mechanism: i8) -> Result<ScramMechanism, ApiError> {
     if user.is_empty() {
         return Err(ApiError::new(ErrorCode::UnacceptableCredential, "Username must not be empty"));
     }

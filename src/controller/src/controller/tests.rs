@@ -32,7 +32,7 @@ fn state(text: &str) -> PartitionState {
     }
 }
 
-fn show(p: &PartitionState) -> String {
+fn format_state(p: &PartitionState) -> String {
     let text = |ids: &[i32]| ids.iter().map(i32::to_string).collect::<Vec<_>>().join(",");
     let recovering = if p.leader_recovery_state == 1 { " recovering" } else { "" };
     format!(
@@ -111,7 +111,7 @@ fn partition_changes() {
             .unclean_shutdown(c.unclean_shutdown)
             .target_isr(ids(c.target_isr));
         let change = builder.build(|id| alive.contains(&id));
-        let after = change.map_or("unchanged".to_owned(), |change| show(&before.changed(&change)));
+        let after = change.map_or("unchanged".to_owned(), |change| format_state(&before.changed(&change)));
         assert_eq!(after, c.after, "{} -> isr {} with {} alive", c.before, c.target_isr, c.alive);
     }
 }
@@ -120,7 +120,7 @@ fn partition_changes() {
 fn without_elr_the_isr_never_becomes_empty() {
     let before = state("1 1||");
     let change = PartitionChangeBuilder::new(&before, (ID, 0), 1).target_isr(vec![]).build(|_| false).unwrap();
-    assert_eq!(show(&before.changed(&change)), "-1 1|| e6");
+    assert_eq!(format_state(&before.changed(&change)), "-1 1|| e6");
 }
 
 fn controller(brokers: &[i32], partition: record::Partition) -> Controller {
@@ -176,8 +176,8 @@ fn apply(controller: &mut Controller, records: &[MetadataRecord]) {
 #[test]
 fn balancing_restores_the_preferred_leader() {
     let mut controller = controller(&[1, 2], partition(&[1, 2], &[1, 2], 2));
-    let ControllerResult { records, response: more } = controller.balance_leaders();
-    assert!(!more);
+    let ControllerResult { records, response: has_more } = controller.balance_leaders();
+    assert!(!has_more);
     apply(&mut controller, &records);
     assert_eq!(controller.image().partition("t", 0).unwrap().leader, 1);
     assert_eq!(controller.balance_leaders().records, []);
@@ -205,7 +205,7 @@ fn reassignment(replicas: Option<&[i32]>) -> reassign::AlterPartitionReassignmen
     reassign::AlterPartitionReassignmentsRequest::default().with_topics(vec![topic])
 }
 
-fn move_to(controller: &Controller, replicas: Option<&[i32]>) -> (Vec<MetadataRecord>, i16) {
+fn reassign_to(controller: &Controller, replicas: Option<&[i32]>) -> (Vec<MetadataRecord>, i16) {
     let request = reassignment(replicas);
     let result = controller.alter_reassignments(&request);
     (result.records, result.response.responses[0].partitions[0].error_code)
@@ -213,33 +213,33 @@ fn move_to(controller: &Controller, replicas: Option<&[i32]>) -> (Vec<MetadataRe
 
 #[test]
 fn a_reassignment_begins_ends_and_can_be_cancelled() {
-    let shown = |c: &Controller| {
+    let assignment = |c: &Controller| {
         let p = c.image().partition("t", 0).unwrap().clone();
         (p.replicas, p.isr, p.adding, p.removing, p.leader)
     };
     let mut controller = controller(&[1, 2, 3], partition(&[1, 2], &[1, 2], 1));
-    assert_eq!(move_to(&controller, None).1, ottla_wire::ErrorCode::NoReassignmentInProgress.code());
-    let mut fixed = reassignment(Some(&[3, 2, 1])).with_allow_replication_factor_change(false);
+    assert_eq!(reassign_to(&controller, None).1, ottla_wire::ErrorCode::NoReassignmentInProgress.code());
+    let mut add_replica = reassignment(Some(&[3, 2, 1])).with_allow_replication_factor_change(false);
     let code = |request| controller.alter_reassignments(&request).response.responses[0].partitions[0].error_code;
-    assert_eq!(code(fixed.clone()), ottla_wire::ErrorCode::InvalidReplicationFactor.code());
-    fixed.allow_replication_factor_change = true;
-    assert_eq!(code(fixed), 0);
-    let (records, code) = move_to(&controller, Some(&[3, 2]));
+    assert_eq!(code(add_replica.clone()), ottla_wire::ErrorCode::InvalidReplicationFactor.code());
+    add_replica.allow_replication_factor_change = true;
+    assert_eq!(code(add_replica), 0);
+    let (records, code) = reassign_to(&controller, Some(&[3, 2]));
     assert_eq!(code, 0);
     apply(&mut controller, &records);
-    assert_eq!(shown(&controller), (vec![3, 2, 1], vec![1, 2], vec![3], vec![1], 1));
+    assert_eq!(assignment(&controller), (vec![3, 2, 1], vec![1, 2], vec![3], vec![1], 1));
     let mut cancelled = controller.clone();
-    let (records, _) = move_to(&cancelled, None);
+    let (records, _) = reassign_to(&cancelled, None);
     apply(&mut cancelled, &records);
-    assert_eq!(shown(&cancelled), (vec![2, 1], vec![1, 2], vec![], vec![], 1));
+    assert_eq!(assignment(&cancelled), (vec![2, 1], vec![1, 2], vec![], vec![], 1));
     // Once the new replica is in sync, the old one is removed and leadership moves.
     let before = controller.image().partition("t", 0).unwrap().clone();
     let change = PartitionChangeBuilder::new(&before, (ID, 0), 1).target_isr(vec![1, 2, 3]).build(|_| true).unwrap();
     apply(&mut controller, &[MetadataRecord::PartitionChange(change)]);
-    assert_eq!(shown(&controller), (vec![3, 2], vec![2, 3], vec![], vec![], 3));
+    assert_eq!(assignment(&controller), (vec![3, 2], vec![2, 3], vec![], vec![], 3));
     assert_eq!(controller.image().partition("t", 0).unwrap().directories[0], Uuid::from_u128(1003));
     // Reordering the same replicas completes immediately and keeps the leader.
-    let (records, _) = move_to(&controller, Some(&[2, 3]));
+    let (records, _) = reassign_to(&controller, Some(&[2, 3]));
     apply(&mut controller, &records);
-    assert_eq!(shown(&controller), (vec![2, 3], vec![2, 3], vec![], vec![], 3));
+    assert_eq!(assignment(&controller), (vec![2, 3], vec![2, 3], vec![], vec![], 3));
 }

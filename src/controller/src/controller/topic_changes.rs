@@ -36,20 +36,20 @@ impl Controller {
         let mut records = Vec::new();
         let mut removed = Vec::new();
         let mut responses = Vec::new();
-        for (at, state) in states.iter().enumerate() {
+        for (index, state) in states.iter().enumerate() {
             let is_duplicate = states.iter().filter(|other| *other == state).count() > 1;
-            if is_duplicate && states[..at].contains(state) {
+            if is_duplicate && states[..index].contains(state) {
                 continue;
             }
             let result = DeletableTopicResult::default()
                 .with_name(state.name.clone())
                 .with_topic_id(state.topic_id)
                 .with_error_message(None);
-            let outcome = match self.deletable(state) {
+            let outcome = match self.resolve_topic_to_delete(state) {
                 // A topic that is listed twice is not deleted, and gets a single error.
                 _ if is_duplicate && (state.name.is_some() || !state.topic_id.is_nil()) => {
-                    let what = if state.name.is_some() { "name" } else { "id" };
-                    Err(ApiError::new(ErrorCode::InvalidRequest, format!("Duplicate topic {what}.")))
+                    let field = if state.name.is_some() { "name" } else { "id" };
+                    Err(ApiError::new(ErrorCode::InvalidRequest, format!("Duplicate topic {field}.")))
                 }
                 Ok(topic) if removed.contains(&topic.id) => {
                     let text = "The provided topic name maps to an ID that was already supplied.";
@@ -69,7 +69,7 @@ impl Controller {
         ControllerResult::new(records, DeleteTopicsResponse::default().with_responses(responses))
     }
 
-    fn deletable(&self, state: &DeleteTopicState) -> Result<&TopicImage, ApiError> {
+    fn resolve_topic_to_delete(&self, state: &DeleteTopicState) -> Result<&TopicImage, ApiError> {
         if self.settings.properties.get("delete.topic.enable").is_some_and(|value| value.trim() == "false") {
             return Err(ErrorCode::TopicDeletionDisabled.into());
         }
@@ -116,10 +116,12 @@ impl Controller {
         order_by_hash(&mut topics, |topic| string_hash(&topic.name), 16);
         for topic in topics {
             let result = CreatePartitionsTopicResult::default().with_name(topic.name.clone());
-            let grown = self.add_partitions(random, topic).and_then(|new| allowance.take(new.len()).map(|()| new));
-            results.push(match grown {
-                Ok(new) => {
-                    records.extend(new);
+            let added = self
+                .add_partitions(random, topic)
+                .and_then(|new_records| allowance.take(new_records.len()).map(|()| new_records));
+            results.push(match added {
+                Ok(new_records) => {
+                    records.extend(new_records);
                     result.with_error_message(None)
                 }
                 Err(error) => result.with_error_code(error.code.code()).with_error_message(error.text()),
@@ -155,7 +157,7 @@ impl Controller {
         let replicas = match &topic.assignments {
             Some(assignments) => {
                 let lists = assignments.iter().map(|a| a.broker_ids.iter().map(|id| id.0).collect());
-                self.check_added(lists.collect(), additional, factor)?
+                self.validate_new_assignments(lists.collect(), additional, factor)?
             }
             None => self.place(random, additional, factor as i32).map_err(|error| {
                 let message = format!("Unable to replicate the partition {factor} time(s): {error}");
@@ -183,7 +185,7 @@ impl Controller {
         (existing..).zip(&replicas).map(record).collect()
     }
 
-    fn check_added(
+    fn validate_new_assignments(
         &self,
         assignments: Vec<Vec<i32>>,
         additional: i32,

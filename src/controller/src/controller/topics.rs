@@ -49,12 +49,12 @@ impl Controller {
                 .with_error_message(error.text())
                 .with_configs(Some(Vec::new()))
         };
-        let (mut records, mut results, mut last) = (Vec::new(), Vec::new(), IndexMap::new());
+        let (mut records, mut results, mut rejected) = (Vec::new(), Vec::new(), IndexMap::new());
         for topic in &request.topics {
             if is_duplicate(topic) {
-                last.insert(&topic.name, "Duplicate topic name.".to_owned());
+                rejected.insert(&topic.name, "Duplicate topic name.".to_owned());
             } else if *topic.name.0 == *METADATA_TOPIC {
-                last.insert(&topic.name, format!("Creation of internal topic {METADATA_TOPIC} is prohibited."));
+                rejected.insert(&topic.name, format!("Creation of internal topic {METADATA_TOPIC} is prohibited."));
             } else {
                 let created = self.create_topic(random, topic).and_then(|created| {
                     let partitions = created.0.iter().filter(|record| matches!(record, MetadataRecord::Partition(_)));
@@ -69,10 +69,10 @@ impl Controller {
                 });
             }
         }
-        last.sort_by_key(|name, _| *name.0 == *METADATA_TOPIC);
-        let last =
-            last.into_iter().map(|(name, text)| error_result(name, ApiError::new(ErrorCode::InvalidRequest, text)));
-        results.extend(last);
+        rejected.sort_by_key(|name, _| *name.0 == *METADATA_TOPIC);
+        let rejected =
+            rejected.into_iter().map(|(name, text)| error_result(name, ApiError::new(ErrorCode::InvalidRequest, text)));
+        results.extend(rejected);
         if request.validate_only {
             records.clear();
         }
@@ -85,7 +85,7 @@ impl Controller {
         topic: &CreatableTopic,
     ) -> Result<(Vec<MetadataRecord>, CreatableTopicResult), ApiError> {
         self.check_new_name(&topic.name)?;
-        let settings = self.new_settings(topic)?;
+        let settings = self.validated_configs(topic)?;
         let replicas = if topic.assignments.is_empty() {
             self.automatic_assignment(random, topic)?
         } else {
@@ -131,7 +131,7 @@ impl Controller {
         }
     }
 
-    fn new_settings(&self, topic: &CreatableTopic) -> Result<Settings, ApiError> {
+    fn validated_configs(&self, topic: &CreatableTopic) -> Result<Settings, ApiError> {
         let nulls: Vec<&str> =
             topic.configs.iter().filter(|config| config.value.is_none()).map(|config| config.name.as_str()).collect();
         if !nulls.is_empty() {
@@ -224,9 +224,9 @@ impl Controller {
                 };
                 key.synonyms.iter().find_map(synonym)
             };
-            let own = settings.get(key.name).map(|value| (value.clone(), 1));
+            let topic_override = settings.get(key.name).map(|value| (value.clone(), 1));
             let default = || key.default.map(|value| (value.to_owned(), DEFAULT_CONFIG));
-            let (value, source) = own.or_else(cluster).or_else(property).or_else(default)?;
+            let (value, source) = topic_override.or_else(cluster).or_else(property).or_else(default)?;
             let config = CreatableTopicConfigs::default().with_name(str_bytes(key.name)).with_config_source(source);
             Some(config.with_value(Some(str_bytes(&value))))
         };

@@ -1,7 +1,7 @@
 //! The cluster metadata built from the metadata log. It corresponds to Kafka's `MetadataImage` on brokers and to the
 //! controller's timeline data structures.
 //!
-//! The image's contents depend only on the records replayed, and change only through `replay`.
+//! The image's contents depend only on the records replayed. `advance` changes only its offset.
 
 mod cluster;
 mod configs;
@@ -165,9 +165,10 @@ impl MetadataImage {
 
     /// A dynamic broker config and its source: the per-broker override, or else the cluster-wide default.
     pub fn broker_config(&self, broker: i32, key: &str) -> Option<(&str, ConfigSource)> {
-        let own = self.config(&ConfigResource::Broker(broker), key).map(|v| (v, ConfigSource::DynamicBroker));
+        let override_value =
+            self.config(&ConfigResource::Broker(broker), key).map(|v| (v, ConfigSource::DynamicBroker));
         let cluster = || self.config(&ConfigResource::DefaultBroker, key);
-        own.or_else(|| cluster().map(|v| (v, ConfigSource::DynamicDefaultBroker)))
+        override_value.or_else(|| cluster().map(|v| (v, ConfigSource::DynamicDefaultBroker)))
     }
 
     /// A dynamic topic config and its source: the topic override, or else the first of the synonyms in `broker_keys` that is
@@ -179,7 +180,8 @@ impl MetadataImage {
         broker: Option<i32>,
         broker_keys: &[&str],
     ) -> Option<(&str, ConfigSource)> {
-        let own = self.config(&ConfigResource::Topic(topic.to_owned()), key).map(|v| (v, ConfigSource::DynamicTopic));
+        let override_value =
+            self.config(&ConfigResource::Topic(topic.to_owned()), key).map(|v| (v, ConfigSource::DynamicTopic));
         let brokers = || {
             let mut values = broker_keys.iter().filter_map(|key| match broker {
                 Some(id) => self.broker_config(id, key),
@@ -190,7 +192,7 @@ impl MetadataImage {
             });
             values.next()
         };
-        own.or_else(brokers)
+        override_value.or_else(brokers)
     }
 
     /// The topic's `min.insync.replicas`, capped at its replication factor

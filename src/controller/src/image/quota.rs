@@ -15,40 +15,45 @@ pub struct QuotaShare {
 
 /// How an entity specifies the user or client ID: not at all, as the default, or by name.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Part {
+enum EntityMatch {
     Absent,
     Default,
     Named,
 }
 
 /// The lookup order of (user, client ID) entities, most specific first.
-const ORDER: [(Part, Part); 8] = [
-    (Part::Named, Part::Named),
-    (Part::Named, Part::Default),
-    (Part::Named, Part::Absent),
-    (Part::Default, Part::Named),
-    (Part::Default, Part::Default),
-    (Part::Default, Part::Absent),
-    (Part::Absent, Part::Named),
-    (Part::Absent, Part::Default),
+const PRECEDENCE: [(EntityMatch, EntityMatch); 8] = [
+    (EntityMatch::Named, EntityMatch::Named),
+    (EntityMatch::Named, EntityMatch::Default),
+    (EntityMatch::Named, EntityMatch::Absent),
+    (EntityMatch::Default, EntityMatch::Named),
+    (EntityMatch::Default, EntityMatch::Default),
+    (EntityMatch::Default, EntityMatch::Absent),
+    (EntityMatch::Absent, EntityMatch::Named),
+    (EntityMatch::Absent, EntityMatch::Default),
 ];
 
 impl MetadataImage {
     /// A client's quota for a key such as `producer_byte_rate`, if any, and the group that shares it.
     pub fn client_quota(&self, key: &str, user: &str, client: &str) -> Option<(QuotaShare, f64)> {
         // Client ID quotas do not apply to a client with an empty ID.
-        let mut order = ORDER.iter().filter(|(_, part)| *part == Part::Absent || !client.is_empty());
-        order.find_map(|(of_user, of_client)| {
-            let part = |entity: &str, part: Part, name: &str| match part {
-                Part::Absent => None,
-                Part::Default => Some((entity.to_owned(), None)),
-                Part::Named => Some((entity.to_owned(), Some(name.to_owned()))),
+        let mut order = PRECEDENCE.iter().filter(|(_, part)| *part == EntityMatch::Absent || !client.is_empty());
+        order.find_map(|(user_match, client_match)| {
+            let part = |entity: &str, part: EntityMatch, name: &str| match part {
+                EntityMatch::Absent => None,
+                EntityMatch::Default => Some((entity.to_owned(), None)),
+                EntityMatch::Named => Some((entity.to_owned(), Some(name.to_owned()))),
             };
-            let parts = [part("client-id", *of_client, client), part("user", *of_user, user)];
+            let parts = [part("client-id", *client_match, client), part("user", *user_match, user)];
             let entity: super::QuotaEntity = parts.into_iter().flatten().collect();
             let bits = self.quotas.get(&entity)?.get(key)?;
-            let of = |part: Part, name: &str| if part == Part::Absent { String::new() } else { name.to_owned() };
-            Some((QuotaShare { user: of(*of_user, user), client: of(*of_client, client) }, f64::from_bits(*bits)))
+            let share_name = |part: EntityMatch, name: &str| {
+                if part == EntityMatch::Absent { String::new() } else { name.to_owned() }
+            };
+            Some((
+                QuotaShare { user: share_name(*user_match, user), client: share_name(*client_match, client) },
+                f64::from_bits(*bits),
+            ))
         })
     }
 
@@ -100,9 +105,9 @@ mod tests {
             assert_eq!(image.client_quota(KEY, "ada", "app"), Some((share, f64::from(value))), "{entity:?}");
         }
         assert_eq!(image.client_quota("consumer_byte_rate", "ada", "app"), None);
-        let of = |user, client| image.client_quota(KEY, user, client).map(|(_, value)| value);
+        let lookup = |user, client| image.client_quota(KEY, user, client).map(|(_, value)| value);
         assert_eq!(
-            (of("ada", ""), of("ben", ""), of("ben", "app"), of("ben", "x")),
+            (lookup("ada", ""), lookup("ben", ""), lookup("ben", "app"), lookup("ben", "x")),
             (Some(6.0), Some(3.0), Some(5.0), Some(4.0))
         );
     }

@@ -5,7 +5,7 @@ use crate::record::{self, Config, MetadataRecord, PartitionChange};
 
 const ID: Uuid = Uuid::from_u128(7);
 
-fn with_topic() -> MetadataImage {
+fn image_with_topic() -> MetadataImage {
     let mut image = MetadataImage::default();
     image.replay(0, &MetadataRecord::Topic(record::Topic { name: "orders".into(), topic_id: ID }));
     let partition =
@@ -14,7 +14,7 @@ fn with_topic() -> MetadataImage {
     image
 }
 
-fn set(image: &mut MetadataImage, resource: &ConfigResource, name: &str, value: Option<&str>) {
+fn set_config(image: &mut MetadataImage, resource: &ConfigResource, name: &str, value: Option<&str>) {
     let config = Config {
         resource_type: resource.resource_type(),
         resource_name: resource.name(),
@@ -26,7 +26,7 @@ fn set(image: &mut MetadataImage, resource: &ConfigResource, name: &str, value: 
 
 #[test]
 fn partition_changes_bump_epochs() {
-    let mut image = with_topic();
+    let mut image = image_with_topic();
     let shrink = PartitionChange { isr: Some(vec![2]), ..PartitionChange::new(ID, 0) };
     image.replay(2, &MetadataRecord::PartitionChange(shrink));
     let partition = image.partition("orders", 0).unwrap();
@@ -40,8 +40,8 @@ fn partition_changes_bump_epochs() {
 
 #[test]
 fn removing_a_topic_removes_its_configs() {
-    let mut image = with_topic();
-    set(&mut image, &ConfigResource::Topic("orders".into()), "retention.ms", Some("5"));
+    let mut image = image_with_topic();
+    set_config(&mut image, &ConfigResource::Topic("orders".into()), "retention.ms", Some("5"));
     image.replay(9, &MetadataRecord::RemoveTopic { topic_id: ID });
     assert_eq!(image.topic("orders"), None);
     assert_eq!(image.configured_resources().count(), 0);
@@ -49,17 +49,17 @@ fn removing_a_topic_removes_its_configs() {
 
 #[test]
 fn topic_config_takes_precedence_and_min_isr_is_capped() {
-    let mut image = with_topic();
+    let mut image = image_with_topic();
     let key = "min.insync.replicas";
     let topic = ConfigResource::Topic("orders".into());
     assert_eq!(image.effective_min_isr("orders"), 1);
-    set(&mut image, &ConfigResource::DefaultBroker, key, Some("2"));
+    set_config(&mut image, &ConfigResource::DefaultBroker, key, Some("2"));
     assert_eq!(image.effective_min_isr("orders"), 2);
     assert_eq!(image.topic_config("orders", key, Some(1), &[key]), Some(("2", ConfigSource::DynamicDefaultBroker)));
-    set(&mut image, &topic, key, Some("9"));
+    set_config(&mut image, &topic, key, Some("9"));
     assert_eq!(image.effective_min_isr("orders"), 2);
     assert_eq!(image.topic_config("orders", key, Some(1), &[key]), Some(("9", ConfigSource::DynamicTopic)));
-    set(&mut image, &topic, key, None);
+    set_config(&mut image, &topic, key, None);
     assert_eq!(image.config(&topic, key), None);
 }
 
@@ -72,7 +72,7 @@ fn change_to_unknown_partition_is_ignored() {
 
 #[test]
 fn image_round_trips_through_records() {
-    let mut image = with_topic();
+    let mut image = image_with_topic();
     let elr = PartitionChange {
         isr: Some(vec![]),
         leader: record::NO_LEADER,
@@ -134,7 +134,7 @@ fn image_round_trips_through_records() {
         image.replay(image.offset() + 1, &record);
     }
     for resource in [ConfigResource::DefaultBroker, ConfigResource::Broker(2), ConfigResource::Other(32, "g".into())] {
-        set(&mut image, &resource, "key", Some("value"));
+        set_config(&mut image, &resource, "key", Some("value"));
     }
     let records = image.to_records();
     assert!(matches!(&records[0], MetadataRecord::FeatureLevel(first) if first.name == "metadata.version"));

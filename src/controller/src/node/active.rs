@@ -29,29 +29,29 @@ struct DeferredResponse {
 /// The schedule of periodic tasks.
 #[derive(Clone, Debug)]
 struct Timers {
-    no_op_every_ms: u64,
+    no_op_interval_ms: u64,
     no_op_at: Time,
     /// `auto.leader.rebalance.enable` with `leader.imbalance.check.interval.seconds`.
-    balance_every_ms: Option<u64>,
+    balance_interval_ms: Option<u64>,
     balance_at: Option<Time>,
-    unclean_every_ms: u64,
+    unclean_interval_ms: u64,
     unclean_at: Time,
 }
 
 impl Timers {
     fn new(config: &ControllerConfig, now: Time) -> Timers {
-        let no_op_every_ms = config.number("metadata.max.idle.interval.ms").max(1);
-        let balance_every_ms = config
+        let no_op_interval_ms = config.number("metadata.max.idle.interval.ms").max(1);
+        let balance_interval_ms = config
             .flag("auto.leader.rebalance.enable")
             .then(|| config.number("leader.imbalance.check.interval.seconds").max(1) * 1000);
-        let unclean_every_ms = config.number("unclean.leader.election.interval.ms").max(1);
+        let unclean_interval_ms = config.number("unclean.leader.election.interval.ms").max(1);
         Timers {
-            no_op_every_ms,
-            no_op_at: now.plus_millis(no_op_every_ms),
-            balance_every_ms,
-            balance_at: balance_every_ms.map(|ms| now.plus_millis(ms)),
-            unclean_every_ms,
-            unclean_at: now.plus_millis(unclean_every_ms),
+            no_op_interval_ms,
+            no_op_at: now.plus_millis(no_op_interval_ms),
+            balance_interval_ms,
+            balance_at: balance_interval_ms.map(|ms| now.plus_millis(ms)),
+            unclean_interval_ms,
+            unclean_at: now.plus_millis(unclean_interval_ms),
         }
     }
 }
@@ -67,7 +67,7 @@ pub(super) struct Active {
     drain_at: Option<Time>,
     /// The offset of the next scheduled record.
     next_offset: i64,
-    waiting: Vec<DeferredResponse>,
+    deferred: Vec<DeferredResponse>,
     timers: Timers,
 }
 
@@ -88,7 +88,7 @@ impl Active {
             pending: Vec::new(),
             drain_at: None,
             next_offset,
-            waiting: Vec::new(),
+            deferred: Vec::new(),
             timers: Timers::new(config, now),
         }
     }
@@ -117,7 +117,7 @@ impl Active {
     }
 
     /// Schedules a result's records, and defers its response until they and all earlier records are committed.
-    pub(super) fn decide(
+    pub(super) fn submit(
         &mut self,
         cx: &mut Context<'_>,
         result: ControllerResult<ResponseKind>,
@@ -125,7 +125,12 @@ impl Active {
         request: RequestKind,
     ) {
         self.schedule(cx, notes::reason_of(&request), result.records);
-        self.waiting.push(DeferredResponse { end_offset: self.next_offset, reply, request, response: result.response });
+        self.deferred.push(DeferredResponse {
+            end_offset: self.next_offset,
+            reply,
+            request,
+            response: result.response,
+        });
     }
 
     /// Runs periodic tasks, and appends the pending records once the linger time has passed.
@@ -149,40 +154,40 @@ impl Active {
             self.schedule(cx, Reason::SessionOver, records);
         }
         if self.timers.no_op_at <= now {
-            self.timers.no_op_at = now.plus_millis(self.timers.no_op_every_ms);
+            self.timers.no_op_at = now.plus_millis(self.timers.no_op_interval_ms);
             self.schedule(cx, Reason::Own, vec![MetadataRecord::NoOp]);
         }
-        if let (Some(every), Some(at)) = (self.timers.balance_every_ms, self.timers.balance_at)
+        if let (Some(interval_ms), Some(at)) = (self.timers.balance_interval_ms, self.timers.balance_at)
             && at <= now
         {
-            let ControllerResult { records, response: more } = self.controller.balance_leaders();
-            self.timers.balance_at = Some(now.plus_millis(if more { 100 } else { every }));
+            let ControllerResult { records, response: has_more } = self.controller.balance_leaders();
+            self.timers.balance_at = Some(now.plus_millis(if has_more { 100 } else { interval_ms }));
             self.schedule(cx, Reason::Balance, records);
         }
         if self.timers.unclean_at <= now {
-            let ControllerResult { records, response: more } = self.controller.elect_unclean_leaders();
-            self.timers.unclean_at = now.plus_millis(if more { 100 } else { self.timers.unclean_every_ms });
+            let ControllerResult { records, response: has_more } = self.controller.elect_unclean_leaders();
+            self.timers.unclean_at = now.plus_millis(if has_more { 100 } else { self.timers.unclean_interval_ms });
             self.schedule(cx, Reason::Unclean, records);
         }
     }
 
     /// Sends the responses whose records are committed.
     pub(super) fn complete(&mut self, cx: &mut Context<'_>, high_watermark: i64) {
-        if self.waiting.is_empty() {
+        if self.deferred.is_empty() {
             return;
         }
-        for waiting in std::mem::take(&mut self.waiting) {
-            if waiting.end_offset <= high_watermark {
-                waiting.reply.send(cx, waiting.response);
+        for deferred in std::mem::take(&mut self.deferred) {
+            if deferred.end_offset <= high_watermark {
+                deferred.reply.send(cx, deferred.response);
             } else {
-                self.waiting.push(waiting);
+                self.deferred.push(deferred);
             }
         }
     }
 
     /// Returns the uncommitted requests after a loss of leadership. Clients must retry them on the new controller.
-    pub(super) fn abandon(self) -> Vec<(Reply, RequestKind)> {
-        self.waiting.into_iter().map(|waiting| (waiting.reply, waiting.request)).collect()
+    pub(super) fn into_pending_requests(self) -> Vec<(Reply, RequestKind)> {
+        self.deferred.into_iter().map(|deferred| (deferred.reply, deferred.request)).collect()
     }
 
     /// The time of the next poll.

@@ -20,7 +20,7 @@ use ottla_world::Time;
 /// The first ApiVersions version with the client software name and version.
 const CLIENT_SOFTWARE_SINCE: i16 = 3;
 /// The first version whose clients can read a feature that begins at level 0 (KAFKA-17492).
-const FEATURES_FROM_0: i16 = 4;
+const ZERO_MIN_FEATURE_LEVEL_SINCE: i16 = 4;
 
 /// Builds the ApiVersions response: the supported APIs and the cluster's features (KIP-584). `request` is the version and body,
 /// or `None` if the version is unsupported (KIP-511).
@@ -31,9 +31,9 @@ pub fn api_versions(
 ) -> ApiVersionsResponse {
     let api = |(key, min, max)| ApiVersion::default().with_api_key(key).with_min_version(min).with_max_version(max);
     let Some((version, request)) = request else {
-        let own = advertised(role).filter(|(key, ..)| *key == ApiKey::ApiVersions as i16);
+        let api_versions_key = advertised(role).filter(|(key, ..)| *key == ApiKey::ApiVersions as i16);
         let code = ErrorCode::UnsupportedVersion.code();
-        return ApiVersionsResponse::default().with_error_code(code).with_api_keys(own.map(api).collect());
+        return ApiVersionsResponse::default().with_error_code(code).with_api_keys(api_versions_key.map(api).collect());
     };
     let names = [&request.client_software_name, &request.client_software_version];
     if version >= CLIENT_SOFTWARE_SINCE && !names.into_iter().all(|name| is_software_name(name)) {
@@ -42,7 +42,7 @@ pub fn api_versions(
     let supported = |name: &str| {
         let (name, min, max, _) = FEATURES.iter().find(|feature| feature.0 == name)?;
         let key = SupportedFeatureKey::default().with_name(str_bytes(name));
-        (version >= FEATURES_FROM_0 || *min > 0).then(|| key.with_min_version(*min).with_max_version(*max))
+        (version >= ZERO_MIN_FEATURE_LEVEL_SINCE || *min > 0).then(|| key.with_min_version(*min).with_max_version(*max))
     };
     let finalized = |(name, level): (&String, &i16)| {
         let key = FinalizedFeatureKey::default().with_name(str_bytes(name));
@@ -67,14 +67,17 @@ pub fn api_versions_beside_zookeeper(
     request: Option<(i16, &ApiVersionsRequest)>,
 ) -> ApiVersionsResponse {
     let api = |(key, min, max)| ApiVersion::default().with_api_key(key).with_min_version(min).with_max_version(max);
-    let is_own = |key: i16| key == ApiKey::ApiVersions as i16;
-    let keys = advertised_beside_zookeeper(kafka).filter(|row| request.is_some() || is_own(row.0)).map(api).collect();
-    let is_named = |request: &ApiVersionsRequest| {
+    let is_api_versions = |key: i16| key == ApiKey::ApiVersions as i16;
+    let keys =
+        advertised_beside_zookeeper(kafka).filter(|row| request.is_some() || is_api_versions(row.0)).map(api).collect();
+    let has_valid_software = |request: &ApiVersionsRequest| {
         is_software_name(&request.client_software_name) && is_software_name(&request.client_software_version)
     };
     let code = match request {
         None => ErrorCode::UnsupportedVersion,
-        Some((version, request)) if version >= CLIENT_SOFTWARE_SINCE && !is_named(request) => ErrorCode::InvalidRequest,
+        Some((version, request)) if version >= CLIENT_SOFTWARE_SINCE && !has_valid_software(request) => {
+            ErrorCode::InvalidRequest
+        }
         Some(_) => return ApiVersionsResponse::default().with_api_keys(keys).with_finalized_features_epoch(0),
     };
     let keys = if code == ErrorCode::InvalidRequest { Vec::new() } else { keys };
@@ -82,12 +85,12 @@ pub fn api_versions_beside_zookeeper(
 }
 
 /// Converts a virtual time to wall-clock milliseconds, or -1 for `None`.
-pub(super) fn to_wall_ms(moment: Option<Time>, now: Time, wall_ms: i64) -> i64 {
-    moment.map_or(-1, |moment| wall_ms - now.millis_since(moment) as i64)
+pub(super) fn to_wall_ms(instant: Option<Time>, now: Time, wall_ms: i64) -> i64 {
+    instant.map_or(-1, |instant| wall_ms - now.millis_since(instant) as i64)
 }
 
 /// Fails every requested partition. A valid request names only the metadata partition (`hasValidTopicPartition`).
-fn unknown_quorum(request: &DescribeQuorumRequest) -> DescribeQuorumResponse {
+fn unknown_partition_response(request: &DescribeQuorumRequest) -> DescribeQuorumResponse {
     let error = ErrorCode::UnknownTopicOrPartition;
     let row = |partition: &describe_quorum_request::PartitionData| {
         PartitionData::default()
@@ -113,7 +116,7 @@ pub(super) fn describe_quorum(
         [topic]
             if *topic.topic_name.0 == *METADATA_TOPIC
                 && matches!(topic.partitions.as_slice(), [only] if only.partition_index == 0) => {}
-        _ => return unknown_quorum(request),
+        _ => return unknown_partition_response(request),
     }
     let raft = quorum.raft();
     let partition = match raft.leader() {
@@ -124,12 +127,16 @@ pub(super) fn describe_quorum(
         }
         Some(leader) => {
             let state = |(id, progress): (&i32, &Progress)| {
-                let me = *id == raft.node_id();
-                let time = |moment| if me { wall_ms } else { to_wall_ms(moment, now, wall_ms) };
+                let is_local = *id == raft.node_id();
+                let time = |instant| if is_local { wall_ms } else { to_wall_ms(instant, now, wall_ms) };
                 ReplicaState::default()
                     .with_replica_id(BrokerId(*id))
                     .with_replica_directory_id(quorum.directory_of(*id))
-                    .with_log_end_offset(if me { raft.log().end_offset() } else { progress.end_offset.unwrap_or(-1) })
+                    .with_log_end_offset(if is_local {
+                        raft.log().end_offset()
+                    } else {
+                        progress.end_offset.unwrap_or(-1)
+                    })
                     .with_last_fetch_timestamp(time(progress.last_fetch))
                     .with_last_caught_up_timestamp(time(progress.last_caught_up))
             };
@@ -155,13 +162,13 @@ pub(super) fn describe_quorum(
 /// The DescribeCluster error response if the requested `EndpointType` (1 broker, 2 controller) does not match this server.
 pub fn wrong_endpoint(role: Role, version: i16, request: &DescribeClusterRequest) -> Option<DescribeClusterResponse> {
     let name = |endpoint_type| if endpoint_type == 1 { "BROKER" } else { "CONTROLLER" };
-    let mine = if role == Role::Broker { 1 } else { 2 };
+    let local_type = if role == Role::Broker { 1 } else { 2 };
     let (code, text) = match request.endpoint_type {
-        asked if asked == mine => return None,
-        asked @ 1..=2 => {
-            let (mine, asked) = (name(mine), name(asked));
+        requested if requested == local_type => return None,
+        requested @ 1..=2 => {
+            let (local_type, requested) = (name(local_type), name(requested));
             let text = format!(
-                "The request was sent to an endpoint of type {mine}, but we wanted an endpoint of type {asked}"
+                "The request was sent to an endpoint of type {local_type}, but we wanted an endpoint of type {requested}"
             );
             (ErrorCode::MismatchedEndpointType, text)
         }
@@ -179,8 +186,8 @@ pub(super) fn describe_cluster(
     quorum: &Quorum,
     image: &MetadataImage,
 ) -> DescribeClusterResponse {
-    if let Some(refusal) = wrong_endpoint(Role::Controller, version, request) {
-        return refusal;
+    if let Some(error_response) = wrong_endpoint(Role::Controller, version, request) {
+        return error_response;
     }
     let operations = acl_ops::if_asked(request.include_cluster_authorized_operations, acl_ops::ON_CLUSTER);
     let response = DescribeClusterResponse::default()

@@ -1,7 +1,7 @@
 //! Error responses for controller requests (`AbstractRequest.getErrorResponse`). The error is set at the top level or per item,
 //! as each API requires.
 
-use crate::controller::{ApiError, update_refused};
+use crate::controller::{ApiError, update_features_error_response};
 use ottla_wire::messages::{
     AllocateProducerIdsResponse, AlterPartitionResponse, AssignReplicasToDirsResponse, BrokerHeartbeatResponse,
     BrokerRegistrationResponse, ControllerRegistrationResponse, CreatePartitionsResponse, CreateTopicsResponse,
@@ -29,7 +29,7 @@ pub fn error_response(request: &RequestKind, error: &ApiError) -> Option<Respons
             UnregisterBrokerResponse::default().with_error_code(code).with_error_message(text).into()
         }
         RequestKind::AssignReplicasToDirs(_) => AssignReplicasToDirsResponse::default().with_error_code(code).into(),
-        RequestKind::UpdateFeatures(_) => update_refused(error).into(),
+        RequestKind::UpdateFeatures(_) => update_features_error_response(error).into(),
         RequestKind::ListPartitionReassignments(_) => {
             ListPartitionReassignmentsResponse::default().with_error_code(code).with_error_message(text).into()
         }
@@ -51,12 +51,12 @@ pub fn error_response(request: &RequestKind, error: &ApiError) -> Option<Respons
             let response = elect::ElectLeadersResponse::default().with_error_code(code);
             response.with_replica_election_results(topics.collect()).into()
         }
-        _ => return per_item(request, error),
+        _ => return per_item_error_response(request, error),
     })
 }
 
 /// Requests whose responses hold an error for each item.
-fn per_item(request: &RequestKind, error: &ApiError) -> Option<ResponseKind> {
+fn per_item_error_response(request: &RequestKind, error: &ApiError) -> Option<ResponseKind> {
     let (code, text) = (error.code.code(), error.text());
     Some(match request {
         RequestKind::CreateTopics(request) => {

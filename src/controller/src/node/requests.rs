@@ -58,14 +58,16 @@ impl Running {
 
     /// Handles a request that a broker forwarded for a client (KIP-590).
     fn handle_envelope(&mut self, cx: &mut Context<'_>, to: ReplyTo, data: &bytes::Bytes) {
-        let refusal = Reply { to, inner: None };
+        let outer_reply = Reply { to, inner: None };
         match decode_request(data) {
             Ok(request) => {
                 let reply = Reply { to, inner: Some((request.version, request.correlation_id)) };
                 self.handle_body(cx, reply, &request.client_id.unwrap_or_default(), request.body);
             }
-            Err(WireError::UnsupportedVersion { .. }) => refusal.send_envelope_error(cx, ErrorCode::UnsupportedVersion),
-            Err(_) => refusal.send_envelope_error(cx, ErrorCode::InvalidRequest),
+            Err(WireError::UnsupportedVersion { .. }) => {
+                outer_reply.send_envelope_error(cx, ErrorCode::UnsupportedVersion)
+            }
+            Err(_) => outer_reply.send_envelope_error(cx, ErrorCode::InvalidRequest),
         }
     }
 
@@ -110,21 +112,21 @@ impl Running {
             }
             _ if has_unknown_kind(&body) => return cx.close(reply.to.connection),
             _ => match refusal(reply.version(), &body) {
-                Some(refusal) => refusal,
-                None => return self.decide(cx, reply, client, body),
+                Some(response) => response,
+                None => return self.handle_active_request(cx, reply, client, body),
             },
         };
         reply.send(cx, response);
     }
 
-    fn decide(&mut self, cx: &mut Context<'_>, reply: Reply, client: &str, body: RequestKind) {
+    fn handle_active_request(&mut self, cx: &mut Context<'_>, reply: Reply, client: &str, body: RequestKind) {
         if self.active.is_none() {
             return send_error(cx, reply, &body, ErrorCode::NotController);
         }
-        match self.decision(cx, reply.version(), client, &body) {
+        match self.execute(cx, reply.version(), client, &body) {
             Some(Ok(result)) => {
                 if let Some(active) = &mut self.active {
-                    active.decide(cx, result, reply, body);
+                    active.submit(cx, result, reply, body);
                 }
             }
             Some(Err(error)) => match error_response(&body, &error) {
@@ -136,7 +138,7 @@ impl Running {
     }
 
     /// Runs a request on the active controller. Returns `None` for an unsupported request.
-    fn decision(
+    fn execute(
         &mut self,
         cx: &mut Context<'_>,
         version: i16,
@@ -146,29 +148,29 @@ impl Running {
         if request_timeout_ms(body).is_some_and(|ms| ms <= 0) {
             return Some(Err(ApiError::silent(ErrorCode::RequestTimedOut)));
         }
-        if let Some(decided) = self.mutation(cx, version, client, body) {
-            return Some(Ok(decided));
+        if let Some(outcome) = self.handle_partition_mutation(cx, version, client, body) {
+            return Some(Ok(outcome));
         }
         let active = self.active.as_mut()?;
         let controller = &active.controller;
         Some(match body {
             RequestKind::BrokerRegistration(request) => {
-                let decided = controller.register_broker(cx.now(), request, active.next_offset());
-                decided.map(|r| r.map(|epoch| BrokerRegistrationResponse::default().with_broker_epoch(epoch).into()))
+                let outcome = controller.register_broker(cx.now(), request, active.next_offset());
+                outcome.map(|r| r.map(|epoch| BrokerRegistrationResponse::default().with_broker_epoch(epoch).into()))
             }
-            RequestKind::BrokerHeartbeat(_) => return self.heartbeat(cx, body),
+            RequestKind::BrokerHeartbeat(_) => return self.handle_heartbeat(cx, body),
             RequestKind::AlterPartition(request) => {
                 controller.alter_partition(request, version).map(|r| r.map(ResponseKind::AlterPartition))
             }
             RequestKind::AllocateProducerIds(request) => {
-                controller.allocate_producer_ids(request).map(|r| r.map(producer_ids_from))
+                controller.allocate_producer_ids(request).map(|r| r.map(producer_ids_response))
             }
             RequestKind::ElectLeaders(request) => {
                 controller.elect_leaders(request).map(|r| r.map(ResponseKind::ElectLeaders))
             }
             RequestKind::IncrementalAlterConfigs(request) => {
                 let loggers = alter_loggers(&mut self.loggers, self.config.node_id, request);
-                Ok(controller.incremental_alter_configs(request).map(|response| with_rows(response, loggers)))
+                Ok(controller.incremental_alter_configs(request).map(|response| append_results(response, loggers)))
             }
             RequestKind::AlterConfigs(request) => {
                 Ok(controller.legacy_alter_configs(request).map(ResponseKind::AlterConfigs))
@@ -177,8 +179,8 @@ impl Running {
                 Ok(controller.alter_client_quotas(request).map(ResponseKind::AlterClientQuotas))
             }
             RequestKind::AlterUserScramCredentials(request) => {
-                let decided = controller.alter_user_scram_credentials(request);
-                Ok(decided.map(ResponseKind::AlterUserScramCredentials))
+                let outcome = controller.alter_user_scram_credentials(request);
+                Ok(outcome.map(ResponseKind::AlterUserScramCredentials))
             }
             RequestKind::ListPartitionReassignments(request) => {
                 let response = controller.list_reassignments(request);
@@ -205,7 +207,7 @@ impl Running {
     }
 
     /// Handles requests that create or delete partitions, which are subject to the mutation quota.
-    fn mutation(
+    fn handle_partition_mutation(
         &mut self,
         cx: &mut Context<'_>,
         version: i16,
@@ -220,16 +222,16 @@ impl Running {
             _ => return None,
         };
         let mut allowance = self.mutations.allowance(controller.image(), client, version >= strict_since, cx.now());
-        let within = &mut allowance;
+        let quota = &mut allowance;
         let result = match body {
             RequestKind::CreateTopics(request) => {
-                controller.create_topics_within(within, cx.rng(), request).map(ResponseKind::CreateTopics)
+                controller.create_topics_within(quota, cx.rng(), request).map(ResponseKind::CreateTopics)
             }
             RequestKind::DeleteTopics(request) => {
-                controller.delete_topics_within(within, request).map(ResponseKind::DeleteTopics)
+                controller.delete_topics_within(quota, request).map(ResponseKind::DeleteTopics)
             }
             RequestKind::CreatePartitions(request) => {
-                controller.create_partitions_within(within, cx.rng(), request).map(ResponseKind::CreatePartitions)
+                controller.create_partitions_within(quota, cx.rng(), request).map(ResponseKind::CreatePartitions)
             }
             _ => return None,
         };
@@ -237,7 +239,7 @@ impl Running {
     }
 
     /// Handles BrokerHeartbeat and updates the broker's session.
-    fn heartbeat(
+    fn handle_heartbeat(
         &mut self,
         cx: &mut Context<'_>,
         body: &RequestKind,
@@ -264,27 +266,31 @@ impl Running {
     }
 }
 
-fn producer_ids_from(first: i64) -> ResponseKind {
+fn producer_ids_response(first: i64) -> ResponseKind {
     let response = AllocateProducerIdsResponse::default().with_producer_id_start(ProducerId(first));
     response.with_producer_id_len(PRODUCER_ID_BLOCK_SIZE).into()
 }
 
-fn with_rows(mut response: IncrementalAlterConfigsResponse, more: Vec<AlterConfigsResourceResponse>) -> ResponseKind {
-    response.responses.extend(more);
+fn append_results(
+    mut response: IncrementalAlterConfigsResponse,
+    results: Vec<AlterConfigsResourceResponse>,
+) -> ResponseKind {
+    response.responses.extend(results);
     response.into()
 }
 
 /// Applies log level changes, which are local to this node.
 fn alter_loggers(
     loggers: &mut Loggers,
-    me: i32,
+    local_id: i32,
     request: &IncrementalAlterConfigsRequest,
 ) -> Vec<AlterConfigsResourceResponse> {
     let requested = request.resources.iter().filter(|resource| resource.resource_type == LOGGERS);
     let row = |resource: &AlterConfigsResource| {
         let changes = resource.configs.iter().map(|c| (c.name.as_str(), c.config_operation, c.value.as_deref()));
-        let done = loggers.alter(me, &resource.resource_name, &changes.collect::<Vec<_>>(), request.validate_only);
-        let (code, text) = done.err().map_or((0, None), |error| (error.code.code(), error.text()));
+        let result =
+            loggers.alter(local_id, &resource.resource_name, &changes.collect::<Vec<_>>(), request.validate_only);
+        let (code, text) = result.err().map_or((0, None), |error| (error.code.code(), error.text()));
         AlterConfigsResourceResponse::default()
             .with_resource_type(LOGGERS)
             .with_resource_name(resource.resource_name.clone())

@@ -34,7 +34,7 @@ pub(super) struct Running {
     pub(super) active: Option<Active>,
     pub(super) loggers: Loggers,
     /// Connections for this controller's registration.
-    registrar: Peers<()>,
+    registration_client: Peers<()>,
     incarnation_id: Uuid,
     pub(super) mutations: MutationQuotas,
     /// Tracks idle inbound connections.
@@ -67,7 +67,7 @@ impl Running {
         let quorum = Quorum::open(cx, quorum_config)?;
         let id = config.node_id;
         let others = config.voters.iter().copied().filter(|(other, _)| *other != id);
-        let registrar = Peers::new(format!("controller-{id}-to-controller-registration"), 2000, others);
+        let registration_client = Peers::new(format!("controller-{id}-to-controller-registration"), 2000, others);
         let incarnation_id = Uuid::from_bytes(cx.rng().uuid_bytes());
         let mutations = MutationQuotas::new(&config);
         let idle_ms = number_of(ConfigKind::Broker, &config.settings, "connections.max.idle.ms");
@@ -79,7 +79,7 @@ impl Running {
             committed: Arc::default(),
             active: None,
             loggers: Loggers::default(),
-            registrar,
+            registration_client,
             incarnation_id,
             mutations,
             idle: IdleConnections::new(idle_ms),
@@ -89,7 +89,7 @@ impl Running {
 
     /// Handles one input.
     pub(super) fn handle(&mut self, cx: &mut Context<'_>, input: &Input) {
-        if !self.quorum.handle(cx, input) && !self.handle_registrar(cx, input) {
+        if !self.quorum.handle(cx, input) && !self.handle_registration_input(cx, input) {
             match input {
                 Input::Accepted { connection, .. } => self.idle.touch(*connection, cx.now()),
                 Input::Frame { connection, frame } => {
@@ -116,14 +116,14 @@ impl Running {
         self.quorum.handle_closed(connection);
     }
 
-    fn handle_registrar(&mut self, cx: &mut Context<'_>, input: &Input) -> bool {
-        match self.registrar.handle(cx, input) {
-            PeersEvent::NotMine => false,
-            PeersEvent::Nothing => true,
-            PeersEvent::Answer(answer) => {
-                let done = matches!(&answer.response, Some(PeerResponse::Kind(ResponseKind::ControllerRegistration(r))) if r.error_code == 0);
-                if !done {
-                    self.registrar.back_off(cx.now(), answer.from);
+    fn handle_registration_input(&mut self, cx: &mut Context<'_>, input: &Input) -> bool {
+        match self.registration_client.handle(cx, input) {
+            PeersEvent::Unhandled => false,
+            PeersEvent::Handled => true,
+            PeersEvent::Completion(completion) => {
+                let succeeded = matches!(&completion.response, Some(PeerResponse::Kind(ResponseKind::ControllerRegistration(r))) if r.error_code == 0);
+                if !succeeded {
+                    self.registration_client.back_off(cx.now(), completion.from);
                 }
                 true
             }
@@ -181,10 +181,10 @@ impl Running {
     fn claim_or_renounce(&mut self, cx: &mut Context<'_>) {
         let raft = self.quorum.raft();
         let epoch = raft.epoch();
-        let leads = raft.leader().is_some();
-        if self.active.as_ref().is_some_and(|active| !leads || active.epoch != epoch) {
+        let is_leader = raft.leader().is_some();
+        if self.active.as_ref().is_some_and(|active| !is_leader || active.epoch != epoch) {
             cx.note(Fact::Controller(self.config.node_id, ControllerFact::NoLongerActive));
-            for (reply, request) in self.active.take().map(Active::abandon).unwrap_or_default() {
+            for (reply, request) in self.active.take().map(Active::into_pending_requests).unwrap_or_default() {
                 send_error(cx, reply, &request, ErrorCode::NotController);
             }
         }
@@ -206,11 +206,11 @@ impl Running {
 
     /// Registers this incarnation of the controller if necessary (`ControllerRegistrationManager`).
     fn register(&mut self, cx: &mut Context<'_>) {
-        let _ = self.registrar.expire(cx);
+        let _ = self.registration_client.expire(cx);
         let image = self.active.as_ref().map_or(&self.committed, |active| active.controller.image());
-        let mine = image.controllers().get(&self.config.node_id).map(|controller| controller.incarnation_id);
+        let registered_id = image.controllers().get(&self.config.node_id).map(|controller| controller.incarnation_id);
         // Wait for the bootstrap records, whose metadata version enables controller registration.
-        if mine == Some(self.incarnation_id) || self.committed.features().is_empty() {
+        if registered_id == Some(self.incarnation_id) || self.committed.features().is_empty() {
             return;
         }
         if let Some(active) = &mut self.active {
@@ -218,9 +218,9 @@ impl Running {
             return active.schedule(cx, Reason::Own, vec![record]);
         }
         let leader = self.quorum.raft().leader_id();
-        if let Some(leader) = leader.filter(|id| self.registrar.state(*id, cx.now()) == PeerState::Ready) {
+        if let Some(leader) = leader.filter(|id| self.registration_client.state(*id, cx.now()) == PeerState::Ready) {
             let request = RequestKind::ControllerRegistration(registration_request(&self.config, self.incarnation_id));
-            self.registrar.send(cx, leader, (0, &request), (), None);
+            self.registration_client.send(cx, leader, (0, &request), (), None);
         }
     }
 
@@ -246,7 +246,8 @@ impl Running {
     pub(super) fn next_wakeup(&self) -> Option<Time> {
         let active = self.active.as_ref().and_then(Active::next_wakeup);
         let stop = self.stop.map(|(_, deadline)| deadline);
-        let own = [self.quorum.next_wakeup(), self.registrar.next_wakeup(), self.idle.next_wakeup(), active, stop];
-        own.into_iter().flatten().min()
+        let wakeups =
+            [self.quorum.next_wakeup(), self.registration_client.next_wakeup(), self.idle.next_wakeup(), active, stop];
+        wakeups.into_iter().flatten().min()
     }
 }

@@ -1,4 +1,4 @@
-//! The controller's lines for `server.log` that need more than a fact contains, in Kafka 4.3's wording.
+//! The controller's `server.log` messages that need data which no `Fact` carries. The wording is that of Kafka 4.3.
 
 use crate::{
     image::MetadataImage,
@@ -13,25 +13,31 @@ const CLUSTER: &str = "org.apache.kafka.controller.ClusterControlManager";
 const HEARTBEATS: &str = "org.apache.kafka.controller.BrokerHeartbeatManager";
 const CONFIGURATION: &str = "org.apache.kafka.controller.ConfigurationControlManager";
 
-/// The resource type of a topic's configuration. That of a broker can contain passwords, and is not logged.
+/// The config resource type of topics. Broker configs are not logged, because they can contain passwords.
 const TOPIC_RESOURCE: i8 = 2;
 
-/// A step of startup or shutdown.
-pub(super) fn server(cx: &mut Context<'_>, me: i32, text: &str) {
-    cx.log(LogLine::info("kafka.server.ControllerServer", format!("[ControllerServer id={me}] {text}")));
+/// Logs a startup or shutdown message.
+pub(super) fn server(cx: &mut Context<'_>, node_id: i32, text: &str) {
+    cx.log(LogLine::info("kafka.server.ControllerServer", format!("[ControllerServer id={node_id}] {text}")));
 }
 
-pub(super) fn activated(cx: &mut Context<'_>, me: i32, epoch: i32, offset: i64) {
+pub(super) fn activated(cx: &mut Context<'_>, node_id: i32, epoch: i32, offset: i64) {
     let text = format!(
-        "[QuorumController id={me}] Becoming the active controller at epoch {epoch}, next write offset {offset}."
+        "[QuorumController id={node_id}] Becoming the active controller at epoch {epoch}, next write offset {offset}."
     );
     cx.log(LogLine::info("org.apache.kafka.controller.QuorumController", text));
 }
 
 /// Logs a record that is about to be applied to `image`.
-pub(super) fn replaying(cx: &mut Context<'_>, me: i32, image: &MetadataImage, reason: Reason, record: &MetadataRecord) {
+pub(super) fn replaying(
+    cx: &mut Context<'_>,
+    node_id: i32,
+    image: &MetadataImage,
+    reason: Reason,
+    record: &MetadataRecord,
+) {
     if let Some((logger, text)) = describe(image, reason, record) {
-        cx.log(LogLine::info(logger, format!("[QuorumController id={me}] {text}")));
+        cx.log(LogLine::info(logger, format!("[QuorumController id={node_id}] {text}")));
     }
 }
 
@@ -39,12 +45,12 @@ fn describe(image: &MetadataImage, reason: Reason, record: &MetadataRecord) -> O
     Some(match record {
         MetadataRecord::RegisterBroker(broker) => {
             let (id, epoch) = (broker.broker_id, broker.broker_epoch);
-            let what = match image.broker(id) {
+            let description = match image.broker(id) {
                 None => "initial RegisterBrokerRecord for",
                 Some(_) => "RegisterBrokerRecord establishing a new incarnation of",
             };
             let fields = format!("brokerId={id}, ..., brokerEpoch={epoch}, ...");
-            (CLUSTER, format!("Replayed {what} broker {id}: RegisterBrokerRecord({fields})"))
+            (CLUSTER, format!("Replayed {description} broker {id}: RegisterBrokerRecord({fields})"))
         }
         MetadataRecord::BrokerRegistrationChange(change) => return describe_broker(reason, change),
         MetadataRecord::Topic(topic) => {

@@ -32,13 +32,13 @@ pub enum Committed {
 impl Quorum {
     /// Returns the batches committed since the last call. Exits the process if a batch cannot be decoded.
     pub fn take_committed(&mut self, cx: &mut Context<'_>) -> Vec<CommittedBatch> {
-        let mut taken = Vec::new();
+        let mut batches = Vec::new();
         if self.next_committed >= self.raft.high_watermark() {
-            return taken;
+            return batches;
         }
         let start = self.raft.log().start().offset;
         if self.next_committed == 0 || self.next_committed < start {
-            taken.extend(self.take_snapshot(cx));
+            batches.extend(self.load_snapshot(cx));
         }
         while self.next_committed < self.raft.high_watermark() {
             let bytes = self.raft.log().read(cx.disk(), self.next_committed, READ_BYTES);
@@ -54,15 +54,15 @@ impl Quorum {
                 let end = EpochAndOffset { epoch: header.partition_leader_epoch, offset: last_offset + 1 };
                 assert!(end.epoch >= self.progress.epoch(), "epochs rise along the log");
                 self.next_committed = end.offset;
-                self.progress.count(batch.bytes.len() as u64, end, header.max_timestamp);
+                self.progress.record_batch(batch.bytes.len() as u64, end, header.max_timestamp);
                 match read_batch(&batch) {
                     Ok(content) => {
                         let content = Committed::Batch(content);
-                        taken.push(CommittedBatch { last_offset, epoch: end.epoch, content });
+                        batches.push(CommittedBatch { last_offset, epoch: end.epoch, content });
                     }
                     Err(error) => {
                         halt(cx, &error);
-                        return taken;
+                        return batches;
                     }
                 }
             }
@@ -70,11 +70,11 @@ impl Quorum {
                 break;
             }
         }
-        taken
+        batches
     }
 
     /// Loads the latest snapshot if it is committed and ahead of the delivered offset.
-    fn take_snapshot(&mut self, cx: &mut Context<'_>) -> Option<CommittedBatch> {
+    fn load_snapshot(&mut self, cx: &mut Context<'_>) -> Option<CommittedBatch> {
         let id = self.raft.log().latest_snapshot()?.id;
         if id.offset <= self.next_committed || id.offset > self.raft.high_watermark() {
             return None;

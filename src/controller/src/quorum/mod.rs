@@ -13,7 +13,7 @@ pub use snapshots::SnapshotSettings;
 use crate::raft::{MetadataLogError, Raft, RaftConfig, RaftError, RaftRequest, RaftResponse};
 use crate::record::{LeaderChange, leader_change_batch};
 use crate::rpc::{
-    Answer, FAST_FETCH_VERSION, PeerResponse, PeerState, Peers, PeersEvent, raft_request_kind, raft_response_from,
+    Completion, FAST_FETCH_VERSION, PeerResponse, PeerState, Peers, PeersEvent, raft_request_kind, raft_response_from,
     raft_version, write_fetch_request,
 };
 use ottla_fact::{Fact, QuorumFact};
@@ -53,7 +53,7 @@ pub struct Quorum {
     /// The next committed offset to deliver.
     next_committed: i64,
     /// Progress since the last snapshot.
-    progress: snapshots::SinceSnapshot,
+    progress: snapshots::SnapshotProgress,
 }
 
 impl Quorum {
@@ -68,11 +68,11 @@ impl Quorum {
                 return None;
             }
         };
-        let me = config.raft.node_id;
-        let others = config.voters.iter().copied().filter(|(id, _)| *id != me);
-        let peers = Peers::new(format!("raft-client-{me}"), REQUEST_TIMEOUT_MS, others);
+        let local_id = config.raft.node_id;
+        let others = config.voters.iter().copied().filter(|(id, _)| *id != local_id);
+        let peers = Peers::new(format!("raft-client-{local_id}"), REQUEST_TIMEOUT_MS, others);
         let directories = Default::default();
-        let progress = snapshots::SinceSnapshot::new(now);
+        let progress = snapshots::SnapshotProgress::new(now);
         Some(Quorum { config, raft, peers, flush: None, delayed: Vec::new(), directories, next_committed: 0, progress })
     }
 
@@ -104,36 +104,36 @@ impl Quorum {
             };
         }
         match self.peers.handle(cx, input) {
-            PeersEvent::NotMine => false,
-            PeersEvent::Nothing => true,
-            PeersEvent::Answer(answer) => {
-                self.handle_completion(cx, *answer);
+            PeersEvent::Unhandled => false,
+            PeersEvent::Handled => true,
+            PeersEvent::Completion(completion) => {
+                self.handle_completion(cx, *completion);
                 true
             }
         }
     }
 
-    fn handle_completion(&mut self, cx: &mut Context<'_>, answer: Answer<RaftRequest>) {
+    fn handle_completion(&mut self, cx: &mut Context<'_>, completion: Completion<RaftRequest>) {
         let now = cx.now();
-        let response = answer.response.and_then(|response| match response {
+        let response = completion.response.and_then(|response| match response {
             PeerResponse::Fetched(response) => Some(response),
             PeerResponse::Kind(kind) => raft_response_from(kind),
         });
         let Some(response) = response else {
-            return self.raft.handle_failure(answer.from);
+            return self.raft.handle_failure(completion.from);
         };
         if response.error == RaftError::InconsistentClusterId {
-            return self.rejected_by_another_cluster(cx, answer.from, &answer.tag);
+            return self.handle_cluster_id_mismatch(cx, completion.from, &completion.tag);
         }
         if response.error != RaftError::None {
-            self.peers.back_off(now, answer.from);
+            self.peers.back_off(now, completion.from);
         }
-        let outcome = self.handle_response(cx, answer.from, answer.tag, response);
-        self.check(cx, outcome);
+        let outcome = self.handle_response(cx, completion.from, completion.tag, response);
+        self.halt_on_error(cx, outcome);
     }
 
-    /// The voter belongs to another cluster, so its epoch and its leader mean nothing here.
-    fn rejected_by_another_cluster(&mut self, cx: &mut Context<'_>, voter: i32, request: &RaftRequest) {
+    /// Handles `INCONSISTENT_CLUSTER_ID`. The voter belongs to another cluster, so its epoch and leader are ignored.
+    fn handle_cluster_id_mismatch(&mut self, cx: &mut Context<'_>, voter: i32, request: &RaftRequest) {
         let port = self.config.voters.iter().find(|(id, _)| *id == voter).map(|(_, port)| *port);
         if let (RaftRequest::Fetch(_), Some(port)) = (request, port) {
             cx.note(Fact::Quorum(self.raft.node_id(), QuorumFact::ClusterIdRejected { voter, port }));
@@ -162,13 +162,13 @@ impl Quorum {
 
     /// Drives elections, flushes, outbound requests and delayed fetches. Call this after each input.
     pub fn poll(&mut self, cx: &mut Context<'_>) {
-        for answer in self.peers.expire(cx) {
-            self.handle_completion(cx, answer);
+        for completion in self.peers.expire(cx) {
+            self.handle_completion(cx, completion);
         }
         let now = cx.now();
         let outcome = self.raft.handle_time(cx.disk(), now);
-        self.check(cx, outcome);
-        self.announce_leadership(cx);
+        self.halt_on_error(cx, outcome);
+        self.append_leader_change(cx);
         self.poll_flush(cx);
         self.poll_peers(cx);
         self.poll_delayed_fetches(cx);
@@ -177,7 +177,7 @@ impl Quorum {
     }
 
     /// Appends the LeaderChange control batch that starts a new leader's epoch.
-    fn announce_leadership(&mut self, cx: &mut Context<'_>) {
+    fn append_leader_change(&mut self, cx: &mut Context<'_>) {
         let end = self.raft.log().end_offset();
         let Some(leader) = self.raft.leader().filter(|leader| leader.epoch_start_offset == end) else { return };
         let change = LeaderChange {
@@ -198,10 +198,11 @@ impl Quorum {
 
     fn poll_peers(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
-        let me = self.raft.node_id();
+        let local_id = self.raft.node_id();
         let state = |id| self.peers.state(id, now);
-        let waiting = || self.config.voters.iter().any(|(id, _)| *id != me && state(*id) == PeerState::Busy);
-        let requests = self.raft.poll_requests(|id| state(id) == PeerState::Ready, waiting);
+        let has_in_flight =
+            || self.config.voters.iter().any(|(id, _)| *id != local_id && state(*id) == PeerState::Busy);
+        let requests = self.raft.poll_requests(|id| state(id) == PeerState::Ready, has_in_flight);
         if requests.is_empty() {
             return;
         }
@@ -222,7 +223,7 @@ impl Quorum {
     /// Appends a batch on the leader.
     pub fn append(&mut self, cx: &mut Context<'_>, batch: bytes::Bytes) {
         let outcome = self.raft.append_as_leader(cx.disk(), batch);
-        self.check(cx, outcome);
+        self.halt_on_error(cx, outcome);
     }
 
     /// Resigns leadership for a graceful shutdown.
@@ -236,7 +237,7 @@ impl Quorum {
         [self.raft.next_wakeup(), self.peers.next_wakeup(), delayed].into_iter().flatten().min()
     }
 
-    fn check(&mut self, cx: &mut Context<'_>, outcome: Result<(), MetadataLogError>) {
+    fn halt_on_error(&mut self, cx: &mut Context<'_>, outcome: Result<(), MetadataLogError>) {
         if let Err(error) = outcome {
             halt(cx, &error);
         }

@@ -5,7 +5,9 @@
 
 use super::{Quorum, halt};
 use crate::raft::{FetchAnswer, FetchRequest, RaftError, RaftRequest, RaftResponse, ResponseBody};
-use crate::rpc::{FAST_FETCH_VERSION, InboundRaft, raft_response_kind, read_fetch_request, write_fetch_response};
+use crate::rpc::{
+    FAST_FETCH_VERSION, InboundRaftRequest, raft_response_kind, read_fetch_request, write_fetch_response,
+};
 use ottla_wire::{Request, encode_response};
 use ottla_world::mutation::{self, Mutation};
 use ottla_world::{ConnectionId, Context, Time};
@@ -38,11 +40,11 @@ impl ReplyTo {
 
 impl Quorum {
     /// Handles a Raft request from another node.
-    pub fn handle_request(&mut self, cx: &mut Context<'_>, reply_to: ReplyTo, inbound: InboundRaft) {
-        let foreign = inbound.cluster_id.is_some_and(|id| id != self.config.cluster_id);
+    pub fn handle_request(&mut self, cx: &mut Context<'_>, reply_to: ReplyTo, inbound: InboundRaftRequest) {
+        let wrong_cluster = inbound.cluster_id.is_some_and(|id| id != self.config.cluster_id);
         let now = cx.now();
         let outcome = match inbound.request {
-            request if foreign => Ok(self.error_response(&request, RaftError::InconsistentClusterId)),
+            request if wrong_cluster => Ok(self.error_response(&request, RaftError::InconsistentClusterId)),
             RaftRequest::Vote(vote) => self.raft.handle_vote(cx.disk(), now, vote),
             RaftRequest::BeginQuorumEpoch { epoch, leader_id } => {
                 self.raft.handle_begin_quorum(cx.disk(), now, epoch, leader_id)
@@ -72,7 +74,7 @@ impl Quorum {
             return false;
         };
         let reply_to = ReplyTo { connection, version: FAST_FETCH_VERSION, correlation_id };
-        let inbound = InboundRaft { request: RaftRequest::Fetch(fetch), cluster_id: None, directory_id };
+        let inbound = InboundRaftRequest { request: RaftRequest::Fetch(fetch), cluster_id: None, directory_id };
         self.handle_request(cx, reply_to, inbound);
         true
     }
@@ -109,14 +111,14 @@ impl Quorum {
 
     /// Completes the delayed fetches that have timed out or can now be satisfied.
     pub(super) fn poll_delayed_fetches(&mut self, cx: &mut Context<'_>) {
-        let (now, mut at) = (cx.now(), 0);
-        while let Some(delayed) = self.delayed.get(at) {
+        let (now, mut index) = (cx.now(), 0);
+        while let Some(delayed) = self.delayed.get(index) {
             match self.raft.answer_fetch(cx.disk(), &delayed.request, delayed.deadline <= now) {
                 FetchAnswer::Now(response) => {
-                    let reply_to = self.delayed.remove(at).reply_to;
+                    let reply_to = self.delayed.remove(index).reply_to;
                     self.respond(cx, reply_to, &response);
                 }
-                FetchAnswer::Wait => at += 1,
+                FetchAnswer::Wait => index += 1,
             }
         }
     }

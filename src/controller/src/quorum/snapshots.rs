@@ -48,7 +48,7 @@ impl LogSettings {
 
 /// Tracks the batches delivered since the last snapshot.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct SinceSnapshot {
+pub(super) struct SnapshotProgress {
     bytes: u64,
     since: Time,
     /// End and epoch of the last batch.
@@ -57,9 +57,9 @@ pub(super) struct SinceSnapshot {
     last_ms: i64,
 }
 
-impl SinceSnapshot {
-    pub(super) fn new(now: Time) -> SinceSnapshot {
-        SinceSnapshot { bytes: 0, since: now, end: EpochAndOffset::default(), last_ms: -1 }
+impl SnapshotProgress {
+    pub(super) fn new(now: Time) -> SnapshotProgress {
+        SnapshotProgress { bytes: 0, since: now, end: EpochAndOffset::default(), last_ms: -1 }
     }
 
     /// Epoch of the last batch.
@@ -68,7 +68,7 @@ impl SinceSnapshot {
     }
 
     /// Accounts for a delivered batch.
-    pub(super) fn count(&mut self, bytes: u64, end: EpochAndOffset, last_ms: i64) {
+    pub(super) fn record_batch(&mut self, bytes: u64, end: EpochAndOffset, last_ms: i64) {
         self.bytes += bytes;
         self.end = end;
         self.last_ms = last_ms;
@@ -76,7 +76,7 @@ impl SinceSnapshot {
 
     /// Resets the counters after a snapshot is written or loaded.
     pub(super) fn reset(&mut self, now: Time, end: EpochAndOffset, last_ms: i64) {
-        *self = SinceSnapshot { bytes: 0, since: now, end, last_ms };
+        *self = SnapshotProgress { bytes: 0, since: now, end, last_ms };
     }
 }
 
@@ -84,8 +84,9 @@ impl Quorum {
     /// Writes a snapshot if one is due. `image` must include every delivered batch.
     pub fn snapshot_if_due(&mut self, cx: &mut Context<'_>, image: &MetadataImage) {
         let (now, settings, progress) = (cx.now(), self.config.snapshots, self.progress);
-        let late = settings.max_interval_ms > 0 && now.millis_since(progress.since) >= settings.max_interval_ms;
-        if !late && progress.bytes < settings.max_bytes {
+        let interval_elapsed =
+            settings.max_interval_ms > 0 && now.millis_since(progress.since) >= settings.max_interval_ms;
+        if !interval_elapsed && progress.bytes < settings.max_bytes {
             return;
         }
         let id = progress.end;
@@ -97,6 +98,6 @@ impl Quorum {
         let wall_ms = cx.wall_ms();
         let outcome = self.raft.keep_snapshot(cx.disk(), id, &content, wall_ms);
         cx.note(format!("metadata snapshot at offset {}, {} records", id.offset, content.records.len()));
-        self.check(cx, outcome);
+        self.halt_on_error(cx, outcome);
     }
 }

@@ -4,7 +4,7 @@
 
 use super::message::{RaftError, RaftResponse, ResponseBody, VoteRequest};
 use super::role::Role;
-use super::{Outcome, Raft};
+use super::{Raft, RaftResult};
 use ottla_world::mutation::{self, Mutation};
 use ottla_world::{Disk, Time};
 
@@ -18,7 +18,7 @@ impl Raft {
     ///
     /// # Errors
     /// A disk write fails.
-    pub fn handle_vote(&mut self, disk: &mut Disk, now: Time, request: VoteRequest) -> Outcome<RaftResponse> {
+    pub fn handle_vote(&mut self, disk: &mut Disk, now: Time, request: VoteRequest) -> RaftResult<RaftResponse> {
         let rejection = ResponseBody::Vote { granted: false };
         if request.epoch < self.epoch {
             return Ok(self.response(RaftError::FencedLeaderEpoch, rejection));
@@ -71,7 +71,7 @@ impl Raft {
         from: i32,
         sent_request: VoteRequest,
         response: &RaftResponse,
-    ) -> Outcome<()> {
+    ) -> RaftResult<()> {
         if self.handle_common_response(disk, now, response)?
             || response.error != RaftError::None
             || sent_request.epoch != self.epoch
@@ -85,7 +85,7 @@ impl Raft {
                 let (won, lost) = (votes.is_granted(), votes.is_rejected());
                 match (won, lost) {
                     (true, _) => self.become_candidate(disk, now),
-                    (_, true) => self.give_up_prospective(disk, now),
+                    (_, true) => self.handle_pre_vote_loss(disk, now),
                     _ => Ok(()),
                 }
             }
@@ -100,7 +100,7 @@ impl Raft {
         }
     }
 
-    pub(super) fn become_leader_if_elected(&mut self, disk: &mut Disk, now: Time) -> Outcome<()> {
+    pub(super) fn become_leader_if_elected(&mut self, disk: &mut Disk, now: Time) -> RaftResult<()> {
         let Role::Candidate { votes, .. } = &self.role else { return Ok(()) };
         if !votes.is_granted() {
             return Ok(());
@@ -119,19 +119,19 @@ impl Raft {
         now: Time,
         epoch: i32,
         leader_id: i32,
-    ) -> Outcome<RaftResponse> {
-        let error = self.announcement_error(epoch, leader_id);
+    ) -> RaftResult<RaftResponse> {
+        let error = self.validate_leader_and_epoch(epoch, leader_id);
         if error == RaftError::None {
             self.become_follower(disk, now, epoch, leader_id)?;
         }
         Ok(self.response(error, ResponseBody::BeginQuorumEpoch))
     }
 
-    fn announcement_error(&self, epoch: i32, leader_id: i32) -> RaftError {
+    fn validate_leader_and_epoch(&self, epoch: i32, leader_id: i32) -> RaftError {
         if epoch < self.epoch {
             return RaftError::FencedLeaderEpoch;
         }
-        let other_leader = epoch == self.epoch && self.leader_id().is_some_and(|known| known != leader_id);
+        let other_leader = epoch == self.epoch && self.leader_id().is_some_and(|current| current != leader_id);
         let invalid_leader = !self.config.voters.contains(&leader_id) || leader_id == self.config.node_id;
         if other_leader || invalid_leader { RaftError::InvalidRequest } else { RaftError::None }
     }
@@ -147,8 +147,8 @@ impl Raft {
         now: Time,
         (epoch, leader_id): (i32, i32),
         preferred_successors: &[i32],
-    ) -> Outcome<RaftResponse> {
-        let error = self.announcement_error(epoch, leader_id);
+    ) -> RaftResult<RaftResponse> {
+        let error = self.validate_leader_and_epoch(epoch, leader_id);
         if error != RaftError::None {
             return Ok(self.response(error, ResponseBody::EndQuorumEpoch));
         }
@@ -158,8 +158,8 @@ impl Raft {
             Some(0) => 0,
             Some(position) => {
                 let base = self.config.election_timeout_ms / (1 << preferred_successors.len().min(20));
-                let grown = base.saturating_mul(1 << position.min(20));
-                grown.min(self.config.election_backoff_max_ms) + self.rng.below(10)
+                let exponential = base.saturating_mul(1 << position.min(20));
+                exponential.min(self.config.election_backoff_max_ms) + self.rng.below(10)
             }
             None => self.config.election_backoff_max_ms,
         };
@@ -183,7 +183,7 @@ impl Raft {
         now: Time,
         from: i32,
         response: &RaftResponse,
-    ) -> Outcome<()> {
+    ) -> RaftResult<()> {
         if self.handle_common_response(disk, now, response)? || response.error != RaftError::None {
             return Ok(());
         }
@@ -208,7 +208,7 @@ impl Raft {
         disk: &mut Disk,
         now: Time,
         response: &RaftResponse,
-    ) -> Outcome<bool> {
+    ) -> RaftResult<bool> {
         if response.epoch < self.epoch {
             return Ok(response.error == RaftError::None);
         }

@@ -6,7 +6,7 @@
 use super::log::Comparison;
 use super::message::{FetchRequest, FetchedData, RaftError, RaftResponse, ResponseBody};
 use super::role::Role;
-use super::{Outcome, Raft};
+use super::{Raft, RaftResult};
 use ottla_fact::QuorumFact;
 use ottla_world::{Disk, Time};
 
@@ -28,9 +28,9 @@ impl Raft {
         self.answer_fetch(disk, request, request.max_wait_ms == 0)
     }
 
-    /// Tries to complete a fetch. With `at_once`, responds even if there is no new data.
-    pub fn answer_fetch(&self, disk: &Disk, request: &FetchRequest, at_once: bool) -> FetchAnswer {
-        if !at_once && self.is_up_to_date(request) {
+    /// Tries to complete a fetch. With `force`, responds even if there is no new data.
+    pub fn answer_fetch(&self, disk: &Disk, request: &FetchRequest, force: bool) -> FetchAnswer {
+        if !force && self.is_up_to_date(request) {
             return FetchAnswer::Wait;
         }
         let high_watermark = self.leader().and_then(|leader| leader.high_watermark).unwrap_or(-1);
@@ -38,14 +38,14 @@ impl Raft {
         let mut data = FetchedData { high_watermark, ..FetchedData::default() };
         let comparison = (error == RaftError::None).then(|| self.compare(request));
         match comparison {
-            Some(Comparison::Diverging(at)) => data.diverging = Some((at.epoch, at.offset)),
+            Some(Comparison::Diverging(divergence)) => data.diverging = Some((divergence.epoch, divergence.offset)),
             Some(Comparison::Snapshot(id)) => data.snapshot = Some(id),
             _ => {}
         }
         if comparison == Some(Comparison::Valid) {
             data.records = self.log.read(disk, request.offset, request.max_bytes);
             let has_new_data = !data.records.is_empty() || high_watermark > request.high_watermark;
-            if !has_new_data && !at_once {
+            if !has_new_data && !force {
                 return FetchAnswer::Wait;
             }
         }
@@ -106,7 +106,7 @@ impl Raft {
         from: i32,
         sent_request: &FetchRequest,
         response: RaftResponse,
-    ) -> Outcome<()> {
+    ) -> RaftResult<()> {
         let changed = self.handle_common_response(disk, now, &response)?;
         let timeout = self.config.fetch_timeout_ms;
         let Role::Follower(follower) = &mut self.role else { return Ok(()) };
@@ -137,9 +137,9 @@ impl Raft {
         Ok(())
     }
 
-    fn truncate(&mut self, disk: &mut Disk, epoch: i32, end_offset: i64) -> Outcome<()> {
-        let own = self.log.end_of_epoch(epoch);
-        let offset = if own.epoch == epoch { own.offset.min(end_offset) } else { own.offset };
+    fn truncate(&mut self, disk: &mut Disk, epoch: i32, end_offset: i64) -> RaftResult<()> {
+        let local_end = self.log.end_of_epoch(epoch);
+        let offset = if local_end.epoch == epoch { local_end.offset.min(end_offset) } else { local_end.offset };
         assert!(offset >= self.high_watermark, "what is committed is never truncated");
         self.notes.push(QuorumFact::Truncated { to: offset });
         self.log.truncate_to(disk, offset)?;

@@ -4,7 +4,7 @@
 //! leader's own epoch.
 
 use super::role::{Progress, Role};
-use super::{FetchRequest, Outcome, Raft};
+use super::{FetchRequest, Raft, RaftResult};
 use bytes::Bytes;
 use ottla_fact::QuorumFact;
 use ottla_world::mutation::{self, Mutation};
@@ -18,7 +18,7 @@ impl Raft {
     ///
     /// # Errors
     /// A disk write fails.
-    pub fn append_as_leader(&mut self, disk: &mut Disk, batch: Bytes) -> Outcome<()> {
+    pub fn append_as_leader(&mut self, disk: &mut Disk, batch: Bytes) -> RaftResult<()> {
         assert!(matches!(self.role, Role::Leader(_)), "only a leader appends");
         self.log.append(disk, batch)
     }
@@ -26,9 +26,9 @@ impl Raft {
     /// Records that the log is durable below `offset`.
     pub fn handle_flushed(&mut self, now: Time, offset: i64) {
         self.flushed_offset = self.flushed_offset.max(offset.min(self.log.end_offset()));
-        let (me, flushed) = (self.config.node_id, self.flushed_offset);
+        let (local_id, flushed) = (self.config.node_id, self.flushed_offset);
         if let Role::Leader(leader) = &mut self.role {
-            let progress = leader.voters.entry(me).or_default();
+            let progress = leader.voters.entry(local_id).or_default();
             progress.end_offset = Some(flushed);
             progress.last_fetch = Some(now);
             progress.last_caught_up = Some(now);
@@ -45,8 +45,8 @@ impl Raft {
             return;
         }
         let is_voter = leader.voters.contains_key(&request.replica_id);
-        let table = if is_voter { &mut leader.voters } else { &mut leader.observers };
-        let progress = table.entry(request.replica_id).or_default();
+        let replicas = if is_voter { &mut leader.voters } else { &mut leader.observers };
+        let progress = replicas.entry(request.replica_id).or_default();
         if request.offset >= end {
             progress.last_caught_up = Some(now);
         } else if progress.last_fetch.is_some() && request.offset >= progress.leader_end_at_last_fetch {
@@ -82,11 +82,11 @@ impl Raft {
     fn advance_high_watermark(&mut self) {
         let majority = self.majority();
         let Role::Leader(leader) = &mut self.role else { return };
-        let mut ends: Vec<i64> = leader.voters.values().map(|p| p.end_offset.unwrap_or(-1)).collect();
-        ends.sort_unstable_by(|a, b| b.cmp(a));
+        let mut end_offsets: Vec<i64> = leader.voters.values().map(|p| p.end_offset.unwrap_or(-1)).collect();
+        end_offsets.sort_unstable_by(|a, b| b.cmp(a));
         let needed = if mutation::is(Mutation::CommitsWithoutMajority) { 1 } else { majority };
-        let offset = ends[needed - 1];
-        if offset > leader.epoch_start_offset && leader.high_watermark.is_none_or(|known| offset > known) {
+        let offset = end_offsets[needed - 1];
+        if offset > leader.epoch_start_offset && leader.high_watermark.is_none_or(|current| offset > current) {
             leader.high_watermark = Some(offset);
             self.raise_high_watermark(offset);
         }
@@ -95,19 +95,20 @@ impl Raft {
     /// The voters that need BeginQuorumEpoch because they have neither responded nor fetched.
     pub(super) fn unacknowledged_voters(&self) -> Vec<i32> {
         let Role::Leader(leader) = &self.role else { return Vec::new() };
-        let unaware = |(id, p): (&i32, &Progress)| (!p.acknowledged && *id != self.config.node_id).then_some(*id);
-        leader.voters.iter().filter_map(unaware).collect()
+        let unacknowledged =
+            |(id, p): (&i32, &Progress)| (!p.acknowledged && *id != self.config.node_id).then_some(*id);
+        leader.voters.iter().filter_map(unacknowledged).collect()
     }
 
     /// Schedules another BeginQuorumEpoch for voters that have not fetched within the fetch timeout.
     pub(super) fn schedule_begin_quorum(&mut self, now: Time) {
         let (interval, timeout) = (self.config.fetch_timeout_ms / 2, self.config.fetch_timeout_ms);
-        let me = self.config.node_id;
+        let local_id = self.config.node_id;
         let Role::Leader(leader) = &mut self.role else { return };
         leader.begin_quorum_at = now.plus_millis(interval);
         for (id, progress) in &mut leader.voters {
-            let silent = progress.last_fetch.is_none_or(|t| now.millis_since(t) >= timeout);
-            if *id != me && silent {
+            let timed_out = progress.last_fetch.is_none_or(|t| now.millis_since(t) >= timeout);
+            if *id != local_id && timed_out {
                 progress.acknowledged = false;
             }
         }

@@ -71,14 +71,14 @@ pub struct Raft {
     stored: bool,
 }
 
-type Outcome<T> = Result<T, MetadataLogError>;
+type RaftResult<T> = Result<T, MetadataLogError>;
 
 impl Raft {
     /// Recovers the log and election state from disk. `seed` randomizes the election timeouts.
     ///
     /// # Errors
     /// A disk write fails, or a voter's log lacks a required snapshot.
-    pub fn open(disk: &mut Disk, config: RaftConfig, seed: u64, now: Time) -> Outcome<Raft> {
+    pub fn open(disk: &mut Disk, config: RaftConfig, seed: u64, now: Time) -> RaftResult<Raft> {
         let log = match MetadataLog::open(disk, &config.dir, config.log) {
             // Commits never depend on an observer, so it can safely discard its log and fetch it again.
             Err(MetadataLogError::NoSnapshot(_)) if !config.voters.contains(&config.node_id) => {

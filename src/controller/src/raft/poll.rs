@@ -4,7 +4,7 @@
 
 use super::message::{RaftRequest, VoteRequest};
 use super::role::Role;
-use super::{Outcome, Raft};
+use super::{Raft, RaftResult};
 use ottla_world::mutation::{self, Mutation};
 use ottla_world::{Disk, Time};
 
@@ -18,7 +18,7 @@ impl Raft {
     ///
     /// # Errors
     /// A disk write fails.
-    pub fn handle_time(&mut self, disk: &mut Disk, now: Time) -> Outcome<()> {
+    pub fn handle_time(&mut self, disk: &mut Disk, now: Time) -> RaftResult<()> {
         match &self.role {
             Role::Unattached { election_at: Some(at) } if *at <= now => self.become_prospective(disk, now),
             Role::Follower(follower) if follower.fetch_timeout_at <= now => {
@@ -28,7 +28,7 @@ impl Raft {
                     self.become_unattached(disk, now, self.epoch)
                 }
             }
-            Role::Prospective { election_at, .. } if *election_at <= now => self.give_up_prospective(disk, now),
+            Role::Prospective { election_at, .. } if *election_at <= now => self.handle_pre_vote_loss(disk, now),
             Role::Candidate { election_at, .. } if *election_at <= now => self.become_prospective(disk, now),
             Role::Resigned { election_at, .. } if *election_at <= now => {
                 self.become_unattached(disk, now, self.epoch + 1)
@@ -44,29 +44,29 @@ impl Raft {
         }
     }
 
-    /// Returns the requests to send to peers for which `ready` is true. While `waiting` reports a request in flight, no leader
+    /// Returns the requests to send to peers for which `ready` is true. While `has_in_flight` reports a request in flight, no leader
     /// discovery fetch is sent.
     pub fn poll_requests(
         &mut self,
         ready: impl Fn(i32) -> bool,
-        waiting: impl Fn() -> bool,
+        has_in_flight: impl Fn() -> bool,
     ) -> Vec<(i32, RaftRequest)> {
-        let (epoch, me) = (self.epoch, self.config.node_id);
-        let to_all = |ids: Vec<i32>, request: RaftRequest| {
+        let (epoch, local_id) = (self.epoch, self.config.node_id);
+        let broadcast = |ids: Vec<i32>, request: RaftRequest| {
             ids.into_iter().filter(|id| ready(*id)).map(|id| (id, request.clone())).collect()
         };
         match &self.role {
-            Role::Prospective { votes, .. } => to_all(votes.unrecorded().collect(), self.vote_request(true)),
-            Role::Candidate { votes, .. } => to_all(votes.unrecorded().collect(), self.vote_request(false)),
+            Role::Prospective { votes, .. } => broadcast(votes.unrecorded().collect(), self.vote_request(true)),
+            Role::Candidate { votes, .. } => broadcast(votes.unrecorded().collect(), self.vote_request(false)),
             Role::Leader(_) => {
-                to_all(self.unacknowledged_voters(), RaftRequest::BeginQuorumEpoch { epoch, leader_id: me })
+                broadcast(self.unacknowledged_voters(), RaftRequest::BeginQuorumEpoch { epoch, leader_id: local_id })
             }
             Role::Resigned { unacknowledged, preferred_successors, .. } => {
                 let preferred_successors = preferred_successors.clone();
-                let request = RaftRequest::EndQuorumEpoch { epoch, leader_id: me, preferred_successors };
-                to_all(unacknowledged.iter().copied().collect(), request)
+                let request = RaftRequest::EndQuorumEpoch { epoch, leader_id: local_id, preferred_successors };
+                broadcast(unacknowledged.iter().copied().collect(), request)
             }
-            Role::Unattached { .. } | Role::Follower(_) => self.poll_fetch(ready, waiting).into_iter().collect(),
+            Role::Unattached { .. } | Role::Follower(_) => self.poll_fetch(ready, has_in_flight).into_iter().collect(),
         }
     }
 
@@ -83,7 +83,11 @@ impl Raft {
 
     /// Fetches from the leader, or from a random voter to discover the leader. A fetch is an acknowledgement, so a voter must
     /// flush its log first.
-    fn poll_fetch(&mut self, ready: impl Fn(i32) -> bool, waiting: impl Fn() -> bool) -> Option<(i32, RaftRequest)> {
+    fn poll_fetch(
+        &mut self,
+        ready: impl Fn(i32) -> bool,
+        has_in_flight: impl Fn() -> bool,
+    ) -> Option<(i32, RaftRequest)> {
         if self.needs_flush() && !mutation::is(Mutation::NoFlushBeforeFetch) {
             return None;
         }
@@ -93,7 +97,7 @@ impl Raft {
         };
         let to = match leader {
             Some(leader) => ready(leader).then_some(leader)?,
-            None if waiting() => return None,
+            None if has_in_flight() => return None,
             None => self.random_voter(ready)?,
         };
         if let Role::Follower(follower) = &mut self.role {

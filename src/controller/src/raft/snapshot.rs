@@ -5,7 +5,7 @@
 use super::log::{Comparison, EpochAndOffset};
 use super::message::{FetchSnapshotRequest, RaftError, RaftResponse, ResponseBody, SnapshotChunk};
 use super::role::{Role, SnapshotFetch};
-use super::{FetchRequest, Outcome, Raft};
+use super::{FetchRequest, Raft, RaftResult};
 use crate::record::{SnapshotContent, read_snapshot};
 use bytes::Bytes;
 use ottla_fact::QuorumFact;
@@ -79,7 +79,7 @@ impl Raft {
         now: Time,
         from: i32,
         response: RaftResponse,
-    ) -> Outcome<()> {
+    ) -> RaftResult<()> {
         let changed = self.handle_common_response(disk, now, &response)?;
         let timeout = self.config.fetch_timeout_ms;
         let Role::Follower(follower) = &mut self.role else { return Ok(()) };
@@ -106,7 +106,7 @@ impl Raft {
         self.install(disk, id, bytes.into())
     }
 
-    fn install(&mut self, disk: &mut Disk, id: EpochAndOffset, file: Bytes) -> Outcome<()> {
+    fn install(&mut self, disk: &mut Disk, id: EpochAndOffset, file: Bytes) -> RaftResult<()> {
         let Ok(content) = read_snapshot(file.clone()) else {
             self.notes.push(QuorumFact::DamagedSnapshot);
             return Ok(());
@@ -130,7 +130,7 @@ impl Raft {
         id: EpochAndOffset,
         content: &SnapshotContent,
         now_ms: i64,
-    ) -> Outcome<()> {
+    ) -> RaftResult<()> {
         assert!(id.offset <= self.high_watermark, "a snapshot holds what is committed");
         let file = crate::record::write_snapshot(content, id.epoch, now_ms);
         if self.log.store_snapshot(disk, id, &file, content)? {

@@ -39,7 +39,7 @@ impl Member {
         (self.raft.role_name(), self.raft.epoch(), self.raft.leader_id())
     }
 
-    fn wait(&mut self) {
+    fn expire_timer(&mut self) {
         let at = self.raft.next_wakeup().unwrap();
         self.raft.handle_time(&mut self.disk, at).unwrap();
     }
@@ -51,7 +51,7 @@ impl Member {
         self.raft.handle_vote_response(&mut self.disk, NOW, from, sent_request, &response).unwrap();
     }
 
-    fn begin(&mut self, epoch: i32, leader: i32) -> RaftError {
+    fn begin_quorum_epoch(&mut self, epoch: i32, leader: i32) -> RaftError {
         self.raft.handle_begin_quorum(&mut self.disk, NOW, epoch, leader).unwrap().error
     }
 
@@ -60,8 +60,8 @@ impl Member {
         response.body == ResponseBody::Vote { granted: true }
     }
 
-    fn lead(&mut self) {
-        self.wait();
+    fn win_election(&mut self) {
+        self.expire_timer();
         self.receive_vote(12, true);
         self.receive_vote(12, true);
         assert_eq!(self.role(), (RoleName::Leader, 1, Some(11)));
@@ -87,7 +87,7 @@ impl Member {
 fn transitions_through_every_role() {
     let mut m = member(11, &[11, 12, 13]);
     assert_eq!(m.role(), (RoleName::Unattached, 0, None));
-    m.wait();
+    m.expire_timer();
     assert_eq!(m.role(), (RoleName::Prospective, 0, None));
     m.receive_vote(12, true);
     assert_eq!(m.role(), (RoleName::Candidate, 1, None));
@@ -98,28 +98,28 @@ fn transitions_through_every_role() {
     m.receive_vote(12, false);
     m.receive_vote(13, false);
     assert_eq!(m.role(), (RoleName::Unattached, 1, None));
-    m.wait();
+    m.expire_timer();
     m.receive_vote(13, true);
     m.receive_vote(13, true);
     assert_eq!(m.role(), (RoleName::Leader, 2, Some(11)));
-    assert_eq!(m.begin(2, 12), RaftError::InvalidRequest, "two leaders in one epoch");
+    assert_eq!(m.begin_quorum_epoch(2, 12), RaftError::InvalidRequest, "two leaders in one epoch");
     m.raft.resign(NOW);
     assert_eq!(m.role(), (RoleName::Resigned, 2, None));
-    m.wait();
+    m.expire_timer();
     assert_eq!(m.role(), (RoleName::Unattached, 3, None));
-    assert_eq!(m.begin(2, 12), RaftError::FencedLeaderEpoch);
-    assert_eq!(m.begin(4, 12), RaftError::None);
+    assert_eq!(m.begin_quorum_epoch(2, 12), RaftError::FencedLeaderEpoch);
+    assert_eq!(m.begin_quorum_epoch(4, 12), RaftError::None);
     assert_eq!(m.role(), (RoleName::Follower, 4, Some(12)));
-    m.wait();
+    m.expire_timer();
     assert_eq!(m.role(), (RoleName::Prospective, 4, Some(12)), "it remembers whom it followed");
-    m.wait();
+    m.expire_timer();
     assert_eq!(m.role(), (RoleName::Follower, 4, Some(12)));
 }
 
 #[test]
 fn restarted_leader_resigns() {
     let mut m = member(11, &[11, 12, 13]);
-    m.wait();
+    m.expire_timer();
     m.receive_vote(13, true);
     m.receive_vote(13, true);
     assert_eq!(m.role(), (RoleName::Leader, 1, Some(11)));
@@ -144,18 +144,18 @@ fn one_vote_per_epoch_across_restarts() {
 #[test]
 fn votes_are_rejected_for_a_stale_log_or_a_live_leader() {
     let mut m = member(11, &[11, 12, 13]);
-    m.lead();
+    m.win_election();
     m.append();
     assert!(!m.granted(vote(1, 13, true)), "a leader grants nothing");
     assert!(!m.granted(vote(2, 12, false)), "its log is behind");
     assert_eq!(m.role(), (RoleName::Unattached, 2, None), "but its epoch is learnt");
     assert!(m.granted(VoteRequest { last_epoch: 1, last_offset: 1, ..vote(2, 12, false) }));
-    assert_eq!(m.begin(2, 12), RaftError::None);
+    assert_eq!(m.begin_quorum_epoch(2, 12), RaftError::None);
     let ahead = |pre_vote| VoteRequest { last_epoch: 1, last_offset: 5, ..vote(2, 13, pre_vote) };
     assert!(m.granted(ahead(true)), "not heard yet");
     let sent_request = m.raft.fetch_request(1 << 20, 500);
-    let nothing = FetchedData { high_watermark: -1, ..FetchedData::default() };
-    let response = raft_response(RaftError::None, 2, Some(12), ResponseBody::Fetch(nothing));
+    let empty = FetchedData { high_watermark: -1, ..FetchedData::default() };
+    let response = raft_response(RaftError::None, 2, Some(12), ResponseBody::Fetch(empty));
     m.raft.handle_fetch_response(&mut m.disk, NOW, 12, &sent_request, response).unwrap();
     assert!(!m.granted(ahead(true)) && !m.granted(ahead(false)));
 }
@@ -163,7 +163,7 @@ fn votes_are_rejected_for_a_stale_log_or_a_live_leader() {
 #[test]
 fn commit_requires_a_majority_in_the_current_epoch() {
     let mut m = member(11, &[11, 12, 13]);
-    m.lead();
+    m.win_election();
     m.append();
     assert_eq!(m.raft.high_watermark(), -1);
     assert!(matches!(m.fetch(1, 1), FetchAnswer::Wait), "an observer counts for nothing");
@@ -180,10 +180,10 @@ fn commit_requires_a_majority_in_the_current_epoch() {
 #[test]
 fn a_diverging_follower_truncates_its_log() {
     let mut m = member(11, &[11, 12, 13]);
-    m.lead();
+    m.win_election();
     m.append();
     m.append();
-    assert_eq!(m.begin(2, 12), RaftError::None);
+    assert_eq!(m.begin_quorum_epoch(2, 12), RaftError::None);
     let sent_request = m.raft.fetch_request(1 << 20, 500);
     let data = FetchedData { high_watermark: 0, diverging: Some((1, 1)), ..FetchedData::default() };
     let response = raft_response(RaftError::None, 2, Some(12), ResponseBody::Fetch(data));
@@ -198,7 +198,7 @@ fn a_diverging_follower_truncates_its_log() {
 fn first_successor_starts_an_election_immediately() {
     for (successors, expected) in [(vec![11, 13], RoleName::Prospective), (vec![13, 11], RoleName::Follower)] {
         let mut m = member(11, &[11, 12, 13]);
-        m.begin(3, 12);
+        m.begin_quorum_epoch(3, 12);
         m.raft.handle_end_quorum(&mut m.disk, NOW, (3, 12), &successors).unwrap();
         assert_eq!(m.raft.role_name(), expected);
         assert!(m.raft.next_wakeup().unwrap() <= NOW.plus_millis(2000));
@@ -208,13 +208,13 @@ fn first_successor_starts_an_election_immediately() {
 #[test]
 fn later_successors_back_off_up_to_the_configured_maximum() {
     // (maximum backoff, expected backoff). The actual backoff adds a few milliseconds of jitter.
-    for (max_ms, waits_ms) in [(1000, 500), (100, 100)] {
+    for (max_ms, expected_ms) in [(1000, 500), (100, 100)] {
         let mut m = member(11, &[11, 12, 13]);
         m.raft.config.election_backoff_max_ms = max_ms;
-        m.begin(3, 12);
+        m.begin_quorum_epoch(3, 12);
         m.raft.handle_end_quorum(&mut m.disk, NOW, (3, 12), &[13, 11]).unwrap();
         let waited_ms = m.raft.next_wakeup().unwrap().millis_since(NOW);
-        assert!((waits_ms..waits_ms + 10).contains(&waited_ms), "{waited_ms} ms");
+        assert!((expected_ms..expected_ms + 10).contains(&waited_ms), "{waited_ms} ms");
     }
 }
 
@@ -231,6 +231,6 @@ fn an_observer_only_follows() {
     m.raft.handle_fetch_response(&mut m.disk, NOW, 11, &sent_request, response).unwrap();
     assert_eq!((m.raft.epoch(), m.raft.leader_id()), (5, Some(11)));
     assert!(!m.granted(vote(6, 11, false)));
-    m.wait();
+    m.expire_timer();
     assert_eq!(m.raft.leader_id(), None);
 }

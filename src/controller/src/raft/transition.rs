@@ -4,7 +4,7 @@
 
 use super::role::{Follower, Leader, Progress, Role, Votes};
 use super::store::{self, ElectionState};
-use super::{Outcome, Raft};
+use super::{Raft, RaftResult};
 use ottla_fact::QuorumFact;
 use ottla_world::mutation::{self, Mutation};
 use ottla_world::{Disk, Time};
@@ -12,40 +12,40 @@ use std::collections::{BTreeMap, BTreeSet};
 
 impl Raft {
     /// Restores the role at startup (`QuorumState.initialize`).
-    pub(super) fn recover(&mut self, disk: &mut Disk, now: Time, state: ElectionState) -> Outcome<()> {
+    pub(super) fn recover(&mut self, disk: &mut Disk, now: Time, state: ElectionState) -> RaftResult<()> {
         self.epoch = state.epoch.max(self.log.last_epoch());
         let current = state.epoch == self.epoch;
         self.voted_id = state.voted_id.filter(|_| current);
-        let me = self.config.node_id;
+        let local_id = self.config.node_id;
         if self.is_voter() && self.config.voters.len() == 1 {
             return self.become_candidate(disk, now);
         }
         match state.leader_id.filter(|_| current) {
-            Some(leader) if leader == me && self.is_voter() => {
+            Some(leader) if leader == local_id && self.is_voter() => {
                 self.become_resigned(now);
             }
-            Some(leader) if self.config.voters.contains(&leader) => self.follow(disk, now, leader)?,
-            _ if self.voted_id == Some(me) => self.become_candidate_again(now),
-            _ => self.wait_unattached(disk, now)?,
+            Some(leader) if self.config.voters.contains(&leader) => self.enter_follower(disk, now, leader)?,
+            _ if self.voted_id == Some(local_id) => self.enter_candidate(now),
+            _ => self.enter_unattached(disk, now)?,
         }
         Ok(())
     }
 
-    fn save(&mut self, disk: &mut Disk) -> Outcome<()> {
+    fn save(&mut self, disk: &mut Disk) -> RaftResult<()> {
         let leader_id = self.leader_id().filter(|_| !matches!(self.role, Role::Prospective { .. }));
         let state = ElectionState { epoch: self.epoch, leader_id, voted_id: self.voted_id };
         self.stored = true;
         store::save(disk, &self.config.dir, state, self.config.voters.iter().copied())
     }
 
-    fn note_role(&mut self) {
+    fn report_role(&mut self) {
         if self.is_voter() {
             let (role, epoch, leader) = (self.role.name(), self.epoch, self.leader_id());
             self.notes.push(QuorumFact::Role { role, epoch, leader });
         }
     }
 
-    fn raise_epoch(&mut self, epoch: i32) {
+    fn advance_epoch(&mut self, epoch: i32) {
         assert!(epoch >= self.epoch, "the epoch never falls");
         if epoch > self.epoch {
             self.epoch = epoch;
@@ -53,28 +53,28 @@ impl Raft {
         }
     }
 
-    fn wait_unattached(&mut self, disk: &mut Disk, now: Time) -> Outcome<()> {
+    fn enter_unattached(&mut self, disk: &mut Disk, now: Time) -> RaftResult<()> {
         let election_at = self.is_voter().then(|| now.plus_millis(self.random_election_timeout_ms()));
         self.role = Role::Unattached { election_at };
-        self.note_role();
+        self.report_role();
         self.save(disk)
     }
 
     /// Becomes unattached in `epoch`, keeping any vote cast in that epoch.
-    pub(super) fn become_unattached(&mut self, disk: &mut Disk, now: Time, epoch: i32) -> Outcome<()> {
-        self.raise_epoch(epoch);
-        self.wait_unattached(disk, now)
+    pub(super) fn become_unattached(&mut self, disk: &mut Disk, now: Time, epoch: i32) -> RaftResult<()> {
+        self.advance_epoch(epoch);
+        self.enter_unattached(disk, now)
     }
 
     /// Persists a vote for another node in the current epoch.
-    pub(super) fn vote_for(&mut self, disk: &mut Disk, candidate: i32) -> Outcome<()> {
-        let first = self.voted_id.is_none_or(|voted| voted == candidate);
-        assert!(first || mutation::is(Mutation::VotesTwice), "one vote an epoch");
+    pub(super) fn vote_for(&mut self, disk: &mut Disk, candidate: i32) -> RaftResult<()> {
+        let can_vote = self.voted_id.is_none_or(|voted| voted == candidate);
+        assert!(can_vote || mutation::is(Mutation::VotesTwice), "one vote an epoch");
         self.voted_id = Some(candidate);
         self.save(disk)
     }
 
-    fn follow(&mut self, disk: &mut Disk, now: Time, leader_id: i32) -> Outcome<()> {
+    fn enter_follower(&mut self, disk: &mut Disk, now: Time, leader_id: i32) -> RaftResult<()> {
         self.role = Role::Follower(Follower {
             leader_id,
             fetch_timeout_at: now.plus_millis(self.config.fetch_timeout_ms),
@@ -82,21 +82,22 @@ impl Raft {
             ask_another: false,
             snapshot: None,
         });
-        self.note_role();
+        self.report_role();
         self.save(disk)
     }
 
     /// Becomes a follower of `leader_id` in `epoch`, unless it already is one.
-    pub(super) fn become_follower(&mut self, disk: &mut Disk, now: Time, epoch: i32, leader_id: i32) -> Outcome<()> {
-        let known = epoch == self.epoch && matches!(&self.role, Role::Follower(f) if f.leader_id == leader_id);
-        if known {
+    pub(super) fn become_follower(&mut self, disk: &mut Disk, now: Time, epoch: i32, leader_id: i32) -> RaftResult<()> {
+        let already_following =
+            epoch == self.epoch && matches!(&self.role, Role::Follower(f) if f.leader_id == leader_id);
+        if already_following {
             return Ok(());
         }
-        self.raise_epoch(epoch);
-        self.follow(disk, now, leader_id)
+        self.advance_epoch(epoch);
+        self.enter_follower(disk, now, leader_id)
     }
 
-    pub(super) fn become_prospective(&mut self, disk: &mut Disk, now: Time) -> Outcome<()> {
+    pub(super) fn become_prospective(&mut self, disk: &mut Disk, now: Time) -> RaftResult<()> {
         let leader_id = match &self.role {
             Role::Follower(follower) => Some(follower.leader_id),
             Role::Prospective { leader_id, .. } => *leader_id,
@@ -104,41 +105,41 @@ impl Raft {
         };
         let election_at = now.plus_millis(self.random_election_timeout_ms());
         let votes = Votes::of_candidate(&self.config.voters, self.config.node_id);
-        let alone = votes.is_granted();
+        let is_only_voter = votes.is_granted();
         self.role = Role::Prospective { leader_id, votes, election_at };
-        self.note_role();
+        self.report_role();
         self.save(disk)?;
-        if alone { self.become_candidate(disk, now) } else { Ok(()) }
+        if is_only_voter { self.become_candidate(disk, now) } else { Ok(()) }
     }
 
     /// After a failed pre-vote, follows the last known leader again or becomes unattached.
-    pub(super) fn give_up_prospective(&mut self, disk: &mut Disk, now: Time) -> Outcome<()> {
+    pub(super) fn handle_pre_vote_loss(&mut self, disk: &mut Disk, now: Time) -> RaftResult<()> {
         match self.role {
-            Role::Prospective { leader_id: Some(leader), .. } => self.follow(disk, now, leader),
-            _ => self.wait_unattached(disk, now),
+            Role::Prospective { leader_id: Some(leader), .. } => self.enter_follower(disk, now, leader),
+            _ => self.enter_unattached(disk, now),
         }
     }
 
-    pub(super) fn become_candidate(&mut self, disk: &mut Disk, now: Time) -> Outcome<()> {
-        self.raise_epoch(self.epoch + 1);
+    pub(super) fn become_candidate(&mut self, disk: &mut Disk, now: Time) -> RaftResult<()> {
+        self.advance_epoch(self.epoch + 1);
         self.voted_id = Some(self.config.node_id);
-        self.become_candidate_again(now);
+        self.enter_candidate(now);
         self.save(disk)?;
         self.become_leader_if_elected(disk, now)
     }
 
     /// Enters the candidate role without bumping the epoch, as a candidate does after a restart.
-    fn become_candidate_again(&mut self, now: Time) {
+    fn enter_candidate(&mut self, now: Time) {
         let election_at = now.plus_millis(self.random_election_timeout_ms());
         let votes = Votes::of_candidate(&self.config.voters, self.config.node_id);
         self.role = Role::Candidate { votes, election_at };
-        self.note_role();
+        self.report_role();
     }
 
     /// Becomes the leader. The caller must append the `LeaderChangeMessage` next.
-    pub(super) fn become_leader(&mut self, disk: &mut Disk, now: Time, granting_voters: Vec<i32>) -> Outcome<()> {
-        let me = self.config.node_id;
-        let progress = |id: &i32| (*id, Progress { acknowledged: *id == me, ..Progress::default() });
+    pub(super) fn become_leader(&mut self, disk: &mut Disk, now: Time, granting_voters: Vec<i32>) -> RaftResult<()> {
+        let local_id = self.config.node_id;
+        let progress = |id: &i32| (*id, Progress { acknowledged: *id == local_id, ..Progress::default() });
         let voters: BTreeMap<i32, Progress> = self.config.voters.iter().map(progress).collect();
         let check_quorum_at = (voters.len() > 1).then(|| now.plus_millis(self.check_quorum_ms()));
         self.role = Role::Leader(Box::new(Leader {
@@ -151,7 +152,7 @@ impl Raft {
             fetched: BTreeSet::new(),
             check_quorum_at,
         }));
-        self.note_role();
+        self.report_role();
         self.save(disk)
     }
 
@@ -168,7 +169,7 @@ impl Raft {
         let preferred_successors = self.successors();
         let election_at = now.plus_millis(self.random_election_timeout_ms());
         self.role = Role::Resigned { unacknowledged, preferred_successors, election_at };
-        self.note_role();
+        self.report_role();
     }
 
     /// The other voters, by descending log end offset.

@@ -2,7 +2,7 @@
 //!
 //! Batches are uncompressed, use `CreateTime`, and carry the epoch of the leader that wrote them.
 
-use super::fields::{MetadataRecordError, Reader, Tagged, put_array, put_tagged};
+use super::fields::{MetadataRecordError, Reader, TaggedFields, put_array, put_tagged};
 use super::{MetadataRecord, MetadataRecordError as Error};
 use bytes::{BufMut, Bytes};
 use ottla_records::{Batch, BatchBuilder, Compression, ControlType, Limits, TimestampType};
@@ -50,10 +50,10 @@ pub fn leader_change_batch(change: &LeaderChange, base_offset: i64, leader_epoch
     for voters in [&change.voters, &change.granting_voters] {
         put_array(&mut value, voters, |out, voter| {
             out.put_i32(*voter);
-            put_tagged(out, Tagged::new());
+            put_tagged(out, TaggedFields::new());
         });
     }
-    put_tagged(&mut value, Tagged::new());
+    put_tagged(&mut value, TaggedFields::new());
     let mut builder = BatchBuilder::new(Compression::None, None, TimestampType::CreateTime);
     builder.set_control(true);
     builder.append(timestamp, Some(&ControlType::LeaderChange.key()), Some(&value), &[]);

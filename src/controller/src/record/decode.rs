@@ -10,14 +10,14 @@ use super::{
     UserScramCredential,
 };
 
-type Read<T> = Result<T, MetadataRecordError>;
+type DecodeResult<T> = Result<T, MetadataRecordError>;
 
 impl MetadataRecord {
     /// Reads the value of a record in the metadata log.
     ///
     /// # Errors
     /// See [`MetadataRecordError`].
-    pub fn decode(bytes: &[u8]) -> Read<MetadataRecord> {
+    pub fn decode(bytes: &[u8]) -> DecodeResult<MetadataRecord> {
         let mut input = Reader { rest: bytes };
         let frame_version = input.varint()?;
         if frame_version != FRAME_VERSION {
@@ -35,7 +35,7 @@ impl MetadataRecord {
     }
 }
 
-fn newest_version(api_key: u32) -> Read<u32> {
+fn newest_version(api_key: u32) -> DecodeResult<u32> {
     match api_key {
         0 => Ok(4),
         3 | 5 => Ok(2),
@@ -45,7 +45,7 @@ fn newest_version(api_key: u32) -> Read<u32> {
     }
 }
 
-fn body(input: &mut Reader<'_>, api_key: u32, version: u32) -> Read<MetadataRecord> {
+fn body(input: &mut Reader<'_>, api_key: u32, version: u32) -> DecodeResult<MetadataRecord> {
     Ok(match api_key {
         0 => return register_broker(input, version).map(MetadataRecord::RegisterBroker),
         3 => return partition(input, version).map(MetadataRecord::Partition),
@@ -54,7 +54,7 @@ fn body(input: &mut Reader<'_>, api_key: u32, version: u32) -> Read<MetadataReco
         23 => MetadataRecord::BeginTransaction { name: tagged_text(input)? },
         25 => MetadataRecord::AbortTransaction { reason: tagged_text(input)? },
         _ => {
-            let record = plain(input, api_key)?;
+            let record = untagged_record(input, api_key)?;
             input.skip_tagged()?;
             record
         }
@@ -62,7 +62,7 @@ fn body(input: &mut Reader<'_>, api_key: u32, version: u32) -> Read<MetadataReco
 }
 
 /// The types without tagged fields of their own.
-fn plain(input: &mut Reader<'_>, api_key: u32) -> Read<MetadataRecord> {
+fn untagged_record(input: &mut Reader<'_>, api_key: u32) -> DecodeResult<MetadataRecord> {
     Ok(match api_key {
         1 => MetadataRecord::UnregisterBroker(UnregisterBroker { broker_id: input.i32()?, broker_epoch: input.i64()? }),
         2 => MetadataRecord::Topic(Topic { name: input.string("name")?, topic_id: input.uuid()? }),
@@ -103,7 +103,7 @@ fn plain(input: &mut Reader<'_>, api_key: u32) -> Read<MetadataRecord> {
     })
 }
 
-fn tagged_text(input: &mut Reader<'_>) -> Read<Option<String>> {
+fn tagged_text(input: &mut Reader<'_>) -> DecodeResult<Option<String>> {
     let mut text = None;
     input.tagged(|tag, field| {
         if tag == 0 {
@@ -114,7 +114,7 @@ fn tagged_text(input: &mut Reader<'_>) -> Read<Option<String>> {
     Ok(text)
 }
 
-fn endpoint(input: &mut Reader<'_>) -> Read<Endpoint> {
+fn endpoint(input: &mut Reader<'_>) -> DecodeResult<Endpoint> {
     let endpoint = Endpoint {
         name: input.string("name")?,
         host: input.string("host")?,
@@ -125,7 +125,7 @@ fn endpoint(input: &mut Reader<'_>) -> Read<Endpoint> {
     Ok(endpoint)
 }
 
-fn feature(input: &mut Reader<'_>) -> Read<FeatureRange> {
+fn feature(input: &mut Reader<'_>) -> DecodeResult<FeatureRange> {
     let feature = FeatureRange {
         name: input.string("name")?,
         min_supported_version: input.i16()?,
@@ -135,7 +135,7 @@ fn feature(input: &mut Reader<'_>) -> Read<FeatureRange> {
     Ok(feature)
 }
 
-fn client_quota(input: &mut Reader<'_>) -> Read<ClientQuota> {
+fn client_quota(input: &mut Reader<'_>) -> DecodeResult<ClientQuota> {
     let entity = input.list("entity", 3, |input| {
         let entity = (input.string("entityType")?, input.nullable_string("entityName")?);
         input.skip_tagged()?;
@@ -144,7 +144,7 @@ fn client_quota(input: &mut Reader<'_>) -> Read<ClientQuota> {
     Ok(ClientQuota { entity, key: input.string("key")?, value_bits: input.f64()?, remove: input.bool()? })
 }
 
-fn register_broker(input: &mut Reader<'_>, version: u32) -> Read<RegisterBroker> {
+fn register_broker(input: &mut Reader<'_>, version: u32) -> DecodeResult<RegisterBroker> {
     let broker_id = input.i32()?;
     if version >= 2 {
         input.bool()?; // IsMigratingZkBroker
@@ -169,7 +169,7 @@ fn register_broker(input: &mut Reader<'_>, version: u32) -> Read<RegisterBroker>
     Ok(broker)
 }
 
-fn partition(input: &mut Reader<'_>, version: u32) -> Read<Partition> {
+fn partition(input: &mut Reader<'_>, version: u32) -> DecodeResult<Partition> {
     let mut partition = Partition {
         partition_id: input.i32()?,
         topic_id: input.uuid()?,
@@ -196,7 +196,7 @@ fn partition(input: &mut Reader<'_>, version: u32) -> Read<Partition> {
     Ok(partition)
 }
 
-fn partition_change(input: &mut Reader<'_>) -> Read<PartitionChange> {
+fn partition_change(input: &mut Reader<'_>) -> DecodeResult<PartitionChange> {
     let partition_id = input.i32()?;
     let mut change = PartitionChange::new(input.uuid()?, partition_id);
     input.tagged(|tag, field| {
@@ -217,7 +217,7 @@ fn partition_change(input: &mut Reader<'_>) -> Read<PartitionChange> {
     Ok(change)
 }
 
-fn registration_change(input: &mut Reader<'_>) -> Read<BrokerRegistrationChange> {
+fn registration_change(input: &mut Reader<'_>) -> DecodeResult<BrokerRegistrationChange> {
     let mut change = BrokerRegistrationChange {
         broker_id: input.i32()?,
         broker_epoch: input.i64()?,

@@ -3,7 +3,8 @@
 //! Every encoded record round-trips through `decode`.
 
 use super::fields::{
-    Tagged, field, put_array, put_bytes, put_ints, put_nullable_string, put_string, put_tagged, put_uuid, put_uuids,
+    TaggedFields, field, put_array, put_bytes, put_ints, put_nullable_string, put_string, put_tagged, put_uuid,
+    put_uuids,
 };
 use super::{
     BrokerRegistrationChange, ClientQuota, Endpoint, FeatureRange, MetadataRecord, Partition, PartitionChange,
@@ -33,12 +34,12 @@ fn put_body(out: &mut Vec<u8>, record: &MetadataRecord) {
         MetadataRecord::UnregisterBroker(broker) => {
             out.put_i32(broker.broker_id);
             out.put_i64(broker.broker_epoch);
-            Tagged::new()
+            TaggedFields::new()
         }
         MetadataRecord::Topic(topic) => {
             put_string(out, &topic.name);
             put_uuid(out, topic.topic_id);
-            Tagged::new()
+            TaggedFields::new()
         }
         MetadataRecord::Partition(partition) => put_partition(out, partition),
         MetadataRecord::Config(config) => {
@@ -46,12 +47,12 @@ fn put_body(out: &mut Vec<u8>, record: &MetadataRecord) {
             put_string(out, &config.resource_name);
             put_string(out, &config.name);
             put_nullable_string(out, config.value.as_deref());
-            Tagged::new()
+            TaggedFields::new()
         }
         MetadataRecord::PartitionChange(change) => put_partition_change(out, change),
         MetadataRecord::RemoveTopic { topic_id } => {
             put_uuid(out, *topic_id);
-            Tagged::new()
+            TaggedFields::new()
         }
         MetadataRecord::UserScramCredential(credential) => {
             put_string(out, &credential.name);
@@ -60,33 +61,33 @@ fn put_body(out: &mut Vec<u8>, record: &MetadataRecord) {
             put_bytes(out, &credential.stored_key);
             put_bytes(out, &credential.server_key);
             out.put_i32(credential.iterations);
-            Tagged::new()
+            TaggedFields::new()
         }
         MetadataRecord::RemoveUserScramCredential { name, mechanism } => {
             put_string(out, name);
             out.put_i8(*mechanism);
-            Tagged::new()
+            TaggedFields::new()
         }
         MetadataRecord::FeatureLevel(feature) => {
             put_string(out, &feature.name);
             out.put_i16(feature.feature_level);
-            Tagged::new()
+            TaggedFields::new()
         }
         MetadataRecord::ClientQuota(quota) => put_client_quota(out, quota),
         MetadataRecord::ProducerIds(ids) => {
             out.put_i32(ids.broker_id);
             out.put_i64(ids.broker_epoch);
             out.put_i64(ids.next_producer_id);
-            Tagged::new()
+            TaggedFields::new()
         }
         MetadataRecord::BrokerRegistrationChange(change) => put_registration_change(out, change),
-        MetadataRecord::NoOp | MetadataRecord::EndTransaction => Tagged::new(),
+        MetadataRecord::NoOp | MetadataRecord::EndTransaction => TaggedFields::new(),
         MetadataRecord::BeginTransaction { name: text } | MetadataRecord::AbortTransaction { reason: text } => {
             text.iter().map(|text| (0, field(|out| put_string(out, text)))).collect()
         }
         MetadataRecord::ClearElr { topic_name } => {
             put_string(out, topic_name);
-            Tagged::new()
+            TaggedFields::new()
         }
         MetadataRecord::RegisterController(controller) => put_register_controller(out, controller),
     };
@@ -98,17 +99,17 @@ fn put_endpoint(out: &mut Vec<u8>, endpoint: &Endpoint) {
     put_string(out, &endpoint.host);
     out.put_u16(endpoint.port);
     out.put_i16(endpoint.security_protocol);
-    put_tagged(out, Tagged::new());
+    put_tagged(out, TaggedFields::new());
 }
 
 fn put_feature(out: &mut Vec<u8>, feature: &FeatureRange) {
     put_string(out, &feature.name);
     out.put_i16(feature.min_supported_version);
     out.put_i16(feature.max_supported_version);
-    put_tagged(out, Tagged::new());
+    put_tagged(out, TaggedFields::new());
 }
 
-fn put_register_broker(out: &mut Vec<u8>, broker: &RegisterBroker) -> Tagged {
+fn put_register_broker(out: &mut Vec<u8>, broker: &RegisterBroker) -> TaggedFields {
     out.put_i32(broker.broker_id);
     out.put_u8(0); // IsMigratingZkBroker
     put_uuid(out, broker.incarnation_id);
@@ -119,21 +120,21 @@ fn put_register_broker(out: &mut Vec<u8>, broker: &RegisterBroker) -> Tagged {
     out.put_u8(broker.fenced.into());
     out.put_u8(broker.in_controlled_shutdown.into());
     if broker.log_dirs.is_empty() {
-        return Tagged::new();
+        return TaggedFields::new();
     }
     vec![(0, field(|out| put_uuids(out, &broker.log_dirs)))]
 }
 
-fn put_register_controller(out: &mut Vec<u8>, controller: &RegisterController) -> Tagged {
+fn put_register_controller(out: &mut Vec<u8>, controller: &RegisterController) -> TaggedFields {
     out.put_i32(controller.controller_id);
     put_uuid(out, controller.incarnation_id);
     out.put_u8(controller.zk_migration_ready.into());
     put_array(out, &controller.endpoints, put_endpoint);
     put_array(out, &controller.features, put_feature);
-    Tagged::new()
+    TaggedFields::new()
 }
 
-fn put_partition(out: &mut Vec<u8>, partition: &Partition) -> Tagged {
+fn put_partition(out: &mut Vec<u8>, partition: &Partition) -> TaggedFields {
     out.put_i32(partition.partition_id);
     put_uuid(out, partition.topic_id);
     put_ints(out, &partition.replicas);
@@ -144,7 +145,7 @@ fn put_partition(out: &mut Vec<u8>, partition: &Partition) -> Tagged {
     out.put_i32(partition.leader_epoch);
     out.put_i32(partition.partition_epoch);
     put_uuids(out, &partition.directories);
-    let mut tagged = Tagged::new();
+    let mut tagged = TaggedFields::new();
     if partition.leader_recovery_state != 0 {
         tagged.push((0, field(|out| out.put_i8(partition.leader_recovery_state))));
     }
@@ -156,7 +157,7 @@ fn put_partition(out: &mut Vec<u8>, partition: &Partition) -> Tagged {
     tagged
 }
 
-fn put_partition_change(out: &mut Vec<u8>, change: &PartitionChange) -> Tagged {
+fn put_partition_change(out: &mut Vec<u8>, change: &PartitionChange) -> TaggedFields {
     out.put_i32(change.partition_id);
     put_uuid(out, change.topic_id);
     let ints = |tag: u32, ids: &Option<Vec<i32>>| ids.as_ref().map(|ids| (tag, field(|out| put_ints(out, ids))));
@@ -177,22 +178,22 @@ fn put_partition_change(out: &mut Vec<u8>, change: &PartitionChange) -> Tagged {
     .collect()
 }
 
-fn put_client_quota(out: &mut Vec<u8>, quota: &ClientQuota) -> Tagged {
+fn put_client_quota(out: &mut Vec<u8>, quota: &ClientQuota) -> TaggedFields {
     put_array(out, &quota.entity, |out, (entity_type, entity_name)| {
         put_string(out, entity_type);
         put_nullable_string(out, entity_name.as_deref());
-        put_tagged(out, Tagged::new());
+        put_tagged(out, TaggedFields::new());
     });
     put_string(out, &quota.key);
     out.put_u64(quota.value_bits);
     out.put_u8(quota.remove.into());
-    Tagged::new()
+    TaggedFields::new()
 }
 
-fn put_registration_change(out: &mut Vec<u8>, change: &BrokerRegistrationChange) -> Tagged {
+fn put_registration_change(out: &mut Vec<u8>, change: &BrokerRegistrationChange) -> TaggedFields {
     out.put_i32(change.broker_id);
     out.put_i64(change.broker_epoch);
-    let mut tagged = Tagged::new();
+    let mut tagged = TaggedFields::new();
     for (tag, value) in [(0, change.fenced), (1, change.in_controlled_shutdown)] {
         if value != 0 {
             tagged.push((tag, field(|out| out.put_i8(value))));

@@ -48,7 +48,7 @@ pub enum MetadataRecordError {
 }
 
 /// Tagged fields of one struct: (tag, bytes), written in the order of the tags.
-pub(super) type Tagged = Vec<(u32, Vec<u8>)>;
+pub(super) type TaggedFields = Vec<(u32, Vec<u8>)>;
 
 pub(super) fn put_string(out: &mut Vec<u8>, text: &str) {
     put_unsigned_varint(out, text.len() as u32 + 1);
@@ -86,7 +86,7 @@ pub(super) fn put_array<T>(out: &mut Vec<u8>, values: &[T], mut put: impl FnMut(
     values.iter().for_each(|value| put(out, value));
 }
 
-pub(super) fn put_tagged(out: &mut Vec<u8>, tagged: Tagged) {
+pub(super) fn put_tagged(out: &mut Vec<u8>, tagged: TaggedFields) {
     put_unsigned_varint(out, tagged.len() as u32);
     for (tag, bytes) in tagged {
         put_unsigned_varint(out, tag);
@@ -102,7 +102,7 @@ pub(super) fn field(put: impl FnOnce(&mut Vec<u8>)) -> Vec<u8> {
     out
 }
 
-type Read<T> = Result<T, MetadataRecordError>;
+type DecodeResult<T> = Result<T, MetadataRecordError>;
 
 /// A cursor over a record's bytes.
 #[derive(Clone, Copy, Debug)]
@@ -111,68 +111,68 @@ pub(super) struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    pub(super) fn take(&mut self, length: usize) -> Read<&'a [u8]> {
+    pub(super) fn take(&mut self, length: usize) -> DecodeResult<&'a [u8]> {
         let (head, rest) = self.rest.split_at_checked(length).ok_or(MetadataRecordError::Truncated)?;
         self.rest = rest;
         Ok(head)
     }
 
-    fn array<const N: usize>(&mut self) -> Read<[u8; N]> {
+    fn array<const N: usize>(&mut self) -> DecodeResult<[u8; N]> {
         let mut out = [0; N];
         out.copy_from_slice(self.take(N)?);
         Ok(out)
     }
 
-    pub(super) fn varint(&mut self) -> Read<u32> {
+    pub(super) fn varint(&mut self) -> DecodeResult<u32> {
         get_unsigned_varint(&mut self.rest).map_err(|error| match error {
             ottla_records::RecordError::VarintTooLong => MetadataRecordError::VarintTooLong,
             _ => MetadataRecordError::Truncated,
         })
     }
 
-    pub(super) fn i8(&mut self) -> Read<i8> {
+    pub(super) fn i8(&mut self) -> DecodeResult<i8> {
         self.array().map(i8::from_be_bytes)
     }
 
-    pub(super) fn bool(&mut self) -> Read<bool> {
+    pub(super) fn bool(&mut self) -> DecodeResult<bool> {
         self.i8().map(|value| value != 0)
     }
 
-    pub(super) fn i16(&mut self) -> Read<i16> {
+    pub(super) fn i16(&mut self) -> DecodeResult<i16> {
         self.array().map(i16::from_be_bytes)
     }
 
-    pub(super) fn u16(&mut self) -> Read<u16> {
+    pub(super) fn u16(&mut self) -> DecodeResult<u16> {
         self.array().map(u16::from_be_bytes)
     }
 
-    pub(super) fn i32(&mut self) -> Read<i32> {
+    pub(super) fn i32(&mut self) -> DecodeResult<i32> {
         self.array().map(i32::from_be_bytes)
     }
 
-    pub(super) fn i64(&mut self) -> Read<i64> {
+    pub(super) fn i64(&mut self) -> DecodeResult<i64> {
         self.array().map(i64::from_be_bytes)
     }
 
-    pub(super) fn f64(&mut self) -> Read<u64> {
+    pub(super) fn f64(&mut self) -> DecodeResult<u64> {
         self.array().map(u64::from_be_bytes)
     }
 
-    pub(super) fn uuid(&mut self) -> Read<Uuid> {
+    pub(super) fn uuid(&mut self) -> DecodeResult<Uuid> {
         self.array().map(Uuid::from_bytes)
     }
 
-    pub(super) fn nullable_string(&mut self, name: &'static str) -> Read<Option<String>> {
+    pub(super) fn nullable_string(&mut self, name: &'static str) -> DecodeResult<Option<String>> {
         let Some(length) = self.varint()?.checked_sub(1) else { return Ok(None) };
         let bytes = self.take(length as usize)?;
         std::str::from_utf8(bytes).map(|text| Some(text.to_owned())).map_err(|_| MetadataRecordError::NotUtf8(name))
     }
 
-    pub(super) fn string(&mut self, name: &'static str) -> Read<String> {
+    pub(super) fn string(&mut self, name: &'static str) -> DecodeResult<String> {
         self.nullable_string(name)?.ok_or(MetadataRecordError::UnexpectedNull(name))
     }
 
-    pub(super) fn bytes(&mut self, name: &'static str) -> Read<Vec<u8>> {
+    pub(super) fn bytes(&mut self, name: &'static str) -> DecodeResult<Vec<u8>> {
         let length = self.varint()?.checked_sub(1).ok_or(MetadataRecordError::UnexpectedNull(name))?;
         self.take(length as usize).map(<[u8]>::to_vec)
     }
@@ -181,38 +181,41 @@ impl<'a> Reader<'a> {
     pub(super) fn nullable_list<T>(
         &mut self,
         min_size: usize,
-        mut read: impl FnMut(&mut Self) -> Read<T>,
-    ) -> Read<Option<Vec<T>>> {
+        mut read: impl FnMut(&mut Self) -> DecodeResult<T>,
+    ) -> DecodeResult<Option<Vec<T>>> {
         let Some(count) = self.varint()?.checked_sub(1) else { return Ok(None) };
         if (count as usize).saturating_mul(min_size) > self.rest.len() {
             return Err(MetadataRecordError::Truncated);
         }
-        (0..count).map(|_| read(self)).collect::<Read<Vec<T>>>().map(Some)
+        (0..count).map(|_| read(self)).collect::<DecodeResult<Vec<T>>>().map(Some)
     }
 
     pub(super) fn list<T>(
         &mut self,
         name: &'static str,
         min_size: usize,
-        read: impl FnMut(&mut Self) -> Read<T>,
-    ) -> Read<Vec<T>> {
+        read: impl FnMut(&mut Self) -> DecodeResult<T>,
+    ) -> DecodeResult<Vec<T>> {
         self.nullable_list(min_size, read)?.ok_or(MetadataRecordError::UnexpectedNull(name))
     }
 
-    pub(super) fn ints(&mut self, name: &'static str) -> Read<Vec<i32>> {
+    pub(super) fn ints(&mut self, name: &'static str) -> DecodeResult<Vec<i32>> {
         self.list(name, 4, Reader::i32)
     }
 
-    pub(super) fn nullable_ints(&mut self) -> Read<Option<Vec<i32>>> {
+    pub(super) fn nullable_ints(&mut self) -> DecodeResult<Option<Vec<i32>>> {
         self.nullable_list(4, Reader::i32)
     }
 
-    pub(super) fn uuids(&mut self, name: &'static str) -> Read<Vec<Uuid>> {
+    pub(super) fn uuids(&mut self, name: &'static str) -> DecodeResult<Vec<Uuid>> {
         self.list(name, 16, Reader::uuid)
     }
 
     /// Passes each tagged field to `read`, which ignores unknown tags. Kafka retains those but does not use them.
-    pub(super) fn tagged(&mut self, mut read: impl FnMut(u32, &mut Reader<'a>) -> Read<()>) -> Read<()> {
+    pub(super) fn tagged(
+        &mut self,
+        mut read: impl FnMut(u32, &mut Reader<'a>) -> DecodeResult<()>,
+    ) -> DecodeResult<()> {
         for _ in 0..self.varint()? {
             let tag = self.varint()?;
             let length = self.varint()?;
@@ -222,7 +225,7 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
-    pub(super) fn skip_tagged(&mut self) -> Read<()> {
+    pub(super) fn skip_tagged(&mut self) -> DecodeResult<()> {
         self.tagged(|_, _| Ok(()))
     }
 }

@@ -8,7 +8,7 @@ use bytes::{BufMut, Bytes, BytesMut};
 use ottla_records::{BatchBuilder, Batches, Compression, ControlType, RecordError, TimestampType};
 
 /// Records in one batch of a snapshot (`RaftSnapshotWriter.batchSize`).
-const RECORDS_IN_A_BATCH: usize = 1024;
+const RECORDS_PER_BATCH: usize = 1024;
 
 /// The contents of a snapshot.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,7 +28,7 @@ pub fn write_snapshot(content: &SnapshotContent, epoch: i32, now_ms: i64) -> Byt
     header.put_u8(0);
     file.put(control_batch(ControlType::SnapshotHeader, &header, 0, epoch, now_ms));
     let mut offset = 1;
-    for records in content.records.chunks(RECORDS_IN_A_BATCH) {
+    for records in content.records.chunks(RECORDS_PER_BATCH) {
         file.put(records_batch(records, offset, epoch, now_ms));
         offset += records.len() as i64;
     }
@@ -49,29 +49,29 @@ fn control_batch(kind: ControlType, value: &[u8], offset: i64, epoch: i32, now_m
 /// The snapshot is incomplete or corrupt, or has an unknown record type or version.
 pub fn read_snapshot(file: Bytes) -> Result<SnapshotContent, MetadataRecordError> {
     let mut content = SnapshotContent { last_contained_ms: -1, records: Vec::new() };
-    let (mut offset, mut begun, mut ended) = (0, false, false);
+    let (mut offset, mut has_header, mut has_footer) = (0, false, false);
     for batch in Batches::strict(file) {
         let batch = batch?;
         batch.verify_crc()?;
-        if ended || batch.header.base_offset != offset {
+        if has_footer || batch.header.base_offset != offset {
             return Err(MetadataRecordError::Snapshot("batches do not follow each other"));
         }
         offset = batch.header.next_offset();
         match read_batch(&batch)? {
-            BatchContent::SnapshotHeader(last_contained_ms) if !begun => {
+            BatchContent::SnapshotHeader(last_contained_ms) if !has_header => {
                 content.last_contained_ms = last_contained_ms;
-                begun = true;
+                has_header = true;
             }
-            BatchContent::Records(records) if begun => {
+            BatchContent::Records(records) if has_header => {
                 content.records.extend(records.into_iter().map(|(_, record)| record));
             }
-            BatchContent::SnapshotFooter if begun => ended = true,
+            BatchContent::SnapshotFooter if has_header => has_footer = true,
             // KRaft version and voter set records, which a static quorum does not use.
-            BatchContent::OtherControl if begun => {}
+            BatchContent::OtherControl if has_header => {}
             _ => return Err(MetadataRecordError::Snapshot("a batch where it does not belong")),
         }
     }
-    if ended { Ok(content) } else { Err(MetadataRecordError::Snapshot("no footer")) }
+    if has_footer { Ok(content) } else { Err(MetadataRecordError::Snapshot("no footer")) }
 }
 
 /// Reads the timestamp from a snapshot header record.

@@ -135,8 +135,8 @@ pub fn write_fetch_response(correlation_id: i32, response: &RaftResponse, voters
     out.put_i64(data.high_watermark);
     out.put_i64(-1);
     out.put_i64(0);
-    // No list of aborted transactions, no preferred read replica.
-    out.put_u8(ABORTED);
+    // An empty list of aborted transactions, and no preferred read replica.
+    out.put_u8(NO_ABORTED_TRANSACTIONS);
     out.put_i32(-1);
     put_varint(&mut out, u32::try_from(data.records.len()).ok()?.checked_add(1)?);
     out.put_slice(&data.records);
@@ -156,7 +156,7 @@ pub fn write_fetch_response(correlation_id: i32, response: &RaftResponse, voters
 }
 
 /// An empty array of aborted transactions, in the compact form.
-const ABORTED: u8 = 1;
+const NO_ABORTED_TRANSACTIONS: u8 = 1;
 
 /// Decodes a Fetch response and its correlation ID. Returns `None` unless it has the form that [`write_fetch_response`]
 /// produces.
@@ -168,7 +168,7 @@ pub fn read_fetch_response(frame: &Bytes) -> Option<(i32, RaftResponse)> {
     input.expect(&[2, 0, 0, 0, 0, 0, 0])?;
     let high_watermark = input.i64()?;
     (input.i64()? == -1 && input.i64()? == 0).then_some(())?;
-    input.expect(&[ABORTED, 0xff, 0xff, 0xff, 0xff])?;
+    input.expect(&[NO_ABORTED_TRANSACTIONS, 0xff, 0xff, 0xff, 0xff])?;
     let records_bytes = input.varint()?.checked_sub(1)? as usize;
     let start = frame.len() - input.0.len();
     input.take(records_bytes)?;
@@ -195,9 +195,9 @@ struct Cursor<'a>(&'a [u8]);
 
 impl<'a> Cursor<'a> {
     fn take(&mut self, bytes: usize) -> Option<&'a [u8]> {
-        let (taken, rest) = self.0.split_at_checked(bytes)?;
+        let (head, rest) = self.0.split_at_checked(bytes)?;
         self.0 = rest;
-        Some(taken)
+        Some(head)
     }
 
     fn expect(&mut self, bytes: &[u8]) -> Option<()> {
@@ -205,9 +205,9 @@ impl<'a> Cursor<'a> {
     }
 
     fn array<const N: usize>(&mut self) -> Option<[u8; N]> {
-        let (taken, rest) = self.0.split_first_chunk::<N>()?;
+        let (head, rest) = self.0.split_first_chunk::<N>()?;
         self.0 = rest;
-        Some(*taken)
+        Some(*head)
     }
 
     fn u8(&mut self) -> Option<u8> {

@@ -14,8 +14,8 @@ mod tests;
 pub use idle_fetch::{
     FAST_FETCH_VERSION, read_fetch_request, read_fetch_response, write_fetch_request, write_fetch_response,
 };
-pub use peers::{Answer, PeerResponse, PeerState, Peers, PeersEvent};
-pub use raft_request::{InboundRaft, raft_request_from, raft_request_kind, raft_version};
+pub use peers::{Completion, PeerResponse, PeerState, Peers, PeersEvent};
+pub use raft_request::{InboundRaftRequest, raft_request_from, raft_request_kind, raft_version};
 pub use raft_response::{EndpointTable, raft_response_from, raft_response_kind};
 
 use ottla_wire::Uuid;

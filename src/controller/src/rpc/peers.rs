@@ -35,7 +35,7 @@ pub enum PeerResponse {
 
 /// The outcome of a request. `T` is the caller's context for it.
 #[derive(Clone, Debug)]
-pub struct Answer<T> {
+pub struct Completion<T> {
     /// The peer.
     pub from: i32,
     /// The context passed when the request was sent.
@@ -48,11 +48,11 @@ pub struct Answer<T> {
 #[derive(Clone, Debug)]
 pub enum PeersEvent<T> {
     /// The input does not belong to a peer connection.
-    NotMine,
+    Unhandled,
     /// The input was handled and completed no request.
-    Nothing,
+    Handled,
     /// A request completed.
-    Answer(Box<Answer<T>>),
+    Completion(Box<Completion<T>>),
 }
 
 #[derive(Clone, Debug)]
@@ -175,10 +175,10 @@ impl<T> Peers<T> {
             | Input::ConnectFailed { connection, .. }
             | Input::Frame { connection, .. }
             | Input::Closed { connection } => *connection,
-            _ => return PeersEvent::NotMine,
+            _ => return PeersEvent::Unhandled,
         };
         let Some(peer) = self.peers.iter_mut().find(|peer| peer.connection == Some(connection)) else {
-            return PeersEvent::NotMine;
+            return PeersEvent::Unhandled;
         };
         let id = peer.id;
         match input {
@@ -187,7 +187,7 @@ impl<T> Peers<T> {
                 if let Some((frame, flush)) = peer.in_flight.as_mut().and_then(|request| request.unsent.take()) {
                     send_frame(cx, connection, frame, flush);
                 }
-                PeersEvent::Nothing
+                PeersEvent::Handled
             }
             Input::Frame { frame, .. } => self.handle_frame(cx, id, frame),
             _ => self.fail(cx.now(), id),
@@ -195,18 +195,18 @@ impl<T> Peers<T> {
     }
 
     fn handle_frame(&mut self, cx: &mut Context<'_>, id: i32, frame: &Bytes) -> PeersEvent<T> {
-        let Some(peer) = self.peer(id) else { return PeersEvent::NotMine };
-        let Some(request) = peer.in_flight.take() else { return PeersEvent::Nothing };
+        let Some(peer) = self.peer(id) else { return PeersEvent::Unhandled };
+        let Some(request) = peer.in_flight.take() else { return PeersEvent::Handled };
         let fast_path = (request.api_key == ApiKey::Fetch).then(|| read_fetch_response(frame)).flatten();
-        let read = match fast_path {
+        let decoded = match fast_path {
             Some((correlation_id, response)) => Ok((correlation_id, PeerResponse::Fetched(response))),
             None => decode_response(request.api_key, request.version, frame)
                 .map(|(correlation_id, response)| (correlation_id, PeerResponse::Kind(response))),
         };
-        match read {
+        match decoded {
             Ok((correlation_id, response)) if correlation_id == request.correlation_id => {
                 peer.failures = 0;
-                PeersEvent::Answer(Box::new(Answer { from: id, tag: request.tag, response: Some(response) }))
+                PeersEvent::Completion(Box::new(Completion { from: id, tag: request.tag, response: Some(response) }))
             }
             _ => {
                 let connection = peer.connection;
@@ -220,21 +220,23 @@ impl<T> Peers<T> {
     /// Handles a lost connection and fails its in-flight request.
     fn fail(&mut self, now: Time, id: i32) -> PeersEvent<T> {
         self.back_off(now, id);
-        let Some(peer) = self.peer(id) else { return PeersEvent::NotMine };
+        let Some(peer) = self.peer(id) else { return PeersEvent::Unhandled };
         peer.connection = None;
         peer.connected = false;
         match peer.in_flight.take() {
-            Some(request) => PeersEvent::Answer(Box::new(Answer { from: id, tag: request.tag, response: None })),
-            None => PeersEvent::Nothing,
+            Some(request) => {
+                PeersEvent::Completion(Box::new(Completion { from: id, tag: request.tag, response: None }))
+            }
+            None => PeersEvent::Handled,
         }
     }
 
-    /// Starts a backoff after a failure or error response. It grows exponentially with consecutive failures.
+    /// Starts a backoff after a failure or error response. It grows exponentially until any response is decoded.
     pub fn back_off(&mut self, now: Time, id: i32) {
         if let Some(peer) = self.peer(id) {
-            let pause = (BACKOFF_MIN_MS << peer.failures.min(10)).min(BACKOFF_MAX_MS);
+            let backoff_ms = (BACKOFF_MIN_MS << peer.failures.min(10)).min(BACKOFF_MAX_MS);
             peer.failures += 1;
-            peer.retry_at = Some(now.plus_millis(pause));
+            peer.retry_at = Some(now.plus_millis(backoff_ms));
         }
     }
 
@@ -246,25 +248,25 @@ impl<T> Peers<T> {
     }
 
     /// Fails timed-out requests, closes their connections and clears expired backoffs.
-    pub fn expire(&mut self, cx: &mut Context<'_>) -> Vec<Answer<T>> {
+    pub fn expire(&mut self, cx: &mut Context<'_>) -> Vec<Completion<T>> {
         let now = cx.now();
-        let mut answers = Vec::new();
+        let mut completions = Vec::new();
         if self.next_wakeup().is_none_or(|at| at > now) {
-            return answers;
+            return completions;
         }
-        let late = |peer: &Peer<T>| peer.in_flight.as_ref().is_some_and(|request| request.deadline <= now);
-        let ids: Vec<i32> = self.peers.iter().filter(|peer| late(peer)).map(|peer| peer.id).collect();
+        let is_expired = |peer: &Peer<T>| peer.in_flight.as_ref().is_some_and(|request| request.deadline <= now);
+        let ids: Vec<i32> = self.peers.iter().filter(|peer| is_expired(peer)).map(|peer| peer.id).collect();
         for id in ids {
             let connection = self.peer(id).and_then(|peer| peer.connection);
             connection.into_iter().for_each(|connection| cx.close(connection));
-            if let PeersEvent::Answer(answer) = self.fail(now, id) {
-                answers.push(*answer);
+            if let PeersEvent::Completion(completion) = self.fail(now, id) {
+                completions.push(*completion);
             }
         }
         for peer in &mut self.peers {
             peer.retry_at = peer.retry_at.filter(|at| *at > now);
         }
-        answers
+        completions
     }
 
     /// The time of the next request timeout or backoff expiry.

@@ -9,7 +9,7 @@ use ottla_wire::{BrokerId, RequestKind, StrBytes, Uuid, str_bytes, topic_name};
 
 /// An inbound Raft request.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct InboundRaft {
+pub struct InboundRaftRequest {
     /// The request.
     pub request: RaftRequest,
     /// The sender's cluster ID.
@@ -33,7 +33,7 @@ pub fn raft_version(request: &RaftRequest) -> i16 {
 pub fn raft_request_kind(request: &RaftRequest, to: i32, cluster_id: &str, directory_id: Uuid) -> RequestKind {
     let cluster_id = Some(str_bytes(cluster_id));
     match request {
-        RaftRequest::Vote(request) => RequestKind::Vote(vote_kind(request, to, cluster_id)),
+        RaftRequest::Vote(request) => RequestKind::Vote(to_wire_vote(request, to, cluster_id)),
         RaftRequest::BeginQuorumEpoch { epoch, leader_id } => RequestKind::BeginQuorumEpoch(
             begin::BeginQuorumEpochRequest::default()
                 .with_cluster_id(cluster_id)
@@ -56,14 +56,14 @@ pub fn raft_request_kind(request: &RaftRequest, to: i32, cluster_id: &str, direc
                 end::EndQuorumEpochRequest::default().with_cluster_id(cluster_id).with_topics(vec![topic]),
             )
         }
-        RaftRequest::Fetch(request) => RequestKind::Fetch(fetch_kind(request, cluster_id, directory_id)),
+        RaftRequest::Fetch(request) => RequestKind::Fetch(to_wire_fetch(request, cluster_id, directory_id)),
         RaftRequest::FetchSnapshot(request) => {
-            RequestKind::FetchSnapshot(snapshot::request_kind(request, cluster_id, directory_id))
+            RequestKind::FetchSnapshot(snapshot::to_wire_request(request, cluster_id, directory_id))
         }
     }
 }
 
-fn vote_kind(request: &VoteRequest, to: i32, cluster_id: Option<StrBytes>) -> vote::VoteRequest {
+fn to_wire_vote(request: &VoteRequest, to: i32, cluster_id: Option<StrBytes>) -> vote::VoteRequest {
     let partition = vote::PartitionData::default()
         .with_replica_epoch(request.epoch)
         .with_replica_id(BrokerId(request.candidate_id))
@@ -74,7 +74,7 @@ fn vote_kind(request: &VoteRequest, to: i32, cluster_id: Option<StrBytes>) -> vo
     vote::VoteRequest::default().with_cluster_id(cluster_id).with_voter_id(BrokerId(to)).with_topics(vec![topic])
 }
 
-fn fetch_kind(request: &FetchRequest, cluster_id: Option<StrBytes>, directory_id: Uuid) -> fetch::FetchRequest {
+fn to_wire_fetch(request: &FetchRequest, cluster_id: Option<StrBytes>, directory_id: Uuid) -> fetch::FetchRequest {
     let partition = fetch::FetchPartition::default()
         .with_current_leader_epoch(request.epoch)
         .with_fetch_offset(request.offset)
@@ -92,11 +92,11 @@ fn fetch_kind(request: &FetchRequest, cluster_id: Option<StrBytes>, directory_id
 }
 
 /// Converts a Kafka request to a Raft request. Returns `None` unless it names exactly the metadata partition.
-pub fn raft_request_from(request: &RequestKind) -> Option<InboundRaft> {
+pub fn raft_request_from(request: &RequestKind) -> Option<InboundRaftRequest> {
     match request {
         RequestKind::Vote(request) => {
-            let topic = only(&request.topics).filter(|topic| topic.topic_name.as_str() == METADATA_TOPIC)?;
-            let data = only(&topic.partitions).filter(|data| data.partition_index == 0)?;
+            let topic = single(&request.topics).filter(|topic| topic.topic_name.as_str() == METADATA_TOPIC)?;
+            let data = single(&topic.partitions).filter(|data| data.partition_index == 0)?;
             let vote = VoteRequest {
                 epoch: data.replica_epoch,
                 candidate_id: data.replica_id.0,
@@ -107,14 +107,14 @@ pub fn raft_request_from(request: &RequestKind) -> Option<InboundRaft> {
             Some(inbound(RaftRequest::Vote(vote), &request.cluster_id))
         }
         RequestKind::BeginQuorumEpoch(request) => {
-            let topic = only(&request.topics).filter(|topic| topic.topic_name.as_str() == METADATA_TOPIC)?;
-            let data = only(&topic.partitions).filter(|data| data.partition_index == 0)?;
+            let topic = single(&request.topics).filter(|topic| topic.topic_name.as_str() == METADATA_TOPIC)?;
+            let data = single(&topic.partitions).filter(|data| data.partition_index == 0)?;
             let begin = RaftRequest::BeginQuorumEpoch { epoch: data.leader_epoch, leader_id: data.leader_id.0 };
             Some(inbound(begin, &request.cluster_id))
         }
         RequestKind::EndQuorumEpoch(request) => {
-            let topic = only(&request.topics).filter(|topic| topic.topic_name.as_str() == METADATA_TOPIC)?;
-            let data = only(&topic.partitions).filter(|data| data.partition_index == 0)?;
+            let topic = single(&request.topics).filter(|topic| topic.topic_name.as_str() == METADATA_TOPIC)?;
+            let data = single(&topic.partitions).filter(|data| data.partition_index == 0)?;
             let end = RaftRequest::EndQuorumEpoch {
                 epoch: data.leader_epoch,
                 leader_id: data.leader_id.0,
@@ -122,18 +122,18 @@ pub fn raft_request_from(request: &RequestKind) -> Option<InboundRaft> {
             };
             Some(inbound(end, &request.cluster_id))
         }
-        RequestKind::Fetch(request) => fetch_from(request),
-        RequestKind::FetchSnapshot(request) => snapshot::request_from(request),
+        RequestKind::Fetch(request) => from_wire_fetch(request),
+        RequestKind::FetchSnapshot(request) => snapshot::from_wire_request(request),
         _ => None,
     }
 }
 
-fn fetch_from(request: &fetch::FetchRequest) -> Option<InboundRaft> {
-    let topic = only(&request.topics)?;
+fn from_wire_fetch(request: &fetch::FetchRequest) -> Option<InboundRaftRequest> {
+    let topic = single(&request.topics)?;
     if topic.topic_id != METADATA_TOPIC_ID && topic.topic.as_str() != METADATA_TOPIC {
         return None;
     }
-    let data = only(&topic.partitions).filter(|data| data.partition == 0)?;
+    let data = single(&topic.partitions).filter(|data| data.partition == 0)?;
     let replica_id = match request.replica_state.replica_id.0 {
         -1 => request.replica_id.0,
         id => id,
@@ -148,14 +148,14 @@ fn fetch_from(request: &fetch::FetchRequest) -> Option<InboundRaft> {
         max_wait_ms: u64::try_from(request.max_wait_ms).unwrap_or(0),
     };
     let inbound = inbound(RaftRequest::Fetch(fetch), &request.cluster_id);
-    Some(InboundRaft { directory_id: data.replica_directory_id, ..inbound })
+    Some(InboundRaftRequest { directory_id: data.replica_directory_id, ..inbound })
 }
 
-pub(super) fn inbound(request: RaftRequest, cluster_id: &Option<StrBytes>) -> InboundRaft {
-    InboundRaft { request, cluster_id: cluster_id.as_ref().map(|id| id.to_string()), directory_id: Uuid::nil() }
+pub(super) fn inbound(request: RaftRequest, cluster_id: &Option<StrBytes>) -> InboundRaftRequest {
+    InboundRaftRequest { request, cluster_id: cluster_id.as_ref().map(|id| id.to_string()), directory_id: Uuid::nil() }
 }
 
-pub(super) fn only<T>(items: &[T]) -> Option<&T> {
+pub(super) fn single<T>(items: &[T]) -> Option<&T> {
     match items {
         [item] => Some(item),
         _ => None,

@@ -12,7 +12,7 @@ use ottla_wire::{BrokerId, ErrorCode, ResponseKind, str_bytes, topic_name};
 /// Ports of the voters by node id; all listen on `localhost`.
 pub type EndpointTable = [(i32, u16)];
 
-fn code_of(error: RaftError) -> i16 {
+fn to_error_code(error: RaftError) -> i16 {
     let code = match error {
         RaftError::None => ErrorCode::None,
         RaftError::FencedLeaderEpoch => ErrorCode::FencedLeaderEpoch,
@@ -27,7 +27,7 @@ fn code_of(error: RaftError) -> i16 {
     code.code()
 }
 
-fn error_of(codes: [i16; 2]) -> RaftError {
+fn from_error_codes(codes: [i16; 2]) -> RaftError {
     let code = codes.into_iter().find(|code| *code != 0).unwrap_or(0);
     match ErrorCode::from_code(code) {
         ErrorCode::None => RaftError::None,
@@ -47,7 +47,7 @@ pub fn raft_response_kind(response: &RaftResponse, voters: &EndpointTable) -> Re
     let leader_id = BrokerId(response.leader_id.unwrap_or(-1));
     let endpoint = voters.iter().find(|(id, _)| Some(*id) == response.leader_id);
     let host = str_bytes("localhost");
-    let (code, epoch) = (code_of(response.error), response.epoch);
+    let (code, epoch) = (to_error_code(response.error), response.epoch);
     match &response.body {
         ResponseBody::Vote { granted } => {
             let partition = vote::PartitionData::default()
@@ -93,7 +93,7 @@ pub fn raft_response_kind(response: &RaftResponse, voters: &EndpointTable) -> Re
             ResponseKind::Fetch(fetch::FetchResponse::default().with_responses(vec![topic]).with_node_endpoints(nodes))
         }
         ResponseBody::FetchSnapshot(chunk) => {
-            ResponseKind::FetchSnapshot(snapshot::response_kind(chunk, (code, leader_id, epoch), endpoint))
+            ResponseKind::FetchSnapshot(snapshot::to_wire_response(chunk, (code, leader_id, epoch), endpoint))
         }
     }
 }
@@ -119,34 +119,36 @@ fn fetch_partition(data: &FetchedData, code: i16, leader_id: BrokerId, epoch: i3
 pub fn raft_response_from(response: ResponseKind) -> Option<RaftResponse> {
     match response {
         ResponseKind::Vote(response) => {
-            let top = response.error_code;
+            let top_code = response.error_code;
             match response.topics.first().and_then(|topic| topic.partitions.first()) {
                 Some(data) => {
                     let body = ResponseBody::Vote { granted: data.vote_granted };
-                    Some(raft_response([top, data.error_code], data.leader_epoch, data.leader_id, body))
+                    Some(raft_response([top_code, data.error_code], data.leader_epoch, data.leader_id, body))
                 }
-                None => top_level(top, ResponseBody::Vote { granted: false }),
+                None => top_level_error(top_code, ResponseBody::Vote { granted: false }),
             }
         }
         ResponseKind::BeginQuorumEpoch(response) => {
-            let (top, body) = (response.error_code, ResponseBody::BeginQuorumEpoch);
+            let (top_code, body) = (response.error_code, ResponseBody::BeginQuorumEpoch);
             match response.topics.first().and_then(|topic| topic.partitions.first()) {
-                Some(data) => Some(raft_response([top, data.error_code], data.leader_epoch, data.leader_id, body)),
-                None => top_level(top, body),
+                Some(data) => Some(raft_response([top_code, data.error_code], data.leader_epoch, data.leader_id, body)),
+                None => top_level_error(top_code, body),
             }
         }
         ResponseKind::EndQuorumEpoch(response) => {
-            let (top, body) = (response.error_code, ResponseBody::EndQuorumEpoch);
+            let (top_code, body) = (response.error_code, ResponseBody::EndQuorumEpoch);
             match response.topics.first().and_then(|topic| topic.partitions.first()) {
-                Some(data) => Some(raft_response([top, data.error_code], data.leader_epoch, data.leader_id, body)),
-                None => top_level(top, body),
+                Some(data) => Some(raft_response([top_code, data.error_code], data.leader_epoch, data.leader_id, body)),
+                None => top_level_error(top_code, body),
             }
         }
         ResponseKind::Fetch(response) => {
-            let top = response.error_code;
+            let top_code = response.error_code;
             let partition = response.responses.into_iter().next().and_then(|topic| topic.partitions.into_iter().next());
-            let Some(data) = partition else { return top_level(top, ResponseBody::Fetch(FetchedData::default())) };
-            let (codes, leader) = ([top, data.error_code], data.current_leader.clone());
+            let Some(data) = partition else {
+                return top_level_error(top_code, ResponseBody::Fetch(FetchedData::default()));
+            };
+            let (codes, leader) = ([top_code, data.error_code], data.current_leader.clone());
             let diverging = Some((data.diverging_epoch.epoch, data.diverging_epoch.end_offset));
             let snapshot = EpochAndOffset { epoch: data.snapshot_id.epoch, offset: data.snapshot_id.end_offset };
             let fetched = FetchedData {
@@ -158,13 +160,13 @@ pub fn raft_response_from(response: ResponseKind) -> Option<RaftResponse> {
             Some(raft_response(codes, leader.leader_epoch, leader.leader_id, ResponseBody::Fetch(fetched)))
         }
         ResponseKind::FetchSnapshot(response) => {
-            let top = response.error_code;
-            match snapshot::chunk_from(response) {
+            let top_code = response.error_code;
+            match snapshot::from_wire_response(response) {
                 Some((code, leader, chunk)) => {
                     let body = ResponseBody::FetchSnapshot(chunk);
-                    Some(raft_response([top, code], leader.leader_epoch, leader.leader_id, body))
+                    Some(raft_response([top_code, code], leader.leader_epoch, leader.leader_id, body))
                 }
-                None => top_level(top, ResponseBody::FetchSnapshot(Default::default())),
+                None => top_level_error(top_code, ResponseBody::FetchSnapshot(Default::default())),
             }
         }
         _ => None,
@@ -172,10 +174,10 @@ pub fn raft_response_from(response: ResponseKind) -> Option<RaftResponse> {
 }
 
 fn raft_response(codes: [i16; 2], epoch: i32, leader_id: BrokerId, body: ResponseBody) -> RaftResponse {
-    RaftResponse { error: error_of(codes), epoch, leader_id: Some(leader_id.0).filter(|id| *id >= 0), body }
+    RaftResponse { error: from_error_codes(codes), epoch, leader_id: Some(leader_id.0).filter(|id| *id >= 0), body }
 }
 
 /// Converts a top-level error, which has no epoch or leader.
-fn top_level(code: i16, body: ResponseBody) -> Option<RaftResponse> {
-    (code != 0).then(|| RaftResponse { error: error_of([code, 0]), epoch: -1, leader_id: None, body })
+fn top_level_error(code: i16, body: ResponseBody) -> Option<RaftResponse> {
+    (code != 0).then(|| RaftResponse { error: from_error_codes([code, 0]), epoch: -1, leader_id: None, body })
 }

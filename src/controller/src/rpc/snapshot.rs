@@ -1,7 +1,7 @@
 //! Converts FetchSnapshot requests and responses between Raft's types and Kafka protocol messages.
 
 use super::METADATA_TOPIC;
-use super::raft_request::{InboundRaft, inbound, only};
+use super::raft_request::{InboundRaftRequest, inbound, single};
 use crate::raft::{EpochAndOffset, FetchSnapshotRequest, RaftRequest, SnapshotChunk};
 use ottla_wire::messages::{
     FetchSnapshotRequest as Request, FetchSnapshotResponse as Response, fetch_snapshot_request as request,
@@ -9,7 +9,7 @@ use ottla_wire::messages::{
 };
 use ottla_wire::{BrokerId, StrBytes, Uuid, str_bytes, topic_name};
 
-pub(super) fn request_kind(
+pub(super) fn to_wire_request(
     message: &FetchSnapshotRequest,
     cluster_id: Option<StrBytes>,
     directory_id: Uuid,
@@ -29,9 +29,9 @@ pub(super) fn request_kind(
         .with_topics(vec![topic])
 }
 
-pub(super) fn request_from(message: &Request) -> Option<InboundRaft> {
-    let topic = only(&message.topics).filter(|topic| topic.name.as_str() == METADATA_TOPIC)?;
-    let data = only(&topic.partitions).filter(|data| data.partition == 0)?;
+pub(super) fn from_wire_request(message: &Request) -> Option<InboundRaftRequest> {
+    let topic = single(&message.topics).filter(|topic| topic.name.as_str() == METADATA_TOPIC)?;
+    let data = single(&topic.partitions).filter(|data| data.partition == 0)?;
     let fetch = FetchSnapshotRequest {
         replica_id: message.replica_id.0,
         epoch: data.current_leader_epoch,
@@ -41,11 +41,11 @@ pub(super) fn request_from(message: &Request) -> Option<InboundRaft> {
         max_bytes: u64::try_from(message.max_bytes).unwrap_or(0),
     };
     let inbound = inbound(RaftRequest::FetchSnapshot(fetch), &message.cluster_id);
-    Some(InboundRaft { directory_id: data.replica_directory_id, ..inbound })
+    Some(InboundRaftRequest { directory_id: data.replica_directory_id, ..inbound })
 }
 
 /// Builds a FetchSnapshot response. `endpoint` is the leader's ID and port.
-pub(super) fn response_kind(
+pub(super) fn to_wire_response(
     chunk: &SnapshotChunk,
     (code, leader_id, epoch): (i16, BrokerId, i32),
     endpoint: Option<&(i32, u16)>,
@@ -69,7 +69,7 @@ pub(super) fn response_kind(
 }
 
 /// Extracts the error code, leader and chunk. Returns `None` if the response has no partition.
-pub(super) fn chunk_from(message: Response) -> Option<(i16, response::LeaderIdAndEpoch, SnapshotChunk)> {
+pub(super) fn from_wire_response(message: Response) -> Option<(i16, response::LeaderIdAndEpoch, SnapshotChunk)> {
     let data = message.topics.into_iter().next()?.partitions.into_iter().next()?;
     let chunk = SnapshotChunk {
         id: EpochAndOffset { epoch: data.snapshot_id.epoch, offset: data.snapshot_id.end_offset },

@@ -73,8 +73,8 @@ fn responses_round_trip() {
                 let response = RaftResponse { error, epoch: 4, leader_id, body: body.clone() };
                 let kind = raft_response_kind(&response, &[(13, 9194)]);
                 let frame = encode_response(version, 9, &kind).unwrap();
-                let (_, back) = decode_response(api_key, version, &frame).unwrap();
-                assert_eq!(raft_response_from(back), Some(response));
+                let (_, decoded) = decode_response(api_key, version, &frame).unwrap();
+                assert_eq!(raft_response_from(decoded), Some(response));
             }
         }
     }
@@ -93,9 +93,9 @@ fn request_for_another_topic_is_rejected() {
 
 #[test]
 fn fast_path_requests_match_the_general_codec() {
-    let RaftRequest::Fetch(plain) = requests().pop().unwrap() else { panic!("the last one is a fetch") };
+    let RaftRequest::Fetch(template) = requests().pop().unwrap() else { panic!("the last one is a fetch") };
     for (high_watermark, directory) in [(5, METADATA_TOPIC_ID), (-1, Uuid::nil()), (i64::MAX, Uuid::from_u128(7))] {
-        let request = FetchRequest { high_watermark, ..plain };
+        let request = FetchRequest { high_watermark, ..template };
         let kind = raft_request_kind(&RaftRequest::Fetch(request), 11, "cluster", directory);
         let frame = encode_request(18, 9, Some("raft-client-12"), &kind).unwrap();
         assert_eq!(write_fetch_request(&request, (9, "raft-client-12"), "cluster", directory).unwrap(), frame);

@@ -29,17 +29,18 @@ impl Entity {
     /// Reads a path below `/config`, such as `users/me/clients/<default>`.
     pub fn parse(path: &str) -> Option<Entity> {
         let parts: Vec<&str> = path.split('/').collect();
-        let named = |name: &str| (name != DEFAULT).then(|| name.to_owned());
+        let entity_name = |name: &str| (name != DEFAULT).then(|| name.to_owned());
         Some(match parts[..] {
             ["topics", topic] => Entity::Resource(ConfigResource::Topic(topic.to_owned())),
             ["brokers", DEFAULT] => Entity::Resource(ConfigResource::DefaultBroker),
             ["brokers", id] => Entity::Resource(ConfigResource::Broker(id.parse().ok()?)),
-            ["clients", client] => Entity::Quota(vec![("client-id".to_owned(), named(client))]),
-            ["users", user] => Entity::Quota(vec![("user".to_owned(), named(user))]),
-            ["ips", ip] => Entity::Quota(vec![("ip".to_owned(), named(ip))]),
-            ["users", user, "clients", client] => {
-                Entity::Quota(vec![("client-id".to_owned(), named(client)), ("user".to_owned(), named(user))])
-            }
+            ["clients", client] => Entity::Quota(vec![("client-id".to_owned(), entity_name(client))]),
+            ["users", user] => Entity::Quota(vec![("user".to_owned(), entity_name(user))]),
+            ["ips", ip] => Entity::Quota(vec![("ip".to_owned(), entity_name(ip))]),
+            ["users", user, "clients", client] => Entity::Quota(vec![
+                ("client-id".to_owned(), entity_name(client)),
+                ("user".to_owned(), entity_name(user)),
+            ]),
             _ => return None,
         })
     }
@@ -57,8 +58,8 @@ impl Entity {
 
     /// The entity's path under `/config`, or `None` if its type is not stored in ZooKeeper.
     pub fn path(&self) -> Option<String> {
-        let part = |kind: &str, of: &QuotaEntity| {
-            let (_, name) = of.iter().find(|(other, _)| other == kind)?;
+        let part = |kind: &str, components: &QuotaEntity| {
+            let (_, name) = components.iter().find(|(other, _)| other == kind)?;
             Some(name.clone().unwrap_or_else(|| DEFAULT.to_owned()))
         };
         Some(match self {
@@ -66,12 +67,14 @@ impl Entity {
             Entity::Resource(ConfigResource::Broker(id)) => format!("brokers/{id}"),
             Entity::Resource(ConfigResource::DefaultBroker) => format!("brokers/{DEFAULT}"),
             Entity::Resource(ConfigResource::Other(..)) => return None,
-            Entity::Quota(of) => match (part("user", of), part("client-id", of), part("ip", of)) {
-                (Some(user), Some(client), _) => format!("users/{user}/clients/{client}"),
-                (Some(user), None, _) => format!("users/{user}"),
-                (None, Some(client), _) => format!("clients/{client}"),
-                (None, None, ip) => format!("ips/{}", ip?),
-            },
+            Entity::Quota(components) => {
+                match (part("user", components), part("client-id", components), part("ip", components)) {
+                    (Some(user), Some(client), _) => format!("users/{user}/clients/{client}"),
+                    (Some(user), None, _) => format!("users/{user}"),
+                    (None, Some(client), _) => format!("clients/{client}"),
+                    (None, None, ip) => format!("ips/{}", ip?),
+                }
+            }
         })
     }
 
@@ -79,8 +82,8 @@ impl Entity {
     fn settings(&self, image: &MetadataImage) -> Settings {
         match self {
             Entity::Resource(resource) => image.configs(resource).cloned().unwrap_or_default(),
-            Entity::Quota(of) => {
-                let quotas = image.quotas().get(of).into_iter().flatten();
+            Entity::Quota(components) => {
+                let quotas = image.quotas().get(components).into_iter().flatten();
                 quotas.map(|(key, bits)| (key.clone(), f64::from_bits(*bits).to_string())).collect()
             }
         }
@@ -118,11 +121,12 @@ pub fn config_json(settings: &Settings) -> String {
 pub fn config_records(image: &MetadataImage, entity: &Entity, data: Option<&[u8]>) -> Vec<MetadataRecord> {
     let node = data.and_then(|data| serde_json::from_slice::<serde_json::Value>(data).ok()).unwrap_or_default();
     let pairs = node["config"].as_object().into_iter().flatten();
-    let wanted: Settings = pairs.filter_map(|(name, value)| Some((name.clone(), value.as_str()?.to_owned()))).collect();
-    let before = entity.settings(image);
-    let removed = before.keys().filter(|name| !wanted.contains_key(*name)).filter_map(|name| entity.record(name, None));
-    let other = wanted.iter().filter(|(name, value)| before.get(*name) != Some(value));
-    removed.chain(other.filter_map(|(name, value)| entity.record(name, Some(value)))).collect()
+    let target: Settings = pairs.filter_map(|(name, value)| Some((name.clone(), value.as_str()?.to_owned()))).collect();
+    let current = entity.settings(image);
+    let removed =
+        current.keys().filter(|name| !target.contains_key(*name)).filter_map(|name| entity.record(name, None));
+    let updated = target.iter().filter(|(name, value)| current.get(*name) != Some(value));
+    removed.chain(updated.filter_map(|(name, value)| entity.record(name, Some(value)))).collect()
 }
 
 /// Converts config and quota records to ZooKeeper writes: each entity's full znode and a change notification. Entities in

@@ -157,9 +157,9 @@ impl TopicNode {
         let mut node = TopicNode { id: Some(id), ..TopicNode::default() };
         for (index, state) in partitions {
             node.partitions.insert(*index, state.replicas.clone());
-            for (replicas, all) in [(&state.adding, &mut node.adding), (&state.removing, &mut node.removing)] {
+            for (replicas, by_partition) in [(&state.adding, &mut node.adding), (&state.removing, &mut node.removing)] {
                 if !replicas.is_empty() {
-                    all.insert(*index, replicas.clone());
+                    by_partition.insert(*index, replicas.clone());
                 }
             }
         }
@@ -267,9 +267,9 @@ pub fn producer_ids(data: &[u8]) -> i64 {
 /// Parses the (topic, partition, target replicas) entries of [`super::PREFERRED_ELECTION`] or [`super::REASSIGNMENT`].
 pub fn named_partitions(data: &[u8]) -> Vec<(String, i32, Vec<i32>)> {
     let node = parse(data).unwrap_or_default();
-    let named = |entry: &Value| {
+    let parse_entry = |entry: &Value| {
         let replicas = ints(&entry["replicas"]).unwrap_or_default();
         Some((entry["topic"].as_str()?.to_owned(), int(&entry["partition"])?, replicas))
     };
-    node["partitions"].as_array().into_iter().flatten().filter_map(named).collect()
+    node["partitions"].as_array().into_iter().flatten().filter_map(parse_entry).collect()
 }

@@ -56,8 +56,8 @@ fn configs_track_their_znode() {
     let settings = image.configs(&ConfigResource::Topic("orders".into())).unwrap();
     assert_eq!((config_json(settings).as_str(), settings.len()), (CONFIG, 3));
     assert_eq!(config_records(&image, &entity, Some(CONFIG.as_bytes())), []);
-    let less = config_records(&image, &entity, Some(br#"{"version":1,"config":{"retention.ms":"5"}}"#));
-    assert_eq!(less.len(), 3);
+    let updates = config_records(&image, &entity, Some(br#"{"version":1,"config":{"retention.ms":"5"}}"#));
+    assert_eq!(updates.len(), 3);
     let change = Write::CreateNumbered {
         path: "/config/changes/config_change_".into(),
         data: r#"{"version":2,"entity_path":"topics/orders"}"#.into(),
@@ -66,7 +66,7 @@ fn configs_track_their_znode() {
         path: "/config/topics/orders".into(),
         data: r#"{"version":1,"config":{"retention.ms":"5"}}"#.into(),
     };
-    assert_eq!(config_writes(&image, &less, &[]), [put, change]);
+    assert_eq!(config_writes(&image, &updates, &[]), [put, change]);
     let removal = config_records(&image, &entity, None);
     replay(&mut image, &removal);
     assert_eq!(image.configs(&ConfigResource::Topic("orders".into())), None);
@@ -82,9 +82,12 @@ fn quota_paths_round_trip() {
         records.iter().for_each(|record| image.replay(0, record));
     }
     assert_eq!(image.quotas().len(), 5);
-    let again = config_writes(&MetadataImage::default(), &image.to_records(), &[]);
+    let quota_writes = config_writes(&MetadataImage::default(), &image.to_records(), &[]);
     assert_eq!(
-        again.iter().filter(|write| matches!(write, Write::Put { data, .. } if data.ends_with(r#""1024"}}"#))).count(),
+        quota_writes
+            .iter()
+            .filter(|write| matches!(write, Write::Put { data, .. } if data.ends_with(r#""1024"}}"#)))
+            .count(),
         5
     );
 }
@@ -113,13 +116,13 @@ fn records_convert_to_znode_writes() {
     assert_eq!(created[1], Write::Create { path: "/brokers/topics/orders".into(), data: Some(TOPIC.into()) });
 
     let writes = decided(&image, 1, &records);
-    let below = |rest: &str| format!("/brokers/topics/orders/partitions{rest}");
-    assert_eq!(paths(&writes), ["", "/0", "/1", "/2", "/0/state", "/1/state", "/2/state"].map(below));
+    let partition_path = |rest: &str| format!("/brokers/topics/orders/partitions{rest}");
+    assert_eq!(paths(&writes), ["", "/0", "/1", "/2", "/0/state", "/1/state", "/2/state"].map(partition_path));
     records.iter().for_each(|record| image.replay(0, record));
 
     let change = PartitionChange { leader: 2, isr: Some(vec![2, 3]), ..PartitionChange::new(id, 0) };
     let data = r#"{"controller_epoch":4,"leader":2,"version":1,"leader_epoch":1,"isr":[2,3]}"#.to_owned();
-    let set = Write::Set { path: below("/0/state"), data, version: 0 };
+    let set = Write::Set { path: partition_path("/0/state"), data, version: 0 };
     assert_eq!(decided(&image, 4, &[MetadataRecord::PartitionChange(change)]), [set]);
 
     let removal = MetadataRecord::RemoveTopic { topic_id: id };

@@ -44,7 +44,7 @@ pub fn administered(image: &MetadataImage, records: &[MetadataRecord]) -> Vec<Wr
     let mut after = image.clone();
     records.iter().for_each(|record| after.replay(image.offset(), record));
     let mut writes = Vec::new();
-    let mut grown = BTreeSet::new();
+    let mut expanded_topics = BTreeSet::new();
     for record in records {
         match record {
             MetadataRecord::Topic(topic) => {
@@ -57,7 +57,7 @@ pub fn administered(image: &MetadataImage, records: &[MetadataRecord]) -> Vec<Wr
                 }));
             }
             MetadataRecord::Partition(partition) if image.topic_by_id(partition.topic_id).is_some() => {
-                grown.insert(partition.topic_id);
+                expanded_topics.insert(partition.topic_id);
             }
             MetadataRecord::RemoveTopic { topic_id } => {
                 let deleted = image.topic_by_id(*topic_id);
@@ -67,7 +67,7 @@ pub fn administered(image: &MetadataImage, records: &[MetadataRecord]) -> Vec<Wr
             _ => {}
         }
     }
-    writes.extend(grown.into_iter().filter_map(|id| after.topic_by_id(id)).map(set_topic));
+    writes.extend(expanded_topics.into_iter().filter_map(|id| after.topic_by_id(id)).map(set_topic));
     writes
 }
 
@@ -78,26 +78,26 @@ fn set_topic(topic: &TopicImage) -> Write {
 
 /// The writes that persist the controller's changes. `image` is the state before `records`.
 pub fn decided(image: &MetadataImage, controller_epoch: i32, records: &[MetadataRecord]) -> Vec<Write> {
-    let mut known = image.clone();
+    let mut with_new_topics = image.clone();
     let is_topic = |record: &&MetadataRecord| matches!(record, MetadataRecord::Topic(_));
-    records.iter().filter(is_topic).for_each(|record| known.replay(image.offset(), record));
-    let image = &known;
+    records.iter().filter(is_topic).for_each(|record| with_new_topics.replay(image.offset(), record));
+    let image = &with_new_topics;
     let state = |state: &PartitionState| PartitionNode::from_state(state, controller_epoch).to_json();
     // Parent znodes must be created before their children.
-    let (mut parents, mut nodes, mut states, mut others) = (BTreeMap::new(), Vec::new(), Vec::new(), Vec::new());
-    let mut moved: BTreeMap<_, TopicImage> = BTreeMap::new();
+    let (mut parents, mut nodes, mut states, mut deletions) = (BTreeMap::new(), Vec::new(), Vec::new(), Vec::new());
+    let mut reassigned: BTreeMap<_, TopicImage> = BTreeMap::new();
     // Tracks the latest state, because a partition can change more than once.
     let mut latest: BTreeMap<_, PartitionState> = BTreeMap::new();
     for record in records {
         match record {
             MetadataRecord::Partition(partition) => {
                 let Some(topic) = image.topic_by_id(partition.topic_id) else { continue };
-                let all = format!("{}/partitions", topic_path(&topic.name));
-                nodes.push(Write::Create { path: format!("{all}/{}", partition.partition_id), data: None });
+                let parent = format!("{}/partitions", topic_path(&topic.name));
+                nodes.push(Write::Create { path: format!("{parent}/{}", partition.partition_id), data: None });
                 let path = state_path(&topic.name, partition.partition_id);
                 states.push(Write::Create { path, data: Some(state(&PartitionState::new(partition))) });
                 if topic.partitions.is_empty() {
-                    parents.insert(topic.id, Write::Create { path: all, data: None });
+                    parents.insert(topic.id, Write::Create { path: parent, data: None });
                 }
             }
             MetadataRecord::PartitionChange(change) => {
@@ -112,22 +112,22 @@ pub fn decided(image: &MetadataImage, controller_epoch: i32, records: &[Metadata
                 if (&before.replicas, &before.adding, &before.removing)
                     != (&after.replicas, &after.adding, &after.removing)
                 {
-                    let topic = moved.entry(topic.id).or_insert_with(|| topic.clone());
+                    let topic = reassigned.entry(topic.id).or_insert_with(|| topic.clone());
                     topic.partitions.insert(change.partition_id, after);
                 }
             }
             MetadataRecord::RemoveTopic { topic_id } => {
-                others.extend(image.topic_by_id(*topic_id).into_iter().flat_map(removal));
+                deletions.extend(image.topic_by_id(*topic_id).into_iter().flat_map(topic_deletion_writes));
             }
             _ => {}
         }
     }
-    let topics = moved.values().map(set_topic);
-    parents.into_values().chain(nodes).chain(topics).chain(states).chain(others).collect()
+    let topics = reassigned.values().map(set_topic);
+    parents.into_values().chain(nodes).chain(topics).chain(states).chain(deletions).collect()
 }
 
 /// Deletes all of a topic's znodes, children first.
-fn removal(topic: &TopicImage) -> Vec<Write> {
+fn topic_deletion_writes(topic: &TopicImage) -> Vec<Write> {
     let path = topic_path(&topic.name);
     let mut deleted = Vec::new();
     for index in topic.partitions.keys() {

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 /// Controllers 11, 12, … on hosts of their own.
 #[derive(Clone, Debug)]
-pub(crate) struct Bench {
+pub(crate) struct TestBench {
     pub(crate) world: World,
     pub(crate) voters: Vec<(i32, u16)>,
     hosts: BTreeMap<i32, HostId>,
@@ -23,13 +23,13 @@ pub(crate) struct Bench {
 
 pub(crate) const CLUSTER: &str = "MkU3OEVBNTcwNTJENDM2Qg";
 
-impl Bench {
+impl TestBench {
     /// Starts `n` controllers.
-    pub(crate) fn new(n: u16, seed: u64) -> Bench {
-        Bench::with_settings(n, seed, &[])
+    pub(crate) fn new(n: u16, seed: u64) -> TestBench {
+        TestBench::with_settings(n, seed, &[])
     }
 
-    pub(crate) fn with_settings(n: u16, seed: u64, settings: &[(&str, &str)]) -> Bench {
+    pub(crate) fn with_settings(n: u16, seed: u64, settings: &[(&str, &str)]) -> TestBench {
         let mut world = World::new(WorldConfig { seed, ..WorldConfig::default() });
         world.watch();
         let voters: Vec<(i32, u16)> = (0..n).map(|at| (11 + i32::from(at), 9192 + at)).collect();
@@ -40,7 +40,7 @@ impl Bench {
         });
         let hosts: BTreeMap<i32, HostId> = hosts.collect();
         let settings = settings.iter().map(|(k, v)| ((*k).to_owned(), (*v).to_owned())).collect();
-        let mut bench = Bench {
+        let mut bench = TestBench {
             world,
             voters,
             hosts,
@@ -90,7 +90,7 @@ impl Bench {
         self.start(id);
     }
 
-    pub(crate) fn cut(&mut self, a: i32, b: i32, heal: bool) {
+    pub(crate) fn set_link(&mut self, a: i32, b: i32, heal: bool) {
         for (from, to) in [(a, b), (b, a)] {
             let (from, to) = (self.hosts[&from], self.hosts[&to]);
             self.world.cause(&if heal { Fault::HealLink { from, to } } else { Fault::CutLink { from, to } });
@@ -102,11 +102,11 @@ impl Bench {
     }
 
     /// Truncates a controller's file to half its length.
-    pub(crate) fn damage(&mut self, id: i32, path: &str) {
-        self.damage_on(self.hosts[&id], path);
+    pub(crate) fn corrupt_file(&mut self, id: i32, path: &str) {
+        self.corrupt_file_on(self.hosts[&id], path);
     }
 
-    pub(crate) fn damage_on(&mut self, host: HostId, path: &str) {
+    pub(crate) fn corrupt_file_on(&mut self, host: HostId, path: &str) {
         let disk = self.world.disk_mut(host);
         let len = disk.len(path).unwrap_or(0);
         disk.truncate(path, len / 2).unwrap();
@@ -131,18 +131,18 @@ impl Bench {
     pub(crate) fn run(&mut self, ms: u64) {
         let end = self.world.now().plus_millis(ms);
         while self.world.step(end) {
-            self.check();
+            self.check_invariants();
         }
         self.world.run_until(end);
     }
 
-    /// Runs until `done` is true, for at most 30 seconds. Returns the elapsed milliseconds.
-    pub(crate) fn until(&mut self, what: &str, done: impl Fn(&Bench) -> bool) -> u64 {
+    /// Runs until `condition` is true, for at most 30 seconds. Returns the elapsed milliseconds.
+    pub(crate) fn wait_until(&mut self, description: &str, condition: impl Fn(&TestBench) -> bool) -> u64 {
         let start = self.world.now();
         let end = start.plus_millis(30_000);
-        while !done(self) {
-            assert!(self.world.step(end), "never: {what}\n{:#?}\n{}", self.summary(), self.notes.join("\n"));
-            self.check();
+        while !condition(self) {
+            assert!(self.world.step(end), "never: {description}\n{:#?}\n{}", self.summary(), self.notes.join("\n"));
+            self.check_invariants();
         }
         self.world.now().millis_since(start)
     }
@@ -155,7 +155,7 @@ impl Bench {
         self.views().into_iter().map(line).collect()
     }
 
-    fn check(&mut self) {
+    fn check_invariants(&mut self) {
         for event in self.world.take_trace() {
             if let TraceEvent::Note { at, pid, note } = event {
                 self.notes.push(format!("{:>9} {pid:?} {note}", at.as_micros()));
@@ -167,10 +167,10 @@ impl Bench {
                 let first = *self.leaders.entry(view.epoch).or_insert(id);
                 assert_eq!(first, id, "two leaders in epoch {}\n{}", view.epoch, self.notes.join("\n"));
             }
-            let known = self.watermarks.entry(self.pids[&id]).or_insert(-1);
-            assert!(view.high_watermark >= *known, "the high watermark of {id} went back");
+            let previous = self.watermarks.entry(self.pids[&id]).or_insert(-1);
+            assert!(view.high_watermark >= *previous, "the high watermark of {id} went back");
             assert!(view.high_watermark <= view.log_end_offset, "{id} knows more committed than it has");
-            *known = view.high_watermark;
+            *previous = view.high_watermark;
         }
     }
 
@@ -181,7 +181,7 @@ impl Bench {
     }
 
     /// Whether all running controllers follow the active controller and know a high watermark.
-    pub(crate) fn settled(&self) -> bool {
+    pub(crate) fn is_stable(&self) -> bool {
         let Some(active) = self.active() else { return false };
         let follows = |view: &ControllerView| view.leader_id == Some(active.node_id) && view.high_watermark >= 0;
         self.views().iter().filter(|view| self.is_running(view.node_id)).all(follows)

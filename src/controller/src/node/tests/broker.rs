@@ -1,7 +1,7 @@
 //! A minimal broker for controller tests. It registers, sends heartbeats, replicates the metadata log and sends the requests
 //! that a test queues.
 
-use super::bench::{Bench, CLUSTER};
+use super::bench::{CLUSTER, TestBench};
 use crate::config::ObserverConfig;
 use crate::image::MetadataImage;
 use crate::observer::MetadataObserver;
@@ -114,7 +114,7 @@ impl TestBroker {
         }
     }
 
-    fn work(&mut self, cx: &mut Context<'_>) {
+    fn poll_controller(&mut self, cx: &mut Context<'_>) {
         let Some(observer) = &self.observer else { return };
         let leader = observer.controller();
         if let Some((node, connection)) = self.link
@@ -132,18 +132,18 @@ impl TestBroker {
             return;
         }
         self.next_send = cx.now().plus_millis(200);
-        let routine = match self.epoch {
+        let periodic = match self.epoch {
             None => (4, self.registration()),
             Some(epoch) => (1, self.heartbeat(epoch)),
         };
-        self.send(cx, routine.0, routine.1, false);
+        self.send(cx, periodic.0, periodic.1, false);
         let commands = std::mem::take(&mut self.commands.lock().unwrap().outbox);
         for (version, body, envelope) in commands {
             self.send(cx, version, body, envelope);
         }
     }
 
-    fn take(&mut self, frame: &bytes::Bytes) {
+    fn handle_response(&mut self, frame: &bytes::Bytes) {
         let id = ottla_wire::peek_correlation_id(frame).unwrap();
         let Some((key, version, inner)) = self.in_flight.remove(&id) else { return };
         match (decode_response(key, version, frame).unwrap().1, inner) {
@@ -178,10 +178,10 @@ impl Process for TestBroker {
             };
             self.observer = Some(MetadataObserver::open(cx, config));
         }
-        let mine = self.observer.as_mut().is_some_and(|observer| observer.handle(cx, &input));
+        let handled = self.observer.as_mut().is_some_and(|observer| observer.handle(cx, &input));
         match &input {
-            Input::Frame { frame, .. } if !mine => self.take(frame),
-            Input::Closed { .. } | Input::ConnectFailed { .. } if !mine => {
+            Input::Frame { frame, .. } if !handled => self.handle_response(frame),
+            Input::Closed { .. } | Input::ConnectFailed { .. } if !handled => {
                 self.link = None;
                 self.in_flight.clear();
                 self.next_send = cx.now().plus_millis(100);
@@ -200,13 +200,13 @@ impl Process for TestBroker {
             self.image.advance(observer.metadata_offset());
             observer.snapshot_if_due(cx, &self.image);
         }
-        self.work(cx);
+        self.poll_controller(cx);
     }
 
     fn next_wakeup(&self) -> Option<Time> {
         let observer = self.observer.as_ref()?.next_wakeup();
-        let own = self.in_flight.is_empty().then_some(self.next_send);
-        observer.into_iter().chain(own).min()
+        let send_at = self.in_flight.is_empty().then_some(self.next_send);
+        observer.into_iter().chain(send_at).min()
     }
 
     fn boxed_clone(&self) -> Box<dyn Process> {
@@ -218,10 +218,10 @@ impl Process for TestBroker {
     }
 }
 
-/// A bench with brokers 1, 2, ….
+/// A controller test harness with brokers 1, 2, ….
 #[derive(Clone, Debug)]
 pub(crate) struct Cluster {
-    pub(crate) bench: Bench,
+    pub(crate) bench: TestBench,
     hosts: BTreeMap<i32, HostId>,
     pids: BTreeMap<i32, Pid>,
 }
@@ -233,13 +233,13 @@ impl Cluster {
     }
 
     pub(crate) fn with_settings(controllers: u16, brokers: i32, settings: &[(&str, &str)]) -> Cluster {
-        let bench = Bench::with_settings(controllers, 1, settings);
+        let bench = TestBench::with_settings(controllers, 1, settings);
         let mut cluster = Cluster { bench, hosts: BTreeMap::new(), pids: BTreeMap::new() };
         for id in 1..=brokers {
             cluster.hosts.insert(id, cluster.bench.world.add_host(&format!("broker-{id}")));
             cluster.start(id, -1);
         }
-        cluster.until("all unfenced", |c| c.image().alive_brokers().count() == brokers as usize);
+        cluster.wait_until("all unfenced", |c| c.image().alive_brokers().count() == brokers as usize);
         cluster
     }
 
@@ -265,8 +265,8 @@ impl Cluster {
     }
 
     /// Truncates a broker's file to half its length.
-    pub(crate) fn damage(&mut self, id: i32, path: &str) {
-        self.bench.damage_on(self.hosts[&id], path);
+    pub(crate) fn corrupt_file(&mut self, id: i32, path: &str) {
+        self.bench.corrupt_file_on(self.hosts[&id], path);
     }
 
     /// Begins a broker's controlled shutdown.
@@ -279,26 +279,26 @@ impl Cluster {
         self.bench.active().map(|view| view.committed).unwrap_or_default()
     }
 
-    pub(crate) fn until(&mut self, what: &str, done: impl Fn(&Cluster) -> bool) -> u64 {
+    pub(crate) fn wait_until(&mut self, description: &str, condition: impl Fn(&Cluster) -> bool) -> u64 {
         let start = self.bench.world.now();
-        while !done(self) {
+        while !condition(self) {
             self.bench.run(10);
-            let took = self.bench.world.now().millis_since(start);
-            assert!(took < 30_000, "never: {what}\n{}", self.bench.notes.join("\n"));
+            let elapsed_ms = self.bench.world.now().millis_since(start);
+            assert!(elapsed_ms < 30_000, "never: {description}\n{}", self.bench.notes.join("\n"));
         }
         self.bench.world.now().millis_since(start)
     }
 
     /// Sends a request through broker 1, optionally in an envelope, and waits for the response.
-    pub(crate) fn ask(&mut self, version: i16, request: RequestKind, envelope: bool) -> ResponseKind {
+    pub(crate) fn send_request(&mut self, version: i16, request: RequestKind, envelope: bool) -> ResponseKind {
         let before = self.broker(1).responses.len();
         self.broker(1).commands.lock().unwrap().outbox.push((version, request, envelope));
-        self.until("an answer", |c| c.broker(1).responses.len() > before);
+        self.wait_until("an answer", |c| c.broker(1).responses.len() > before);
         self.broker(1).responses[before].clone()
     }
 
     /// Formats a partition's leader, ISR, ELR and last known ELR like `kafka-topics --describe`.
-    pub(crate) fn show(&self, topic: &str, partition: i32) -> String {
+    pub(crate) fn describe_partition(&self, topic: &str, partition: i32) -> String {
         let image = self.image();
         let Some(p) = image.partition(topic, partition) else { return "missing".into() };
         let ids = |ids: &[i32]| ids.iter().map(i32::to_string).collect::<Vec<_>>().join(",");

@@ -1,6 +1,6 @@
 //! Tests that snapshots bound the metadata log's size, and let nodes recover from long outages and corrupt files.
 
-use super::bench::Bench;
+use super::bench::TestBench;
 use super::broker::Cluster;
 use ottla_wire::messages::CreateTopicsRequest;
 use ottla_wire::messages::create_topics_request::CreatableTopic;
@@ -8,7 +8,7 @@ use ottla_wire::topic_name;
 use ottla_world::{Disk, Signal};
 
 /// Settings under which a log is a few kilobytes long, and grows fast.
-pub(super) const SHORT: &[(&str, &str)] = &[
+pub(super) const SHORT_RETENTION: &[(&str, &str)] = &[
     ("metadata.max.idle.interval.ms", "20"),
     ("metadata.log.max.record.bytes.between.snapshots", "2000"),
     ("metadata.log.segment.bytes", "1000"),
@@ -21,36 +21,36 @@ fn metadata_bytes(disk: &Disk, id: i32) -> u64 {
 }
 
 fn snapshots(disk: &Disk) -> Vec<String> {
-    let of_log = |path: &&str| path.contains("/__cluster_metadata-0/") && path.ends_with(".checkpoint");
-    disk.list("node-").filter(of_log).map(str::to_owned).collect()
+    let is_snapshot = |path: &&str| path.contains("/__cluster_metadata-0/") && path.ends_with(".checkpoint");
+    disk.list("node-").filter(is_snapshot).map(str::to_owned).collect()
 }
 
 fn create(cluster: &mut Cluster, name: &str) {
     let topic = CreatableTopic::default().with_name(topic_name(name)).with_num_partitions(2).with_replication_factor(1);
     let request = CreateTopicsRequest::default().with_topics(vec![topic]).with_timeout_ms(1000);
-    cluster.ask(7, request.into(), true);
+    cluster.send_request(7, request.into(), true);
 }
 
 /// Whether all controllers and the given brokers have the same metadata.
-fn agree(c: &Cluster, brokers: &[i32]) -> bool {
+fn has_converged(c: &Cluster, brokers: &[i32]) -> bool {
     let image = c.image();
     let same = |other: &crate::MetadataImage| {
         other.topic_ids() == image.topic_ids()
             && other.brokers() == image.brokers()
             && other.features() == image.features()
     };
-    c.bench.settled()
+    c.bench.is_stable()
         && c.bench.views().iter().all(|view| same(&view.committed))
         && brokers.iter().all(|id| same(&c.broker(*id).image))
 }
 
 #[test]
 fn logs_stay_short_and_nodes_that_were_away_fetch_a_snapshot() {
-    let mut c = Cluster::with_settings(3, 2, SHORT);
+    let mut c = Cluster::with_settings(3, 2, SHORT_RETENTION);
     create(&mut c, "orders");
     let active = c.bench.active().unwrap().node_id;
-    let away = c.bench.voters.iter().map(|(id, _)| *id).find(|id| *id != active).unwrap();
-    c.bench.signal(away, Signal::Kill);
+    let stopped_id = c.bench.voters.iter().map(|(id, _)| *id).find(|id| *id != active).unwrap();
+    c.bench.signal(stopped_id, Signal::Kill);
     c.kill(2);
     c.bench.run(10_000);
     create(&mut c, "payments");
@@ -64,31 +64,31 @@ fn logs_stay_short_and_nodes_that_were_away_fetch_a_snapshot() {
     assert!(metadata_bytes(c.disk(1), 1) < 12_000, "brokers write snapshots too");
     let fetched = |c: &Cluster| c.bench.notes.iter().filter(|note| note.contains("fetching the snapshot")).count();
     assert_eq!(fetched(&c), 0);
-    c.bench.start(away);
+    c.bench.start(stopped_id);
     c.start(2, -1);
-    c.until("all agree", |c| agree(c, &[1, 2]));
+    c.wait_until("all agree", |c| has_converged(c, &[1, 2]));
     assert_eq!(fetched(&c), 2);
     assert!(c.image().topic("orders").is_some() && c.image().topic("payments").is_some());
     // Electing the next leader needs the vote of the controller that recovered from the snapshot.
     c.bench.signal(active, Signal::Kill);
-    c.until("another leader", |c| c.bench.active().is_some_and(|view| view.node_id != active));
+    c.wait_until("another leader", |c| c.bench.active().is_some_and(|view| view.node_id != active));
     create(&mut c, "refunds");
-    c.until("brokers follow", knows_refunds);
+    c.wait_until("brokers follow", brokers_have_refunds_topic);
 }
 
-fn knows_refunds(c: &Cluster) -> bool {
+fn brokers_have_refunds_topic(c: &Cluster) -> bool {
     [1, 2].iter().all(|id| c.broker(*id).image.topic("refunds").is_some())
 }
 
 #[test]
 fn restart_loads_the_newest_valid_snapshot_and_replays_the_log() {
-    let mut c = Cluster::with_settings(1, 1, SHORT);
+    let mut c = Cluster::with_settings(1, 1, SHORT_RETENTION);
     create(&mut c, "orders");
     c.bench.run(10_000);
     let before = c.bench.view(11).unwrap();
     c.bench.power_cut(11);
     c.bench.power_on(11);
-    c.until("active again", |c| c.bench.active().is_some());
+    c.wait_until("active again", |c| c.bench.active().is_some());
     let view = c.bench.view(11).unwrap();
     assert!(view.high_watermark >= before.high_watermark);
     assert_eq!(view.committed.topic_ids(), before.committed.topic_ids());
@@ -96,28 +96,28 @@ fn restart_loads_the_newest_valid_snapshot_and_replays_the_log() {
     // If the newest snapshot is corrupt, an older snapshot and the log restore the same state.
     let newest = snapshots(c.bench.disk(11)).pop().unwrap();
     c.bench.power_cut(11);
-    c.bench.damage(11, &newest);
+    c.bench.corrupt_file(11, &newest);
     c.bench.power_on(11);
-    c.until("active again", |c| c.bench.active().is_some_and(|view| view.committed.topic("orders").is_some()));
+    c.wait_until("active again", |c| c.bench.active().is_some_and(|view| view.committed.topic("orders").is_some()));
     assert!(!snapshots(c.bench.disk(11)).contains(&newest));
 }
 
 #[test]
 fn observer_without_a_valid_snapshot_resets_its_log() {
-    let mut c = Cluster::with_settings(1, 2, SHORT);
+    let mut c = Cluster::with_settings(1, 2, SHORT_RETENTION);
     create(&mut c, "orders");
     c.bench.run(10_000);
     c.kill(2);
     for path in snapshots(c.disk(2)) {
-        c.damage(2, &path);
+        c.corrupt_file(2, &path);
     }
     c.start(2, -1);
-    c.until("it knows it all", |c| agree(c, &[1, 2]));
+    c.wait_until("it knows it all", |c| has_converged(c, &[1, 2]));
 }
 
 #[test]
 fn log_stays_small_after_six_idle_hours() {
-    let mut bench = Bench::new(1, 1);
+    let mut bench = TestBench::new(1, 1);
     let end = bench.world.now().plus_millis(6 * 3_600_000);
     bench.world.run_until(end);
     let view = bench.view(11).unwrap();
@@ -126,6 +126,6 @@ fn log_stays_small_after_six_idle_hours() {
     assert!(bytes < 2 << 20, "{bytes}");
     bench.signal(11, Signal::Kill);
     bench.start(11);
-    assert!(bench.until("active", |b| b.active().is_some()) < 50);
+    assert!(bench.wait_until("active", |b| b.active().is_some()) < 50);
     assert_eq!(bench.active().unwrap().epoch, view.epoch + 1);
 }

@@ -133,10 +133,10 @@ impl MetadataLog {
 
     /// The largest epoch not above `epoch`, and its end offset (KIP-101).
     pub fn end_of_epoch(&self, epoch: i32) -> EpochAndOffset {
-        let after = self.epochs.partition_point(|(known, _)| *known <= epoch);
+        let after = self.epochs.partition_point(|(entry_epoch, _)| *entry_epoch <= epoch);
         let offset = self.epochs.get(after).map_or(self.end_offset, |(_, start)| *start);
-        match after.checked_sub(1).and_then(|at| self.epochs.get(at)) {
-            Some((known, _)) => EpochAndOffset { epoch: *known, offset },
+        match after.checked_sub(1).and_then(|index| self.epochs.get(index)) {
+            Some((entry_epoch, _)) => EpochAndOffset { epoch: *entry_epoch, offset },
             None => self.start,
         }
     }
@@ -147,21 +147,22 @@ impl MetadataLog {
         if start.offset == 0 && end == start {
             return Comparison::Valid;
         }
-        let behind = end.offset < start.offset
+        let is_before_start = end.offset < start.offset
             || (end.offset == start.offset && end.epoch != start.epoch)
             || end.epoch < start.epoch;
-        if let (true, Some(latest)) = (behind && start.offset > 0, self.latest_snapshot()) {
+        if let (true, Some(latest)) = (is_before_start && start.offset > 0, self.latest_snapshot()) {
             return Comparison::Snapshot(latest.id);
         }
-        let own = self.end_of_epoch(end.epoch);
-        let same = own.epoch == end.epoch && end.offset <= own.offset;
-        if same { Comparison::Valid } else { Comparison::Diverging(own) }
+        let local_end = self.end_of_epoch(end.epoch);
+        let is_prefix = local_end.epoch == end.epoch && end.offset <= local_end.offset;
+        if is_prefix { Comparison::Valid } else { Comparison::Diverging(local_end) }
     }
 
     /// Appends whole batches that continue the log.
     ///
     /// # Errors
-    /// A batch is corrupt or does not start at the log end offset, or a disk write fails. The failed batch is not appended.
+    /// A batch is corrupt or does not start at the log end offset, or a disk write fails. Batches written before the error stay
+    /// in the log.
     pub fn append(&mut self, disk: &mut Disk, batches: Bytes) -> Result<(), MetadataLogError> {
         let epochs = self.epochs.len();
         for batch in Batches::new(batches) {
@@ -172,11 +173,11 @@ impl MetadataLog {
             }
             let size = self.segments.last().map_or(0, |segment| segment.size_bytes);
             if size > 0 && size + batch.bytes.len() as u64 > self.settings.segment_bytes {
-                self.begin_segment(disk, self.end_offset)?;
+                self.roll_segment(disk, self.end_offset)?;
             }
             disk.append(self.path(), &batch.bytes)?;
-            self.count(&batch);
-            self.recent.remember(batch);
+            self.index_batch(&batch);
+            self.recent.insert(batch);
         }
         if self.epochs.len() != epochs {
             self.store_epochs(disk)?;
@@ -184,7 +185,7 @@ impl MetadataLog {
         Ok(())
     }
 
-    fn begin_segment(&mut self, disk: &mut Disk, base: i64) -> Result<(), MetadataLogError> {
+    fn roll_segment(&mut self, disk: &mut Disk, base: i64) -> Result<(), MetadataLogError> {
         let segment = Segment::new(&self.dir, base);
         segment.create(disk)?;
         self.segments.push(segment);
@@ -192,10 +193,10 @@ impl MetadataLog {
         Ok(())
     }
 
-    fn count(&mut self, batch: &Batch) {
+    fn index_batch(&mut self, batch: &Batch) {
         let header = &batch.header;
         if let Some(segment) = self.segments.last_mut() {
-            segment.count(batch);
+            segment.index_batch(batch);
         }
         if self.epochs.last().is_none_or(|(epoch, _)| *epoch < header.partition_leader_epoch) {
             self.epochs.push((header.partition_leader_epoch, header.base_offset));
@@ -212,8 +213,8 @@ impl MetadataLog {
         if let Some(bytes) = self.recent.read(offset, max_bytes) {
             return bytes;
         }
-        let at = self.segments.partition_point(|segment| segment.base <= offset);
-        match at.checked_sub(1).and_then(|at| self.segments.get(at)) {
+        let index = self.segments.partition_point(|segment| segment.base <= offset);
+        match index.checked_sub(1).and_then(|index| self.segments.get(index)) {
             Some(segment) => segment.read(disk, offset, max_bytes),
             None => Bytes::new(),
         }
@@ -229,8 +230,8 @@ impl MetadataLog {
         }
         self.recent.clear();
         while self.segments.len() > 1 && self.segments.last().is_some_and(|segment| segment.base >= offset) {
-            if let Some(gone) = self.segments.pop() {
-                gone.remove(disk);
+            if let Some(removed) = self.segments.pop() {
+                removed.remove(disk);
             }
         }
         let base = self.segments.pop().map_or(0, |segment| segment.base);
@@ -242,7 +243,7 @@ impl MetadataLog {
             if batch.header.last_offset() >= offset {
                 break;
             }
-            self.count(&batch);
+            self.index_batch(&batch);
         }
         let size = self.segments.last().map_or(0, |segment| segment.size_bytes);
         disk.truncate(self.path(), size)?;

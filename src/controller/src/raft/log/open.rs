@@ -23,9 +23,9 @@ impl MetadataLog {
             end_offset: 0,
             recent: Default::default(),
         };
-        let bases = log.bases(disk);
-        let first = bases.first().copied();
-        for base in &bases {
+        let base_offsets = log.base_offsets(disk);
+        let first = base_offsets.first().copied();
+        for base in &base_offsets {
             if Some(*base) == first || *base == log.end_offset {
                 log.recover_segment(disk, *base)?;
             } else {
@@ -42,12 +42,12 @@ impl MetadataLog {
         disk.remove_all(&format!("{dir}/"));
     }
 
-    fn bases(&self, disk: &Disk) -> Vec<i64> {
+    fn base_offsets(&self, disk: &Disk) -> Vec<i64> {
         let prefix = format!("{}/", self.dir);
         let base = |path: &str| path.strip_prefix(&prefix)?.strip_suffix(".log")?.parse().ok();
-        let mut bases: Vec<i64> = disk.list(&prefix).filter_map(base).filter(|base| *base >= 0).collect();
-        bases.sort_unstable();
-        bases
+        let mut base_offsets: Vec<i64> = disk.list(&prefix).filter_map(base).filter(|base| *base >= 0).collect();
+        base_offsets.sort_unstable();
+        base_offsets
     }
 
     /// Scans a segment and truncates it at the first invalid batch.
@@ -60,7 +60,7 @@ impl MetadataLog {
             if batch.verify_crc().is_err() || batch.header.base_offset != self.end_offset {
                 break;
             }
-            self.count(&batch);
+            self.index_batch(&batch);
         }
         let size = self.segments.last().map_or(0, |segment| segment.size_bytes);
         if disk.len(&path) != Some(size) {
@@ -72,7 +72,7 @@ impl MetadataLog {
     /// Determines the log start offset. `first` is the base offset of the first segment, if any.
     fn recover_start_offset(&mut self, disk: &mut Disk, first: Option<i64>) -> Result<(), MetadataLogError> {
         if first.is_none() {
-            self.begin_segment(disk, 0)?;
+            self.roll_segment(disk, 0)?;
             let id = "version: 0\ntopic_id: AAAAAAAAAAAAAAAAAAAAAQ";
             disk.replace(&format!("{}/partition.metadata", self.dir), id.as_bytes())?;
         }

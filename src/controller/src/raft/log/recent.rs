@@ -11,11 +11,11 @@ const MAX_RECENT_BYTES: usize = 4096;
 
 /// The newest batches.
 #[derive(Clone, Debug, Default)]
-pub(super) struct RecentBatches(VecDeque<Recent>);
+pub(super) struct RecentBatches(VecDeque<CachedBatch>);
 
 /// A cached batch.
 #[derive(Clone, Debug)]
-struct Recent {
+struct CachedBatch {
     last_offset: i64,
     base_offset: i64,
     bytes: Bytes,
@@ -28,7 +28,7 @@ impl RecentBatches {
     }
 
     /// Caches an appended batch. An oversized batch clears the cache instead, to avoid a gap.
-    pub(super) fn remember(&mut self, batch: Batch) {
+    pub(super) fn insert(&mut self, batch: Batch) {
         if batch.bytes.len() > MAX_RECENT_BYTES {
             return self.0.clear();
         }
@@ -36,7 +36,7 @@ impl RecentBatches {
             self.0.pop_front();
         }
         let (base_offset, last_offset) = (batch.header.base_offset, batch.header.last_offset());
-        self.0.push_back(Recent { last_offset, base_offset, bytes: batch.bytes });
+        self.0.push_back(CachedBatch { last_offset, base_offset, bytes: batch.bytes });
     }
 
     /// Reads from the batch that contains `offset`. Returns `None` on a cache miss.
@@ -46,16 +46,16 @@ impl RecentBatches {
             return None;
         }
         let first = self.0.partition_point(|batch| batch.last_offset < offset);
-        let mut taken = BytesMut::new();
+        let mut buffer = BytesMut::new();
         for (nth, batch) in self.0.range(first..).enumerate() {
             if nth == 0 && self.0.len() == first + 1 {
                 return Some(batch.bytes.clone());
             }
-            if nth > 0 && (taken.len() + batch.bytes.len()) as u64 > max_bytes {
+            if nth > 0 && (buffer.len() + batch.bytes.len()) as u64 > max_bytes {
                 break;
             }
-            taken.extend_from_slice(&batch.bytes);
+            buffer.extend_from_slice(&batch.bytes);
         }
-        Some(taken.freeze())
+        Some(buffer.freeze())
     }
 }

@@ -29,26 +29,26 @@ impl Segment {
     /// Creates the segment's files. The index files stay empty, because the index is held in memory.
     pub(super) fn create(&self, disk: &mut Disk) -> Result<(), DiskError> {
         disk.append(&self.path, &[])?;
-        self.indexes().iter().try_for_each(|path| disk.replace(path, &[]))
+        self.index_paths().iter().try_for_each(|path| disk.replace(path, &[]))
     }
 
     /// Deletes the segment's files.
     pub(super) fn remove(&self, disk: &mut Disk) {
         disk.remove(&self.path);
-        for path in self.indexes() {
+        for path in self.index_paths() {
             disk.remove(&path);
         }
     }
 
-    fn indexes(&self) -> [String; 2] {
+    fn index_paths(&self) -> [String; 2] {
         let name = self.path.strip_suffix("log").unwrap_or(&self.path);
         ["index", "timeindex"].map(|suffix| format!("{name}{suffix}"))
     }
 
     /// Updates the size and index for an appended batch.
-    pub(super) fn count(&mut self, batch: &Batch) {
-        let indexed = self.index.last().map_or(0, |(_, position)| position + INDEX_INTERVAL_BYTES);
-        if self.index.is_empty() || self.size_bytes >= indexed {
+    pub(super) fn index_batch(&mut self, batch: &Batch) {
+        let next_index_position = self.index.last().map_or(0, |(_, position)| position + INDEX_INTERVAL_BYTES);
+        if self.index.is_empty() || self.size_bytes >= next_index_position {
             Arc::make_mut(&mut self.index).push((batch.header.base_offset, self.size_bytes));
         }
         self.size_bytes += batch.bytes.len() as u64;
@@ -57,8 +57,8 @@ impl Segment {
     /// Reads whole batches, starting with the one that contains `offset`. Returns up to `max_bytes`, but at least one batch
     /// unless `offset` is past the end.
     pub(super) fn read(&self, disk: &Disk, offset: i64, max_bytes: u64) -> Bytes {
-        let before = self.index.partition_point(|(base, _)| *base <= offset).saturating_sub(1);
-        let position = self.index.get(before).map_or(0, |(_, position)| *position);
+        let slot = self.index.partition_point(|(base, _)| *base <= offset).saturating_sub(1);
+        let position = self.index.get(slot).map_or(0, |(_, position)| *position);
         let window = disk.read(&self.path, position, max_bytes.saturating_add(2 * INDEX_INTERVAL_BYTES));
         let bytes = window.unwrap_or_default();
         let (mut start, mut end) = (None, 0);

@@ -23,7 +23,7 @@ pub(super) fn path(dir: &str, id: EpochAndOffset) -> String {
     format!("{dir}/{:020}-{:010}.checkpoint", id.offset, id.epoch)
 }
 
-fn id_of(file_name: &str) -> Option<EpochAndOffset> {
+fn parse_snapshot_id(file_name: &str) -> Option<EpochAndOffset> {
     let (offset, epoch) = file_name.strip_suffix(".checkpoint")?.split_once('-')?;
     Some(EpochAndOffset { epoch: epoch.parse().ok()?, offset: offset.parse().ok()? })
 }
@@ -31,8 +31,11 @@ fn id_of(file_name: &str) -> Option<EpochAndOffset> {
 /// Lists the valid snapshots in `dir`, oldest first, and deletes corrupt ones.
 pub(super) fn find(disk: &mut Disk, dir: &str) -> Vec<Snapshot> {
     let prefix = format!("{dir}/");
-    let ids: Vec<EpochAndOffset> =
-        disk.list(&prefix).filter_map(|path| id_of(path.strip_prefix(&prefix)?)).filter(|id| id.offset > 0).collect();
+    let ids: Vec<EpochAndOffset> = disk
+        .list(&prefix)
+        .filter_map(|path| parse_snapshot_id(path.strip_prefix(&prefix)?))
+        .filter(|id| id.offset > 0)
+        .collect();
     let mut found = Vec::new();
     for id in ids {
         let file = disk.read_all(&path(dir, id)).unwrap_or_default();
@@ -75,7 +78,7 @@ impl MetadataLog {
         file: &Bytes,
         content: &SnapshotContent,
     ) -> Result<bool, MetadataLogError> {
-        if id.offset < self.start.offset || self.snapshots.iter().any(|known| known.id.offset >= id.offset) {
+        if id.offset < self.start.offset || self.snapshots.iter().any(|existing| existing.id.offset >= id.offset) {
             return Ok(false);
         }
         disk.replace(&path(&self.dir, id), file)?;
@@ -95,12 +98,12 @@ impl MetadataLog {
             if !too_large && !too_old {
                 return;
             }
-            self.start_at(disk, next.id);
+            self.advance_log_start(disk, next.id);
         }
     }
 
     /// Advances the log start offset to a snapshot, deleting older snapshots and fully covered segments.
-    fn start_at(&mut self, disk: &mut Disk, id: EpochAndOffset) {
+    fn advance_log_start(&mut self, disk: &mut Disk, id: EpochAndOffset) {
         assert!(id.offset >= self.start.offset, "the log's start never goes back");
         for old in self.snapshots.iter().filter(|snapshot| snapshot.id.offset < id.offset) {
             disk.remove(&path(&self.dir, old.id));
@@ -133,7 +136,7 @@ impl MetadataLog {
         self.epochs.clear();
         self.recent.clear();
         self.start = id;
-        self.begin_segment(disk, id.offset)?;
+        self.roll_segment(disk, id.offset)?;
         self.store_epochs(disk)
     }
 }

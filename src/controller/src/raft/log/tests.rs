@@ -9,7 +9,7 @@ fn batch(base: i64, epoch: i32) -> Bytes {
     records_batch(&[MetadataRecord::NoOp, MetadataRecord::NoOp], base, epoch, 5)
 }
 
-fn filled(disk: &mut Disk, epochs: &[i32]) -> MetadataLog {
+fn log_with_epochs(disk: &mut Disk, epochs: &[i32]) -> MetadataLog {
     let mut log = MetadataLog::open(disk, DIR, LogSettings::default()).unwrap();
     for (at, epoch) in epochs.iter().enumerate() {
         log.append(disk, batch(at as i64 * 2, *epoch)).unwrap();
@@ -20,17 +20,17 @@ fn filled(disk: &mut Disk, epochs: &[i32]) -> MetadataLog {
 #[test]
 fn recovery_truncates_a_torn_tail() {
     let mut disk = Disk::default();
-    let log = filled(&mut disk, &[1, 1, 3]);
+    let log = log_with_epochs(&mut disk, &[1, 1, 3]);
     disk.append(log.path(), &batch(6, 3)[..40]).unwrap();
-    let again = MetadataLog::open(&mut disk, DIR, LogSettings::default()).unwrap();
-    assert_eq!(again.end(), EpochAndOffset { epoch: 3, offset: 6 });
-    assert_eq!(disk.len(log.path()), Some(again.segments[0].size_bytes));
+    let reopened = MetadataLog::open(&mut disk, DIR, LogSettings::default()).unwrap();
+    assert_eq!(reopened.end(), EpochAndOffset { epoch: 3, offset: 6 });
+    assert_eq!(disk.len(log.path()), Some(reopened.segments[0].size_bytes));
 }
 
 #[test]
 fn reads_are_whole_batches_and_at_least_one() {
     let mut disk = Disk::default();
-    let log = filled(&mut disk, &[1; 200]);
+    let log = log_with_epochs(&mut disk, &[1; 200]);
     let base = |bytes: &Bytes| Batch::parse(bytes.slice(..batch(0, 1).len())).unwrap().header.base_offset;
     for offset in [0, 1, 2, 199, 399] {
         let one = log.read(&disk, offset, 1);
@@ -44,7 +44,7 @@ fn reads_are_whole_batches_and_at_least_one() {
 #[test]
 fn epochs_end_where_the_next_one_starts() {
     let mut disk = Disk::default();
-    let mut log = filled(&mut disk, &[2, 2, 5]);
+    let mut log = log_with_epochs(&mut disk, &[2, 2, 5]);
     let end = |log: &MetadataLog, epoch| (log.end_of_epoch(epoch).epoch, log.end_of_epoch(epoch).offset);
     assert_eq!([1, 2, 4, 5, 9].map(|e| end(&log, e)), [(0, 0), (2, 4), (2, 4), (5, 6), (5, 6)]);
     log.truncate_to(&mut disk, 3).unwrap();
@@ -53,7 +53,7 @@ fn epochs_end_where_the_next_one_starts() {
 }
 
 /// Settings with two batches per segment and a retention of about ten batches.
-fn small() -> LogSettings {
+fn small_settings() -> LogSettings {
     let size = batch(0, 1).len() as u64;
     LogSettings { segment_bytes: 2 * size, retention_bytes: 10 * size, retention_ms: i64::MAX }
 }
@@ -66,7 +66,7 @@ fn snapshot(disk: &mut Disk, log: &mut MetadataLog, offset: i64, epoch: i32) -> 
 
 /// 20 batches of two records each, in two epochs, with snapshots after the 4th and the 15th batch.
 fn with_snapshots(disk: &mut Disk) -> MetadataLog {
-    let mut log = MetadataLog::open(disk, DIR, small()).unwrap();
+    let mut log = MetadataLog::open(disk, DIR, small_settings()).unwrap();
     for at in 0..20 {
         log.append(disk, batch(at * 2, if at < 10 { 1 } else { 2 })).unwrap();
     }
@@ -95,9 +95,9 @@ fn segments_are_rolled_read_and_truncated() {
     log.truncate_to(&mut disk, 32).unwrap();
     assert_eq!((log.end(), log.segments.len()), (EpochAndOffset { epoch: 2, offset: 32 }, 8));
     log.append(&mut disk, batch(32, 3)).unwrap();
-    let again = MetadataLog::open(&mut disk, DIR, small()).unwrap();
+    let reopened = MetadataLog::open(&mut disk, DIR, small_settings()).unwrap();
     assert_eq!(
-        (again.end(), &again.epochs),
+        (reopened.end(), &reopened.epochs),
         (EpochAndOffset { epoch: 3, offset: 34 }, &vec![(1, 0), (2, 20), (3, 32)])
     );
 }
@@ -112,7 +112,7 @@ fn size_retention_advances_the_log_start_durably() {
     let mut expected = logs.to_vec();
     expected.insert(1, "00000000000000000030-0000000002.checkpoint".to_owned());
     assert_eq!(files(&disk), expected);
-    for log in [log, MetadataLog::open(&mut disk, DIR, small()).unwrap()] {
+    for log in [log, MetadataLog::open(&mut disk, DIR, small_settings()).unwrap()] {
         assert_eq!((log.start(), log.end()), (start, EpochAndOffset { epoch: 2, offset: 40 }));
         let compare = |epoch, offset| log.compare(EpochAndOffset { epoch, offset });
         assert_eq!(compare(2, 30), Comparison::Valid);
@@ -128,7 +128,7 @@ fn size_retention_advances_the_log_start_durably() {
 fn time_retention_keeps_the_latest_snapshot() {
     let mut disk = Disk::default();
     let mut log = with_snapshots(&mut disk);
-    log.settings = LogSettings { retention_bytes: u64::MAX, retention_ms: 100, ..small() };
+    log.settings = LogSettings { retention_bytes: u64::MAX, retention_ms: 100, ..small_settings() };
     log.clean(&mut disk, 108);
     assert_eq!(log.snapshots().len(), 2);
     log.clean(&mut disk, 109);
@@ -143,14 +143,14 @@ fn corrupt_snapshot_falls_back_to_an_older_one_if_retained() {
     with_snapshots(&mut disk);
     let newest = snapshots::path(DIR, EpochAndOffset { epoch: 2, offset: 30 });
     disk.truncate(&newest, 100).unwrap();
-    let mut log = MetadataLog::open(&mut disk, DIR, small()).unwrap();
+    let mut log = MetadataLog::open(&mut disk, DIR, small_settings()).unwrap();
     assert_eq!(log.latest_snapshot().map(|snapshot| snapshot.id.offset), Some(8));
     assert_eq!((log.start().offset, log.end_offset()), (0, 40));
     assert!(!disk.exists(&newest));
     assert!(snapshot(&mut disk, &mut log, 30, 2));
     log.clean(&mut disk, 0);
     disk.truncate(&newest, 100).unwrap();
-    let opened = MetadataLog::open(&mut disk, DIR, small());
+    let opened = MetadataLog::open(&mut disk, DIR, small_settings());
     assert_eq!(opened.map(|log| log.end_offset()), Err(MetadataLogError::NoSnapshot(28)));
 }
 
@@ -160,7 +160,7 @@ fn log_behind_its_snapshot_is_reset() {
     let mut log = with_snapshots(&mut disk);
     log.clean(&mut disk, 0);
     disk.truncate(&log.segments[0].path, 10).unwrap();
-    let mut log = MetadataLog::open(&mut disk, DIR, small()).unwrap();
+    let mut log = MetadataLog::open(&mut disk, DIR, small_settings()).unwrap();
     let at = EpochAndOffset { epoch: 2, offset: 30 };
     assert_eq!((log.start(), log.end(), log.segments.len()), (at, at, 1));
     log.append(&mut disk, batch(30, 4)).unwrap();
@@ -170,7 +170,7 @@ fn log_behind_its_snapshot_is_reset() {
 #[test]
 fn a_tail_of_an_older_epoch_than_the_snapshot_is_dropped() {
     let mut disk = Disk::default();
-    let mut log = filled(&mut disk, &[1; 20]);
+    let mut log = log_with_epochs(&mut disk, &[1; 20]);
     assert!(snapshot(&mut disk, &mut log, 30, 2));
     let log = MetadataLog::open(&mut disk, DIR, LogSettings::default()).unwrap();
     let at = EpochAndOffset { epoch: 2, offset: 30 };
