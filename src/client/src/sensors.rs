@@ -1,6 +1,6 @@
 //! The sampled statistics behind Kafka's client metrics (`org.apache.kafka.common.metrics`).
 //!
-//! A client records from its first input on, or from an earlier call of [`Sensors::enable`].
+//! Recording starts when the client handles its first input, or earlier if [`Sensors::enable`] is called.
 
 use crate::TopicPartition;
 use ottla_wire::ResponseKind;
@@ -70,7 +70,7 @@ pub enum Sensor {
 /// The scope of a measurement, which becomes the metric's tag.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Scope {
-    /// The whole client. It includes the measurements of all other scopes.
+    /// The whole client. It also gets the other scopes' measurements, except those of `record_only_in`.
     Client,
     /// The connection to a node.
     Node(i32),
@@ -111,7 +111,7 @@ impl Sample {
         }
     }
 
-    /// The seconds by which a rate is divided. Kafka uses at least one window, so the rates of a short run are low.
+    /// The denominator of a rate, in seconds. Like Kafka, it adds a window if less than one has elapsed, so early rates are low.
     pub fn rate_seconds(&self, now: Time) -> f64 {
         let elapsed_ms = now.millis_since(self.start);
         (elapsed_ms + if elapsed_ms < WINDOW_MS { WINDOW_MS } else { 0 }) as f64 / 1000.0
@@ -148,7 +148,7 @@ impl Series {
     /// The values of the windows that have not expired. Averages, extremes and rates are computed from these.
     pub fn recent(&self, now: Time) -> Sample {
         let live = self.windows.iter().filter(|window| now.millis_since(window.start) < 2 * WINDOW_MS);
-        live.fold(Sample::empty(now), |all, window| all.merged(*window))
+        live.fold(Sample::empty(now), |combined, window| combined.merged(*window))
     }
 }
 
@@ -203,7 +203,7 @@ impl Sensors {
         scopes
     }
 
-    /// Moves the clock. A simulated client takes no time to work, so it has waited for I/O since its last input.
+    /// Advances the clock. Processing takes no virtual time, so all elapsed time counts as I/O wait.
     pub(crate) fn advance(&mut self, now: Time) {
         let before = *self.now.get_or_insert(now);
         if before < now {

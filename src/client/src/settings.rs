@@ -29,7 +29,7 @@ impl<'a> Settings<'a> {
                 Ok(ConfigValue::List(given)) => {
                     let unique = distinct(&given);
                     if unique.len() < given.len() && key.validator != Validator::Any {
-                        log.push(duplicates(key.name, &given, &unique));
+                        log.push(duplicates_warning(key.name, &given, &unique));
                     }
                     key.validator.check(key.name, &ConfigValue::List(unique))
                 }
@@ -82,18 +82,18 @@ impl<'a> Settings<'a> {
     }
 
     /// A validated STRING setting.
-    pub(crate) fn word(&self, name: &str) -> Result<&'a str, JavaError> {
+    pub(crate) fn string(&self, name: &str) -> Result<&'a str, JavaError> {
         self.value(name)?;
         Ok(value_of(self.kind, self.map, name).unwrap_or_default())
     }
 
-    /// A string that must match one of `words`, ignoring case. Used for settings that the registry does not validate.
-    pub(crate) fn one_of_ignoring_case(&self, name: &str, words: &[&str]) -> Result<&'a str, JavaError> {
-        let text = self.word(name)?;
-        if words.iter().any(|word| word.eq_ignore_ascii_case(text)) {
+    /// A string that must match one of `choices`, ignoring case. Used for settings that the registry does not validate.
+    pub(crate) fn one_of_ignoring_case(&self, name: &str, choices: &[&str]) -> Result<&'a str, JavaError> {
+        let text = self.string(name)?;
+        if choices.iter().any(|choice| choice.eq_ignore_ascii_case(text)) {
             return Ok(text);
         }
-        let allowed = words.join(", ");
+        let allowed = choices.join(", ");
         Err(JavaError::config(format!(
             "Invalid value {text} for configuration {name}: String must be one of (case insensitive): {allowed}"
         )))
@@ -130,7 +130,7 @@ fn distinct(items: &[String]) -> Vec<String> {
 }
 
 /// The warning that `ConfigDef` logs for a list with duplicates.
-fn duplicates(name: &str, given: &[String], unique: &[String]) -> LogLine {
+fn duplicates_warning(name: &str, given: &[String], unique: &[String]) -> LogLine {
     let text = format!(
         "Configuration key \"{name}\" contains duplicate values. Duplicates will be removed. The original value is: [{}], the \
          updated value is: [{}]",
@@ -165,10 +165,10 @@ impl CommonConfig {
         let request_timeout_ms = settings.unsigned("request.timeout.ms")?;
         let setup_ms = settings.unsigned("socket.connection.setup.timeout.ms")?;
         let setup_max_ms = settings.unsigned("socket.connection.setup.timeout.max.ms")?;
-        settings.word("security.protocol")?;
-        let strategy = settings.word("metadata.recovery.strategy")?;
+        settings.string("security.protocol")?;
+        let strategy = settings.string("metadata.recovery.strategy")?;
         let trigger_ms = settings.unsigned("metadata.recovery.rebootstrap.trigger.ms")?;
-        let only_first = settings.has("reconnect.backoff.ms") && !settings.has("reconnect.backoff.max.ms");
+        let has_fixed_backoff = settings.has("reconnect.backoff.ms") && !settings.has("reconnect.backoff.max.ms");
         let mut log = Vec::new();
         if retry_ms > retry_max_ms {
             log.push(LogLine {
@@ -187,7 +187,7 @@ impl CommonConfig {
             retry: capped(retry_ms, retry_max_ms),
             metadata_max_age_ms,
             idle_ms: u64::try_from(settings.long("connections.max.idle.ms")?).ok(),
-            reconnect: capped(reconnect_ms, if only_first { reconnect_ms } else { reconnect_max_ms }),
+            reconnect: capped(reconnect_ms, if has_fixed_backoff { reconnect_ms } else { reconnect_max_ms }),
             setup: capped(setup_ms, setup_max_ms),
             rebootstrap_after_ms: strategy.eq_ignore_ascii_case("rebootstrap").then_some(trigger_ms),
             log,
@@ -203,7 +203,7 @@ impl CommonConfig {
     ) -> Result<Vec<Node>, JavaError> {
         settings.check_classes(failure)?;
         let servers = settings.text("bootstrap.servers").unwrap_or_default();
-        self.resolved(bootstrap::parse(servers, resolver), failure)
+        self.finish_bootstrap(bootstrap::parse(servers, resolver), failure)
     }
 
     /// An admin client's bootstrap nodes, and whether they are controllers (`AdminBootstrapAddresses`, KIP-919).
@@ -227,10 +227,10 @@ impl CommonConfig {
                 (Err(JavaError::config(text)), false)
             }
         };
-        Ok((self.resolved(parsed, failure)?, controllers))
+        Ok((self.finish_bootstrap(parsed, failure)?, controllers))
     }
 
-    fn resolved(
+    fn finish_bootstrap(
         &mut self,
         parsed: Result<(Vec<Node>, Vec<LogLine>), JavaError>,
         failure: &str,
@@ -251,7 +251,7 @@ impl CommonConfig {
     }
 
     /// The settings of the connections.
-    pub(crate) fn network(&self, client_id: &str, max_in_flight: u64, refreshes: bool) -> NetworkConfig {
+    pub(crate) fn network(&self, client_id: &str, max_in_flight: u64, auto_refresh: bool) -> NetworkConfig {
         NetworkConfig {
             client_id: client_id.to_owned(),
             request_timeout_ms: self.request_timeout_ms,
@@ -259,7 +259,7 @@ impl CommonConfig {
             reconnect: self.reconnect,
             setup: self.setup,
             max_in_flight,
-            refreshes,
+            auto_refresh,
             rebootstrap_after_ms: self.rebootstrap_after_ms,
             telemetry: false,
         }

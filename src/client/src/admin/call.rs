@@ -23,11 +23,11 @@ pub(super) enum Target {
 
 /// The step of an operation that a call performs.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Work {
+pub(super) enum CallKind {
     /// Refreshes the client's metadata.
     Refresh,
     /// Performs the whole operation in one request.
-    Once,
+    SingleRequest,
     /// Fetches a page of topic descriptions, starting at the given topic and partition.
     TopicPage(Option<(String, i32)>),
     /// Describes the configuration of these resources.
@@ -55,7 +55,7 @@ pub(super) struct Call {
     pub(super) operation: Option<CallId>,
     pub(super) name: String,
     pub(super) target: Target,
-    pub(super) work: Work,
+    pub(super) kind: CallKind,
     pub(super) deadline: Time,
     /// The deadline in wall-clock time.
     pub(super) deadline_ms: i64,
@@ -103,19 +103,19 @@ pub(super) type CallResult = Result<(), CallError>;
 #[derive(Clone, Debug)]
 pub(super) struct Operation {
     pub(super) request: AdminRequest,
-    pub(super) answer: AdminResponse,
+    pub(super) pending_response: AdminResponse,
     pub(super) deadline: Time,
     pub(super) deadline_ms: i64,
-    pub(super) open_calls: u64,
+    pub(super) pending_calls: u64,
     /// The number of attempts across all calls, reported in timeout messages.
     pub(super) tries: u32,
 }
 
-/// A planned call: its name in the Java client, its target and its work.
-type PlannedCall = (String, Target, Work);
+/// A planned call: its name in the Java client, its target and its kind.
+type PlannedCall = (String, Target, CallKind);
 
 /// Whether the request can be sent directly to a controller (`NodeProvider.supportsUseControllers`).
-pub(super) fn is_for_controllers(request: &AdminRequest) -> bool {
+pub(super) fn supports_controllers(request: &AdminRequest) -> bool {
     use AdminRequest as Q;
     matches!(
         request,
@@ -131,46 +131,49 @@ pub(super) fn is_for_controllers(request: &AdminRequest) -> bool {
 
 /// Returns the initial calls for a request, and an empty response for them to fill in.
 pub(super) fn plan(request: &AdminRequest) -> (Vec<PlannedCall>, AdminResponse) {
-    let once = |name: &str, target| vec![(name.to_owned(), target, Work::Once)];
+    let single_call = |name: &str, target| vec![(name.to_owned(), target, CallKind::SingleRequest)];
     use AdminRequest as Q;
     use AdminResponse as A;
     match request {
-        Q::ListTopics { .. } => (once("listTopics", Target::Any), A::Topics(BTreeMap::new())),
+        Q::ListTopics { .. } => (single_call("listTopics", Target::Any), A::Topics(BTreeMap::new())),
         Q::DescribeTopics { .. } => {
-            let page = ("describeTopicPartitions".to_owned(), Target::Any, Work::TopicPage(None));
+            let page = ("describeTopicPartitions".to_owned(), Target::Any, CallKind::TopicPage(None));
             (vec![page], A::TopicDescriptions(BTreeMap::new()))
         }
         Q::DescribeTopicIds { .. } => {
-            (once("describeTopicsWithIds", Target::Any), A::TopicDescriptionsById(BTreeMap::new()))
+            (single_call("describeTopicsWithIds", Target::Any), A::TopicDescriptionsById(BTreeMap::new()))
         }
-        Q::CreateTopics { .. } => (once("createTopics", Target::Controller), A::TopicsCreated(BTreeMap::new())),
-        Q::DeleteTopics { .. } => (once("deleteTopics", Target::Controller), A::TopicsDeleted(BTreeMap::new())),
+        Q::CreateTopics { .. } => (single_call("createTopics", Target::Controller), A::TopicsCreated(BTreeMap::new())),
+        Q::DeleteTopics { .. } => (single_call("deleteTopics", Target::Controller), A::TopicsDeleted(BTreeMap::new())),
         Q::CreatePartitions { .. } => {
-            (once("createPartitions", Target::Controller), A::PartitionsCreated(BTreeMap::new()))
+            (single_call("createPartitions", Target::Controller), A::PartitionsCreated(BTreeMap::new()))
         }
         Q::DescribeConfigs { resources, .. } => {
-            let calls = by_target(resources, |r| r).into_iter();
-            let call = |(target, resources)| ("describeConfigs".to_owned(), target, Work::DescribeConfigs(resources));
+            let calls = group_by_target(resources, |r| r).into_iter();
+            let call =
+                |(target, resources)| ("describeConfigs".to_owned(), target, CallKind::DescribeConfigs(resources));
             (calls.map(call).collect(), A::Configs(BTreeMap::new()))
         }
         Q::IncrementalAlterConfigs { changes, .. } => {
-            let calls = by_target(changes, |(r, _)| r).into_iter();
-            let call = |(target, list)| ("incrementalAlterConfigs".to_owned(), target, Work::AlterConfigs(list));
+            let calls = group_by_target(changes, |(r, _)| r).into_iter();
+            let call = |(target, list)| ("incrementalAlterConfigs".to_owned(), target, CallKind::AlterConfigs(list));
             (calls.map(call).collect(), A::ConfigsAltered(BTreeMap::new()))
         }
         Q::ListOffsets { .. } | Q::DeleteRecords { .. } => plan_leaders(request),
-        Q::ElectLeaders { .. } => (once("electLeaders", Target::Controller), A::LeadersElected(BTreeMap::new())),
+        Q::ElectLeaders { .. } => (single_call("electLeaders", Target::Controller), A::LeadersElected(BTreeMap::new())),
         Q::ListPartitionReassignments { .. } => {
-            (once("listPartitionReassignments", Target::Controller), A::Reassignments(BTreeMap::new()))
+            (single_call("listPartitionReassignments", Target::Controller), A::Reassignments(BTreeMap::new()))
         }
         Q::AlterPartitionReassignments { .. } => {
-            (once("alterPartitionReassignments", Target::Controller), A::ReassignmentsAltered(BTreeMap::new()))
+            (single_call("alterPartitionReassignments", Target::Controller), A::ReassignmentsAltered(BTreeMap::new()))
         }
-        Q::DescribeCluster { .. } => (once("listNodes", Target::Any), super::cluster::empty_cluster()),
-        Q::DescribeMetadataQuorum => (once("describeMetadataQuorum", Target::Any), super::cluster::empty_quorum()),
+        Q::DescribeCluster { .. } => (single_call("listNodes", Target::Any), super::cluster::empty_cluster()),
+        Q::DescribeMetadataQuorum => {
+            (single_call("describeMetadataQuorum", Target::Any), super::cluster::empty_quorum())
+        }
         Q::DescribeFeatures { node } => {
             let target = node.map_or(Target::Any, Target::Node);
-            (once("describeFeatures", target), super::cluster::empty_features())
+            (single_call("describeFeatures", target), super::cluster::empty_features())
         }
         _ => super::transactions::plan(request)
             .or_else(|| plan_management(request))
@@ -182,7 +185,7 @@ pub(super) fn plan(request: &AdminRequest) -> (Vec<PlannedCall>, AdminResponse) 
 fn plan_management(request: &AdminRequest) -> Option<(Vec<PlannedCall>, AdminResponse)> {
     use AdminRequest as Q;
     use AdminResponse as A;
-    let (name, target, answer) = match request {
+    let (name, target, empty_response) = match request {
         Q::UpdateFeatures { .. } => ("updateFeatures", Target::Controller, A::FeaturesUpdated(BTreeMap::new())),
         Q::UnregisterBroker { .. } => ("unregisterBroker", Target::Any, A::Done),
         Q::RemoveRaftVoter { .. } => ("removeRaftVoter", Target::Any, A::Done),
@@ -199,12 +202,12 @@ fn plan_management(request: &AdminRequest) -> Option<(Vec<PlannedCall>, AdminRes
         Q::ApiVersions { broker } => ("apiVersions", Target::Node(*broker), A::ApiVersions(Vec::new())),
         _ => return None,
     };
-    Some((vec![(name.to_owned(), target, Work::Once)], answer))
+    Some((vec![(name.to_owned(), target, CallKind::SingleRequest)], empty_response))
 }
 
 /// Plans the calls that go to partition leaders.
 fn plan_leaders(request: &AdminRequest) -> (Vec<PlannedCall>, AdminResponse) {
-    let (name, partitions, answer) = match request {
+    let (name, partitions, empty_response) = match request {
         AdminRequest::ListOffsets { partitions, .. } => {
             ("listOffsets", partitions.keys().cloned().collect(), AdminResponse::Offsets(BTreeMap::new()))
         }
@@ -213,7 +216,7 @@ fn plan_leaders(request: &AdminRequest) -> (Vec<PlannedCall>, AdminResponse) {
         }
         _ => ("", Vec::new(), AdminResponse::Offsets(BTreeMap::new())),
     };
-    (vec![(format!("{name}(api=METADATA)"), Target::Any, Work::FindLeaders(partitions))], answer)
+    (vec![(format!("{name}(api=METADATA)"), Target::Any, CallKind::FindLeaders(partitions))], empty_response)
 }
 
 /// Plans the calls for groups and log directories.
@@ -221,16 +224,16 @@ fn plan_groups(request: &AdminRequest) -> (Vec<PlannedCall>, AdminResponse) {
     use AdminRequest as Q;
     use AdminResponse as A;
     let groups = |name: &str, groups: &[String]| {
-        vec![(format!("{name}(api=FIND_COORDINATOR)"), Target::Any, Work::FindCoordinators(groups.to_vec()))]
+        vec![(format!("{name}(api=FIND_COORDINATOR)"), Target::Any, CallKind::FindCoordinators(groups.to_vec()))]
     };
     let one_group = |name: &str, group: &String| groups(name, std::slice::from_ref(group));
     match request {
         Q::AlterReplicaLogDirs { broker, .. } => {
-            let call = ("alterReplicaLogDirs".to_owned(), Target::Node(*broker), Work::OnBroker(*broker));
+            let call = ("alterReplicaLogDirs".to_owned(), Target::Node(*broker), CallKind::OnBroker(*broker));
             (vec![call], A::ReplicaLogDirsAltered(BTreeMap::new()))
         }
         Q::DescribeLogDirs { brokers } => {
-            let call = |id: &i32| ("describeLogDirs".to_owned(), Target::Node(*id), Work::OnBroker(*id));
+            let call = |id: &i32| ("describeLogDirs".to_owned(), Target::Node(*id), CallKind::OnBroker(*id));
             (brokers.iter().map(call).collect(), A::LogDirs(BTreeMap::new()))
         }
         Q::DescribeConsumerGroups { groups: ids } => {
@@ -262,20 +265,21 @@ fn plan_groups(request: &AdminRequest) -> (Vec<PlannedCall>, AdminResponse) {
         }
         Q::DeleteShareGroups { groups: ids } => (groups("deleteShareGroups", ids), A::GroupsDeleted(BTreeMap::new())),
         _ => {
-            let call = ("findAllBrokers".to_owned(), Target::Any, Work::FindBrokers);
+            let call = ("findAllBrokers".to_owned(), Target::Any, CallKind::FindBrokers);
             (vec![call], A::Groups { groups: Vec::new(), errors: Vec::new() })
         }
     }
 }
 
 /// Groups resources by target node. A broker's configuration must be requested from that broker; any node can handle the rest.
-fn by_target<T: Clone>(items: &[T], resource: impl Fn(&T) -> &ConfigResource) -> Vec<(Target, Vec<T>)> {
+fn group_by_target<T: Clone>(items: &[T], resource: impl Fn(&T) -> &ConfigResource) -> Vec<(Target, Vec<T>)> {
     let mut groups: Vec<(Target, Vec<T>)> = Vec::new();
     for item in items {
-        let of = resource(item);
-        let own = matches!(of.resource_type, ConfigResourceType::Broker | ConfigResourceType::BrokerLogger);
-        let target = match of.name.parse() {
-            Ok(id) if own => Target::Node(id),
+        let config_resource = resource(item);
+        let is_broker_resource =
+            matches!(config_resource.resource_type, ConfigResourceType::Broker | ConfigResourceType::BrokerLogger);
+        let target = match config_resource.name.parse() {
+            Ok(id) if is_broker_resource => Target::Node(id),
             _ => Target::Any,
         };
         match groups.iter_mut().find(|(t, _)| *t == target) {

@@ -1,13 +1,13 @@
 //! Cluster-wide admin calls: brokers, the metadata quorum, features, leader elections and reassignments. A top-level error in a
 //! response fails the whole call.
 
-use super::body::Body;
+use super::body::VersionedRequest;
 use super::call::{CallError, CallResult, Operation};
 use super::request::{AdminRequest, ElectionType};
 use super::response::{
     AdminResponse, ClusterDescription, FeatureMetadata, PartitionReassignment, QuorumInfo, QuorumReplica,
 };
-use super::topics::numbers;
+use super::topics::from_broker_ids;
 use crate::{JavaError, Node, TopicPartition};
 use ottla_wire::{
     BrokerId, ErrorCode, RequestKind, ResponseKind,
@@ -54,12 +54,12 @@ pub(super) fn by_topic<'a>(partitions: impl IntoIterator<Item = &'a TopicPartiti
 }
 
 /// The metadata request of a client that uses `bootstrap.controllers` (`makeControllerMetadataCall`).
-pub(super) fn controllers_body() -> Body {
+pub(super) fn describe_controllers_request() -> VersionedRequest {
     (RequestKind::DescribeCluster(DescribeClusterRequest::default().with_endpoint_type(2)), (1, 2))
 }
 
 /// Extracts the controllers and the active controller's ID from a DescribeCluster response.
-pub(super) fn controllers(response: &DescribeClusterResponse) -> (Vec<Node>, Option<i32>) {
+pub(super) fn read_controllers(response: &DescribeClusterResponse) -> (Vec<Node>, Option<i32>) {
     let mut cluster = ClusterDescription { cluster_id: String::new(), controller: None, nodes: Vec::new() };
     match read_cluster(&mut cluster, response) {
         Ok(()) => (cluster.nodes, cluster.controller.map(|node| node.id)),
@@ -68,7 +68,7 @@ pub(super) fn controllers(response: &DescribeClusterResponse) -> (Vec<Node>, Opt
 }
 
 /// Builds the request for a cluster operation. Returns `None` for other operations.
-pub(super) fn body(request: &AdminRequest, timeout_ms: i32) -> Option<Body> {
+pub(super) fn build_request(request: &AdminRequest, timeout_ms: i32) -> Option<VersionedRequest> {
     Some(match request {
         AdminRequest::DescribeCluster { include_fenced_brokers } => {
             let body = DescribeClusterRequest::default()
@@ -114,21 +114,22 @@ pub(super) fn body(request: &AdminRequest, timeout_ms: i32) -> Option<Body> {
             (RequestKind::ListPartitionReassignments(body), (0, 0))
         }
         AdminRequest::AlterPartitionReassignments { reassignments } => {
-            (RequestKind::AlterPartitionReassignments(alter_body(reassignments, timeout_ms)), (0, 1))
+            (RequestKind::AlterPartitionReassignments(alter_reassignments_request(reassignments, timeout_ms)), (0, 1))
         }
         _ => return None,
     })
 }
 
-fn alter_body(
+fn alter_reassignments_request(
     reassignments: &BTreeMap<TopicPartition, Option<Vec<i32>>>,
     timeout_ms: i32,
 ) -> AlterPartitionReassignmentsRequest {
     let mut topics: BTreeMap<&str, Vec<ReassignablePartition>> = BTreeMap::new();
     for (partition, replicas) in reassignments {
         let replicas = replicas.as_ref().map(|ids| ids.iter().map(|id| BrokerId(*id)).collect());
-        let wanted = ReassignablePartition::default().with_partition_index(partition.partition).with_replicas(replicas);
-        topics.entry(&partition.topic).or_default().push(wanted);
+        let reassignable =
+            ReassignablePartition::default().with_partition_index(partition.partition).with_replicas(replicas);
+        topics.entry(&partition.topic).or_default().push(reassignable);
     }
     let topics = topics
         .into_iter()
@@ -144,34 +145,36 @@ fn check_error(code: i16, message: Option<&str>) -> CallResult {
 }
 
 /// Handles the response to a cluster operation. Returns `None` for other operations.
-pub(super) fn answer(operation: &mut Operation, response: &ResponseKind) -> Option<CallResult> {
-    Some(match (&mut operation.answer, response) {
+pub(super) fn handle_response(operation: &mut Operation, response: &ResponseKind) -> Option<CallResult> {
+    Some(match (&mut operation.pending_response, response) {
         (AdminResponse::Cluster(cluster), ResponseKind::DescribeCluster(response)) => read_cluster(cluster, response),
         (AdminResponse::Quorum(quorum), ResponseKind::DescribeQuorum(response)) => read_quorum(quorum, response),
         (AdminResponse::Features(features), ResponseKind::ApiVersions(response)) => {
             read_features(features, response);
             check_error(response.error_code, None)
         }
-        (AdminResponse::LeadersElected(each), ResponseKind::ElectLeaders(response)) => read_elections(each, response),
-        (AdminResponse::Reassignments(moves), ResponseKind::ListPartitionReassignments(response)) => {
+        (AdminResponse::LeadersElected(result_map), ResponseKind::ElectLeaders(response)) => {
+            read_elections(result_map, response)
+        }
+        (AdminResponse::Reassignments(ongoing), ResponseKind::ListPartitionReassignments(response)) => {
             for topic in &response.topics {
                 for p in &topic.partitions {
                     let reassignment = PartitionReassignment {
-                        replicas: numbers(&p.replicas),
-                        adding: numbers(&p.adding_replicas),
-                        removing: numbers(&p.removing_replicas),
+                        replicas: from_broker_ids(&p.replicas),
+                        adding: from_broker_ids(&p.adding_replicas),
+                        removing: from_broker_ids(&p.removing_replicas),
                     };
-                    moves.insert(TopicPartition::new(topic.name.to_string(), p.partition_index), reassignment);
+                    ongoing.insert(TopicPartition::new(topic.name.to_string(), p.partition_index), reassignment);
                 }
             }
             check_error(response.error_code, response.error_message.as_deref())
         }
-        (AdminResponse::ReassignmentsAltered(each), ResponseKind::AlterPartitionReassignments(response)) => {
+        (AdminResponse::ReassignmentsAltered(result_map), ResponseKind::AlterPartitionReassignments(response)) => {
             for topic in &response.responses {
                 for p in &topic.partitions {
                     let error = JavaError::from_code(p.error_code, p.error_message.as_deref());
                     let key = TopicPartition::new(topic.name.to_string(), p.partition_index);
-                    each.insert(key, error.map_or(Ok(()), Err));
+                    result_map.insert(key, error.map_or(Ok(()), Err));
                 }
             }
             check_error(response.error_code, response.error_message.as_deref())
@@ -230,14 +233,14 @@ fn read_features(features: &mut FeatureMetadata, response: &ApiVersionsResponse)
 }
 
 fn read_elections(
-    each: &mut BTreeMap<TopicPartition, Result<(), JavaError>>,
+    result_map: &mut BTreeMap<TopicPartition, Result<(), JavaError>>,
     response: &ElectLeadersResponse,
 ) -> CallResult {
     check_error(response.error_code, None)?;
     for topic in &response.replica_election_results {
         for p in &topic.partition_result {
             let error = JavaError::from_code(p.error_code, p.error_message.as_deref());
-            each.insert(TopicPartition::new(topic.topic.to_string(), p.partition_id), error.map_or(Ok(()), Err));
+            result_map.insert(TopicPartition::new(topic.topic.to_string(), p.partition_id), error.map_or(Ok(()), Err));
         }
     }
     Ok(())

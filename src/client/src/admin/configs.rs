@@ -1,7 +1,7 @@
 //! Admin calls that describe and alter the configuration of topics, brokers and groups. Each resource has its own result.
 
 use super::Admin;
-use super::body::Body;
+use super::body::VersionedRequest;
 use super::call::{Call, CallResult};
 use super::request::{AdminRequest, AlterConfigOp, ConfigResource, ConfigResourceType};
 use super::response::{AdminResponse, ConfigEntry, ConfigSource};
@@ -19,7 +19,7 @@ use ottla_wire::{
 };
 
 /// Builds a DescribeConfigs request.
-pub(super) fn describe(request: &AdminRequest, resources: &[ConfigResource]) -> Body {
+pub(super) fn build_describe_request(request: &AdminRequest, resources: &[ConfigResource]) -> VersionedRequest {
     let (synonyms, documentation) = match request {
         AdminRequest::DescribeConfigs { include_synonyms, include_documentation, .. } => {
             (*include_synonyms, *include_documentation)
@@ -39,7 +39,7 @@ pub(super) fn describe(request: &AdminRequest, resources: &[ConfigResource]) -> 
     (RequestKind::DescribeConfigs(body), (if documentation { 3 } else { 1 }, 4))
 }
 
-fn resource_of(code: i8, name: &str) -> Option<ConfigResource> {
+fn to_config_resource(code: i8, name: &str) -> Option<ConfigResource> {
     use ConfigResourceType::{Broker, BrokerLogger, ClientMetrics, Group, Topic};
     let resource_type = [Topic, Broker, BrokerLogger, ClientMetrics, Group].into_iter().find(|t| t.code() == code)?;
     Some(ConfigResource { resource_type, name: name.to_owned() })
@@ -51,19 +51,19 @@ pub(super) fn handle_describe_response(
     call: &Call,
     response: &DescribeConfigsResponse,
 ) -> CallResult {
-    let Some((_, AdminResponse::Configs(each))) = admin.partial_response(call) else { return Ok(()) };
+    let Some((_, AdminResponse::Configs(result_map))) = admin.partial_response(call) else { return Ok(()) };
     for result in &response.results {
-        let Some(resource) = resource_of(result.resource_type, &result.resource_name) else { continue };
+        let Some(resource) = to_config_resource(result.resource_type, &result.resource_name) else { continue };
         let outcome = match JavaError::from_code(result.error_code, result.error_message.as_deref()) {
             Some(error) => Err(error),
-            None => Ok(result.configs.iter().map(entry).collect()),
+            None => Ok(result.configs.iter().map(to_config_entry).collect()),
         };
-        each.insert(resource, outcome);
+        result_map.insert(resource, outcome);
     }
     Ok(())
 }
 
-fn entry(config: &DescribeConfigsResourceResult) -> ConfigEntry {
+fn to_config_entry(config: &DescribeConfigsResourceResult) -> ConfigEntry {
     let text = |value: &Option<ottla_wire::StrBytes>| value.as_ref().map(ToString::to_string);
     ConfigEntry {
         name: config.name.to_string(),
@@ -82,7 +82,10 @@ fn entry(config: &DescribeConfigsResourceResult) -> ConfigEntry {
 }
 
 /// Builds an IncrementalAlterConfigs request.
-pub(super) fn alter(request: &AdminRequest, changes: &[(ConfigResource, Vec<AlterConfigOp>)]) -> Body {
+pub(super) fn build_alter_request(
+    request: &AdminRequest,
+    changes: &[(ConfigResource, Vec<AlterConfigOp>)],
+) -> VersionedRequest {
     let validate_only = matches!(request, AdminRequest::IncrementalAlterConfigs { validate_only: true, .. });
     let config = |op: &AlterConfigOp| {
         let (name, code, value) = match op {
@@ -113,11 +116,11 @@ pub(super) fn handle_alter_response(
     call: &Call,
     response: &IncrementalAlterConfigsResponse,
 ) -> CallResult {
-    let Some((_, AdminResponse::ConfigsAltered(each))) = admin.partial_response(call) else { return Ok(()) };
+    let Some((_, AdminResponse::ConfigsAltered(result_map))) = admin.partial_response(call) else { return Ok(()) };
     for result in &response.responses {
-        let Some(resource) = resource_of(result.resource_type, &result.resource_name) else { continue };
+        let Some(resource) = to_config_resource(result.resource_type, &result.resource_name) else { continue };
         let error = JavaError::from_code(result.error_code, result.error_message.as_deref());
-        each.insert(resource, error.map_or(Ok(()), Err));
+        result_map.insert(resource, error.map_or(Ok(()), Err));
     }
     Ok(())
 }

@@ -2,13 +2,13 @@
 //! `DescribeConsumerGroupsHandler`). Each group gets either a description or an error.
 
 use super::Admin;
-use super::call::{Call, CallError, CallResult, Target, Work};
+use super::call::{Call, CallError, CallKind, CallResult, Target};
 use super::response::{AdminResponse, GroupDescription, MemberDescription};
 use crate::consumer::read_assignment;
 use crate::{JavaError, Node, TopicPartition};
 use ottla_wire::{
     ErrorCode,
-    messages::consumer_group_describe_response as modern_response,
+    messages::consumer_group_describe_response as consumer_describe,
     messages::describe_groups_response::DescribedGroup,
     messages::{ConsumerGroupDescribeResponse, DescribeGroupsResponse},
 };
@@ -24,17 +24,17 @@ pub(super) fn coordinator(admin: &Admin, call: &Call) -> Node {
 }
 
 /// Handles a ConsumerGroupDescribe response. Groups that were not found are retried with DescribeGroups.
-pub(super) fn modern(
+pub(super) fn handle_consumer_group_describe(
     admin: &mut Admin,
     call: &Call,
     requested: &[String],
     response: &ConsumerGroupDescribeResponse,
 ) -> CallResult {
     let coordinator = coordinator(admin, call);
-    let mut classic: Vec<String> = Vec::new();
+    let mut classic_ids: Vec<String> = Vec::new();
     for id in requested {
         let Some(group) = response.groups.iter().find(|g| g.group_id.as_str() == id) else {
-            classic.push(id.clone());
+            classic_ids.push(id.clone());
             continue;
         };
         match ErrorCode::from_code(group.error_code) {
@@ -45,38 +45,48 @@ pub(super) fn modern(
                     group_type: "Consumer".to_owned(),
                     assignor: group.assignor_name.to_string(),
                     coordinator: coordinator.clone(),
-                    members: group.members.iter().map(modern_member).collect(),
+                    members: group.members.iter().map(to_member_description).collect(),
                     group_epoch: Some(group.group_epoch),
                     target_assignment_epoch: Some(group.assignment_epoch),
                 };
-                insert(admin, call, id, Ok(description));
+                record_description(admin, call, id, Ok(description));
             }
             error @ (ErrorCode::GroupIdNotFound | ErrorCode::UnsupportedVersion) => {
-                classic.push(id.clone());
+                classic_ids.push(id.clone());
                 // This message is more informative than the classic API's, so keep it in case that API cannot find the group
                 // either.
                 if let Some(message) = group.error_message.as_deref() {
-                    insert(admin, call, id, Err(JavaError::from_error_code(error, Some(message))));
+                    record_description(admin, call, id, Err(JavaError::from_error_code(error, Some(message))));
                 }
             }
-            error => insert(admin, call, id, Err(JavaError::from_error_code(error, group.error_message.as_deref()))),
+            error => record_description(
+                admin,
+                call,
+                id,
+                Err(JavaError::from_error_code(error, group.error_message.as_deref())),
+            ),
         }
     }
-    if let Some(operation) = call.operation.filter(|_| !classic.is_empty()) {
+    if let Some(operation) = call.operation.filter(|_| !classic_ids.is_empty()) {
         let name = "describeConsumerGroups(api=DESCRIBE_GROUPS)".to_owned();
-        admin.add_call(operation, name, call.target, Work::OnCoordinator(classic, true), Time::ZERO);
+        admin.add_call(operation, name, call.target, CallKind::OnCoordinator(classic_ids, true), Time::ZERO);
     }
     Ok(())
 }
 
-pub(super) fn insert(admin: &mut Admin, call: &Call, id: &str, description: Result<GroupDescription, JavaError>) {
-    if let Some((_, AdminResponse::GroupDescriptions(each))) = admin.partial_response(call) {
-        each.insert(id.to_owned(), description);
+pub(super) fn record_description(
+    admin: &mut Admin,
+    call: &Call,
+    id: &str,
+    description: Result<GroupDescription, JavaError>,
+) {
+    if let Some((_, AdminResponse::GroupDescriptions(result_map))) = admin.partial_response(call) {
+        result_map.insert(id.to_owned(), description);
     }
 }
 
-fn modern_member(member: &modern_response::Member) -> MemberDescription {
-    let partitions = |assignment: &modern_response::Assignment| {
+fn to_member_description(member: &consumer_describe::Member) -> MemberDescription {
+    let partitions = |assignment: &consumer_describe::Assignment| {
         let topics = assignment.topic_partitions.iter();
         topics.flat_map(|t| t.partitions.iter().map(|p| TopicPartition::new(t.topic_name.to_string(), *p))).collect()
     };
@@ -94,12 +104,12 @@ fn modern_member(member: &modern_response::Member) -> MemberDescription {
 
 /// Whether ConsumerGroupDescribe has already returned an error for the group.
 fn has_error(admin: &mut Admin, call: &Call, id: &str) -> bool {
-    let answer = admin.partial_response(call);
-    matches!(answer, Some((_, AdminResponse::GroupDescriptions(each))) if matches!(each.get(id), Some(Err(_))))
+    let partial = admin.partial_response(call);
+    matches!(partial, Some((_, AdminResponse::GroupDescriptions(result_map))) if matches!(result_map.get(id), Some(Err(_))))
 }
 
 /// Handles a DescribeGroups response.
-pub(super) fn classic(admin: &mut Admin, call: &Call, response: &DescribeGroupsResponse) -> CallResult {
+pub(super) fn handle_describe_groups(admin: &mut Admin, call: &Call, response: &DescribeGroupsResponse) -> CallResult {
     let coordinator = coordinator(admin, call);
     for group in &response.groups {
         let id = group.group_id.to_string();
@@ -114,17 +124,17 @@ pub(super) fn classic(admin: &mut Admin, call: &Call, response: &DescribeGroupsR
         }
         let kind = group.protocol_type.as_str();
         let description = if kind == "consumer" || kind.is_empty() {
-            Ok(classic_group(group, &coordinator))
+            Ok(describe_classic_group(group, &coordinator))
         } else {
             let text = format!("GroupId {id} is not a consumer group ({kind}).");
             Err(JavaError::new("java.lang.IllegalArgumentException", text))
         };
-        insert(admin, call, &id, description);
+        record_description(admin, call, &id, description);
     }
     Ok(())
 }
 
-fn classic_group(group: &DescribedGroup, coordinator: &Node) -> GroupDescription {
+fn describe_classic_group(group: &DescribedGroup, coordinator: &Node) -> GroupDescription {
     let members = group.members.iter().map(|member| {
         let assignment: BTreeSet<TopicPartition> =
             read_assignment(&member.member_assignment).unwrap_or_default().into_iter().collect();

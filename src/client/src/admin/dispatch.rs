@@ -1,6 +1,6 @@
 //! Sends, retries and expires admin calls (Kafka's `AdminClientRunnable`). At most one call per node is in flight.
 
-use super::call::{Call, CallError, CallResult, Operation, Target, Work};
+use super::call::{Call, CallError, CallKind, CallResult, Operation, Target};
 use super::request::AdminRequest;
 use super::response::{AdminEvent, AdminResponse};
 use super::{Admin, body, cluster, configs, groups, leaders, manage, topics, transactions};
@@ -14,31 +14,31 @@ const METADATA_LOGGER: &str = "org.apache.kafka.clients.admin.internals.AdminMet
 impl Admin {
     /// Starts an operation and queues its initial calls.
     pub(super) fn start(&mut self, cx: &Context<'_>, id: CallId, request: AdminRequest, timeout_ms: u64) {
-        if self.uses_bootstrap_controllers && !super::call::is_for_controllers(&request) {
+        if self.uses_bootstrap_controllers && !super::call::supports_controllers(&request) {
             let text = "This Admin API is not yet supported when communicating directly with the controller quorum.";
             let error = JavaError::kafka("UnsupportedEndpointTypeException", text);
             return self.events.push(AdminEvent { call: id, result: Err(error) });
         }
-        let (calls, answer) = super::call::plan(&request);
+        let (calls, pending_response) = super::call::plan(&request);
         let deadline = cx.now().plus_millis(timeout_ms);
         let deadline_ms = cx.wall_ms().saturating_add_unsigned(timeout_ms);
-        let operation = Operation { request, answer, deadline, deadline_ms, open_calls: 0, tries: 0 };
+        let operation = Operation { request, pending_response, deadline, deadline_ms, pending_calls: 0, tries: 0 };
         self.operations.insert(id, operation);
-        for (name, target, work) in calls {
-            self.add_call(id, name, target, work, Time::ZERO);
+        for (name, target, kind) in calls {
+            self.add_call(id, name, target, kind, Time::ZERO);
         }
         self.finish_if_done(id);
     }
 
     /// Queues another call for an operation, to be sent no earlier than `next_try`.
-    pub(super) fn add_call(&mut self, id: CallId, name: String, target: Target, work: Work, next_try: Time) {
+    pub(super) fn add_call(&mut self, id: CallId, name: String, target: Target, kind: CallKind, next_try: Time) {
         let Some(operation) = self.operations.get_mut(&id) else { return };
-        operation.open_calls += 1;
+        operation.pending_calls += 1;
         self.pending.push(Call {
             operation: Some(id),
             name,
             target,
-            work,
+            kind,
             deadline: operation.deadline,
             deadline_ms: operation.deadline_ms,
             tries: operation.tries,
@@ -82,11 +82,11 @@ impl Admin {
         let (request, versions) = body::for_call(self, call, remaining_ms);
         let version = self.network.version(node.id, ottla_wire::request_api_key(&request), versions.0, versions.1);
         let Some(version) = version else {
-            if let Some(older) = body::fallback_work(&call.work) {
-                call.work = older;
+            if let Some(fallback) = body::fallback_kind(&call.kind) {
+                call.kind = fallback;
                 return self.try_send(cx, call);
             }
-            let name = api_text(ottla_wire::request_api_key(&request) as i16);
+            let name = api_constant_name(ottla_wire::request_api_key(&request) as i16);
             let error = JavaError::kafka("UnsupportedVersionException", format!("The node does not support {name}"));
             self.call_failed(cx, call.clone(), CallError::fatal(error));
             return true;
@@ -117,7 +117,7 @@ impl Admin {
         }
         let metadata = &self.network.metadata;
         let node = match target {
-            // With `bootstrap.controllers`, every call goes to the active controller (`LeastLoadedBrokerOrActiveKController`).
+            // With `bootstrap.controllers`, these calls go to the active controller (`LeastLoadedBrokerOrActiveKController`).
             _ if self.uses_bootstrap_controllers => metadata.controller.and_then(|id| metadata.nodes.get(&id)),
             Target::Any | Target::Bootstrap => return Ok(self.network.least_loaded(cx)),
             Target::Controller => metadata.controller.and_then(|id| metadata.nodes.get(&id)),
@@ -125,7 +125,7 @@ impl Admin {
         };
         let node = node.cloned();
         if node.is_none() {
-            self.refresh.wanted = true;
+            self.refresh.update_requested = true;
         }
         Ok(node)
     }
@@ -156,64 +156,69 @@ impl Admin {
                 }
             }
         }
-        if std::mem::take(&mut self.network.lost_node) {
-            self.refresh.wanted = true;
+        if std::mem::take(&mut self.network.saw_disconnect) {
+            self.refresh.update_requested = true;
         }
     }
 
     fn handle_response(&mut self, cx: &mut Context<'_>, call: &Call, response: &ResponseKind) -> CallResult {
-        match (&call.work, response) {
-            (Work::Refresh, ResponseKind::Metadata(response)) => {
-                self.refreshed(cx.now(), response);
+        match (&call.kind, response) {
+            (CallKind::Refresh, ResponseKind::Metadata(response)) => {
+                self.handle_metadata_response(cx.now(), response);
                 Ok(())
             }
-            (Work::Refresh, ResponseKind::DescribeCluster(response)) => {
-                let (nodes, active) = cluster::controllers(response);
+            (CallKind::Refresh, ResponseKind::DescribeCluster(response)) => {
+                let (nodes, active) = cluster::read_controllers(response);
                 self.network.metadata.set_controllers(nodes, active);
                 self.refresh_done(cx.now());
                 Ok(())
             }
-            (Work::Once, response) => {
+            (CallKind::SingleRequest, response) => {
                 let id = call.operation.unwrap_or_default();
                 let Some(operation) = self.operations.get_mut(&id) else { return Ok(()) };
-                let result = topics::answer(operation, response).or_else(|| cluster::answer(operation, response));
-                let result = result.or_else(|| manage::answer(operation, response));
+                let result = topics::handle_response(operation, response)
+                    .or_else(|| cluster::handle_response(operation, response));
+                let result = result.or_else(|| manage::handle_response(operation, response));
                 let result = result.unwrap_or(Ok(()));
                 if let Err(error) = &result
                     && error.error.is("NotControllerException")
                 {
                     self.network.metadata.controller = None;
-                    self.refresh.wanted = true;
+                    self.refresh.update_requested = true;
                 }
                 result
             }
-            (Work::TopicPage(_), ResponseKind::DescribeTopicPartitions(response)) => {
+            (CallKind::TopicPage(_), ResponseKind::DescribeTopicPartitions(response)) => {
                 topics::handle_page_response(self, call, response)
             }
-            (Work::DescribeConfigs(_), ResponseKind::DescribeConfigs(response)) => {
+            (CallKind::DescribeConfigs(_), ResponseKind::DescribeConfigs(response)) => {
                 configs::handle_describe_response(self, call, response)
             }
-            (Work::AlterConfigs(_), ResponseKind::IncrementalAlterConfigs(response)) => {
+            (CallKind::AlterConfigs(_), ResponseKind::IncrementalAlterConfigs(response)) => {
                 configs::handle_alter_response(self, call, response)
             }
-            (Work::FindLeaders(partitions), ResponseKind::Metadata(response)) => {
+            (CallKind::FindLeaders(partitions), ResponseKind::Metadata(response)) => {
                 leaders::handle_lookup_response(self, cx, call, partitions, response)
             }
-            (Work::OnCoordinator(..) | Work::OnLeader(_) | Work::OnBroker(_), response)
+            (CallKind::OnCoordinator(..) | CallKind::OnLeader(_) | CallKind::OnBroker(_), response)
                 if !transactions::is_coordinator_moved(response)
                     && let Some(result) = transactions::handle_response(self, call, response) =>
             {
                 result
             }
-            (Work::OnLeader(partitions), response) => leaders::handle_response(self, cx, call, partitions, response),
-            (Work::FindCoordinators(requested), ResponseKind::FindCoordinator(response)) => {
+            (CallKind::OnLeader(partitions), response) => {
+                leaders::handle_response(self, cx, call, partitions, response)
+            }
+            (CallKind::FindCoordinators(requested), ResponseKind::FindCoordinator(response)) => {
                 groups::handle_lookup_response(self, cx, call, requested, response)
             }
-            (Work::OnCoordinator(requested, _), response) => {
+            (CallKind::OnCoordinator(requested, _), response) => {
                 groups::handle_response(self, cx, call, requested, response)
             }
-            (Work::FindBrokers, ResponseKind::Metadata(response)) => groups::handle_broker_list(self, call, response),
-            (Work::OnBroker(id), response) => groups::handle_broker_response(self, call, *id, response),
+            (CallKind::FindBrokers, ResponseKind::Metadata(response)) => {
+                groups::handle_broker_list(self, call, response)
+            }
+            (CallKind::OnBroker(id), response) => groups::handle_broker_response(self, call, *id, response),
             _ => Err(CallError::from_code(ErrorCode::UnknownServerError, None)),
         }
     }
@@ -221,16 +226,16 @@ impl Admin {
     fn call_done(&mut self, call: &Call) {
         let Some(id) = call.operation else { return };
         if let Some(operation) = self.operations.get_mut(&id) {
-            operation.open_calls = operation.open_calls.saturating_sub(1);
+            operation.pending_calls = operation.pending_calls.saturating_sub(1);
         }
         self.finish_if_done(id);
     }
 
     fn finish_if_done(&mut self, id: CallId) {
-        if self.operations.get(&id).is_some_and(|operation| operation.open_calls == 0)
+        if self.operations.get(&id).is_some_and(|operation| operation.pending_calls == 0)
             && let Some(operation) = self.operations.remove(&id)
         {
-            self.events.push(AdminEvent { call: id, result: Ok(operation.answer) });
+            self.events.push(AdminEvent { call: id, result: Ok(operation.pending_response) });
         }
     }
 
@@ -242,24 +247,24 @@ impl Admin {
         call.next_try = now.plus_millis(backoff_ms);
         call.assigned = false;
         let CallError { error, retriable } = failure;
-        let is_late = call.deadline <= now;
+        let is_past_deadline = call.deadline <= now;
         let retries_exhausted = i64::from(call.tries) > self.retries;
-        if !is_late && retriable && !retries_exhausted {
+        if !is_past_deadline && retriable && !retries_exhausted {
             if let Some(operation) = call.operation.and_then(|id| self.operations.get_mut(&id)) {
                 operation.tries = operation.tries.max(call.tries);
             }
             return self.pending.push(call);
         }
-        let error = if (is_late || (retriable && retries_exhausted)) && !error.is("TimeoutException") {
+        let error = if (is_past_deadline || (retriable && retries_exhausted)) && !error.is("TimeoutException") {
             let next_try_ms = cx.wall_ms().saturating_add_unsigned(backoff_ms);
-            self.timed_out(cx.wall_ms(), &call, next_try_ms).caused_by(error)
+            self.timeout_error(cx.wall_ms(), &call, next_try_ms).caused_by(error)
         } else {
             error
         };
         self.fail_permanently(cx, &call, error);
     }
 
-    fn timed_out(&self, now_ms: i64, call: &Call, next_try_ms: i64) -> JavaError {
+    fn timeout_error(&self, now_ms: i64, call: &Call, next_try_ms: i64) -> JavaError {
         let Call { name, deadline_ms, tries, .. } = call;
         JavaError::timeout(format!(
             "Call(callName={name}, deadlineMs={deadline_ms}, tries={tries}, nextAllowedTryMs={next_try_ms}) timed out at \
@@ -270,8 +275,8 @@ impl Admin {
     fn fail_permanently(&mut self, cx: &mut Context<'_>, call: &Call, error: JavaError) {
         let Some(id) = call.operation else { return self.refresh_failed(cx, error) };
         let Some(operation) = self.operations.get_mut(&id) else { return };
-        let has_own_errors = body::fail_each(operation, &call.work, &error);
-        if has_own_errors {
+        let has_per_resource_errors = body::record_errors(operation, &call.kind, &error);
+        if has_per_resource_errors {
             return self.call_done(call);
         }
         self.operations.remove(&id);
@@ -281,24 +286,24 @@ impl Admin {
 
     fn expire_calls(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
-        let (late, rest) = std::mem::take(&mut self.pending).into_iter().partition(|call| call.is_expired(now));
-        self.pending = rest;
-        let late: Vec<Call> = late;
-        for call in late {
-            if matches!(call.work, Work::FindLeaders(_)) && call.tries > 0 && !self.network.metadata.is_bootstrap {
+        let (expired, remaining) = std::mem::take(&mut self.pending).into_iter().partition(|call| call.is_expired(now));
+        self.pending = remaining;
+        let expired: Vec<Call> = expired;
+        for call in expired {
+            if matches!(call.kind, CallKind::FindLeaders(_)) && call.tries > 0 && !self.network.metadata.is_bootstrap {
                 // Java retries the lookup without backoff, so it reaches the deadline in `enqueue`.
-                let error = self.timed_out(cx.wall_ms(), &call, cx.wall_ms());
+                let error = self.timeout_error(cx.wall_ms(), &call, cx.wall_ms());
                 self.fail_permanently(cx, &call, error);
                 continue;
             }
-            let what = if call.assigned { "to send the call." } else { "for a node assignment." };
-            let error = JavaError::timeout(format!("Timed out waiting {what} Call: {}", call.name));
+            let stage = if call.assigned { "to send the call." } else { "for a node assignment." };
+            let error = JavaError::timeout(format!("Timed out waiting {stage} Call: {}", call.name));
             self.call_failed(cx, call, CallError { error, retriable: true });
         }
-        let stuck: Vec<i32> =
+        let timed_out_nodes: Vec<i32> =
             self.in_flight.values().filter(|(_, call)| call.is_expired(now)).map(|(node, _)| *node).collect();
-        if !stuck.is_empty() {
-            stuck.into_iter().for_each(|node| self.network.disconnect(cx, node));
+        if !timed_out_nodes.is_empty() {
+            timed_out_nodes.into_iter().for_each(|node| self.network.disconnect(cx, node));
             self.handle_completions(cx);
         }
     }
@@ -309,14 +314,14 @@ impl Admin {
             return;
         }
         self.refresh.pending = true;
-        self.refresh.wanted = false;
+        self.refresh.update_requested = false;
         self.pending.insert(
             0,
             Call {
                 operation: None,
                 name: "fetchMetadata".to_owned(),
                 target: Target::Bootstrap,
-                work: Work::Refresh,
+                kind: CallKind::Refresh,
                 deadline: now.plus_millis(self.request_timeout_ms),
                 deadline_ms: cx.wall_ms().saturating_add_unsigned(self.request_timeout_ms),
                 tries: 0,
@@ -326,7 +331,7 @@ impl Admin {
         );
     }
 
-    fn refreshed(&mut self, now: Time, response: &MetadataResponse) {
+    fn handle_metadata_response(&mut self, now: Time, response: &MetadataResponse) {
         self.network.metadata.set_cluster(response);
         self.refresh_done(now);
     }
@@ -354,8 +359,8 @@ impl Admin {
         let mut times: Vec<Time> = Vec::new();
         for call in &self.pending {
             // As in Java, calls that are waiting for a node are rechecked every `retry.backoff.ms`.
-            let again = now.plus_millis(self.retry.initial_ms.max(1));
-            times.push(if call.next_try > now { call.next_try } else { again });
+            let recheck_at = now.plus_millis(self.retry.initial_ms.max(1));
+            times.push(if call.next_try > now { call.next_try } else { recheck_at });
             times.push(call.expires_at());
         }
         times.extend(self.in_flight.values().map(|(_, call)| call.expires_at()));
@@ -369,12 +374,12 @@ impl Admin {
     /// The request and partial response of a call's operation, if the operation is still in progress.
     pub(super) fn partial_response(&mut self, call: &Call) -> Option<(&AdminRequest, &mut AdminResponse)> {
         let operation = self.operations.get_mut(&call.operation?)?;
-        Some((&operation.request, &mut operation.answer))
+        Some((&operation.request, &mut operation.pending_response))
     }
 }
 
 /// Kafka's constant for an API: `METADATA`, `DESCRIBE_TOPIC_PARTITIONS`.
-fn api_text(key: i16) -> String {
+fn api_constant_name(key: i16) -> String {
     let mut text = String::new();
     for c in ottla_wire::api::api_name(key).chars() {
         if c.is_ascii_uppercase() && !text.is_empty() {

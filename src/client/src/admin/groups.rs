@@ -2,8 +2,8 @@
 //! `AllBrokersStrategy`). If a coordinator has moved, the lookup is retried.
 
 use super::Admin;
-use super::body::Body;
-use super::call::{Call, CallError, CallResult, Target, Work};
+use super::body::VersionedRequest;
+use super::call::{Call, CallError, CallKind, CallResult, Target};
 use super::describe;
 use super::log_dirs;
 use super::request::AdminRequest;
@@ -27,7 +27,7 @@ use ottla_world::{Context, Time};
 use std::collections::BTreeMap;
 
 /// Builds a FindCoordinator request.
-pub(super) fn find(request: &AdminRequest, ids: &[String]) -> Body {
+pub(super) fn build_lookup_request(request: &AdminRequest, ids: &[String]) -> VersionedRequest {
     let is_transactional =
         matches!(request, AdminRequest::DescribeTransactions { .. } | AdminRequest::FenceProducers { .. });
     let key_type = i8::from(is_transactional);
@@ -71,9 +71,9 @@ pub(super) fn handle_lookup_response(
     for id in requested {
         // Older brokers look up only the first key and do not echo it. The other keys are retried.
         let is_first = requested.first() == Some(id);
-        let answer = response.coordinators.iter().find(|c| c.key.as_str() == id || (c.key.is_empty() && is_first));
-        let error = answer.map_or(ErrorCode::CoordinatorNotAvailable, |c| ErrorCode::from_code(c.error_code));
-        match (answer, error) {
+        let lookup = response.coordinators.iter().find(|c| c.key.as_str() == id || (c.key.is_empty() && is_first));
+        let error = lookup.map_or(ErrorCode::CoordinatorNotAvailable, |c| ErrorCode::from_code(c.error_code));
+        match (lookup, error) {
             (Some(coordinator), ErrorCode::None) => {
                 let port = u16::try_from(coordinator.port).unwrap_or(0);
                 let node = Node::new(coordinator.node_id.0, coordinator.host.to_string(), port);
@@ -81,8 +81,8 @@ pub(super) fn handle_lookup_response(
                 admin.network.metadata.nodes.entry(node.id).or_insert(node);
             }
             (_, error) if error.is_retriable() => to_retry.push(id.clone()),
-            (answer, error) => {
-                let message = answer.and_then(|c| c.error_message.as_deref());
+            (lookup, error) => {
+                let message = lookup.and_then(|c| c.error_message.as_deref());
                 fail_group(admin, call, id, CallError::from_code(error, message))?;
             }
         }
@@ -90,12 +90,12 @@ pub(super) fn handle_lookup_response(
     let Some(operation) = call.operation else { return Ok(()) };
     let request = admin.operations.get(&operation).map(|o| &o.request);
     let api = request.map_or("", |r| super::transactions::api_name(r).unwrap_or_else(|| api_name(r)));
-    let one_by_one = matches!(request, Some(AdminRequest::FenceProducers { .. }));
-    let max = if one_by_one { 1 } else { usize::MAX };
-    let parts = by_node.iter().flat_map(|(node, ids)| ids.chunks(max).map(|ids| (*node, ids.to_vec())));
-    for (node, ids) in parts {
+    let is_unbatched = matches!(request, Some(AdminRequest::FenceProducers { .. }));
+    let batch_size = if is_unbatched { 1 } else { usize::MAX };
+    let batches = by_node.iter().flat_map(|(node, ids)| ids.chunks(batch_size).map(|ids| (*node, ids.to_vec())));
+    for (node, ids) in batches {
         let name = format!("{}(api={api})", base_name(call));
-        admin.add_call(operation, name, Target::Node(node), Work::OnCoordinator(ids, false), Time::ZERO);
+        admin.add_call(operation, name, Target::Node(node), CallKind::OnCoordinator(ids, false), Time::ZERO);
     }
     retry_lookup(admin, cx, call, to_retry);
     Ok(())
@@ -108,20 +108,20 @@ pub(super) fn retry_lookup(admin: &mut Admin, cx: &mut Context<'_>, call: &Call,
     operation.tries = operation.tries.saturating_add(1);
     let backoff_ms = admin.retry.delay_ms(cx.rng(), operation.tries);
     let name = format!("{}(api=FIND_COORDINATOR)", base_name(call));
-    admin.add_call(id, name, Target::Any, Work::FindCoordinators(ids), cx.now().plus_millis(backoff_ms));
+    admin.add_call(id, name, Target::Any, CallKind::FindCoordinators(ids), cx.now().plus_millis(backoff_ms));
 }
 
 /// Records the error for one group, or fails the call if the operation has no per-group results.
 pub(super) fn fail_group(admin: &mut Admin, call: &Call, id: &str, error: CallError) -> CallResult {
     match admin.partial_response(call) {
-        Some((_, AdminResponse::GroupDescriptions(each))) => {
-            each.insert(id.to_owned(), Err(error.error));
+        Some((_, AdminResponse::GroupDescriptions(result_map))) => {
+            result_map.insert(id.to_owned(), Err(error.error));
         }
-        Some((_, AdminResponse::GroupsDeleted(each) | AdminResponse::ProducersFenced(each))) => {
-            each.insert(id.to_owned(), Err(error.error));
+        Some((_, AdminResponse::GroupsDeleted(result_map) | AdminResponse::ProducersFenced(result_map))) => {
+            result_map.insert(id.to_owned(), Err(error.error));
         }
-        Some((_, AdminResponse::TransactionDescriptions(each))) => {
-            each.insert(id.to_owned(), Err(error.error));
+        Some((_, AdminResponse::TransactionDescriptions(result_map))) => {
+            result_map.insert(id.to_owned(), Err(error.error));
         }
         _ => return Err(CallError { retriable: false, ..error }),
     }
@@ -129,7 +129,7 @@ pub(super) fn fail_group(admin: &mut Admin, call: &Call, id: &str, error: CallEr
 }
 
 /// Builds the request for a coordinator.
-pub(super) fn build_request(request: &AdminRequest, ids: &[String], classic: bool) -> Body {
+pub(super) fn build_request(request: &AdminRequest, ids: &[String], classic: bool) -> VersionedRequest {
     if let Some(body) = share_groups::build_request(request, ids) {
         return body;
     }
@@ -148,7 +148,7 @@ pub(super) fn build_request(request: &AdminRequest, ids: &[String], classic: boo
             (RequestKind::OffsetFetch(body), (1, 9))
         }
         AdminRequest::AlterConsumerGroupOffsets { group, offsets } => {
-            (RequestKind::OffsetCommit(commit(group, offsets)), (2, 9))
+            (RequestKind::OffsetCommit(build_commit_request(group, offsets)), (2, 9))
         }
         AdminRequest::DeleteConsumerGroupOffsets { group, partitions } => {
             let topics = super::cluster::by_topic(partitions).into_iter().map(|(name, list)| {
@@ -171,7 +171,7 @@ pub(super) fn build_request(request: &AdminRequest, ids: &[String], classic: boo
     }
 }
 
-fn commit(group: &str, offsets: &BTreeMap<TopicPartition, OffsetAndMetadata>) -> OffsetCommitRequest {
+fn build_commit_request(group: &str, offsets: &BTreeMap<TopicPartition, OffsetAndMetadata>) -> OffsetCommitRequest {
     let mut topics: BTreeMap<&str, Vec<OffsetCommitRequestPartition>> = BTreeMap::new();
     for (partition, offset) in offsets {
         let committed = OffsetCommitRequestPartition::default()
@@ -207,25 +207,29 @@ pub(super) fn handle_response(
         return Err(CallError::from_code(error, None));
     }
     match response {
-        ResponseKind::ConsumerGroupDescribe(response) => describe::modern(admin, call, requested, response),
-        ResponseKind::DescribeGroups(response) => describe::classic(admin, call, response),
+        ResponseKind::ConsumerGroupDescribe(response) => {
+            describe::handle_consumer_group_describe(admin, call, requested, response)
+        }
+        ResponseKind::DescribeGroups(response) => describe::handle_describe_groups(admin, call, response),
         ResponseKind::OffsetFetch(response) => handle_offsets_response(admin, call, response),
         ResponseKind::DeleteGroups(response) => {
-            let Some((_, AdminResponse::GroupsDeleted(each))) = admin.partial_response(call) else { return Ok(()) };
+            let Some((_, AdminResponse::GroupsDeleted(result_map))) = admin.partial_response(call) else {
+                return Ok(());
+            };
             for result in &response.results {
                 let error = JavaError::from_code(result.error_code, None);
-                each.insert(result.group_id.to_string(), error.map_or(Ok(()), Err));
+                result_map.insert(result.group_id.to_string(), error.map_or(Ok(()), Err));
             }
             Ok(())
         }
         ResponseKind::OffsetCommit(response) => {
-            let Some((_, AdminResponse::GroupOffsetsAltered(each))) = admin.partial_response(call) else {
+            let Some((_, AdminResponse::GroupOffsetsAltered(result_map))) = admin.partial_response(call) else {
                 return Ok(());
             };
             for topic in &response.topics {
                 for p in &topic.partitions {
                     let key = TopicPartition::new(topic.name.to_string(), p.partition_index);
-                    each.insert(key, JavaError::from_code(p.error_code, None).map_or(Ok(()), Err));
+                    result_map.insert(key, JavaError::from_code(p.error_code, None).map_or(Ok(()), Err));
                 }
             }
             Ok(())
@@ -234,13 +238,13 @@ pub(super) fn handle_response(
             if !error.is_none() {
                 return Err(CallError { retriable: false, ..CallError::from_code(error, None) });
             }
-            let Some((_, AdminResponse::GroupOffsetsDeleted(each))) = admin.partial_response(call) else {
+            let Some((_, AdminResponse::GroupOffsetsDeleted(result_map))) = admin.partial_response(call) else {
                 return Ok(());
             };
             for topic in &response.topics {
                 for p in &topic.partitions {
                     let key = TopicPartition::new(topic.name.to_string(), p.partition_index);
-                    each.insert(key, JavaError::from_code(p.error_code, None).map_or(Ok(()), Err));
+                    result_map.insert(key, JavaError::from_code(p.error_code, None).map_or(Ok(()), Err));
                 }
             }
             Ok(())
@@ -299,7 +303,7 @@ fn handle_offsets_response(admin: &mut Admin, call: &Call, response: &OffsetFetc
 
 /// Handles the Metadata response and queues a call for each broker.
 pub(super) fn handle_broker_list(admin: &mut Admin, call: &Call, response: &MetadataResponse) -> CallResult {
-    admin.network.metadata.set_nodes(response);
+    admin.network.metadata.add_nodes(response);
     if response.brokers.is_empty() {
         return Err(CallError::from_code(
             ErrorCode::BrokerNotAvailable,
@@ -311,28 +315,28 @@ pub(super) fn handle_broker_list(admin: &mut Admin, call: &Call, response: &Meta
     let name = api.map_or_else(|| "listGroups".to_owned(), |api| format!("{}(api={api})", base_name(call)));
     for broker in &response.brokers {
         let node = broker.node_id.0;
-        admin.add_call(id, name.clone(), Target::Node(node), Work::OnBroker(node), Time::ZERO);
+        admin.add_call(id, name.clone(), Target::Node(node), CallKind::OnBroker(node), Time::ZERO);
     }
     Ok(())
 }
 
 /// Builds the request that is sent to each broker.
-pub(super) fn build_broker_request(request: &AdminRequest) -> Body {
+pub(super) fn build_broker_request(request: &AdminRequest) -> VersionedRequest {
     match request {
         AdminRequest::ListGroups { states, types, .. } => {
             let mut body = ListGroupsRequest::default();
-            let mut lowest = 0;
+            let mut min_version = 0;
             if !states.is_empty() {
                 body = body.with_states_filter(states.iter().map(|s| str_bytes(s)).collect());
-                lowest = 4;
+                min_version = 4;
             }
             if !types.is_empty() {
                 body = body.with_types_filter(types.iter().map(|t| str_bytes(t)).collect());
-                lowest = 5;
+                min_version = 5;
             }
-            (RequestKind::ListGroups(body), (lowest, 5))
+            (RequestKind::ListGroups(body), (min_version, 5))
         }
-        AdminRequest::AlterReplicaLogDirs { dirs, .. } => log_dirs::alter(dirs),
+        AdminRequest::AlterReplicaLogDirs { dirs, .. } => log_dirs::build_alter_request(dirs),
         _ => (RequestKind::DescribeLogDirs(DescribeLogDirsRequest::default().with_topics(None)), (1, 4)),
     }
 }
@@ -347,16 +351,16 @@ pub(super) fn handle_broker_response(
     match response {
         ResponseKind::ListGroups(response) => handle_list_groups_response(admin, call, response),
         ResponseKind::AlterReplicaLogDirs(response) => {
-            if let Some((_, AdminResponse::ReplicaLogDirsAltered(each))) = admin.partial_response(call) {
-                each.extend(log_dirs::parse_alter_response(response));
+            if let Some((_, AdminResponse::ReplicaLogDirsAltered(result_map))) = admin.partial_response(call) {
+                result_map.extend(log_dirs::parse_alter_response(response));
             }
             Ok(())
         }
         ResponseKind::DescribeLogDirs(response) => {
             let error = JavaError::from_code(response.error_code, None);
             let dirs = error.map_or_else(|| Ok(log_dirs::parse_describe_response(response)), Err);
-            if let Some((_, AdminResponse::LogDirs(each))) = admin.partial_response(call) {
-                each.insert(broker, dirs);
+            if let Some((_, AdminResponse::LogDirs(result_map))) = admin.partial_response(call) {
+                result_map.insert(broker, dirs);
             }
             Ok(())
         }
@@ -378,10 +382,10 @@ fn handle_list_groups_response(admin: &mut Admin, call: &Call, response: &ListGr
         errors.push(JavaError::from_error_code(error, None));
         return Ok(());
     }
-    let wanted = |g: &&ottla_wire::messages::list_groups_response::ListedGroup| {
+    let matches_filter = |g: &&ottla_wire::messages::list_groups_response::ListedGroup| {
         protocol_types.is_empty() || protocol_types.iter().any(|t| *t == g.protocol_type.as_str())
     };
-    groups.extend(response.groups.iter().filter(wanted).map(|g| GroupListing {
+    groups.extend(response.groups.iter().filter(matches_filter).map(|g| GroupListing {
         group_id: g.group_id.to_string(),
         protocol_type: g.protocol_type.to_string(),
         state: g.group_state.to_string(),
@@ -395,8 +399,8 @@ fn handle_list_groups_response(admin: &mut Admin, call: &Call, response: &ListGr
 }
 
 /// Converts the broker's lowercase group type to its `GroupType` name.
-fn group_type(sent: &str) -> &'static str {
-    match sent.to_ascii_lowercase().as_str() {
+fn group_type(type_name: &str) -> &'static str {
+    match type_name.to_ascii_lowercase().as_str() {
         "consumer" => "Consumer",
         "classic" => "Classic",
         "share" => "Share",

@@ -2,8 +2,8 @@
 //! leader is unknown or has changed, the lookup is retried.
 
 use super::Admin;
-use super::body::Body;
-use super::call::{Call, CallError, CallResult, Target, Work};
+use super::body::VersionedRequest;
+use super::call::{Call, CallError, CallKind, CallResult, Target};
 use super::cluster::by_topic;
 use super::request::{AdminRequest, OffsetSpec};
 use super::response::{AdminResponse, ListedOffset};
@@ -24,14 +24,14 @@ const LEADERS_LOGGER: &str = "org.apache.kafka.clients.admin.internals.Partition
 const DELETE_RECORDS_LOGGER: &str = "org.apache.kafka.clients.admin.internals.DeleteRecordsHandler";
 
 /// Builds the Metadata request that looks up the leaders.
-pub(super) fn find(partitions: &[TopicPartition]) -> Body {
+pub(super) fn build_lookup_request(partitions: &[TopicPartition]) -> VersionedRequest {
     let topics = by_topic(partitions).into_keys();
     let topics = topics.map(|name| MetadataRequestTopic::default().with_name(Some(topic_name(name))));
     let body = MetadataRequest::default().with_topics(Some(topics.collect())).with_allow_auto_topic_creation(false);
     (RequestKind::Metadata(body), (4, 13))
 }
 
-fn name(call: &Call) -> &str {
+fn base_name(call: &Call) -> &str {
     call.name.split('(').next().unwrap_or_default()
 }
 
@@ -65,7 +65,7 @@ pub(super) fn handle_lookup_response(
     partitions: &[TopicPartition],
     response: &MetadataResponse,
 ) -> CallResult {
-    admin.network.metadata.set_nodes(response);
+    admin.network.metadata.add_nodes(response);
     let mut by_leader: BTreeMap<i32, Vec<TopicPartition>> = BTreeMap::new();
     let mut to_retry: Vec<TopicPartition> = Vec::new();
     let mut failed: BTreeSet<&str> = BTreeSet::new();
@@ -74,13 +74,13 @@ pub(super) fn handle_lookup_response(
     for partition in partitions {
         let topic = response.topics.iter().find(|t| t.name.as_ref().is_some_and(|n| n.as_str() == partition.topic));
         let error = topic.map_or(ErrorCode::UnknownTopicOrPartition, |t| ErrorCode::from_code(t.error_code));
-        if let Some((logged, why)) = topic_error(error, &partition.topic, lists_offsets) {
+        if let Some((log_message, reason)) = topic_error(error, &partition.topic, lists_offsets) {
             if failed.insert(partition.topic.as_str()) {
                 let cause = JavaError::from_error_code(error, None);
-                admin.network.log.error(LEADERS_LOGGER, format!("{logged}\n{cause}"));
+                admin.network.log.error(LEADERS_LOGGER, format!("{log_message}\n{cause}"));
             }
-            let text = format!("Failed to fetch metadata for partition {partition} {why}");
-            fail(admin, call, partition, JavaError::from_error_code(error, Some(&text)));
+            let text = format!("Failed to fetch metadata for partition {partition} {reason}");
+            fail_partition(admin, call, partition, JavaError::from_error_code(error, Some(&text)));
             continue;
         }
         let found = topic.and_then(|t| t.partitions.iter().find(|p| p.partition_index == partition.partition));
@@ -96,8 +96,8 @@ pub(super) fn handle_lookup_response(
         other => other.and_then(super::transactions::api_name).unwrap_or("LIST_OFFSETS"),
     };
     for (leader, partitions) in by_leader {
-        let name = format!("{}(api={api})", name(call));
-        admin.add_call(id, name, Target::Node(leader), Work::OnLeader(partitions), Time::ZERO);
+        let name = format!("{}(api={api})", base_name(call));
+        admin.add_call(id, name, Target::Node(leader), CallKind::OnLeader(partitions), Time::ZERO);
     }
     retry_lookup(admin, cx, call, to_retry);
     Ok(())
@@ -109,24 +109,28 @@ fn retry_lookup(admin: &mut Admin, cx: &mut Context<'_>, call: &Call, partitions
     let Some(operation) = admin.operations.get_mut(&id) else { return };
     operation.tries = operation.tries.saturating_add(1);
     let backoff_ms = admin.retry.delay_ms(cx.rng(), operation.tries);
-    let name = format!("{}(api=METADATA)", name(call));
-    admin.add_call(id, name, Target::Any, Work::FindLeaders(partitions), cx.now().plus_millis(backoff_ms));
+    let name = format!("{}(api=METADATA)", base_name(call));
+    admin.add_call(id, name, Target::Any, CallKind::FindLeaders(partitions), cx.now().plus_millis(backoff_ms));
 }
 
-fn fail(admin: &mut Admin, call: &Call, partition: &TopicPartition, error: JavaError) {
+fn fail_partition(admin: &mut Admin, call: &Call, partition: &TopicPartition, error: JavaError) {
     match admin.partial_response(call) {
-        Some((_, AdminResponse::Offsets(each))) => {
-            each.insert(partition.clone(), Err(error));
+        Some((_, AdminResponse::Offsets(result_map))) => {
+            result_map.insert(partition.clone(), Err(error));
         }
-        Some((_, AdminResponse::RecordsDeleted(each))) => {
-            each.insert(partition.clone(), Err(error));
+        Some((_, AdminResponse::RecordsDeleted(result_map))) => {
+            result_map.insert(partition.clone(), Err(error));
         }
         _ => {}
     }
 }
 
 /// Builds the request for a leader.
-pub(super) fn build_request(request: &AdminRequest, partitions: &[TopicPartition], timeout_ms: i32) -> Body {
+pub(super) fn build_request(
+    request: &AdminRequest,
+    partitions: &[TopicPartition],
+    timeout_ms: i32,
+) -> VersionedRequest {
     let topics = by_topic(partitions).into_iter();
     let key = |topic: &str, partition: i32| TopicPartition::new(topic, partition);
     match request {
@@ -143,7 +147,7 @@ pub(super) fn build_request(request: &AdminRequest, partitions: &[TopicPartition
             (RequestKind::DeleteRecords(body), (0, 2))
         }
         AdminRequest::ListOffsets { partitions: specs, read_committed } => {
-            let lowest = specs.values().map(|spec| lowest_version(*spec)).max().unwrap_or(1);
+            let min_version = specs.values().map(|spec| min_version_for(*spec)).max().unwrap_or(1);
             let topics = topics.map(|(topic, list)| {
                 let partition = |p: i32| {
                     let spec = specs.get(&key(topic, p)).copied().unwrap_or(OffsetSpec::Latest);
@@ -156,14 +160,14 @@ pub(super) fn build_request(request: &AdminRequest, partitions: &[TopicPartition
                 .with_replica_id(BrokerId(-1))
                 .with_isolation_level(i8::from(*read_committed))
                 .with_topics(topics.collect());
-            (RequestKind::ListOffsets(body), (lowest.max(2), lowest.max(10)))
+            (RequestKind::ListOffsets(body), (min_version.max(2), min_version.max(10)))
         }
         _ => (RequestKind::ListOffsets(ListOffsetsRequest::default()), (1, 10)),
     }
 }
 
 /// The lowest ListOffsets version that supports `spec`.
-fn lowest_version(spec: OffsetSpec) -> i16 {
+fn min_version_for(spec: OffsetSpec) -> i16 {
     match spec {
         OffsetSpec::Latest | OffsetSpec::Earliest | OffsetSpec::Timestamp(_) => 1,
         OffsetSpec::MaxTimestamp => 7,
@@ -198,7 +202,7 @@ pub(super) fn handle_response(
         };
         let Some((code, offset, timestamp_ms, epoch)) = result else {
             let text = format!("The response from broker did not contain a result for topic partition {partition}");
-            fail(admin, call, partition, JavaError::kafka("ApiException", text));
+            fail_partition(admin, call, partition, JavaError::kafka("ApiException", text));
             continue;
         };
         match ErrorCode::from_code(code) {
@@ -214,7 +218,7 @@ pub(super) fn handle_response(
                     "{request} request for topic partition {partition} failed due to an unexpected error {name}"
                 );
                 admin.network.log.error(logger, text);
-                fail(admin, call, partition, JavaError::from_error_code(error, None));
+                fail_partition(admin, call, partition, JavaError::from_error_code(error, None));
             }
         }
     }
@@ -231,12 +235,12 @@ fn record_offset(
     epoch: i32,
 ) {
     match admin.partial_response(call) {
-        Some((_, AdminResponse::Offsets(each))) => {
+        Some((_, AdminResponse::Offsets(result_map))) => {
             let leader_epoch = Some(epoch).filter(|epoch| *epoch >= 0);
-            each.insert(partition.clone(), Ok(ListedOffset { offset, timestamp_ms, leader_epoch }));
+            result_map.insert(partition.clone(), Ok(ListedOffset { offset, timestamp_ms, leader_epoch }));
         }
-        Some((_, AdminResponse::RecordsDeleted(each))) => {
-            each.insert(partition.clone(), Ok(offset));
+        Some((_, AdminResponse::RecordsDeleted(result_map))) => {
+            result_map.insert(partition.clone(), Ok(offset));
         }
         _ => {}
     }

@@ -1,6 +1,6 @@
 //! Admin calls that describe log directories and move replicas between them.
 
-use super::{LogDir, ReplicaInfo, body::Body};
+use super::{LogDir, ReplicaInfo, body::VersionedRequest};
 use crate::{JavaError, TopicPartition};
 use ottla_wire::{
     RequestKind,
@@ -14,19 +14,19 @@ use ottla_wire::{
 use std::collections::BTreeMap;
 
 /// Builds an AlterReplicaLogDirs request.
-pub(super) fn alter(dirs: &BTreeMap<TopicPartition, String>) -> Body {
+pub(super) fn build_alter_request(dirs: &BTreeMap<TopicPartition, String>) -> VersionedRequest {
     let mut by_dir: BTreeMap<&str, BTreeMap<&str, Vec<i32>>> = BTreeMap::new();
     for (partition, dir) in dirs {
         by_dir.entry(dir).or_default().entry(&partition.topic).or_default().push(partition.partition);
     }
-    let of_topic = |(topic, partitions): (&str, Vec<i32>)| {
+    let to_topic = |(topic, partitions): (&str, Vec<i32>)| {
         AlterReplicaLogDirTopic::default().with_name(topic_name(topic)).with_partitions(partitions)
     };
-    let of_dir = |(path, topics): (&str, BTreeMap<&str, Vec<i32>>)| {
-        let topics = topics.into_iter().map(of_topic).collect();
+    let to_log_dir = |(path, topics): (&str, BTreeMap<&str, Vec<i32>>)| {
+        let topics = topics.into_iter().map(to_topic).collect();
         AlterReplicaLogDir::default().with_path(str_bytes(path)).with_topics(topics)
     };
-    let request = AlterReplicaLogDirsRequest::default().with_dirs(by_dir.into_iter().map(of_dir).collect());
+    let request = AlterReplicaLogDirsRequest::default().with_dirs(by_dir.into_iter().map(to_log_dir).collect());
     (RequestKind::AlterReplicaLogDirs(request), (1, 2))
 }
 

@@ -1,6 +1,6 @@
 //! Admin calls for quotas, SCRAM credentials, features, ACLs, API versions and node removal.
 
-use super::body::Body;
+use super::body::VersionedRequest;
 use super::call::{CallError, CallResult, Operation};
 use super::request::{AclBinding, AdminRequest, ConfigResource, ConfigResourceType, NewCredential, QuotaMatch};
 use super::response::{AdminResponse, QuotaEntry};
@@ -27,11 +27,11 @@ use ottla_wire::{
 };
 
 /// Builds the request for a management operation. Returns `None` for other operations.
-pub(super) fn body(request: &AdminRequest, timeout_ms: i32) -> Option<Body> {
+pub(super) fn build_request(request: &AdminRequest, timeout_ms: i32) -> Option<VersionedRequest> {
     Some(match request {
         AdminRequest::DescribeClientQuotas { components, strict } => {
-            let component = |(entity_type, wanted): &(String, QuotaMatch)| {
-                let (match_type, name) = match wanted {
+            let component = |(entity_type, quota_match): &(String, QuotaMatch)| {
+                let (match_type, name) = match quota_match {
                     QuotaMatch::Exact(name) => (0, Some(str_bytes(name))),
                     QuotaMatch::Default => (1, None),
                     QuotaMatch::Any => (2, None),
@@ -87,21 +87,21 @@ pub(super) fn body(request: &AdminRequest, timeout_ms: i32) -> Option<Body> {
                 .with_client_software_version(str_bytes("4.3.1"));
             (RequestKind::ApiVersions(body), (3, 4))
         }
-        _ => return acls(request),
+        _ => return build_acl_request(request),
     })
 }
 
 fn alter_quotas(entity: &[(String, Option<String>)], ops: &[(String, Option<u64>)]) -> AlterClientQuotasRequest {
-    let part = |(entity_type, name): &(String, Option<String>)| {
-        let part = alter::EntityData::default().with_entity_type(str_bytes(entity_type));
-        part.with_entity_name(name.as_deref().map(str_bytes))
+    let entity_data = |(entity_type, name): &(String, Option<String>)| {
+        let entity_data = alter::EntityData::default().with_entity_type(str_bytes(entity_type));
+        entity_data.with_entity_name(name.as_deref().map(str_bytes))
     };
     let op = |(key, bits): &(String, Option<u64>)| {
         let op = alter::OpData::default().with_key(str_bytes(key)).with_remove(bits.is_none());
         op.with_value(bits.map_or(0.0, f64::from_bits))
     };
     let entry = alter::EntryData::default()
-        .with_entity(entity.iter().map(part).collect())
+        .with_entity(entity.iter().map(entity_data).collect())
         .with_ops(ops.iter().map(op).collect());
     AlterClientQuotasRequest::default().with_entries(vec![entry])
 }
@@ -128,7 +128,7 @@ fn alter_credentials(
         .with_upsertions(upsertions.iter().map(upsertion).collect())
 }
 
-fn acls(request: &AdminRequest) -> Option<Body> {
+fn build_acl_request(request: &AdminRequest) -> Option<VersionedRequest> {
     const ANY: i8 = 1;
     Some(match request {
         AdminRequest::DescribeAcls => {
@@ -179,22 +179,22 @@ fn check_error(code: i16, message: Option<&str>) -> CallResult {
 }
 
 /// Handles the response to a management operation. Returns `None` for other operations.
-pub(super) fn answer(operation: &mut Operation, response: &ResponseKind) -> Option<CallResult> {
+pub(super) fn handle_response(operation: &mut Operation, response: &ResponseKind) -> Option<CallResult> {
     use AdminResponse as A;
     use ResponseKind as R;
-    Some(match (&mut operation.answer, response) {
+    Some(match (&mut operation.pending_response, response) {
         (A::ClientQuotas(entries), R::DescribeClientQuotas(response)) => {
-            *entries = response.entries.iter().flatten().map(quota).collect();
+            *entries = response.entries.iter().flatten().map(to_quota_entry).collect();
             check_error(response.error_code, response.error_message.as_deref())
         }
         (A::Done, R::AlterClientQuotas(response)) => {
             first_error(response.entries.iter().map(|entry| (entry.error_code, entry.error_message.as_deref())))
         }
         (A::Credentials(users), R::DescribeUserScramCredentials(response)) => {
-            let known = response.results.iter().filter(|result| result.error_code == 0);
+            let successful = response.results.iter().filter(|result| result.error_code == 0);
             let info = |info: &CredentialInfo| Some((ScramMechanism::from_code(info.mechanism)?, info.iterations));
             users
-                .extend(known.map(|result| {
+                .extend(successful.map(|result| {
                     (result.user.to_string(), result.credential_infos.iter().filter_map(info).collect())
                 }));
             check_error(response.error_code, response.error_message.as_deref())
@@ -211,21 +211,21 @@ pub(super) fn answer(operation: &mut Operation, response: &ResponseKind) -> Opti
         (A::Done, R::DeleteAcls(response)) => first_error(
             response.filter_results.iter().map(|result| (result.error_code, result.error_message.as_deref())),
         ),
-        (A::ConfigResources(found), R::ListConfigResources(response)) => {
+        (A::ConfigResources(resources), R::ListConfigResources(response)) => {
             use ConfigResourceType::{Broker, BrokerLogger, ClientMetrics, Group, Topic};
             for resource in &response.config_resources {
-                let all = [Topic, Broker, BrokerLogger, ClientMetrics, Group];
-                if let Some(kind) = all.into_iter().find(|kind| kind.code() == resource.resource_type) {
+                let resource_types = [Topic, Broker, BrokerLogger, ClientMetrics, Group];
+                if let Some(kind) = resource_types.into_iter().find(|kind| kind.code() == resource.resource_type) {
                     let name = resource.resource_name.to_string();
-                    found.push(ConfigResource { resource_type: kind, name });
+                    resources.push(ConfigResource { resource_type: kind, name });
                 }
             }
             check_error(response.error_code, None)
         }
-        (A::FeaturesUpdated(each), R::UpdateFeatures(response)) => {
+        (A::FeaturesUpdated(result_map), R::UpdateFeatures(response)) => {
             if let AdminRequest::UpdateFeatures { updates, .. } = &operation.request {
                 let names = updates.iter().map(|(name, ..)| name.clone());
-                each.extend(names.map(|name| (name.clone(), feature_result(response, &name))));
+                result_map.extend(names.map(|name| (name.clone(), feature_result(response, &name))));
             }
             Ok(())
         }
@@ -243,18 +243,18 @@ fn first_error<'a>(mut errors: impl Iterator<Item = (i16, Option<&'a str>)>) -> 
 
 fn feature_result(response: &UpdateFeaturesResponse, name: &str) -> Result<(), JavaError> {
     let top_level_error = JavaError::from_code(response.error_code, response.error_message.as_deref());
-    let own = response.results.iter().find(|result| &*result.feature == name);
+    let feature_entry = response.results.iter().find(|result| &*result.feature == name);
     let feature_error =
-        || own.and_then(|result| JavaError::from_code(result.error_code, result.error_message.as_deref()));
+        || feature_entry.and_then(|result| JavaError::from_code(result.error_code, result.error_message.as_deref()));
     top_level_error.or_else(feature_error).map_or(Ok(()), Err)
 }
 
-fn quota(entry: &EntryData) -> QuotaEntry {
-    let part = |part: &ottla_wire::messages::describe_client_quotas_response::EntityData| {
-        (part.entity_type.to_string(), part.entity_name.as_ref().map(ToString::to_string))
+fn to_quota_entry(entry: &EntryData) -> QuotaEntry {
+    let entity_data = |entity_data: &ottla_wire::messages::describe_client_quotas_response::EntityData| {
+        (entity_data.entity_type.to_string(), entity_data.entity_name.as_ref().map(ToString::to_string))
     };
     QuotaEntry {
-        entity: entry.entity.iter().map(part).collect(),
+        entity: entry.entity.iter().map(entity_data).collect(),
         values: entry.values.iter().map(|value| (value.key.to_string(), value.value.to_bits())).collect(),
     }
 }

@@ -7,7 +7,7 @@ use ottla_world::Time;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Refresh {
     /// Whether to refresh as soon as the backoff allows.
-    pub(super) wanted: bool,
+    pub(super) update_requested: bool,
     /// Whether a refresh is in progress.
     pub(super) pending: bool,
     /// When the current metadata expires.
@@ -21,7 +21,7 @@ pub(super) struct Refresh {
 impl Refresh {
     /// The time of the next refresh.
     pub(super) fn next_at(&self) -> Time {
-        let wanted = if self.wanted { Time::ZERO } else { self.expires };
-        wanted.max(self.retry_at)
+        let due_at = if self.update_requested { Time::ZERO } else { self.expires };
+        due_at.max(self.retry_at)
     }
 }

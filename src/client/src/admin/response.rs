@@ -208,7 +208,7 @@ pub enum ConfigSource {
 }
 
 impl ConfigSource {
-    /// Converts the source code of a DescribeConfigs response.
+    /// Converts the `config_source` value of a DescribeConfigs response.
     pub const fn from_code(code: i8) -> ConfigSource {
         match code {
             1 => ConfigSource::DynamicTopic,

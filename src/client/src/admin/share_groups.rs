@@ -2,9 +2,9 @@
 //! `ListShareGroupOffsetsHandler` and related handlers).
 
 use super::Admin;
-use super::body::Body;
+use super::body::VersionedRequest;
 use super::call::{Call, CallError, CallResult};
-use super::describe::{coordinator, insert};
+use super::describe::{coordinator, record_description};
 use super::request::AdminRequest;
 use super::response::{AdminResponse, GroupDescription, MemberDescription, SharePosition};
 use crate::{JavaError, TopicPartition};
@@ -24,7 +24,7 @@ use ottla_wire::{
 use std::collections::BTreeMap;
 
 /// Builds the request for a share group operation. Returns `None` for other operations.
-pub(super) fn build_request(request: &AdminRequest, ids: &[String]) -> Option<Body> {
+pub(super) fn build_request(request: &AdminRequest, ids: &[String]) -> Option<VersionedRequest> {
     Some(match request {
         AdminRequest::DescribeShareGroups { .. } => {
             let ids = ids.iter().map(|id| group_id(id)).collect();
@@ -91,23 +91,24 @@ pub(super) fn handle_response(admin: &mut Admin, call: &Call, response: &Respons
         ResponseKind::DescribeShareGroupOffsets(r) => handle_offsets_response(admin, call, r)?,
         ResponseKind::AlterShareGroupOffsets(r) => {
             check_fatal_error(r.error_code, r.error_message.as_deref())?;
-            let Some((_, AdminResponse::GroupOffsetsAltered(all))) = admin.partial_response(call) else {
+            let Some((_, AdminResponse::GroupOffsetsAltered(results))) = admin.partial_response(call) else {
                 return Ok(());
             };
             for topic in &r.responses {
                 for p in &topic.partitions {
                     let key = TopicPartition::new(topic.topic_name.to_string(), p.partition_index);
-                    all.insert(key, to_result(p.error_code, p.error_message.as_deref()));
+                    results.insert(key, to_result(p.error_code, p.error_message.as_deref()));
                 }
             }
         }
         ResponseKind::DeleteShareGroupOffsets(r) => {
             check_fatal_error(r.error_code, r.error_message.as_deref())?;
-            let Some((_, AdminResponse::ShareGroupOffsetsDeleted(all))) = admin.partial_response(call) else {
+            let Some((_, AdminResponse::ShareGroupOffsetsDeleted(results))) = admin.partial_response(call) else {
                 return Ok(());
             };
             for topic in &r.responses {
-                all.insert(topic.topic_name.to_string(), to_result(topic.error_code, topic.error_message.as_deref()));
+                results
+                    .insert(topic.topic_name.to_string(), to_result(topic.error_code, topic.error_message.as_deref()));
             }
         }
         _ => return Err(CallError::from_code(ErrorCode::UnknownServerError, None)),
@@ -135,7 +136,7 @@ fn handle_describe_response(admin: &mut Admin, call: &Call, response: &ShareGrou
             },
             Err,
         );
-        insert(admin, call, &id, description);
+        record_description(admin, call, &id, description);
     }
 }
 
@@ -163,7 +164,7 @@ fn handle_offsets_response(
 ) -> Result<(), CallError> {
     let Some(group) = response.groups.first() else { return Ok(()) };
     check_fatal_error(group.error_code, group.error_message.as_deref())?;
-    let Some((_, AdminResponse::SharePositions(all))) = admin.partial_response(call) else { return Ok(()) };
+    let Some((_, AdminResponse::SharePositions(results))) = admin.partial_response(call) else { return Ok(()) };
     for topic in &group.topics {
         for p in topic.partitions.iter().filter(|p| p.error_code == 0) {
             let lag = LAG.get(&p.unknown_tagged_fields);
@@ -173,7 +174,7 @@ fn handle_offsets_response(
                 lag: (lag >= 0).then_some(lag),
             };
             let key = TopicPartition::new(topic.topic_name.to_string(), p.partition_index);
-            all.insert(key, (p.start_offset >= 0).then_some(position));
+            results.insert(key, (p.start_offset >= 0).then_some(position));
         }
     }
     Ok(())

@@ -1,8 +1,8 @@
 //! Admin calls that list, describe, create and delete topics. Each topic has its own result.
 
 use super::Admin;
-use super::body::Body;
-use super::call::{Call, CallError, CallResult, Operation, Target, Work};
+use super::body::VersionedRequest;
+use super::call::{Call, CallError, CallKind, CallResult, Operation, Target};
 use super::request::{AdminRequest, NewPartitions, NewTopic};
 use super::response::{AdminResponse, CreatedTopic, PartitionDescription, TopicDescription, TopicListing};
 use crate::JavaError;
@@ -22,18 +22,18 @@ use ottla_wire::{
 };
 
 /// The maximum number of partitions per DescribeTopicPartitions response.
-const PAGE_PARTITIONS: i32 = 2000;
+const RESPONSE_PARTITION_LIMIT: i32 = 2000;
 
-fn ids(brokers: &[i32]) -> Vec<BrokerId> {
+fn to_broker_ids(brokers: &[i32]) -> Vec<BrokerId> {
     brokers.iter().map(|id| BrokerId(*id)).collect()
 }
 
-pub(super) fn numbers(brokers: &[BrokerId]) -> Vec<i32> {
+pub(super) fn from_broker_ids(brokers: &[BrokerId]) -> Vec<i32> {
     brokers.iter().map(|id| id.0).collect()
 }
 
 /// Builds the request for a single-request topic operation. Returns `None` for other operations.
-pub(super) fn body(request: &AdminRequest, timeout_ms: i32) -> Option<Body> {
+pub(super) fn build_request(request: &AdminRequest, timeout_ms: i32) -> Option<VersionedRequest> {
     Some(match request {
         AdminRequest::ListTopics { .. } => {
             (RequestKind::Metadata(MetadataRequest::default().with_topics(None)), (1, 13))
@@ -77,7 +77,7 @@ pub(super) fn body(request: &AdminRequest, timeout_ms: i32) -> Option<Body> {
 
 fn new_topic(topic: &NewTopic) -> CreatableTopic {
     let assignments = topic.assignments.iter().map(|(partition, brokers)| {
-        CreatableReplicaAssignment::default().with_partition_index(*partition).with_broker_ids(ids(brokers))
+        CreatableReplicaAssignment::default().with_partition_index(*partition).with_broker_ids(to_broker_ids(brokers))
     });
     let configs = topic.configs.iter().map(|(name, value)| {
         CreatableTopicConfig::default().with_name(str_bytes(name)).with_value(Some(str_bytes(value)))
@@ -92,7 +92,9 @@ fn new_topic(topic: &NewTopic) -> CreatableTopic {
 
 fn new_partitions(name: &str, new: &NewPartitions) -> CreatePartitionsTopic {
     let assignments = new.assignments.as_ref().map(|list| {
-        list.iter().map(|brokers| CreatePartitionsAssignment::default().with_broker_ids(ids(brokers))).collect()
+        list.iter()
+            .map(|brokers| CreatePartitionsAssignment::default().with_broker_ids(to_broker_ids(brokers)))
+            .collect()
     });
     CreatePartitionsTopic::default()
         .with_name(topic_name(name))
@@ -101,30 +103,30 @@ fn new_partitions(name: &str, new: &NewPartitions) -> CreatePartitionsTopic {
 }
 
 /// Handles the response to a topic operation. Returns `None` for other operations.
-pub(super) fn answer(operation: &mut Operation, response: &ResponseKind) -> Option<CallResult> {
+pub(super) fn handle_response(operation: &mut Operation, response: &ResponseKind) -> Option<CallResult> {
     let result = |code: i16, message: Option<&str>| JavaError::from_code(code, message).map_or(Ok(()), Err);
-    let Operation { request, answer, .. } = operation;
-    match (answer, response) {
+    let Operation { request, pending_response, .. } = operation;
+    match (pending_response, response) {
         (AdminResponse::Topics(topics), ResponseKind::Metadata(response)) => {
-            let all = matches!(request, AdminRequest::ListTopics { list_internal: true });
-            let listed = response.topics.iter().filter(|t| all || !t.is_internal);
+            let include_internal = matches!(request, AdminRequest::ListTopics { list_internal: true });
+            let listed = response.topics.iter().filter(|t| include_internal || !t.is_internal);
             topics.extend(listed.filter_map(|t| {
                 let listing = TopicListing { id: t.topic_id, is_internal: t.is_internal };
                 Some((t.name.as_ref()?.to_string(), listing))
             }));
         }
-        (AdminResponse::TopicDescriptionsById(each), ResponseKind::Metadata(response)) => {
+        (AdminResponse::TopicDescriptionsById(result_map), ResponseKind::Metadata(response)) => {
             for topic in &response.topics {
-                each.insert(topic.topic_id, described(topic));
+                result_map.insert(topic.topic_id, to_topic_description(topic));
             }
         }
-        (AdminResponse::TopicDescriptions(each), ResponseKind::Metadata(response)) => {
+        (AdminResponse::TopicDescriptions(result_map), ResponseKind::Metadata(response)) => {
             for topic in &response.topics {
                 let name = topic.name.as_ref().map(|name| name.to_string()).unwrap_or_default();
-                each.insert(name, described(topic));
+                result_map.insert(name, to_topic_description(topic));
             }
         }
-        (AdminResponse::TopicsCreated(each), ResponseKind::CreateTopics(response)) => {
+        (AdminResponse::TopicsCreated(result_map), ResponseKind::CreateTopics(response)) => {
             if response.topics.iter().any(|t| t.error_code == ErrorCode::NotController.code()) {
                 return Some(Err(CallError::from_code(ErrorCode::NotController, None)));
             }
@@ -135,24 +137,24 @@ pub(super) fn answer(operation: &mut Operation, response: &ResponseKind) -> Opti
                     replication_factor: t.replication_factor,
                 };
                 let outcome = result(t.error_code, t.error_message.as_deref()).map(|()| created);
-                each.insert(t.name.to_string(), outcome);
+                result_map.insert(t.name.to_string(), outcome);
             }
         }
-        (AdminResponse::TopicsDeleted(each), ResponseKind::DeleteTopics(response)) => {
+        (AdminResponse::TopicsDeleted(result_map), ResponseKind::DeleteTopics(response)) => {
             if response.responses.iter().any(|t| t.error_code == ErrorCode::NotController.code()) {
                 return Some(Err(CallError::from_code(ErrorCode::NotController, None)));
             }
             for t in &response.responses {
                 let name = t.name.as_ref().map(|name| name.to_string()).unwrap_or_default();
-                each.insert(name, result(t.error_code, t.error_message.as_deref()));
+                result_map.insert(name, result(t.error_code, t.error_message.as_deref()));
             }
         }
-        (AdminResponse::PartitionsCreated(each), ResponseKind::CreatePartitions(response)) => {
+        (AdminResponse::PartitionsCreated(result_map), ResponseKind::CreatePartitions(response)) => {
             if response.results.iter().any(|t| t.error_code == ErrorCode::NotController.code()) {
                 return Some(Err(CallError::from_code(ErrorCode::NotController, None)));
             }
             for t in &response.results {
-                each.insert(t.name.to_string(), result(t.error_code, t.error_message.as_deref()));
+                result_map.insert(t.name.to_string(), result(t.error_code, t.error_message.as_deref()));
             }
         }
         _ => return None,
@@ -160,18 +162,18 @@ pub(super) fn answer(operation: &mut Operation, response: &ResponseKind) -> Opti
     Some(Ok(()))
 }
 
-fn described(topic: &MetadataResponseTopic) -> Result<TopicDescription, JavaError> {
+fn to_topic_description(topic: &MetadataResponseTopic) -> Result<TopicDescription, JavaError> {
     if let Some(error) = JavaError::from_code(topic.error_code, None) {
         return Err(error);
     }
     let partition = |p: &ottla_wire::messages::metadata_response::MetadataResponsePartition| PartitionDescription {
         partition: p.partition_index,
         leader: Some(p.leader_id.0).filter(|id| *id >= 0),
-        replicas: numbers(&p.replica_nodes),
-        isr: numbers(&p.isr_nodes),
+        replicas: from_broker_ids(&p.replica_nodes),
+        isr: from_broker_ids(&p.isr_nodes),
         elr: None,
         last_known_elr: None,
-        offline: numbers(&p.offline_replicas),
+        offline: from_broker_ids(&p.offline_replicas),
     };
     let mut partitions: Vec<PartitionDescription> = topic.partitions.iter().map(partition).collect();
     partitions.sort_by_key(|p| p.partition);
@@ -180,7 +182,7 @@ fn described(topic: &MetadataResponseTopic) -> Result<TopicDescription, JavaErro
 }
 
 /// Builds a DescribeTopicPartitions request that starts at the cursor `from`.
-pub(super) fn page(request: &AdminRequest, from: Option<&(String, i32)>) -> Body {
+pub(super) fn build_page_request(request: &AdminRequest, from: Option<&(String, i32)>) -> VersionedRequest {
     let AdminRequest::DescribeTopics { topics } = request else {
         return (RequestKind::DescribeTopicPartitions(DescribeTopicPartitionsRequest::default()), (0, 0));
     };
@@ -192,7 +194,7 @@ pub(super) fn page(request: &AdminRequest, from: Option<&(String, i32)>) -> Body
     });
     let body = DescribeTopicPartitionsRequest::default()
         .with_topics(names.iter().map(|name| TopicRequest::default().with_name(topic_name(name))).collect())
-        .with_response_partition_limit(PAGE_PARTITIONS)
+        .with_response_partition_limit(RESPONSE_PARTITION_LIMIT)
         .with_cursor(cursor);
     (RequestKind::DescribeTopicPartitions(body), (0, 0))
 }
@@ -203,35 +205,35 @@ pub(super) fn handle_page_response(
     call: &Call,
     response: &DescribeTopicPartitionsResponse,
 ) -> CallResult {
-    let Some((_, AdminResponse::TopicDescriptions(each))) = admin.partial_response(call) else { return Ok(()) };
+    let Some((_, AdminResponse::TopicDescriptions(result_map))) = admin.partial_response(call) else { return Ok(()) };
     for topic in &response.topics {
         let name = topic.name.as_ref().map(|name| name.to_string()).unwrap_or_default();
         if let Some(error) = JavaError::from_code(topic.error_code, None) {
-            each.insert(name, Err(error));
+            result_map.insert(name, Err(error));
             continue;
         }
-        let fresh = || description(&name, topic.topic_id, topic.is_internal);
-        let entry = each.entry(name.clone()).or_insert_with(|| Ok(fresh()));
-        let Ok(described) = entry else { continue };
-        described.partitions.extend(topic.partitions.iter().map(|p| PartitionDescription {
+        let new_description = || empty_description(&name, topic.topic_id, topic.is_internal);
+        let entry = result_map.entry(name.clone()).or_insert_with(|| Ok(new_description()));
+        let Ok(topic_description) = entry else { continue };
+        topic_description.partitions.extend(topic.partitions.iter().map(|p| PartitionDescription {
             partition: p.partition_index,
             leader: Some(p.leader_id.0).filter(|id| *id >= 0),
-            replicas: numbers(&p.replica_nodes),
-            isr: numbers(&p.isr_nodes),
-            elr: p.eligible_leader_replicas.as_deref().map(numbers),
-            last_known_elr: p.last_known_elr.as_deref().map(numbers),
-            offline: numbers(&p.offline_replicas),
+            replicas: from_broker_ids(&p.replica_nodes),
+            isr: from_broker_ids(&p.isr_nodes),
+            elr: p.eligible_leader_replicas.as_deref().map(from_broker_ids),
+            last_known_elr: p.last_known_elr.as_deref().map(from_broker_ids),
+            offline: from_broker_ids(&p.offline_replicas),
         }));
-        described.partitions.sort_by_key(|p| p.partition);
-        described.partitions.dedup_by_key(|p| p.partition);
+        topic_description.partitions.sort_by_key(|p| p.partition);
+        topic_description.partitions.dedup_by_key(|p| p.partition);
     }
     if let (Some(cursor), Some(id)) = (&response.next_cursor, call.operation) {
         let from = Some((cursor.topic_name.to_string(), cursor.partition_index));
-        admin.add_call(id, call.name.clone(), Target::Any, Work::TopicPage(from), ottla_world::Time::ZERO);
+        admin.add_call(id, call.name.clone(), Target::Any, CallKind::TopicPage(from), ottla_world::Time::ZERO);
     }
     Ok(())
 }
 
-fn description(name: &str, id: Uuid, is_internal: bool) -> TopicDescription {
+fn empty_description(name: &str, id: Uuid, is_internal: bool) -> TopicDescription {
     TopicDescription { name: name.to_owned(), id, is_internal, partitions: Vec::new() }
 }

@@ -5,8 +5,8 @@
 //! caller names a broker.
 
 use super::Admin;
-use super::body::Body;
-use super::call::{Call, CallError, CallResult, Target, Work};
+use super::body::VersionedRequest;
+use super::call::{Call, CallError, CallKind, CallResult, Target};
 use super::cluster::by_topic;
 use super::request::{AdminRequest, AdminRequest as Q};
 use super::response::{AdminResponse, AdminResponse as A, ProducerState, TransactionDescription, TransactionListing};
@@ -23,19 +23,19 @@ use ottla_wire::{
 };
 use std::collections::BTreeMap;
 
-type PlannedCall = (String, Target, Work);
+type PlannedCall = (String, Target, CallKind);
 
 /// Returns the initial calls and an empty response for a transaction operation, or `None` for other operations.
 pub(super) fn plan(request: &AdminRequest) -> Option<(Vec<PlannedCall>, AdminResponse)> {
     let coordinators = |name: &str, ids: &[String]| {
-        vec![(format!("{name}(api=FIND_COORDINATOR)"), Target::Any, Work::FindCoordinators(ids.to_vec()))]
+        vec![(format!("{name}(api=FIND_COORDINATOR)"), Target::Any, CallKind::FindCoordinators(ids.to_vec()))]
     };
     let leaders = |name: &str, partitions: Vec<TopicPartition>| {
-        vec![(format!("{name}(api=METADATA)"), Target::Any, Work::FindLeaders(partitions))]
+        vec![(format!("{name}(api=METADATA)"), Target::Any, CallKind::FindLeaders(partitions))]
     };
     Some(match request {
         Q::ListTransactions { .. } => {
-            let call = ("listTransactions(api=METADATA)".to_owned(), Target::Any, Work::FindBrokers);
+            let call = ("listTransactions(api=METADATA)".to_owned(), Target::Any, CallKind::FindBrokers);
             (vec![call], A::Transactions(BTreeMap::new()))
         }
         Q::DescribeTransactions { ids } => {
@@ -44,7 +44,7 @@ pub(super) fn plan(request: &AdminRequest) -> Option<(Vec<PlannedCall>, AdminRes
         Q::FenceProducers { ids, .. } => (coordinators("fenceProducers", ids), A::ProducersFenced(BTreeMap::new())),
         Q::DescribeProducers { partitions, broker: Some(broker) } => {
             let name = "describeProducers(api=DESCRIBE_PRODUCERS)".to_owned();
-            let call = (name, Target::Node(*broker), Work::OnLeader(partitions.clone()));
+            let call = (name, Target::Node(*broker), CallKind::OnLeader(partitions.clone()));
             (vec![call], A::Producers(BTreeMap::new()))
         }
         Q::DescribeProducers { partitions, broker: None } => {
@@ -70,28 +70,28 @@ pub(super) fn api_name(request: &AdminRequest) -> Option<&'static str> {
 }
 
 /// Builds the request for a coordinator, leader or broker. Returns `None` for other operations.
-pub(super) fn build_request(request: &AdminRequest, work: &Work) -> Option<Body> {
-    match (request, work) {
-        (Q::ListTransactions { running_longer_than_ms, producer_ids, pattern }, Work::OnBroker(_)) => {
+pub(super) fn build_request(request: &AdminRequest, kind: &CallKind) -> Option<VersionedRequest> {
+    match (request, kind) {
+        (Q::ListTransactions { running_longer_than_ms, producer_ids, pattern }, CallKind::OnBroker(_)) => {
             let mut body = ListTransactionsRequest::default()
                 .with_producer_id_filters(producer_ids.iter().map(|id| ProducerId(*id)).collect());
-            let mut lowest = 0;
+            let mut min_version = 0;
             if let Some(ms) = running_longer_than_ms.filter(|ms| *ms >= 0) {
                 body = body.with_duration_filter(ms);
-                lowest = 1;
+                min_version = 1;
             }
             if let Some(pattern) = pattern {
                 body = body.with_transactional_id_pattern(Some(str_bytes(pattern)));
-                lowest = 2;
+                min_version = 2;
             }
-            Some((RequestKind::ListTransactions(body), (lowest, 2)))
+            Some((RequestKind::ListTransactions(body), (min_version, 2)))
         }
-        (Q::DescribeTransactions { .. }, Work::OnCoordinator(ids, _)) => {
+        (Q::DescribeTransactions { .. }, CallKind::OnCoordinator(ids, _)) => {
             let ids = ids.iter().map(|id| transactional_id(id)).collect();
             let body = DescribeTransactionsRequest::default().with_transactional_ids(ids);
             Some((RequestKind::DescribeTransactions(body), (0, 0)))
         }
-        (Q::FenceProducers { timeout_ms, .. }, Work::OnCoordinator(ids, _)) => {
+        (Q::FenceProducers { timeout_ms, .. }, CallKind::OnCoordinator(ids, _)) => {
             // InitProducerId takes one transactional ID, so each ID has its own call.
             let body = InitProducerIdRequest::default()
                 .with_transactional_id(ids.first().map(|id| transactional_id(id)))
@@ -100,13 +100,13 @@ pub(super) fn build_request(request: &AdminRequest, work: &Work) -> Option<Body>
                 .with_producer_epoch(-1);
             Some((RequestKind::InitProducerId(body), (3, 5)))
         }
-        (Q::DescribeProducers { .. }, Work::OnLeader(partitions)) => {
+        (Q::DescribeProducers { .. }, CallKind::OnLeader(partitions)) => {
             let topic = |(name, list)| TopicRequest::default().with_name(topic_name(name)).with_partition_indexes(list);
             let topics = by_topic(partitions).into_iter().map(topic).collect();
             let body = DescribeProducersRequest::default().with_topics(topics);
             Some((RequestKind::DescribeProducers(body), (0, 0)))
         }
-        (Q::AbortTransaction { partition, producer_id, producer_epoch, coordinator_epoch }, Work::OnLeader(_)) => {
+        (Q::AbortTransaction { partition, producer_id, producer_epoch, coordinator_epoch }, CallKind::OnLeader(_)) => {
             let topic = WritableTxnMarkerTopic::default()
                 .with_name(topic_name(&partition.topic))
                 .with_partition_indexes(vec![partition.partition]);
@@ -135,25 +135,25 @@ pub(super) fn is_coordinator_moved(response: &ResponseKind) -> bool {
 
 /// Handles the response to a transaction operation. Returns `None` for other responses.
 pub(super) fn handle_response(admin: &mut Admin, call: &Call, response: &ResponseKind) -> Option<CallResult> {
-    Some(match (response, &call.work) {
-        (ResponseKind::ListTransactions(response), Work::OnBroker(broker)) => {
+    Some(match (response, &call.kind) {
+        (ResponseKind::ListTransactions(response), CallKind::OnBroker(broker)) => {
             handle_list_response(admin, call, *broker, response)
         }
         (ResponseKind::DescribeTransactions(response), _) => handle_describe_response(admin, call, response),
-        (ResponseKind::InitProducerId(response), Work::OnCoordinator(ids, _)) => {
+        (ResponseKind::InitProducerId(response), CallKind::OnCoordinator(ids, _)) => {
             let error = ErrorCode::from_code(response.error_code);
             // CONCURRENT_TRANSACTIONS means that the producer's open transaction is still being aborted.
             if error.is_retriable() {
                 return Some(Err(CallError::from_code(error, None)));
             }
             let result = JavaError::from_code(response.error_code, None).map_or(Ok(()), Err);
-            if let (Some((_, A::ProducersFenced(each))), Some(id)) = (admin.partial_response(call), ids.first()) {
-                each.insert(id.clone(), result);
+            if let (Some((_, A::ProducersFenced(result_map))), Some(id)) = (admin.partial_response(call), ids.first()) {
+                result_map.insert(id.clone(), result);
             }
             Ok(())
         }
-        (ResponseKind::DescribeProducers(response), _) => producers(admin, call, response),
-        (ResponseKind::WriteTxnMarkers(response), Work::OnLeader(partitions)) => {
+        (ResponseKind::DescribeProducers(response), _) => handle_describe_producers_response(admin, call, response),
+        (ResponseKind::WriteTxnMarkers(response), CallKind::OnLeader(partitions)) => {
             let rows = response.markers.iter().flat_map(|m| &m.topics).flat_map(|t| &t.partitions);
             let code = rows.map(|row| row.error_code).next().unwrap_or(ErrorCode::UnknownServerError.code());
             let error = ErrorCode::from_code(code);
@@ -161,8 +161,8 @@ pub(super) fn handle_response(admin: &mut Admin, call: &Call, response: &Respons
                 return Some(Err(CallError::from_code(error, None)));
             }
             let result = JavaError::from_code(code, None).map_or(Ok(()), Err);
-            if let Some((_, A::TransactionAborted(each))) = admin.partial_response(call) {
-                each.extend(partitions.iter().map(|partition| (partition.clone(), result.clone())));
+            if let Some((_, A::TransactionAborted(result_map))) = admin.partial_response(call) {
+                result_map.extend(partitions.iter().map(|partition| (partition.clone(), result.clone())));
             }
             Ok(())
         }
@@ -198,8 +198,8 @@ fn handle_list_response(
             Err(JavaError::from_error_code(error, Some(&text)))
         }
     };
-    if let Some((_, A::Transactions(each))) = admin.partial_response(call) {
-        each.insert(broker, result);
+    if let Some((_, A::Transactions(result_map))) = admin.partial_response(call) {
+        result_map.insert(broker, result);
     }
     Ok(())
 }
@@ -238,14 +238,18 @@ fn handle_describe_response(admin: &mut Admin, call: &Call, response: &DescribeT
                 Err(JavaError::from_error_code(error, Some(&text)))
             }
         };
-        if let Some((_, A::TransactionDescriptions(each))) = admin.partial_response(call) {
-            each.insert(id, result);
+        if let Some((_, A::TransactionDescriptions(result_map))) = admin.partial_response(call) {
+            result_map.insert(id, result);
         }
     }
     Ok(())
 }
 
-fn producers(admin: &mut Admin, call: &Call, response: &DescribeProducersResponse) -> CallResult {
+fn handle_describe_producers_response(
+    admin: &mut Admin,
+    call: &Call,
+    response: &DescribeProducersResponse,
+) -> CallResult {
     for topic in &response.topics {
         for row in &topic.partitions {
             let error = ErrorCode::from_code(row.error_code);
@@ -263,8 +267,8 @@ fn producers(admin: &mut Admin, call: &Call, response: &DescribeProducersRespons
             let active = row.active_producers.iter().map(producer).collect();
             let message = row.error_message.as_deref();
             let result = JavaError::from_code(row.error_code, message).map_or(Ok(active), Err);
-            if let Some((_, A::Producers(each))) = admin.partial_response(call) {
-                each.insert(TopicPartition::new(topic.name.to_string(), row.partition_index), result);
+            if let Some((_, A::Producers(result_map))) = admin.partial_response(call) {
+                result_map.insert(TopicPartition::new(topic.name.to_string(), row.partition_index), result);
             }
         }
     }
@@ -272,21 +276,21 @@ fn producers(admin: &mut Admin, call: &Call, response: &DescribeProducersRespons
 }
 
 /// Records a failed call's error for each ID, partition or broker in the call. Returns false for other operations.
-pub(super) fn fail_each(answer: &mut AdminResponse, work: &Work, error: &JavaError) -> bool {
-    match (work, answer) {
-        (Work::FindCoordinators(ids) | Work::OnCoordinator(ids, _), A::TransactionDescriptions(each)) => {
-            each.extend(ids.iter().map(|id| (id.clone(), Err(error.clone()))));
+pub(super) fn record_errors(partial: &mut AdminResponse, kind: &CallKind, error: &JavaError) -> bool {
+    match (kind, partial) {
+        (CallKind::FindCoordinators(ids) | CallKind::OnCoordinator(ids, _), A::TransactionDescriptions(result_map)) => {
+            result_map.extend(ids.iter().map(|id| (id.clone(), Err(error.clone()))));
         }
-        (Work::FindCoordinators(ids) | Work::OnCoordinator(ids, _), A::ProducersFenced(each)) => {
-            each.extend(ids.iter().map(|id| (id.clone(), Err(error.clone()))));
+        (CallKind::FindCoordinators(ids) | CallKind::OnCoordinator(ids, _), A::ProducersFenced(result_map)) => {
+            result_map.extend(ids.iter().map(|id| (id.clone(), Err(error.clone()))));
         }
-        (Work::FindLeaders(partitions) | Work::OnLeader(partitions), A::Producers(each)) => {
-            each.extend(partitions.iter().map(|partition| (partition.clone(), Err(error.clone()))));
+        (CallKind::FindLeaders(partitions) | CallKind::OnLeader(partitions), A::Producers(result_map)) => {
+            result_map.extend(partitions.iter().map(|partition| (partition.clone(), Err(error.clone()))));
         }
-        (Work::FindLeaders(partitions) | Work::OnLeader(partitions), A::TransactionAborted(each)) => {
-            each.extend(partitions.iter().map(|partition| (partition.clone(), Err(error.clone()))));
+        (CallKind::FindLeaders(partitions) | CallKind::OnLeader(partitions), A::TransactionAborted(result_map)) => {
+            result_map.extend(partitions.iter().map(|partition| (partition.clone(), Err(error.clone()))));
         }
-        (Work::OnBroker(id), A::Transactions(each)) => drop(each.insert(*id, Err(error.clone()))),
+        (CallKind::OnBroker(id), A::Transactions(result_map)) => drop(result_map.insert(*id, Err(error.clone()))),
         _ => return false,
     }
     true

@@ -10,7 +10,7 @@ const CLOSE_TIMEOUT_MS: u64 = 30_000;
 
 /// The progress of `close`. All steps share one deadline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Closing {
+pub(crate) enum CloseState {
     /// `close` has not been called.
     Open,
     /// Waiting for the final commit.
@@ -21,12 +21,12 @@ pub(crate) enum Closing {
     Closed,
 }
 
-impl Closing {
+impl CloseState {
     /// The deadline of a close in progress.
     pub(super) fn deadline(self) -> Option<Time> {
         match self {
-            Closing::Committing(at) | Closing::Leaving(at) => Some(at),
-            Closing::Open | Closing::Closed => None,
+            CloseState::Committing(at) | CloseState::Leaving(at) => Some(at),
+            CloseState::Open | CloseState::Closed => None,
         }
     }
 }
@@ -34,15 +34,15 @@ impl Closing {
 impl Consumer {
     /// Commits if auto-commit is on, leaves the group, closes the connections; finished when [`Consumer::is_closed`].
     pub fn close(&mut self, cx: &mut Context<'_>) {
-        if self.closing != Closing::Open {
+        if self.closing != CloseState::Open {
             return;
         }
         let deadline = cx.now().plus_millis(CLOSE_TIMEOUT_MS);
-        self.closing = Closing::Committing(deadline);
+        self.closing = CloseState::Committing(deadline);
         self.buffered.clear();
         if self.config.auto_commit {
             let offsets = self.subscription.all_consumed();
-            self.send_commit(cx, Commit { offsets, kind: CommitKind::Close(deadline), at: cx.now() });
+            self.send_commit(cx, Commit { offsets, kind: CommitKind::Close(deadline), not_before: cx.now() });
         } else {
             self.close_committed = true;
         }
@@ -51,30 +51,30 @@ impl Consumer {
 
     /// Whether a close has finished.
     pub fn is_closed(&self) -> bool {
-        self.closing == Closing::Closed
+        self.closing == CloseState::Closed
     }
 
     pub(super) fn advance_close(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
-        if let Closing::Committing(deadline) = self.closing
+        if let CloseState::Committing(deadline) = self.closing
             && (self.close_committed || deadline <= now)
         {
-            self.closing = Closing::Leaving(deadline);
+            self.closing = CloseState::Leaving(deadline);
             if self.subscription.is_group_managed() {
-                let held: BTreeSet<_> = self.subscription.partitions.keys().cloned().collect();
+                let owned: BTreeSet<_> = self.subscription.partitions.keys().cloned().collect();
                 let is_lost = self.coordinator.generation < 0;
-                self.revoke_partitions(held, is_lost);
+                self.revoke_partitions(owned, is_lost);
                 self.leave(cx, "the consumer is being closed");
             }
         }
-        if let Closing::Leaving(deadline) = self.closing {
-            let waits =
-                |requested: &PendingRequest| matches!(requested, PendingRequest::Leave | PendingRequest::Commit(_));
-            if !self.requested.values().any(waits) || deadline <= now {
+        if let CloseState::Leaving(deadline) = self.closing {
+            let blocks_close =
+                |request: &PendingRequest| matches!(request, PendingRequest::Leave | PendingRequest::Commit(_));
+            if !self.pending_requests.values().any(blocks_close) || deadline <= now {
                 self.network.close(cx);
-                self.requested.clear();
+                self.pending_requests.clear();
                 self.wakeup = None;
-                self.closing = Closing::Closed;
+                self.closing = CloseState::Closed;
             }
         }
     }

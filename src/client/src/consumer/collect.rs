@@ -3,8 +3,8 @@
 
 use super::Consumer;
 use super::ConsumerEvent;
-use super::fetcher::FetchFrom;
-use super::record::{ConsumerRecord, epoch_of};
+use super::fetcher::FetchTarget;
+use super::record::{ConsumerRecord, batch_leader_epoch};
 use super::subscription::FetchState;
 use crate::{JavaError, TopicPartition};
 use bytes::Bytes;
@@ -17,7 +17,7 @@ const LOGGER: &str = "org.apache.kafka.clients.consumer.internals.FetchCollector
 
 /// One partition's data from a fetch response.
 #[derive(Clone, Debug)]
-pub(crate) struct Fetched {
+pub(crate) struct CompletedFetch {
     pub(crate) partition: TopicPartition,
     pub(super) offset: i64,
     pub(super) error: ErrorCode,
@@ -26,12 +26,12 @@ pub(crate) struct Fetched {
     records: Bytes,
     /// The first offset and producer ID of each aborted transaction, sorted by offset.
     aborted: Vec<(i64, i64)>,
-    parsed: Option<Parsed>,
+    parsed: Option<ParsedRecords>,
 }
 
 /// Records that are ready to be returned to the application.
 #[derive(Clone, Debug, Default)]
-struct Parsed {
+struct ParsedRecords {
     records: VecDeque<ConsumerRecord>,
     /// The uncompressed size of those records.
     bytes: usize,
@@ -41,8 +41,8 @@ struct Parsed {
     parse_error: Option<JavaError>,
 }
 
-impl Fetched {
-    pub(super) fn new(from: &FetchFrom, data: &PartitionData) -> Fetched {
+impl CompletedFetch {
+    pub(super) fn new(target: &FetchTarget, data: &PartitionData) -> CompletedFetch {
         let mut aborted: Vec<(i64, i64)> = data
             .aborted_transactions
             .iter()
@@ -50,9 +50,9 @@ impl Fetched {
             .map(|aborted| (aborted.first_offset, aborted.producer_id.0))
             .collect();
         aborted.sort_unstable();
-        Fetched {
-            partition: from.partition.clone(),
-            offset: from.offset,
+        CompletedFetch {
+            partition: target.partition.clone(),
+            offset: target.offset,
             error: ErrorCode::from_code(data.error_code),
             log_start_offset: data.log_start_offset,
             preferred_replica: data.preferred_read_replica.0,
@@ -73,53 +73,53 @@ impl Fetched {
         (parsed.records.len(), parsed.bytes)
     }
 
-    fn parse(&mut self, read_committed: bool, check_crcs: bool) -> &mut Parsed {
-        let Fetched { partition, offset, records, aborted, parsed, .. } = self;
+    fn parse(&mut self, read_committed: bool, check_crcs: bool) -> &mut ParsedRecords {
+        let CompletedFetch { partition, offset, records, aborted, parsed, .. } = self;
         parsed.get_or_insert_with(|| {
-            let mut parsed = Parsed { next_offset: *offset, ..Parsed::default() };
-            let mut aborting: BTreeSet<i64> = BTreeSet::new();
+            let mut parsed = ParsedRecords { next_offset: *offset, ..ParsedRecords::default() };
+            let mut aborted_producers: BTreeSet<i64> = BTreeSet::new();
             let mut aborted = aborted.iter().peekable();
             for batch in Batches::new(records.clone()) {
                 let batch = match batch {
                     Ok(batch) if !check_crcs || batch.verify_crc().is_ok() => batch,
                     _ => {
-                        parsed.parse_error = Some(corrupt(partition, parsed.next_offset));
+                        parsed.parse_error = Some(corrupt_batch_error(partition, parsed.next_offset));
                         break;
                     }
                 };
                 let producer = batch.header.producer_id;
                 if read_committed && batch.header.has_producer_id() {
                     while let Some((_, id)) = aborted.next_if(|(first, _)| *first <= batch.header.last_offset()) {
-                        aborting.insert(*id);
+                        aborted_producers.insert(*id);
                     }
                 }
                 let is_abort = batch.header.is_control() && is_abort_marker(&batch);
                 let skipped = batch.header.is_control()
-                    || (read_committed && batch.header.is_transactional() && aborting.contains(&producer));
+                    || (read_committed && batch.header.is_transactional() && aborted_producers.contains(&producer));
                 if is_abort {
-                    aborting.remove(&producer);
+                    aborted_producers.remove(&producer);
                 }
                 match batch.records(&Limits::default()) {
-                    Ok(records) if !skipped => parsed.take(partition, &batch, records, *offset),
+                    Ok(records) if !skipped => parsed.add_batch(partition, &batch, records, *offset),
                     Ok(_) => {}
                     Err(_) => {
-                        parsed.parse_error = Some(corrupt(partition, parsed.next_offset));
+                        parsed.parse_error = Some(corrupt_batch_error(partition, parsed.next_offset));
                         break;
                     }
                 }
                 parsed.next_offset = parsed.next_offset.max(batch.header.next_offset());
-                parsed.last_epoch = epoch_of(&batch).or(parsed.last_epoch);
+                parsed.last_epoch = batch_leader_epoch(&batch).or(parsed.last_epoch);
             }
             parsed
         })
     }
 }
 
-impl Parsed {
-    fn take(&mut self, partition: &TopicPartition, batch: &Batch, records: Vec<Record>, from: i64) {
-        let wanted = records.into_iter().filter(|record| record.offset >= from);
-        let wanted = wanted.inspect(|record| self.bytes += record.size_in(&batch.header));
-        self.records.extend(wanted.map(|record| ConsumerRecord::read(partition, batch, record)));
+impl ParsedRecords {
+    fn add_batch(&mut self, partition: &TopicPartition, batch: &Batch, records: Vec<Record>, fetch_offset: i64) {
+        let unread = records.into_iter().filter(|record| record.offset >= fetch_offset);
+        let unread = unread.inspect(|record| self.bytes += record.size_in(&batch.header));
+        self.records.extend(unread.map(|record| ConsumerRecord::read(partition, batch, record)));
     }
 }
 
@@ -129,7 +129,7 @@ fn is_abort_marker(batch: &Batch) -> bool {
     matches!(control, Some(Ok(ControlType::Abort)))
 }
 
-fn corrupt(partition: &TopicPartition, offset: i64) -> JavaError {
+fn corrupt_batch_error(partition: &TopicPartition, offset: i64) -> JavaError {
     JavaError::new(
         "org.apache.kafka.common.KafkaException",
         format!("Record batch for partition {partition} at offset {offset} is invalid, cause: Record is corrupt"),
@@ -146,11 +146,11 @@ impl Consumer {
                 continue;
             }
             if !fetched.error.is_none() {
-                self.fetch_error(cx, &fetched);
+                self.handle_fetch_error(cx, &fetched);
                 continue;
             }
-            let room = self.config.max_poll_records - records.len() as u64;
-            if self.drain_records(cx, &mut fetched, room, &mut records) {
+            let remaining = self.config.max_poll_records - records.len() as u64;
+            if self.drain_records(cx, &mut fetched, remaining, &mut records) {
                 self.buffered.push_front(fetched);
                 break;
             }
@@ -164,18 +164,18 @@ impl Consumer {
     }
 
     /// Whether the partition is still being fetched and its position matches the buffered data.
-    pub(super) fn is_current(&self, fetched: &Fetched) -> bool {
+    pub(super) fn is_current(&self, fetched: &CompletedFetch) -> bool {
         let state = self.subscription.partitions.get(&fetched.partition);
         let position = state.filter(|s| s.state == FetchState::Fetching).and_then(|s| s.position);
         position.is_some_and(|position| position.offset == fetched.offset)
     }
 
-    /// Moves up to `room` records into `records` and advances the position. Returns true if more remain.
+    /// Moves up to `max_records` records into `records` and advances the position. Returns true if more remain.
     pub(super) fn drain_records(
         &mut self,
         cx: &mut Context<'_>,
-        fetched: &mut Fetched,
-        room: u64,
+        fetched: &mut CompletedFetch,
+        max_records: u64,
         records: &mut Vec<ConsumerRecord>,
     ) -> bool {
         if fetched.preferred_replica >= 0 {
@@ -185,17 +185,17 @@ impl Consumer {
             }
         }
         let parsed = fetched.parse(self.config.read_committed, self.config.check_crcs);
-        let count = parsed.records.len().min(usize::try_from(room).unwrap_or(usize::MAX));
+        let count = parsed.records.len().min(usize::try_from(max_records).unwrap_or(usize::MAX));
         // A partial poll is charged its share of the bytes. The total is exact once the fetch is drained.
         let bytes = (parsed.bytes as u64 * count as u64).checked_div(parsed.records.len() as u64).unwrap_or(0);
         parsed.bytes -= bytes as usize;
-        let taken: Vec<ConsumerRecord> = parsed.records.drain(..count).collect();
-        let more = !parsed.records.is_empty();
-        let (next, epoch) = match taken.last().filter(|_| more) {
+        let drained: Vec<ConsumerRecord> = parsed.records.drain(..count).collect();
+        let has_more = !parsed.records.is_empty();
+        let (next, epoch) = match drained.last().filter(|_| has_more) {
             Some(last) => (last.offset + 1, last.leader_epoch),
             None => (parsed.next_offset, parsed.last_epoch),
         };
-        let parse_error = parsed.parse_error.clone().filter(|_| !more && taken.is_empty());
+        let parse_error = parsed.parse_error.clone().filter(|_| !has_more && drained.is_empty());
         let position = self.subscription.partitions.get_mut(&fetched.partition).and_then(|s| s.position.as_mut());
         if let Some(position) = position {
             position.offset = next;
@@ -204,25 +204,25 @@ impl Consumer {
         fetched.offset = next;
         self.record_consumed(&fetched.partition, count, bytes);
         self.record_position(&fetched.partition, next, fetched.log_start_offset);
-        records.extend(taken);
+        records.extend(drained);
         if let Some(error) = parse_error {
             self.fail(error);
         }
-        more
+        has_more
     }
 
-    pub(super) fn fetch_error(&mut self, cx: &mut Context<'_>, fetched: &Fetched) {
+    pub(super) fn handle_fetch_error(&mut self, cx: &mut Context<'_>, fetched: &CompletedFetch) {
         let partition = &fetched.partition;
-        let at = cx.now().plus_millis(self.config.retry.initial_ms);
+        let backoff_until = cx.now().plus_millis(self.config.retry.initial_ms);
         let mut had_preferred = false;
         if let Some(state) = self.subscription.partitions.get_mut(partition) {
-            state.retry_at = at;
+            state.retry_at = backoff_until;
             had_preferred = state.preferred_replica.take().is_some();
         }
         self.network.log.warn_if_unknown_topic(LOGGER, partition, fetched.error);
         match fetched.error {
             ErrorCode::OffsetOutOfRange if had_preferred => {}
-            ErrorCode::OffsetOutOfRange => self.out_of_range(fetched),
+            ErrorCode::OffsetOutOfRange => self.handle_offset_out_of_range(fetched),
             ErrorCode::UnknownLeaderEpoch => {}
             ErrorCode::UnknownServerError => {
                 let text = format!(
@@ -248,11 +248,11 @@ impl Consumer {
         }
     }
 
-    fn out_of_range(&mut self, fetched: &Fetched) {
+    fn handle_offset_out_of_range(&mut self, fetched: &CompletedFetch) {
         if self.subscription.request_reset(&fetched.partition, None) {
             return self.events.push(ConsumerEvent::OutOfRange { partition: fetched.partition.clone() });
         }
-        let Fetched { partition, offset, .. } = fetched;
+        let CompletedFetch { partition, offset, .. } = fetched;
         let position = self.subscription.partitions.get(partition).and_then(|state| state.position);
         let optional =
             |value: Option<String>| value.map_or("Optional.empty".to_owned(), |value| format!("Optional[{value}]"));

@@ -19,7 +19,7 @@ use ottla_world::{Context, Time};
 use std::collections::BTreeMap;
 
 /// The logger for commits under the KIP-848 protocol.
-const MANAGER: &str = "org.apache.kafka.clients.consumer.internals.CommitRequestManager";
+const REQUEST_MANAGER_LOGGER: &str = "org.apache.kafka.clients.consumer.internals.CommitRequestManager";
 
 pub(crate) type Offsets = BTreeMap<TopicPartition, OffsetAndMetadata>;
 
@@ -42,11 +42,11 @@ pub(crate) struct Commit {
     pub(crate) offsets: Offsets,
     pub(crate) kind: CommitKind,
     /// The earliest time to send it.
-    pub(crate) at: Time,
+    pub(crate) not_before: Time,
 }
 
 /// Formats offsets as Java's `HashMap` does, in the same order.
-pub(crate) fn offsets_text(offsets: &Offsets) -> String {
+pub(crate) fn format_offsets(offsets: &Offsets) -> String {
     let mut buckets: u32 = 16;
     while offsets.len() as u64 * 4 > u64::from(buckets) * 3 {
         buckets *= 2;
@@ -56,13 +56,13 @@ pub(crate) fn offsets_text(offsets: &Offsets) -> String {
         let hash = hash.wrapping_add(string_hash(&partition.topic)).cast_unsigned();
         (hash ^ (hash >> 16)) & (buckets - 1)
     };
-    let one = |(partition, o): (&TopicPartition, &OffsetAndMetadata)| {
+    let format_entry = |(partition, o): (&TopicPartition, &OffsetAndMetadata)| {
         let epoch = o.leader_epoch.map_or("null".to_owned(), |epoch| epoch.to_string());
         format!("{partition}=OffsetAndMetadata{{offset={}, leaderEpoch={epoch}, metadata='{}'}}", o.offset, o.metadata)
     };
     let mut sorted: Vec<(&TopicPartition, &OffsetAndMetadata)> = offsets.iter().collect();
     sorted.sort_by_key(|(partition, _)| bucket(partition));
-    format!("{{{}}}", sorted.into_iter().map(one).collect::<Vec<_>>().join(", "))
+    format!("{{{}}}", sorted.into_iter().map(format_entry).collect::<Vec<_>>().join(", "))
 }
 
 fn commit_failed(text: &str) -> JavaError {
@@ -74,7 +74,7 @@ const NOT_A_MEMBER: &str = "Offset commit cannot be completed since the consumer
 const REBALANCING: &str = "Offset commit cannot be completed since the consumer is undergoing a rebalance for auto \
                            partition assignment. You can try completing the rebalance by calling poll() and then retry \
                            the operation.";
-const TOO_LATE: &str = "Commit cannot be completed since the group has already rebalanced and assigned the partitions to \
+const ALREADY_REBALANCED: &str = "Commit cannot be completed since the group has already rebalanced and assigned the partitions to \
                         another member. This means that the time between subsequent calls to poll() was longer than the \
                         configured max.poll.interval.ms, which typically implies that the poll loop is spending too much \
                         time message processing. You can address this either by increasing max.poll.interval.ms or by \
@@ -91,9 +91,9 @@ impl Consumer {
     /// Auto-commits if the interval has elapsed and no rebalance is in progress. As in Java, this runs before records are
     /// returned.
     pub(super) fn maybe_auto_commit(&mut self, cx: &mut Context<'_>) {
-        let rejoins = self.subscription.is_group_managed()
+        let is_rejoining = self.subscription.is_group_managed()
             && (self.coordinator.state != MemberState::Stable || self.coordinator.rejoin_needed);
-        if !rejoins && self.coordinator.next_auto_commit <= cx.now() {
+        if !is_rejoining && self.coordinator.next_auto_commit <= cx.now() {
             self.schedule_auto_commit(cx.now());
             self.auto_commit(cx, false);
         }
@@ -102,7 +102,7 @@ impl Consumer {
     /// Auto-commits the positions of all assigned partitions.
     pub(super) fn auto_commit(&mut self, cx: &mut Context<'_>, prepare: bool) {
         let kind = if prepare { CommitKind::Prepare } else { CommitKind::Auto };
-        let commit = Commit { offsets: self.subscription.all_consumed(), kind, at: cx.now() };
+        let commit = Commit { offsets: self.subscription.all_consumed(), kind, not_before: cx.now() };
         self.send_commit(cx, commit);
     }
 
@@ -129,8 +129,8 @@ impl Consumer {
         let member =
             if managed { (self.coordinator.generation, self.coordinator.member_id.as_str()) } else { (-1, "") };
         let body = self.commit_request(&commit.offsets, member);
-        let oldest = if self.config.is_consumer_protocol { 9 } else { 2 };
-        self.send_request(cx, &node, RequestKind::OffsetCommit(body), (oldest, 9), PendingRequest::Commit(commit));
+        let min_version = if self.config.is_consumer_protocol { 9 } else { 2 };
+        self.send_request(cx, &node, RequestKind::OffsetCommit(body), (min_version, 9), PendingRequest::Commit(commit));
     }
 
     /// The request that commits these offsets under this generation and member ID.
@@ -171,8 +171,8 @@ impl Consumer {
         let failed = failed.map(|(p, code)| (p, ErrorCode::from_code(code))).find(|(_, error)| !error.is_none());
         let Some((partition, error)) = failed else { return self.complete_commit(cx, commit, None) };
         if self.config.is_consumer_protocol {
-            let ended = self.member_commit_error(cx, error, commit.kind);
-            return self.complete_commit(cx, commit, Some(ended));
+            let failure = self.member_commit_error(cx, error, commit.kind);
+            return self.complete_commit(cx, commit, Some(failure));
         }
         let offset = commit.offsets.get(&partition).map_or(-1, |o| o.offset);
         let text = format!("Offset commit failed on partition {partition} at offset {offset}: {}", error.message());
@@ -181,8 +181,8 @@ impl Consumer {
         } else {
             self.network.log.error(LOGGER, text);
         }
-        let ended = self.commit_error(cx, error);
-        self.complete_commit(cx, commit, Some(ended));
+        let failure = self.commit_error(cx, error);
+        self.complete_commit(cx, commit, Some(failure));
     }
 
     /// Handles a commit error. Returns the exception and whether it is retriable.
@@ -201,7 +201,7 @@ impl Consumer {
             ErrorCode::UnknownMemberId | ErrorCode::IllegalGeneration => {
                 let reason = format!("encountered {error} from OFFSET_COMMIT response");
                 self.coordinator.reset(&reason, error == ErrorCode::UnknownMemberId);
-                (commit_failed(TOO_LATE), false)
+                (commit_failed(ALREADY_REBALANCED), false)
             }
             ErrorCode::FencedInstanceId
             | ErrorCode::OffsetMetadataTooLarge
@@ -219,7 +219,7 @@ impl Consumer {
     fn member_commit_error(&mut self, cx: &mut Context<'_>, error: ErrorCode, kind: CommitKind) -> (JavaError, bool) {
         match error {
             ErrorCode::UnknownMemberId => {
-                self.network.log.error(MANAGER, format!("OffsetCommit failed with {error}"));
+                self.network.log.error(REQUEST_MANAGER_LOGGER, format!("OffsetCommit failed with {error}"));
                 let text = format!("OffsetCommit failed with unknown member ID. {}", error.message());
                 (commit_failed(&text), false)
             }
@@ -229,11 +229,11 @@ impl Consumer {
                 let text = format!(
                     "OffsetCommit failed for member {id} with stale member epoch error. Last epoch sent: {epoch}"
                 );
-                self.network.log.error(MANAGER, text);
+                self.network.log.error(REQUEST_MANAGER_LOGGER, text);
                 // A commit before a rebalance is retried with the current member epoch.
-                let retries = kind == CommitKind::Prepare && self.coordinator.generation > 0;
+                let should_retry = kind == CommitKind::Prepare && self.coordinator.generation > 0;
                 let text = format!("OffsetCommit failed with stale member epoch. {}", error.message());
-                (commit_failed(&text), retries)
+                (commit_failed(&text), should_retry)
             }
             error => self.commit_error(cx, error),
         }
@@ -246,21 +246,23 @@ impl Consumer {
         let is_retriable = error.as_ref().is_some_and(|(_, retriable)| *retriable);
         let error = error.map(|(error, _)| error);
         match (commit.kind, error) {
-            (CommitKind::Explicit(until) | CommitKind::Close(until), Some(_)) if is_retriable && until > retry_at => {
-                self.waiting_commits.push(Commit { at: retry_at, ..commit });
+            (CommitKind::Explicit(deadline) | CommitKind::Close(deadline), Some(_))
+                if is_retriable && deadline > retry_at =>
+            {
+                self.waiting_commits.push(Commit { not_before: retry_at, ..commit });
             }
             (CommitKind::Prepare, Some(_)) if is_retriable => {
                 let offsets = commit.offsets;
-                self.waiting_commits.push(Commit { at: retry_at, kind: CommitKind::Prepare, offsets });
+                self.waiting_commits.push(Commit { not_before: retry_at, kind: CommitKind::Prepare, offsets });
             }
             (CommitKind::Auto, Some(_)) if is_retriable => self.coordinator.next_auto_commit = retry_at,
             (CommitKind::Auto | CommitKind::Prepare, Some(_)) if self.config.is_consumer_protocol => {
-                let text = format!("Auto-commit of offsets {} failed", offsets_text(&commit.offsets));
-                self.network.log.warn(MANAGER, text);
+                let text = format!("Auto-commit of offsets {} failed", format_offsets(&commit.offsets));
+                self.network.log.warn(REQUEST_MANAGER_LOGGER, text);
                 self.coordinator.prepare_commit = self.coordinator.prepare_commit.map(|_| true);
             }
             (CommitKind::Auto, Some(error)) => {
-                let offsets = offsets_text(&commit.offsets);
+                let offsets = format_offsets(&commit.offsets);
                 let text = format!("Asynchronous auto-commit of offsets {offsets} failed: {}", error.text());
                 self.network.log.warn(LOGGER, text);
             }
@@ -281,7 +283,7 @@ impl Consumer {
             }
             (CommitKind::Close(_), error) => {
                 if let Some(error) = error.filter(|_| !is_retriable) {
-                    let offsets = offsets_text(&commit.offsets);
+                    let offsets = format_offsets(&commit.offsets);
                     let text = format!("Synchronous auto-commit of offsets {offsets} failed: {}", error.text());
                     self.network.log.warn(LOGGER, text);
                 }
@@ -295,7 +297,7 @@ impl Consumer {
     pub(super) fn retry_commits(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
         for commit in std::mem::take(&mut self.waiting_commits) {
-            if commit.at <= now {
+            if commit.not_before <= now {
                 self.send_commit(cx, commit);
             } else {
                 self.waiting_commits.push(commit);
@@ -368,7 +370,7 @@ impl Consumer {
         let error = response.groups.first().map_or(ErrorCode::None, |g| ErrorCode::from_code(g.error_code));
         if !error.is_none() {
             self.coordinator.committed_retry_at = cx.now().plus_millis(self.config.retry.initial_ms);
-            if Consumer::is_lost_coordinator(error) {
+            if Consumer::is_coordinator_error(error) {
                 self.mark_coordinator_unknown(cx, false);
             } else if !error.is_retriable() && !self.config.is_consumer_protocol {
                 let text = format!("Unexpected error in fetch offset response: {}", error.message());
@@ -389,7 +391,7 @@ impl Consumer {
         response: &OffsetFetchResponse,
     ) -> bool {
         let topics = response.groups.iter().flat_map(|group| &group.topics);
-        let answers: BTreeMap<TopicPartition, (ErrorCode, i64, i32)> = topics
+        let results: BTreeMap<TopicPartition, (ErrorCode, i64, i32)> = topics
             .flat_map(|topic| {
                 topic.partitions.iter().map(move |p| {
                     let key = TopicPartition::new(topic.name.to_string(), p.partition_index);
@@ -399,9 +401,9 @@ impl Consumer {
             .collect();
         let mut complete = true;
         for partition in requested {
-            let waits =
+            let is_initializing =
                 self.subscription.partitions.get(partition).is_some_and(|s| s.state == FetchState::Initializing);
-            match answers.get(partition).filter(|_| waits) {
+            match results.get(partition).filter(|_| is_initializing) {
                 Some((ErrorCode::None, offset, epoch)) if *offset >= 0 => {
                     let epoch = Some(*epoch).filter(|epoch| *epoch >= 0);
                     if let Some(epoch) = epoch {

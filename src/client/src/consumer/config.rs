@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 
 /// The `auto.offset.reset` strategy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Reset {
+pub(crate) enum ResetStrategy {
     Earliest,
     Latest,
     /// This many milliseconds before the current time (KIP-1106).
@@ -40,7 +40,7 @@ pub(crate) struct ConsumerConfig {
     pub(crate) fetch_max_wait_ms: i32,
     pub(crate) retry: Backoff,
     /// `auto.offset.reset`. With `None`, a missing offset is an error.
-    pub(crate) reset: Option<Reset>,
+    pub(crate) reset: Option<ResetStrategy>,
     pub(crate) check_crcs: bool,
     pub(crate) request_timeout_ms: u64,
     pub(crate) max_poll_records: u64,
@@ -54,9 +54,9 @@ impl super::Consumer {
     pub fn settings(&self) -> Vec<(&'static str, String)> {
         let config = &self.config;
         let reset = match config.reset {
-            Some(Reset::Earliest) => "earliest".to_owned(),
-            Some(Reset::Latest) => "latest".to_owned(),
-            Some(Reset::ByDuration(ms)) => format!("by_duration:PT{}S", ms / 1000),
+            Some(ResetStrategy::Earliest) => "earliest".to_owned(),
+            Some(ResetStrategy::Latest) => "latest".to_owned(),
+            Some(ResetStrategy::ByDuration(ms)) => format!("by_duration:PT{}S", ms / 1000),
             None => "none".to_owned(),
         };
         vec![
@@ -110,7 +110,7 @@ impl ConsumerConfig {
             max_poll_records: s.unsigned("max.poll.records")?,
             max_poll_interval_ms: s.unsigned("max.poll.interval.ms")?,
             exclude_internal_topics: s.boolean("exclude.internal.topics")?,
-            read_committed: s.word("isolation.level")? == "read_committed",
+            read_committed: s.string("isolation.level")? == "read_committed",
             allow_auto_create_topics: s.boolean("allow.auto.create.topics")?,
             is_consumer_protocol: false,
             remote_assignor: s.text("group.remote.assignor").filter(|name| !name.is_empty()).map(str::to_owned),
@@ -125,19 +125,19 @@ impl ConsumerConfig {
                 "enable.auto.commit cannot be set to true when default group id (null) is used.",
             ));
         }
-        let failed = |cause| {
+        let construction_error = |cause| {
             JavaError::new("org.apache.kafka.common.KafkaException", "Failed to construct kafka consumer")
                 .caused_by(cause)
         };
         if config.group_id.as_deref().is_some_and(|id| id.trim().is_empty()) {
             let text = "The configured group.id should not be an empty string or whitespace.";
-            return Err(failed(JavaError::kafka("InvalidGroupIdException", text)));
+            return Err(construction_error(JavaError::kafka("InvalidGroupIdException", text)));
         }
         if config.heartbeat_interval_ms >= config.session_timeout_ms {
             let text = "Heartbeat must be set lower than the session timeout";
-            return Err(failed(JavaError::new("java.lang.IllegalArgumentException", text)));
+            return Err(construction_error(JavaError::new("java.lang.IllegalArgumentException", text)));
         }
-        config.assignors = assignors(&s).map_err(failed)?;
+        config.assignors = assignors(&s).map_err(construction_error)?;
         let nodes = common.bootstrap(&s, resolver, "Failed to construct kafka consumer")?;
         Ok((config, common, nodes))
     }
@@ -175,9 +175,9 @@ fn assignors(s: &Settings<'_>) -> Result<Vec<Assignor>, JavaError> {
     classes.iter().map(find).collect()
 }
 
-fn reset(s: &Settings<'_>) -> Result<Option<Reset>, JavaError> {
-    let text = s.word("auto.offset.reset")?;
-    let bad = || {
+fn reset(s: &Settings<'_>) -> Result<Option<ResetStrategy>, JavaError> {
+    let text = s.string("auto.offset.reset")?;
+    let invalid_value = || {
         JavaError::config(format!(
             "Invalid value {text} for configuration auto.offset.reset: Invalid value `{text}` for configuration \
              auto.offset.reset. The value must be either 'earliest', 'latest', 'none' or of the format \
@@ -185,31 +185,31 @@ fn reset(s: &Settings<'_>) -> Result<Option<Reset>, JavaError> {
         ))
     };
     match text {
-        "earliest" => Ok(Some(Reset::Earliest)),
-        "latest" => Ok(Some(Reset::Latest)),
+        "earliest" => Ok(Some(ResetStrategy::Earliest)),
+        "latest" => Ok(Some(ResetStrategy::Latest)),
         "none" => Ok(None),
         _ => {
             let duration = text.strip_prefix("by_duration:").and_then(parse_duration_ms).filter(|ms| *ms >= 0);
-            duration.map(|ms| Some(Reset::ByDuration(ms))).ok_or_else(bad)
+            duration.map(|ms| Some(ResetStrategy::ByDuration(ms))).ok_or_else(invalid_value)
         }
     }
 }
 
 /// Returns whether `group.protocol` is `consumer` (KIP-848), and rejects settings that belong to the other protocol.
 fn check_protocol(s: &Settings<'_>) -> Result<bool, JavaError> {
-    let protocol = s.word("group.protocol")?;
-    let refuse = |name: &str, protocol: &str| {
+    let protocol = s.string("group.protocol")?;
+    let unsupported_setting = |name: &str, protocol: &str| {
         Err(JavaError::config(format!("{name} cannot be set when group.protocol={protocol}")))
     };
     if protocol.eq_ignore_ascii_case("consumer") {
         let classic = ["partition.assignment.strategy", "heartbeat.interval.ms", "session.timeout.ms"];
         return match classic.iter().find(|name| s.has(name)) {
-            Some(name) => refuse(name, "CONSUMER"),
+            Some(name) => unsupported_setting(name, "CONSUMER"),
             None => Ok(true),
         };
     }
     if s.text("group.remote.assignor").is_some_and(|text| !text.is_empty()) {
-        return refuse("group.remote.assignor", "CLASSIC");
+        return unsupported_setting("group.remote.assignor", "CLASSIC");
     }
     Ok(false)
 }
@@ -257,10 +257,10 @@ mod tests {
 
     #[test]
     fn parses_offset_reset_and_client_id() {
-        assert_eq!(read(&[]).unwrap().reset, Some(Reset::Latest));
+        assert_eq!(read(&[]).unwrap().reset, Some(ResetStrategy::Latest));
         assert_eq!(read(&[("auto.offset.reset", "none")]).unwrap().reset, None);
         let by_duration = read(&[("auto.offset.reset", "by_duration:PT1H")]).unwrap().reset;
-        assert_eq!(by_duration, Some(Reset::ByDuration(3_600_000)));
+        assert_eq!(by_duration, Some(ResetStrategy::ByDuration(3_600_000)));
         assert!(read(&[("auto.offset.reset", "by_duration:soon")]).is_err());
         let config = read(&[("group.id", "g"), ("client.id", "console-consumer")]).unwrap();
         assert_eq!(config.log_prefix(), "[Consumer clientId=console-consumer, groupId=g] ");

@@ -18,7 +18,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) const LOGGER: &str = "org.apache.kafka.clients.consumer.internals.ConsumerCoordinator";
 /// The logger for coordinator discovery under the KIP-848 protocol.
-const MANAGER: &str = "org.apache.kafka.clients.consumer.internals.CoordinatorRequestManager";
+const REQUEST_MANAGER_LOGGER: &str = "org.apache.kafka.clients.consumer.internals.CoordinatorRequestManager";
 /// The interval between warnings about a missing coordinator.
 const LOG_INTERVAL_MS: u64 = 60_000;
 
@@ -38,7 +38,7 @@ pub(crate) enum MemberState {
 pub(crate) struct Coordinator {
     /// The coordinator, with a separate node ID so that it gets its own connection.
     pub(crate) node: Option<Node>,
-    finding: bool,
+    lookup_in_flight: bool,
     pub(super) find_retry_at: Time,
     find_attempts: u32,
     /// When the coordinator became unknown. `logged_ms` is the duration reported in the last warning.
@@ -69,14 +69,14 @@ pub(crate) struct Coordinator {
     pub(super) fetching_committed: bool,
     pub(super) committed_retry_at: Time,
     /// The fatal error that stopped the heartbeats.
-    failed: Option<JavaError>,
+    fatal_error: Option<JavaError>,
 }
 
 impl Coordinator {
     pub(crate) fn new() -> Coordinator {
         Coordinator {
             node: None,
-            finding: false,
+            lookup_in_flight: false,
             find_retry_at: Time::ZERO,
             find_attempts: 0,
             missing_since: None,
@@ -103,7 +103,7 @@ impl Coordinator {
             next_auto_commit: Time::MAX,
             fetching_committed: false,
             committed_retry_at: Time::ZERO,
-            failed: None,
+            fatal_error: None,
         }
     }
 
@@ -133,7 +133,7 @@ impl Coordinator {
 
     /// Whether heartbeats are enabled. They start with the JoinGroup response.
     fn heartbeats_enabled(&self) -> bool {
-        matches!(self.state, MemberState::Completing | MemberState::Stable) && self.failed.is_none()
+        matches!(self.state, MemberState::Completing | MemberState::Stable) && self.fatal_error.is_none()
     }
 
     /// The timers that expire after `now`.
@@ -145,8 +145,8 @@ impl Coordinator {
         let prepare = Some(self.prepare_deadline).filter(|_| self.prepare_commit.is_some());
         let auto_commit = Some(self.next_auto_commit);
         let retries = [self.find_retry_at, self.join_retry_at, self.committed_retry_at].map(Some);
-        let all = [heartbeat, session, poll, prepare, auto_commit].into_iter().chain(retries);
-        all.flatten().filter(move |at| *at > now && *at < Time::MAX)
+        let timers = [heartbeat, session, poll, prepare, auto_commit].into_iter().chain(retries);
+        timers.flatten().filter(move |at| *at > now && *at < Time::MAX)
     }
 }
 
@@ -156,13 +156,13 @@ impl Consumer {
         let now = cx.now();
         if let Some(node) = &self.coordinator.node {
             let id = node.id;
-            let backs_off = self.network.has_failed(id) && self.network.can_connect_at(id) > Some(now);
-            if !backs_off {
+            let is_backing_off = self.network.has_failed(id) && self.network.can_connect_at(id) > Some(now);
+            if !is_backing_off {
                 return true;
             }
             self.mark_coordinator_unknown(cx, true);
         }
-        if self.coordinator.finding || self.coordinator.find_retry_at > now {
+        if self.coordinator.lookup_in_flight || self.coordinator.find_retry_at > now {
             return false;
         }
         let Some(node) = self.network.least_loaded(cx) else {
@@ -171,7 +171,7 @@ impl Consumer {
         };
         let group = self.config.group_id.clone().unwrap_or_default();
         let body = FindCoordinatorRequest::default().with_key_type(0).with_coordinator_keys(vec![str_bytes(&group)]);
-        self.coordinator.finding = true;
+        self.coordinator.lookup_in_flight = true;
         self.send_request(cx, &node, RequestKind::FindCoordinator(body), (1, 6), PendingRequest::FindCoordinator);
         false
     }
@@ -191,27 +191,27 @@ impl Consumer {
         if self.config.is_consumer_protocol && ms / LOG_INTERVAL_MS > self.coordinator.logged_ms / LOG_INTERVAL_MS {
             self.coordinator.logged_ms = ms;
             let text = format!("Consumer has been disconnected from the group coordinator for {ms}ms");
-            self.network.log.warn(MANAGER, text);
+            self.network.log.warn(REQUEST_MANAGER_LOGGER, text);
         }
     }
 
     /// Handles a FindCoordinator response.
     pub(super) fn handle_find_coordinator_response(&mut self, cx: &mut Context<'_>, outcome: &Outcome) {
-        self.coordinator.finding = false;
-        let found: Option<&FindCoordinatorResponse> = match outcome {
+        self.coordinator.lookup_in_flight = false;
+        let lookup: Option<&FindCoordinatorResponse> = match outcome {
             Outcome::Response(response) => match response.as_ref() {
                 ResponseKind::FindCoordinator(response) => Some(response),
                 _ => None,
             },
             _ => None,
         };
-        let Some(answer) = found.and_then(|r| r.coordinators.first()) else {
+        let Some(coordinator) = lookup.and_then(|r| r.coordinators.first()) else {
             return self.schedule_coordinator_lookup(cx);
         };
-        match ErrorCode::from_code(answer.error_code) {
+        match ErrorCode::from_code(coordinator.error_code) {
             ErrorCode::None => {
-                let port = u16::try_from(answer.port).unwrap_or(0);
-                let node = Node::new(coordinator_node_id(answer.node_id.0), answer.host.to_string(), port);
+                let port = u16::try_from(coordinator.port).unwrap_or(0);
+                let node = Node::new(coordinator_node_id(coordinator.node_id.0), coordinator.host.to_string(), port);
                 self.coordinator.session_deadline = cx.now().plus_millis(self.config.session_timeout_ms);
                 self.network.ready(cx, &node);
                 self.coordinator.node = Some(node);
@@ -224,7 +224,7 @@ impl Consumer {
                 self.schedule_coordinator_lookup(cx);
             }
             error => {
-                self.fail(JavaError::from_error_code(error, answer.error_message.as_deref()));
+                self.fail(JavaError::from_error_code(error, coordinator.error_message.as_deref()));
                 self.schedule_coordinator_lookup(cx);
             }
         }
@@ -250,7 +250,7 @@ impl Consumer {
     }
 
     /// Whether the error requires a new coordinator lookup.
-    pub(super) fn is_lost_coordinator(error: ErrorCode) -> bool {
+    pub(super) fn is_coordinator_error(error: ErrorCode) -> bool {
         matches!(error, ErrorCode::CoordinatorNotAvailable | ErrorCode::NotCoordinator)
     }
 
@@ -269,7 +269,7 @@ impl Consumer {
 
     /// Records that `max.poll.interval.ms` was exceeded. The client must report this, because the coordinator only sees the
     /// member leave.
-    pub(super) fn note_late_poll(&self, cx: &mut Context<'_>) {
+    pub(super) fn record_poll_timeout(&self, cx: &mut Context<'_>) {
         cx.note(Fact::Member(MemberFact {
             group: self.config.group_id.clone().unwrap_or_default(),
             member: self.coordinator.member_id.clone(),
@@ -281,7 +281,7 @@ impl Consumer {
     /// Checks the session and poll timeouts and sends a heartbeat if one is due, like Java's heartbeat thread.
     pub(super) fn poll_heartbeat(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
-        if let Some(error) = self.coordinator.failed.clone() {
+        if let Some(error) = self.coordinator.fatal_error.clone() {
             if self.reported_failure.as_ref() != Some(&error) {
                 self.reported_failure = Some(error.clone());
                 self.fail(error);
@@ -303,7 +303,7 @@ impl Consumer {
                  much time processing messages. You can address this either by increasing max.poll.interval.ms or by \
                  reducing the maximum size of batches returned in poll() with max.poll.records.",
             );
-            self.note_late_poll(cx);
+            self.record_poll_timeout(cx);
             self.leave(cx, "consumer poll timeout has expired.");
         } else if self.coordinator.heartbeat_at <= now && !self.coordinator.heartbeat_in_flight {
             self.send_heartbeat(cx);
@@ -327,19 +327,19 @@ impl Consumer {
     pub(super) fn handle_heartbeat_response(&mut self, cx: &mut Context<'_>, generation: i32, outcome: &Outcome) {
         let now = cx.now();
         self.coordinator.heartbeat_in_flight = false;
-        let answer = match outcome {
+        let response_error = match outcome {
             Outcome::Response(response) => match response.as_ref() {
                 ResponseKind::Heartbeat(response) => Some(ErrorCode::from_code(response.error_code)),
                 _ => None,
             },
             _ => None,
         };
-        let Some(error) = answer else {
+        let Some(error) = response_error else {
             self.coordinator.heartbeat_at = now.plus_millis(self.config.retry.initial_ms);
             return self.mark_coordinator_unknown(cx, true);
         };
         self.reset_coordinator_backoff();
-        let unchanged = generation == self.coordinator.generation;
+        let is_same_generation = generation == self.coordinator.generation;
         match error {
             ErrorCode::None => self.coordinator.session_deadline = now.plus_millis(self.config.session_timeout_ms),
             ErrorCode::RebalanceInProgress => {
@@ -348,22 +348,22 @@ impl Consumer {
                     self.coordinator.request_rejoin("group is already rebalancing");
                 }
             }
-            error if Consumer::is_lost_coordinator(error) => {
+            error if Consumer::is_coordinator_error(error) => {
                 self.coordinator.heartbeat_at = now.plus_millis(self.config.retry.initial_ms);
                 self.mark_coordinator_unknown(cx, false);
             }
-            ErrorCode::IllegalGeneration | ErrorCode::UnknownMemberId if unchanged => {
+            ErrorCode::IllegalGeneration | ErrorCode::UnknownMemberId if is_same_generation => {
                 let reason = format!("encountered {error} from HEARTBEAT response");
                 self.coordinator.reset(&reason, error == ErrorCode::UnknownMemberId);
             }
-            ErrorCode::FencedInstanceId if unchanged => {
+            ErrorCode::FencedInstanceId if is_same_generation => {
                 let instance = self.config.group_instance_id.clone().unwrap_or_default();
                 self.coordinator.reset("encountered FENCED_INSTANCE_ID from HEARTBEAT response", true);
                 self.network.log.error(
                     LOGGER,
                     format!("Caught fenced group.instance.id Optional[{instance}] error in heartbeat thread"),
                 );
-                self.coordinator.failed = Some(JavaError::from_error_code(error, None));
+                self.coordinator.fatal_error = Some(JavaError::from_error_code(error, None));
             }
             _ => {}
         }
@@ -371,6 +371,6 @@ impl Consumer {
 
     /// Whether a fatal heartbeat error prevents the member from rejoining.
     pub(super) fn has_failed_heartbeat(&self) -> bool {
-        self.coordinator.failed.is_some()
+        self.coordinator.fatal_error.is_some()
     }
 }

@@ -1,8 +1,8 @@
 //! Sends fetch requests and buffers the responses (Kafka's `Fetcher`, `AbstractFetch`). Each node has at most one fetch in
 //! flight, and gets none while its records are still buffered.
 
-use super::collect::Fetched;
-use super::session::topics_of;
+use super::collect::CompletedFetch;
+use super::session::to_fetch_topics;
 use super::subscription::{FetchState, PartitionState};
 use super::{Consumer, PendingRequest};
 use crate::network::Outcome;
@@ -21,7 +21,7 @@ const FETCH_BY_NAME_VERSION: i16 = 12;
 
 /// A partition and the offset to fetch from.
 #[derive(Clone, Debug)]
-pub(crate) struct FetchFrom {
+pub(crate) struct FetchTarget {
     pub(crate) partition: TopicPartition,
     pub(crate) offset: i64,
     leader_epoch: Option<i32>,
@@ -30,7 +30,7 @@ pub(crate) struct FetchFrom {
 impl Consumer {
     /// The broker that a partition is fetched from, if it is known yet.
     pub fn fetches_from(&self, partition: &TopicPartition, now: Time) -> Option<i32> {
-        read_from(self.subscription.partitions.get(partition)?, now)
+        select_read_replica(self.subscription.partitions.get(partition)?, now)
     }
 
     /// Sends a fetch to each node that has fetchable partitions and no fetch in flight. Skips paused partitions.
@@ -40,7 +40,7 @@ impl Consumer {
         }
         let now = cx.now();
         let buffered = self.buffered_nodes(now);
-        let mut by_node: BTreeMap<i32, (Node, Vec<FetchFrom>)> = BTreeMap::new();
+        let mut by_node: BTreeMap<i32, (Node, Vec<FetchTarget>)> = BTreeMap::new();
         let mut leaderless = false;
         for (partition, state) in &self.subscription.partitions {
             let Some(position) = state.position.filter(|_| state.state == FetchState::Fetching) else { continue };
@@ -50,7 +50,7 @@ impl Consumer {
             {
                 continue;
             }
-            let node = read_from(state, now).and_then(|id| self.network.metadata.nodes.get(&id));
+            let node = select_read_replica(state, now).and_then(|id| self.network.metadata.nodes.get(&id));
             let Some(node) = node else {
                 leaderless = true;
                 continue;
@@ -58,23 +58,23 @@ impl Consumer {
             if self.fetching.contains_key(&node.id) || buffered.contains(&node.id) {
                 continue;
             }
-            let backs_off = self.network.has_failed(node.id) && self.network.can_connect_at(node.id) > Some(now);
-            if backs_off {
+            let is_backing_off = self.network.has_failed(node.id) && self.network.can_connect_at(node.id) > Some(now);
+            if is_backing_off {
                 self.reconnects.insert(node.id);
                 continue;
             }
-            let from = FetchFrom {
+            let target = FetchTarget {
                 partition: partition.clone(),
                 offset: position.offset,
                 leader_epoch: position.leader_epoch,
             };
-            by_node.entry(node.id).or_insert_with(|| (node.clone(), Vec::new())).1.push(from);
+            by_node.entry(node.id).or_insert_with(|| (node.clone(), Vec::new())).1.push(target);
         }
         if leaderless {
             self.network.metadata.request_update();
         }
-        for (node, from) in by_node.into_values() {
-            self.send_fetch(cx, &node, from);
+        for (node, targets) in by_node.into_values() {
+            self.send_fetch(cx, &node, targets);
         }
     }
 
@@ -84,30 +84,30 @@ impl Consumer {
     /// other partitions have no new records, delay them by `fetch.max.wait.ms`.
     fn buffered_nodes(&self, now: Time) -> BTreeSet<i32> {
         let states = self.buffered.iter().filter_map(|f| self.subscription.partitions.get(&f.partition));
-        states.filter(|s| s.state == FetchState::Fetching).filter_map(|s| read_from(s, now)).collect()
+        states.filter(|s| s.state == FetchState::Fetching).filter_map(|s| select_read_replica(s, now)).collect()
     }
 
-    fn send_fetch(&mut self, cx: &mut Context<'_>, node: &Node, from: Vec<FetchFrom>) {
+    fn send_fetch(&mut self, cx: &mut Context<'_>, node: &Node, targets: Vec<FetchTarget>) {
         // Connect first: the negotiated version determines whether the request uses topic names or IDs.
         if !self.network.ready(cx, node) {
             return;
         }
-        let id_of = |topic: &str| self.network.metadata.topics.get(topic).map_or(Uuid::nil(), |t| t.id);
-        let by_id = from.iter().all(|f| !id_of(&f.partition.topic).is_nil());
-        let newest = if by_id { FETCH_VERSION } else { FETCH_BY_NAME_VERSION };
-        let Some(version) = self.network.version(node.id, ApiKey::Fetch, 4, newest) else { return };
-        let mut wanted = BTreeMap::new();
-        for f in &from {
-            let mut row = FetchPartition::default()
+        let topic_id_for = |topic: &str| self.network.metadata.topics.get(topic).map_or(Uuid::nil(), |t| t.id);
+        let by_id = targets.iter().all(|f| !topic_id_for(&f.partition.topic).is_nil());
+        let max_version = if by_id { FETCH_VERSION } else { FETCH_BY_NAME_VERSION };
+        let Some(version) = self.network.version(node.id, ApiKey::Fetch, 4, max_version) else { return };
+        let mut partitions = BTreeMap::new();
+        for f in &targets {
+            let mut fetch_partition = FetchPartition::default()
                 .with_partition(f.partition.partition)
                 .with_fetch_offset(f.offset)
                 .with_log_start_offset(-1)
                 .with_partition_max_bytes(self.config.max_partition_fetch_bytes);
             if version >= 9 {
-                row = row.with_current_leader_epoch(f.leader_epoch.unwrap_or(-1));
+                fetch_partition = fetch_partition.with_current_leader_epoch(f.leader_epoch.unwrap_or(-1));
             }
-            let id = if version > FETCH_BY_NAME_VERSION { id_of(&f.partition.topic) } else { Uuid::nil() };
-            wanted.insert(f.partition.clone(), (id, row));
+            let id = if version > FETCH_BY_NAME_VERSION { topic_id_for(&f.partition.topic) } else { Uuid::nil() };
+            partitions.insert(f.partition.clone(), (id, fetch_partition));
         }
         let mut request = FetchRequest::default()
             .with_max_wait_ms(self.config.fetch_max_wait_ms)
@@ -115,9 +115,9 @@ impl Consumer {
             .with_max_bytes(self.config.fetch_max_bytes)
             .with_isolation_level(i8::from(self.config.read_committed));
         if version >= 7 && self.uses_fetch_sessions {
-            request = self.sessions.entry(node.id).or_default().build_request(request, wanted);
+            request = self.sessions.entry(node.id).or_default().build_request(request, partitions);
         } else {
-            request.topics = topics_of(wanted);
+            request.topics = to_fetch_topics(partitions);
         }
         if version >= 11 {
             request = request.with_rack_id(str_bytes(&self.config.client_rack));
@@ -126,7 +126,7 @@ impl Consumer {
         let timeout_ms = self.config.request_timeout_ms;
         let tag = self.request_queue.send(cx, &mut self.network, node, body, (version, version), timeout_ms);
         self.fetching.insert(node.id, tag);
-        self.requested.insert(tag, PendingRequest::Fetch(node.id, from));
+        self.pending_requests.insert(tag, PendingRequest::Fetch(node.id, targets));
     }
 
     /// Handles the outcome of a fetch and buffers its data for the next poll.
@@ -134,7 +134,7 @@ impl Consumer {
         &mut self,
         cx: &mut Context<'_>,
         node: i32,
-        from: &[FetchFrom],
+        targets: &[FetchTarget],
         outcome: &Outcome,
     ) {
         self.fetching.remove(&node);
@@ -142,7 +142,7 @@ impl Consumer {
             if let Some(session) = self.sessions.get_mut(&node) {
                 session.force_full_fetch();
             }
-            for f in from {
+            for f in targets {
                 if let Some(state) = self.subscription.partitions.get_mut(&f.partition) {
                     state.preferred_replica = None;
                 }
@@ -154,37 +154,37 @@ impl Consumer {
         if let Some(Err(error)) = self.sessions.get_mut(&node).map(|session| session.on_response(response)) {
             // After a session error, start a new session without backoff.
             if !matches!(error, ErrorCode::FetchSessionIdNotFound | ErrorCode::InvalidFetchSessionEpoch) {
-                self.pause_all(cx, from);
+                self.back_off_partitions(cx, targets);
             }
             return;
         }
         let first_new = self.buffered.len();
         for topic in &response.responses {
             let name = if topic.topic.is_empty() {
-                let known = self.network.metadata.topic_of(topic.topic_id).map(str::to_owned);
-                known.or_else(|| from.first().map(|f| f.partition.topic.clone()))
+                let cached_name = self.network.metadata.topic_name_by_id(topic.topic_id).map(str::to_owned);
+                cached_name.or_else(|| targets.first().map(|f| f.partition.topic.clone()))
             } else {
                 Some(topic.topic.to_string())
             };
             let Some(name) = name else { continue };
             for data in &topic.partitions {
                 let key = TopicPartition::new(name.as_str(), data.partition_index);
-                let Some(from) = from.iter().find(|f| f.partition == key) else { continue };
+                let Some(target) = targets.iter().find(|f| f.partition == key) else { continue };
                 if let Some(state) = self.subscription.partitions.get_mut(&key).filter(|_| data.error_code == 0) {
                     state.high_watermark = Some(data.high_watermark);
                 }
-                self.buffered.push_back(Fetched::new(from, data));
+                self.buffered.push_back(CompletedFetch::new(target, data));
             }
         }
         self.record_fetch(first_new);
         self.drop_empty(cx);
     }
 
-    fn pause_all(&mut self, cx: &Context<'_>, from: &[FetchFrom]) {
-        let at = cx.now().plus_millis(self.config.retry.initial_ms);
-        for f in from {
+    fn back_off_partitions(&mut self, cx: &Context<'_>, targets: &[FetchTarget]) {
+        let retry_at = cx.now().plus_millis(self.config.retry.initial_ms);
+        for f in targets {
             if let Some(state) = self.subscription.partitions.get_mut(&f.partition) {
-                state.retry_at = at;
+                state.retry_at = retry_at;
             }
         }
         self.network.metadata.request_update();
@@ -192,7 +192,7 @@ impl Consumer {
 }
 
 /// The node to fetch from: the preferred read replica until it expires, otherwise the leader.
-fn read_from(state: &PartitionState, now: Time) -> Option<i32> {
+fn select_read_replica(state: &PartitionState, now: Time) -> Option<i32> {
     let preferred = state.preferred_replica.filter(|(_, until)| *until > now).map(|(id, _)| id);
     preferred.or_else(|| state.position.and_then(|position| position.leader))
 }

@@ -27,14 +27,14 @@ const NOT_SUPPORTED: &str = "The cluster does not support the new CONSUMER group
 
 /// The fields last sent to the coordinator.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Sent {
+pub(crate) struct SentFields {
     has_settings: bool,
     topics: Option<BTreeSet<String>>,
-    local: Option<LocalAssignment>,
+    local_assignment: Option<LocalAssignment>,
 }
 
 /// The warning logged when a member leaves while its coordinator is unknown.
-pub(crate) fn leave_skipped(member_id: &str, epoch: i32) -> String {
+pub(crate) fn leave_skipped_warning(member_id: &str, epoch: i32) -> String {
     format!(
         "Heartbeat to leave group cannot be sent (most probably due to coordinator not known/available). Member {member_id} \
          with epoch {epoch} will transition to UNSUBSCRIBED."
@@ -54,7 +54,7 @@ impl Consumer {
              messages. You can address this either by increasing max.poll.interval.ms or by reducing the maximum size of batches \
              returned in poll() with max.poll.records.",
         );
-        self.note_late_poll(cx);
+        self.record_poll_timeout(cx);
         self.leave_consumer_group(cx);
         self.lose_assignment();
         self.membership.phase = Phase::Stale;
@@ -72,7 +72,7 @@ impl Consumer {
                 self.coordinator.member_id
             );
             self.network.log.warn(LOGGER, text);
-            self.enter_group(cx);
+            self.transition_to_joining(cx);
         }
     }
 
@@ -86,7 +86,7 @@ impl Consumer {
         }
         let Some(node) = self.coordinator.node.clone() else { return };
         let body = self.heartbeat_request();
-        self.acknowledged();
+        self.on_heartbeat_generated();
         self.membership.in_flight = true;
         self.membership.next_heartbeat = now.plus_millis(self.membership.interval_ms);
         let join_count = self.membership.join_count;
@@ -117,12 +117,12 @@ impl Consumer {
             body.subscribed_topic_names = Some(names.collect());
             sent.topics = Some(self.subscription.topics.clone());
         }
-        if send_all_fields || sent.local.as_ref() != Some(&self.membership.current) {
-            let row = |(id, partitions): (&Uuid, &BTreeSet<i32>)| {
+        if send_all_fields || sent.local_assignment.as_ref() != Some(&self.membership.current) {
+            let to_topic_partitions = |(id, partitions): (&Uuid, &BTreeSet<i32>)| {
                 TopicPartitions::default().with_topic_id(*id).with_partitions(partitions.iter().copied().collect())
             };
-            body.topic_partitions = Some(self.membership.current.partitions.iter().map(row).collect());
-            sent.local = Some(self.membership.current.clone());
+            body.topic_partitions = Some(self.membership.current.partitions.iter().map(to_topic_partitions).collect());
+            sent.local_assignment = Some(self.membership.current.clone());
         }
         if send_all_fields && !self.config.client_rack.is_empty() {
             body.rack_id = Some(str_bytes(&self.config.client_rack));
@@ -139,7 +139,7 @@ impl Consumer {
             LEAVE_GROUP_MEMBER_EPOCH
         };
         if node.is_none() && self.membership.is_in_group() {
-            let text = leave_skipped(&self.coordinator.member_id, epoch);
+            let text = leave_skipped_warning(&self.coordinator.member_id, epoch);
             self.network.log.warn(MEMBERSHIP_LOGGER, text);
         }
         if let Some(node) = &node {
@@ -150,7 +150,7 @@ impl Consumer {
                 .with_instance_id(self.config.group_instance_id.as_deref().map(str_bytes));
             self.send_request(cx, node, RequestKind::ConsumerGroupHeartbeat(body), (0, 1), PendingRequest::Leave);
         }
-        self.membership.phase = Phase::Outside;
+        self.membership.phase = Phase::Unsubscribed;
         self.set_member_epoch(0);
         node.is_some()
     }
@@ -177,7 +177,7 @@ impl Consumer {
                     LOGGER,
                     format!("{REQUEST} failed due to unsupported version while sending request: {text}"),
                 );
-                return self.fatal(JavaError::kafka("UnsupportedVersionException", NOT_SUPPORTED));
+                return self.transition_to_fatal(JavaError::kafka("UnsupportedVersionException", NOT_SUPPORTED));
             }
             _ => {
                 self.schedule_heartbeat_retry(cx);
@@ -203,10 +203,11 @@ impl Consumer {
         }
         self.set_member_epoch(response.member_epoch);
         if let Some(assignment) = &response.assignment {
-            let row = |topic: &ottla_wire::messages::consumer_group_heartbeat_response::TopicPartitions| {
-                (topic.topic_id, topic.partitions.iter().copied().collect())
-            };
-            self.set_target_assignment(assignment.topic_partitions.iter().map(row).collect());
+            let to_topic_partitions =
+                |topic: &ottla_wire::messages::consumer_group_heartbeat_response::TopicPartitions| {
+                    (topic.topic_id, topic.partitions.iter().copied().collect())
+                };
+            self.set_target_assignment(assignment.topic_partitions.iter().map(to_topic_partitions).collect());
         }
     }
 
@@ -214,7 +215,7 @@ impl Consumer {
     fn schedule_heartbeat_retry(&mut self, cx: &mut Context<'_>) {
         let backoff_ms = self.config.retry.delay_ms(cx.rng(), self.membership.failures);
         self.membership.failures = self.membership.failures.saturating_add(1);
-        self.membership.sent = Sent::default();
+        self.membership.sent = SentFields::default();
         self.membership.retry_at = cx.now().plus_millis(backoff_ms);
         self.membership.next_heartbeat = cx.now();
     }
@@ -224,17 +225,17 @@ impl Consumer {
         let instance = self.config.group_instance_id.clone().unwrap_or_else(|| "null".to_owned());
         let text = match error {
             ErrorCode::CoordinatorLoadInProgress => return,
-            error if Consumer::is_lost_coordinator(error) => {
+            error if Consumer::is_coordinator_error(error) => {
                 // Retry as soon as the new coordinator is found.
                 self.membership.retry_at = cx.now();
                 return self.mark_coordinator_unknown(cx, false);
             }
-            ErrorCode::FencedMemberEpoch | ErrorCode::UnknownMemberId => return self.fenced(cx),
+            ErrorCode::FencedMemberEpoch | ErrorCode::UnknownMemberId => return self.transition_to_fenced(cx),
             ErrorCode::UnsupportedVersion => {
                 let text =
                     format!("{REQUEST} failed due to unsupported version response on broker side: {NOT_SUPPORTED}");
                 self.network.log.error(LOGGER, text);
-                return self.fatal(JavaError::from_error_code(error, Some(NOT_SUPPORTED)));
+                return self.transition_to_fatal(JavaError::from_error_code(error, Some(NOT_SUPPORTED)));
             }
             ErrorCode::InvalidRequest | ErrorCode::GroupMaxSizeReached | ErrorCode::UnsupportedAssignor => {
                 format!("{REQUEST} failed due to {error}: {message}")
@@ -249,6 +250,6 @@ impl Consumer {
             _ => format!("{REQUEST} failed due to unexpected error {error}: {message}"),
         };
         self.network.log.error(LOGGER, text);
-        self.fatal(JavaError::from_error_code(error, Some(message)));
+        self.transition_to_fatal(JavaError::from_error_code(error, Some(message)));
     }
 }

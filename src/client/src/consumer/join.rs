@@ -5,7 +5,7 @@ use super::assignor::{Assignor, MemberSubscription};
 use super::coordinator::{LOGGER, MemberState};
 use super::protocol::LastAssignment;
 use super::record::ConsumerEvent;
-use super::subscription::Kind;
+use super::subscription::SubscriptionType;
 use super::{Consumer, PendingRequest, protocol};
 use crate::network::Outcome;
 use crate::{JavaError, TopicPartition};
@@ -38,8 +38,8 @@ impl Consumer {
 
     pub(super) fn rejoin_needed(&mut self) -> bool {
         if let Some(snapshot) = &self.coordinator.snapshot {
-            let now = self.snapshot_of(snapshot.keys());
-            if now != *snapshot && !self.coordinator.rejoin_needed {
+            let current = self.metadata_snapshot(snapshot.keys());
+            if current != *snapshot && !self.coordinator.rejoin_needed {
                 self.coordinator.request_rejoin("cached metadata has changed");
             }
         }
@@ -57,7 +57,7 @@ impl Consumer {
 
     /// Like `partition_counts`, with -1 for missing topics so that their creation counts as a change (Kafka's
     /// `MetadataSnapshot`).
-    fn snapshot_of<'a>(&self, topics: impl Iterator<Item = &'a String>) -> BTreeMap<String, i32> {
+    fn metadata_snapshot<'a>(&self, topics: impl Iterator<Item = &'a String>) -> BTreeMap<String, i32> {
         topics.map(|topic| (topic.clone(), self.network.metadata.partition_count(topic).unwrap_or(-1))).collect()
     }
 
@@ -71,7 +71,7 @@ impl Consumer {
             return self.maybe_perform_assignment(cx);
         }
         let metadata = &self.network.metadata;
-        if matches!(self.subscription.kind, Kind::Pattern(_)) && metadata.is_bootstrap {
+        if matches!(self.subscription.kind, SubscriptionType::Pattern(_)) && metadata.is_bootstrap {
             return;
         }
         if !self.rejoin_needed() || self.coordinator.join_retry_at > now {
@@ -104,16 +104,16 @@ impl Consumer {
             );
         }
         self.coordinator.prepare_commit = None;
-        let held: BTreeSet<TopicPartition> = self.subscription.partitions.keys().cloned().collect();
+        let owned_partitions: BTreeSet<TopicPartition> = self.subscription.partitions.keys().cloned().collect();
         let is_lost = self.coordinator.generation < 0 || self.coordinator.member_id.is_empty();
         if is_lost {
-            self.revoke_partitions(held, true);
+            self.revoke_partitions(owned_partitions, true);
         } else if self.is_eager() {
-            self.revoke_partitions(held, false);
+            self.revoke_partitions(owned_partitions, false);
         } else {
             let topics = &self.subscription.topics;
-            let unwanted = held.into_iter().filter(|p| !topics.contains(&p.topic)).collect();
-            self.revoke_partitions(unwanted, false);
+            let unsubscribed = owned_partitions.into_iter().filter(|p| !topics.contains(&p.topic)).collect();
+            self.revoke_partitions(unsubscribed, false);
         }
         self.coordinator.snapshot = None;
         self.subscription.pending_revocation = false;
@@ -125,8 +125,8 @@ impl Consumer {
         if partitions.is_empty() {
             return;
         }
-        let kept = self.subscription.partitions.keys().filter(|p| !partitions.contains(p)).cloned().collect();
-        self.subscription.assign(&kept);
+        let retained = self.subscription.partitions.keys().filter(|p| !partitions.contains(p)).cloned().collect();
+        self.subscription.assign(&retained);
         self.buffered.retain(|fetched| !partitions.contains(&fetched.partition));
         let partitions = partitions.into_iter().collect();
         self.events.push(if lost { ConsumerEvent::Lost { partitions } } else { ConsumerEvent::Revoked { partitions } });
@@ -158,7 +158,7 @@ impl Consumer {
         let timeout_ms = self.config.request_timeout_ms.max(self.config.max_poll_interval_ms + 5000);
         let tag =
             self.request_queue.send(cx, &mut self.network, &node, RequestKind::JoinGroup(body), (5, 9), timeout_ms);
-        self.requested.insert(tag, PendingRequest::Join);
+        self.pending_requests.insert(tag, PendingRequest::Join);
     }
 
     /// Handles a JoinGroup response.
@@ -196,9 +196,9 @@ impl Consumer {
             .members
             .iter()
             .map(|member| {
-                let read = protocol::read_subscription(assignor, &member.metadata).unwrap_or_default();
+                let decoded = protocol::read_subscription(assignor, &member.metadata).unwrap_or_default();
                 let instance_id = member.group_instance_id.as_ref().map(ToString::to_string);
-                (member.member_id.to_string(), MemberSubscription { instance_id, ..read })
+                (member.member_id.to_string(), MemberSubscription { instance_id, ..decoded })
             })
             .collect();
         let topics: BTreeSet<&String> = members.values().flat_map(|m| &m.topics).collect();
@@ -224,7 +224,7 @@ impl Consumer {
             pending_assignment.members.values().flat_map(|m| m.topics.iter().cloned()).collect();
         let counts = self.partition_counts(topics.iter());
         let assignment = pending_assignment.assignor.assign(&counts, &pending_assignment.members);
-        self.coordinator.snapshot = Some(self.snapshot_of(topics.iter()));
+        self.coordinator.snapshot = Some(self.metadata_snapshot(topics.iter()));
         let assignments = assignment.into_iter().map(|(member, partitions)| {
             SyncGroupRequestAssignment::default()
                 .with_member_id(str_bytes(&member))
@@ -334,7 +334,7 @@ impl Consumer {
                 self.retry_join(cx, exception, 0);
             }
             ErrorCode::RebalanceInProgress => self.retry_join(cx, exception, 0),
-            error if Consumer::is_lost_coordinator(error) => {
+            error if Consumer::is_coordinator_error(error) => {
                 self.mark_coordinator_unknown(cx, false);
                 self.retry_join(cx, exception, self.config.retry.initial_ms);
             }
@@ -354,7 +354,7 @@ impl Consumer {
         let (group, request) =
             (self.config.group_id.clone().unwrap_or_default(), if is_sync { "SyncGroup" } else { "JoinGroup" });
         let unexpected = |text: String| JavaError::new("org.apache.kafka.common.KafkaException", text);
-        let (message, thrown) = match error {
+        let (message, java_error) = match error {
             ErrorCode::FencedInstanceId => {
                 let instance = self.config.group_instance_id.clone().unwrap_or_default();
                 let text = format!(
@@ -379,8 +379,9 @@ impl Consumer {
             | ErrorCode::InvalidSessionTimeout
             | ErrorCode::InvalidGroupId
             | ErrorCode::GroupMaxSizeReached => {
-                let full = format!("Consumer group {group} already has the configured maximum number of members.");
-                let text = Some(full.as_str()).filter(|_| error == ErrorCode::GroupMaxSizeReached);
+                let max_size_message =
+                    format!("Consumer group {group} already has the configured maximum number of members.");
+                let text = Some(max_size_message.as_str()).filter(|_| error == ErrorCode::GroupMaxSizeReached);
                 let message = format!("JoinGroup failed due to fatal error: {}", error.message());
                 (Some(message), JavaError::from_error_code(error, text))
             }
@@ -392,7 +393,7 @@ impl Consumer {
         if let Some(text) = message {
             self.network.log.error(LOGGER, text);
         }
-        thrown
+        java_error
     }
 
     /// Leaves the group. Returns whether a request was sent; static members of a classic group send none.

@@ -3,8 +3,8 @@
 
 use super::coordinator::MemberState;
 use super::record::ConsumerEvent;
-use super::subscription::Kind;
-use super::{Consumer, heartbeat::Sent};
+use super::subscription::SubscriptionType;
+use super::{Consumer, heartbeat::SentFields};
 use crate::{JavaError, TopicPartition};
 use ottla_wire::{Uuid, java};
 use ottla_world::{Context, Time};
@@ -16,7 +16,7 @@ pub(super) const MEMBERSHIP_LOGGER: &str = "org.apache.kafka.clients.consumer.in
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Phase {
     /// Not in the group.
-    Outside,
+    Unsubscribed,
     /// The next heartbeat joins the group.
     Joining,
     /// The current assignment differs from the target.
@@ -50,7 +50,7 @@ pub(crate) struct Membership {
     pub(super) phase: Phase,
     pub(super) current: LocalAssignment,
     target: LocalAssignment,
-    pub(super) sent: Sent,
+    pub(super) sent: SentFields,
     /// The heartbeat interval set by the coordinator.
     pub(super) interval_ms: u64,
     pub(super) next_heartbeat: Time,
@@ -65,10 +65,10 @@ pub(crate) struct Membership {
 impl Membership {
     pub(super) fn new() -> Membership {
         Membership {
-            phase: Phase::Outside,
+            phase: Phase::Unsubscribed,
             current: LocalAssignment::none(),
             target: LocalAssignment::none(),
-            sent: Sent::default(),
+            sent: SentFields::default(),
             interval_ms: 0,
             next_heartbeat: Time::ZERO,
             retry_at: Time::ZERO,
@@ -84,17 +84,18 @@ impl Membership {
 
     /// The heartbeat and retry timers.
     pub(super) fn wakeups(&self) -> impl Iterator<Item = Time> {
-        let beats = self.is_in_group() && !self.in_flight;
-        [self.next_heartbeat, self.retry_at].into_iter().filter(move |_| beats)
+        let can_heartbeat = self.is_in_group() && !self.in_flight;
+        [self.next_heartbeat, self.retry_at].into_iter().filter(move |_| can_heartbeat)
     }
 }
 
 impl Consumer {
     /// Joins the group, reconciles the assignment and sends a heartbeat, as needed.
     pub(super) fn advance_membership(&mut self, cx: &mut Context<'_>) {
-        let waits_for_topics = matches!(self.subscription.kind, Kind::Pattern(_)) && self.network.metadata.is_bootstrap;
-        if self.membership.phase == Phase::Outside && !self.is_processing && !waits_for_topics {
-            self.enter_group(cx);
+        let waits_for_topics =
+            matches!(self.subscription.kind, SubscriptionType::Pattern(_)) && self.network.metadata.is_bootstrap;
+        if self.membership.phase == Phase::Unsubscribed && !self.is_processing && !waits_for_topics {
+            self.transition_to_joining(cx);
         }
         if !self.membership.is_in_group() || !self.ensure_coordinator(cx) {
             return;
@@ -109,7 +110,7 @@ impl Consumer {
     }
 
     /// Starts joining the group with an empty assignment.
-    pub(super) fn enter_group(&mut self, cx: &mut Context<'_>) {
+    pub(super) fn transition_to_joining(&mut self, cx: &mut Context<'_>) {
         if self.coordinator.member_id.is_empty() {
             self.coordinator.member_id = java::uuid_text(java::random_uuid(|| cx.rng().uuid_bytes()));
         }
@@ -128,21 +129,21 @@ impl Consumer {
 
     /// Drops all assigned partitions and reports them as lost.
     pub(super) fn lose_assignment(&mut self) {
-        let held = self.subscription.partitions.keys().cloned().collect();
-        self.revoke_partitions(held, true);
+        let lost = self.subscription.partitions.keys().cloned().collect();
+        self.revoke_partitions(lost, true);
         self.subscription.pending_revocation = false;
         self.membership.current = LocalAssignment::none();
         self.membership.target = LocalAssignment::none();
     }
 
     /// Drops the assignment and rejoins after the coordinator has fenced the member.
-    pub(super) fn fenced(&mut self, cx: &mut Context<'_>) {
+    pub(super) fn transition_to_fenced(&mut self, cx: &mut Context<'_>) {
         self.lose_assignment();
-        self.enter_group(cx);
+        self.transition_to_joining(cx);
     }
 
     /// Enters the fatal state and reports the error to the application.
-    pub(super) fn fatal(&mut self, error: JavaError) {
+    pub(super) fn transition_to_fatal(&mut self, error: JavaError) {
         self.membership.phase = Phase::Fatal;
         let (id, epoch) = (&self.coordinator.member_id, self.coordinator.generation.max(0));
         let text = format!("Member {id} with epoch {epoch} transitioned to fatal state");
@@ -162,7 +163,7 @@ impl Consumer {
     }
 
     /// Leaves the `Acknowledging` phase once the heartbeat has been built.
-    pub(super) fn acknowledged(&mut self) {
+    pub(super) fn on_heartbeat_generated(&mut self) {
         let membership = &mut self.membership;
         if membership.phase == Phase::Acknowledging {
             membership.phase = if membership.current == membership.target { Phase::Stable } else { Phase::Reconciling };
@@ -175,27 +176,27 @@ impl Consumer {
         if self.membership.phase != Phase::Reconciling || self.membership.current == target {
             return None;
         }
-        let (mut known, mut assigned) =
+        let (mut resolved, mut assigned) =
             (LocalAssignment { epoch: target.epoch, ..LocalAssignment::none() }, BTreeSet::new());
         for (id, partitions) in &target.partitions {
-            let Some(topic) = self.network.metadata.topic_of(*id).map(str::to_owned) else {
+            let Some(topic) = self.network.metadata.topic_name_by_id(*id).map(str::to_owned) else {
                 self.network.metadata.request_update();
                 continue;
             };
             assigned.extend(partitions.iter().map(|partition| TopicPartition::new(topic.as_str(), *partition)));
-            known.partitions.insert(*id, partitions.clone());
+            resolved.partitions.insert(*id, partitions.clone());
         }
-        if self.membership.current.epoch >= 0 && known.partitions == self.membership.current.partitions {
-            self.membership.current = known;
+        if self.membership.current.epoch >= 0 && resolved.partitions == self.membership.current.partitions {
+            self.membership.current = resolved;
             self.membership.phase = Phase::Acknowledging;
             return None;
         }
-        Some((known, assigned))
+        Some((resolved, assigned))
     }
 
     /// Reconciles the part of the target whose topics are known: commits, revokes, then assigns (`maybeReconcile`).
     fn reconcile(&mut self, cx: &mut Context<'_>) {
-        let Some((known, assigned)) = self.resolve_target() else { return };
+        let Some((resolved, assigned)) = self.resolve_target() else { return };
         self.network.sensors.start_rebalance(cx.now());
         let owned: BTreeSet<TopicPartition> = self.subscription.partitions.keys().cloned().collect();
         let revoked: BTreeSet<TopicPartition> = owned.difference(&assigned).cloned().collect();
@@ -207,7 +208,7 @@ impl Consumer {
         self.subscription.assign(&assigned);
         self.events.push(ConsumerEvent::Assigned { partitions: assigned.difference(&owned).cloned().collect() });
         self.schedule_auto_commit(cx.now());
-        self.membership.current = known;
+        self.membership.current = resolved;
         self.membership.phase = Phase::Acknowledging;
     }
 

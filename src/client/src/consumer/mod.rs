@@ -25,20 +25,20 @@ mod tests;
 #[cfg(test)]
 mod work_tests;
 
-pub(crate) use heartbeat::leave_skipped;
+pub(crate) use heartbeat::leave_skipped_warning;
 pub use metrics::ConsumerMetrics;
 pub(crate) use protocol::read_assignment;
 pub use protocol::{assigned_partitions, owned_partitions};
 pub use rdkafka::*;
 pub use record::{ConsumerEvent, ConsumerRecord, OffsetAndMetadata, RecordTimestampType};
 
-use crate::network::{Completion, NetworkClient, Outcome, metadata::Wanted, unsent::UnsentRequests};
+use crate::network::{Completion, NetworkClient, Outcome, metadata::TrackedTopics, unsent::UnsentRequests};
 use crate::{ConsumerGroupMetadata, JavaError, LogLine, Node, TopicPartition, log::Log};
-use collect::Fetched;
+use collect::CompletedFetch;
 use commit::{Commit, CommitKind};
-use config::{ConsumerConfig, Reset};
+use config::{ConsumerConfig, ResetStrategy};
 use coordinator::{Coordinator, MemberState};
-use fetcher::FetchFrom;
+use fetcher::FetchTarget;
 use membership::Membership;
 use ottla_wire::RequestKind;
 use ottla_world::{
@@ -47,7 +47,7 @@ use ottla_world::{
 };
 use regex::Regex;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use subscription::{FetchState, Kind, SubscriptionState};
+use subscription::{FetchState, SubscriptionState, SubscriptionType};
 
 /// A request that is waiting for its response.
 #[derive(Clone, Debug)]
@@ -66,7 +66,7 @@ enum PendingRequest {
     ListOffsets(Vec<(TopicPartition, FetchState)>),
     Epochs(Vec<(TopicPartition, FetchState)>),
     /// Fetch, with the node ID and the requested partitions.
-    Fetch(i32, Vec<FetchFrom>),
+    Fetch(i32, Vec<FetchTarget>),
 }
 
 /// A consumer inside a process (Kafka's `KafkaConsumer`). It supports both group protocols.
@@ -81,7 +81,7 @@ pub struct Consumer {
     metadata_max_age_ms: u64,
     network: NetworkClient,
     request_queue: UnsentRequests,
-    requested: BTreeMap<u64, PendingRequest>,
+    pending_requests: BTreeMap<u64, PendingRequest>,
     subscription: SubscriptionState,
     coordinator: Coordinator,
     membership: Membership,
@@ -93,10 +93,10 @@ pub struct Consumer {
     /// Nodes whose fetches are waiting for the reconnect backoff.
     reconnects: BTreeSet<i32>,
     /// Fetched data that has not been returned to the application yet.
-    buffered: VecDeque<Fetched>,
+    buffered: VecDeque<CompletedFetch>,
     waiting_commits: Vec<Commit>,
     close_committed: bool,
-    closing: close::Closing,
+    closing: close::CloseState,
     events: Vec<ConsumerEvent>,
     log: Vec<LogLine>,
     reported_failure: Option<JavaError>,
@@ -131,7 +131,7 @@ impl Consumer {
             metadata_max_age_ms: common.metadata_max_age_ms,
             network,
             request_queue: UnsentRequests::default(),
-            requested: BTreeMap::new(),
+            pending_requests: BTreeMap::new(),
             subscription: SubscriptionState::new(config.reset),
             config,
             coordinator: Coordinator::new(),
@@ -143,7 +143,7 @@ impl Consumer {
             buffered: VecDeque::new(),
             waiting_commits: Vec::new(),
             close_committed: false,
-            closing: close::Closing::Open,
+            closing: close::CloseState::Open,
             events: Vec::new(),
             log: common.log,
             reported_failure: None,
@@ -170,7 +170,7 @@ impl Consumer {
             let text = "Topic collection to subscribe to cannot contain null or empty topic";
             return Err(JavaError::new("java.lang.IllegalArgumentException", text));
         }
-        self.subscription.kind = Kind::Topics;
+        self.subscription.kind = SubscriptionType::Topics;
         self.subscription.topics = topics.iter().cloned().collect();
         topics.iter().for_each(|topic| self.network.metadata.add_topic(topic, Time::MAX));
         Ok(())
@@ -189,8 +189,8 @@ impl Consumer {
         }
         let regex = Regex::new(&format!("^(?:{pattern})$"))
             .map_err(|error| JavaError::new("java.util.regex.PatternSyntaxException", error.to_string()))?;
-        self.subscription.kind = Kind::Pattern(regex);
-        self.network.metadata.wanted = Wanted::All;
+        self.subscription.kind = SubscriptionType::Pattern(regex);
+        self.network.metadata.tracked = TrackedTopics::All;
         self.network.metadata.request_update_without_backoff();
         Ok(())
     }
@@ -206,7 +206,7 @@ impl Consumer {
 
     /// Assigns these partitions manually, without group management.
     pub fn assign(&mut self, partitions: &[TopicPartition]) {
-        self.subscription.kind = Kind::Assigned;
+        self.subscription.kind = SubscriptionType::Assigned;
         self.subscription.assign(&partitions.iter().cloned().collect());
         partitions.iter().for_each(|p| self.network.metadata.add_topic(&p.topic, Time::MAX));
     }
@@ -248,15 +248,15 @@ impl Consumer {
 
     /// Seeks to the beginning of these partitions.
     pub fn seek_to_beginning(&mut self, partitions: &[TopicPartition]) {
-        self.reset_to_end_of_log(partitions, Reset::Earliest);
+        self.request_offset_reset(partitions, ResetStrategy::Earliest);
     }
 
     /// Seeks to the end of these partitions.
     pub fn seek_to_end(&mut self, partitions: &[TopicPartition]) {
-        self.reset_to_end_of_log(partitions, Reset::Latest);
+        self.request_offset_reset(partitions, ResetStrategy::Latest);
     }
 
-    fn reset_to_end_of_log(&mut self, partitions: &[TopicPartition], reset: Reset) {
+    fn request_offset_reset(&mut self, partitions: &[TopicPartition], reset: ResetStrategy) {
         for partition in partitions {
             self.subscription.request_reset(partition, Some(reset));
             self.buffered.retain(|fetched| fetched.partition != *partition);
@@ -306,7 +306,7 @@ impl Consumer {
 
     /// Returns up to `max.poll.records` records and advances the positions past them. Call it again at [`Consumer::next_poll`].
     pub fn poll_records(&mut self, cx: &mut Context<'_>) -> Vec<ConsumerRecord> {
-        if self.closing != close::Closing::Open {
+        if self.closing != close::CloseState::Open {
             return Vec::new();
         }
         self.polled_at = Some(cx.now());
@@ -317,15 +317,15 @@ impl Consumer {
         }
         self.maybe_auto_commit(cx);
         let records = self.collect(cx);
-        self.poll_to_fetch(cx, true);
+        self.poll_and_fetch(cx, true);
         records
     }
 
     /// Commits these offsets, or all current positions if `None`. Completes with [`ConsumerEvent::Committed`].
     pub fn commit(&mut self, cx: &mut Context<'_>, offsets: Option<BTreeMap<TopicPartition, OffsetAndMetadata>>) {
         let offsets = offsets.unwrap_or_else(|| self.subscription.all_consumed());
-        let until = cx.now().plus_millis(60_000);
-        self.send_commit(cx, Commit { offsets, kind: CommitKind::Explicit(until), at: cx.now() });
+        let commit_deadline = cx.now().plus_millis(60_000);
+        self.send_commit(cx, Commit { offsets, kind: CommitKind::Explicit(commit_deadline), not_before: cx.now() });
         // In Java, only `poll` rejoins the group. A commit just waits for its response.
         self.keep_alive(cx);
     }
@@ -338,7 +338,7 @@ impl Consumer {
     /// Performs pending work while the application waits for records, and resets the `max.poll.interval.ms` timer. Call this
     /// after each input and each API call.
     pub fn poll(&mut self, cx: &mut Context<'_>) {
-        self.poll_to_fetch(cx, false);
+        self.poll_and_fetch(cx, false);
     }
 
     /// Performs background work while the application processes records: heartbeats, responses and fetches. It does not revoke
@@ -351,19 +351,19 @@ impl Consumer {
 
     /// Performs pending work, and sends fetches if records were just taken or the buffer is empty. An earlier fetch would omit
     /// the buffered partitions and block their leader's connection for up to `fetch.max.wait.ms` (`ClassicKafkaConsumer.poll`).
-    fn poll_to_fetch(&mut self, cx: &mut Context<'_>, taken: bool) {
+    fn poll_and_fetch(&mut self, cx: &mut Context<'_>, records_returned: bool) {
         if self.is_closed() {
             return;
         }
         loop {
             self.handle_completions(cx);
             self.subscription.metadata_changed(&self.network.metadata, self.config.exclude_internal_topics);
-            let error = self.network.take_fatal().or_else(|| self.network.metadata.take_invalid_topics());
+            let error = self.network.take_fatal_error().or_else(|| self.network.metadata.take_invalid_topics());
             if let Some(error) = error {
                 self.fail(error);
             }
             self.advance(cx);
-            if self.closing == close::Closing::Open && (taken || self.buffered.is_empty()) {
+            if self.closing == close::CloseState::Open && (records_returned || self.buffered.is_empty()) {
                 self.send_fetches(cx, &BTreeSet::new());
             }
             self.request_queue.poll(cx, &mut self.network);
@@ -381,7 +381,7 @@ impl Consumer {
 
     fn advance(&mut self, cx: &mut Context<'_>) {
         self.retry_commits(cx);
-        if self.closing != close::Closing::Open {
+        if self.closing != close::CloseState::Open {
             return self.advance_close(cx);
         }
         self.reconnects.clear();
@@ -420,23 +420,23 @@ impl Consumer {
 
     /// Whether `poll_records` has buffered data to process.
     fn has_records(&self) -> bool {
-        self.closing == close::Closing::Open && !self.subscription.pending_revocation && !self.buffered.is_empty()
+        self.closing == close::CloseState::Open && !self.subscription.pending_revocation && !self.buffered.is_empty()
     }
 
     fn compute_wakeup(&self, now: Time) -> Option<Time> {
         let partitions = self.subscription.partitions.values().map(|state| state.retry_at);
-        let commits = self.waiting_commits.iter().map(|commit| commit.at);
+        let commits = self.waiting_commits.iter().map(|commit| commit.not_before);
         let reconnects = self.reconnects.iter().filter_map(|id| self.network.can_connect_at(*id));
         let preferred = self.subscription.partitions.values().filter_map(|s| s.preferred_replica.map(|(_, at)| at));
-        let own = partitions.chain(commits).chain(reconnects).chain(preferred).chain(self.closing.deadline());
-        let own = own
+        let timers = partitions.chain(commits).chain(reconnects).chain(preferred).chain(self.closing.deadline());
+        let timers = timers
             .chain(self.coordinator.wakeups(now))
             .chain(self.membership.wakeups())
             .filter(|at| *at > now && *at < Time::MAX)
             .min();
         let connect = self.coordinator_connect_at(now);
         let request_queue = self.request_queue.next_wakeup(&self.network, now);
-        [own, connect, request_queue, self.network.next_wakeup()].into_iter().flatten().min()
+        [timers, connect, request_queue, self.network.next_wakeup()].into_iter().flatten().min()
     }
 
     /// When the reconnect backoff for the coordinator ends.
@@ -467,23 +467,23 @@ impl Consumer {
         node: &Node,
         body: RequestKind,
         versions: (i16, i16),
-        requested: PendingRequest,
+        request: PendingRequest,
     ) {
         let timeout_ms = self.config.request_timeout_ms;
         let tag = self.request_queue.send(cx, &mut self.network, node, body, versions, timeout_ms);
-        self.requested.insert(tag, requested);
+        self.pending_requests.insert(tag, request);
     }
 
     fn handle_completions(&mut self, cx: &mut Context<'_>) {
         for Completion { tag, outcome, .. } in self.request_queue.take(&mut self.network) {
-            if let Some(requested) = self.requested.remove(&tag) {
-                self.handle_response(cx, requested, &outcome);
+            if let Some(request) = self.pending_requests.remove(&tag) {
+                self.handle_response(cx, request, &outcome);
             }
         }
     }
 
-    fn handle_response(&mut self, cx: &mut Context<'_>, requested: PendingRequest, outcome: &Outcome) {
-        match requested {
+    fn handle_response(&mut self, cx: &mut Context<'_>, request: PendingRequest, outcome: &Outcome) {
+        match request {
             PendingRequest::FindCoordinator => self.handle_find_coordinator_response(cx, outcome),
             PendingRequest::Join => self.handle_join_response(cx, outcome),
             PendingRequest::Sync(generation) => self.handle_sync_response(cx, generation, outcome),
@@ -496,7 +496,7 @@ impl Consumer {
             PendingRequest::Committed(partitions) => self.handle_offset_fetch_response(cx, &partitions, outcome),
             PendingRequest::ListOffsets(partitions) => self.handle_list_offsets_response(cx, &partitions, outcome),
             PendingRequest::Epochs(partitions) => self.handle_leader_epoch_response(cx, &partitions, outcome),
-            PendingRequest::Fetch(node, from) => self.handle_fetch_response(cx, node, &from, outcome),
+            PendingRequest::Fetch(node, targets) => self.handle_fetch_response(cx, node, &targets, outcome),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Resets positions with ListOffsets and validates them with OffsetForLeaderEpoch (Kafka's `OffsetFetcher`). A returned offset
 //! is ignored if the partition's fetch state has changed since the request.
 
-use super::config::Reset;
+use super::config::ResetStrategy;
 use super::subscription::{FetchState, Position};
 use super::{Consumer, PendingRequest};
 use crate::network::Outcome;
@@ -18,7 +18,7 @@ use std::collections::BTreeMap;
 
 const LOGGER: &str = "org.apache.kafka.clients.consumer.internals.OffsetFetcherUtils";
 
-type Wanted = (TopicPartition, FetchState, Option<i32>);
+type PartitionLookup = (TopicPartition, FetchState, Option<i32>);
 
 impl Consumer {
     /// Sends requests to the leaders of partitions that need a reset or validation.
@@ -32,15 +32,15 @@ impl Consumer {
 
     fn send_to_leaders(&mut self, cx: &mut Context<'_>, partitions: Vec<TopicPartition>, resets: bool) {
         let now = cx.now();
-        let mut by_node: BTreeMap<i32, (Node, Vec<Wanted>)> = BTreeMap::new();
+        let mut by_node: BTreeMap<i32, (Node, Vec<PartitionLookup>)> = BTreeMap::new();
         for partition in partitions {
             let leader = self.network.metadata.leader(&partition).map(|(node, epoch)| (node.clone(), epoch));
             let Some(state) = self.subscription.partitions.get_mut(&partition) else { continue };
             match leader {
                 Some((node, epoch)) => {
-                    state.requested = true;
-                    let wanted = (partition, state.state, epoch);
-                    by_node.entry(node.id).or_insert_with(|| (node, Vec::new())).1.push(wanted);
+                    state.request_in_flight = true;
+                    let lookup = (partition, state.state, epoch);
+                    by_node.entry(node.id).or_insert_with(|| (node, Vec::new())).1.push(lookup);
                 }
                 None => {
                     state.retry_at = now.plus_millis(self.config.retry.initial_ms);
@@ -49,26 +49,26 @@ impl Consumer {
                 }
             }
         }
-        for (node, wanted) in by_node.into_values() {
+        for (node, lookups) in by_node.into_values() {
             let partitions: Vec<(TopicPartition, FetchState)> =
-                wanted.iter().map(|(partition, state, _)| (partition.clone(), *state)).collect();
+                lookups.iter().map(|(partition, state, _)| (partition.clone(), *state)).collect();
             let (body, versions, requested) = if resets {
-                (self.list_offsets(cx, wanted), (1, 10), PendingRequest::ListOffsets(partitions))
+                (self.build_list_offsets(cx, lookups), (1, 10), PendingRequest::ListOffsets(partitions))
             } else {
-                (self.epochs_request(wanted), (2, 4), PendingRequest::Epochs(partitions))
+                (self.epochs_request(lookups), (2, 4), PendingRequest::Epochs(partitions))
             };
             let timeout_ms = self.config.request_timeout_ms;
             let tag = self.request_queue.send(cx, &mut self.network, &node, body, versions, timeout_ms);
-            self.requested.insert(tag, requested);
+            self.pending_requests.insert(tag, requested);
         }
     }
 
-    fn list_offsets(&self, cx: &Context<'_>, wanted: Vec<Wanted>) -> RequestKind {
+    fn build_list_offsets(&self, cx: &Context<'_>, lookups: Vec<PartitionLookup>) -> RequestKind {
         let mut topics: BTreeMap<String, Vec<ListOffsetsPartition>> = BTreeMap::new();
-        for (partition, state, epoch) in wanted {
+        for (partition, state, epoch) in lookups {
             let timestamp = match state {
-                FetchState::AwaitReset(Reset::Earliest) => -2,
-                FetchState::AwaitReset(Reset::ByDuration(ms)) => cx.wall_ms() - ms,
+                FetchState::AwaitReset(ResetStrategy::Earliest) => -2,
+                FetchState::AwaitReset(ResetStrategy::ByDuration(ms)) => cx.wall_ms() - ms,
                 _ => -1,
             };
             let requested = ListOffsetsPartition::default()
@@ -87,9 +87,9 @@ impl Consumer {
         RequestKind::ListOffsets(request)
     }
 
-    fn epochs_request(&self, wanted: Vec<Wanted>) -> RequestKind {
+    fn epochs_request(&self, lookups: Vec<PartitionLookup>) -> RequestKind {
         let mut topics: BTreeMap<String, Vec<OffsetForLeaderPartition>> = BTreeMap::new();
-        for (partition, _, epoch) in wanted {
+        for (partition, _, epoch) in lookups {
             let position = self.subscription.partitions.get(&partition).and_then(|state| state.position);
             let requested = OffsetForLeaderPartition::default()
                 .with_partition(partition.partition)
@@ -128,19 +128,19 @@ impl Consumer {
             };
             match ErrorCode::from_code(result.error_code) {
                 ErrorCode::None => self.reset_to(cx, partition, *state, result.offset, result.leader_epoch),
-                error => self.offset_error(cx, partition, error, "ListOffset"),
+                error => self.handle_offset_error(cx, partition, error, "ListOffset"),
             }
         }
     }
 
     fn reset_to(&mut self, cx: &Context<'_>, partition: &TopicPartition, state: FetchState, offset: i64, epoch: i32) {
-        let still_waits = self.subscription.partitions.get(partition).is_some_and(|s| s.state == state);
-        if !still_waits {
+        let is_unchanged = self.subscription.partitions.get(partition).is_some_and(|s| s.state == state);
+        if !is_unchanged {
             return;
         }
         if offset < 0 {
             // No record is at or after the timestamp, so reset to the end of the log.
-            self.subscription.request_reset(partition, Some(Reset::Latest));
+            self.subscription.request_reset(partition, Some(ResetStrategy::Latest));
             return self.schedule_offset_retry(cx, partition);
         }
         if epoch >= 0 {
@@ -166,8 +166,8 @@ impl Consumer {
         for (partition, state) in requested {
             let topic = response.and_then(|r| r.topics.iter().find(|t| t.topic.as_str() == partition.topic));
             let result = topic.and_then(|t| t.partitions.iter().find(|p| p.partition == partition.partition));
-            let waits = self.subscription.partitions.get(partition).filter(|s| s.state == *state);
-            let Some(position) = waits.and_then(|s| s.position) else { continue };
+            let unchanged_state = self.subscription.partitions.get(partition).filter(|s| s.state == *state);
+            let Some(position) = unchanged_state.and_then(|s| s.position) else { continue };
             let Some(result) = result else {
                 self.schedule_offset_retry(cx, partition);
                 continue;
@@ -176,7 +176,7 @@ impl Consumer {
                 ErrorCode::None => {
                     self.complete_validation(partition, position, result.leader_epoch, result.end_offset);
                 }
-                error => self.offset_error(cx, partition, error, "OffsetsForLeaderEpoch"),
+                error => self.handle_offset_error(cx, partition, error, "OffsetsForLeaderEpoch"),
             }
         }
     }
@@ -203,7 +203,7 @@ impl Consumer {
         }
     }
 
-    fn offset_error(&mut self, cx: &Context<'_>, partition: &TopicPartition, error: ErrorCode, request: &str) {
+    fn handle_offset_error(&mut self, cx: &Context<'_>, partition: &TopicPartition, error: ErrorCode, request: &str) {
         if error == ErrorCode::UnknownTopicOrPartition {
             self.network.log.warn(
                 LOGGER,
@@ -218,7 +218,7 @@ impl Consumer {
         self.network.metadata.request_update();
         let at = cx.now().plus_millis(self.config.retry.initial_ms);
         if let Some(state) = self.subscription.partitions.get_mut(partition) {
-            state.requested = false;
+            state.request_in_flight = false;
             state.retry_at = at;
         }
     }

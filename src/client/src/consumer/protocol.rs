@@ -88,10 +88,10 @@ fn user_data(assignor: Assignor, last: Option<&LastAssignment>) -> Option<Bytes>
 pub(crate) fn read_subscription(assignor: Assignor, bytes: &Bytes) -> Option<MemberSubscription> {
     let mut bytes = bytes.clone();
     let version = bytes.try_get_i16().ok()?;
-    let topics = (0..count(&mut bytes)?).map(|_| text(&mut bytes)).collect::<Option<Vec<String>>>()?;
+    let topics = (0..read_array_len(&mut bytes)?).map(|_| read_string(&mut bytes)).collect::<Option<Vec<String>>>()?;
     let length = bytes.try_get_i32().ok()?;
-    let user_data = if length < 0 { None } else { Some(take(&mut bytes, usize::try_from(length).ok()?)?) };
-    let mut owned = if version >= 1 { partitions(&mut bytes)? } else { Vec::new() };
+    let user_data = if length < 0 { None } else { Some(read_bytes(&mut bytes, usize::try_from(length).ok()?)?) };
+    let mut owned = if version >= 1 { read_partitions(&mut bytes)? } else { Vec::new() };
     let mut generation = if version >= 2 { bytes.try_get_i32().ok()? } else { -1 };
     match (assignor, user_data) {
         (Assignor::CooperativeSticky, Some(mut data)) if data.remaining() >= 4 && generation < 0 => {
@@ -100,7 +100,7 @@ pub(crate) fn read_subscription(assignor: Assignor, bytes: &Bytes) -> Option<Mem
         // An eager member has revoked all its partitions, so its previous assignment comes from the user data.
         (Assignor::Sticky, data) => {
             let mut data = data.unwrap_or_default();
-            owned = partitions(&mut data).unwrap_or_default();
+            owned = read_partitions(&mut data).unwrap_or_default();
             generation = data.try_get_i32().unwrap_or(-1);
         }
         _ => {}
@@ -109,25 +109,25 @@ pub(crate) fn read_subscription(assignor: Assignor, bytes: &Bytes) -> Option<Mem
 }
 
 /// Reads an array length, and checks that at least two bytes remain per element.
-fn count(bytes: &mut Bytes) -> Option<usize> {
+fn read_array_len(bytes: &mut Bytes) -> Option<usize> {
     let count = usize::try_from(bytes.try_get_i32().ok()?).ok()?;
     (count <= bytes.remaining() / 2).then_some(count)
 }
 
-fn take(bytes: &mut Bytes, length: usize) -> Option<Bytes> {
+fn read_bytes(bytes: &mut Bytes, length: usize) -> Option<Bytes> {
     (bytes.remaining() >= length).then(|| bytes.split_to(length))
 }
 
-fn text(bytes: &mut Bytes) -> Option<String> {
+fn read_string(bytes: &mut Bytes) -> Option<String> {
     let length = usize::try_from(bytes.try_get_i16().ok()?).ok()?;
-    String::from_utf8(take(bytes, length)?.to_vec()).ok()
+    String::from_utf8(read_bytes(bytes, length)?.to_vec()).ok()
 }
 
-fn partitions(bytes: &mut Bytes) -> Option<Vec<TopicPartition>> {
+fn read_partitions(bytes: &mut Bytes) -> Option<Vec<TopicPartition>> {
     let mut partitions = Vec::new();
-    for _ in 0..count(bytes)? {
-        let topic = text(bytes)?;
-        for _ in 0..count(bytes)? {
+    for _ in 0..read_array_len(bytes)? {
+        let topic = read_string(bytes)?;
+        for _ in 0..read_array_len(bytes)? {
             partitions.push(TopicPartition::new(topic.as_str(), bytes.try_get_i32().ok()?));
         }
     }
@@ -156,7 +156,7 @@ pub fn assigned_partitions(assignment: &Bytes) -> Option<Vec<TopicPartition>> {
 pub(crate) fn read_assignment(bytes: &Bytes) -> Option<Vec<TopicPartition>> {
     let mut bytes = bytes.clone();
     bytes.try_get_i16().ok()?;
-    partitions(&mut bytes)
+    read_partitions(&mut bytes)
 }
 
 #[cfg(test)]
@@ -169,8 +169,8 @@ mod tests {
         for assignor in [Assignor::Range, Assignor::Sticky, Assignor::CooperativeSticky] {
             let last = LastAssignment { assignor, partitions: owned.clone(), generation: 7 };
             let bytes = subscription(assignor, &["a".into(), "b".into()], &owned, (7, Some(&last)), "");
-            let read = read_subscription(assignor, &bytes).unwrap();
-            assert_eq!((read.topics.len(), &read.owned, read.generation), (2, &owned, 7), "{assignor:?}");
+            let decoded = read_subscription(assignor, &bytes).unwrap();
+            assert_eq!((decoded.topics.len(), &decoded.owned, decoded.generation), (2, &owned, 7), "{assignor:?}");
             // An eager member owns no partitions when it rejoins. Only the sticky assignor remembers them.
             let bytes = subscription(assignor, &["a".into()], &[], (8, Some(&last)), "");
             let remembers = assignor == Assignor::Sticky;
@@ -178,9 +178,9 @@ mod tests {
         }
         assert_eq!(read_assignment(&assignment(&owned)).unwrap(), owned);
         assert!(read_assignment(&Bytes::from_static(b"\0")).is_none());
-        for junk in [&b"\0\x03junk"[..], b"\0\x03\x7f\xff\xff\xff", b"\0\x03\0\0\0\x01\x7f\xff"] {
-            assert!(read_subscription(Assignor::Sticky, &Bytes::from_static(junk)).is_none());
-            assert!(read_assignment(&Bytes::from_static(junk)).is_none());
+        for malformed in [&b"\0\x03junk"[..], b"\0\x03\x7f\xff\xff\xff", b"\0\x03\0\0\0\x01\x7f\xff"] {
+            assert!(read_subscription(Assignor::Sticky, &Bytes::from_static(malformed)).is_none());
+            assert!(read_assignment(&Bytes::from_static(malformed)).is_none());
         }
     }
 

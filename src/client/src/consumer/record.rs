@@ -49,7 +49,7 @@ impl ConsumerRecord {
             topic: partition.topic.clone(),
             partition: partition.partition,
             offset: record.offset,
-            leader_epoch: epoch_of(batch),
+            leader_epoch: batch_leader_epoch(batch),
             timestamp_ms: record.timestamp,
             timestamp_type: match batch.header.timestamp_type() {
                 TimestampType::CreateTime => RecordTimestampType::CreateTime,
@@ -64,7 +64,7 @@ impl ConsumerRecord {
 }
 
 /// The leader epoch of a batch, if it has one.
-pub(super) fn epoch_of(batch: &Batch) -> Option<i32> {
+pub(super) fn batch_leader_epoch(batch: &Batch) -> Option<i32> {
     Some(batch.header.partition_leader_epoch).filter(|epoch| *epoch >= 0)
 }
 

@@ -13,7 +13,7 @@ use ottla_wire::{
 use std::collections::BTreeMap;
 
 /// The partitions to fetch, each with its topic ID (nil in versions that use names) and request entry.
-pub(super) type Wanted = BTreeMap<TopicPartition, (Uuid, FetchPartition)>;
+pub(super) type SessionPartitions = BTreeMap<TopicPartition, (Uuid, FetchPartition)>;
 
 /// The client's state of a fetch session, which may not be established yet.
 #[derive(Clone, Debug, Default)]
@@ -23,15 +23,15 @@ pub(super) struct FetchSession {
     /// The epoch of the next request. 0 requests a full fetch.
     epoch: i32,
     /// The partitions that the broker has cached for this session.
-    partitions: Wanted,
+    partitions: SessionPartitions,
 }
 
 impl FetchSession {
     /// Adds the session fields and partitions to a request. An incremental fetch lists only added, changed and removed
     /// partitions.
-    pub(super) fn build_request(&mut self, request: FetchRequest, wanted: Wanted) -> FetchRequest {
-        let by_name = |all: &Wanted| all.values().any(|(id, _)| id.is_nil());
-        if by_name(&wanted) != by_name(&self.partitions) {
+    pub(super) fn build_request(&mut self, request: FetchRequest, next_partitions: SessionPartitions) -> FetchRequest {
+        let by_name = |entries: &SessionPartitions| entries.values().any(|(id, _)| id.is_nil());
+        if by_name(&next_partitions) != by_name(&self.partitions) {
             self.epoch = 0;
         }
         if self.epoch == 0 {
@@ -39,21 +39,24 @@ impl FetchSession {
         }
         let mut forgotten: BTreeMap<(String, Uuid), Vec<i32>> = BTreeMap::new();
         for (partition, (id, _)) in &self.partitions {
-            if wanted.get(partition).is_none_or(|(new_id, _)| new_id != id) {
+            if next_partitions.get(partition).is_none_or(|(new_id, _)| new_id != id) {
                 forgotten.entry((partition.topic.clone(), *id)).or_default().push(partition.partition);
             }
         }
-        let changed = wanted.iter().filter(|(partition, row)| self.partitions.get(*partition) != Some(*row));
-        let changed: Wanted = changed.map(|(partition, row)| (partition.clone(), row.clone())).collect();
-        self.partitions = wanted;
-        let forget = |((name, id), partitions): ((String, Uuid), Vec<i32>)| {
+        let changed = next_partitions
+            .iter()
+            .filter(|(partition, fetch_partition)| self.partitions.get(*partition) != Some(*fetch_partition));
+        let changed: SessionPartitions =
+            changed.map(|(partition, fetch_partition)| (partition.clone(), fetch_partition.clone())).collect();
+        self.partitions = next_partitions;
+        let to_forgotten_topic = |((name, id), partitions): ((String, Uuid), Vec<i32>)| {
             ForgottenTopic::default().with_topic(name_or_none(&name, id)).with_topic_id(id).with_partitions(partitions)
         };
         request
             .with_session_id(self.id)
             .with_session_epoch(self.epoch)
-            .with_topics(topics_of(changed))
-            .with_forgotten_topics_data(forgotten.into_iter().map(forget).collect())
+            .with_topics(to_fetch_topics(changed))
+            .with_forgotten_topics_data(forgotten.into_iter().map(to_forgotten_topic).collect())
     }
 
     /// Makes the next fetch a full fetch, which closes the current session.
@@ -80,10 +83,10 @@ impl FetchSession {
 }
 
 /// Groups partitions by topic for a Fetch request.
-pub(super) fn topics_of(wanted: Wanted) -> Vec<FetchTopic> {
+pub(super) fn to_fetch_topics(next_partitions: SessionPartitions) -> Vec<FetchTopic> {
     let mut topics: BTreeMap<(String, Uuid), Vec<FetchPartition>> = BTreeMap::new();
-    for (partition, (id, row)) in wanted {
-        topics.entry((partition.topic, id)).or_default().push(row);
+    for (partition, (id, fetch_partition)) in next_partitions {
+        topics.entry((partition.topic, id)).or_default().push(fetch_partition);
     }
     let topic = |((name, id), partitions): ((String, Uuid), Vec<FetchPartition>)| {
         FetchTopic::default().with_topic(name_or_none(&name, id)).with_topic_id(id).with_partitions(partitions)
@@ -100,12 +103,12 @@ fn name_or_none(name: &str, id: Uuid) -> TopicName {
 mod tests {
     use super::*;
 
-    fn wanted(all: &[(&str, i32, u128, i64)]) -> Wanted {
-        let row = |(topic, n, id, offset): &(&str, i32, u128, i64)| {
-            let row = FetchPartition::default().with_partition(*n).with_fetch_offset(*offset);
-            (TopicPartition::new(*topic, *n), (Uuid::from_u128(*id), row))
+    fn session_partitions(entries: &[(&str, i32, u128, i64)]) -> SessionPartitions {
+        let fetch_partition = |(topic, n, id, offset): &(&str, i32, u128, i64)| {
+            let fetch_partition = FetchPartition::default().with_partition(*n).with_fetch_offset(*offset);
+            (TopicPartition::new(*topic, *n), (Uuid::from_u128(*id), fetch_partition))
         };
-        all.iter().map(row).collect()
+        entries.iter().map(fetch_partition).collect()
     }
 
     /// The fetched and the forgotten partitions of a request, as (topic ID, partition).
@@ -115,14 +118,14 @@ mod tests {
         let topics = request.topics.iter();
         let requested = topics.flat_map(|t| t.partitions.iter().map(|p| (t.topic_id.as_u128(), p.partition)));
         let topics = request.forgotten_topics_data.iter();
-        let gone = topics.flat_map(|t| t.partitions.iter().map(|p| (t.topic_id.as_u128(), *p)));
-        (requested.collect(), gone.collect())
+        let removed = topics.flat_map(|t| t.partitions.iter().map(|p| (t.topic_id.as_u128(), *p)));
+        (requested.collect(), removed.collect())
     }
 
     #[test]
     fn incremental_fetch_lists_only_changes() {
-        type All = &'static [(&'static str, i32, u128, i64)];
-        let steps: [(&str, All, (i32, i32), RequestPartitions); 6] = [
+        type Entries = &'static [(&'static str, i32, u128, i64)];
+        let steps: [(&str, Entries, (i32, i32), RequestPartitions); 6] = [
             ("all", &[("a", 0, 1, 0), ("a", 1, 1, 0)], (0, 0), (vec![(1, 0), (1, 1)], vec![])),
             ("nothing", &[("a", 0, 1, 0), ("a", 1, 1, 0)], (9, 1), (vec![], vec![])),
             ("one moved", &[("a", 0, 1, 5), ("a", 1, 1, 0)], (9, 2), (vec![(1, 0)], vec![])),
@@ -131,10 +134,10 @@ mod tests {
             ("the topic is another", &[("a", 0, 2, 0)], (9, 5), (vec![(2, 0)], vec![(1, 0), (1, 1)])),
         ];
         let mut session = FetchSession::default();
-        for (what, all, (id, epoch), expected) in steps {
-            let request = session.build_request(FetchRequest::default(), wanted(all));
-            assert_eq!((request.session_id, request.session_epoch), (id, epoch), "{what}");
-            assert_eq!(request_partitions(&request), expected, "{what}");
+        for (label, entries, (id, epoch), expected) in steps {
+            let request = session.build_request(FetchRequest::default(), session_partitions(entries));
+            assert_eq!((request.session_id, request.session_epoch), (id, epoch), "{label}");
+            assert_eq!(request_partitions(&request), expected, "{label}");
             assert_eq!(session.on_response(&FetchResponse::default().with_session_id(9)), Ok(()));
         }
     }
@@ -143,16 +146,19 @@ mod tests {
     fn session_error_starts_a_new_session() {
         let errors = [(ErrorCode::FetchSessionIdNotFound, 0), (ErrorCode::InvalidFetchSessionEpoch, 9)];
         for (error, id) in errors {
-            let mut session = FetchSession { id: 9, epoch: 4, partitions: wanted(&[("a", 0, 1, 0)]) };
+            let mut session = FetchSession { id: 9, epoch: 4, partitions: session_partitions(&[("a", 0, 1, 0)]) };
             assert_eq!(session.on_response(&FetchResponse::default().with_error_code(error.code())), Err(error));
-            let request = session.build_request(FetchRequest::default(), wanted(&[("a", 0, 1, 0)]));
+            let request = session.build_request(FetchRequest::default(), session_partitions(&[("a", 0, 1, 0)]));
             assert_eq!((request.session_id, request.session_epoch, request_partitions(&request).0.len()), (id, 0, 1));
         }
         // Switching from IDs to names forces a full fetch. The broker then has no free session slot.
-        let mut session = FetchSession { id: 9, epoch: 4, partitions: wanted(&[("a", 0, 1, 0)]) };
-        assert_eq!(session.build_request(FetchRequest::default(), wanted(&[("a", 0, 0, 0)])).session_epoch, 0);
+        let mut session = FetchSession { id: 9, epoch: 4, partitions: session_partitions(&[("a", 0, 1, 0)]) };
+        assert_eq!(
+            session.build_request(FetchRequest::default(), session_partitions(&[("a", 0, 0, 0)])).session_epoch,
+            0
+        );
         assert_eq!(session.on_response(&FetchResponse::default()), Ok(()));
-        let request = session.build_request(FetchRequest::default(), wanted(&[("a", 0, 0, 0)]));
+        let request = session.build_request(FetchRequest::default(), session_partitions(&[("a", 0, 0, 0)]));
         assert_eq!((request.session_id, request.session_epoch), (0, 0));
         assert_eq!(request.topics[0].topic, topic_name("a"));
     }

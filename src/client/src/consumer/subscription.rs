@@ -1,7 +1,7 @@
 //! A consumer's subscription, assignment and positions (Kafka's `SubscriptionState`). A partition is fetched only when its
 //! position is known and validated.
 
-use super::config::Reset;
+use super::config::ResetStrategy;
 use super::record::OffsetAndMetadata;
 use crate::network::metadata::Metadata;
 use crate::{JavaError, TopicPartition};
@@ -25,7 +25,7 @@ pub(crate) enum FetchState {
     /// Waiting for the committed offset, or for a reset if there is none.
     Initializing,
     /// Waiting for ListOffsets to reset the position with this strategy.
-    AwaitReset(Reset),
+    AwaitReset(ResetStrategy),
     /// Waiting for the leader to confirm that the position was not truncated (KIP-320).
     AwaitValidation,
     /// The position is valid and can be fetched.
@@ -40,7 +40,7 @@ pub(crate) struct PartitionState {
     /// The earliest time for the partition's next request.
     pub(crate) retry_at: Time,
     /// A request for its offset or epoch is in flight.
-    pub(crate) requested: bool,
+    pub(crate) request_in_flight: bool,
     /// The preferred read replica and when it expires (KIP-392).
     pub(crate) preferred_replica: Option<(i32, Time)>,
     /// The high watermark from the last fetch response.
@@ -53,7 +53,7 @@ impl PartitionState {
             state: FetchState::Initializing,
             position: None,
             retry_at: Time::ZERO,
-            requested: false,
+            request_in_flight: false,
             preferred_replica: None,
             high_watermark: None,
         }
@@ -62,7 +62,7 @@ impl PartitionState {
 
 /// The subscription type.
 #[derive(Clone, Debug)]
-pub(crate) enum Kind {
+pub(crate) enum SubscriptionType {
     /// No subscription or assignment yet.
     None,
     /// Subscribed to topics by name.
@@ -76,31 +76,31 @@ pub(crate) enum Kind {
 /// Topics, partitions and positions.
 #[derive(Clone, Debug)]
 pub(crate) struct SubscriptionState {
-    pub(crate) kind: Kind,
+    pub(crate) kind: SubscriptionType,
     /// The subscribed topics, or the topics that currently match the pattern.
     pub(crate) topics: BTreeSet<String>,
     pub(crate) partitions: BTreeMap<TopicPartition, PartitionState>,
     /// Whether fetching is suspended because partitions are about to be revoked.
     pub(crate) pending_revocation: bool,
-    default_reset: Option<Reset>,
-    seen_update: u64,
+    default_reset: Option<ResetStrategy>,
+    metadata_version: u64,
 }
 
 impl SubscriptionState {
-    pub(crate) fn new(default_reset: Option<Reset>) -> SubscriptionState {
+    pub(crate) fn new(default_reset: Option<ResetStrategy>) -> SubscriptionState {
         SubscriptionState {
-            kind: Kind::None,
+            kind: SubscriptionType::None,
             topics: BTreeSet::new(),
             partitions: BTreeMap::new(),
             pending_revocation: false,
             default_reset,
-            seen_update: 0,
+            metadata_version: 0,
         }
     }
 
     /// Whether the group manages the assignment.
     pub(crate) fn is_group_managed(&self) -> bool {
-        matches!(self.kind, Kind::Topics | Kind::Pattern(_))
+        matches!(self.kind, SubscriptionType::Topics | SubscriptionType::Pattern(_))
     }
 
     /// Replaces the assignment. Retained partitions keep their positions.
@@ -123,7 +123,7 @@ impl SubscriptionState {
         let Some(state) = self.partitions.get_mut(partition) else { return };
         state.position = Some(Position { offset, offset_epoch: epoch, leader: id, leader_epoch });
         state.state = next_state(epoch, leader_epoch);
-        state.requested = false;
+        state.request_in_flight = false;
         state.retry_at = Time::ZERO;
         state.preferred_replica = None;
     }
@@ -133,16 +133,16 @@ impl SubscriptionState {
         let Some(state) = self.partitions.get_mut(partition) else { return };
         state.position = Some(position);
         state.state = FetchState::Fetching;
-        state.requested = false;
+        state.request_in_flight = false;
     }
 
     /// Starts a reset with `reset`, or else with `auto.offset.reset`. Returns false if there is no strategy.
-    pub(crate) fn request_reset(&mut self, partition: &TopicPartition, reset: Option<Reset>) -> bool {
+    pub(crate) fn request_reset(&mut self, partition: &TopicPartition, reset: Option<ResetStrategy>) -> bool {
         let Some(reset) = reset.or(self.default_reset) else { return false };
         if let Some(state) = self.partitions.get_mut(partition) {
             state.state = FetchState::AwaitReset(reset);
             state.position = None;
-            state.requested = false;
+            state.request_in_flight = false;
             state.retry_at = Time::ZERO;
             state.preferred_replica = None;
         }
@@ -155,8 +155,12 @@ impl SubscriptionState {
     }
 
     /// The partitions in a matching state that have no request in flight and are not backing off.
-    pub(crate) fn partitions_to_request(&self, now: Time, wanted: impl Fn(FetchState) -> bool) -> Vec<TopicPartition> {
-        let due = |state: &PartitionState| wanted(state.state) && !state.requested && state.retry_at <= now;
+    pub(crate) fn partitions_to_request(
+        &self,
+        now: Time,
+        predicate: impl Fn(FetchState) -> bool,
+    ) -> Vec<TopicPartition> {
+        let due = |state: &PartitionState| predicate(state.state) && !state.request_in_flight && state.retry_at <= now;
         self.partitions.iter().filter(|(_, state)| due(state)).map(|(partition, _)| partition.clone()).collect()
     }
 
@@ -172,11 +176,11 @@ impl SubscriptionState {
 
     /// Applies a metadata update: re-evaluates the pattern and marks positions for validation if their leader changed.
     pub(crate) fn metadata_changed(&mut self, metadata: &Metadata, exclude_internal: bool) {
-        if metadata.update_version == self.seen_update {
+        if metadata.update_version == self.metadata_version {
             return;
         }
-        self.seen_update = metadata.update_version;
-        if let Kind::Pattern(pattern) = &self.kind {
+        self.metadata_version = metadata.update_version;
+        if let SubscriptionType::Pattern(pattern) = &self.kind {
             let matching = metadata
                 .topics
                 .iter()
@@ -194,7 +198,7 @@ impl SubscriptionState {
             state.preferred_replica = None;
             if matches!(state.state, FetchState::Fetching | FetchState::AwaitValidation) {
                 state.state = next_state(position.offset_epoch, epoch);
-                state.requested = false;
+                state.request_in_flight = false;
                 state.retry_at = Time::ZERO;
             }
         }
@@ -202,11 +206,11 @@ impl SubscriptionState {
 
     /// Resets the requested partitions that still have no position, or fails if there is no reset strategy
     /// (`resetInitializingPositions`). Other partitions are skipped, because their committed offsets have not been fetched yet.
-    pub(crate) fn reset_initializing(&mut self, requested: &[TopicPartition]) -> Result<(), JavaError> {
-        let waits = |partition: &&TopicPartition| {
+    pub(crate) fn reset_initializing(&mut self, partitions: &[TopicPartition]) -> Result<(), JavaError> {
+        let is_initializing = |partition: &&TopicPartition| {
             self.partitions.get(*partition).is_some_and(|state| state.state == FetchState::Initializing)
         };
-        let waiting: Vec<TopicPartition> = requested.iter().filter(waits).cloned().collect();
+        let waiting: Vec<TopicPartition> = partitions.iter().filter(is_initializing).cloned().collect();
         if waiting.is_empty() || waiting.iter().all(|partition| self.request_reset(partition, None)) {
             return Ok(());
         }
@@ -232,11 +236,11 @@ mod tests {
     #[test]
     fn only_partitions_that_were_asked_for_are_reset() {
         let (early, late) = (TopicPartition::new("orders", 0), TopicPartition::new("orders", 1));
-        let mut subscription = SubscriptionState::new(Some(Reset::Earliest));
+        let mut subscription = SubscriptionState::new(Some(ResetStrategy::Earliest));
         // The second partition is assigned while the OffsetFetch for the first is in flight.
         subscription.assign(&[early.clone(), late.clone()].into());
         subscription.reset_initializing(std::slice::from_ref(&early)).unwrap();
-        assert_eq!(subscription.partitions[&early].state, FetchState::AwaitReset(Reset::Earliest));
+        assert_eq!(subscription.partitions[&early].state, FetchState::AwaitReset(ResetStrategy::Earliest));
         assert_eq!(subscription.partitions[&late].state, FetchState::Initializing);
     }
 }

@@ -1,19 +1,19 @@
 //! Tests the consumer's fetching, positions, commits and logging against a scripted broker.
 
 use super::*;
-use crate::testing::{Bench, ConsumerTool, Override, ProducerTool, Topics};
+use crate::testing::{ConsumerTool, Harness, Override, ProducerTool, Topics};
 use crate::{ConsumerEvent, ProducerRecord};
 use bytes::Bytes;
 use ottla_wire::{ApiKey, ErrorCode};
 use ottla_world::Pid;
 
-fn bench(overrides: Vec<Override>) -> Bench {
+fn harness(overrides: Vec<Override>) -> Harness {
     let topics = Topics::from([("t".to_owned(), vec![1, 1]), ("u".to_owned(), vec![1])]);
-    Bench::new(1, &topics, overrides)
+    Harness::new(1, &topics, overrides)
 }
 
 /// Produces values to partitions of `t` at `at_ms`.
-fn write(bench: &mut Bench, at_ms: u64, values: &[(i32, &str)]) {
+fn produce(harness: &mut Harness, at_ms: u64, values: &[(i32, &str)]) {
     let record = |(partition, value): &(i32, &str)| ProducerRecord {
         topic: "t".into(),
         partition: Some(*partition),
@@ -21,13 +21,13 @@ fn write(bench: &mut Bench, at_ms: u64, values: &[(i32, &str)]) {
         ..ProducerRecord::default()
     };
     let script = values.iter().map(|value| (at_ms, record(value))).collect();
-    bench.start(ProducerTool::new(&[("linger.ms", "0"), ("acks", "1")], script));
+    harness.start(ProducerTool::new(&[("linger.ms", "0"), ("acks", "1")], script));
 }
 
-fn start(bench: &mut Bench, settings: &[(&str, &str)], set: impl FnOnce(&mut ConsumerTool)) -> Pid {
+fn start(harness: &mut Harness, settings: &[(&str, &str)], configure: impl FnOnce(&mut ConsumerTool)) -> Pid {
     let mut tool = ConsumerTool::new(settings);
-    set(&mut tool);
-    bench.start(tool)
+    configure(&mut tool);
+    harness.start(tool)
 }
 
 fn subscribed(tool: &mut ConsumerTool) {
@@ -40,121 +40,121 @@ fn partitions(list: &[i32]) -> Vec<TopicPartition> {
 
 #[test]
 fn joins_reads_from_the_beginning_commits_and_leaves() {
-    let mut bench = bench(Vec::new());
-    write(&mut bench, 0, &[(0, "a"), (0, "b"), (1, "c")]);
-    bench.until_ms(100);
+    let mut harness = harness(Vec::new());
+    produce(&mut harness, 0, &[(0, "a"), (0, "b"), (1, "c")]);
+    harness.run_until_ms(100);
     let settings = [("group.id", "g"), ("auto.offset.reset", "earliest"), ("client.id", "console-consumer")];
-    let pid = start(&mut bench, &settings, |tool| {
+    let pid = start(&mut harness, &settings, |tool| {
         subscribed(tool);
         tool.close_at_ms = Some(8000);
     });
-    bench.until_ms(5000);
-    let tool: &ConsumerTool = bench.tool(pid);
+    harness.run_until_ms(5000);
+    let tool: &ConsumerTool = harness.tool(pid);
     assert_eq!(tool.values(), ["a", "b", "c"]);
     assert_eq!(tool.events[0].1, ConsumerEvent::Assigned { partitions: partitions(&[0, 1]) });
     assert!(tool.consumer.is_stable());
-    assert!(bench.broker(1).group.committed.is_empty());
-    bench.until_ms(5500);
+    assert!(harness.broker(1).group.committed.is_empty());
+    harness.run_until_ms(5500);
     let committed = [(("t".to_owned(), 0), 2), (("t".to_owned(), 1), 1)];
-    assert_eq!(bench.broker(1).group.committed, BTreeMap::from(committed), "auto-commit after five seconds");
-    bench.until_ms(8100);
-    let tool: &ConsumerTool = bench.tool(pid);
+    assert_eq!(harness.broker(1).group.committed, BTreeMap::from(committed), "auto-commit after five seconds");
+    harness.run_until_ms(8100);
+    let tool: &ConsumerTool = harness.tool(pid);
     assert!(tool.consumer.is_closed() && tool.log.is_empty(), "{:?}", tool.log);
-    assert_eq!(bench.broker(1).group.left, 1);
-    let heartbeats = bench.broker(1).seen.iter().filter(|s| s.starts_with("Heartbeat")).count();
+    assert_eq!(harness.broker(1).group.leave_count, 1);
+    let heartbeats = harness.broker(1).request_log.iter().filter(|s| s.starts_with("Heartbeat")).count();
     assert_eq!(heartbeats, 2, "every three seconds");
 }
 
 #[test]
 fn resumes_from_the_committed_offset() {
-    let mut bench = bench(Vec::new());
-    write(&mut bench, 0, &[(0, "a"), (0, "b")]);
-    write(&mut bench, 3000, &[(0, "d"), (1, "e")]);
-    bench.until_ms(100);
+    let mut harness = harness(Vec::new());
+    produce(&mut harness, 0, &[(0, "a"), (0, "b")]);
+    produce(&mut harness, 3000, &[(0, "d"), (1, "e")]);
+    harness.run_until_ms(100);
     let settings = [("group.id", "g"), ("auto.offset.reset", "earliest"), ("max.poll.records", "1")];
-    let first = start(&mut bench, &settings, |tool| {
+    let first = start(&mut harness, &settings, |tool| {
         subscribed(tool);
         tool.close_at_ms = Some(1000);
     });
-    bench.until_ms(1500);
-    assert_eq!(bench.tool::<ConsumerTool>(first).values(), ["a", "b"]);
-    assert_eq!(bench.broker(1).group.committed[&("t".to_owned(), 0)], 2, "committed on closing");
-    let second = start(&mut bench, &settings, subscribed);
-    bench.until_ms(4000);
-    let mut values = bench.tool::<ConsumerTool>(second).values();
+    harness.run_until_ms(1500);
+    assert_eq!(harness.tool::<ConsumerTool>(first).values(), ["a", "b"]);
+    assert_eq!(harness.broker(1).group.committed[&("t".to_owned(), 0)], 2, "committed on closing");
+    let second = start(&mut harness, &settings, subscribed);
+    harness.run_until_ms(4000);
+    let mut values = harness.tool::<ConsumerTool>(second).values();
     values.sort();
     assert_eq!(values, ["d", "e"]);
 }
 
 #[test]
 fn latest_skips_existing_records_and_assign_needs_no_group() {
-    let mut bench = bench(Vec::new());
-    write(&mut bench, 0, &[(0, "old"), (1, "old")]);
-    write(&mut bench, 2000, &[(0, "new"), (1, "new")]);
-    bench.until_ms(100);
-    let pid = start(&mut bench, &[], |tool| tool.consumer.assign(&partitions(&[0])));
-    let seeker = start(&mut bench, &[("group.id", "g"), ("enable.auto.commit", "false")], |tool| {
+    let mut harness = harness(Vec::new());
+    produce(&mut harness, 0, &[(0, "old"), (1, "old")]);
+    produce(&mut harness, 2000, &[(0, "new"), (1, "new")]);
+    harness.run_until_ms(100);
+    let pid = start(&mut harness, &[], |tool| tool.consumer.assign(&partitions(&[0])));
+    let seeker = start(&mut harness, &[("group.id", "g"), ("enable.auto.commit", "false")], |tool| {
         tool.consumer.assign(&partitions(&[1]));
         tool.consumer.seek(&partitions(&[1])[0], 1).unwrap();
     });
-    bench.until_ms(4000);
-    assert_eq!(bench.tool::<ConsumerTool>(pid).values(), ["new"]);
-    assert_eq!(bench.tool::<ConsumerTool>(seeker).values(), ["new"]);
-    assert!(!bench.broker(1).seen.iter().any(|s| s.starts_with("FindCoordinator")));
+    harness.run_until_ms(4000);
+    assert_eq!(harness.tool::<ConsumerTool>(pid).values(), ["new"]);
+    assert_eq!(harness.tool::<ConsumerTool>(seeker).values(), ["new"]);
+    assert!(!harness.broker(1).request_log.iter().any(|s| s.starts_with("FindCoordinator")));
 }
 
 #[test]
 fn fetch_waits_until_buffered_records_are_returned() {
-    let mut bench = bench(Vec::new());
-    write(&mut bench, 0, &[(0, "a"), (0, "b")]);
-    write(&mut bench, 500, &[(0, "c")]);
-    bench.until_ms(100);
+    let mut harness = harness(Vec::new());
+    produce(&mut harness, 0, &[(0, "a"), (0, "b")]);
+    produce(&mut harness, 500, &[(0, "c")]);
+    harness.run_until_ms(100);
     let settings = [("auto.offset.reset", "earliest"), ("max.poll.records", "1"), ("fetch.max.wait.ms", "2000")];
-    let pid = start(&mut bench, &settings, |tool| tool.consumer.assign(&partitions(&[0, 1])));
-    bench.until_ms(700);
-    let values = bench.tool::<ConsumerTool>(pid).values();
+    let pid = start(&mut harness, &settings, |tool| tool.consumer.assign(&partitions(&[0, 1])));
+    harness.run_until_ms(700);
+    let values = harness.tool::<ConsumerTool>(pid).values();
     assert_eq!(values, ["a", "b", "c"], "a fetch of the other partition alone would wait for two seconds");
 }
 
 #[test]
 fn corrupt_records_fail_only_with_check_crcs() {
-    let mut bench = bench(vec![Override::Damaged]);
-    write(&mut bench, 0, &[(0, "a")]);
-    bench.until_ms(100);
+    let mut harness = harness(vec![Override::CorruptRecords]);
+    produce(&mut harness, 0, &[(0, "a")]);
+    harness.run_until_ms(100);
     let read = |tool: &mut ConsumerTool| tool.consumer.assign(&partitions(&[0]));
-    let [careful, careless] = ["true", "false"]
-        .map(|check| start(&mut bench, &[("auto.offset.reset", "earliest"), ("check.crcs", check)], read));
-    bench.until_ms(2000);
-    assert_eq!(bench.tool::<ConsumerTool>(careless).values(), ["`"]);
-    let ConsumerEvent::Failed { error } = &bench.tool::<ConsumerTool>(careful).events[0].1 else { panic!() };
+    let [with_crc_check, without_crc_check] = ["true", "false"]
+        .map(|check| start(&mut harness, &[("auto.offset.reset", "earliest"), ("check.crcs", check)], read));
+    harness.run_until_ms(2000);
+    assert_eq!(harness.tool::<ConsumerTool>(without_crc_check).values(), ["`"]);
+    let ConsumerEvent::Failed { error } = &harness.tool::<ConsumerTool>(with_crc_check).events[0].1 else { panic!() };
     assert!(error.to_string().ends_with("Record is corrupt"), "{error}");
 }
 
 #[test]
 fn an_offset_out_of_range_is_reset_or_an_error() {
-    let mut bench = bench(Vec::new());
-    write(&mut bench, 0, &[(0, "a")]);
-    bench.until_ms(100);
-    let at_99 = |tool: &mut ConsumerTool| {
+    let mut harness = harness(Vec::new());
+    produce(&mut harness, 0, &[(0, "a")]);
+    harness.run_until_ms(100);
+    let seek_to_99 = |tool: &mut ConsumerTool| {
         tool.consumer.assign(&partitions(&[0]));
         tool.consumer.seek(&partitions(&[0])[0], 99).unwrap();
     };
-    let earliest = start(&mut bench, &[("auto.offset.reset", "earliest")], at_99);
-    let none = start(&mut bench, &[("auto.offset.reset", "none")], at_99);
-    bench.until_ms(2000);
-    assert_eq!(bench.tool::<ConsumerTool>(earliest).values(), ["a"]);
-    let ConsumerEvent::Failed { error } = &bench.tool::<ConsumerTool>(none).events[0].1 else { panic!() };
+    let earliest = start(&mut harness, &[("auto.offset.reset", "earliest")], seek_to_99);
+    let none = start(&mut harness, &[("auto.offset.reset", "none")], seek_to_99);
+    harness.run_until_ms(2000);
+    assert_eq!(harness.tool::<ConsumerTool>(earliest).values(), ["a"]);
+    let ConsumerEvent::Failed { error } = &harness.tool::<ConsumerTool>(none).events[0].1 else { panic!() };
     assert!(error.is("OffsetOutOfRangeException"));
 }
 
 #[test]
 fn a_rebalance_revokes_commits_and_joins_again() {
     let rebalance = Override::Error(ApiKey::Heartbeat, 0, ErrorCode::RebalanceInProgress);
-    let mut bench = bench(vec![rebalance, Override::Error(ApiKey::Heartbeat, 1, ErrorCode::UnknownMemberId)]);
-    write(&mut bench, 0, &[(0, "a")]);
-    bench.until_ms(100);
-    let pid = start(&mut bench, &[("group.id", "g"), ("auto.offset.reset", "earliest")], subscribed);
-    bench.until_ms(4500);
+    let mut harness = harness(vec![rebalance, Override::Error(ApiKey::Heartbeat, 1, ErrorCode::UnknownMemberId)]);
+    produce(&mut harness, 0, &[(0, "a")]);
+    harness.run_until_ms(100);
+    let pid = start(&mut harness, &[("group.id", "g"), ("auto.offset.reset", "earliest")], subscribed);
+    harness.run_until_ms(4500);
     let kinds = |events: &[(u64, ConsumerEvent)]| -> Vec<&'static str> {
         let kind = |e: &ConsumerEvent| match e {
             ConsumerEvent::Assigned { .. } => "assigned",
@@ -164,45 +164,45 @@ fn a_rebalance_revokes_commits_and_joins_again() {
         };
         events.iter().map(|(_, e)| kind(e)).collect()
     };
-    assert_eq!(kinds(&bench.tool::<ConsumerTool>(pid).events), ["assigned", "revoked", "assigned"]);
-    assert_eq!(bench.broker(1).group.committed[&("t".to_owned(), 0)], 1);
-    assert_eq!(bench.broker(1).group.generation, 2);
-    bench.until_ms(9000);
+    assert_eq!(kinds(&harness.tool::<ConsumerTool>(pid).events), ["assigned", "revoked", "assigned"]);
+    assert_eq!(harness.broker(1).group.committed[&("t".to_owned(), 0)], 1);
+    assert_eq!(harness.broker(1).group.generation, 2);
+    harness.run_until_ms(9000);
     let expected = ["assigned", "revoked", "assigned", "lost", "assigned"];
-    assert_eq!(kinds(&bench.tool::<ConsumerTool>(pid).events), expected);
-    assert_eq!(bench.tool::<ConsumerTool>(pid).values(), ["a"], "nothing is read twice");
+    assert_eq!(kinds(&harness.tool::<ConsumerTool>(pid).events), expected);
+    assert_eq!(harness.tool::<ConsumerTool>(pid).values(), ["a"], "nothing is read twice");
 }
 
 #[test]
 fn missing_topic_warns_and_invalid_topic_fails() {
-    let mut bench = bench(Vec::new());
+    let mut harness = harness(Vec::new());
     let settings = [("group.id", "g"), ("client.id", "console-consumer")];
-    let missing = start(&mut bench, &settings, |tool| tool.consumer.subscribe(&["later".to_owned()]).unwrap());
-    let bad = start(&mut bench, &settings, |tool| tool.consumer.subscribe(&["my topic".to_owned()]).unwrap());
-    bench.until_ms(5000);
+    let missing = start(&mut harness, &settings, |tool| tool.consumer.subscribe(&["later".to_owned()]).unwrap());
+    let bad = start(&mut harness, &settings, |tool| tool.consumer.subscribe(&["my topic".to_owned()]).unwrap());
+    harness.run_until_ms(5000);
     assert_eq!(
-        bench.tool::<ConsumerTool>(missing).texts()[0],
+        harness.tool::<ConsumerTool>(missing).log_lines()[0],
         "WARN [Consumer clientId=console-consumer, groupId=g] The metadata response from the cluster reported a \
          recoverable issue with correlation id 2 : {later=UNKNOWN_TOPIC_OR_PARTITION} \
          (org.apache.kafka.clients.NetworkClient)"
     );
-    let lines = bench.tool::<ConsumerTool>(missing).log.len();
+    let lines = harness.tool::<ConsumerTool>(missing).log.len();
     assert!((6..=12).contains(&lines), "{lines}");
-    let ConsumerEvent::Failed { error } = &bench.tool::<ConsumerTool>(bad).events[0].1 else { panic!() };
+    let ConsumerEvent::Failed { error } = &harness.tool::<ConsumerTool>(bad).events[0].1 else { panic!() };
     let expected = "org.apache.kafka.common.errors.InvalidTopicException: Invalid topics: [my topic]";
     assert_eq!(error.to_string(), expected);
 }
 
 #[test]
 fn pattern_subscribes_to_matching_topics() {
-    let mut bench = bench(Vec::new());
-    write(&mut bench, 0, &[(0, "a")]);
-    bench.until_ms(100);
-    let pid = start(&mut bench, &[("group.id", "g"), ("auto.offset.reset", "earliest")], |tool| {
+    let mut harness = harness(Vec::new());
+    produce(&mut harness, 0, &[(0, "a")]);
+    harness.run_until_ms(100);
+    let pid = start(&mut harness, &[("group.id", "g"), ("auto.offset.reset", "earliest")], |tool| {
         tool.consumer.subscribe_pattern("t|u.*").unwrap();
     });
-    bench.until_ms(2000);
-    let tool: &ConsumerTool = bench.tool(pid);
+    harness.run_until_ms(2000);
+    let tool: &ConsumerTool = harness.tool(pid);
     assert_eq!(tool.consumer.assignment().len(), 3);
     assert_eq!(tool.values(), ["a"]);
     let bad = ConsumerTool::new(&[("group.id", "g")]).consumer.subscribe_pattern("t[").unwrap_err();
@@ -260,10 +260,10 @@ fn join_errors_are_retried_or_reported() {
     for (api, error, thrown, logged) in cases {
         // The first JoinGroup only assigns a member ID.
         let nth = u32::from(*api == JoinGroup);
-        let mut bench = bench(vec![Override::Error(*api, nth, *error)]);
-        let pid = start(&mut bench, &[("group.id", "g")], subscribed);
-        bench.until_ms(900);
-        let tool: &ConsumerTool = bench.tool(pid);
+        let mut harness = harness(vec![Override::Error(*api, nth, *error)]);
+        let pid = start(&mut harness, &[("group.id", "g")], subscribed);
+        harness.run_until_ms(900);
+        let tool: &ConsumerTool = harness.tool(pid);
         let failed = tool.events.iter().find_map(|(_, event)| match event {
             ConsumerEvent::Failed { error } => Some(format!("{}: {}", error.simple_name(), error.text())),
             _ => None,
@@ -272,7 +272,7 @@ fn join_errors_are_retried_or_reported() {
             Some(text) => assert!(failed.as_ref().is_some_and(|f| f.starts_with(text)), "{api:?} {error}: {failed:?}"),
             None => assert!(failed.is_none() && tool.consumer.is_stable(), "{api:?} {error}: {failed:?}"),
         }
-        let texts = tool.texts().join("\n");
+        let texts = tool.log_lines().join("\n");
         assert!(texts.contains(logged) && texts.is_empty() == logged.is_empty(), "{api:?} {error}: {texts}");
     }
 }

@@ -20,9 +20,9 @@ pub(crate) fn parse(servers: &str, resolver: Resolver<'_>) -> Result<(Vec<Node>,
             continue;
         }
         urls.push(url);
-        let fail = |what: &str| JavaError::config(format!("Invalid {what} in bootstrap.servers: {url}"));
-        let (host, port) = split(url).ok_or_else(|| fail("url"))?;
-        let port = port.parse::<u16>().map_err(|_| fail("port"))?;
+        let invalid = |field: &str| JavaError::config(format!("Invalid {field} in bootstrap.servers: {url}"));
+        let (host, port) = split(url).ok_or_else(|| invalid("url"))?;
+        let port = port.parse::<u16>().map_err(|_| invalid("port"))?;
         if resolves_with(resolver, host) {
             let id = -1 - i32::try_from(nodes.len()).unwrap_or(i32::MAX - 1);
             nodes.push(Node::new(id, host, port));

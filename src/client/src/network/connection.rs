@@ -2,7 +2,7 @@
 //! `InFlightRequests`). Responses arrive in request order.
 
 use super::backoff::Backoff;
-use super::metadata::Pending;
+use super::metadata::MetadataRequestContext;
 use crate::Node;
 use ottla_wire::ApiKey;
 use ottla_world::{ConnectionId, Rng, Time};
@@ -10,13 +10,13 @@ use std::collections::{BTreeMap, VecDeque};
 
 /// The origin of a request, which determines how its response is handled.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Purpose {
+pub(crate) enum RequestOrigin {
     /// A request from the producer, consumer or admin client, with its tag.
-    Owner(u64),
+    Caller(u64),
     /// The ApiVersions handshake.
     ApiVersions,
     /// A metadata refresh.
-    Metadata(Pending),
+    Metadata(MetadataRequestContext),
 }
 
 /// A request that waits for its response.
@@ -25,7 +25,7 @@ pub(crate) struct InFlight {
     pub(crate) correlation_id: i32,
     pub(crate) api_key: ApiKey,
     pub(crate) version: i16,
-    pub(crate) purpose: Purpose,
+    pub(crate) origin: RequestOrigin,
     pub(crate) sent: Time,
     pub(crate) deadline: Time,
 }

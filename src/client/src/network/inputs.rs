@@ -1,6 +1,6 @@
 //! Handles connects, response frames, disconnects and timeouts. Inputs for unknown connections are ignored.
 
-use super::{Completion, Features, InFlight, LOGGER, NetworkClient, NodeConnection, Outcome, Purpose, State};
+use super::{Completion, Features, InFlight, LOGGER, NetworkClient, NodeConnection, Outcome, RequestOrigin, State};
 use crate::{Node, Sensor};
 use bytes::Bytes;
 use ottla_wire::java::hash_map_order;
@@ -41,8 +41,8 @@ impl NetworkClient {
         };
         let Some(&node) = self.by_connection.get(connection) else { return false };
         match input {
-            Input::Connected { .. } => self.connected(cx, node),
-            Input::Frame { frame, .. } => self.frame(cx, node, frame),
+            Input::Connected { .. } => self.handle_connected(cx, node),
+            Input::Frame { frame, .. } => self.handle_frame(cx, node, frame),
             Input::ConnectFailed { error, .. } => {
                 if let Some(state) = self.nodes.get(&node) {
                     self.log.warn(LOGGER, connect_failure(cx, state, *error));
@@ -54,7 +54,7 @@ impl NetworkClient {
         true
     }
 
-    fn connected(&mut self, cx: &mut Context<'_>, node: i32) {
+    fn handle_connected(&mut self, cx: &mut Context<'_>, node: i32) {
         if let Some(state) = self.nodes.get_mut(&node) {
             state.opened();
             self.sensors.record(Sensor::ConnectionCreated, 1.0);
@@ -69,7 +69,7 @@ impl NetworkClient {
                 .with_client_software_name(str_bytes("apache-kafka-java"))
                 .with_client_software_version(str_bytes("4.3.1"));
         }
-        self.send_internal(cx, node, version, RequestKind::ApiVersions(body), Purpose::ApiVersions);
+        self.send_internal(cx, node, version, RequestKind::ApiVersions(body), RequestOrigin::ApiVersions);
     }
 
     /// Sends an internal ApiVersions or Metadata request. Returns whether it was sent.
@@ -79,7 +79,7 @@ impl NetworkClient {
         node: i32,
         version: i16,
         body: RequestKind,
-        purpose: Purpose,
+        origin: RequestOrigin,
     ) -> bool {
         let correlation_id = self.next_correlation_id();
         let deadline = cx.now().plus_millis(self.config.request_timeout_ms);
@@ -92,17 +92,17 @@ impl NetworkClient {
         self.sent = (self.sent.0 + 1, self.sent.1 + frame.len() as u64);
         self.sensors.record_frame(node, Sensor::BytesSent, frame.len());
         cx.send(connection, frame);
-        state.in_flight.push_back(InFlight { correlation_id, api_key, version, purpose, sent: cx.now(), deadline });
+        state.in_flight.push_back(InFlight { correlation_id, api_key, version, origin, sent: cx.now(), deadline });
         true
     }
 
-    fn frame(&mut self, cx: &mut Context<'_>, node: i32, frame: &Bytes) {
+    fn handle_frame(&mut self, cx: &mut Context<'_>, node: i32, frame: &Bytes) {
         let Some(state) = self.nodes.get_mut(&node) else { return };
         let Some(request) = state.in_flight.pop_front() else { return };
         state.last_used = cx.now();
         self.sensors.record_frame(node, Sensor::BytesReceived, frame.len());
         let mut decoded = decode_response(request.api_key, request.version, frame);
-        if decoded.is_err() && request.purpose == Purpose::ApiVersions {
+        if decoded.is_err() && request.origin == RequestOrigin::ApiVersions {
             decoded = decode_response(ApiKey::ApiVersions, 0, frame);
         }
         match decoded {
@@ -125,22 +125,22 @@ impl NetworkClient {
     }
 
     fn handle_response(&mut self, cx: &mut Context<'_>, node: i32, request: InFlight, response: ResponseKind) {
-        match (request.purpose, response) {
-            (Purpose::Owner(tag), response) => {
+        match (request.origin, response) {
+            (RequestOrigin::Caller(tag), response) => {
                 let outcome = Outcome::Response(Box::new(response));
                 self.completions.push(Completion { tag, node, correlation_id: request.correlation_id, outcome });
             }
-            (Purpose::ApiVersions, ResponseKind::ApiVersions(response)) => {
+            (RequestOrigin::ApiVersions, ResponseKind::ApiVersions(response)) => {
                 self.handle_api_versions(cx, node, &response)
             }
-            (Purpose::Metadata(pending), ResponseKind::Metadata(response)) => {
+            (RequestOrigin::Metadata(pending), ResponseKind::Metadata(response)) => {
                 self.metadata_in_flight = false;
-                self.metadata_wanted_since = None;
+                self.metadata_attempt_start = None;
                 self.warn_of_missing_listeners(&response);
                 self.warn_of_errors(request.correlation_id, &response);
                 let now = cx.now();
                 if response.brokers.is_empty() {
-                    self.metadata.failed(now, cx.rng());
+                    self.metadata.failed_update(now, cx.rng());
                 } else {
                     self.metadata.update(&mut self.log, now, cx.rng(), pending, &response);
                 }
@@ -193,8 +193,8 @@ impl NetworkClient {
                 self.update_features(response);
             }
             ErrorCode::UnsupportedVersion => {
-                let known = ranges.get(&(ApiKey::ApiVersions as i16)).map_or(0, |(_, max)| *max);
-                self.send_api_versions(cx, node, known.clamp(0, API_VERSIONS_VERSION - 1));
+                let broker_max_version = ranges.get(&(ApiKey::ApiVersions as i16)).map_or(0, |(_, max)| *max);
+                self.send_api_versions(cx, node, broker_max_version.clamp(0, API_VERSIONS_VERSION - 1));
             }
             error => {
                 let text = format!(
@@ -236,24 +236,24 @@ impl NetworkClient {
     }
 
     fn cancel(&mut self, cx: &mut Context<'_>, node: i32, request: InFlight, timed_out: bool) {
-        match request.purpose {
-            Purpose::Owner(tag) => {
+        match request.origin {
+            RequestOrigin::Caller(tag) => {
                 let outcome = if timed_out { Outcome::TimedOut } else { Outcome::Disconnected };
                 self.completions.push(Completion { tag, node, correlation_id: request.correlation_id, outcome });
             }
-            Purpose::Metadata(_) => {
+            RequestOrigin::Metadata(_) => {
                 self.metadata_in_flight = false;
                 let now = cx.now();
-                self.metadata.failed(now, cx.rng());
+                self.metadata.failed_update(now, cx.rng());
             }
-            Purpose::ApiVersions => {}
+            RequestOrigin::ApiVersions => {}
         }
     }
 
     /// A lost connection may mean stale metadata (`MetadataUpdater.handleServerDisconnect`).
     fn refresh_after_disconnect(&mut self, cx: &mut Context<'_>, node: i32) {
-        self.lost_node = true;
-        if !self.config.refreshes {
+        self.saw_disconnect = true;
+        if !self.config.auto_refresh {
             return;
         }
         if self.metadata.is_bootstrap
@@ -264,7 +264,7 @@ impl NetworkClient {
         }
         let now = cx.now();
         if self.is_update_due(now) {
-            self.metadata.failed(now, cx.rng());
+            self.metadata.failed_update(now, cx.rng());
         }
         self.metadata.request_update();
     }
@@ -272,11 +272,11 @@ impl NetworkClient {
     /// Closes connections that are idle, or whose setup or request has timed out.
     pub(super) fn expire(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
-        let late = |state: &super::NodeConnection| state.deadline().is_some_and(|at| at <= now);
+        let is_expired = |state: &super::NodeConnection| state.deadline().is_some_and(|at| at <= now);
         let nodes: Vec<(i32, bool)> = self
             .nodes
             .iter()
-            .filter(|(_, state)| late(state))
+            .filter(|(_, state)| is_expired(state))
             .map(|(id, state)| (*id, !matches!(state.state, State::Connecting { .. })))
             .collect();
         for (node, timed_out) in nodes {

@@ -33,7 +33,7 @@ pub(crate) struct TopicInfo {
 
 /// The topics to request in a refresh.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Wanted {
+pub(crate) enum TrackedTopics {
     /// Every topic (subscription by pattern).
     All,
     /// These topics, each with its expiry time (`metadata.max.idle.ms`).
@@ -42,7 +42,7 @@ pub(crate) enum Wanted {
 
 /// The context of an in-flight Metadata request, passed to `update` with the response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Pending {
+pub(crate) struct MetadataRequestContext {
     version: u64,
     is_partial: bool,
 }
@@ -59,12 +59,12 @@ pub(crate) struct Metadata {
     pub(crate) controller: Option<i32>,
     pub(crate) cluster_id: Option<String>,
     pub(crate) topics: BTreeMap<String, TopicInfo>,
-    pub(crate) wanted: Wanted,
+    pub(crate) tracked: TrackedTopics,
     new_topics: BTreeSet<String>,
     epochs: BTreeMap<TopicPartition, i32>,
     /// Whether the cache ever accepted an older leader epoch. This can happen after a rebootstrap, because a topic that is no
     /// longer cached is treated as new (`Metadata.updateLatestMetadata`).
-    pub(crate) went_back: bool,
+    pub(crate) epoch_regressed: bool,
     /// Invalid topic names that have not been reported to the application yet.
     invalid_topics: BTreeSet<String>,
     /// The error of each topic in the last response.
@@ -79,8 +79,8 @@ pub(crate) struct Metadata {
     pub(super) last_success: Option<Time>,
     attempts: u32,
     equivalent_responses: u32,
-    attempts_until: Time,
-    equivalent_until: Time,
+    refresh_backoff_until: Time,
+    equivalent_backoff_until: Time,
 }
 
 impl Metadata {
@@ -95,10 +95,10 @@ impl Metadata {
             controller: None,
             cluster_id: None,
             topics: BTreeMap::new(),
-            wanted: Wanted::Topics(BTreeMap::new()),
+            tracked: TrackedTopics::Topics(BTreeMap::new()),
             new_topics: BTreeSet::new(),
             epochs: BTreeMap::new(),
-            went_back: false,
+            epoch_regressed: false,
             invalid_topics: BTreeSet::new(),
             errors: BTreeMap::new(),
             fatal: None,
@@ -109,8 +109,8 @@ impl Metadata {
             last_success: None,
             attempts: 0,
             equivalent_responses: 0,
-            attempts_until: Time::ZERO,
-            equivalent_until: Time::ZERO,
+            refresh_backoff_until: Time::ZERO,
+            equivalent_backoff_until: Time::ZERO,
         };
         metadata.rebootstrap();
         metadata
@@ -135,13 +135,13 @@ impl Metadata {
     /// Requests an update, and resets the backoff that unchanged responses have built up.
     pub(crate) fn request_update_without_backoff(&mut self) -> u64 {
         self.equivalent_responses = 0;
-        self.equivalent_until = Time::ZERO;
+        self.equivalent_backoff_until = Time::ZERO;
         self.request_update()
     }
 
     /// Tracks a topic until `until`, and requests an immediate update if it is new (`ProducerMetadata.add`).
     pub(crate) fn add_topic(&mut self, topic: &str, until: Time) {
-        let Wanted::Topics(topics) = &mut self.wanted else { return };
+        let TrackedTopics::Topics(topics) = &mut self.tracked else { return };
         if topics.insert(topic.to_owned(), until).is_none() {
             self.new_topics.insert(topic.to_owned());
             self.request_update_for_new_topics();
@@ -154,8 +154,8 @@ impl Metadata {
     }
 
     fn request_update_for_new_topics(&mut self) -> u64 {
-        self.attempts_until = Time::ZERO;
-        self.equivalent_until = Time::ZERO;
+        self.refresh_backoff_until = Time::ZERO;
+        self.equivalent_backoff_until = Time::ZERO;
         self.equivalent_responses = 0;
         self.need_partial = true;
         self.request_version += 1;
@@ -165,21 +165,21 @@ impl Metadata {
     /// When the next refresh is due. The time may be in the past.
     pub(crate) fn next_update_at(&self) -> Time {
         let expires = self.last_success.map_or(Time::ZERO, |at| at.plus_millis(self.max_age_ms));
-        let wanted = if self.need_full || self.need_partial { Time::ZERO } else { expires };
+        let due_at = if self.need_full || self.need_partial { Time::ZERO } else { expires };
         // The backoff for unchanged responses does not delay a refresh caused only by `metadata.max.age.ms`.
-        let equivalent = if wanted == expires && !self.need_full { Time::ZERO } else { self.equivalent_until };
-        wanted.max(self.attempts_until).max(equivalent)
+        let equivalent = if due_at == expires && !self.need_full { Time::ZERO } else { self.equivalent_backoff_until };
+        due_at.max(self.refresh_backoff_until).max(equivalent)
     }
 
     /// Builds the next Metadata request.
-    pub(crate) fn new_request(&mut self, now: Time) -> (MetadataRequest, Pending) {
+    pub(crate) fn new_request(&mut self, now: Time) -> (MetadataRequest, MetadataRequestContext) {
         let fresh = self.last_success.is_some_and(|at| at.plus_millis(self.max_age_ms) > now);
         let is_partial = !self.need_full && self.need_partial && fresh;
-        let pending = Pending { version: self.request_version, is_partial };
-        let names: Option<Vec<&String>> = match &self.wanted {
+        let pending = MetadataRequestContext { version: self.request_version, is_partial };
+        let names: Option<Vec<&String>> = match &self.tracked {
             _ if is_partial => Some(self.new_topics.iter().collect()),
-            Wanted::All => None,
-            Wanted::Topics(topics) => Some(topics.keys().collect()),
+            TrackedTopics::All => None,
+            TrackedTopics::Topics(topics) => Some(topics.keys().collect()),
         };
         let topics = names.map(|names| {
             names.iter().map(|name| MetadataRequestTopic::default().with_name(Some(topic_name(name)))).collect()
@@ -191,11 +191,11 @@ impl Metadata {
     }
 
     /// Records a failed refresh and increases the backoff.
-    pub(crate) fn failed(&mut self, now: Time, rng: &mut Rng) {
+    pub(crate) fn failed_update(&mut self, now: Time, rng: &mut Rng) {
         self.attempts += 1;
         self.equivalent_responses = 0;
-        self.equivalent_until = Time::ZERO;
-        self.attempts_until = now.plus_millis(self.backoff.delay_ms(rng, self.attempts - 1));
+        self.equivalent_backoff_until = Time::ZERO;
+        self.refresh_backoff_until = now.plus_millis(self.backoff.delay_ms(rng, self.attempts - 1));
     }
 
     /// Updates the cache from a response (`Metadata.update`).
@@ -204,7 +204,7 @@ impl Metadata {
         log: &mut Log,
         now: Time,
         rng: &mut Rng,
-        pending: Pending,
+        pending: MetadataRequestContext,
         response: &MetadataResponse,
     ) {
         self.need_partial = pending.version < self.request_version;
@@ -218,7 +218,7 @@ impl Metadata {
         self.is_bootstrap = false;
         self.cluster_id = response.cluster_id.as_ref().map(ToString::to_string);
         self.controller = (response.controller_id.0 >= 0).then_some(response.controller_id.0);
-        self.nodes = nodes_of(response);
+        self.nodes = broker_nodes(response);
         self.update_topics(now, pending.is_partial, &response.topics);
         if !self.invalid_topics.is_empty() {
             let names: Vec<&str> = self.invalid_topics.iter().map(String::as_str).collect();
@@ -227,25 +227,25 @@ impl Metadata {
                 format!("Metadata response reported invalid topics [{}]", names.join(", ")),
             );
         }
-        self.attempts_until = now.plus_millis(self.backoff.delay_ms(rng, 0));
-        self.equivalent_until = match self.equivalent_responses {
+        self.refresh_backoff_until = now.plus_millis(self.backoff.delay_ms(rng, 0));
+        self.equivalent_backoff_until = match self.equivalent_responses {
             0 => Time::ZERO,
             n => now.plus_millis(self.backoff.delay_ms(rng, n - 1)),
         };
     }
 
     fn update_topics(&mut self, now: Time, is_partial: bool, topics: &[MetadataResponseTopic]) {
-        let mut seen: BTreeMap<String, TopicInfo> = BTreeMap::new();
+        let mut updated_topics: BTreeMap<String, TopicInfo> = BTreeMap::new();
         self.errors.clear();
         self.invalid_topics.clear();
         for topic in topics {
             let Some(name) = topic.name.as_ref().map(|name| name.to_string()) else { continue };
-            if !self.retains(&name, now) {
+            if !self.should_retain(&name, now) {
                 continue;
             }
             let error = ErrorCode::from_code(topic.error_code);
             if error.is_none() {
-                seen.insert(name.clone(), self.update_topic(&name, topic));
+                updated_topics.insert(name.clone(), self.update_topic(&name, topic));
                 continue;
             }
             self.need_full |= error.is_invalid_metadata();
@@ -262,9 +262,9 @@ impl Metadata {
         if is_partial {
             let errors = &self.errors;
             self.topics.retain(|name, _| !errors.contains_key(name));
-            self.topics.extend(seen);
+            self.topics.extend(updated_topics);
         } else {
-            self.topics = seen;
+            self.topics = updated_topics;
         }
         let topics = &self.topics;
         self.epochs.retain(|partition, _| topics.contains_key(&partition.topic));
@@ -276,8 +276,8 @@ impl Metadata {
         let mut info = TopicInfo { id: topic.topic_id, is_internal: topic.is_internal, partitions: BTreeMap::new() };
         for partition in &topic.partitions {
             let old = old.as_ref().and_then(|old| old.partitions.get(&partition.partition_index));
-            let taken = self.update_partition(name, is_new_id, old, partition);
-            info.partitions.insert(partition.partition_index, taken);
+            let latest = self.update_partition(name, is_new_id, old, partition);
+            info.partitions.insert(partition.partition_index, latest);
             self.need_full |= ErrorCode::from_code(partition.error_code).is_invalid_metadata();
         }
         info
@@ -304,10 +304,10 @@ impl Metadata {
             return new;
         };
         match self.epochs.get(&key) {
-            Some(known) if !is_new_id && epoch == *known => new,
-            Some(known) if !is_new_id && epoch < *known => old.cloned().unwrap_or(new),
-            known => {
-                self.went_back |= known.is_some_and(|known| epoch < *known);
+            Some(cached_epoch) if !is_new_id && epoch == *cached_epoch => new,
+            Some(cached_epoch) if !is_new_id && epoch < *cached_epoch => old.cloned().unwrap_or(new),
+            cached_epoch => {
+                self.epoch_regressed |= cached_epoch.is_some_and(|cached_epoch| epoch < *cached_epoch);
                 self.epochs.insert(key, epoch);
                 self.equivalent_responses = 0;
                 new
@@ -315,10 +315,10 @@ impl Metadata {
         }
     }
 
-    fn retains(&self, topic: &str, now: Time) -> bool {
-        match &self.wanted {
-            Wanted::All => true,
-            Wanted::Topics(topics) => {
+    fn should_retain(&self, topic: &str, now: Time) -> bool {
+        match &self.tracked {
+            TrackedTopics::All => true,
+            TrackedTopics::Topics(topics) => {
                 topics.get(topic).is_some_and(|until| *until > now) || self.new_topics.contains(topic)
             }
         }
@@ -326,7 +326,7 @@ impl Metadata {
 
     /// Stops tracking topics that have been unused for `metadata.max.idle.ms`.
     pub(crate) fn expire(&mut self, now: Time) {
-        if let Wanted::Topics(topics) = &mut self.wanted {
+        if let TrackedTopics::Topics(topics) = &mut self.tracked {
             topics.retain(|_, until| *until > now);
         }
     }
@@ -339,9 +339,9 @@ impl Metadata {
         epoch: i32,
         nodes: &[Node],
     ) -> bool {
-        let known = self.epochs.get(partition).copied().unwrap_or(-1);
+        let cached_epoch = self.epochs.get(partition).copied().unwrap_or(-1);
         let info = self.topics.get_mut(&partition.topic).and_then(|t| t.partitions.get_mut(&partition.partition));
-        let Some(info) = info.filter(|_| epoch > known && leader >= 0) else { return false };
+        let Some(info) = info.filter(|_| epoch > cached_epoch && leader >= 0) else { return false };
         info.leader = Some(leader);
         info.leader_epoch = Some(epoch);
         self.epochs.insert(partition.clone(), epoch);
@@ -353,7 +353,7 @@ impl Metadata {
 
     /// Records a leader epoch from a record or response, and requests a refresh if it is newer than the cached one.
     pub(crate) fn update_last_seen_epoch(&mut self, partition: &TopicPartition, epoch: i32) {
-        if self.epochs.get(partition).is_some_and(|known| epoch > *known) {
+        if self.epochs.get(partition).is_some_and(|cached_epoch| epoch > *cached_epoch) {
             self.epochs.insert(partition.clone(), epoch);
             self.need_full = true;
         }
@@ -363,7 +363,7 @@ impl Metadata {
     pub(crate) fn leader(&self, partition: &TopicPartition) -> Option<(&Node, Option<i32>)> {
         let info = self.topics.get(&partition.topic)?.partitions.get(&partition.partition)?;
         let is_current = match (info.leader_epoch, self.epochs.get(partition)) {
-            (Some(epoch), Some(known)) => epoch == *known,
+            (Some(epoch), Some(cached_epoch)) => epoch == *cached_epoch,
             _ => true,
         };
         let node = self.nodes.get(&info.leader?)?;
@@ -382,7 +382,7 @@ impl Metadata {
     }
 
     /// Looks up a topic name by ID.
-    pub(crate) fn topic_of(&self, id: Uuid) -> Option<&str> {
+    pub(crate) fn topic_name_by_id(&self, id: Uuid) -> Option<&str> {
         self.topics.iter().find(|(_, topic)| topic.id == id).map(|(name, _)| name.as_str())
     }
 
@@ -390,7 +390,7 @@ impl Metadata {
     pub(crate) fn set_cluster(&mut self, response: &MetadataResponse) {
         if !response.brokers.is_empty() {
             self.is_bootstrap = false;
-            self.nodes = nodes_of(response);
+            self.nodes = broker_nodes(response);
             self.controller = (response.controller_id.0 >= 0).then_some(response.controller_id.0);
         }
     }
@@ -405,8 +405,8 @@ impl Metadata {
     }
 
     /// Adds the brokers from the admin client's Metadata response.
-    pub(crate) fn set_nodes(&mut self, response: &MetadataResponse) {
-        self.nodes.extend(nodes_of(response));
+    pub(crate) fn add_nodes(&mut self, response: &MetadataResponse) {
+        self.nodes.extend(broker_nodes(response));
     }
 
     /// Returns and clears the exception for invalid topics (`Metadata.maybeThrowExceptionForTopics`).
@@ -425,7 +425,7 @@ impl Metadata {
     }
 }
 
-fn nodes_of(response: &MetadataResponse) -> BTreeMap<i32, Node> {
+fn broker_nodes(response: &MetadataResponse) -> BTreeMap<i32, Node> {
     let node = |b: &ottla_wire::messages::metadata_response::MetadataResponseBroker| {
         let port = u16::try_from(b.port).unwrap_or(0);
         let rack = b.rack.as_ref().map(ToString::to_string);
@@ -464,9 +464,9 @@ mod tests {
         };
         assert_eq!(apply(&mut metadata, &response_with_leader(2, 1)), Some((2, Some(1))));
         assert_eq!(apply(&mut metadata, &response_with_leader(1, 0)), Some((2, Some(1))), "old news");
-        assert!(!metadata.went_back);
+        assert!(!metadata.epoch_regressed);
         metadata.rebootstrap();
         assert_eq!(apply(&mut metadata, &response_with_leader(1, 0)), Some((1, Some(0))), "news of a topic not known");
-        assert!(metadata.went_back);
+        assert!(metadata.epoch_regressed);
     }
 }

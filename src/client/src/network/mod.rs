@@ -11,11 +11,11 @@ pub(crate) mod unsent;
 
 use crate::{JavaError, Node, Sensor, Sensors, log::Log};
 use backoff::Backoff;
-use connection::{InFlight, NodeConnection, Purpose, State};
+use connection::{InFlight, NodeConnection, RequestOrigin, State};
 use metadata::Metadata;
 use ottla_wire::{ApiKey, RequestKind, ResponseKind, encode_request, fit_request, request_api_key};
 use ottla_world::{ConnectionId, Context, Time};
-pub(crate) use refresh::for_version;
+pub(crate) use refresh::downgrade_metadata_request;
 use std::collections::BTreeMap;
 
 const LOGGER: &str = "org.apache.kafka.clients.NetworkClient";
@@ -32,7 +32,7 @@ pub(crate) struct NetworkConfig {
     /// The maximum number of in-flight requests per connection.
     pub(crate) max_in_flight: u64,
     /// Whether to refresh metadata automatically. The admin client does its own refreshes.
-    pub(crate) refreshes: bool,
+    pub(crate) auto_refresh: bool,
     /// How long to wait for metadata before rebootstrapping. `None` unless `metadata.recovery.strategy=rebootstrap`.
     pub(crate) rebootstrap_after_ms: Option<u64>,
     /// Whether the Java client would request a telemetry subscription (KIP-714), which uses up a correlation ID.
@@ -100,10 +100,10 @@ pub(crate) struct NetworkClient {
     next_tag: u64,
     metadata_in_flight: bool,
     /// When the client started waiting for a metadata response.
-    metadata_wanted_since: Option<Time>,
+    metadata_attempt_start: Option<Time>,
     telemetry_due: bool,
     /// Set when a connection is lost, so that the admin client refreshes its metadata.
-    pub(crate) lost_node: bool,
+    pub(crate) saw_disconnect: bool,
     wakeup: Option<Time>,
 }
 
@@ -123,9 +123,9 @@ impl NetworkClient {
             next_correlation_id: 0,
             next_tag: 0,
             metadata_in_flight: false,
-            metadata_wanted_since: None,
+            metadata_attempt_start: None,
             telemetry_due,
-            lost_node: false,
+            saw_disconnect: false,
             wakeup: None,
         }
     }
@@ -178,9 +178,9 @@ impl NetworkClient {
     }
 
     /// The number of in-flight requests across all nodes, excluding internal ones.
-    pub(crate) fn owner_in_flight(&self) -> u64 {
+    pub(crate) fn caller_in_flight(&self) -> u64 {
         let requests = self.nodes.values().flat_map(|n| &n.in_flight);
-        requests.filter(|r| matches!(r.purpose, Purpose::Owner(_))).count() as u64
+        requests.filter(|r| matches!(r.origin, RequestOrigin::Caller(_))).count() as u64
     }
 
     /// The highest API version in `min..=max` that the node supports, if any.
@@ -199,19 +199,26 @@ impl NetworkClient {
         let deadline = cx.now().plus_millis(request.timeout_ms);
         let api_key = request_api_key(&request.body);
         let frame = encode_request(request.version, correlation_id, Some(&self.config.client_id), &request.body);
-        let to = self.nodes.get_mut(&node).and_then(|n| n.connection.map(|c| (c, n)));
-        let outcome = match (frame, to) {
+        let destination = self.nodes.get_mut(&node).and_then(|n| n.connection.map(|c| (c, n)));
+        let outcome = match (frame, destination) {
             (Err(_), _) => Outcome::Unsupported,
             (Ok(_), None) => Outcome::Disconnected,
-            (Ok(frame), Some((connection, to))) => {
+            (Ok(frame), Some((connection, destination))) => {
                 self.sent = (self.sent.0 + 1, self.sent.1 + frame.len() as u64);
                 self.sensors.record_frame(node, Sensor::BytesSent, frame.len());
                 cx.send(connection, frame);
-                to.last_used = cx.now();
+                destination.last_used = cx.now();
                 if request.expects_response {
-                    let purpose = Purpose::Owner(tag);
+                    let origin = RequestOrigin::Caller(tag);
                     let (version, sent) = (request.version, cx.now());
-                    to.in_flight.push_back(InFlight { correlation_id, api_key, version, purpose, sent, deadline });
+                    destination.in_flight.push_back(InFlight {
+                        correlation_id,
+                        api_key,
+                        version,
+                        origin,
+                        sent,
+                        deadline,
+                    });
                     return tag;
                 }
                 Outcome::Sent
@@ -232,7 +239,7 @@ impl NetworkClient {
     }
 
     /// Returns and clears the fatal metadata error, if any.
-    pub(crate) fn take_fatal(&mut self) -> Option<JavaError> {
+    pub(crate) fn take_fatal_error(&mut self) -> Option<JavaError> {
         self.metadata.fatal.take()
     }
 

@@ -1,7 +1,7 @@
 //! Schedules metadata refreshes, one at a time, and sends them to the least loaded node (Kafka's
 //! `NetworkClient.leastLoadedNode`, `DefaultMetadataUpdater`).
 
-use super::{NetworkClient, Purpose, State};
+use super::{NetworkClient, RequestOrigin, State};
 use crate::{JavaError, Node};
 use ottla_wire::{ApiKey, RequestKind, messages::MetadataRequest};
 use ottla_world::{Context, Time};
@@ -16,7 +16,7 @@ impl NetworkClient {
         self.expire(cx);
         let now = cx.now();
         self.metadata.expire(now);
-        if self.config.refreshes {
+        if self.config.auto_refresh {
             self.maybe_refresh(cx);
         }
         self.maybe_request_telemetry(now);
@@ -24,21 +24,21 @@ impl NetworkClient {
     }
 
     pub(super) fn is_update_due(&self, now: Time) -> bool {
-        self.config.refreshes && !self.metadata_in_flight && self.metadata.next_update_at() <= now
+        self.config.auto_refresh && !self.metadata_in_flight && self.metadata.next_update_at() <= now
     }
 
     fn maybe_refresh(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
-        if let (Some(after_ms), Some(since)) = (self.config.rebootstrap_after_ms, self.metadata_wanted_since)
+        if let (Some(after_ms), Some(since)) = (self.config.rebootstrap_after_ms, self.metadata_attempt_start)
             && since.plus_millis(after_ms) <= now
         {
             self.metadata.rebootstrap();
-            self.metadata_wanted_since = Some(now);
+            self.metadata_attempt_start = Some(now);
         }
         if !self.is_update_due(now) {
             return;
         }
-        self.metadata_wanted_since.get_or_insert(now);
+        self.metadata_attempt_start.get_or_insert(now);
         let mut node = self.least_loaded(cx);
         if node.is_none() && self.config.rebootstrap_after_ms.is_some() && !self.has_ready_node() {
             self.metadata.rebootstrap();
@@ -57,12 +57,12 @@ impl NetworkClient {
         let Some(version) = self.version(node.id, ApiKey::Metadata, 0, METADATA_VERSION) else {
             let text = "The node does not support METADATA";
             self.metadata.fatal = Some(JavaError::kafka("UnsupportedVersionException", text));
-            self.metadata.failed(now, cx.rng());
+            self.metadata.failed_update(now, cx.rng());
             return;
         };
         let (request, pending) = self.metadata.new_request(now);
-        let body = RequestKind::Metadata(for_version(request, version));
-        self.metadata_in_flight = self.send_internal(cx, node.id, version, body, Purpose::Metadata(pending));
+        let body = RequestKind::Metadata(downgrade_metadata_request(request, version));
+        self.metadata_in_flight = self.send_internal(cx, node.id, version, body, RequestOrigin::Metadata(pending));
     }
 
     /// The least loaded node. Prefers the ready node with the fewest in-flight requests, then a connecting node, then the least
@@ -106,8 +106,8 @@ impl NetworkClient {
     /// Skips one correlation ID, as the Java client does when it tries to request a telemetry subscription. Brokers without a
     /// metrics receiver do not support that API, so no request is sent.
     fn maybe_request_telemetry(&mut self, now: Time) {
-        let asks = self.telemetry_due && !self.is_update_due(now);
-        if asks && self.metadata.nodes.keys().any(|id| self.can_send(now, *id)) {
+        let is_due = self.telemetry_due && !self.is_update_due(now);
+        if is_due && self.metadata.nodes.keys().any(|id| self.can_send(now, *id)) {
             self.telemetry_due = false;
             self.next_correlation_id();
         }
@@ -117,7 +117,7 @@ impl NetworkClient {
         let mut times: Vec<Time> = self.nodes.values().filter_map(super::NodeConnection::deadline).collect();
         times.extend(self.nodes.values().filter_map(|n| n.idle_at(self.config.idle_ms)));
         times.extend(self.nodes.values().map(|n| n.throttled_until).filter(|until| *until > now));
-        if self.config.refreshes && !self.metadata_in_flight {
+        if self.config.auto_refresh && !self.metadata_in_flight {
             let due = self.metadata.next_update_at();
             if due > now {
                 times.push(due);
@@ -132,6 +132,6 @@ impl NetworkClient {
 }
 
 /// Resets the fields that `version` does not support.
-pub(crate) fn for_version(request: MetadataRequest, version: i16) -> MetadataRequest {
+pub(crate) fn downgrade_metadata_request(request: MetadataRequest, version: i16) -> MetadataRequest {
     if version < 4 { request.with_allow_auto_topic_creation(true) } else { request }
 }

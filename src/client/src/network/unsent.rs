@@ -106,8 +106,9 @@ impl UnsentRequests {
 
     /// Fails the unsent requests for this node.
     pub(crate) fn drop_unsent(&mut self, node: i32) {
-        let (dropped, kept) = std::mem::take(&mut self.unsent).into_iter().partition(|queued| queued.node.id == node);
-        self.unsent = kept;
+        let (dropped, remaining) =
+            std::mem::take(&mut self.unsent).into_iter().partition(|queued| queued.node.id == node);
+        self.unsent = remaining;
         let dropped: Vec<UnsentRequest> = dropped;
         dropped.into_iter().for_each(|queued| self.complete(queued, Outcome::Disconnected));
     }

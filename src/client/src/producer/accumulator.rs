@@ -19,7 +19,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// A record that is ready to be appended to a batch.
 #[derive(Clone, Debug)]
-pub(crate) struct Appendable {
+pub(crate) struct PendingRecord {
     pub(crate) sent: SentRecord,
     pub(crate) key: Option<Bytes>,
     pub(crate) value: Option<Bytes>,
@@ -28,7 +28,7 @@ pub(crate) struct Appendable {
 
 /// The result of checking which batches are ready to send.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Ready {
+pub(crate) struct ReadyCheckResult {
     /// Nodes that lead a partition with a batch to send.
     pub(crate) nodes: BTreeSet<i32>,
     /// Topics with a batch whose leader is not known.
@@ -76,8 +76,8 @@ impl Accumulator {
         config: &ProducerConfig,
         now: Time,
         partition: &TopicPartition,
-        record: Appendable,
-    ) -> Result<u64, (Box<Appendable>, u64)> {
+        record: PendingRecord,
+    ) -> Result<u64, (Box<PendingRecord>, u64)> {
         let (key, value) = (record.key.as_deref(), record.value.as_deref());
         let tail = self.queues.get(partition).and_then(|queue| queue.back()).copied();
         let tail = tail.and_then(|id| self.batches.get_mut(&id));
@@ -103,7 +103,7 @@ impl Accumulator {
     }
 
     /// Whether the record fits in the partition's open batch.
-    pub(crate) fn has_room(&self, partition: &TopicPartition, record: &Appendable) -> bool {
+    pub(crate) fn has_room(&self, partition: &TopicPartition, record: &PendingRecord) -> bool {
         let tail = self.queues.get(partition).and_then(|queue| self.batches.get(queue.back()?));
         let (key, value) = (record.key.as_deref(), record.value.as_deref());
         tail.is_some_and(|batch| batch.has_room(record.sent.timestamp_ms, key, value, &record.headers))
@@ -174,9 +174,9 @@ impl Accumulator {
     }
 
     /// Finds the leaders that have batches ready to send (`RecordAccumulator.ready`).
-    pub(crate) fn ready(&mut self, config: &ProducerConfig, metadata: &Metadata, now: Time) -> Ready {
-        let mut ready = Ready::default();
-        let all = self.exhausted || self.closing || self.completing || !self.flushing.is_empty();
+    pub(crate) fn ready(&mut self, config: &ProducerConfig, metadata: &Metadata, now: Time) -> ReadyCheckResult {
+        let mut ready = ReadyCheckResult::default();
+        let skip_linger = self.exhausted || self.closing || self.completing || !self.flushing.is_empty();
         for (partition, queue) in &self.queues {
             let Some(batch) = queue.front().and_then(|id| self.batches.get(id)) else { continue };
             let Some((leader, epoch)) = metadata.leader(partition) else {
@@ -187,15 +187,15 @@ impl Accumulator {
                 continue;
             }
             let new_leader = batch.attempts > 0 && epoch.is_some() && batch.leader_epoch < epoch;
-            let waits_until =
+            let ready_at =
                 if batch.attempts > 0 { batch.retry_at } else { batch.created.plus_millis(config.linger_ms) };
             let full = queue.len() > 1 || batch.is_full();
             let is_ready =
-                if batch.attempts > 0 { waits_until <= now || new_leader } else { full || all || waits_until <= now };
+                if batch.attempts > 0 { ready_at <= now || new_leader } else { full || skip_linger || ready_at <= now };
             if is_ready {
                 ready.nodes.insert(leader.id);
             } else {
-                ready.next = [ready.next, Some(waits_until)].into_iter().flatten().min();
+                ready.next = [ready.next, Some(ready_at)].into_iter().flatten().min();
             }
         }
         if config.adaptive {
@@ -210,17 +210,17 @@ impl Accumulator {
             let has_queue = |id: &i32| self.queues.contains_key(&TopicPartition::new(topic.as_str(), *id));
             if !info.partitions.keys().all(has_queue) {
                 // Queue lengths are not comparable until every partition has a queue.
-                sticky.set_queues(&[]);
+                sticky.update_load_stats(&[]);
                 continue;
             }
-            let led = info.partitions.iter().filter(|(_, info)| info.leader.is_some());
-            let queues: Vec<(i32, u64)> = led
+            let available = info.partitions.iter().filter(|(_, info)| info.leader.is_some());
+            let queues: Vec<(i32, u64)> = available
                 .map(|(id, _)| {
                     let queue = self.queues.get(&TopicPartition::new(topic.as_str(), *id));
                     (*id, queue.map_or(0, |queue| queue.len() as u64))
                 })
                 .collect();
-            sticky.set_queues(&queues);
+            sticky.update_load_stats(&queues);
         }
     }
 
@@ -245,9 +245,9 @@ impl Accumulator {
             let Some(&id) = queue.front() else { continue };
             let Some(batch) = self.batches.get_mut(&id) else { continue };
             let new_leader = epoch.is_some() && batch.leader_epoch < epoch;
-            let backs_off = batch.attempts > 0 && batch.retry_at > now && !new_leader;
-            let is_outside = transaction.is_some_and(|transaction| !transaction.allows(partition));
-            if self.muted.contains(partition) || backs_off || is_outside {
+            let is_backing_off = batch.attempts > 0 && batch.retry_at > now && !new_leader;
+            let is_disallowed = transaction.is_some_and(|transaction| !transaction.is_send_allowed(partition));
+            if self.muted.contains(partition) || is_backing_off || is_disallowed {
                 continue;
             }
             if size + batch.size_bytes() > config.max_request_size && !drained.is_empty() {
@@ -271,8 +271,8 @@ impl Accumulator {
 
     /// The partitions with queued batches, rotated to start at `first` so that none is starved.
     fn partitions_from(&self, first: Option<TopicPartition>) -> Vec<TopicPartition> {
-        let filled = self.queues.iter().filter(|(_, queue)| !queue.is_empty()).map(|(partition, _)| partition);
-        let mut partitions: Vec<TopicPartition> = filled.cloned().collect();
+        let non_empty = self.queues.iter().filter(|(_, queue)| !queue.is_empty()).map(|(partition, _)| partition);
+        let mut partitions: Vec<TopicPartition> = non_empty.cloned().collect();
         if let Some(at) = first.and_then(|first| partitions.iter().position(|partition| *partition >= first)) {
             partitions.rotate_left(at);
         }
@@ -286,15 +286,15 @@ impl Accumulator {
 
     /// Updates the topic's compression ratio estimate, which determines how many records fit in later batches. The estimate
     /// worsens quickly and improves slowly (`CompressionRatioEstimator.updateEstimation`).
-    pub(crate) fn update_compression_ratio(&mut self, topic: &str, plain_bytes: u64, bytes: u64) {
+    pub(crate) fn update_compression_ratio(&mut self, topic: &str, uncompressed_bytes: u64, bytes: u64) {
         let header = ottla_records::BATCH_OVERHEAD as u64;
-        let plain = plain_bytes.saturating_sub(header).max(1);
-        let seen = bytes.saturating_sub(header) * UNCOMPRESSED_PPM / plain;
-        let known = self.ratios_ppm.entry(topic.to_owned()).or_insert(UNCOMPRESSED_PPM);
-        *known = match seen.cmp(known) {
-            Ordering::Greater => seen.max(*known + 50_000),
-            Ordering::Less => seen.max(known.saturating_sub(5000)),
-            Ordering::Equal => seen,
+        let uncompressed = uncompressed_bytes.saturating_sub(header).max(1);
+        let observed = bytes.saturating_sub(header) * UNCOMPRESSED_PPM / uncompressed;
+        let estimate = self.ratios_ppm.entry(topic.to_owned()).or_insert(UNCOMPRESSED_PPM);
+        *estimate = match observed.cmp(estimate) {
+            Ordering::Greater => observed.max(*estimate + 50_000),
+            Ordering::Less => observed.max(estimate.saturating_sub(5000)),
+            Ordering::Equal => observed,
         };
     }
 
@@ -308,7 +308,7 @@ impl Accumulator {
         let batches = &self.batches;
         let is_before = |other: &&BatchId| {
             let other = batches.get(other).and_then(ProducerBatch::base_sequence);
-            matches!((other, sequence), (Some(other), Some(own)) if other < own)
+            matches!((other, sequence), (Some(other), Some(this_sequence)) if other < this_sequence)
         };
         let index = queue.iter().take_while(is_before).count();
         queue.insert(index, id);
@@ -316,8 +316,8 @@ impl Accumulator {
 
     /// Batches that waited longer than `delivery.timeout.ms`.
     pub(crate) fn expired(&self, config: &ProducerConfig, now: Time) -> Vec<BatchId> {
-        let late = |batch: &ProducerBatch| batch.created.plus_millis(config.delivery_timeout_ms) <= now;
-        self.batches.iter().filter(|(_, batch)| late(batch)).map(|(id, _)| *id).collect()
+        let is_expired = |batch: &ProducerBatch| batch.created.plus_millis(config.delivery_timeout_ms) <= now;
+        self.batches.iter().filter(|(_, batch)| is_expired(batch)).map(|(id, _)| *id).collect()
     }
 
     /// When the next batch expires.
@@ -389,7 +389,7 @@ impl Accumulator {
     }
 
     /// Reports appended bytes to the sticky partitioner, which may switch partitions.
-    pub(crate) fn count_sticky(
+    pub(crate) fn update_sticky_partition(
         &mut self,
         config: &ProducerConfig,
         metadata: &Metadata,

@@ -100,8 +100,8 @@ impl ProducerBatch {
         value: Option<&[u8]>,
         headers: &[RecordHeader],
     ) -> u64 {
-        let with = self.builder.estimated_size_with(timestamp_ms, key, value, headers);
-        (with - self.builder.estimated_size()) as u64
+        let size_with_record = self.builder.estimated_size_with(timestamp_ms, key, value, headers);
+        (size_with_record - self.builder.estimated_size()) as u64
     }
 
     /// Appends a record.

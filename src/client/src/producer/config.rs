@@ -15,7 +15,7 @@ pub(crate) enum PartitionerKind {
     /// The built-in partitioner: hashes the key, and uses a sticky partition for records without one.
     BuiltIn,
     /// `DefaultPartitioner` up to Kafka 3.2: hashes the key, or without one switches partition for each new batch.
-    ByBatch,
+    StickyPerBatch,
     /// `RoundRobinPartitioner`.
     RoundRobin,
     /// librdkafka mode, in which the caller chooses each partition. See [`super::Producer::with_librdkafka_rules`].
@@ -90,7 +90,7 @@ impl ProducerConfig {
         }
         let buffer_memory = s.long("buffer.memory")?;
         let retries = i64::from(s.int("retries")?);
-        let acks = match s.word("acks")? {
+        let acks = match s.string("acks")? {
             "0" => 0,
             "1" => 1,
             _ => -1,
@@ -147,7 +147,7 @@ impl ProducerConfig {
 }
 
 fn compression(s: &Settings<'_>) -> Result<(Compression, Option<i32>), JavaError> {
-    let name = s.word("compression.type")?;
+    let name = s.string("compression.type")?;
     let gzip = s.int("compression.gzip.level")?;
     let lz4 = s.int("compression.lz4.level")?;
     let zstd = s.int("compression.zstd.level")?;
@@ -174,12 +174,12 @@ fn partitioner(s: &Settings<'_>) -> Result<PartitionerKind, JavaError> {
 /// explicitly.
 fn idempotence(s: &Settings<'_>, retries: i64, acks: i16, max_in_flight: i32) -> Result<bool, JavaError> {
     let explicit = s.has("enable.idempotence");
-    let mut on = true;
+    let mut enabled = true;
     if retries == 0 {
         if explicit {
             return Err(JavaError::config("Must set retries to non-zero when using the idempotent producer."));
         }
-        on = false;
+        enabled = false;
     }
     if acks != -1 {
         if explicit {
@@ -188,7 +188,7 @@ fn idempotence(s: &Settings<'_>, retries: i64, acks: i16, max_in_flight: i32) ->
                  idempotence.",
             ));
         }
-        on = false;
+        enabled = false;
     }
     if max_in_flight > 5 {
         return Err(JavaError::config(format!(
@@ -196,7 +196,7 @@ fn idempotence(s: &Settings<'_>, retries: i64, acks: i16, max_in_flight: i32) ->
              value is {max_in_flight}."
         )));
     }
-    Ok(on)
+    Ok(enabled)
 }
 
 /// `delivery.timeout.ms`, which must be at least `linger.ms` + `request.timeout.ms`.
@@ -270,9 +270,9 @@ mod tests {
         assert!(read(&[]).unwrap().idempotent);
         assert!(!read(&[("acks", "1")]).unwrap().idempotent);
         assert!(!read(&[("retries", "0")]).unwrap().idempotent);
-        let many = ("max.in.flight.requests.per.connection", "9");
-        assert!(!read(&[("enable.idempotence", "false"), many]).unwrap().idempotent);
-        assert!(read(&[("acks", "0"), many]).is_err(), "Kafka 4 checks it before idempotence goes off");
+        let high_in_flight = ("max.in.flight.requests.per.connection", "9");
+        assert!(!read(&[("enable.idempotence", "false"), high_in_flight]).unwrap().idempotent);
+        assert!(read(&[("acks", "0"), high_in_flight]).is_err(), "Kafka 4 checks it before idempotence goes off");
     }
 
     #[test]

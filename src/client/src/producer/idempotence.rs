@@ -11,7 +11,7 @@ type Batches = BTreeMap<BatchId, ProducerBatch>;
 
 /// The sequence state of one partition.
 #[derive(Clone, Debug)]
-struct Entry {
+struct PartitionEntry {
     producer: (i64, i16),
     next_sequence: i32,
     last_acked: i32,
@@ -21,9 +21,9 @@ struct Entry {
     in_flight: Vec<BatchId>,
 }
 
-impl Entry {
-    fn new(producer: (i64, i16)) -> Entry {
-        Entry { producer, next_sequence: 0, last_acked: -1, last_acked_offset: -1, in_flight: Vec::new() }
+impl PartitionEntry {
+    fn new(producer: (i64, i16)) -> PartitionEntry {
+        PartitionEntry { producer, next_sequence: 0, last_acked: -1, last_acked_offset: -1, in_flight: Vec::new() }
     }
 
     fn is_next(&self, sequence: i32) -> bool {
@@ -38,7 +38,7 @@ pub(crate) struct IdempotenceState {
     pub(crate) producer: Option<(i64, i16)>,
     /// Whether the producer is transactional, in which case only the coordinator bumps its epoch.
     is_transactional: bool,
-    partitions: BTreeMap<TopicPartition, Entry>,
+    partitions: BTreeMap<TopicPartition, PartitionEntry>,
     to_rewrite: BTreeSet<TopicPartition>,
     /// Partitions with an expired batch that may or may not have been written, and the sequence number after that batch.
     unresolved: BTreeMap<TopicPartition, i32>,
@@ -64,9 +64,9 @@ impl IdempotenceState {
     /// Assigns a sequence number to a batch on its first send.
     pub(crate) fn assign(&mut self, batch_id: BatchId, batch: &mut ProducerBatch) {
         let Some(producer) = self.producer.filter(|_| batch.producer.is_none()) else { return };
-        let entry = self.partitions.entry(batch.partition.clone()).or_insert_with(|| Entry::new(producer));
+        let entry = self.partitions.entry(batch.partition.clone()).or_insert_with(|| PartitionEntry::new(producer));
         if entry.in_flight.is_empty() && entry.producer != producer {
-            *entry = Entry::new(producer);
+            *entry = PartitionEntry::new(producer);
         }
         batch.producer = Some((entry.producer.0, entry.producer.1, entry.next_sequence));
         entry.next_sequence = increment_sequence(entry.next_sequence, batch.count());
@@ -90,16 +90,16 @@ impl IdempotenceState {
 
     /// Records a failed batch. `adjust` means that it was definitely not written, so its sequence numbers can be reused.
     pub(crate) fn failed(&mut self, batch_id: BatchId, batch: &ProducerBatch, adjust: bool, batches: &mut Batches) {
-        self.forget(batch_id, batch);
+        self.remove_in_flight(batch_id, batch);
         match self.is_transactional {
             _ if !adjust || batch.producer.is_none() => {}
-            true => self.close_gap(batch, batches),
+            true => self.adjust_sequences(batch, batches),
             false => self.request_epoch_bump_for(batch.partition.clone()),
         }
     }
 
     /// Shifts later batches down to reuse the failed batch's sequence numbers (`adjustSequencesDueToFailedBatch`).
-    fn close_gap(&mut self, failed: &ProducerBatch, batches: &mut Batches) {
+    fn adjust_sequences(&mut self, failed: &ProducerBatch, batches: &mut Batches) {
         let Some(entry) = self.partitions.get_mut(&failed.partition) else { return };
         let base = failed.base_sequence().unwrap_or(0);
         entry.next_sequence = decrement_sequence(entry.next_sequence, failed.count());
@@ -121,7 +121,7 @@ impl IdempotenceState {
     }
 
     /// Resets all sequence numbers after an epoch bump. No batches may be in flight.
-    pub(crate) fn forget_sequences(&mut self) {
+    pub(crate) fn reset_sequences(&mut self) {
         self.partitions.clear();
         self.unresolved.clear();
     }
@@ -135,7 +135,7 @@ impl IdempotenceState {
     }
 
     /// Stops tracking an in-flight batch.
-    pub(crate) fn forget(&mut self, batch_id: BatchId, batch: &ProducerBatch) {
+    pub(crate) fn remove_in_flight(&mut self, batch_id: BatchId, batch: &ProducerBatch) {
         if let Some(entry) = self.partitions.get_mut(&batch.partition) {
             entry.in_flight.retain(|id| *id != batch_id);
         }
@@ -148,8 +148,9 @@ impl IdempotenceState {
         }
     }
 
-    /// Whether a batch that failed with `error` can be retried (`TransactionManager.canRetry`). `log_start_offset` comes from
-    /// the response, and is -1 if unknown.
+    /// Returns whether a batch that failed with `error` can be retried, and requests an epoch bump or restarts the sequence
+    /// numbers if the retry needs it (`TransactionManager.canRetry`). `log_start_offset` comes from the response, and is -1 if
+    /// unknown.
     pub(crate) fn can_retry(
         &mut self,
         error: ErrorCode,
@@ -167,10 +168,10 @@ impl IdempotenceState {
                     return true;
                 }
                 // Retention deleted the producer's records, and with them the broker's producer state.
-                let is_forgotten = entry.map_or(-1, |entry| entry.last_acked_offset) < log_start_offset;
+                let is_state_deleted = entry.map_or(-1, |entry| entry.last_acked_offset) < log_start_offset;
                 match (self.is_transactional, self.producer) {
                     (false, _) => self.request_epoch_bump_for(partition),
-                    (true, Some(producer)) if is_forgotten => self.restart_sequences(&partition, producer, batches),
+                    (true, Some(producer)) if is_state_deleted => self.restart_sequences(&partition, producer, batches),
                     _ => return false,
                 }
                 true
@@ -181,7 +182,7 @@ impl IdempotenceState {
                 if unresolved.is_none() && (was_reset || !is_next) {
                     return true;
                 }
-                if !self.is_transactional && unresolved.is_none_or(|behind| behind == sequence) {
+                if !self.is_transactional && unresolved.is_none_or(|after_expired| after_expired == sequence) {
                     self.request_epoch_bump_for(partition);
                 }
                 !self.is_transactional
@@ -191,24 +192,25 @@ impl IdempotenceState {
     }
 
     /// Resolves the partitions that have no more batches in flight. Returns those with a sequence gap.
-    fn settle(&mut self) -> Vec<TopicPartition> {
+    fn resolve_drained_partitions(&mut self) -> Vec<TopicPartition> {
         let partitions = &self.partitions;
-        let is_settled = |partition: &TopicPartition| partitions.get(partition).is_some_and(|e| e.in_flight.is_empty());
-        let settled: Vec<TopicPartition> = self.unresolved.keys().filter(|p| is_settled(p)).cloned().collect();
-        self.unresolved.retain(|partition, _| !settled.contains(partition));
+        let is_drained = |partition: &TopicPartition| partitions.get(partition).is_some_and(|e| e.in_flight.is_empty());
+        let drained: Vec<TopicPartition> = self.unresolved.keys().filter(|p| is_drained(p)).cloned().collect();
+        self.unresolved.retain(|partition, _| !drained.contains(partition));
         let has_gap =
             |partition: &TopicPartition| partitions.get(partition).is_some_and(|e| !e.is_next(e.next_sequence));
-        settled.into_iter().filter(has_gap).collect()
+        drained.into_iter().filter(has_gap).collect()
     }
 
-    /// Whether expired batches have left a sequence gap in the transaction.
-    pub(crate) fn has_lost_sequences(&mut self) -> bool {
-        !self.settle().is_empty()
+    /// Removes the partitions that have no more batches in flight from `unresolved`. Returns true if an expired batch left a
+    /// sequence gap in any of them.
+    pub(crate) fn resolve_and_check_gaps(&mut self) -> bool {
+        !self.resolve_drained_partitions().is_empty()
     }
 
     /// Resolves expired batches, then bumps the epoch if any partition must restart its sequence numbers.
     pub(crate) fn resolve(&mut self, batches: &mut Batches) {
-        let gaps = self.settle();
+        let gaps = self.resolve_drained_partitions();
         self.to_rewrite.extend(gaps);
         if let Some((id, epoch)) = self.producer.filter(|_| !self.to_rewrite.is_empty()) {
             self.producer = epoch.checked_add(1).map(|epoch| (id, epoch));
@@ -241,6 +243,7 @@ impl IdempotenceState {
         }
         let in_flight = std::mem::take(&mut entry.in_flight);
         let last_acked_offset = entry.last_acked_offset;
-        *entry = Entry { next_sequence: sequence, last_acked_offset, in_flight, ..Entry::new(producer) };
+        *entry =
+            PartitionEntry { next_sequence: sequence, last_acked_offset, in_flight, ..PartitionEntry::new(producer) };
     }
 }

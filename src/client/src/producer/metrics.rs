@@ -54,12 +54,12 @@ pub struct ProducerMetrics {
 
 impl ProducerMetrics {
     /// Records a batch being sent or retried.
-    pub(super) fn batch_sent(&mut self, records: u64, bytes: u64, plain_bytes: u64, waited_ms: Option<u64>) {
+    pub(super) fn batch_sent(&mut self, records: u64, bytes: u64, uncompressed_bytes: u64, waited_ms: Option<u64>) {
         self.batches += 1;
         self.records_sent += records;
         self.batch_bytes += bytes;
         self.largest_batch_bytes = self.largest_batch_bytes.max(bytes);
-        self.compression_permille += (bytes * 1000).checked_div(plain_bytes).unwrap_or(1000);
+        self.compression_permille += (bytes * 1000).checked_div(uncompressed_bytes).unwrap_or(1000);
         if let Some(waited_ms) = waited_ms {
             self.queue_ms += waited_ms;
             self.longest_queue_ms = self.longest_queue_ms.max(waited_ms);
@@ -102,11 +102,17 @@ impl super::Producer {
     }
 }
 
-/// Records a batch in a produce request. `plain_bytes` is its size without compression.
-pub(super) fn record_batch(sensors: &mut Sensors, batch: &ProducerBatch, bytes: u64, plain_bytes: u64, now: Time) {
+/// Records a batch in a produce request. `uncompressed_bytes` is its size without compression.
+pub(super) fn record_batch(
+    sensors: &mut Sensors,
+    batch: &ProducerBatch,
+    bytes: u64,
+    uncompressed_bytes: u64,
+    now: Time,
+) {
     let topic = || Scope::Topic(batch.partition.topic.clone());
     sensors.record_in(topic, Sensor::RecordsSent, batch.records.len() as f64);
     sensors.record_in(topic, Sensor::BatchSize, bytes as f64);
-    sensors.record_in(topic, Sensor::CompressionRate, bytes as f64 / plain_bytes as f64);
+    sensors.record_in(topic, Sensor::CompressionRate, bytes as f64 / uncompressed_bytes as f64);
     sensors.record(Sensor::QueueTime, now.millis_since(batch.created) as f64);
 }

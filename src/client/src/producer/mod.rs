@@ -32,7 +32,7 @@ use ottla_world::{Context, Input, Resolver, Time};
 use sender::{InFlightProduce, InitProducer};
 use sends::WaitingSend;
 use std::collections::{BTreeMap, VecDeque};
-use transaction::{CloseProgress, PlannedCall, SenderAction, Transaction};
+use transaction::{CloseProgress, QueuedCall, SenderAction, Transaction};
 
 /// A producer inside a process (Kafka's `KafkaProducer` with its `Sender`).
 ///
@@ -48,7 +48,7 @@ pub struct Producer {
     idempotence: Option<IdempotenceState>,
     /// `None` without a `transactional.id`.
     transaction: Option<Transaction>,
-    planned_calls: VecDeque<PlannedCall>,
+    queued_calls: VecDeque<QueuedCall>,
     /// Failure events for transactional calls on a non-transactional producer.
     rejected_calls: Vec<TransactionEvent>,
     init: InitProducer,
@@ -97,7 +97,7 @@ impl Producer {
         Ok(Producer {
             idempotence: config.idempotent.then(|| IdempotenceState::new(transaction.is_some())),
             transaction,
-            planned_calls: VecDeque::new(),
+            queued_calls: VecDeque::new(),
             rejected_calls: Vec::new(),
             config,
             network,
@@ -118,7 +118,7 @@ impl Producer {
     /// Uses the older transaction protocol, like clients that do not support `transaction.version` 2 (librdkafka).
     #[must_use]
     pub fn with_older_transactions(mut self) -> Producer {
-        self.transaction.iter_mut().for_each(Transaction::keep_older_protocol);
+        self.transaction.iter_mut().for_each(Transaction::disable_transaction_v2);
         self
     }
 
@@ -126,7 +126,7 @@ impl Producer {
     #[must_use]
     pub fn with_older_partitioner(mut self) -> Producer {
         if self.config.partitioner == config::PartitionerKind::BuiltIn {
-            self.config.partitioner = config::PartitionerKind::ByBatch;
+            self.config.partitioner = config::PartitionerKind::StickyPerBatch;
         }
         self
     }
@@ -135,7 +135,7 @@ impl Producer {
     pub fn send(&mut self, cx: &mut Context<'_>, record: ProducerRecord) -> SendId {
         let id = SendId(self.next_send);
         self.next_send += 1;
-        let send = WaitingSend { id, record, since: None, seen_update: None, needs_memory_since: None };
+        let send = WaitingSend { id, record, since: None, metadata_version: None, needs_memory_since: None };
         if self.state == State::Open {
             self.waiting.push_back(send);
             self.poll(cx);
@@ -149,14 +149,15 @@ impl Producer {
     /// Whether a Java application would still be blocked, either in `send` (waiting for metadata or memory) or in a
     /// transactional call.
     pub fn is_blocked(&self) -> bool {
-        !self.waiting.is_empty() || !self.planned_calls.is_empty() || self.is_in_call()
+        !self.waiting.is_empty() || !self.queued_calls.is_empty() || self.is_in_call()
     }
 
     fn is_in_call(&self) -> bool {
-        self.transaction.as_ref().is_some_and(Transaction::is_awaited)
+        self.transaction.as_ref().is_some_and(Transaction::has_blocking_call)
     }
 
-    /// Sends everything now, without lingering; done when [`Producer::pending`] is 0.
+    /// Makes the batches in the accumulator ready to send, ignoring `linger.ms`. Sends that are still blocked are not included.
+    /// All sends have completed when [`Producer::pending`] is 0.
     pub fn flush(&mut self, cx: &mut Context<'_>) {
         self.accumulator.flush();
         self.poll(cx);
@@ -207,29 +208,29 @@ impl Producer {
         }
         loop {
             self.handle_completions(cx);
-            let block = self.advance_sends(cx);
+            let block_deadline = self.advance_sends(cx);
             let in_call = self.is_in_call();
             self.network.poll(cx);
-            let turn = if self.transaction.is_some() {
+            let action = if self.transaction.is_some() {
                 self.poll_transaction(cx)
             } else if self.maybe_request_producer_id(cx) {
                 SenderAction::Wait(Some(self.init.retry_at).filter(|at| *at > cx.now()))
             } else {
-                SenderAction::Records
+                SenderAction::SendRecords
             };
-            let (init, data) = match turn {
+            let (init, data) = match action {
                 SenderAction::Wait(until) => (until, None),
-                SenderAction::Records => (None, self.send_producer_data(cx)),
+                SenderAction::SendRecords => (None, self.send_producer_data(cx)),
             };
             let connect = self.init_connect_at(cx.now());
             self.network.poll(cx);
-            self.wakeup = [block, init, data, connect, self.network.next_wakeup()].into_iter().flatten().min();
+            self.wakeup = [block_deadline, init, data, connect, self.network.next_wakeup()].into_iter().flatten().min();
             // A transactional call can complete without a request. If so, loop again to run the work queued behind it.
             if !self.network.has_completions() && in_call == self.is_in_call() {
                 break;
             }
         }
-        if self.state == State::Closing && self.accumulator.batches.is_empty() && self.network.owner_in_flight() == 0 {
+        if self.state == State::Closing && self.accumulator.batches.is_empty() && self.network.caller_in_flight() == 0 {
             match self.abort_on_close() {
                 CloseProgress::Finished => self.shut_down(cx),
                 CloseProgress::AbortStarted => self.poll(cx),
@@ -241,7 +242,7 @@ impl Producer {
     /// Whether the producer ever switched to a leader with an older epoch. Kafka's client does this when a topic has dropped
     /// out of its cache and a broker returns stale metadata.
     pub fn went_back(&self) -> bool {
-        self.network.metadata.went_back
+        self.network.metadata.epoch_regressed
     }
 
     /// The latest time at which `poll` must be called again.
@@ -252,7 +253,9 @@ impl Producer {
     /// The events since the last call. This may add log lines, because Java logs some errors after the callbacks.
     pub fn take_events(&mut self) -> Vec<ProducerEvent> {
         let deferred_error_logs = std::mem::take(&mut self.deferred_error_logs);
-        deferred_error_logs.into_iter().for_each(|text| self.network.log.error(responses::SEQUENCES_LOGGER, text));
+        deferred_error_logs
+            .into_iter()
+            .for_each(|text| self.network.log.error(responses::TRANSACTION_MANAGER_LOGGER, text));
         std::mem::take(&mut self.events)
     }
 
@@ -277,10 +280,10 @@ impl Producer {
 
     /// The next reconnect time, if the producer is waiting to request a producer ID.
     fn init_connect_at(&self, now: Time) -> Option<Time> {
-        let has_none = self.idempotence.as_ref().is_some_and(|i| i.producer.is_none());
-        let waits = has_none && self.transaction.is_none() && self.init.tag.is_none();
+        let needs_producer_id = self.idempotence.as_ref().is_some_and(|i| i.producer.is_none());
+        let is_waiting = needs_producer_id && self.transaction.is_none() && self.init.tag.is_none();
         let nodes = self.network.metadata.nodes.keys();
-        nodes.filter_map(|id| self.network.can_connect_at(*id)).filter(|at| waits && *at > now).min()
+        nodes.filter_map(|id| self.network.can_connect_at(*id)).filter(|at| is_waiting && *at > now).min()
     }
 
     fn fail_waiting(&mut self) {

@@ -12,7 +12,7 @@ pub(crate) fn partition_for_key(key: &[u8], partitions: i32) -> i32 {
 
 /// A cumulative frequency table for choosing a partition at random, weighted by load.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Loads {
+struct PartitionLoadStats {
     partitions: Vec<i32>,
     cumulative: Vec<u64>,
 }
@@ -22,7 +22,7 @@ struct Loads {
 pub(crate) struct StickyPartitioner {
     current: Option<i32>,
     produced_bytes: u64,
-    loads: Option<Loads>,
+    load_stats: Option<PartitionLoadStats>,
     round_robin: u64,
 }
 
@@ -62,43 +62,46 @@ impl StickyPartitioner {
     }
 
     /// Updates the weights from the queue lengths of available partitions. Longer queues are chosen less often.
-    pub(crate) fn set_queues(&mut self, queues: &[(i32, u64)]) {
+    pub(crate) fn update_load_stats(&mut self, queues: &[(i32, u64)]) {
         let longest = queues.iter().map(|(_, length)| *length).max().unwrap_or(0);
         let even = queues.iter().all(|(_, length)| *length == longest);
-        self.loads = (queues.len() >= 2 && !even).then(|| {
+        self.load_stats = (queues.len() >= 2 && !even).then(|| {
             let mut sum = 0;
             let cumulative = queues.iter().map(|(_, length)| {
                 sum += longest + 1 - length;
                 sum
             });
-            Loads { cumulative: cumulative.collect(), partitions: queues.iter().map(|(p, _)| *p).collect() }
+            PartitionLoadStats {
+                cumulative: cumulative.collect(),
+                partitions: queues.iter().map(|(p, _)| *p).collect(),
+            }
         });
     }
 
     /// The next partition in round-robin order (`RoundRobinPartitioner`).
     pub(crate) fn round_robin(&mut self, topic: &TopicInfo) -> i32 {
         let available = available(topic);
-        let all: Vec<i32> = topic.partitions.keys().copied().collect();
-        let pool = if available.is_empty() { all } else { available };
-        let partition = pool[usize::try_from(self.round_robin % pool.len() as u64).unwrap_or(0)];
+        let all_partitions: Vec<i32> = topic.partitions.keys().copied().collect();
+        let candidates = if available.is_empty() { all_partitions } else { available };
+        let partition = candidates[usize::try_from(self.round_robin % candidates.len() as u64).unwrap_or(0)];
         self.round_robin += 1;
         partition
     }
 
     fn choose_random(&self, topic: &TopicInfo, rng: &mut Rng) -> i32 {
-        if let Some(loads) = &self.loads {
-            let total = loads.cumulative.last().copied().unwrap_or(1);
+        if let Some(load_stats) = &self.load_stats {
+            let total = load_stats.cumulative.last().copied().unwrap_or(1);
             let point = rng.below(total);
-            let index = loads.cumulative.partition_point(|sum| *sum <= point);
-            if let Some(partition) = loads.partitions.get(index).filter(|p| topic.partitions.contains_key(p)) {
+            let index = load_stats.cumulative.partition_point(|sum| *sum <= point);
+            if let Some(partition) = load_stats.partitions.get(index).filter(|p| topic.partitions.contains_key(p)) {
                 return *partition;
             }
         }
-        let mut pool = available(topic);
-        if pool.is_empty() {
-            pool = topic.partitions.keys().copied().collect();
+        let mut candidates = available(topic);
+        if candidates.is_empty() {
+            candidates = topic.partitions.keys().copied().collect();
         }
-        pool[usize::try_from(rng.below(pool.len() as u64)).unwrap_or(0)]
+        candidates[usize::try_from(rng.below(candidates.len() as u64)).unwrap_or(0)]
     }
 }
 
@@ -159,7 +162,7 @@ mod tests {
     fn long_queues_are_chosen_less_often() {
         let (topic, mut rng) = (topic(2), Rng::new(3));
         let mut sticky = StickyPartitioner::default();
-        sticky.set_queues(&[(0, 9), (1, 0)]);
+        sticky.update_load_stats(&[(0, 9), (1, 0)]);
         let drawn = (0..1100).filter(|_| sticky.choose_random(&topic, &mut rng) == 0).count();
         assert!((60..140).contains(&drawn), "{drawn}");
     }

@@ -14,7 +14,7 @@ use ottla_wire::{
 use ottla_world::Context;
 
 pub(super) const LOGGER: &str = "org.apache.kafka.clients.producer.internals.Sender";
-pub(super) const SEQUENCES_LOGGER: &str = "org.apache.kafka.clients.producer.internals.TransactionManager";
+pub(super) const TRANSACTION_MANAGER_LOGGER: &str = "org.apache.kafka.clients.producer.internals.TransactionManager";
 
 /// The part of a Produce response that applies to one batch.
 #[derive(Clone, Debug)]
@@ -51,7 +51,7 @@ impl BatchResponse<'_> {
     }
 
     /// The exception of the record at `index`.
-    fn error_of(&self, index: i32) -> JavaError {
+    fn record_error(&self, index: i32) -> JavaError {
         if self.record_errors.is_empty() {
             return JavaError::from_error_code(self.error, self.message);
         }
@@ -69,19 +69,19 @@ impl BatchResponse<'_> {
 
 impl Producer {
     /// Handles a Produce response.
-    pub(super) fn produce_response(
+    pub(super) fn handle_produce_response(
         &mut self,
         cx: &mut Context<'_>,
         request: &InFlightProduce,
         correlation_id: i32,
         response: &ProduceResponse,
     ) {
-        let nodes: Vec<Node> = response.node_endpoints.iter().map(node_of).collect();
+        let nodes: Vec<Node> = response.node_endpoints.iter().map(to_node).collect();
         for topic in &response.responses {
             let name = if topic.name.is_empty() {
-                let known = self.network.metadata.topic_of(topic.topic_id).map(str::to_owned);
+                let cached_name = self.network.metadata.topic_name_by_id(topic.topic_id).map(str::to_owned);
                 // The topic may have been deleted since. Fall back to the request's first topic, which is usually the only one.
-                known.or_else(|| request.batches.keys().next().map(|p| p.topic.clone()))
+                cached_name.or_else(|| request.batches.keys().next().map(|p| p.topic.clone()))
             } else {
                 Some(topic.name.to_string())
             };
@@ -150,14 +150,14 @@ impl Producer {
             self.fail_rejected_batch(id, batch_response, attempts_left > 0);
         }
         if error.is_invalid_metadata() {
-            self.stale_metadata(&partition, batch_response);
+            self.handle_invalid_metadata(&partition, batch_response);
         }
     }
 
     fn can_retry(&mut self, cx: &Context<'_>, id: BatchId, batch_response: &BatchResponse<'_>) -> bool {
         let Some(batch) = self.accumulator.batches.get(&id) else { return false };
-        let in_time = batch.created.plus_millis(self.config.delivery_timeout_ms) > cx.now();
-        in_time
+        let is_before_deadline = batch.created.plus_millis(self.config.delivery_timeout_ms) > cx.now();
+        is_before_deadline
             && batch.attempts < self.config.retries
             && match &mut self.idempotence {
                 Some(idempotence) => idempotence.can_retry(
@@ -170,7 +170,7 @@ impl Producer {
             }
     }
 
-    fn stale_metadata(&mut self, partition: &TopicPartition, batch_response: &BatchResponse<'_>) {
+    fn handle_invalid_metadata(&mut self, partition: &TopicPartition, batch_response: &BatchResponse<'_>) {
         let text = if batch_response.error == ErrorCode::UnknownTopicOrPartition {
             format!(
                 "Received unknown topic or partition error in produce request on partition {partition}. The \
@@ -213,7 +213,7 @@ impl Producer {
 
     fn fail_rejected_batch(&mut self, id: BatchId, batch_response: &BatchResponse<'_>, adjust: bool) {
         let batch = self.accumulator.batches.get(&id).map(|batch| (batch.partition.clone(), batch.producer));
-        self.fail_records(id, adjust, |index| batch_response.error_of(index));
+        self.fail_records(id, adjust, |index| batch_response.record_error(index));
         // No later batch can fill the gap, so bump the epoch and restart this partition's sequence numbers
         // (`TransactionManager.handleFailedBatch`).
         if batch_response.error == ErrorCode::OutOfOrderSequenceNumber
@@ -235,27 +235,27 @@ impl Producer {
         self.fail_records(id, adjust, |_| error.clone());
     }
 
-    fn fail_records(&mut self, id: BatchId, adjust: bool, error_of: impl Fn(i32) -> JavaError) {
+    fn fail_records(&mut self, id: BatchId, adjust: bool, record_error: impl Fn(i32) -> JavaError) {
         let Some(batch) = self.accumulator.remove(id) else { return };
         if let Some(transaction) = &mut self.transaction {
-            transaction.record_failed(&error_of(0));
+            transaction.record_failed(&record_error(0));
         }
         if let Some(idempotence) = &mut self.idempotence {
             idempotence.failed(id, &batch, adjust, &mut self.accumulator.batches);
         }
-        self.emit_failures(&batch, error_of);
+        self.emit_failures(&batch, record_error);
     }
 
     /// Fails a batch because its transaction was aborted or the queue was purged.
     pub(super) fn abort_batch(&mut self, id: BatchId, error: &JavaError) {
         let Some(batch) = self.accumulator.remove(id) else { return };
         if let Some(idempotence) = &mut self.idempotence {
-            idempotence.forget(id, &batch);
+            idempotence.remove_in_flight(id, &batch);
         }
         self.emit_failures(&batch, |_| error.clone());
     }
 
-    fn emit_failures(&mut self, batch: &ProducerBatch, error_of: impl Fn(i32) -> JavaError) {
+    fn emit_failures(&mut self, batch: &ProducerBatch, record_error: impl Fn(i32) -> JavaError) {
         self.metrics.records_failed += batch.records.len() as u64;
         let topic = || Scope::Topic(batch.partition.topic.clone());
         self.network.sensors.record_in(topic, Sensor::RecordErrors, batch.records.len() as f64);
@@ -265,7 +265,7 @@ impl Producer {
                 topic: batch.partition.topic.clone(),
                 key_bytes: record.key_bytes,
                 value_bytes: record.value_bytes,
-                error: error_of(i32::try_from(index).unwrap_or(i32::MAX)),
+                error: record_error(i32::try_from(index).unwrap_or(i32::MAX)),
             });
         }
     }
@@ -286,7 +286,7 @@ fn to_batch_response(partition: &PartitionProduceResponse) -> BatchResponse<'_> 
     }
 }
 
-fn node_of(endpoint: &NodeEndpoint) -> Node {
+fn to_node(endpoint: &NodeEndpoint) -> Node {
     let rack = endpoint.rack.as_ref().map(ToString::to_string);
     let port = u16::try_from(endpoint.port).unwrap_or(0);
     Node { id: endpoint.node_id.0, host: endpoint.host.to_string(), port, rack, is_fenced: false }

@@ -109,7 +109,7 @@ impl Producer {
         for id in ready.nodes {
             let Some(node) = self.network.metadata.nodes.get(&id).cloned() else { continue };
             if self.network.ready(cx, &node) {
-                self.send_to(cx, id);
+                self.send_produce_request(cx, id);
             } else if let Some(at) = self.network.can_connect_at(id).filter(|at| *at > now) {
                 wakeup = [wakeup, Some(at)].into_iter().flatten().min();
             }
@@ -118,7 +118,7 @@ impl Producer {
         [wakeup, self.accumulator.next_expiry(&self.config)].into_iter().flatten().min()
     }
 
-    fn send_to(&mut self, cx: &mut Context<'_>, node: i32) {
+    fn send_produce_request(&mut self, cx: &mut Context<'_>, node: i32) {
         let now = cx.now();
         let metadata = &self.network.metadata;
         let drain_context =
@@ -134,13 +134,13 @@ impl Producer {
             let Some(batch) = self.accumulator.batches.get_mut(&id) else { continue };
             let bytes = batch.build(self.transaction.is_some());
             let partition = batch.partition.clone();
-            let (plain, size) = (batch.builder.estimated_size() as u64, bytes.len() as u64);
+            let (uncompressed, size) = (batch.builder.estimated_size() as u64, bytes.len() as u64);
             let waited_ms = (batch.attempts == 0).then(|| now.millis_since(batch.created));
-            self.metrics.batch_sent(batch.records.len() as u64, size, plain, waited_ms);
-            super::metrics::record_batch(&mut self.network.sensors, batch, size, plain, now);
+            self.metrics.batch_sent(batch.records.len() as u64, size, uncompressed, waited_ms);
+            super::metrics::record_batch(&mut self.network.sensors, batch, size, uncompressed, now);
             records += batch.records.len();
             if self.config.compression != Compression::None {
-                self.accumulator.update_compression_ratio(&partition.topic, plain, size);
+                self.accumulator.update_compression_ratio(&partition.topic, uncompressed, size);
             }
             topics.entry(partition.topic.clone()).or_default().push((partition.partition, bytes));
             if self.config.max_in_flight == 1 {
@@ -156,23 +156,23 @@ impl Producer {
     }
 
     fn produce_request(&self, node: i32, topics: BTreeMap<String, Vec<(i32, Bytes)>>) -> Outgoing {
-        let id_of = |topic: &str| self.network.metadata.topics.get(topic).map_or(Uuid::nil(), |t| t.id);
+        let topic_id_for = |topic: &str| self.network.metadata.topics.get(topic).map_or(Uuid::nil(), |t| t.id);
         // Older versions tell the broker that partitions are added to the transaction beforehand (KIP-890).
-        let is_old_transaction = self.transaction.as_ref().is_some_and(|transaction| !transaction.is_v2);
-        let by_id = topics.keys().all(|topic| !id_of(topic).is_nil());
-        let newest = match by_id {
-            _ if is_old_transaction => PRODUCE_VERSION_BEFORE_TRANSACTION_V2,
+        let is_transaction_v1 = self.transaction.as_ref().is_some_and(|transaction| !transaction.is_v2);
+        let by_id = topics.keys().all(|topic| !topic_id_for(topic).is_nil());
+        let max_version = match by_id {
+            _ if is_transaction_v1 => PRODUCE_VERSION_BEFORE_TRANSACTION_V2,
             true => PRODUCE_VERSION,
             false => PRODUCE_BY_NAME_VERSION,
         };
-        let version = self.network.version(node, ApiKey::Produce, 3, newest).unwrap_or(3);
+        let version = self.network.version(node, ApiKey::Produce, 3, max_version).unwrap_or(3);
         let data = topics.into_iter().map(|(topic, partitions)| {
             let partitions = partitions
                 .into_iter()
                 .map(|(index, records)| PartitionProduceData::default().with_index(index).with_records(Some(records)));
             let data = TopicProduceData::default().with_partition_data(partitions.collect());
             if version >= PRODUCE_VERSION {
-                data.with_topic_id(id_of(&topic))
+                data.with_topic_id(topic_id_for(&topic))
             } else {
                 data.with_name(topic_name(&topic))
             }
@@ -228,7 +228,7 @@ impl Producer {
                 if let ResponseKind::Produce(response) = response.as_ref() {
                     let throttle_ms = u64::try_from(response.throttle_time_ms).unwrap_or(0);
                     self.metrics.on_response(cx.now().millis_since(request.sent), throttle_ms);
-                    self.produce_response(cx, request, correlation_id, response);
+                    self.handle_produce_response(cx, request, correlation_id, response);
                 }
             }
             Outcome::Sent => self.complete_all_batches(cx, request, correlation_id, ErrorCode::None, None),

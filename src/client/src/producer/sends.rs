@@ -2,7 +2,7 @@
 //! `max.block.ms` for metadata and memory.
 
 use super::Producer;
-use super::accumulator::Appendable;
+use super::accumulator::PendingRecord;
 use super::batch::SentRecord;
 use super::config::PartitionerKind;
 use super::partitioner::partition_for_key;
@@ -20,12 +20,12 @@ pub(super) struct WaitingSend {
     /// When it reached the front of the queue.
     pub(super) since: Option<Time>,
     /// The metadata version at which it last requested an update.
-    pub(super) seen_update: Option<u64>,
+    pub(super) metadata_version: Option<u64>,
     /// When it started waiting for memory.
     pub(super) needs_memory_since: Option<Time>,
 }
 
-enum Step {
+enum AppendOutcome {
     Done,
     Wait,
     Fail(JavaError),
@@ -36,62 +36,62 @@ impl Producer {
     pub(super) fn advance_sends(&mut self, cx: &mut Context<'_>) -> Option<Time> {
         self.accumulator.exhausted = false;
         let transaction = self.transaction.as_mut();
-        let call_ends = transaction.and_then(|t| t.expire_call(cx.now(), self.config.max_block_ms));
+        let call_deadline = transaction.and_then(|t| t.expire_call(cx.now(), self.config.max_block_ms));
         loop {
             self.begin_calls(cx.now());
             let first = self.waiting.front().map(|send| send.id);
-            if first.is_none_or(|send| self.is_behind_call(send)) {
-                return call_ends;
+            if first.is_none_or(|send| self.is_blocked_by_call(send)) {
+                return call_deadline;
             }
             let mut head = self.waiting.pop_front()?;
             let since = *head.since.get_or_insert(cx.now());
-            match self.advance(cx, &mut head, since) {
-                Step::Done => {}
-                Step::Wait => {
+            match self.try_append(cx, &mut head, since) {
+                AppendOutcome::Done => {}
+                AppendOutcome::Wait => {
                     self.waiting.push_front(head);
                     return Some(since.plus_millis(self.config.max_block_ms));
                 }
-                Step::Fail(error) => self.fail_send(&head, error),
+                AppendOutcome::Fail(error) => self.fail_send(&head, error),
             }
         }
     }
 
-    fn advance(&mut self, cx: &mut Context<'_>, head: &mut WaitingSend, since: Time) -> Step {
+    fn try_append(&mut self, cx: &mut Context<'_>, head: &mut WaitingSend, since: Time) -> AppendOutcome {
         let topic = head.record.topic.clone();
         let now = cx.now();
-        if let Some(error) = self.network.take_fatal() {
-            return Step::Fail(error);
+        if let Some(error) = self.network.take_fatal_error() {
+            return AppendOutcome::Fail(error);
         }
         if self.network.metadata.is_invalid(&topic) {
             let error = self.network.metadata.take_invalid_topics();
-            return Step::Fail(error.unwrap_or_else(|| JavaError::kafka("InvalidTopicException", topic)));
+            return AppendOutcome::Fail(error.unwrap_or_else(|| JavaError::kafka("InvalidTopicException", topic)));
         }
         self.network.metadata.add_topic(&topic, now.plus_millis(self.config.metadata_max_idle_ms));
         let count = self.network.metadata.partition_count(&topic);
-        let chosen = head.record.partition;
+        let explicit_partition = head.record.partition;
         match count {
-            Some(count) if chosen.is_none_or(|partition| partition < count) => {
-                if head.seen_update.is_some() && head.needs_memory_since.is_none() {
+            Some(count) if explicit_partition.is_none_or(|partition| partition < count) => {
+                if head.metadata_version.is_some() && head.needs_memory_since.is_none() {
                     self.network.sensors.record(Sensor::MetadataWaitNs, now.since(since) as f64 * 1000.0);
                 }
                 self.append(cx, head, count, since)
             }
             _ => {
                 if since.plus_millis(self.config.max_block_ms) <= now {
-                    return Step::Fail(self.metadata_timeout(&topic, chosen, count));
+                    return AppendOutcome::Fail(self.metadata_timeout(&topic, explicit_partition, count));
                 }
                 let version = self.network.metadata.update_version;
-                if head.seen_update != Some(version) {
-                    head.seen_update = Some(self.network.metadata.request_update_for_topic(&topic));
+                if head.metadata_version != Some(version) {
+                    head.metadata_version = Some(self.network.metadata.request_update_for_topic(&topic));
                 }
-                Step::Wait
+                AppendOutcome::Wait
             }
         }
     }
 
-    fn metadata_timeout(&self, topic: &str, chosen: Option<i32>, count: Option<i32>) -> JavaError {
+    fn metadata_timeout(&self, topic: &str, explicit_partition: Option<i32>, count: Option<i32>) -> JavaError {
         let ms = self.config.max_block_ms;
-        let text = match (chosen, count) {
+        let text = match (explicit_partition, count) {
             (Some(partition), Some(count)) => format!(
                 "Partition {partition} of topic {topic} with partition count {count} is not present in metadata after \
                  {ms} ms."
@@ -105,7 +105,7 @@ impl Producer {
         }
     }
 
-    fn append(&mut self, cx: &mut Context<'_>, head: &mut WaitingSend, count: i32, since: Time) -> Step {
+    fn append(&mut self, cx: &mut Context<'_>, head: &mut WaitingSend, count: i32, since: Time) -> AppendOutcome {
         let record = &head.record;
         let headers: Vec<RecordHeader> = record
             .headers
@@ -114,12 +114,13 @@ impl Producer {
             .collect();
         let (key, value) = (record.key.clone(), record.value.clone());
         let size = record_size_upper_bound(key.as_deref(), value.as_deref(), &headers) as u64;
-        if let Some(error) = self.too_large(size) {
-            return Step::Fail(error);
+        if let Some(error) = self.record_too_large_error(size) {
+            return AppendOutcome::Fail(error);
         }
-        let is_free = record.partition.is_none() && (key.is_none() || self.config.ignore_keys);
-        let sticks = |kind: PartitionerKind| is_free && self.config.partitioner == kind;
-        let (is_sticky, is_by_batch) = (sticks(PartitionerKind::BuiltIn), sticks(PartitionerKind::ByBatch));
+        let is_unkeyed = record.partition.is_none() && (key.is_none() || self.config.ignore_keys);
+        let uses_partitioner = |kind: PartitionerKind| is_unkeyed && self.config.partitioner == kind;
+        let (is_sticky, is_by_batch) =
+            (uses_partitioner(PartitionerKind::BuiltIn), uses_partitioner(PartitionerKind::StickyPerBatch));
         let mut partition = TopicPartition::new(record.topic.as_str(), self.choose_partition(cx, record, count));
         let sent = SentRecord {
             send: head.id,
@@ -127,9 +128,9 @@ impl Producer {
             key_bytes: key.as_ref().map(|k| k.len() as u64),
             value_bytes: value.as_ref().map(|v| v.len() as u64),
         };
-        let appendable = Appendable { sent, key, value, headers };
+        let pending_record = PendingRecord { sent, key, value, headers };
         if is_by_batch
-            && !self.accumulator.has_room(&partition, &appendable)
+            && !self.accumulator.has_room(&partition, &pending_record)
             && let Some(info) = self.network.metadata.topics.get(&record.topic)
         {
             partition.partition = self.accumulator.sticky_partitioner(&record.topic).next_partition(info, cx.rng());
@@ -137,9 +138,9 @@ impl Producer {
         if let (Some(transaction), Some(idempotence)) = (&self.transaction, &self.idempotence)
             && let Err(error) = transaction.check_send(&partition, idempotence)
         {
-            return Step::Fail(error);
+            return AppendOutcome::Fail(error);
         }
-        match self.accumulator.append(&self.config, cx.now(), &partition, appendable) {
+        match self.accumulator.append(&self.config, cx.now(), &partition, pending_record) {
             Ok(bytes) => {
                 self.network.sensors.record(Sensor::RecordSize, size as f64);
                 if let Some(since) = head.needs_memory_since {
@@ -150,20 +151,20 @@ impl Producer {
                 }
                 if is_sticky {
                     let metadata = &self.network.metadata;
-                    self.accumulator.count_sticky(&self.config, metadata, &partition, bytes, cx.rng());
+                    self.accumulator.update_sticky_partition(&self.config, metadata, &partition, bytes, cx.rng());
                 }
-                Step::Done
+                AppendOutcome::Done
             }
             Err((_, needed)) => {
-                let waits_since = *head.needs_memory_since.get_or_insert(cx.now());
+                let wait_start = *head.needs_memory_since.get_or_insert(cx.now());
                 if since.plus_millis(self.config.max_block_ms) <= cx.now() {
-                    self.record_buffer_wait(waits_since, cx.now());
+                    self.record_buffer_wait(wait_start, cx.now());
                     self.network.sensors.record(Sensor::BufferExhausted, 1.0);
                     self.metrics.buffer_exhausted += 1;
-                    return Step::Fail(self.memory_timeout(needed));
+                    return AppendOutcome::Fail(self.memory_timeout(needed));
                 }
                 self.accumulator.exhausted = true;
-                Step::Wait
+                AppendOutcome::Wait
             }
         }
     }
@@ -186,8 +187,8 @@ impl Producer {
         }
     }
 
-    fn too_large(&self, size: u64) -> Option<JavaError> {
-        let (limit, what) = if size > self.config.max_request_size {
+    fn record_too_large_error(&self, size: u64) -> Option<JavaError> {
+        let (limit, explanation) = if size > self.config.max_request_size {
             (self.config.max_request_size, "is the value of the max.request.size configuration.")
         } else if size > self.config.buffer_memory {
             let text = format!(
@@ -198,7 +199,8 @@ impl Producer {
         } else {
             return None;
         };
-        let text = format!("The message is {size} bytes when serialized which is larger than {limit}, which {what}");
+        let text =
+            format!("The message is {size} bytes when serialized which is larger than {limit}, which {explanation}");
         Some(JavaError::kafka("RecordTooLargeException", text))
     }
 

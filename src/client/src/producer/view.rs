@@ -5,7 +5,7 @@ use super::Producer;
 use super::batch::{BatchId, ProducerBatch};
 use super::metrics::ProducerMetrics;
 use super::transaction::TransactionState;
-use crate::{TopicPartition, network::metadata::Wanted};
+use crate::{TopicPartition, network::metadata::TrackedTopics};
 use ottla_world::Time;
 use std::collections::BTreeSet;
 
@@ -99,9 +99,9 @@ impl Producer {
 
     /// The topics whose metadata the producer tracks.
     pub fn topics(&self) -> BTreeSet<&str> {
-        match &self.network.metadata.wanted {
-            Wanted::Topics(topics) => topics.keys().map(String::as_str).collect(),
-            Wanted::All => BTreeSet::new(),
+        match &self.network.metadata.tracked {
+            TrackedTopics::Topics(topics) => topics.keys().map(String::as_str).collect(),
+            TrackedTopics::All => BTreeSet::new(),
         }
     }
 
@@ -115,7 +115,7 @@ impl Producer {
         let view = |(partition, queue): (&TopicPartition, &std::collections::VecDeque<BatchId>)| QueueView {
             partition: partition.clone(),
             batches: queue.iter().take(MAX_LISTED_BATCHES).filter_map(|id| self.batch_view(*id)).collect(),
-            waiting: queue.iter().filter_map(|id| self.accumulator.batches.get(id)).map(records_in).sum(),
+            waiting: queue.iter().filter_map(|id| self.accumulator.batches.get(id)).map(record_count).sum(),
         };
         self.accumulator.queues().map(view).collect()
     }
@@ -124,7 +124,7 @@ impl Producer {
         let batch = self.accumulator.batches.get(&id)?;
         let lingers_until = batch.created.plus_millis(self.config.linger_ms);
         Some(BatchView {
-            records: records_in(batch),
+            records: record_count(batch),
             bytes: batch.size_bytes(),
             limit_bytes: batch.limit_bytes,
             leaves_at: if batch.attempts > 0 { batch.retry_at } else { lingers_until },
@@ -135,13 +135,13 @@ impl Producer {
     fn request_views(&self) -> Vec<RequestView> {
         let views = self.in_flight.values().map(|request| {
             let batches = request.batches.values().filter_map(|id| self.accumulator.batches.get(id));
-            let batches = batches.map(|batch| (batch.partition.clone(), records_in(batch)));
+            let batches = batches.map(|batch| (batch.partition.clone(), record_count(batch)));
             RequestView { node: request.node, sent: request.sent, batches: batches.collect() }
         });
         views.collect()
     }
 }
 
-fn records_in(batch: &ProducerBatch) -> u64 {
+fn record_count(batch: &ProducerBatch) -> u64 {
     batch.records.len() as u64
 }

@@ -4,7 +4,7 @@
 use super::{
     PendingRequest, ShareConsumer, ShareConsumerEvent,
     in_flight::Acknowledgements,
-    session::{NodeSession, PartitionAcknowledgements},
+    session::{PartitionAcknowledgements, ShareSession},
 };
 use crate::network::Outcome;
 use crate::{ConsumerRecord, JavaError, Node, TopicPartition};
@@ -21,12 +21,13 @@ use std::collections::{BTreeMap, BTreeSet};
 const LOGGER: &str = "org.apache.kafka.clients.consumer.internals.ShareFetchCollector";
 
 impl ShareConsumer {
-    /// Queues the application's acknowledgements for the brokers that the records were acquired from.
+    /// Queues the application's acknowledgements for the brokers that the records were acquired from. They fail with
+    /// NOT_LEADER_OR_FOLLOWER instead if the partition's leader has changed or the share session's epoch is 0.
     pub(super) fn queue_acknowledgements(&mut self) {
         for (partition, node, acks) in self.in_flight.take() {
-            let moved = self.network.metadata.leader(&partition).is_some_and(|(leader, _)| leader.id != node);
+            let leader_changed = self.network.metadata.leader(&partition).is_some_and(|(leader, _)| leader.id != node);
             let session = self.sessions.entry(node).or_default();
-            if moved || session.epoch == 0 {
+            if leader_changed || session.epoch == 0 {
                 self.complete_acknowledgements(
                     &partition,
                     &acks,
@@ -39,25 +40,25 @@ impl ShareConsumer {
     }
 
     /// Sends a fetch or pending acknowledgements to each broker that has no request in flight.
-    pub(super) fn send(&mut self, cx: &mut Context<'_>) {
+    pub(super) fn send_requests(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
-        let mut wanted: BTreeMap<i32, (Node, BTreeMap<TopicPartition, Uuid>)> = BTreeMap::new();
+        let mut by_leader: BTreeMap<i32, (Node, BTreeMap<TopicPartition, Uuid>)> = BTreeMap::new();
         for (partition, id) in self.assigned_partitions().collect::<Vec<_>>() {
             match self.network.metadata.leader(&partition).map(|(node, _)| node.clone()) {
-                Some(node) => drop(wanted.entry(node.id).or_insert((node, BTreeMap::new())).1.insert(partition, id)),
+                Some(node) => drop(by_leader.entry(node.id).or_insert((node, BTreeMap::new())).1.insert(partition, id)),
                 None => drop(self.network.metadata.request_update()),
             }
         }
-        let nodes: BTreeSet<i32> = self.sessions.keys().chain(wanted.keys()).copied().collect();
+        let nodes: BTreeSet<i32> = self.sessions.keys().chain(by_leader.keys()).copied().collect();
         for id in nodes {
             let session = self.sessions.entry(id).or_default();
-            if session.is_busy || session.retry_at > now {
+            if session.has_in_flight || session.retry_at > now {
                 continue;
             }
-            let others_busy = self.config.is_record_limit && self.sessions.values().any(|session| session.is_busy);
+            let must_wait = self.config.is_record_limit && self.sessions.values().any(|session| session.has_in_flight);
             let node = self.network.metadata.nodes.get(&id).cloned();
-            match (wanted.remove(&id), node) {
-                (Some((node, partitions)), _) if self.wants_more && self.buffered.is_empty() && !others_busy => {
+            match (by_leader.remove(&id), node) {
+                (Some((node, partitions)), _) if self.should_fetch && self.buffered.is_empty() && !must_wait => {
                     self.send_fetch(cx, &node, partitions);
                 }
                 (_, Some(node)) if self.sessions.get(&id).is_some_and(|session| !session.unsent_acks.is_empty()) => {
@@ -70,9 +71,9 @@ impl ShareConsumer {
 
     fn send_fetch(&mut self, cx: &mut Context<'_>, node: &Node, partitions: BTreeMap<TopicPartition, Uuid>) {
         let session = self.sessions.entry(node.id).or_default();
-        let renews = session.renews();
+        let has_renewals = session.has_renewals();
         let (topics, forgotten) = session.fetch(partitions);
-        session.is_busy = true;
+        session.has_in_flight = true;
         let mut request = ShareFetchRequest::default()
             .with_group_id(Some(group_id(&self.config.group_id)))
             .with_member_id(Some(str_bytes(&self.membership.member_id)))
@@ -80,7 +81,7 @@ impl ShareConsumer {
             .with_max_bytes(0)
             .with_topics(topics)
             .with_forgotten_topics_data(forgotten);
-        if renews {
+        if has_renewals {
             // Do not wait for records, because the renewed locks could expire in the meantime.
             IS_RENEW_ACK.set(&mut request.unknown_tagged_fields, 1);
         } else {
@@ -98,15 +99,15 @@ impl ShareConsumer {
 
     fn send_acknowledge(&mut self, cx: &mut Context<'_>, node: &Node) {
         let session = self.sessions.entry(node.id).or_default();
-        let renews = session.renews();
+        let has_renewals = session.has_renewals();
         let topics = session.acknowledge();
-        session.is_busy = true;
+        session.has_in_flight = true;
         let mut request = ShareAcknowledgeRequest::default()
             .with_group_id(Some(group_id(&self.config.group_id)))
             .with_member_id(Some(str_bytes(&self.membership.member_id)))
             .with_share_session_epoch(session.epoch)
             .with_topics(topics);
-        IS_RENEW_ACK.set(&mut request.unknown_tagged_fields, i64::from(renews));
+        IS_RENEW_ACK.set(&mut request.unknown_tagged_fields, i64::from(has_renewals));
         self.send_request(
             cx,
             node,
@@ -117,7 +118,7 @@ impl ShareConsumer {
     }
 
     /// Closes the share session with a broker, sending any pending acknowledgements in the same request.
-    pub(super) fn send_end(&mut self, cx: &mut Context<'_>, node: &Node) {
+    pub(super) fn send_close_session(&mut self, cx: &mut Context<'_>, node: &Node) {
         if let Some(session) = self.sessions.get_mut(&node.id) {
             session.epoch = super::session::FINAL_EPOCH;
             self.send_acknowledge(cx, node);
@@ -140,7 +141,9 @@ impl ShareConsumer {
         let nodes = nodes.map(|n| Node::new(n.node_id.0, n.host.to_string(), u16::try_from(n.port).unwrap_or(0)));
         let nodes: Vec<Node> = nodes.collect();
         for topic in &response.responses {
-            let Some(name) = self.network.metadata.topic_of(topic.topic_id).map(str::to_owned) else { continue };
+            let Some(name) = self.network.metadata.topic_name_by_id(topic.topic_id).map(str::to_owned) else {
+                continue;
+            };
             for data in &topic.partitions {
                 let partition = TopicPartition::new(name.as_str(), data.partition_index);
                 if let Some(acks) = sent.remove(&partition) {
@@ -159,9 +162,10 @@ impl ShareConsumer {
                 }
             }
         }
-        let lost = JavaError::from_error_code(ErrorCode::InvalidRecordState, None);
-        sent.into_iter()
-            .for_each(|(partition, acks)| self.complete_acknowledgements(&partition, &acks, Some(lost.clone())));
+        let missing_error = JavaError::from_error_code(ErrorCode::InvalidRecordState, None);
+        sent.into_iter().for_each(|(partition, acks)| {
+            self.complete_acknowledgements(&partition, &acks, Some(missing_error.clone()))
+        });
     }
 
     /// Handles the outcome of a ShareAcknowledge.
@@ -176,7 +180,9 @@ impl ShareConsumer {
         let code = response.map(|response| response.error_code);
         let Some(mut sent) = self.complete_session_request(cx, node, code) else { return };
         for topic in response.iter().flat_map(|response| &response.responses) {
-            let Some(name) = self.network.metadata.topic_of(topic.topic_id).map(str::to_owned) else { continue };
+            let Some(name) = self.network.metadata.topic_name_by_id(topic.topic_id).map(str::to_owned) else {
+                continue;
+            };
             for data in &topic.partitions {
                 let partition = TopicPartition::new(name.as_str(), data.partition_index);
                 if let Some(acks) = sent.remove(&partition) {
@@ -196,7 +202,7 @@ impl ShareConsumer {
         code: Option<i16>,
     ) -> Option<PartitionAcknowledgements> {
         let session = self.sessions.get_mut(&node)?;
-        session.is_busy = false;
+        session.has_in_flight = false;
         let sent = std::mem::take(&mut session.sent);
         let error = match code {
             Some(code) => session.on_response(code).err(),
@@ -243,7 +249,9 @@ impl ShareConsumer {
         let mut records = Vec::new();
         for batch in Batches::new(data.records.clone().unwrap_or_default()) {
             let valid = batch.ok().filter(|batch| !self.config.check_crcs || batch.verify_crc().is_ok());
-            let Some((batch, all)) = valid.and_then(|b| b.records(&Limits::default()).ok().map(|all| (b, all))) else {
+            let Some((batch, batch_records)) =
+                valid.and_then(|b| b.records(&Limits::default()).ok().map(|batch_records| (b, batch_records)))
+            else {
                 let text = format!("Record batch for partition {partition} is invalid, cause: Record is corrupt");
                 self.fail(JavaError::new("org.apache.kafka.common.errors.CorruptRecordException", text));
                 break;
@@ -251,7 +259,7 @@ impl ShareConsumer {
             if batch.header.is_control() {
                 continue;
             }
-            for record in all {
+            for record in batch_records {
                 if let Some(deliveries) = acquired.remove(&record.offset) {
                     let record = ConsumerRecord::read(partition, &batch, record);
                     records.push(ConsumerRecord { delivery_count: Some(deliveries), ..record });
@@ -269,7 +277,7 @@ impl ShareConsumer {
             self.fail(JavaError::kafka("TopicAuthorizationException", text));
         }
         self.network.metadata.request_update();
-        let session: &mut NodeSession = self.sessions.entry(node).or_default();
+        let session: &mut ShareSession = self.sessions.entry(node).or_default();
         session.retry_at = cx.now().plus_millis(self.config.retry.initial_ms);
     }
 }

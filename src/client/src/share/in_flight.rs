@@ -79,9 +79,9 @@ impl InFlight {
     /// Drains the pending acknowledgements, each with its partition and broker.
     pub(super) fn take(&mut self) -> Vec<(TopicPartition, i32, Acknowledgements)> {
         let mut acks = std::mem::take(&mut self.gaps);
-        let (acknowledged, kept) =
+        let (acknowledged, unacknowledged) =
             std::mem::take(&mut self.acquired).into_iter().partition(|(_, acquired)| acquired.ack_type.is_some());
-        self.acquired = kept;
+        self.acquired = unacknowledged;
         let acknowledged: BTreeMap<(TopicPartition, i64), AcquiredRecord> = acknowledged;
         for ((partition, offset), AcquiredRecord { record, ack_type }) in acknowledged {
             let Some(ack_type) = ack_type else { continue };
@@ -109,20 +109,20 @@ impl InFlight {
 
 /// Groups acknowledgements into batches of (first offset, last offset, types). A uniform batch has a single type.
 pub(super) fn batches(acks: &Acknowledgements) -> Vec<(i64, i64, Vec<i8>)> {
-    let mut all: Vec<(i64, i64, Vec<i8>)> = Vec::new();
+    let mut ranges: Vec<(i64, i64, Vec<i8>)> = Vec::new();
     for (offset, ack_type) in acks {
-        match all.last_mut() {
+        match ranges.last_mut() {
             Some((_, last, types)) if *last + 1 == *offset => {
                 *last = *offset;
                 types.push(*ack_type);
             }
-            _ => all.push((*offset, *offset, vec![*ack_type])),
+            _ => ranges.push((*offset, *offset, vec![*ack_type])),
         }
     }
-    for (_, _, types) in &mut all {
+    for (_, _, types) in &mut ranges {
         if types.iter().all(|ack_type| *ack_type == types[0]) {
             types.truncate(1);
         }
     }
-    all
+    ranges
 }

@@ -25,11 +25,11 @@ pub(super) struct Membership {
     epoch: i32,
     /// The coordinator, with a separate node ID so that it gets its own connection.
     coordinator: Option<Node>,
-    is_finding: bool,
+    lookup_in_flight: bool,
     heartbeat_in_flight: bool,
     attempts: u32,
     /// The earliest time for the next coordinator lookup.
-    find_at: Time,
+    lookup_at: Time,
     heartbeat_at: Time,
     /// The assigned partitions by topic ID, or `None` without an assignment.
     assigned: Option<BTreeMap<Uuid, Vec<i32>>>,
@@ -49,10 +49,10 @@ impl Default for Membership {
             member_id: String::new(),
             epoch: JOIN_EPOCH,
             coordinator: None,
-            is_finding: false,
+            lookup_in_flight: false,
             heartbeat_in_flight: false,
             attempts: 0,
-            find_at: Time::ZERO,
+            lookup_at: Time::ZERO,
             heartbeat_at: Time::ZERO,
             assigned: None,
             leave_count: 0,
@@ -65,10 +65,11 @@ impl Default for Membership {
 
 impl Membership {
     pub(super) fn wakeups(&self) -> impl Iterator<Item = Time> {
-        let find = Some(self.find_at).filter(|_| self.coordinator.is_none() && !self.is_finding);
-        let beat = Some(self.heartbeat_at).filter(|_| self.coordinator.is_some() && !self.heartbeat_in_flight);
+        let next_lookup = Some(self.lookup_at).filter(|_| self.coordinator.is_none() && !self.lookup_in_flight);
+        let next_heartbeat =
+            Some(self.heartbeat_at).filter(|_| self.coordinator.is_some() && !self.heartbeat_in_flight);
         let poll = self.poll_deadline.filter(|_| self.epoch > JOIN_EPOCH);
-        [find, beat, poll].into_iter().flatten()
+        [next_lookup, next_heartbeat, poll].into_iter().flatten()
     }
 }
 
@@ -76,8 +77,9 @@ impl ShareConsumer {
     /// The assigned partitions whose topic names are known, with their topic IDs.
     pub(super) fn assigned_partitions(&self) -> impl Iterator<Item = (TopicPartition, Uuid)> {
         let topics = self.membership.assigned.iter().flatten();
-        let topics = topics.filter_map(|(id, all)| self.network.metadata.topic_of(*id).map(|name| (name, *id, all)));
-        topics.flat_map(|(name, id, all)| all.iter().map(move |index| (TopicPartition::new(name, *index), id)))
+        let topics = topics
+            .filter_map(|(id, indexes)| self.network.metadata.topic_name_by_id(*id).map(|name| (name, *id, indexes)));
+        topics.flat_map(|(name, id, indexes)| indexes.iter().map(move |index| (TopicPartition::new(name, *index), id)))
     }
 
     /// Sends a heartbeat if one is due.
@@ -101,14 +103,14 @@ impl ShareConsumer {
 
     /// Sends the heartbeat that leaves the group.
     pub(super) fn leave(&mut self, cx: &mut Context<'_>) {
-        let is_in = self.membership.epoch > JOIN_EPOCH;
+        let is_member = self.membership.epoch > JOIN_EPOCH;
         let has_left = std::mem::replace(&mut self.membership.epoch, LEAVE_EPOCH) == LEAVE_EPOCH;
         if self.membership.coordinator.is_none() && !has_left && !self.membership.member_id.is_empty() {
-            let text = crate::consumer::leave_skipped(&self.membership.member_id, LEAVE_EPOCH);
+            let text = crate::consumer::leave_skipped_warning(&self.membership.member_id, LEAVE_EPOCH);
             self.network.log.warn("org.apache.kafka.clients.consumer.internals.ShareMembershipManager", text);
         }
-        if let Some(node) = self.membership.coordinator.clone().filter(|_| is_in) {
-            let request = self.heartbeat();
+        if let Some(node) = self.membership.coordinator.clone().filter(|_| is_member) {
+            let request = self.heartbeat_request();
             self.send_request(cx, &node, RequestKind::ShareGroupHeartbeat(request), (1, 1), PendingRequest::Leave);
         }
     }
@@ -145,7 +147,7 @@ impl ShareConsumer {
         self.membership.heartbeat_at = now;
     }
 
-    fn heartbeat(&self) -> ShareGroupHeartbeatRequest {
+    fn heartbeat_request(&self) -> ShareGroupHeartbeatRequest {
         ShareGroupHeartbeatRequest::default()
             .with_group_id(group_id(&self.config.group_id))
             .with_member_id(str_bytes(&self.membership.member_id))
@@ -153,7 +155,7 @@ impl ShareConsumer {
     }
 
     fn send_heartbeat(&mut self, cx: &mut Context<'_>, node: &Node) {
-        let mut request = self.heartbeat();
+        let mut request = self.heartbeat_request();
         if self.membership.epoch == JOIN_EPOCH {
             let topics = self.topics.iter().map(|topic| topic_name(topic)).collect();
             request = request.with_subscribed_topic_names(Some(topics));
@@ -175,9 +177,9 @@ impl ShareConsumer {
             if !self.network.has_failed(node.id) || self.network.can_connect_at(node.id) <= Some(now) {
                 return Some(node.clone());
             }
-            self.lose_coordinator(cx);
+            self.mark_coordinator_unknown(cx);
         }
-        if self.membership.is_finding || self.membership.find_at > now {
+        if self.membership.lookup_in_flight || self.membership.lookup_at > now {
             return None;
         }
         let Some(node) = self.network.least_loaded(cx) else {
@@ -186,7 +188,7 @@ impl ShareConsumer {
         };
         let key = vec![str_bytes(&self.config.group_id)];
         let body = FindCoordinatorRequest::default().with_key_type(0).with_coordinator_keys(key);
-        self.membership.is_finding = true;
+        self.membership.lookup_in_flight = true;
         self.send_request(cx, &node, RequestKind::FindCoordinator(body), (4, 6), PendingRequest::FindCoordinator);
         None
     }
@@ -194,35 +196,35 @@ impl ShareConsumer {
     fn schedule_coordinator_lookup(&mut self, cx: &mut Context<'_>) {
         let backoff_ms = self.config.retry.delay_ms(cx.rng(), self.membership.attempts);
         self.membership.attempts = self.membership.attempts.saturating_add(1);
-        self.membership.find_at = cx.now().plus_millis(backoff_ms);
+        self.membership.lookup_at = cx.now().plus_millis(backoff_ms);
         self.network.metadata.request_update();
     }
 
-    fn lose_coordinator(&mut self, cx: &mut Context<'_>) {
+    fn mark_coordinator_unknown(&mut self, cx: &mut Context<'_>) {
         self.membership.coordinator = None;
         self.schedule_coordinator_lookup(cx);
     }
 
     pub(super) fn handle_find_coordinator_response(&mut self, cx: &mut Context<'_>, outcome: &Outcome) {
-        self.membership.is_finding = false;
-        let found = match outcome {
+        self.membership.lookup_in_flight = false;
+        let lookup = match outcome {
             Outcome::Response(response) => match response.as_ref() {
                 ResponseKind::FindCoordinator(response) => response.coordinators.first(),
                 _ => None,
             },
             _ => None,
         };
-        let Some(answer) = found else { return self.schedule_coordinator_lookup(cx) };
-        match ErrorCode::from_code(answer.error_code) {
+        let Some(coordinator) = lookup else { return self.schedule_coordinator_lookup(cx) };
+        match ErrorCode::from_code(coordinator.error_code) {
             ErrorCode::None => {
-                let port = u16::try_from(answer.port).unwrap_or(0);
-                let node = Node::new(coordinator_node_id(answer.node_id.0), answer.host.to_string(), port);
+                let port = u16::try_from(coordinator.port).unwrap_or(0);
+                let node = Node::new(coordinator_node_id(coordinator.node_id.0), coordinator.host.to_string(), port);
                 self.membership.attempts = 0;
                 self.membership.coordinator = Some(node);
             }
             error => {
                 if !error.is_retriable() {
-                    self.fail(JavaError::from_error_code(error, answer.error_message.as_deref()));
+                    self.fail(JavaError::from_error_code(error, coordinator.error_message.as_deref()));
                 }
                 self.schedule_coordinator_lookup(cx);
             }
@@ -236,7 +238,7 @@ impl ShareConsumer {
         }
         self.membership.heartbeat_in_flight = false;
         let now = cx.now();
-        let answer = match outcome {
+        let heartbeat_response = match outcome {
             Outcome::Response(response) => match response.as_ref() {
                 ResponseKind::ShareGroupHeartbeat(response) => response,
                 _ => return,
@@ -248,18 +250,18 @@ impl ShareConsumer {
             }
             _ => {
                 self.membership.heartbeat_at = now.plus_millis(self.config.retry.initial_ms);
-                return self.lose_coordinator(cx);
+                return self.mark_coordinator_unknown(cx);
             }
         };
-        let error = ErrorCode::from_code(answer.error_code);
-        let again = now.plus_millis(self.config.retry.initial_ms);
+        let error = ErrorCode::from_code(heartbeat_response.error_code);
+        let retry_at = now.plus_millis(self.config.retry.initial_ms);
         match error {
-            ErrorCode::None => self.on_heartbeat_success(now, answer),
+            ErrorCode::None => self.on_heartbeat_success(now, heartbeat_response),
             ErrorCode::NotCoordinator | ErrorCode::CoordinatorNotAvailable => {
-                self.membership.heartbeat_at = again;
-                self.lose_coordinator(cx);
+                self.membership.heartbeat_at = retry_at;
+                self.mark_coordinator_unknown(cx);
             }
-            ErrorCode::CoordinatorLoadInProgress => self.membership.heartbeat_at = again,
+            ErrorCode::CoordinatorLoadInProgress => self.membership.heartbeat_at = retry_at,
             ErrorCode::UnknownMemberId | ErrorCode::FencedMemberEpoch => {
                 // The member was fenced, so it rejoins with an empty assignment.
                 self.membership.epoch = JOIN_EPOCH;
@@ -267,7 +269,7 @@ impl ShareConsumer {
                 self.membership.heartbeat_at = now;
             }
             error => {
-                let message = answer.error_message.as_deref();
+                let message = heartbeat_response.error_message.as_deref();
                 let text = message.unwrap_or_else(|| error.message());
                 let line = format!("ShareGroupHeartbeatRequest failed due to {error}: {text}");
                 self.network.log.error(LOGGER, line);
@@ -276,11 +278,11 @@ impl ShareConsumer {
         }
     }
 
-    fn on_heartbeat_success(&mut self, now: Time, answer: &ShareGroupHeartbeatResponse) {
+    fn on_heartbeat_success(&mut self, now: Time, response: &ShareGroupHeartbeatResponse) {
         let membership = &mut self.membership;
-        membership.epoch = answer.member_epoch;
-        membership.heartbeat_at = now.plus_millis(u64::try_from(answer.heartbeat_interval_ms).unwrap_or(0).max(1));
-        let Some(assignment) = &answer.assignment else { return };
+        membership.epoch = response.member_epoch;
+        membership.heartbeat_at = now.plus_millis(u64::try_from(response.heartbeat_interval_ms).unwrap_or(0).max(1));
+        let Some(assignment) = &response.assignment else { return };
         let topics = assignment.topic_partitions.iter();
         let assigned: BTreeMap<Uuid, Vec<i32>> = topics.map(|t| (t.topic_id, t.partitions.clone())).collect();
         if membership.assigned.as_ref() == Some(&assigned) {
@@ -288,7 +290,7 @@ impl ShareConsumer {
         }
         // Acknowledge the new assignment with an immediate heartbeat.
         membership.heartbeat_at = now;
-        let unknown = assigned.keys().any(|id| self.network.metadata.topic_of(*id).is_none());
+        let unknown = assigned.keys().any(|id| self.network.metadata.topic_name_by_id(*id).is_none());
         membership.assigned = Some(assigned);
         if unknown {
             self.network.metadata.request_update();

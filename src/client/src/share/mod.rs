@@ -16,13 +16,13 @@ pub use in_flight::AcknowledgeType;
 
 use crate::network::{Completion, NetworkClient, unsent::UnsentRequests};
 use crate::{ConsumerRecord, JavaError, LogLine, Node, TopicPartition, log::Log};
-use close::Closing;
+use close::CloseState;
 use config::ShareConfig;
 use in_flight::InFlight;
 use membership::Membership;
 use ottla_wire::RequestKind;
 use ottla_world::{Context, Input, Resolver, Time};
-use session::NodeSession;
+use session::ShareSession;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// A request that is waiting for its response.
@@ -67,16 +67,16 @@ pub struct ShareConsumer {
     config: ShareConfig,
     network: NetworkClient,
     request_queue: UnsentRequests,
-    requested: BTreeMap<u64, PendingRequest>,
+    pending_requests: BTreeMap<u64, PendingRequest>,
     topics: BTreeSet<String>,
     membership: Membership,
-    sessions: BTreeMap<i32, NodeSession>,
+    sessions: BTreeMap<i32, ShareSession>,
     /// Fetched records that have not been returned to the application yet.
     buffered: VecDeque<ConsumerRecord>,
     in_flight: InFlight,
     /// Whether the application is waiting for records, so that fetching continues.
-    wants_more: bool,
-    closing: Closing,
+    should_fetch: bool,
+    closing: CloseState,
     events: Vec<ShareConsumerEvent>,
     log: Vec<LogLine>,
     wakeup: Option<Time>,
@@ -108,14 +108,14 @@ impl ShareConsumer {
         Ok(ShareConsumer {
             network: NetworkClient::new(network, metadata, Log::new(prefix)),
             request_queue: UnsentRequests::default(),
-            requested: BTreeMap::new(),
+            pending_requests: BTreeMap::new(),
             topics: BTreeSet::new(),
             membership: Membership::default(),
             sessions: BTreeMap::new(),
             buffered: VecDeque::new(),
             in_flight: InFlight::default(),
-            wants_more: false,
-            closing: Closing::Open,
+            should_fetch: false,
+            closing: CloseState::Open,
             events: Vec::new(),
             log: common.log,
             wakeup: None,
@@ -154,7 +154,7 @@ impl ShareConsumer {
     /// # Errors
     /// `IllegalStateException` in explicit mode if records from the previous call have not been acknowledged.
     pub fn poll_records(&mut self, cx: &mut Context<'_>) -> Result<Vec<ConsumerRecord>, JavaError> {
-        if self.closing != Closing::Open {
+        if self.closing != CloseState::Open {
             return Ok(Vec::new());
         }
         if self.config.explicit {
@@ -170,7 +170,7 @@ impl ShareConsumer {
         let count = self.buffered.len().min(self.config.max_poll_records);
         let records: Vec<ConsumerRecord> = self.buffered.drain(..count).collect();
         self.in_flight.mark_delivered(&records);
-        self.wants_more = records.is_empty();
+        self.should_fetch = records.is_empty();
         // Waiting for records counts as polling, so the poll timer runs only after records are returned.
         let is_processing = !records.is_empty();
         self.membership.poll_deadline = is_processing.then(|| cx.now().plus_millis(self.config.max_poll_interval_ms));
@@ -218,14 +218,14 @@ impl ShareConsumer {
         }
         loop {
             self.handle_completions(cx);
-            let error = self.network.take_fatal().or_else(|| self.network.metadata.take_invalid_topics());
+            let error = self.network.take_fatal_error().or_else(|| self.network.metadata.take_invalid_topics());
             if let Some(error) = error {
                 self.fail(error);
             }
             match self.closing {
-                Closing::Open => {
+                CloseState::Open => {
                     self.poll_heartbeat(cx);
-                    self.send(cx);
+                    self.send_requests(cx);
                 }
                 _ => self.advance_close(cx),
             }
@@ -249,15 +249,15 @@ impl ShareConsumer {
 
     /// When a waiting application should next call `poll` and `poll_records`: immediately if records are buffered.
     pub fn next_poll(&self) -> Option<Time> {
-        let has_records = self.closing == Closing::Open && !self.buffered.is_empty();
+        let has_records = self.closing == CloseState::Open && !self.buffered.is_empty();
         if has_records { Some(Time::ZERO) } else { self.next_wakeup() }
     }
 
     fn compute_wakeup(&self, now: Time) -> Option<Time> {
         let sessions = self.sessions.values().map(|session| session.retry_at);
-        let own = sessions.chain(self.membership.wakeups()).chain(self.closing.deadline());
-        let own = own.filter(|at| *at > now && *at < Time::MAX).min();
-        [own, self.request_queue.next_wakeup(&self.network, now), self.network.next_wakeup()]
+        let timers = sessions.chain(self.membership.wakeups()).chain(self.closing.deadline());
+        let timers = timers.filter(|at| *at > now && *at < Time::MAX).min();
+        [timers, self.request_queue.next_wakeup(&self.network, now), self.network.next_wakeup()]
             .into_iter()
             .flatten()
             .min()
@@ -285,15 +285,15 @@ impl ShareConsumer {
         node: &Node,
         body: RequestKind,
         versions: (i16, i16),
-        requested: PendingRequest,
+        request: PendingRequest,
     ) {
         let tag = self.request_queue.send(cx, &mut self.network, node, body, versions, self.config.request_timeout_ms);
-        self.requested.insert(tag, requested);
+        self.pending_requests.insert(tag, request);
     }
 
     fn handle_completions(&mut self, cx: &mut Context<'_>) {
         for Completion { tag, outcome, .. } in self.request_queue.take(&mut self.network) {
-            match self.requested.remove(&tag) {
+            match self.pending_requests.remove(&tag) {
                 Some(PendingRequest::FindCoordinator) => self.handle_find_coordinator_response(cx, &outcome),
                 Some(PendingRequest::Heartbeat(leave_count)) => {
                     self.handle_heartbeat_response(cx, leave_count, &outcome)

@@ -22,7 +22,7 @@ pub(super) type PartitionAcknowledgements = BTreeMap<TopicPartition, Acknowledge
 
 /// The client's state of a share session, which may not be established yet.
 #[derive(Clone, Debug)]
-pub(super) struct NodeSession {
+pub(super) struct ShareSession {
     /// The epoch of the next request. 0 opens a session.
     pub(super) epoch: i32,
     /// The partitions in the session, with their topic IDs.
@@ -31,18 +31,18 @@ pub(super) struct NodeSession {
     pub(super) unsent_acks: PartitionAcknowledgements,
     /// The acknowledgements in flight.
     pub(super) sent: PartitionAcknowledgements,
-    pub(super) is_busy: bool,
+    pub(super) has_in_flight: bool,
     pub(super) retry_at: Time,
 }
 
-impl Default for NodeSession {
-    fn default() -> NodeSession {
-        NodeSession {
+impl Default for ShareSession {
+    fn default() -> ShareSession {
+        ShareSession {
             epoch: 0,
             partitions: BTreeMap::new(),
             unsent_acks: PartitionAcknowledgements::new(),
             sent: PartitionAcknowledgements::new(),
-            is_busy: false,
+            has_in_flight: false,
             retry_at: Time::ZERO,
         }
     }
@@ -51,18 +51,21 @@ impl Default for NodeSession {
 /// The partitions of a ShareFetch: those that are new or have acknowledgements, and those to forget.
 pub(super) type Changes = (Vec<FetchTopic>, Vec<ForgottenTopic>);
 
-impl NodeSession {
+impl ShareSession {
     /// Updates the session's partitions and builds the next ShareFetch's topics, including pending acknowledgements.
-    pub(super) fn fetch(&mut self, wanted: BTreeMap<TopicPartition, Uuid>) -> Changes {
+    pub(super) fn fetch(&mut self, next_partitions: BTreeMap<TopicPartition, Uuid>) -> Changes {
         if self.epoch == 0 {
             self.partitions.clear();
         }
         let is_new = |(partition, id): &(&TopicPartition, &Uuid)| self.partitions.get(*partition) != Some(*id);
-        let mut rows: BTreeMap<(Uuid, i32), Vec<AcknowledgementBatch>> =
-            wanted.iter().filter(is_new).map(|(partition, id)| ((*id, partition.partition), Vec::new())).collect();
+        let mut rows: BTreeMap<(Uuid, i32), Vec<AcknowledgementBatch>> = next_partitions
+            .iter()
+            .filter(is_new)
+            .map(|(partition, id)| ((*id, partition.partition), Vec::new()))
+            .collect();
         self.sent = std::mem::take(&mut self.unsent_acks);
         for (partition, acks) in &self.sent {
-            let Some(id) = wanted.get(partition).or_else(|| self.partitions.get(partition)) else { continue };
+            let Some(id) = next_partitions.get(partition).or_else(|| self.partitions.get(partition)) else { continue };
             let batch = |(first, last, types)| {
                 let batch = AcknowledgementBatch::default().with_first_offset(first).with_last_offset(last);
                 batch.with_acknowledge_types(types)
@@ -70,18 +73,21 @@ impl NodeSession {
             rows.insert((*id, partition.partition), batches(acks).into_iter().map(batch).collect());
         }
         let mut forgotten: BTreeMap<Uuid, Vec<i32>> = BTreeMap::new();
-        for (partition, id) in self.partitions.iter().filter(|(partition, id)| wanted.get(*partition) != Some(*id)) {
+        for (partition, id) in
+            self.partitions.iter().filter(|(partition, id)| next_partitions.get(*partition) != Some(*id))
+        {
             forgotten.entry(*id).or_default().push(partition.partition);
         }
-        self.partitions = wanted;
+        self.partitions = next_partitions;
         let mut topics: BTreeMap<Uuid, Vec<FetchPartition>> = BTreeMap::new();
         for ((id, index), batches) in rows {
             let row = FetchPartition::default().with_partition_index(index).with_acknowledgement_batches(batches);
             topics.entry(id).or_default().push(row);
         }
         let topics = topics.into_iter().map(|(id, rows)| FetchTopic::default().with_topic_id(id).with_partitions(rows));
-        let forget = |(id, partitions)| ForgottenTopic::default().with_topic_id(id).with_partitions(partitions);
-        (topics.collect(), forgotten.into_iter().map(forget).collect())
+        let to_forgotten_topic =
+            |(id, partitions)| ForgottenTopic::default().with_topic_id(id).with_partitions(partitions);
+        (topics.collect(), forgotten.into_iter().map(to_forgotten_topic).collect())
     }
 
     /// Builds the topics of a ShareAcknowledge request from the pending acknowledgements.
@@ -103,7 +109,7 @@ impl NodeSession {
     }
 
     /// Whether any pending acknowledgement renews a lock.
-    pub(super) fn renews(&self) -> bool {
+    pub(super) fn has_renewals(&self) -> bool {
         self.unsent_acks.values().any(|acks| acks.values().any(|ack_type| *ack_type == RENEW))
     }
 

@@ -1,6 +1,6 @@
 //! Unit tests for acknowledgement batching and share sessions.
 
-use super::{in_flight::batches, session::NodeSession, *};
+use super::{in_flight::batches, session::ShareSession, *};
 use ottla_wire::Uuid;
 
 fn record(offset: i64) -> ConsumerRecord {
@@ -29,11 +29,11 @@ fn acknowledgements_are_batched() {
         assert!(in_flight.acknowledge(&jobs, offset, AcknowledgeType::Accept));
     }
     in_flight.acknowledge(&jobs, 6, AcknowledgeType::Renew);
-    let events = in_flight.take();
-    assert_eq!((events.len(), &events[0].0, events[0].1), (1, &jobs, 1));
-    assert_eq!(batches(&events[0].2), [(0, 2, vec![1]), (4, 6, vec![0, 1, 4])]);
+    let acks = in_flight.take();
+    assert_eq!((acks.len(), &acks[0].0, acks[0].1), (1, &jobs, 1));
+    assert_eq!(batches(&acks[0].2), [(0, 2, vec![1]), (4, 6, vec![0, 1, 4])]);
     assert!(in_flight.has_unacknowledged(), "3 and 7");
-    let renewed = in_flight.on_acknowledged(&jobs, &events[0].2, true);
+    let renewed = in_flight.on_acknowledged(&jobs, &acks[0].2, true);
     assert_eq!(renewed, [record(6)], "a renewed record is lent again");
     in_flight.accept_all();
     assert_eq!(batches(&in_flight.take()[0].2), [(3, 3, vec![1]), (7, 7, vec![1])]);
@@ -41,12 +41,12 @@ fn acknowledgements_are_batched() {
 
 #[test]
 fn session_sends_only_changes() {
-    let wanted = |all: &[(i32, u128)]| -> BTreeMap<TopicPartition, Uuid> {
-        all.iter().map(|(index, id)| (TopicPartition::new("jobs", *index), Uuid::from_u128(*id))).collect()
+    let to_partitions = |entries: &[(i32, u128)]| -> BTreeMap<TopicPartition, Uuid> {
+        entries.iter().map(|(index, id)| (TopicPartition::new("jobs", *index), Uuid::from_u128(*id))).collect()
     };
-    let mut session = NodeSession::default();
-    let send_request = |session: &mut NodeSession, all: &[(i32, u128)]| {
-        let (topics, forgotten) = session.fetch(wanted(all));
+    let mut session = ShareSession::default();
+    let send_request = |session: &mut ShareSession, entries: &[(i32, u128)]| {
+        let (topics, forgotten) = session.fetch(to_partitions(entries));
         let requested = topics.iter().flat_map(|t| t.partitions.iter().map(|p| p.partition_index));
         (requested.collect::<Vec<_>>(), forgotten.iter().flat_map(|t| t.partitions.clone()).collect::<Vec<_>>())
     };

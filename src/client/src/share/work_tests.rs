@@ -1,7 +1,7 @@
 //! Tests share group members whose application processes records slowly.
 
 use super::ShareConsumer;
-use crate::testing::{Bench, ProducerTool, Topics, settings};
+use crate::testing::{Harness, ProducerTool, Topics, settings};
 use crate::{ConsumerRecord, ProducerRecord};
 use ottla_world::{Context, Input, Pid, Process, Time};
 use std::any::Any;
@@ -47,48 +47,48 @@ impl Process for Worker {
 }
 
 /// Produces twelve records and starts a member that polls one at a time.
-fn start(more: &[(&str, &str)], work_ms: u64) -> (Bench, Pid) {
-    let mut bench = Bench::new(1, &Topics::from([("t".to_owned(), vec![1])]), Vec::new());
+fn start(overrides: &[(&str, &str)], work_ms: u64) -> (Harness, Pid) {
+    let mut harness = Harness::new(1, &Topics::from([("t".to_owned(), vec![1])]), Vec::new());
     let record = |n: i32| ProducerRecord { topic: "t".into(), value: Some(n.to_string().into()), ..Default::default() };
-    bench.start(ProducerTool::new(&[("acks", "1")], (0..12).map(|n| (0, record(n))).collect()));
-    bench.until_ms(100);
-    let own = [("group.id", "g"), ("max.poll.records", "1")];
-    let mut consumer = ShareConsumer::new(&settings(&[&own[..], more].concat())).unwrap();
+    harness.start(ProducerTool::new(&[("acks", "1")], (0..12).map(|n| (0, record(n))).collect()));
+    harness.run_until_ms(100);
+    let defaults = [("group.id", "g"), ("max.poll.records", "1")];
+    let mut consumer = ShareConsumer::new(&settings(&[&defaults[..], overrides].concat())).unwrap();
     consumer.subscribe(&["t".to_owned()]);
-    let pid = bench.start(Worker { consumer, work_ms, busy_until: None, records: Vec::new(), poll_error: None });
-    (bench, pid)
+    let pid = harness.start(Worker { consumer, work_ms, busy_until: None, records: Vec::new(), poll_error: None });
+    (harness, pid)
 }
 
 #[test]
 fn heartbeats_continue_during_slow_processing() {
     for work_ms in [7000, 40_000] {
-        let (mut bench, pid) = start(&[], work_ms);
-        bench.until_ms(60_000);
-        let epochs = &bench.broker(1).share_group.epochs;
+        let (mut harness, pid) = start(&[], work_ms);
+        harness.run_until_ms(60_000);
+        let epochs = &harness.broker(1).share_group.epochs;
         let max_gap = epochs.windows(2).map(|pair| pair[1].0 - pair[0].0).max();
         assert!(max_gap <= Some(5050) && epochs.len() > 11, "{work_ms} ms: {epochs:?}");
         assert!(epochs[1..].iter().all(|(_, epoch)| *epoch == 1), "{work_ms} ms: {epochs:?}");
-        assert_eq!(bench.tool::<Worker>(pid).records.len() as u64, 60_000_u64.div_ceil(work_ms));
+        assert_eq!(harness.tool::<Worker>(pid).records.len() as u64, 60_000_u64.div_ceil(work_ms));
     }
 }
 
 #[test]
 fn member_leaves_after_max_poll_interval_and_rejoins() {
-    let (mut bench, pid) = start(&[("max.poll.interval.ms", "10000")], 12_000);
-    bench.until_ms(13_000);
-    let epochs: Vec<(u64, i32)> = bench.broker(1).share_group.epochs.clone();
-    let left = epochs.iter().position(|(_, epoch)| *epoch == -1).unwrap();
-    assert!((10_000..10_500).contains(&epochs[left].0), "{epochs:?}");
-    assert!(epochs[left + 1].0 > 12_000 && epochs[left + 1].1 == 0, "{epochs:?}");
-    assert_eq!(bench.tool::<Worker>(pid).records.len(), 2);
+    let (mut harness, pid) = start(&[("max.poll.interval.ms", "10000")], 12_000);
+    harness.run_until_ms(13_000);
+    let epochs: Vec<(u64, i32)> = harness.broker(1).share_group.epochs.clone();
+    let leave_index = epochs.iter().position(|(_, epoch)| *epoch == -1).unwrap();
+    assert!((10_000..10_500).contains(&epochs[leave_index].0), "{epochs:?}");
+    assert!(epochs[leave_index + 1].0 > 12_000 && epochs[leave_index + 1].1 == 0, "{epochs:?}");
+    assert_eq!(harness.tool::<Worker>(pid).records.len(), 2);
 }
 
 #[test]
 fn explicit_mode_requires_acknowledgement_before_the_next_poll() {
     for (mode, count) in [("implicit", 12), ("explicit", 1)] {
-        let (mut bench, pid) = start(&[("share.acknowledgement.mode", mode)], 1000);
-        bench.until_ms(20_000);
-        let worker = bench.tool::<Worker>(pid);
+        let (mut harness, pid) = start(&[("share.acknowledgement.mode", mode)], 1000);
+        harness.run_until_ms(20_000);
+        let worker = harness.tool::<Worker>(pid);
         assert_eq!((worker.records.len(), worker.poll_error.is_some()), (count, count == 1), "{:?}", worker.poll_error);
     }
 }

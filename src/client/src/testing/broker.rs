@@ -30,15 +30,15 @@ pub(crate) enum Override {
     /// Close the connection.
     Close(ApiKey, u32),
     /// Report topics as unknown for this many Metadata requests.
-    TopicAfter(u32),
+    UnknownTopics(u32),
     /// Send no response.
-    Nothing(ApiKey, u32),
+    NoResponse(ApiKey, u32),
     /// The level of the feature `transaction.version`.
     TransactionVersion(i16),
     /// Advertise a controller's APIs.
     Controller,
     /// Flip one bit in the last record of each fetched partition.
-    Damaged,
+    CorruptRecords,
 }
 
 #[derive(Clone, Debug)]
@@ -52,13 +52,13 @@ pub(crate) struct FakeBroker {
     pub(crate) logs: BTreeMap<(String, i32), Vec<Bytes>>,
     pub(crate) log_starts: BTreeMap<(String, i32), i64>,
     /// Names and versions of the requests, in order.
-    pub(crate) seen: Vec<String>,
+    pub(crate) request_log: Vec<String>,
     /// The arrival times of heartbeats.
     pub(crate) heartbeats_ms: Vec<u64>,
     pub(crate) group: FakeGroup,
     pub(crate) share_group: FakeShareGroup,
     pub(crate) transactions: FakeTransactions,
-    held_fetches: Vec<(Time, ConnectionId, Request)>,
+    delayed_fetches: Vec<(Time, ConnectionId, Request)>,
     /// Requests queued behind a delayed fetch on the same connection, to keep responses in order.
     queued: Vec<(ConnectionId, Request)>,
 }
@@ -77,12 +77,12 @@ impl FakeBroker {
             counts: BTreeMap::new(),
             logs: BTreeMap::new(),
             log_starts: BTreeMap::new(),
-            seen: Vec::new(),
+            request_log: Vec::new(),
             heartbeats_ms: Vec::new(),
             group: FakeGroup::default(),
             share_group: FakeShareGroup::default(),
             transactions: FakeTransactions::default(),
-            held_fetches: Vec::new(),
+            delayed_fetches: Vec::new(),
             queued: Vec::new(),
         }
     }
@@ -95,44 +95,44 @@ impl FakeBroker {
         records.map(|r| String::from_utf8(r.value.unwrap_or_default().to_vec()).unwrap()).collect()
     }
 
-    pub(crate) fn end(&self, topic: &str, partition: i32) -> i64 {
+    pub(crate) fn end_offset(&self, topic: &str, partition: i32) -> i64 {
         let last = self.logs.get(&(topic.to_owned(), partition)).and_then(|batches| batches.last());
         last.map_or(0, |b| BatchHeader::parse(b).unwrap().last_offset() + 1)
     }
 
-    fn name_of(&self, id: Uuid, name: &str) -> String {
+    fn resolve_topic_name(&self, id: Uuid, name: &str) -> String {
         self.topics.keys().find(|t| topic_id(t) == id).map_or(name.to_owned(), Clone::clone)
     }
 
     fn handle_request(&mut self, cx: &mut Context<'_>, connection: ConnectionId, request: Request) {
-        if self.held_fetches.iter().any(|(_, held, _)| *held == connection) {
+        if self.delayed_fetches.iter().any(|(_, delayed, _)| *delayed == connection) {
             return self.queued.push((connection, request));
         }
         let key = request.api_key;
         let count = self.counts.entry(key as i16).or_insert(0);
         let n = *count;
         *count += 1;
-        self.seen.push(format!("{key:?} v{}", request.version));
+        self.request_log.push(format!("{key:?} v{}", request.version));
         if matches!(key, ApiKey::Heartbeat | ApiKey::ConsumerGroupHeartbeat | ApiKey::ShareGroupHeartbeat) {
             self.heartbeats_ms.push(cx.now().as_millis());
         }
         let mut error = ErrorCode::None;
         for rule in self.overrides.clone() {
             match rule {
-                Override::Nothing(api, at) if api == key && at == n => return,
+                Override::NoResponse(api, at) if api == key && at == n => return,
                 Override::Close(api, at) if api == key && at == n => return cx.close(connection),
                 Override::Error(api, at, code) if api == key && at == n => error = code,
                 _ => {}
             }
         }
         if key == ApiKey::Fetch && error.is_none() && !self.has_data(&request) {
-            self.held_fetches.push((cx.now().plus_millis(500), connection, request));
+            self.delayed_fetches.push((cx.now().plus_millis(500), connection, request));
             return;
         }
         let response = self.respond(&request, error, n).or_else(|| {
             let log_bytes = self.logs.get(&("t".to_owned(), 0)).into_iter().flatten().flatten().copied().collect();
-            let end = self.end("t", 0);
-            self.share_group.respond(cx.now().as_millis(), &request.body, log_bytes, end)
+            let end_offset = self.end_offset("t", 0);
+            self.share_group.respond(cx.now().as_millis(), &request.body, log_bytes, end_offset)
         });
         if let Some(response) = response {
             let frame = encode_response(request.version, request.correlation_id, &response).unwrap();
@@ -161,8 +161,8 @@ impl FakeBroker {
             RequestKind::DescribeCluster(_) => ResponseKind::DescribeCluster(super::cluster::cluster(self.brokers)),
             RequestKind::DescribeConfigs(body) => ResponseKind::DescribeConfigs(super::cluster::configs(self.id, body)),
             body => {
-                let answer = self.transactions.respond(request.version, body, error);
-                return answer.or_else(|| self.group.respond(self.id, body, error));
+                let txn_response = self.transactions.respond(request.version, body, error);
+                return txn_response.or_else(|| self.group.respond(self.id, body, error));
             }
         })
     }
@@ -189,12 +189,11 @@ impl FakeBroker {
     }
 
     fn metadata(&self, body: &MetadataRequest, error: ErrorCode, n: u32) -> MetadataResponse {
-        let hidden = self.overrides.iter().any(|s| matches!(s, Override::TopicAfter(after) if n < *after));
-        let all = || self.topics.keys().cloned().collect::<Vec<_>>();
-        let names = body
-            .topics
-            .as_ref()
-            .map_or_else(all, |topics| topics.iter().filter_map(|t| t.name.as_ref().map(|n| n.to_string())).collect());
+        let hidden = self.overrides.iter().any(|s| matches!(s, Override::UnknownTopics(after) if n < *after));
+        let all_topics = || self.topics.keys().cloned().collect::<Vec<_>>();
+        let names = body.topics.as_ref().map_or_else(all_topics, |topics| {
+            topics.iter().filter_map(|t| t.name.as_ref().map(|n| n.to_string())).collect()
+        });
         let topics = names.iter().map(|name| {
             let error = match self.topics.get(name) {
                 _ if !error.is_none() => error,
@@ -233,10 +232,10 @@ impl FakeBroker {
     fn produce(&mut self, body: &ProduceRequest, error: ErrorCode) -> ProduceResponse {
         let mut topics = Vec::new();
         for topic in &body.topic_data {
-            let name = self.name_of(topic.topic_id, topic.name.as_str());
+            let name = self.resolve_topic_name(topic.topic_id, topic.name.as_str());
             let mut partitions = Vec::new();
             for partition in &topic.partition_data {
-                let base = self.end(&name, partition.index);
+                let base = self.end_offset(&name, partition.index);
                 if error.is_none() {
                     let batch = Batches::new(partition.records.clone().unwrap()).next().unwrap().unwrap();
                     batch.verify_crc().unwrap();
@@ -263,34 +262,35 @@ impl FakeBroker {
     fn has_data(&self, request: &Request) -> bool {
         let RequestKind::Fetch(body) = &request.body else { return true };
         body.topics.iter().any(|topic| {
-            let name = self.name_of(topic.topic_id, topic.topic.as_str());
-            topic.partitions.iter().any(|p| self.end(&name, p.partition) != p.fetch_offset)
+            let name = self.resolve_topic_name(topic.topic_id, topic.topic.as_str());
+            topic.partitions.iter().any(|p| self.end_offset(&name, p.partition) != p.fetch_offset)
         })
     }
 
     fn fetch(&mut self, body: &FetchRequest, error: ErrorCode) -> FetchResponse {
-        let is_damaged = self.overrides.iter().any(|rule| matches!(rule, Override::Damaged));
+        let is_corrupt = self.overrides.iter().any(|rule| matches!(rule, Override::CorruptRecords));
         let topics = body.topics.iter().map(|topic| {
-            let name = self.name_of(topic.topic_id, topic.topic.as_str());
+            let name = self.resolve_topic_name(topic.topic_id, topic.topic.as_str());
             let partitions = topic.partitions.iter().map(|p| {
                 let key = (name.clone(), p.partition);
-                let end = self.end(&name, p.partition);
+                let end_offset = self.end_offset(&name, p.partition);
                 let start = self.log_starts.get(&key).copied().unwrap_or(0);
                 let batches = self.logs.get(&key).cloned().unwrap_or_default();
-                let wanted = batches.iter().filter(|b| BatchHeader::parse(b).unwrap().last_offset() >= p.fetch_offset);
-                let mut records: Vec<u8> = wanted.flat_map(|b| b.to_vec()).collect();
+                let matching =
+                    batches.iter().filter(|b| BatchHeader::parse(b).unwrap().last_offset() >= p.fetch_offset);
+                let mut records: Vec<u8> = matching.flat_map(|b| b.to_vec()).collect();
                 // The last byte is the header count, so the byte before it belongs to the value.
-                if let (Some(at), true) = (records.len().checked_sub(2), is_damaged) {
+                if let (Some(at), true) = (records.len().checked_sub(2), is_corrupt) {
                     records[at] ^= 1;
                 }
-                let outside = p.fetch_offset > end || p.fetch_offset < start;
-                let error = if error.is_none() && outside { ErrorCode::OffsetOutOfRange } else { error };
+                let is_out_of_range = p.fetch_offset > end_offset || p.fetch_offset < start;
+                let error = if error.is_none() && is_out_of_range { ErrorCode::OffsetOutOfRange } else { error };
                 let records = if error.is_none() { records } else { Vec::new() };
                 PartitionData::default()
                     .with_partition_index(p.partition)
                     .with_error_code(error.code())
-                    .with_high_watermark(end)
-                    .with_last_stable_offset(end)
+                    .with_high_watermark(end_offset)
+                    .with_last_stable_offset(end_offset)
                     .with_log_start_offset(start)
                     .with_records(Some(Bytes::from(records)))
             });
@@ -308,7 +308,7 @@ impl FakeBroker {
                 let key = (topic.name.to_string(), p.partition_index);
                 let offset = match p.timestamp {
                     -2 => self.log_starts.get(&key).copied().unwrap_or(0),
-                    _ => self.end(&key.0, key.1),
+                    _ => self.end_offset(&key.0, key.1),
                 };
                 ListOffsetsPartitionResponse::default()
                     .with_partition_index(p.partition_index)
@@ -327,7 +327,7 @@ impl FakeBroker {
                 EpochEndOffset::default()
                     .with_partition(p.partition)
                     .with_leader_epoch(p.leader_epoch)
-                    .with_end_offset(self.end(topic.topic.as_str(), p.partition))
+                    .with_end_offset(self.end_offset(topic.topic.as_str(), p.partition))
             });
             OffsetForLeaderTopicResult::default().with_topic(topic.topic.clone()).with_partitions(partitions.collect())
         });
@@ -335,9 +335,9 @@ impl FakeBroker {
     }
 
     fn release_fetches(&mut self, cx: &mut Context<'_>) {
-        for (at, connection, request) in std::mem::take(&mut self.held_fetches) {
+        for (at, connection, request) in std::mem::take(&mut self.delayed_fetches) {
             if at > cx.now() && !self.has_data(&request) {
-                self.held_fetches.push((at, connection, request));
+                self.delayed_fetches.push((at, connection, request));
                 continue;
             }
             if let Some(response) = self.respond(&request, ErrorCode::None, 0) {
@@ -367,7 +367,7 @@ impl Process for FakeBroker {
         }
     }
     fn next_wakeup(&self) -> Option<Time> {
-        self.held_fetches.iter().map(|(at, _, _)| *at).min()
+        self.delayed_fetches.iter().map(|(at, _, _)| *at).min()
     }
     fn boxed_clone(&self) -> Box<dyn Process> {
         Box::new(self.clone())

@@ -4,8 +4,8 @@ use super::broker::topic_id;
 use bytes::Bytes;
 use ottla_wire::{
     BrokerId, ErrorCode, RequestKind, ResponseKind, group_id,
-    messages::consumer_group_describe_response as modern,
-    messages::consumer_group_heartbeat_response as beat,
+    messages::consumer_group_describe_response as consumer_describe,
+    messages::consumer_group_heartbeat_response as heartbeat,
     messages::describe_groups_response as classic,
     messages::find_coordinator_response::Coordinator,
     messages::join_group_response::JoinGroupResponseMember,
@@ -24,9 +24,9 @@ use std::collections::BTreeMap;
 pub(crate) struct FakeGroup {
     pub(crate) generation: i32,
     pub(crate) committed: BTreeMap<(String, i32), i64>,
-    pub(crate) left: u32,
+    pub(crate) leave_count: u32,
     /// The ConsumerGroupHeartbeat requests received.
-    pub(crate) beats: Vec<ConsumerGroupHeartbeatRequest>,
+    pub(crate) heartbeats: Vec<ConsumerGroupHeartbeatRequest>,
     assignment: Bytes,
 }
 
@@ -49,17 +49,19 @@ impl FakeGroup {
             }
             RequestKind::JoinGroup(body) => ResponseKind::JoinGroup(self.join(body, code)),
             RequestKind::SyncGroup(body) => {
-                if let Some(own) = body.assignments.first() {
-                    self.assignment = own.assignment.clone();
+                if let Some(first_member) = body.assignments.first() {
+                    self.assignment = first_member.assignment.clone();
                 }
                 ResponseKind::SyncGroup(
                     SyncGroupResponse::default().with_error_code(code).with_assignment(self.assignment.clone()),
                 )
             }
-            RequestKind::ConsumerGroupHeartbeat(body) => ResponseKind::ConsumerGroupHeartbeat(self.beat(body, code)),
+            RequestKind::ConsumerGroupHeartbeat(body) => {
+                ResponseKind::ConsumerGroupHeartbeat(self.heartbeat(body, code))
+            }
             RequestKind::Heartbeat(_) => ResponseKind::Heartbeat(HeartbeatResponse::default().with_error_code(code)),
             RequestKind::LeaveGroup(body) => {
-                self.left += 1;
+                self.leave_count += 1;
                 let members =
                     body.members.iter().map(|m| MemberResponse::default().with_member_id(m.member_id.clone()));
                 ResponseKind::LeaveGroup(LeaveGroupResponse::default().with_members(members.collect()))
@@ -76,7 +78,7 @@ impl FakeGroup {
             }
             RequestKind::ConsumerGroupDescribe(body) => {
                 let group = |id: &ottla_wire::GroupId| {
-                    modern::DescribedGroup::default()
+                    consumer_describe::DescribedGroup::default()
                         .with_group_id(id.clone())
                         .with_error_code(ErrorCode::GroupIdNotFound.code())
                 };
@@ -99,16 +101,16 @@ impl FakeGroup {
     }
 
     /// Assigns both partitions of `t` to a joining member.
-    fn beat(&mut self, body: &ConsumerGroupHeartbeatRequest, code: i16) -> ConsumerGroupHeartbeatResponse {
-        self.beats.push(body.clone());
+    fn heartbeat(&mut self, body: &ConsumerGroupHeartbeatRequest, code: i16) -> ConsumerGroupHeartbeatResponse {
+        self.heartbeats.push(body.clone());
         if code != 0 {
             let text = Some(str_bytes("because"));
             return ConsumerGroupHeartbeatResponse::default().with_error_code(code).with_error_message(text);
         }
-        self.left += u32::from(body.member_epoch < 0);
+        self.leave_count += u32::from(body.member_epoch < 0);
         self.generation += i32::from(body.member_epoch == 0);
-        let partitions = beat::TopicPartitions::default().with_topic_id(topic_id("t")).with_partitions(vec![0, 1]);
-        let assignment = beat::Assignment::default().with_topic_partitions(vec![partitions]);
+        let partitions = heartbeat::TopicPartitions::default().with_topic_id(topic_id("t")).with_partitions(vec![0, 1]);
+        let assignment = heartbeat::Assignment::default().with_topic_partitions(vec![partitions]);
         ConsumerGroupHeartbeatResponse::default()
             .with_member_id(Some(body.member_id.clone()))
             .with_member_epoch(if body.member_epoch == 0 { self.generation } else { body.member_epoch })
@@ -147,8 +149,8 @@ impl FakeGroup {
                 if code == 0 {
                     self.committed.insert((topic.name.to_string(), p.partition_index), p.committed_offset);
                 }
-                let answer = OffsetCommitResponsePartition::default();
-                partitions.push(answer.with_partition_index(p.partition_index).with_error_code(code));
+                let result = OffsetCommitResponsePartition::default();
+                partitions.push(result.with_partition_index(p.partition_index).with_error_code(code));
             }
             topics.push(OffsetCommitResponseTopic::default().with_name(topic.name.clone()).with_partitions(partitions));
         }

@@ -14,7 +14,7 @@ use ottla_world::{HostId, Pid, Process, SpawnSpec, Stdio, Time, World, WorldConf
 use std::collections::BTreeMap;
 
 /// Brokers 1, 2, … on ports 9092, 9093, … and a laptop.
-pub(crate) struct Bench {
+pub(crate) struct Harness {
     pub(crate) world: World,
     pub(crate) brokers: Vec<Pid>,
     pub(crate) laptop: HostId,
@@ -39,9 +39,9 @@ pub(crate) fn settings(pairs: &[(&str, &str)]) -> BTreeMap<String, String> {
     map
 }
 
-impl Bench {
+impl Harness {
     /// Starts brokers that host these topics. `overrides` applies to broker 1.
-    pub(crate) fn new(brokers: i32, topics: &Topics, overrides: Vec<Override>) -> Bench {
+    pub(crate) fn new(brokers: i32, topics: &Topics, overrides: Vec<Override>) -> Harness {
         let mut world = World::new(WorldConfig::default());
         let mut pids = Vec::new();
         for id in 1..=brokers {
@@ -52,7 +52,7 @@ impl Bench {
             pids.push(world.spawn(spec(FakeBroker::new(id, brokers, topics.clone(), overrides), host)));
         }
         let laptop = world.add_host("laptop");
-        Bench { world, brokers: pids, laptop }
+        Harness { world, brokers: pids, laptop }
     }
 
     /// Starts the client.
@@ -60,7 +60,7 @@ impl Bench {
         self.world.spawn(spec(tool, self.laptop))
     }
 
-    pub(crate) fn until_ms(&mut self, ms: u64) {
+    pub(crate) fn run_until_ms(&mut self, ms: u64) {
         self.world.run_until(Time::from_millis(ms));
     }
 

@@ -40,8 +40,8 @@ impl FakeShareGroup {
             RequestKind::ShareFetch(_) => {
                 let mut data = PartitionData::default().with_records(Some(Bytes::new()));
                 if !std::mem::replace(&mut self.has_delivered, true) {
-                    let all = AcquiredRecords::default().with_last_offset(end - 1).with_delivery_count(1);
-                    data = data.with_records(Some(records.into())).with_acquired_records(vec![all]);
+                    let acquired = AcquiredRecords::default().with_last_offset(end - 1).with_delivery_count(1);
+                    data = data.with_records(Some(records.into())).with_acquired_records(vec![acquired]);
                 }
                 let topic = ShareFetchableTopicResponse::default().with_topic_id(topic_id("t"));
                 let topics = vec![topic.with_partitions(vec![data])];

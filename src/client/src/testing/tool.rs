@@ -23,7 +23,7 @@ impl ProducerTool {
         ProducerTool { producer, script, close_at_ms: None, events: Vec::new(), log: Vec::new() }
     }
 
-    pub(crate) fn texts(&self) -> Vec<String> {
+    pub(crate) fn log_lines(&self) -> Vec<String> {
         self.log.iter().map(|(_, line)| format!("{} {} ({})", line.level.as_str(), line.text, line.logger)).collect()
     }
 }
@@ -92,7 +92,7 @@ impl ConsumerTool {
         self.records.iter().map(|(_, record)| text(record)).collect()
     }
 
-    pub(crate) fn texts(&self) -> Vec<String> {
+    pub(crate) fn log_lines(&self) -> Vec<String> {
         self.log.iter().map(|(_, line)| format!("{} {} ({})", line.level.as_str(), line.text, line.logger)).collect()
     }
 }
@@ -149,7 +149,7 @@ impl AdminTool {
     }
 
     /// The result of the nth call.
-    pub(crate) fn answer(&self, n: u64) -> &Result<AdminResponse, JavaError> {
+    pub(crate) fn call_result(&self, n: u64) -> &Result<AdminResponse, JavaError> {
         &self.events.iter().find(|(_, event)| event.call.0 == n).unwrap().1.result
     }
 }

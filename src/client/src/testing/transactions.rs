@@ -32,8 +32,8 @@ impl FakeTransactions {
             }
             RequestKind::AddPartitionsToTxn(body) => {
                 let topics = body.v3_and_below_topics.iter().map(|topic| {
-                    let one = AddPartitionsToTxnPartitionResult::default().with_partition_error_code(code);
-                    let results = topic.partitions.iter().map(|index| one.clone().with_partition_index(*index));
+                    let template = AddPartitionsToTxnPartitionResult::default().with_partition_error_code(code);
+                    let results = topic.partitions.iter().map(|index| template.clone().with_partition_index(*index));
                     AddPartitionsToTxnTopicResult::default()
                         .with_name(topic.name.clone())
                         .with_results_by_partition(results.collect())
@@ -48,10 +48,11 @@ impl FakeTransactions {
             }
             RequestKind::TxnOffsetCommit(body) => {
                 let topics = body.topics.iter().map(|topic| {
-                    let one = TxnOffsetCommitResponsePartition::default().with_error_code(code);
-                    let results = topic.partitions.iter().map(|p| one.clone().with_partition_index(p.partition_index));
-                    let answer = TxnOffsetCommitResponseTopic::default().with_name(topic.name.clone());
-                    answer.with_partitions(results.collect())
+                    let template = TxnOffsetCommitResponsePartition::default().with_error_code(code);
+                    let results =
+                        topic.partitions.iter().map(|p| template.clone().with_partition_index(p.partition_index));
+                    let topic_result = TxnOffsetCommitResponseTopic::default().with_name(topic.name.clone());
+                    topic_result.with_partitions(results.collect())
                 });
                 let offset = body.topics[0].partitions[0].committed_offset;
                 self.events.push(format!("offset {offset} epoch {}", body.producer_epoch));
@@ -60,8 +61,8 @@ impl FakeTransactions {
             RequestKind::EndTxn(body) => {
                 let mut response = EndTxnResponse::default().with_error_code(code);
                 if error.is_none() {
-                    let what = if body.committed { "commit" } else { "abort" };
-                    self.events.push(format!("{what} epoch {}", body.producer_epoch));
+                    let outcome = if body.committed { "commit" } else { "abort" };
+                    self.events.push(format!("{outcome} epoch {}", body.producer_epoch));
                     if version >= 5 {
                         self.epoch += 1;
                         response = response.with_producer_id(PRODUCER_ID).with_producer_epoch(self.epoch);

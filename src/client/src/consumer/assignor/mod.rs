@@ -72,9 +72,10 @@ impl Assignor {
             Assignor::Range => range::assign(partitions, members),
             Assignor::RoundRobin => round_robin::assign(partitions, members),
             Assignor::Sticky => sticky::assign(partitions, members),
-            Assignor::CooperativeSticky => {
-                withhold(sticky::assign(partitions, members), &sticky::valid_owned(partitions, members))
-            }
+            Assignor::CooperativeSticky => adjust_assignment(
+                sticky::assign(partitions, members),
+                &sticky::valid_owned_partitions(partitions, members),
+            ),
         }
     }
 }
@@ -91,7 +92,7 @@ fn sorted_members(members: &BTreeMap<String, MemberSubscription>) -> Vec<&String
 
 /// Removes partitions that another member still owns. They move in the next rebalance
 /// (`CooperativeStickyAssignor.adjustAssignment`).
-fn withhold(mut assignment: Assignment, owned: &Assignment) -> Assignment {
+fn adjust_assignment(mut assignment: Assignment, owned: &Assignment) -> Assignment {
     let owners: BTreeMap<&TopicPartition, &String> =
         owned.iter().flat_map(|(id, partitions)| partitions.iter().map(move |partition| (partition, id))).collect();
     for (id, partitions) in &mut assignment {

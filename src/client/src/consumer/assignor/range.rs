@@ -10,18 +10,18 @@ pub(super) fn assign(partitions: &BTreeMap<String, i32>, members: &BTreeMap<Stri
     let mut assignment: Assignment = members.keys().map(|id| (id.clone(), Vec::new())).collect();
     for (topic, count) in partitions {
         let subscribers: Vec<&&String> = sorted.iter().filter(|id| members[**id].topics.contains(topic)).collect();
-        let Ok(number) = i32::try_from(subscribers.len()) else { continue };
-        if number == 0 {
+        let Ok(subscriber_count) = i32::try_from(subscribers.len()) else { continue };
+        if subscriber_count == 0 {
             continue;
         }
-        let (quota, extra) = (count / number, count % number);
+        let (quota, extra) = (count / subscriber_count, count % subscriber_count);
         let mut next = 0;
         for (index, id) in (0..).zip(subscribers) {
-            let share = quota + i32::from(index < extra);
-            if let Some(own) = assignment.get_mut(*id) {
-                own.extend((next..next + share).map(|p| TopicPartition::new(topic.as_str(), p)));
+            let range_len = quota + i32::from(index < extra);
+            if let Some(assigned) = assignment.get_mut(*id) {
+                assigned.extend((next..next + range_len).map(|p| TopicPartition::new(topic.as_str(), p)));
             }
-            next += share;
+            next += range_len;
         }
     }
     assignment

@@ -16,8 +16,8 @@ pub(super) fn assign(partitions: &BTreeMap<String, i32>, members: &BTreeMap<Stri
             while !members[sorted[next % sorted.len()]].topics.contains(topic) {
                 next += 1;
             }
-            if let Some(own) = assignment.get_mut(sorted[next % sorted.len()]) {
-                own.push(TopicPartition::new(topic.as_str(), partition));
+            if let Some(assigned) = assignment.get_mut(sorted[next % sorted.len()]) {
+                assigned.push(TopicPartition::new(topic.as_str(), partition));
             }
             next += 1;
         }

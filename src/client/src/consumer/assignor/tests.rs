@@ -25,9 +25,9 @@ fn partition(text: &str) -> TopicPartition {
 }
 
 fn format_assignment(assignment: &Assignment) -> String {
-    let member = |(id, own): (&String, &Vec<TopicPartition>)| {
-        let own: Vec<String> = own.iter().map(|p| format!("{}{}", p.topic, p.partition)).collect();
-        format!("{id} {}", own.join(" "))
+    let member = |(id, assigned): (&String, &Vec<TopicPartition>)| {
+        let assigned: Vec<String> = assigned.iter().map(|p| format!("{}{}", p.topic, p.partition)).collect();
+        format!("{id} {}", assigned.join(" "))
     };
     assignment.iter().map(member).collect::<Vec<_>>().join(" · ")
 }
@@ -61,9 +61,9 @@ fn assignments_match_kafka() {
         (CooperativeSticky, "a3", "c1{a}=a0,a1,a2@1 c2{a}", "c1 a0 a1 · c2 "),
         (CooperativeSticky, "a3", "c1{a}=a0,a1@1 c2{a}=a0,a2@1 c3{a}", "c1 a1 · c2 a2 · c3 a0"),
     ];
-    for (assignor, topics, who, expected) in table {
+    for (assignor, topics, subscriptions, expected) in table {
         let partitions = topics.split(' ').map(|t| (t[..1].to_owned(), t[1..].parse().unwrap())).collect();
-        let actual = format_assignment(&assignor.assign(&partitions, &members(who)));
-        assert_eq!(actual, *expected, "{assignor:?} {topics}; {who}");
+        let actual = format_assignment(&assignor.assign(&partitions, &members(subscriptions)));
+        assert_eq!(actual, *expected, "{assignor:?} {topics}; {subscriptions}");
     }
 }

@@ -2,8 +2,8 @@
 
 use super::{AssignError, ConsumeError, PartitionOffset, RdConsumer, RdError, Request};
 use crate::TopicPartition;
-use crate::consumer::config::Reset;
-use crate::consumer::subscription::Kind;
+use crate::consumer::config::ResetStrategy;
+use crate::consumer::subscription::SubscriptionType;
 use crate::network::Outcome;
 use ottla_wire::RequestKind;
 use ottla_world::{Context, Time};
@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 
 /// Whether a partition is fetched.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Progress {
+pub(super) enum FetchProgress {
     /// Its committed offset must be requested.
     NeedsOffset,
     /// The request with this tag asks for its committed offset.
@@ -26,7 +26,7 @@ pub(super) enum Progress {
 pub(super) struct Assigned {
     /// The offset with which it was assigned.
     start: i64,
-    pub(super) progress: Progress,
+    pub(super) progress: FetchProgress,
     /// The offset after the last record that the application received.
     pub(super) position: Option<PartitionOffset>,
     /// The offset that the next commit sends.
@@ -43,11 +43,11 @@ pub(super) struct KnownPartition {
     pub(super) watermarks: Option<(i64, i64)>,
 }
 
-fn refuse<T>(error: RdError, reason: impl Into<String>) -> Result<T, AssignError> {
+fn assign_error<T>(error: RdError, reason: impl Into<String>) -> Result<T, AssignError> {
     Err(AssignError { error, reason: reason.into() })
 }
 
-fn name(partition: &TopicPartition) -> String {
+fn format_partition(partition: &TopicPartition) -> String {
     format!("{} [{}]", partition.topic, partition.partition)
 }
 
@@ -57,7 +57,7 @@ impl RdConsumer {
     /// # Errors
     /// `State` in a cooperative group; `InvalidArgument` for a repeated partition or an unknown logical offset.
     pub fn assign(&mut self, cx: &mut Context<'_>, partitions: &[PartitionOffset]) -> Result<(), AssignError> {
-        self.begin_change(false)?;
+        self.check_rebalance_protocol(false)?;
         self.remove_all(cx);
         self.add_all(cx, partitions)
     }
@@ -71,7 +71,7 @@ impl RdConsumer {
         cx: &mut Context<'_>,
         partitions: &[PartitionOffset],
     ) -> Result<(), AssignError> {
-        self.begin_change(true)?;
+        self.check_rebalance_protocol(true)?;
         self.add_all(cx, partitions)
     }
 
@@ -84,26 +84,28 @@ impl RdConsumer {
         cx: &mut Context<'_>,
         partitions: &[TopicPartition],
     ) -> Result<(), AssignError> {
-        self.begin_change(true)?;
+        self.check_rebalance_protocol(true)?;
         match partitions.iter().find(|partition| !self.assigned.contains_key(partition)) {
             Some(_) if self.is_closing() => {}
             Some(_) if self.assigned.is_empty() => {
-                return refuse(RdError::InvalidArgument, "Can't subtract from empty assignment");
+                return assign_error(RdError::InvalidArgument, "Can't subtract from empty assignment");
             }
             Some(partition) => {
-                let reason =
-                    format!("{} can't be unassigned since it is not in the current assignment", name(partition));
-                return refuse(RdError::InvalidArgument, reason);
+                let reason = format!(
+                    "{} can't be unassigned since it is not in the current assignment",
+                    format_partition(partition)
+                );
+                return assign_error(RdError::InvalidArgument, reason);
             }
             None => {}
         }
         self.remove(cx, partitions);
-        self.end_change(cx);
+        self.on_assignment_changed(cx);
         Ok(())
     }
 
     /// Checks that the kind of change fits the group's rebalance protocol.
-    fn begin_change(&self, is_incremental: bool) -> Result<(), AssignError> {
+    fn check_rebalance_protocol(&self, is_incremental: bool) -> Result<(), AssignError> {
         let has_protocol = self.core.config.is_consumer_protocol || self.core.coordinator.last_assignment.is_some();
         if self.group.subscription.is_none() || !has_protocol || is_incremental == self.is_cooperative() {
             return Ok(());
@@ -115,10 +117,10 @@ impl RdConsumer {
         let reason = format!(
             "Changes to the current assignment must be made using {methods} when rebalance protocol type is {protocol}"
         );
-        refuse(RdError::State, reason)
+        assign_error(RdError::State, reason)
     }
 
-    fn end_change(&mut self, cx: &mut Context<'_>) {
+    fn on_assignment_changed(&mut self, cx: &mut Context<'_>) {
         self.group.running_callback = self.group.running_callback.map(|_| true);
         self.group.is_lost = false;
         self.run(cx);
@@ -130,21 +132,24 @@ impl RdConsumer {
             if *offset < PartitionOffset::BEGINNING
                 && !matches!(*offset, PartitionOffset::STORED | PartitionOffset::INVALID)
             {
-                return refuse(
+                return assign_error(
                     RdError::InvalidArgument,
-                    format!("{} has invalid start offset {offset}", name(partition)),
+                    format!("{} has invalid start offset {offset}", format_partition(partition)),
                 );
             }
             if !seen.insert(partition) {
-                return refuse(RdError::InvalidArgument, format!("Duplicate {} in input list", name(partition)));
+                return assign_error(
+                    RdError::InvalidArgument,
+                    format!("Duplicate {} in input list", format_partition(partition)),
+                );
             }
             if self.assigned.contains_key(partition) {
-                let reason = format!("{} is already part of the current assignment", name(partition));
-                return refuse(RdError::Conflict, reason);
+                let reason = format!("{} is already part of the current assignment", format_partition(partition));
+                return assign_error(RdError::Conflict, reason);
             }
         }
         partitions.iter().for_each(|start| self.add(start));
-        self.end_change(cx);
+        self.on_assignment_changed(cx);
         Ok(())
     }
 
@@ -155,7 +160,7 @@ impl RdConsumer {
         }
         let assigned = Assigned {
             start: if start.offset == PartitionOffset::INVALID { PartitionOffset::STORED } else { start.offset },
-            progress: Progress::NeedsOffset,
+            progress: FetchProgress::NeedsOffset,
             position: None,
             stored: None,
             reported_end: None,
@@ -164,7 +169,7 @@ impl RdConsumer {
         self.known.entry(partition.clone()).or_default();
         self.core.subscription.add(partition);
         if !self.core.subscription.is_group_managed() {
-            self.core.subscription.kind = Kind::Assigned;
+            self.core.subscription.kind = SubscriptionType::Assigned;
         }
         let metadata = &mut self.core.network.metadata;
         metadata.add_topic(&partition.topic, Time::MAX);
@@ -194,30 +199,35 @@ impl RdConsumer {
     }
 
     /// Starts fetching at an offset. Without a usable one, `auto.offset.reset` applies.
-    pub(super) fn start_at(&mut self, at: &PartitionOffset) {
-        let partition = &at.partition;
+    pub(super) fn start_at(&mut self, start_offset: &PartitionOffset) {
+        let partition = &start_offset.partition;
         self.purge(partition);
         let subscription = &mut self.core.subscription;
-        let has_started = match at.offset {
+        let has_started = match start_offset.offset {
             0.. => {
-                subscription.seek(partition, at.offset, at.leader_epoch, &self.core.network.metadata);
+                subscription.seek(
+                    partition,
+                    start_offset.offset,
+                    start_offset.leader_epoch,
+                    &self.core.network.metadata,
+                );
                 true
             }
-            PartitionOffset::BEGINNING => subscription.request_reset(partition, Some(Reset::Earliest)),
-            PartitionOffset::END => subscription.request_reset(partition, Some(Reset::Latest)),
+            PartitionOffset::BEGINNING => subscription.request_reset(partition, Some(ResetStrategy::Earliest)),
+            PartitionOffset::END => subscription.request_reset(partition, Some(ResetStrategy::Latest)),
             _ => subscription.request_reset(partition, None),
         };
         if !has_started {
             self.stop(partition, ConsumeError::NoCommittedOffset(partition.clone()));
         } else if let Some(assigned) = self.assigned.get_mut(partition) {
-            assigned.progress = Progress::Started;
+            assigned.progress = FetchProgress::Started;
         }
     }
 
     /// Stops fetching a partition until the application seeks.
     pub(super) fn stop(&mut self, partition: &TopicPartition, error: ConsumeError) {
         let Some(assigned) = self.assigned.get_mut(partition) else { return };
-        assigned.progress = Progress::Stopped;
+        assigned.progress = FetchProgress::Stopped;
         self.core.subscription.partitions.remove(partition);
         self.core.subscription.add(partition);
         self.report(error);
@@ -225,7 +235,7 @@ impl RdConsumer {
 
     /// Requests the committed offsets of new partitions. Commits in flight come first, because they may change those offsets.
     pub(super) fn request_start_offsets(&mut self, cx: &mut Context<'_>) {
-        let waiting = self.assigned.iter().filter(|(_, assigned)| assigned.progress == Progress::NeedsOffset);
+        let waiting = self.assigned.iter().filter(|(_, assigned)| assigned.progress == FetchProgress::NeedsOffset);
         let waiting: Vec<TopicPartition> = waiting.map(|(partition, _)| partition.clone()).collect();
         if waiting.is_empty() || self.retry_at > cx.now() || self.has_pending_commits() {
             return;
@@ -233,8 +243,8 @@ impl RdConsumer {
         let Some(coordinator) = self.coordinator(cx) else { return };
         let body = self.core.offset_fetch_request(&waiting, self.core.config.read_committed);
         let tag = self.send(cx, &coordinator, RequestKind::OffsetFetch(body), (1, 9), Request::StartOffsets);
-        for assigned in self.assigned.values_mut().filter(|assigned| assigned.progress == Progress::NeedsOffset) {
-            assigned.progress = Progress::AwaitsOffset(tag);
+        for assigned in self.assigned.values_mut().filter(|assigned| assigned.progress == FetchProgress::NeedsOffset) {
+            assigned.progress = FetchProgress::AwaitsOffset(tag);
         }
     }
 
@@ -242,7 +252,11 @@ impl RdConsumer {
         let offsets = self.read_committed_offsets(cx, outcome).unwrap_or_default();
         for offset in offsets.iter().filter(|offset| offset.error.is_none()) {
             let partition = &offset.partition;
-            if self.assigned.get(partition).is_some_and(|assigned| assigned.progress == Progress::AwaitsOffset(tag)) {
+            if self
+                .assigned
+                .get(partition)
+                .is_some_and(|assigned| assigned.progress == FetchProgress::AwaitsOffset(tag))
+            {
                 self.known.entry(partition.clone()).or_default().committed = Some(offset.clone());
                 if let Some(epoch) = offset.leader_epoch {
                     self.core.network.metadata.update_last_seen_epoch(partition, epoch);
@@ -250,8 +264,10 @@ impl RdConsumer {
                 self.start_at(offset);
             }
         }
-        for assigned in self.assigned.values_mut().filter(|assigned| assigned.progress == Progress::AwaitsOffset(tag)) {
-            assigned.progress = Progress::NeedsOffset;
+        for assigned in
+            self.assigned.values_mut().filter(|assigned| assigned.progress == FetchProgress::AwaitsOffset(tag))
+        {
+            assigned.progress = FetchProgress::NeedsOffset;
             self.retry_at = cx.now().plus_millis(self.core.config.retry.initial_ms);
         }
     }
@@ -276,17 +292,18 @@ impl RdConsumer {
     ///
     /// # Errors
     /// `UnknownPartition` or `State` unless the partition is being fetched; `InvalidArgument` for the logical offset `STORED`.
-    pub fn seek(&mut self, cx: &mut Context<'_>, to: &PartitionOffset) -> Result<(), RdError> {
-        if !self.exists(&to.partition) {
+    pub fn seek(&mut self, cx: &mut Context<'_>, target: &PartitionOffset) -> Result<(), RdError> {
+        if !self.exists(&target.partition) {
             return Err(RdError::UnknownPartition);
         }
-        let assigned = self.assigned.get_mut(&to.partition).filter(|assigned| assigned.progress == Progress::Started);
+        let assigned =
+            self.assigned.get_mut(&target.partition).filter(|assigned| assigned.progress == FetchProgress::Started);
         let assigned = assigned.ok_or(RdError::State)?;
-        if to.offset == PartitionOffset::STORED {
+        if target.offset == PartitionOffset::STORED {
             return Err(RdError::InvalidArgument);
         }
         assigned.position = None;
-        self.start_at(to);
+        self.start_at(target);
         self.run(cx);
         Ok(())
     }

@@ -1,6 +1,6 @@
 //! Storing and committing offsets.
 
-use super::{CommitResult, PartitionOffset, RdConsumer, RdError, RdOptions, Request, response_of};
+use super::{CommitResult, PartitionOffset, RdConsumer, RdError, RdOptions, Request, as_response};
 use crate::OffsetAndMetadata;
 use crate::consumer::Consumer;
 use crate::network::Outcome;
@@ -8,7 +8,7 @@ use ottla_wire::{ErrorCode, RequestKind, ResponseKind, messages::OffsetCommitRes
 use ottla_world::{Context, Time};
 use std::collections::VecDeque;
 
-/// How often librdkafka retries a commit that the coordinator rejected with a retriable error.
+/// The maximum number of retries for a commit that the coordinator rejected with a retriable error, as in librdkafka.
 const MAX_RETRIES: u8 = 2;
 
 /// How a commit was started.
@@ -184,13 +184,13 @@ impl RdConsumer {
         });
         commit.member = (self.group.generation, self.core.coordinator.member_id.clone());
         let body = self.core.commit_request(&offsets.collect(), (commit.member.0, &commit.member.1));
-        let oldest = if self.core.config.is_consumer_protocol { 9 } else { 2 };
-        self.send(cx, coordinator, RequestKind::OffsetCommit(body), (oldest, 9), Request::Commit(commit));
+        let min_version = if self.core.config.is_consumer_protocol { 9 } else { 2 };
+        self.send(cx, coordinator, RequestKind::OffsetCommit(body), (min_version, 9), Request::Commit(commit));
     }
 
     pub(super) fn handle_commit(&mut self, cx: &mut Context<'_>, mut commit: PendingCommit, outcome: &Outcome) {
         commit.not_before = cx.now().plus_millis(self.core.config.retry.initial_ms);
-        let error = if let Some(ResponseKind::OffsetCommit(response)) = response_of(outcome) {
+        let error = if let Some(ResponseKind::OffsetCommit(response)) = as_response(outcome) {
             self.core.reset_coordinator_backoff();
             record_errors(&mut commit.offsets, response)
         } else {
@@ -198,7 +198,7 @@ impl RdConsumer {
             ErrorCode::CoordinatorNotAvailable
         };
         let is_retried = match error {
-            error if Consumer::is_lost_coordinator(error) => {
+            error if Consumer::is_coordinator_error(error) => {
                 self.core.mark_coordinator_unknown(cx, false);
                 commit.deadline > cx.now()
             }
@@ -214,7 +214,7 @@ impl RdConsumer {
             return self.commits.waiting.push(commit);
         }
         self.handle_rejected_member(cx, error, &commit.member);
-        let error = match response_of(outcome) {
+        let error = match as_response(outcome) {
             Some(_) => Some(RdError::Broker(error)).filter(|_| !error.is_none()),
             None => Some(RdError::WaitCoordinator),
         };
@@ -261,8 +261,8 @@ fn record_errors(offsets: &mut [PartitionOffset], response: &OffsetCommitRespons
         for failed in topic.partitions.iter().filter(|partition| partition.error_code != 0) {
             last = ErrorCode::from_code(failed.error_code);
             let key = crate::TopicPartition::new(topic.name.as_str(), failed.partition_index);
-            let same = offsets.iter_mut().filter(|offset| offset.partition == key);
-            same.for_each(|offset| offset.error = Some(RdError::Broker(last)));
+            let matching = offsets.iter_mut().filter(|offset| offset.partition == key);
+            matching.for_each(|offset| offset.error = Some(RdError::Broker(last)));
         }
     }
     last

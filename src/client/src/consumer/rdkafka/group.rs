@@ -1,11 +1,11 @@
 //! Group membership under both protocols: joining, rebalance callbacks, and losing the assignment (librdkafka's `cgrp`).
 
 use super::subscription::Subscription;
-use super::{ConsumeError, PartitionOffset, RdConsumer, RdWarning, Rebalance, RebalanceKind, response_of};
+use super::{ConsumeError, PartitionOffset, RdConsumer, RdWarning, Rebalance, RebalanceKind, as_response};
 use crate::TopicPartition;
 use crate::consumer::coordinator::MemberState;
 use crate::consumer::membership::{LocalAssignment, Phase};
-use crate::consumer::{PendingRequest, subscription::Kind};
+use crate::consumer::{PendingRequest, subscription::SubscriptionType};
 use crate::network::{Outcome, coordinator_node_id};
 use ottla_wire::{ErrorCode, ResponseKind};
 use ottla_world::{Context, Time};
@@ -69,7 +69,7 @@ impl Group {
     }
 
     /// Whether it is not a member and has nothing left to do.
-    pub(super) fn is_outside(&self) -> bool {
+    pub(super) fn has_left_group(&self) -> bool {
         self.is_idle() && self.subscription.is_none() && !self.is_leaving
     }
 
@@ -128,7 +128,7 @@ impl RdConsumer {
         }
         if self.group.is_idle() && std::mem::take(&mut self.group.is_leaving) {
             self.core.leave(cx, "the consumer unsubscribed");
-            self.core.subscription.kind = Kind::Assigned;
+            self.core.subscription.kind = SubscriptionType::Assigned;
             self.core.subscription.topics.clear();
             self.change_subscription();
         }
@@ -206,8 +206,8 @@ impl RdConsumer {
     }
 
     fn advance_consumer_protocol(&mut self, cx: &mut Context<'_>, may_rebalance: bool) {
-        if may_rebalance && self.core.membership.phase == Phase::Outside {
-            self.core.enter_group(cx);
+        if may_rebalance && self.core.membership.phase == Phase::Unsubscribed {
+            self.core.transition_to_joining(cx);
         }
         if !self.core.membership.is_in_group() {
             return;
@@ -240,7 +240,7 @@ impl RdConsumer {
     pub(super) fn handle_group_response(&mut self, cx: &mut Context<'_>, request: PendingRequest, outcome: &Outcome) {
         let session_deadline = cx.now().plus_millis(self.core.config.session_timeout_ms);
         let coordinator = &self.core.coordinator;
-        let code = match (response_of(outcome), &request) {
+        let code = match (as_response(outcome), &request) {
             (Some(ResponseKind::SyncGroup(response)), PendingRequest::Sync(generation))
                 if response.error_code == 0
                     && (*generation, MemberState::Completing) == (coordinator.generation, coordinator.state) =>
@@ -296,7 +296,9 @@ impl RdConsumer {
 
     /// Ignores the responses to a join that is under way.
     pub(super) fn abandon_join(&mut self) {
-        self.core.requested.retain(|_, request| !matches!(request, PendingRequest::Join | PendingRequest::Sync(_)));
+        self.core
+            .pending_requests
+            .retain(|_, request| !matches!(request, PendingRequest::Join | PendingRequest::Sync(_)));
         self.core.coordinator.join_in_flight = false;
         self.core.coordinator.pending_assignment = None;
     }
@@ -314,12 +316,12 @@ impl RdConsumer {
         if self.next_poll_check().is_none_or(|at| at > cx.now()) {
             return;
         }
-        let by_ms = cx.now().millis_since(self.polled_at.plus_millis(self.core.config.max_poll_interval_ms));
-        self.warnings.push(RdWarning::MaxPollExceeded(by_ms));
-        self.report(ConsumeError::MaxPollExceeded(by_ms));
+        let exceeded_by_ms = cx.now().millis_since(self.polled_at.plus_millis(self.core.config.max_poll_interval_ms));
+        self.warnings.push(RdWarning::MaxPollExceeded(exceeded_by_ms));
+        self.report(ConsumeError::MaxPollExceeded(exceeded_by_ms));
         self.group.poll_timer = None;
         self.group.awaits_poll = true;
-        self.core.note_late_poll(cx);
+        self.core.record_poll_timeout(cx);
         if self.core.config.is_consumer_protocol {
             self.group.is_stale = true;
         } else {

@@ -15,7 +15,7 @@ mod types;
 
 pub use types::*;
 
-use super::{Consumer, ConsumerEvent, PendingRequest, close::Closing};
+use super::{Consumer, ConsumerEvent, PendingRequest, close::CloseState};
 use crate::network::{Completion, Outcome};
 use crate::{ConsumerGroupMetadata, JavaError, LogLine, Node, TopicPartition};
 use assignment::{Assigned, KnownPartition};
@@ -24,7 +24,7 @@ use group::Group;
 use ottla_wire::{RequestKind, ResponseKind};
 use ottla_world::{Context, Input, Time};
 use query::Query;
-use queue::Queued;
+use queue::QueueEntry;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// How long `close` waits for the response to LeaveGroup.
@@ -57,12 +57,12 @@ pub struct RdConsumer {
     /// The partitions that the application paused. They stay paused across rebalances.
     paused: BTreeSet<TopicPartition>,
     /// What the next polls return.
-    queue: VecDeque<Queued>,
+    queue: VecDeque<QueueEntry>,
     commits: Commits,
     query: Option<Query>,
     /// The earliest time for the next OffsetFetch or query request.
     retry_at: Time,
-    seen_metadata: u64,
+    metadata_version: u64,
     polled_at: Time,
     has_fatal_error: bool,
     warnings: Vec<RdWarning>,
@@ -111,7 +111,7 @@ impl RdConsumer {
             commits: Commits::new(cx.now(), &options),
             query: None,
             retry_at: Time::ZERO,
-            seen_metadata: 0,
+            metadata_version: 0,
             polled_at: cx.now(),
             has_fatal_error: false,
             warnings: Vec::new(),
@@ -128,11 +128,11 @@ impl RdConsumer {
     /// Takes an input of the process and does the background work that is due. Returns true if the input was for one of its
     /// connections.
     pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> bool {
-        let is_own = self.core.handle(cx, input);
-        if is_own || self.next_wakeup().is_some_and(|at| at <= cx.now()) {
+        let is_handled = self.core.handle(cx, input);
+        if is_handled || self.next_wakeup().is_some_and(|at| at <= cx.now()) {
             self.run(cx);
         }
-        is_own
+        is_handled
     }
 
     /// When background work is due.
@@ -162,7 +162,7 @@ impl RdConsumer {
         if self.is_closing() {
             return;
         }
-        self.core.closing = Closing::Committing(Time::MAX);
+        self.core.closing = CloseState::Committing(Time::MAX);
         self.queue.clear();
         self.abandon_join();
         self.unsubscribe(cx);
@@ -174,18 +174,18 @@ impl RdConsumer {
     }
 
     fn is_closing(&self) -> bool {
-        self.core.closing != Closing::Open
+        self.core.closing != CloseState::Open
     }
 
     fn advance_close(&mut self, cx: &mut Context<'_>) {
-        if matches!(self.core.closing, Closing::Committing(_)) && self.group.is_outside() {
+        if matches!(self.core.closing, CloseState::Committing(_)) && self.group.has_left_group() {
             self.remove_all(cx);
             self.advance_commits(cx);
             if !self.has_pending_commits() {
-                self.core.closing = Closing::Leaving(cx.now().plus_millis(LEAVE_TIMEOUT_MS));
+                self.core.closing = CloseState::Leaving(cx.now().plus_millis(LEAVE_TIMEOUT_MS));
             }
         }
-        if matches!(self.core.closing, Closing::Leaving(_)) {
+        if matches!(self.core.closing, CloseState::Leaving(_)) {
             self.core.advance_close(cx);
         }
     }
@@ -258,8 +258,8 @@ impl RdConsumer {
                 Some(Request::Commit(commit)) => self.handle_commit(cx, commit, &outcome),
                 Some(Request::StartOffsets) => self.handle_start_offsets(cx, tag, &outcome),
                 Some(Request::Query) => self.handle_query(cx, tag, &outcome),
-                None => match self.core.requested.remove(&tag) {
-                    Some(PendingRequest::Fetch(broker, from)) => self.handle_fetch(cx, broker, &from, &outcome),
+                None => match self.core.pending_requests.remove(&tag) {
+                    Some(PendingRequest::Fetch(broker, targets)) => self.handle_fetch(cx, broker, &targets, &outcome),
                     Some(request) => self.handle_group_response(cx, request, &outcome),
                     None => {}
                 },
@@ -273,10 +273,10 @@ impl RdConsumer {
         subscription.metadata_changed(&network.metadata, false);
         let version = network.metadata.update_version;
         let is_usable = !network.metadata.is_bootstrap;
-        if let Some(error) = network.take_fatal() {
+        if let Some(error) = network.take_fatal_error() {
             self.report(ConsumeError::Other(error));
         }
-        if std::mem::replace(&mut self.seen_metadata, version) != version && is_usable {
+        if std::mem::replace(&mut self.metadata_version, version) != version && is_usable {
             self.match_topics(true);
         }
     }
@@ -291,7 +291,7 @@ impl RdConsumer {
     }
 }
 
-fn response_of(outcome: &Outcome) -> Option<&ResponseKind> {
+fn as_response(outcome: &Outcome) -> Option<&ResponseKind> {
     match outcome {
         Outcome::Response(response) => Some(response),
         _ => None,

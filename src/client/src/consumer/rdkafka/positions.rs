@@ -2,7 +2,7 @@
 
 use super::{CommitResult, PartitionOffset, RdConsumer};
 use crate::TopicPartition;
-use crate::network::metadata::Wanted;
+use crate::network::metadata::TrackedTopics;
 use ottla_world::{Context, Time};
 use std::collections::BTreeMap;
 
@@ -46,7 +46,7 @@ impl RdConsumer {
         let metadata = &mut self.core.network.metadata;
         match topics {
             Some(topics) => topics.iter().for_each(|topic| metadata.add_topic(topic, Time::MAX)),
-            None => metadata.wanted = Wanted::All,
+            None => metadata.tracked = TrackedTopics::All,
         }
         metadata.request_update_without_backoff();
         self.run(cx);
@@ -64,6 +64,6 @@ impl RdConsumer {
 
     /// Whether it has no subscription and has finished leaving its group.
     pub fn has_left(&self) -> bool {
-        self.group.is_outside()
+        self.group.has_left_group()
     }
 }

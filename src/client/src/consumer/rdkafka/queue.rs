@@ -1,15 +1,15 @@
 //! The consumer queue: fetched records and errors that wait for a poll. An offset is stored when a poll takes its record.
 
-use super::{ConsumeError, PartitionOffset, RdCallback, RdConsumer, RdMessage, RdWarning, response_of};
+use super::{ConsumeError, PartitionOffset, RdCallback, RdConsumer, RdMessage, RdWarning, as_response};
 use crate::TopicPartition;
-use crate::consumer::fetcher::FetchFrom;
+use crate::consumer::fetcher::FetchTarget;
 use crate::network::Outcome;
 use ottla_wire::{ErrorCode, ResponseKind, messages::FetchResponse};
 use ottla_world::Context;
 
 /// An entry of the queue.
 #[derive(Clone, Debug)]
-pub(super) enum Queued {
+pub(super) enum QueueEntry {
     Message(RdMessage),
     /// Transaction markers or aborted records up to this offset. A poll stores the offset and returns nothing for them.
     Skip(PartitionOffset),
@@ -27,10 +27,11 @@ impl RdConsumer {
             return Some(RdCallback::Commit(result));
         }
         // The error that caused a rebalance is returned before its callback runs.
-        let is_cause =
-            |queued: &Queued| matches!(queued, Queued::Message(RdMessage::Error(ConsumeError::MaxPollExceeded(_))));
-        let is_behind_error = !self.is_closing() && self.queue.front().is_some_and(is_cause);
-        if is_behind_error || self.group.awaits_commits || self.group.running_callback.is_some() {
+        let is_poll_timeout = |queued: &QueueEntry| {
+            matches!(queued, QueueEntry::Message(RdMessage::Error(ConsumeError::MaxPollExceeded(_))))
+        };
+        let has_pending_error = !self.is_closing() && self.queue.front().is_some_and(is_poll_timeout);
+        if has_pending_error || self.group.awaits_commits || self.group.running_callback.is_some() {
             return None;
         }
         let rebalance = self.group.callbacks.front()?.clone();
@@ -43,44 +44,46 @@ impl RdConsumer {
         !self.group.callbacks.is_empty()
     }
 
-    /// Moves fetched records to the queue until it has `wanted` messages. Returns how many [`RdConsumer::take`] can return.
-    pub fn fill(&mut self, cx: &mut Context<'_>, wanted: usize) -> usize {
+    /// Moves fetched records to the queue until it has `max_messages` messages. Returns how many [`RdConsumer::take`] can return.
+    pub fn fill(&mut self, cx: &mut Context<'_>, max_messages: usize) -> usize {
         if self.is_rebalancing() {
             // Records are held back during a rebalance, because their partitions may be revoked.
-            let is_error = matches!(self.queue.front(), Some(Queued::Message(RdMessage::Error(_))));
-            return usize::from(is_error).min(wanted);
+            let is_error = matches!(self.queue.front(), Some(QueueEntry::Message(RdMessage::Error(_))));
+            return usize::from(is_error).min(max_messages);
         }
-        let mut count = self.queue.iter().filter(|queued| matches!(queued, Queued::Message(_))).count();
+        let mut count = self.queue.iter().filter(|queued| matches!(queued, QueueEntry::Message(_))).count();
         let buffered = self.core.buffered.len();
-        while count < wanted
+        while count < max_messages
             && let Some(mut fetched) = self.core.buffered.pop_front()
         {
             if !self.core.is_current(&fetched) {
                 continue;
             }
-            let (mut records, from) = (Vec::new(), fetched.offset);
-            let has_more = self.core.drain_records(cx, &mut fetched, (wanted - count) as u64, &mut records);
-            let after_records = records.last().map_or(from, |record| record.offset + 1);
+            let (mut records, start_offset) = (Vec::new(), fetched.offset);
+            let has_more = self.core.drain_records(cx, &mut fetched, (max_messages - count) as u64, &mut records);
+            let after_records = records.last().map_or(start_offset, |record| record.offset + 1);
             count += records.len();
-            self.queue.extend(records.into_iter().map(|record| Queued::Message(RdMessage::Record(record))));
+            self.queue.extend(records.into_iter().map(|record| QueueEntry::Message(RdMessage::Record(record))));
             if fetched.offset > after_records {
                 let position =
                     self.core.subscription.partitions.get(&fetched.partition).and_then(|state| state.position);
                 let leader_epoch = position.and_then(|position| position.offset_epoch);
-                let to = PartitionOffset::new(&fetched.partition, fetched.offset);
-                self.queue.push_back(Queued::Skip(PartitionOffset { leader_epoch, ..to }));
+                let next_position = PartitionOffset::new(&fetched.partition, fetched.offset);
+                self.queue.push_back(QueueEntry::Skip(PartitionOffset { leader_epoch, ..next_position }));
             }
             if has_more {
                 self.core.buffered.push_front(fetched);
             }
         }
-        while let Some(Queued::Skip(to)) = self.queue.pop_front_if(|queued| matches!(queued, Queued::Skip(_))) {
-            self.advance_position(to);
+        while let Some(QueueEntry::Skip(next_position)) =
+            self.queue.pop_front_if(|queued| matches!(queued, QueueEntry::Skip(_)))
+        {
+            self.advance_position(next_position);
         }
         if self.core.buffered.len() < buffered {
             self.run(cx);
         }
-        count.min(wanted)
+        count.min(max_messages)
     }
 
     /// Takes messages from the queue, and stores their offsets if `enable.auto.offset.store` is set.
@@ -90,8 +93,8 @@ impl RdConsumer {
             && let Some(queued) = self.queue.pop_front()
         {
             match queued {
-                Queued::Skip(to) => self.advance_position(to),
-                Queued::Message(message) => {
+                QueueEntry::Skip(next_position) => self.advance_position(next_position),
+                QueueEntry::Message(message) => {
                     if let RdMessage::Record(record) = &message {
                         let partition = TopicPartition::new(record.topic.as_str(), record.partition);
                         let next = PartitionOffset::new(&partition, record.offset + 1);
@@ -104,38 +107,39 @@ impl RdConsumer {
         messages
     }
 
-    fn advance_position(&mut self, to: PartitionOffset) {
-        let Some(assigned) = self.assigned.get_mut(&to.partition) else { return };
+    fn advance_position(&mut self, next_position: PartitionOffset) {
+        let Some(assigned) = self.assigned.get_mut(&next_position.partition) else { return };
         if self.options.auto_offset_store {
-            assigned.stored = Some(to.clone());
+            assigned.stored = Some(next_position.clone());
         }
-        assigned.position = Some(to);
+        assigned.position = Some(next_position);
     }
 
     /// Queues an error. One that is already waiting is not repeated, so retries cannot fill the queue.
     pub(super) fn report(&mut self, error: ConsumeError) {
-        let is_same = |queued: &Queued| matches!(queued, Queued::Message(RdMessage::Error(other)) if *other == error);
+        let is_same =
+            |queued: &QueueEntry| matches!(queued, QueueEntry::Message(RdMessage::Error(other)) if *other == error);
         if self.queue.iter().any(is_same) {
             return;
         }
         // The rebalance that follows this error outdates everything before it.
         let is_urgent = matches!(error, ConsumeError::MaxPollExceeded(_));
-        self.queue.insert(if is_urgent { 0 } else { self.queue.len() }, Queued::Message(RdMessage::Error(error)));
+        self.queue.insert(if is_urgent { 0 } else { self.queue.len() }, QueueEntry::Message(RdMessage::Error(error)));
     }
 
     /// Discards what was fetched from a partition. Returns the offset of its first queued record.
     pub(super) fn purge(&mut self, partition: &TopicPartition) -> Option<i64> {
         let mut first = None;
         self.queue.retain(|queued| match queued {
-            Queued::Message(RdMessage::Record(record)) => {
+            QueueEntry::Message(RdMessage::Record(record)) => {
                 let is_purged = record.partition == partition.partition && record.topic == partition.topic;
                 first = first.or(is_purged.then_some(record.offset));
                 !is_purged
             }
-            Queued::Message(RdMessage::Error(ConsumeError::EndOfPartition { at, .. })) | Queued::Skip(at) => {
+            QueueEntry::Message(RdMessage::Error(ConsumeError::EndOfPartition { at, .. })) | QueueEntry::Skip(at) => {
                 at.partition != *partition
             }
-            Queued::Message(RdMessage::Error(_)) => true,
+            QueueEntry::Message(RdMessage::Error(_)) => true,
         });
         self.core.buffered.retain(|fetched| fetched.partition != *partition);
         if let Some(assigned) = self.assigned.get_mut(partition) {
@@ -145,10 +149,16 @@ impl RdConsumer {
     }
 
     /// Buffers a fetch response, and handles its errors without waiting for a poll.
-    pub(super) fn handle_fetch(&mut self, cx: &mut Context<'_>, broker: i32, from: &[FetchFrom], outcome: &Outcome) {
-        self.core.handle_fetch_response(cx, broker, from, outcome);
-        if let Some(ResponseKind::Fetch(response)) = response_of(outcome) {
-            self.note_log_ends(broker, from, response);
+    pub(super) fn handle_fetch(
+        &mut self,
+        cx: &mut Context<'_>,
+        broker: i32,
+        targets: &[FetchTarget],
+        outcome: &Outcome,
+    ) {
+        self.core.handle_fetch_response(cx, broker, targets, outcome);
+        if let Some(ResponseKind::Fetch(response)) = as_response(outcome) {
+            self.update_watermarks(broker, targets, response);
         }
         for fetched in std::mem::take(&mut self.core.buffered) {
             if self.paused.contains(&fetched.partition) || !self.core.is_current(&fetched) {
@@ -166,19 +176,20 @@ impl RdConsumer {
                         self.stop(&fetched.partition, ConsumeError::OutOfRange(at, broker));
                     }
                 }
-                _ => self.core.fetch_error(cx, &fetched),
+                _ => self.core.handle_fetch_error(cx, &fetched),
             }
         }
     }
 
     /// Caches the watermarks of a fetch response, and reports the partitions that were fetched at their end.
-    fn note_log_ends(&mut self, broker: i32, from: &[FetchFrom], response: &FetchResponse) {
+    fn update_watermarks(&mut self, broker: i32, targets: &[FetchTarget], response: &FetchResponse) {
         for topic in &response.responses {
-            let name = self.core.network.metadata.topic_of(topic.topic_id).unwrap_or(topic.topic.as_str()).to_owned();
+            let name =
+                self.core.network.metadata.topic_name_by_id(topic.topic_id).unwrap_or(topic.topic.as_str()).to_owned();
             for data in topic.partitions.iter().filter(|data| data.error_code == 0) {
                 let is_same =
-                    |f: &&FetchFrom| f.partition.partition == data.partition_index && f.partition.topic == name;
-                let Some(FetchFrom { partition, offset, .. }) = from.iter().find(is_same) else { continue };
+                    |f: &&FetchTarget| f.partition.partition == data.partition_index && f.partition.topic == name;
+                let Some(FetchTarget { partition, offset, .. }) = targets.iter().find(is_same) else { continue };
                 if let Some(known) = self.known.get_mut(partition) {
                     known.watermarks = Some((data.log_start_offset, data.high_watermark));
                 }

@@ -1,8 +1,8 @@
 //! Subscriptions: topic names and patterns, and the existing topics that they match.
 
 use super::{ConsumeError, RdConsumer, RdError};
-use crate::consumer::subscription::Kind;
-use crate::network::metadata::Wanted;
+use crate::consumer::subscription::SubscriptionType;
+use crate::network::metadata::TrackedTopics;
 use ottla_wire::ErrorCode;
 use ottla_world::{Context, Time};
 use regex::Regex;
@@ -68,11 +68,11 @@ impl RdConsumer {
     pub(super) fn start_subscription(&mut self, subscription: Subscription) {
         let metadata = &mut self.core.network.metadata;
         if !subscription.patterns.is_empty() {
-            metadata.wanted = Wanted::All;
+            metadata.tracked = TrackedTopics::All;
         }
         subscription.names.iter().for_each(|name| metadata.add_topic(name, Time::MAX));
         metadata.request_update_without_backoff();
-        self.core.subscription.kind = Kind::Topics;
+        self.core.subscription.kind = SubscriptionType::Topics;
         if self.group.subscription.is_none() {
             self.core.subscription.topics = subscription.names.iter().cloned().collect();
         }
@@ -97,7 +97,7 @@ impl RdConsumer {
                 topics.insert(name.clone());
                 continue;
             }
-            let is_absent = is_fresh && metadata.wanted == Wanted::All;
+            let is_absent = is_fresh && metadata.tracked == TrackedTopics::All;
             let error = metadata.errors.get(name).or(subscription.reported.get(name)).copied();
             match error.or(is_absent.then_some(ErrorCode::UnknownTopicOrPartition)) {
                 Some(ErrorCode::LeaderNotAvailable) | None => return,

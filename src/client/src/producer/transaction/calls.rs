@@ -71,8 +71,8 @@ pub struct TransactionEvent {
 
 /// A state-changing call in progress. If it times out, it must be retried before any other call is allowed.
 #[derive(Clone, Debug)]
-pub(super) struct Pending {
-    pub(super) number: u64,
+pub(super) struct PendingTransition {
+    pub(super) call_id: u64,
     call: TransactionCall,
     operation: &'static str,
     result: Option<Result<(), JavaError>>,
@@ -80,8 +80,8 @@ pub(super) struct Pending {
 
 /// The call that the application is blocked in.
 #[derive(Clone, Debug)]
-pub(super) struct Awaited {
-    number: u64,
+pub(super) struct BlockingCall {
+    call_id: u64,
     call: TransactionCall,
     operation: &'static str,
     since: Time,
@@ -89,14 +89,14 @@ pub(super) struct Awaited {
 
 /// A call that is queued until earlier sends have been appended and the previous call has completed.
 #[derive(Clone, Debug)]
-pub(in crate::producer) struct PlannedCall {
+pub(in crate::producer) struct QueuedCall {
     /// The ID of the first send after this call.
     pub(in crate::producer) next_send: u64,
-    planned: Planned,
+    args: CallArgs,
 }
 
 #[derive(Clone, Debug)]
-enum Planned {
+enum CallArgs {
     Init,
     Begin,
     SendOffsets(Offsets, ConsumerGroupMetadata),
@@ -104,19 +104,19 @@ enum Planned {
     Abort,
 }
 
-impl Planned {
+impl CallArgs {
     const fn call(&self) -> TransactionCall {
         match self {
-            Planned::Init => TransactionCall::Init,
-            Planned::Begin => TransactionCall::Begin,
-            Planned::SendOffsets(..) => TransactionCall::SendOffsets,
-            Planned::Commit => TransactionCall::Commit,
-            Planned::Abort => TransactionCall::Abort,
+            CallArgs::Init => TransactionCall::Init,
+            CallArgs::Begin => TransactionCall::Begin,
+            CallArgs::SendOffsets(..) => TransactionCall::SendOffsets,
+            CallArgs::Commit => TransactionCall::Commit,
+            CallArgs::Abort => TransactionCall::Abort,
         }
     }
 }
 
-/// A started call's number and the operation name for its timeout message, or `None` if it completed immediately.
+/// A started call's ID and the operation name for its timeout message, or `None` if it completed immediately.
 type StartResult = Result<Option<(u64, &'static str)>, JavaError>;
 
 /// The transactional methods. Each completes with one [`TransactionEvent`], in call order. Calls are queued, so they can be
@@ -125,12 +125,12 @@ impl Producer {
     /// Obtains the producer ID for this `transactional.id`, fencing any earlier producer and aborting its open transaction.
     /// Call this once, before the first transaction.
     pub fn init_transactions(&mut self, cx: &mut Context<'_>) {
-        self.plan(cx, Planned::Init);
+        self.queue_call(cx, CallArgs::Init);
     }
 
     /// Begins a transaction: the records sent from now on belong to it.
     pub fn begin_transaction(&mut self, cx: &mut Context<'_>) {
-        self.plan(cx, Planned::Begin);
+        self.queue_call(cx, CallArgs::Begin);
     }
 
     /// Makes a consumer's positions part of the transaction: they are committed with its records, or not at all.
@@ -140,17 +140,17 @@ impl Producer {
         offsets: Offsets,
         group: &ConsumerGroupMetadata,
     ) {
-        self.plan(cx, Planned::SendOffsets(offsets, group.clone()));
+        self.queue_call(cx, CallArgs::SendOffsets(offsets, group.clone()));
     }
 
     /// Flushes the remaining records and commits. All record events precede the commit's event.
     pub fn commit_transaction(&mut self, cx: &mut Context<'_>) {
-        self.plan(cx, Planned::Commit);
+        self.queue_call(cx, CallArgs::Commit);
     }
 
     /// Fails the unsent records and aborts the transaction.
     pub fn abort_transaction(&mut self, cx: &mut Context<'_>) {
-        self.plan(cx, Planned::Abort);
+        self.queue_call(cx, CallArgs::Abort);
     }
 
     /// Drains the results of completed transactional calls.
@@ -167,41 +167,40 @@ impl Producer {
         self.transaction.as_ref().map(|transaction| transaction.state)
     }
 
-    fn plan(&mut self, cx: &mut Context<'_>, planned: Planned) {
+    fn queue_call(&mut self, cx: &mut Context<'_>, args: CallArgs) {
         let next_send = self.next_send;
-        self.planned_calls.push_back(PlannedCall { next_send, planned });
+        self.queued_calls.push_back(QueuedCall { next_send, args });
         self.poll(cx);
     }
 
     /// Whether a send has to wait for a call that was made before it.
-    pub(in crate::producer) fn is_behind_call(&self, send: SendId) -> bool {
-        self.transaction.as_ref().is_some_and(Transaction::is_awaited)
-            || self.planned_calls.front().is_some_and(|call| call.next_send <= send.0)
+    pub(in crate::producer) fn is_blocked_by_call(&self, send: SendId) -> bool {
+        self.transaction.as_ref().is_some_and(Transaction::has_blocking_call)
+            || self.queued_calls.front().is_some_and(|call| call.next_send <= send.0)
     }
 
     /// Starts the queued calls that are no longer blocked.
     pub(in crate::producer) fn begin_calls(&mut self, now: Time) {
-        while !self.transaction.as_ref().is_some_and(Transaction::is_awaited) {
+        while !self.transaction.as_ref().is_some_and(Transaction::has_blocking_call) {
             let first_send = self.waiting.front().map_or(u64::MAX, |send| send.id.0);
-            let Some(PlannedCall { planned, .. }) = self.planned_calls.pop_front_if(|c| c.next_send <= first_send)
-            else {
+            let Some(QueuedCall { args, .. }) = self.queued_calls.pop_front_if(|c| c.next_send <= first_send) else {
                 break;
             };
-            let call = planned.call();
-            let begun = self.begin_call(planned);
-            match (begun, &mut self.transaction) {
-                (Ok(Some((number, operation))), Some(transaction)) => {
-                    transaction.wait_for(Awaited { number, call, operation, since: now });
+            let call = args.call();
+            let started = self.begin_call(args);
+            match (started, &mut self.transaction) {
+                (Ok(Some((call_id, operation))), Some(transaction)) => {
+                    transaction.wait_for(BlockingCall { call_id, call, operation, since: now });
                 }
-                (begun, Some(transaction)) => {
-                    transaction.events.push(TransactionEvent { call, result: begun.map(|_| ()) });
+                (started, Some(transaction)) => {
+                    transaction.events.push(TransactionEvent { call, result: started.map(|_| ()) });
                 }
-                (begun, None) => self.rejected_calls.push(TransactionEvent { call, result: begun.map(|_| ()) }),
+                (started, None) => self.rejected_calls.push(TransactionEvent { call, result: started.map(|_| ()) }),
             }
         }
     }
 
-    fn begin_call(&mut self, planned: Planned) -> StartResult {
+    fn begin_call(&mut self, args: CallArgs) -> StartResult {
         let (idempotence, transaction) = match (&self.idempotence, &mut self.transaction) {
             (None, _) => {
                 return Err(JavaError::illegal_state(
@@ -218,33 +217,33 @@ impl Producer {
             }
             (Some(idempotence), Some(transaction)) => (idempotence, transaction),
         };
-        match planned {
-            Planned::Init => transaction.begin_init(idempotence),
-            Planned::Begin => transaction.begin(idempotence).map(|()| None),
-            Planned::SendOffsets(offsets, group) => transaction.begin_offsets(idempotence, offsets, group),
-            Planned::Commit => transaction.begin_commit(idempotence, &self.network.features),
-            Planned::Abort => transaction.begin_abort(idempotence, &self.network.features),
+        match args {
+            CallArgs::Init => transaction.begin_init(idempotence),
+            CallArgs::Begin => transaction.begin(idempotence).map(|()| None),
+            CallArgs::SendOffsets(offsets, group) => transaction.begin_offsets(idempotence, offsets, group),
+            CallArgs::Commit => transaction.begin_commit(idempotence, &self.network.features),
+            CallArgs::Abort => transaction.begin_abort(idempotence, &self.network.features),
         }
     }
 }
 
 impl Transaction {
-    fn number(&mut self) -> u64 {
+    fn next_call_id(&mut self) -> u64 {
         self.next_call += 1;
         self.next_call
     }
 
     fn begin(&mut self, idempotence: &IdempotenceState) -> Result<(), JavaError> {
         self.check_pending("beginTransaction")?;
-        self.fail_with_error(idempotence)?;
+        self.maybe_fail_with_error(idempotence)?;
         self.transition(TransactionState::InTransaction)
     }
 
     fn begin_init(&mut self, idempotence: &IdempotenceState) -> StartResult {
-        self.fail_with_error(idempotence)?;
-        self.cached(TransactionCall::Init, |transaction| {
+        self.maybe_fail_with_error(idempotence)?;
+        self.start_or_resume(TransactionCall::Init, |transaction| {
             transaction.transition(TransactionState::Initializing)?;
-            Ok(transaction.enqueue_for_call(RequestType::InitProducerId { bumps: false }))
+            Ok(transaction.enqueue_for_call(RequestType::InitProducerId { is_epoch_bump: false }))
         })
     }
 
@@ -259,7 +258,7 @@ impl Transaction {
             return Err(JavaError::new("java.lang.IllegalArgumentException", text));
         }
         self.check_pending("sendOffsetsToTransaction")?;
-        self.fail_with_error(idempotence)?;
+        self.maybe_fail_with_error(idempotence)?;
         if self.state != TransactionState::InTransaction {
             let state = self.state.name();
             let text = format!("Cannot send offsets if a transaction is not in progress (currentState= {state})");
@@ -277,10 +276,10 @@ impl Transaction {
     }
 
     fn begin_commit(&mut self, idempotence: &IdempotenceState, features: &Features) -> StartResult {
-        self.cached(TransactionCall::Commit, |transaction| {
-            transaction.fail_with_error(idempotence)?;
+        self.start_or_resume(TransactionCall::Commit, |transaction| {
+            transaction.maybe_fail_with_error(idempotence)?;
             transaction.transition(TransactionState::CommittingTransaction)?;
-            Ok(transaction.begin_end(features, true))
+            Ok(transaction.begin_completing(features, true))
         })
     }
 
@@ -290,45 +289,49 @@ impl Transaction {
         idempotence: &IdempotenceState,
         features: &Features,
     ) -> StartResult {
-        self.cached(TransactionCall::Abort, |transaction| {
+        self.start_or_resume(TransactionCall::Abort, |transaction| {
             if transaction.state != TransactionState::AbortableError {
-                transaction.fail_with_error(idempotence)?;
+                transaction.maybe_fail_with_error(idempotence)?;
             }
             transaction.transition(TransactionState::AbortingTransaction)?;
             transaction.new_partitions.clear();
-            Ok(transaction.begin_end(features, false))
+            Ok(transaction.begin_completing(features, false))
         })
     }
 
-    fn begin_end(&mut self, features: &Features, commits: bool) -> Option<(u64, &'static str)> {
+    fn begin_completing(&mut self, features: &Features, is_commit: bool) -> Option<(u64, &'static str)> {
         let is_v2 = self.is_v2;
         self.update_transaction_version(features, false);
-        let end = RequestType::EndTransaction { commits, is_v2 };
-        if self.needs_bump {
+        let end = RequestType::EndTransaction { is_commit, is_v2 };
+        if self.epoch_bump_required {
             self.enqueue(end, None);
-            return self.enqueue_for_call(RequestType::InitProducerId { bumps: true });
+            return self.enqueue_for_call(RequestType::InitProducerId { is_epoch_bump: true });
         }
         self.enqueue_for_call(end)
     }
 
     fn enqueue_for_call(&mut self, request_type: RequestType) -> Option<(u64, &'static str)> {
-        let number = self.number();
+        let call_id = self.next_call_id();
         let operation = request_type.operation();
-        self.enqueue(request_type, Some(number));
-        Some((number, operation))
+        self.enqueue(request_type, Some(call_id));
+        Some((call_id, operation))
     }
 
     /// Starts a call, or resumes the one that timed out (`handleCachedTransactionRequestResult`).
-    fn cached(&mut self, call: TransactionCall, begin: impl FnOnce(&mut Transaction) -> StartResult) -> StartResult {
+    fn start_or_resume(
+        &mut self,
+        call: TransactionCall,
+        begin: impl FnOnce(&mut Transaction) -> StartResult,
+    ) -> StartResult {
         if let Some(pending) = &self.pending {
             if pending.call != call {
                 return Err(pending.must_retry_error(call.name()));
             }
-            return Ok(Some((pending.number, pending.operation)));
+            return Ok(Some((pending.call_id, pending.operation)));
         }
-        let begun = begin(self)?;
-        self.pending = begun.map(|(number, operation)| Pending { number, call, operation, result: None });
-        Ok(begun)
+        let started = begin(self)?;
+        self.pending = started.map(|(call_id, operation)| PendingTransition { call_id, call, operation, result: None });
+        Ok(started)
     }
 
     /// Rejects an operation until a timed-out call has been retried (`throwIfPendingState`).
@@ -337,38 +340,38 @@ impl Transaction {
     }
 
     /// Blocks the application on this call, or completes it if its result is already cached.
-    fn wait_for(&mut self, awaited: Awaited) {
-        let number = awaited.number;
-        self.awaited = Some(awaited);
-        let result = self.pending.as_mut().filter(|pending| pending.number == number).and_then(|p| p.result.take());
+    fn wait_for(&mut self, blocking_call: BlockingCall) {
+        let call_id = blocking_call.call_id;
+        self.blocking_call = Some(blocking_call);
+        let result = self.pending.as_mut().filter(|pending| pending.call_id == call_id).and_then(|p| p.result.take());
         if let Some(result) = result {
-            self.complete(Some(number), result);
+            self.complete(Some(call_id), result);
         }
     }
 
     /// Whether the application is blocked in a call.
-    pub(in crate::producer) fn is_awaited(&self) -> bool {
-        self.awaited.is_some()
+    pub(in crate::producer) fn has_blocking_call(&self) -> bool {
+        self.blocking_call.is_some()
     }
 
     /// Completes a call. Only the first result is used.
-    pub(super) fn complete(&mut self, number: Option<u64>, result: Result<(), JavaError>) {
-        let Some(number) = number else { return };
-        if let Some(awaited) = self.awaited.take_if(|awaited| awaited.number == number) {
-            self.pending.take_if(|pending| pending.number == number);
-            self.events.push(TransactionEvent { call: awaited.call, result });
-        } else if let Some(pending) = self.pending.as_mut().filter(|pending| pending.number == number) {
+    pub(super) fn complete(&mut self, call_id: Option<u64>, result: Result<(), JavaError>) {
+        let Some(call_id) = call_id else { return };
+        if let Some(blocking_call) = self.blocking_call.take_if(|blocking_call| blocking_call.call_id == call_id) {
+            self.pending.take_if(|pending| pending.call_id == call_id);
+            self.events.push(TransactionEvent { call: blocking_call.call, result });
+        } else if let Some(pending) = self.pending.as_mut().filter(|pending| pending.call_id == call_id) {
             pending.result.get_or_insert(result);
         }
     }
 
     /// Times out the awaited call after `max.block.ms`. Returns its deadline if it has not expired yet.
     pub(in crate::producer) fn expire_call(&mut self, now: Time, max_block_ms: u64) -> Option<Time> {
-        let until = self.awaited.as_ref()?.since.plus_millis(max_block_ms);
-        if until > now {
-            return Some(until);
+        let deadline = self.blocking_call.as_ref()?.since.plus_millis(max_block_ms);
+        if deadline > now {
+            return Some(deadline);
         }
-        let Awaited { call, operation, .. } = self.awaited.take()?;
+        let BlockingCall { call, operation, .. } = self.blocking_call.take()?;
         let text =
             format!("Timeout expired after {max_block_ms}ms while awaiting {operation}. {}", call.timeout_text());
         self.events.push(TransactionEvent { call, result: Err(JavaError::timeout(text)) });
@@ -376,7 +379,7 @@ impl Transaction {
     }
 }
 
-impl Pending {
+impl PendingTransition {
     fn must_retry_error(&self, operation: &str) -> JavaError {
         JavaError::illegal_state(format!(
             "Cannot attempt operation `{operation}` because the previous call to `{}` timed out and must be retried",

@@ -15,21 +15,22 @@ impl Transaction {
     }
 
     /// Fails if the transaction is in an error state (`maybeFailWithError`).
-    pub(super) fn fail_with_error(&self, idempotence: &IdempotenceState) -> Result<(), JavaError> {
+    pub(super) fn maybe_fail_with_error(&self, idempotence: &IdempotenceState) -> Result<(), JavaError> {
         let Some(last) = self.last_error.as_ref().filter(|_| self.has_error()) else { return Ok(()) };
         let (producer_id, epoch) = idempotence.producer.unwrap_or((-1, -1));
-        let who = format!("Producer with transactionalId '{}' and (producerId={producer_id}, epoch={epoch})", self.id);
+        let producer =
+            format!("Producer with transactionalId '{}' and (producerId={producer_id}, epoch={epoch})", self.id);
         Err(match last.simple_name() {
             "ProducerFencedException" => {
-                let text = format!("{who} has been fenced by another producer with the same transactionalId");
+                let text = format!("{producer} has been fenced by another producer with the same transactionalId");
                 JavaError::new(last.class.as_str(), text)
             }
             "InvalidProducerEpochException" => {
-                JavaError::new(last.class.as_str(), format!("{who} attempted to produce with an old epoch"))
+                JavaError::new(last.class.as_str(), format!("{producer} attempted to produce with an old epoch"))
             }
             "IllegalStateException" => {
                 let text = "cannot execute transactional method because of previous invalid state transition attempt";
-                JavaError::illegal_state(format!("{who} {text}")).caused_by(last.clone())
+                JavaError::illegal_state(format!("{producer} {text}")).caused_by(last.clone())
             }
             _ => {
                 let text = "Cannot execute transactional method because we are in an error state";
@@ -39,7 +40,7 @@ impl Transaction {
     }
 
     /// Changes state after a broker response. An invalid transition is a fatal error.
-    pub(super) fn enter(&mut self, target: TransactionState) {
+    pub(super) fn transition_or_fail(&mut self, target: TransactionState) {
         match self.transition(target) {
             Ok(()) => {}
             Err(error) => self.transition_to_fatal_error(error),
@@ -62,8 +63,8 @@ impl Transaction {
     pub(super) fn transition_to_fatal_error(&mut self, error: JavaError) {
         self.state = TransactionState::FatalError;
         self.last_error = Some(error.clone());
-        if let Some(number) = self.pending.as_ref().map(|pending| pending.number) {
-            self.complete(Some(number), Err(error));
+        if let Some(call_id) = self.pending.as_ref().map(|pending| pending.call_id) {
+            self.complete(Some(call_id), Err(error));
         }
     }
 
@@ -76,28 +77,28 @@ impl Transaction {
         if has_nothing_to_abort {
             return;
         }
-        self.enter(TransactionState::AbortableError);
+        self.transition_or_fail(TransactionState::AbortableError);
         if self.state == TransactionState::AbortableError {
             self.last_error = Some(error);
         }
     }
 
     /// Whether the client must request epoch bumps, because the protocol does not bump the epoch after each transaction.
-    pub(super) fn wants_client_bump(&self) -> bool {
-        self.coordinator_bumps && !self.is_v2
+    pub(super) fn needs_client_epoch_bump(&self) -> bool {
+        self.supports_epoch_bump && !self.is_v2
     }
 
     /// Whether an abort can bump the epoch, which fences late writes from the aborted transaction.
     pub(super) fn can_abort_safely(&self) -> bool {
-        self.coordinator_bumps || self.is_v2
+        self.supports_epoch_bump || self.is_v2
     }
 
     /// Fails the transaction because some sent records were never acknowledged and can no longer be retried.
-    pub(in crate::producer) fn lost_sequences(&mut self) {
+    pub(in crate::producer) fn handle_sequence_gap(&mut self) {
         let text = "The client hasn't received acknowledgment for some previously sent messages and can no longer retry \
                     them. ";
         if self.can_abort_safely() {
-            self.needs_bump |= self.wants_client_bump();
+            self.epoch_bump_required |= self.needs_client_epoch_bump();
             let text = format!("{text}It is safe to abort the transaction and continue.");
             self.transition_to_abortable_error(JavaError::new(KAFKA_EXCEPTION, text));
         } else {
@@ -128,7 +129,7 @@ impl Transaction {
         } else {
             error.clone()
         };
-        self.needs_bump |= self.wants_client_bump() && !self.is_completing();
+        self.epoch_bump_required |= self.needs_client_epoch_bump() && !self.is_completing();
         self.transition_to_abortable_error(error);
     }
 }

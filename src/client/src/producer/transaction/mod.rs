@@ -10,7 +10,7 @@ mod state;
 #[cfg(test)]
 mod tests;
 
-pub(super) use calls::PlannedCall;
+pub(super) use calls::QueuedCall;
 pub use calls::{TransactionCall, TransactionEvent};
 pub(super) use poll::{CloseProgress, SenderAction};
 pub use state::TransactionState;
@@ -18,9 +18,9 @@ pub use state::TransactionState;
 use super::idempotence::IdempotenceState;
 use crate::network::Features;
 use crate::{JavaError, Node, TopicPartition};
-use calls::{Awaited, Pending};
+use calls::{BlockingCall, PendingTransition};
 use ottla_world::Time;
-use request::{Coordinator, Offsets, RequestType, TransactionRequest};
+use request::{CoordinatorType, Offsets, RequestType, TransactionRequest};
 use std::collections::BTreeSet;
 
 /// A producer's transaction manager.
@@ -37,13 +37,13 @@ pub(crate) struct Transaction {
     coordinator: Option<Node>,
     group_coordinator: Option<Node>,
     /// Whether the coordinator supports epoch bumps on request (InitProducerId v3, KIP-360).
-    coordinator_bumps: bool,
+    supports_epoch_bump: bool,
     /// Whether `transaction.version` is at least 2, so that brokers add partitions implicitly and each transaction bumps the
     /// epoch.
     pub(super) is_v2: bool,
     features_epoch: i64,
     /// Whether to request an epoch bump after this transaction.
-    needs_bump: bool,
+    epoch_bump_required: bool,
     /// Partitions move from `new_partitions` to `pending_partitions` to `partitions`. Only the older protocol uses the first
     /// two.
     new_partitions: BTreeSet<TopicPartition>,
@@ -52,8 +52,8 @@ pub(crate) struct Transaction {
     /// Whether the transaction may have started on the coordinator.
     is_started: bool,
     pending_offsets: Offsets,
-    pending: Option<Pending>,
-    awaited: Option<Awaited>,
+    pending: Option<PendingTransition>,
+    blocking_call: Option<BlockingCall>,
     next_call: u64,
     events: Vec<TransactionEvent>,
 }
@@ -70,17 +70,17 @@ impl Transaction {
             in_flight: None,
             coordinator: None,
             group_coordinator: None,
-            coordinator_bumps: false,
+            supports_epoch_bump: false,
             is_v2: false,
             features_epoch: -1,
-            needs_bump: false,
+            epoch_bump_required: false,
             new_partitions: BTreeSet::new(),
             pending_partitions: BTreeSet::new(),
             partitions: BTreeSet::new(),
             is_started: false,
             pending_offsets: Offsets::new(),
             pending: None,
-            awaited: None,
+            blocking_call: None,
             next_call: 0,
             events: Vec::new(),
         }
@@ -101,7 +101,7 @@ impl Transaction {
     }
 
     /// Whether batches for this partition may be sent.
-    pub(super) fn allows(&self, partition: &TopicPartition) -> bool {
+    pub(super) fn is_send_allowed(&self, partition: &TopicPartition) -> bool {
         self.state != TransactionState::FatalError && self.partitions.contains(partition)
     }
 
@@ -111,7 +111,7 @@ impl Transaction {
         partition: &TopicPartition,
         idempotence: &IdempotenceState,
     ) -> Result<(), JavaError> {
-        self.fail_with_error(idempotence)?;
+        self.maybe_fail_with_error(idempotence)?;
         self.check_pending("send")?;
         let text = if idempotence.producer.is_none() {
             format!("Cannot add partition {partition} to transaction before completing a call to initTransactions")
@@ -138,7 +138,7 @@ impl Transaction {
     }
 
     /// Keeps the older protocol regardless of the cluster's `transaction.version`.
-    pub(super) fn keep_older_protocol(&mut self) {
+    pub(super) fn disable_transaction_v2(&mut self) {
         self.features_epoch = i64::MAX;
     }
 
@@ -151,7 +151,7 @@ impl Transaction {
         let was_v2 = self.is_v2;
         self.is_v2 = features.levels.get("transaction.version").is_some_and(|level| *level >= 2);
         if !is_first && !was_v2 && self.is_v2 {
-            self.needs_bump = true;
+            self.epoch_bump_required = true;
         }
     }
 
@@ -159,20 +159,22 @@ impl Transaction {
         self.queue.push(TransactionRequest { request_type, call, not_before: Time::ZERO });
     }
 
-    fn look_up(&mut self, which: Coordinator, key: String) {
-        match which {
-            Coordinator::Group => self.group_coordinator = None,
-            Coordinator::Transaction => self.coordinator = None,
+    fn lookup_coordinator(&mut self, coordinator_type: CoordinatorType, key: String) {
+        match coordinator_type {
+            CoordinatorType::Group => self.group_coordinator = None,
+            CoordinatorType::Transaction => self.coordinator = None,
         }
-        self.enqueue(RequestType::FindCoordinator { which, key }, None);
+        self.enqueue(RequestType::FindCoordinator { coordinator_type, key }, None);
     }
 
     /// Starts a new lookup of the coordinator for this request.
-    fn look_up_for(&mut self, request_type: &RequestType) {
+    fn lookup_coordinator_for(&mut self, request_type: &RequestType) {
         match request_type {
-            RequestType::CommitOffsets { group } => self.look_up(Coordinator::Group, group.group_id.clone()),
+            RequestType::CommitOffsets { group } => {
+                self.lookup_coordinator(CoordinatorType::Group, group.group_id.clone())
+            }
             request_type if request_type.coordinator().is_some() => {
-                self.look_up(Coordinator::Transaction, self.id.clone())
+                self.lookup_coordinator(CoordinatorType::Transaction, self.id.clone())
             }
             _ => {}
         }
@@ -186,8 +188,12 @@ impl Transaction {
 
     /// Resets the state after a transaction completes (`resetTransactionState`).
     fn reset(&mut self) {
-        self.enter(if self.needs_bump { TransactionState::Initializing } else { TransactionState::Ready });
-        self.needs_bump = false;
+        self.transition_or_fail(if self.epoch_bump_required {
+            TransactionState::Initializing
+        } else {
+            TransactionState::Ready
+        });
+        self.epoch_bump_required = false;
         self.is_started = false;
         self.new_partitions.clear();
         self.pending_partitions.clear();

@@ -1,7 +1,7 @@
 //! Sends transactional requests from the sender loop (`Sender.maybeSendAndPollTransactionalRequest`). At most one is in flight,
 //! and no records are sent until it completes.
 
-use super::request::{Coordinator, RequestType, TransactionRequest};
+use super::request::{CoordinatorType, RequestType, TransactionRequest};
 use super::{Transaction, TransactionCall, TransactionState};
 use crate::JavaError;
 use crate::network::{Completion, Outcome, Outgoing};
@@ -15,7 +15,7 @@ use ottla_world::{Context, Time};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::producer) enum SenderAction {
     /// Send records.
-    Records,
+    SendRecords,
     /// Wait for a response, or until the given time.
     Wait(Option<Time>),
 }
@@ -23,32 +23,32 @@ pub(in crate::producer) enum SenderAction {
 /// The result of trying to send a transactional request.
 enum SendOutcome {
     Sent,
-    Later(Option<Time>),
+    Deferred(Option<Time>),
     /// The request was not sent. Check the queue again.
-    Again,
+    NotSent,
 }
 
 impl Producer {
     /// Sends the next transactional request, which takes priority over records.
     pub(in crate::producer) fn poll_transaction(&mut self, cx: &mut Context<'_>) -> SenderAction {
         let (Some(transaction), Some(idempotence)) = (&mut self.transaction, &mut self.idempotence) else {
-            return SenderAction::Records;
+            return SenderAction::SendRecords;
         };
-        if idempotence.has_lost_sequences() {
-            transaction.lost_sequences();
+        if idempotence.resolve_and_check_gaps() {
+            transaction.handle_sequence_gap();
         }
         loop {
             self.abort_batches();
-            let Some(transaction) = &mut self.transaction else { return SenderAction::Records };
+            let Some(transaction) = &mut self.transaction else { return SenderAction::SendRecords };
             if transaction.state == TransactionState::FatalError || transaction.in_flight.is_some() {
                 return SenderAction::Wait(None);
             }
             let has_batches = !self.accumulator.batches.is_empty();
-            let Some(request) = transaction.next_request(has_batches) else { return SenderAction::Records };
+            let Some(request) = transaction.next_request(has_batches) else { return SenderAction::SendRecords };
             match self.try_send_transactional(cx, request) {
                 SendOutcome::Sent => return SenderAction::Wait(None),
-                SendOutcome::Later(at) => return SenderAction::Wait(at),
-                SendOutcome::Again => {}
+                SendOutcome::Deferred(at) => return SenderAction::Wait(at),
+                SendOutcome::NotSent => {}
             }
         }
     }
@@ -74,44 +74,44 @@ impl Producer {
 
     fn try_send_transactional(&mut self, cx: &mut Context<'_>, request: TransactionRequest) -> SendOutcome {
         let (Some(transaction), Some(idempotence)) = (&mut self.transaction, &self.idempotence) else {
-            return SendOutcome::Again;
+            return SendOutcome::NotSent;
         };
         let now = cx.now();
-        let pause_ms = transaction.retry_backoff_ms;
+        let backoff_ms = transaction.retry_backoff_ms;
         if request.not_before > now {
             let at = request.not_before;
             transaction.queue.push(request);
-            return SendOutcome::Later(Some(at));
+            return SendOutcome::Deferred(Some(at));
         }
         let node = match request.request_type.coordinator() {
-            Some(Coordinator::Transaction) => transaction.coordinator.clone(),
-            Some(Coordinator::Group) => transaction.group_coordinator.clone(),
+            Some(CoordinatorType::Transaction) => transaction.coordinator.clone(),
+            Some(CoordinatorType::Group) => transaction.group_coordinator.clone(),
             None => self.network.least_loaded(cx),
         };
         let Some(node) = node else {
             let uses_any_broker = request.request_type.coordinator().is_none();
-            transaction.look_up_for(&request.request_type);
-            transaction.retry(request, now, if uses_any_broker { pause_ms } else { 0 });
+            transaction.lookup_coordinator_for(&request.request_type);
+            transaction.retry(request, now, if uses_any_broker { backoff_ms } else { 0 });
             return if uses_any_broker {
-                SendOutcome::Later(Some(now.plus_millis(pause_ms)))
+                SendOutcome::Deferred(Some(now.plus_millis(backoff_ms)))
             } else {
-                SendOutcome::Again
+                SendOutcome::NotSent
             };
         };
         if !self.network.ready(cx, &node) {
             if !self.network.has_failed(node.id) {
                 transaction.queue.push(request);
-                return SendOutcome::Later(None);
+                return SendOutcome::Deferred(None);
             }
             // Java repeats the coordinator lookup until the node is back. This client backs off between attempts.
-            transaction.look_up_for(&request.request_type);
+            transaction.lookup_coordinator_for(&request.request_type);
             self.network.metadata.request_update();
-            transaction.retry(request, now, pause_ms);
-            return SendOutcome::Again;
+            transaction.retry(request, now, backoff_ms);
+            return SendOutcome::NotSent;
         }
-        if request.request_type.coordinator() == Some(Coordinator::Transaction) {
+        if request.request_type.coordinator() == Some(CoordinatorType::Transaction) {
             let version = self.network.version(node.id, ApiKey::InitProducerId, 3, i16::MAX);
-            transaction.coordinator_bumps = version.is_some();
+            transaction.supports_epoch_bump = version.is_some();
         }
         let (body, (min, max)) = transaction.body(&request.request_type, idempotence.producer.unwrap_or((-1, -1)));
         let Some(version) = self.network.version(node.id, request_api_key(&body), min, max) else {
@@ -119,7 +119,7 @@ impl Producer {
             let error = JavaError::from_error_code(ErrorCode::UnsupportedVersion, Some(&text));
             transaction.complete(request.call, Err(error.clone()));
             transaction.transition_to_fatal_error(error);
-            return SendOutcome::Again;
+            return SendOutcome::NotSent;
         };
         let timeout_ms = self.config.request_timeout_ms;
         let outgoing = Outgoing { body, version, correlation_id: None, timeout_ms, expects_response: true };
@@ -135,7 +135,7 @@ impl Producer {
         match &completion.outcome {
             Outcome::Response(response) => transaction.on_response(request, response, idempotence, cx.now()),
             _ => {
-                transaction.look_up_for(&request.request_type);
+                transaction.lookup_coordinator_for(&request.request_type);
                 transaction.retry(request, cx.now(), transaction.retry_backoff_ms);
             }
         }
@@ -188,17 +188,17 @@ impl Transaction {
             self.enqueue(RequestType::AddPartitions, None);
         }
         loop {
-            let order = |(at, request): &(usize, &TransactionRequest)| (request.request_type.priority(), *at);
-            let (at, request) = self.queue.iter().enumerate().min_by_key(order)?;
-            let ends = matches!(request.request_type, RequestType::EndTransaction { .. });
-            if ends && has_batches {
+            let order = |(index, request): &(usize, &TransactionRequest)| (request.request_type.priority(), *index);
+            let (index, request) = self.queue.iter().enumerate().min_by_key(order)?;
+            let is_end_txn = matches!(request.request_type, RequestType::EndTransaction { .. });
+            if is_end_txn && has_batches {
                 return None;
             }
-            let request = self.queue.remove(at);
+            let request = self.queue.remove(index);
             let is_lookup = matches!(request.request_type, RequestType::FindCoordinator { .. });
             if let Some(error) = self.last_error.clone().filter(|_| self.has_error() && !is_lookup) {
                 self.complete(request.call, Err(error));
-            } else if ends && !self.is_started {
+            } else if is_end_txn && !self.is_started {
                 // The transaction never started on the coordinator, so EndTxn is unnecessary.
                 self.reset();
                 self.complete(request.call, Ok(()));

@@ -22,16 +22,16 @@ pub(crate) type Offsets = BTreeMap<TopicPartition, OffsetAndMetadata>;
 
 /// The coordinator type. The discriminant is FindCoordinator's key type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Coordinator {
+pub(super) enum CoordinatorType {
     Group = 0,
     Transaction = 1,
 }
 
-impl Coordinator {
+impl CoordinatorType {
     pub(super) const fn name(self) -> &'static str {
         match self {
-            Coordinator::Group => "GROUP",
-            Coordinator::Transaction => "TRANSACTION",
+            CoordinatorType::Group => "GROUP",
+            CoordinatorType::Transaction => "TRANSACTION",
         }
     }
 }
@@ -40,12 +40,12 @@ impl Coordinator {
 #[derive(Clone, Debug)]
 pub(super) enum RequestType {
     FindCoordinator {
-        which: Coordinator,
+        coordinator_type: CoordinatorType,
         key: String,
     },
-    /// Requests a producer ID or, with `bumps`, an epoch bump for the current one.
+    /// Requests a producer ID or, with `is_epoch_bump`, an epoch bump for the current one.
     InitProducerId {
-        bumps: bool,
+        is_epoch_bump: bool,
     },
     AddPartitions,
     AddOffsets {
@@ -56,7 +56,7 @@ pub(super) enum RequestType {
         group: ConsumerGroupMetadata,
     },
     EndTransaction {
-        commits: bool,
+        is_commit: bool,
         is_v2: bool,
     },
 }
@@ -66,19 +66,19 @@ impl RequestType {
     pub(super) const fn priority(&self) -> u8 {
         match self {
             RequestType::FindCoordinator { .. } => 0,
-            RequestType::InitProducerId { bumps: false } => 1,
+            RequestType::InitProducerId { is_epoch_bump: false } => 1,
             RequestType::AddPartitions | RequestType::AddOffsets { .. } | RequestType::CommitOffsets { .. } => 2,
             RequestType::EndTransaction { .. } => 3,
-            RequestType::InitProducerId { bumps: true } => 4,
+            RequestType::InitProducerId { is_epoch_bump: true } => 4,
         }
     }
 
     /// The coordinator that handles this request, or `None` for any broker.
-    pub(super) const fn coordinator(&self) -> Option<Coordinator> {
+    pub(super) const fn coordinator(&self) -> Option<CoordinatorType> {
         match self {
             RequestType::FindCoordinator { .. } => None,
-            RequestType::CommitOffsets { .. } => Some(Coordinator::Group),
-            _ => Some(Coordinator::Transaction),
+            RequestType::CommitOffsets { .. } => Some(CoordinatorType::Group),
+            _ => Some(CoordinatorType::Transaction),
         }
     }
 
@@ -90,8 +90,8 @@ impl RequestType {
             RequestType::AddPartitions => "AddPartitionsToTxn",
             RequestType::AddOffsets { .. } => "AddOffsetsToTxn",
             RequestType::CommitOffsets { .. } => "TxnOffsetCommitHandler",
-            RequestType::EndTransaction { commits: true, .. } => "EndTxn(true)",
-            RequestType::EndTransaction { commits: false, .. } => "EndTxn(false)",
+            RequestType::EndTransaction { is_commit: true, .. } => "EndTxn(true)",
+            RequestType::EndTransaction { is_commit: false, .. } => "EndTxn(false)",
         }
     }
 }
@@ -112,20 +112,20 @@ impl Transaction {
         let id = transactional_id(&self.id);
         let (producer_id, epoch) = (ProducerId(producer.0), producer.1);
         match request_type {
-            RequestType::FindCoordinator { which, key } => {
+            RequestType::FindCoordinator { coordinator_type, key } => {
                 let body = FindCoordinatorRequest::default()
-                    .with_key_type(*which as i8)
+                    .with_key_type(*coordinator_type as i8)
                     .with_coordinator_keys(vec![str_bytes(key)]);
                 (RequestKind::FindCoordinator(body), (1, 6))
             }
-            RequestType::InitProducerId { bumps } => {
-                let (producer_id, epoch) = if *bumps { (producer_id, epoch) } else { (ProducerId(-1), -1) };
+            RequestType::InitProducerId { is_epoch_bump } => {
+                let (producer_id, epoch) = if *is_epoch_bump { (producer_id, epoch) } else { (ProducerId(-1), -1) };
                 let body = InitProducerIdRequest::default()
                     .with_transactional_id(Some(id))
                     .with_transaction_timeout_ms(self.timeout_ms)
                     .with_producer_id(producer_id)
                     .with_producer_epoch(epoch);
-                (RequestKind::InitProducerId(body), (if *bumps { 3 } else { 0 }, 5))
+                (RequestKind::InitProducerId(body), (if *is_epoch_bump { 3 } else { 0 }, 5))
             }
             RequestType::AddPartitions => {
                 let body = AddPartitionsToTxnRequest::default()
@@ -147,12 +147,12 @@ impl Transaction {
                 let body = self.offsets_request(group).with_producer_id(producer_id).with_producer_epoch(epoch);
                 (RequestKind::TxnOffsetCommit(body), (3, if self.is_v2 { 5 } else { 4 }))
             }
-            RequestType::EndTransaction { commits, is_v2 } => {
+            RequestType::EndTransaction { is_commit, is_v2 } => {
                 let body = EndTxnRequest::default()
                     .with_transactional_id(id)
                     .with_producer_id(producer_id)
                     .with_producer_epoch(epoch)
-                    .with_committed(*commits);
+                    .with_committed(*is_commit);
                 (RequestKind::EndTxn(body), (0, if *is_v2 { 5 } else { 4 }))
             }
         }

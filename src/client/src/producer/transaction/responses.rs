@@ -1,7 +1,7 @@
 //! Handles coordinator responses (`handleResponse` in Kafka's `TxnRequestHandler` subclasses). Each response completes its
 //! request, retries it or fails the transaction.
 
-use super::request::{Coordinator, RequestType, TransactionRequest};
+use super::request::{CoordinatorType, RequestType, TransactionRequest};
 use super::{Transaction, TransactionState};
 use crate::producer::idempotence::IdempotenceState;
 use crate::{JavaError, Node, TopicPartition};
@@ -16,7 +16,7 @@ const FIRST_PARTITION_BACKOFF_MS: u64 = 20;
 
 /// The action to take after a response.
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Verdict {
+enum ResponseAction {
     /// Complete the request and its call.
     Done,
     /// The request succeeded, and a follow-up request completes the call.
@@ -36,36 +36,36 @@ fn kafka_exception(text: String) -> JavaError {
 }
 
 /// Classifies the errors common to all transaction coordinator responses. Returns `None` for other errors.
-fn known_verdict(error: ErrorCode) -> Option<Verdict> {
+fn common_action(error: ErrorCode) -> Option<ResponseAction> {
     Some(match error {
-        ErrorCode::None => Verdict::Done,
-        ErrorCode::CoordinatorNotAvailable | ErrorCode::NotCoordinator => Verdict::FindAndRetry,
-        error if error.is_retriable() => Verdict::Retry(None),
+        ErrorCode::None => ResponseAction::Done,
+        ErrorCode::CoordinatorNotAvailable | ErrorCode::NotCoordinator => ResponseAction::FindAndRetry,
+        error if error.is_retriable() => ResponseAction::Retry(None),
         // Older coordinators return INVALID_PRODUCER_EPOCH instead of PRODUCER_FENCED.
         ErrorCode::InvalidProducerEpoch | ErrorCode::ProducerFenced => {
-            Verdict::Fatal(JavaError::from_error_code(ErrorCode::ProducerFenced, None))
+            ResponseAction::Fatal(JavaError::from_error_code(ErrorCode::ProducerFenced, None))
         }
         ErrorCode::TransactionalIdAuthorizationFailed
         | ErrorCode::InvalidTxnState
-        | ErrorCode::InvalidProducerIdMapping => Verdict::Fatal(JavaError::from_error_code(error, None)),
-        ErrorCode::UnknownProducerId => Verdict::UnknownProducer(JavaError::from_error_code(error, None)),
-        ErrorCode::TransactionAbortable => Verdict::Abortable(JavaError::from_error_code(error, None)),
+        | ErrorCode::InvalidProducerIdMapping => ResponseAction::Fatal(JavaError::from_error_code(error, None)),
+        ErrorCode::UnknownProducerId => ResponseAction::UnknownProducer(JavaError::from_error_code(error, None)),
+        ErrorCode::TransactionAbortable => ResponseAction::Abortable(JavaError::from_error_code(error, None)),
         _ => return None,
     })
 }
 
-/// Like `known_verdict`, but any other error is fatal, with `unexpected` as the message prefix.
-fn verdict(error: ErrorCode, unexpected: &str) -> Verdict {
-    known_verdict(error).unwrap_or_else(|| unexpected_error(error, unexpected))
+/// Like `common_action`, but any other error is fatal, with `unexpected` as the message prefix.
+fn action_or_fatal(error: ErrorCode, unexpected: &str) -> ResponseAction {
+    common_action(error).unwrap_or_else(|| unexpected_error(error, unexpected))
 }
 
-fn unexpected_error(error: ErrorCode, unexpected: &str) -> Verdict {
-    Verdict::Fatal(kafka_exception(format!("{unexpected}{}", error.message())))
+fn unexpected_error(error: ErrorCode, unexpected: &str) -> ResponseAction {
+    ResponseAction::Fatal(kafka_exception(format!("{unexpected}{}", error.message())))
 }
 
-fn group_authorization(group: &str) -> Verdict {
+fn group_authorization_error(group: &str) -> ResponseAction {
     let text = format!("Not authorized to access group: {group}");
-    Verdict::Abortable(JavaError::from_error_code(ErrorCode::GroupAuthorizationFailed, Some(&text)))
+    ResponseAction::Abortable(JavaError::from_error_code(ErrorCode::GroupAuthorizationFailed, Some(&text)))
 }
 
 impl Transaction {
@@ -77,20 +77,20 @@ impl Transaction {
         idempotence: &mut IdempotenceState,
         now: Time,
     ) {
-        let verdict = match (&request.request_type, response) {
-            (RequestType::FindCoordinator { which, key }, ResponseKind::FindCoordinator(response)) => {
-                self.handle_find_coordinator(*which, key, response)
+        let action = match (&request.request_type, response) {
+            (RequestType::FindCoordinator { coordinator_type, key }, ResponseKind::FindCoordinator(response)) => {
+                self.handle_find_coordinator(*coordinator_type, key, response)
             }
-            (RequestType::InitProducerId { bumps }, ResponseKind::InitProducerId(response)) => {
+            (RequestType::InitProducerId { is_epoch_bump }, ResponseKind::InitProducerId(response)) => {
                 let error = ErrorCode::from_code(response.error_code);
                 if error.is_none() {
                     idempotence.producer = Some((response.producer_id.0, response.producer_epoch));
-                    if *bumps {
-                        idempotence.forget_sequences();
+                    if *is_epoch_bump {
+                        idempotence.reset_sequences();
                     }
-                    self.enter(TransactionState::Ready);
+                    self.transition_or_fail(TransactionState::Ready);
                 }
-                init_verdict(error)
+                init_producer_id_action(error)
             }
             (RequestType::AddPartitions, ResponseKind::AddPartitionsToTxn(response)) => {
                 self.handle_add_partitions(response)
@@ -101,44 +101,46 @@ impl Transaction {
                         self.is_started = true;
                         self.pending_offsets.extend(offsets.clone());
                         self.enqueue(RequestType::CommitOffsets { group: group.clone() }, request.call);
-                        Verdict::Continued
+                        ResponseAction::Continued
                     }
-                    ErrorCode::GroupAuthorizationFailed => group_authorization(&group.group_id),
-                    error => verdict(error, "Unexpected error in AddOffsetsToTxnResponse: "),
+                    ErrorCode::GroupAuthorizationFailed => group_authorization_error(&group.group_id),
+                    error => action_or_fatal(error, "Unexpected error in AddOffsetsToTxnResponse: "),
                 }
             }
             (RequestType::CommitOffsets { group }, ResponseKind::TxnOffsetCommit(response)) => {
                 self.handle_txn_offset_commit(&group.group_id, response)
             }
-            (RequestType::EndTransaction { commits, .. }, ResponseKind::EndTxn(response)) => {
-                self.handle_end_txn(*commits, response, idempotence)
+            (RequestType::EndTransaction { is_commit, .. }, ResponseKind::EndTxn(response)) => {
+                self.handle_end_txn(*is_commit, response, idempotence)
             }
-            _ => Verdict::Fatal(kafka_exception("Could not execute transactional request for unknown reasons".into())),
+            _ => ResponseAction::Fatal(kafka_exception(
+                "Could not execute transactional request for unknown reasons".into(),
+            )),
         };
-        self.apply_verdict(verdict, request, now);
+        self.apply_action(action, request, now);
     }
 
-    fn apply_verdict(&mut self, verdict: Verdict, request: TransactionRequest, now: Time) {
-        match verdict {
-            Verdict::Done => self.complete(request.call, Ok(())),
-            Verdict::Continued => {}
-            Verdict::Retry(backoff_ms) => self.retry(request, now, backoff_ms.unwrap_or(self.retry_backoff_ms)),
-            Verdict::FindAndRetry => {
-                self.look_up_for(&request.request_type);
+    fn apply_action(&mut self, action: ResponseAction, request: TransactionRequest, now: Time) {
+        match action {
+            ResponseAction::Done => self.complete(request.call, Ok(())),
+            ResponseAction::Continued => {}
+            ResponseAction::Retry(backoff_ms) => self.retry(request, now, backoff_ms.unwrap_or(self.retry_backoff_ms)),
+            ResponseAction::FindAndRetry => {
+                self.lookup_coordinator_for(&request.request_type);
                 self.retry(request, now, self.retry_backoff_ms);
             }
-            Verdict::UnknownProducer(error) if !self.can_abort_safely() => {
-                self.apply_verdict(Verdict::Fatal(error), request, now);
+            ResponseAction::UnknownProducer(error) if !self.can_abort_safely() => {
+                self.apply_action(ResponseAction::Fatal(error), request, now);
             }
-            Verdict::UnknownProducer(error) => {
-                self.needs_bump |= self.wants_client_bump();
-                self.apply_verdict(Verdict::Abortable(error), request, now);
+            ResponseAction::UnknownProducer(error) => {
+                self.epoch_bump_required |= self.needs_client_epoch_bump();
+                self.apply_action(ResponseAction::Abortable(error), request, now);
             }
-            Verdict::Abortable(error) => {
+            ResponseAction::Abortable(error) => {
                 self.complete(request.call, Err(error.clone()));
                 self.transition_to_abortable_error(error);
             }
-            Verdict::Fatal(error) => {
+            ResponseAction::Fatal(error) => {
                 self.complete(request.call, Err(error.clone()));
                 self.transition_to_fatal_error(error);
             }
@@ -147,38 +149,40 @@ impl Transaction {
 
     fn handle_find_coordinator(
         &mut self,
-        which: Coordinator,
+        coordinator_type: CoordinatorType,
         key: &str,
         response: &FindCoordinatorResponse,
-    ) -> Verdict {
-        let [found] = response.coordinators.as_slice() else {
+    ) -> ResponseAction {
+        let [result] = response.coordinators.as_slice() else {
             let text = "Group coordinator lookup failed: Invalid response containing more than a single coordinator";
-            return Verdict::Fatal(JavaError::illegal_state(text));
+            return ResponseAction::Fatal(JavaError::illegal_state(text));
         };
-        match ErrorCode::from_code(found.error_code) {
+        match ErrorCode::from_code(result.error_code) {
             ErrorCode::None => {
-                let node = Node::new(found.node_id.0, found.host.as_str(), u16::try_from(found.port).unwrap_or(0));
-                match which {
-                    Coordinator::Group => self.group_coordinator = Some(node),
-                    Coordinator::Transaction => self.coordinator = Some(node),
+                let node = Node::new(result.node_id.0, result.host.as_str(), u16::try_from(result.port).unwrap_or(0));
+                match coordinator_type {
+                    CoordinatorType::Group => self.group_coordinator = Some(node),
+                    CoordinatorType::Transaction => self.coordinator = Some(node),
                 }
-                Verdict::Done
+                ResponseAction::Done
             }
-            error if error.is_retriable() => Verdict::Retry(None),
-            ErrorCode::GroupAuthorizationFailed => group_authorization(key),
+            error if error.is_retriable() => ResponseAction::Retry(None),
+            ErrorCode::GroupAuthorizationFailed => group_authorization_error(key),
             error @ ErrorCode::TransactionalIdAuthorizationFailed => {
-                Verdict::Fatal(JavaError::from_error_code(error, None))
+                ResponseAction::Fatal(JavaError::from_error_code(error, None))
             }
-            error @ ErrorCode::TransactionAbortable => Verdict::Abortable(JavaError::from_error_code(error, None)),
-            _ => Verdict::Fatal(kafka_exception(format!(
+            error @ ErrorCode::TransactionAbortable => {
+                ResponseAction::Abortable(JavaError::from_error_code(error, None))
+            }
+            _ => ResponseAction::Fatal(kafka_exception(format!(
                 "Could not find a coordinator with type {} with key {key} due to unexpected error: {}",
-                which.name(),
-                found.error_message.as_deref().unwrap_or("null")
+                coordinator_type.name(),
+                result.error_message.as_deref().unwrap_or("null")
             ))),
         }
     }
 
-    fn handle_add_partitions(&mut self, response: &AddPartitionsToTxnResponse) -> Verdict {
+    fn handle_add_partitions(&mut self, response: &AddPartitionsToTxnResponse) -> ResponseAction {
         let results = response.results_by_topic_v3_and_below.iter().flat_map(|topic| {
             let partition = |index| TopicPartition::new(topic.name.as_str(), index);
             let results = topic.results_by_partition.iter();
@@ -186,15 +190,15 @@ impl Transaction {
         });
         let results: Vec<(TopicPartition, ErrorCode)> = results.collect();
         for (_, error) in &results {
-            let verdict = match *error {
+            let action = match *error {
                 ErrorCode::None => None,
                 ErrorCode::ConcurrentTransactions if self.partitions.is_empty() => {
-                    Some(Verdict::Retry(Some(FIRST_PARTITION_BACKOFF_MS.min(self.retry_backoff_ms))))
+                    Some(ResponseAction::Retry(Some(FIRST_PARTITION_BACKOFF_MS.min(self.retry_backoff_ms))))
                 }
-                error => known_verdict(error),
+                error => common_action(error),
             };
-            if let Some(verdict) = verdict {
-                return verdict;
+            if let Some(action) = action {
+                return action;
             }
         }
         for (partition, _) in &results {
@@ -203,14 +207,14 @@ impl Transaction {
         if results.iter().any(|(_, error)| !error.is_none()) {
             let texts: Vec<String> = results.iter().map(|(partition, error)| format!("{partition}={error}")).collect();
             let text = format!("Could not add partitions to transaction due to errors: {{{}}}", texts.join(", "));
-            return Verdict::Abortable(kafka_exception(text));
+            return ResponseAction::Abortable(kafka_exception(text));
         }
         self.partitions.extend(results.into_iter().map(|(partition, _)| partition));
         self.is_started = true;
-        Verdict::Done
+        ResponseAction::Done
     }
 
-    fn handle_txn_offset_commit(&mut self, group: &str, response: &TxnOffsetCommitResponse) -> Verdict {
+    fn handle_txn_offset_commit(&mut self, group: &str, response: &TxnOffsetCommitResponse) -> ResponseAction {
         let mut needs_lookup = false;
         for topic in &response.topics {
             for partition in &topic.partitions {
@@ -225,69 +229,69 @@ impl Transaction {
                     error if error.is_retriable() => {}
                     error => {
                         self.pending_offsets.clear();
-                        return offsets_verdict(group, error);
+                        return offset_commit_action(group, error);
                     }
                 }
             }
         }
         match (needs_lookup, self.pending_offsets.is_empty()) {
-            (_, true) => Verdict::Done,
-            (true, false) => Verdict::FindAndRetry,
-            (false, false) => Verdict::Retry(None),
+            (_, true) => ResponseAction::Done,
+            (true, false) => ResponseAction::FindAndRetry,
+            (false, false) => ResponseAction::Retry(None),
         }
     }
 
     fn handle_end_txn(
         &mut self,
-        commits: bool,
+        is_commit: bool,
         response: &EndTxnResponse,
         idempotence: &mut IdempotenceState,
-    ) -> Verdict {
+    ) -> ResponseAction {
         match ErrorCode::from_code(response.error_code) {
             ErrorCode::None => {
                 if response.producer_id.0 != -1 {
                     idempotence.producer = Some((response.producer_id.0, response.producer_epoch));
-                    idempotence.forget_sequences();
+                    idempotence.reset_sequences();
                 }
                 self.reset();
-                Verdict::Done
+                ResponseAction::Done
             }
-            error @ ErrorCode::TransactionAbortable if !commits => {
+            error @ ErrorCode::TransactionAbortable if !is_commit => {
                 let text = "Failed to abort transaction".to_owned();
-                Verdict::Fatal(kafka_exception(text).caused_by(JavaError::from_error_code(error, None)))
+                ResponseAction::Fatal(kafka_exception(text).caused_by(JavaError::from_error_code(error, None)))
             }
-            error => verdict(error, "Unhandled error in EndTxnResponse: "),
+            error => action_or_fatal(error, "Unhandled error in EndTxnResponse: "),
         }
     }
 }
 
-fn init_verdict(error: ErrorCode) -> Verdict {
+fn init_producer_id_action(error: ErrorCode) -> ResponseAction {
     let unexpected = "Unexpected error in InitProducerIdResponse; ";
     match error {
         ErrorCode::TransactionalIdAuthorizationFailed | ErrorCode::ClusterAuthorizationFailed => {
-            Verdict::Abortable(JavaError::from_error_code(error, None))
+            ResponseAction::Abortable(JavaError::from_error_code(error, None))
         }
         ErrorCode::InvalidTxnState | ErrorCode::InvalidProducerIdMapping | ErrorCode::UnknownProducerId => {
             unexpected_error(error, unexpected)
         }
-        error => verdict(error, unexpected),
+        error => action_or_fatal(error, unexpected),
     }
 }
 
-fn offsets_verdict(group: &str, error: ErrorCode) -> Verdict {
+fn offset_commit_action(group: &str, error: ErrorCode) -> ResponseAction {
     let unexpected = "Unexpected error in TxnOffsetCommitResponse: ";
     match error {
-        ErrorCode::GroupAuthorizationFailed => group_authorization(group),
-        ErrorCode::FencedInstanceId => Verdict::Abortable(JavaError::from_error_code(error, None)),
+        ErrorCode::GroupAuthorizationFailed => group_authorization_error(group),
+        ErrorCode::FencedInstanceId => ResponseAction::Abortable(JavaError::from_error_code(error, None)),
         ErrorCode::UnknownMemberId | ErrorCode::IllegalGeneration => {
             let class = "org.apache.kafka.clients.consumer.CommitFailedException";
-            let why = "Transaction offset Commit failed due to consumer group metadata mismatch: ";
-            Verdict::Abortable(JavaError::new(class, format!("{why}{}", error.message())))
+            let prefix = "Transaction offset Commit failed due to consumer group metadata mismatch: ";
+            ResponseAction::Abortable(JavaError::new(class, format!("{prefix}{}", error.message())))
         }
-        ErrorCode::UnsupportedForMessageFormat => Verdict::Fatal(JavaError::from_error_code(error, None)),
+        ErrorCode::UnsupportedForMessageFormat => ResponseAction::Fatal(JavaError::from_error_code(error, None)),
         ErrorCode::InvalidTxnState | ErrorCode::InvalidProducerIdMapping | ErrorCode::UnknownProducerId => {
             unexpected_error(error, unexpected)
         }
-        error => verdict(error, unexpected),
+        error => action_or_fatal(error, unexpected),
     }
 }

@@ -3,7 +3,7 @@
 use super::TransactionEvent;
 use super::TransactionState::{self, *};
 use crate::consumer::OffsetAndMetadata;
-use crate::testing::{Bench, Override, Topics, settings};
+use crate::testing::{Harness, Override, Topics, settings};
 use crate::{ConsumerGroupMetadata, LogLine, Producer, ProducerEvent, ProducerRecord, TopicPartition};
 use bytes::Bytes;
 use ottla_wire::{ApiKey, ErrorCode};
@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 
 /// A step in the application's script.
 #[derive(Clone, Copy, Debug)]
-enum Do {
+enum Step {
     Init,
     Begin,
     Send(&'static str),
@@ -27,34 +27,34 @@ enum Do {
 #[derive(Clone, Debug)]
 struct App {
     producer: Producer,
-    script: Vec<(u64, Do)>,
+    script: Vec<(u64, Step)>,
     events: Vec<String>,
     log: Vec<LogLine>,
 }
 
 impl App {
-    fn new(pairs: &[(&str, &str)], script: &[(u64, Do)]) -> App {
+    fn new(pairs: &[(&str, &str)], script: &[(u64, Step)]) -> App {
         let mut config = settings(&[("transactional.id", "app"), ("linger.ms", "0")]);
         config.extend(pairs.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned())));
         config.retain(|_, value| !value.is_empty());
         App { producer: Producer::new(&config).unwrap(), script: script.to_vec(), events: Vec::new(), log: Vec::new() }
     }
 
-    fn act(&mut self, cx: &mut Context<'_>, what: Do) {
-        match what {
-            Do::Init => self.producer.init_transactions(cx),
-            Do::Begin => self.producer.begin_transaction(cx),
-            Do::Send(value) => {
+    fn run_step(&mut self, cx: &mut Context<'_>, step: Step) {
+        match step {
+            Step::Init => self.producer.init_transactions(cx),
+            Step::Begin => self.producer.begin_transaction(cx),
+            Step::Send(value) => {
                 let value = Some(Bytes::from_static(value.as_bytes()));
                 self.producer.send(cx, ProducerRecord { topic: "t".into(), value, ..ProducerRecord::default() });
             }
-            Do::Offsets(offset) => {
+            Step::Offsets(offset) => {
                 let offsets = BTreeMap::from([(TopicPartition::new("in", 0), OffsetAndMetadata::new(offset))]);
                 self.producer.send_offsets_to_transaction(cx, offsets, &ConsumerGroupMetadata::new("readers"));
             }
-            Do::Commit => self.producer.commit_transaction(cx),
-            Do::Abort => self.producer.abort_transaction(cx),
-            Do::Close => self.producer.close(cx),
+            Step::Commit => self.producer.commit_transaction(cx),
+            Step::Abort => self.producer.abort_transaction(cx),
+            Step::Close => self.producer.close(cx),
         }
     }
 }
@@ -66,8 +66,8 @@ impl Process for App {
     fn handle(&mut self, cx: &mut Context<'_>, input: Input) {
         self.producer.handle(cx, &input);
         while self.script.first().is_some_and(|(at, _)| *at <= cx.now().as_millis()) {
-            let (_, what) = self.script.remove(0);
-            self.act(cx, what);
+            let (_, step) = self.script.remove(0);
+            self.run_step(cx, step);
         }
         self.producer.poll(cx);
         for event in self.producer.take_events() {
@@ -103,31 +103,38 @@ const V2: Override = Override::TransactionVersion(2);
 fn run(
     overrides: Vec<Override>,
     pairs: &[(&str, &str)],
-    script: &[(u64, Do)],
+    script: &[(u64, Step)],
 ) -> (Vec<String>, Vec<String>, Vec<String>, App) {
-    let mut bench = Bench::new(1, &Topics::from([("t".to_owned(), vec![1])]), overrides);
-    let pid = bench.start(App::new(pairs, script));
-    bench.until_ms(10_000);
-    let app: App = bench.tool::<App>(pid).clone();
-    let broker = bench.broker(1);
-    (app.events.clone(), broker.transactions.events.clone(), broker.seen.clone(), app)
+    let mut harness = Harness::new(1, &Topics::from([("t".to_owned(), vec![1])]), overrides);
+    let pid = harness.start(App::new(pairs, script));
+    harness.run_until_ms(10_000);
+    let app: App = harness.tool::<App>(pid).clone();
+    let broker = harness.broker(1);
+    (app.events.clone(), broker.transactions.events.clone(), broker.request_log.clone(), app)
 }
 
-const ONE_COMMIT: &[(u64, Do)] =
-    &[(0, Do::Init), (0, Do::Begin), (0, Do::Send("a")), (0, Do::Send("b")), (0, Do::Offsets(5)), (0, Do::Commit)];
+const ONE_COMMIT: &[(u64, Step)] = &[
+    (0, Step::Init),
+    (0, Step::Begin),
+    (0, Step::Send("a")),
+    (0, Step::Send("b")),
+    (0, Step::Offsets(5)),
+    (0, Step::Commit),
+];
 
 #[test]
 fn a_transaction_of_version_2_adds_no_partitions_and_ends_with_a_new_epoch() {
-    let script: Vec<(u64, Do)> = [ONE_COMMIT, &[(500, Do::Begin), (500, Do::Send("c")), (500, Do::Abort)]].concat();
-    let (events, coordinator, seen, app) = run(vec![V2], &[], &script);
+    let script: Vec<(u64, Step)> =
+        [ONE_COMMIT, &[(500, Step::Begin), (500, Step::Send("c")), (500, Step::Abort)]].concat();
+    let (events, coordinator, requests, app) = run(vec![V2], &[], &script);
     let first = ["Init", "Begin", "SendOffsets", "delivered 0", "delivered 1", "Commit"];
     assert_eq!(events[..2], first[..2]);
     assert_eq!(events[2..6].iter().filter(|text| text.starts_with("delivered")).count(), 2);
     assert_eq!(events[5], "Commit");
     assert_eq!(coordinator[..3], ["init after epoch -1", "offset 5 epoch 1", "commit epoch 1"]);
-    assert!(!seen.iter().any(|request| request.starts_with("Add")), "{seen:?}");
+    assert!(!requests.iter().any(|request| request.starts_with("Add")), "{requests:?}");
     for request in ["FindCoordinator v6", "InitProducerId v5", "Produce v13", "TxnOffsetCommit v5", "EndTxn v5"] {
-        assert!(seen.iter().any(|other| other == request), "{request} in {seen:?}");
+        assert!(requests.iter().any(|other| other == request), "{request} in {requests:?}");
     }
     assert_eq!(app.producer.transaction_state(), Some(Ready));
     assert_eq!(events[6..], ["Begin", "delivered 2", "Abort"]);
@@ -136,7 +143,7 @@ fn a_transaction_of_version_2_adds_no_partitions_and_ends_with_a_new_epoch() {
 
 #[test]
 fn abort_fails_unsent_batches() {
-    let script = [(0, Do::Init), (0, Do::Begin), (0, Do::Send("a")), (100, Do::Abort)];
+    let script = [(0, Step::Init), (0, Step::Begin), (0, Step::Send("a")), (100, Step::Abort)];
     let (events, coordinator, ..) = run(vec![V2], &[("linger.ms", "1000")], &script);
     let failed = "failed org.apache.kafka.common.errors.TransactionAbortedException: Failing batch since transaction was \
                   aborted";
@@ -147,14 +154,14 @@ fn abort_fails_unsent_batches() {
 
 #[test]
 fn the_older_protocol_adds_partitions_and_groups_first() {
-    let (events, coordinator, seen, _) = run(vec![Override::TransactionVersion(1)], &[], ONE_COMMIT);
+    let (events, coordinator, requests, _) = run(vec![Override::TransactionVersion(1)], &[], ONE_COMMIT);
     assert_eq!(events.last().unwrap(), "Commit");
     assert_eq!(
         coordinator,
         ["init after epoch -1", "group readers", "partitions [0]", "offset 5 epoch 1", "commit epoch 1"]
     );
     for request in ["AddPartitionsToTxn v3", "Produce v11", "TxnOffsetCommit v4", "EndTxn v4"] {
-        assert!(seen.iter().any(|other| other == request), "{request} in {seen:?}");
+        assert!(requests.iter().any(|other| other == request), "{request} in {requests:?}");
     }
 }
 
@@ -168,16 +175,16 @@ fn retriable_coordinator_errors_are_retried() {
         Override::Close(ApiKey::EndTxn, 0),
         Override::Error(ApiKey::EndTxn, 1, ErrorCode::CoordinatorLoadInProgress),
     ];
-    let (events, coordinator, seen, _) = run(overrides, &[], ONE_COMMIT);
+    let (events, coordinator, requests, _) = run(overrides, &[], ONE_COMMIT);
     assert_eq!(events.last().unwrap(), "Commit");
     assert_eq!(coordinator.last().unwrap(), "commit epoch 1");
-    assert_eq!(seen.iter().filter(|request| request.starts_with("EndTxn")).count(), 3);
+    assert_eq!(requests.iter().filter(|request| request.starts_with("EndTxn")).count(), 3);
 }
 
 #[test]
 fn a_fenced_producer_can_only_be_closed() {
     let overrides = vec![V2, Override::Error(ApiKey::EndTxn, 0, ErrorCode::ProducerFenced)];
-    let script = [ONE_COMMIT, &[(500, Do::Abort), (500, Do::Begin), (600, Do::Close)]].concat();
+    let script = [ONE_COMMIT, &[(500, Step::Abort), (500, Step::Begin), (600, Step::Close)]].concat();
     let (events, _, _, app) = run(overrides, &[], &script);
     let fenced = "org.apache.kafka.common.errors.ProducerFencedException: ";
     let commit = "Commit: ".to_owned() + fenced;
@@ -193,7 +200,8 @@ fn a_fenced_producer_can_only_be_closed() {
 #[test]
 fn rejected_record_fails_the_commit_and_abort_recovers() {
     let overrides = vec![V2, Override::Error(ApiKey::Produce, 0, ErrorCode::InvalidProducerEpoch)];
-    let script = [ONE_COMMIT, &[(500, Do::Abort), (600, Do::Begin), (600, Do::Send("c")), (600, Do::Commit)]].concat();
+    let script =
+        [ONE_COMMIT, &[(500, Step::Abort), (600, Step::Begin), (600, Step::Send("c")), (600, Step::Commit)]].concat();
     let (events, coordinator, _, _) = run(overrides, &[], &script);
     let commit = events.iter().find(|text| text.starts_with("Commit: ")).unwrap();
     assert!(commit.contains("InvalidProducerEpochException"), "{events:?}");
@@ -205,7 +213,8 @@ fn rejected_record_fails_the_commit_and_abort_recovers() {
 fn older_protocol_requests_an_epoch_bump_after_abort() {
     let overrides =
         vec![Override::TransactionVersion(0), Override::Error(ApiKey::Produce, 0, ErrorCode::RecordListTooLarge)];
-    let script = [&ONE_COMMIT[..3], &[(300, Do::Abort), (600, Do::Begin), (600, Do::Send("c")), (600, Do::Commit)]];
+    let script =
+        [&ONE_COMMIT[..3], &[(300, Step::Abort), (600, Step::Begin), (600, Step::Send("c")), (600, Step::Commit)]];
     let (events, coordinator, _, _) = run(overrides, &[], &script.concat());
     assert_eq!(events[events.len() - 4..], ["Abort", "Begin", "delivered 0", "Commit"]);
     assert_eq!(
@@ -227,11 +236,11 @@ fn older_protocol_requests_an_epoch_bump_after_abort() {
 fn expiry_during_abort_leaves_the_producer_initializing() {
     let overrides = vec![
         Override::TransactionVersion(0),
-        Override::Nothing(ApiKey::Produce, 0),
-        Override::Nothing(ApiKey::Produce, 1),
+        Override::NoResponse(ApiKey::Produce, 0),
+        Override::NoResponse(ApiKey::Produce, 1),
     ];
     let pairs = [("request.timeout.ms", "1000"), ("delivery.timeout.ms", "1500")];
-    let (events, ..) = run(overrides, &pairs, &[&ONE_COMMIT[..3], &[(300, Do::Abort), (6000, Do::Begin)]].concat());
+    let (events, ..) = run(overrides, &pairs, &[&ONE_COMMIT[..3], &[(300, Step::Abort), (6000, Step::Begin)]].concat());
     let begin = "Begin: java.lang.IllegalStateException: TransactionalId app: Invalid transition attempted from state \
                  INITIALIZING to state IN_TRANSACTION";
     assert_eq!(events[events.len() - 2..], ["Abort", begin], "{events:?}");
@@ -240,8 +249,11 @@ fn expiry_during_abort_leaves_the_producer_initializing() {
 #[test]
 fn out_of_order_calls_have_java_error_messages() {
     let state = "Begin: java.lang.IllegalStateException: TransactionalId app: Invalid transition attempted from state";
-    let (events, ..) =
-        run(vec![V2], &[], &[(0, Do::Begin), (0, Do::Init), (0, Do::Send("a")), (9, Do::Begin), (9, Do::Begin)]);
+    let (events, ..) = run(
+        vec![V2],
+        &[],
+        &[(0, Step::Begin), (0, Step::Init), (0, Step::Send("a")), (9, Step::Begin), (9, Step::Begin)],
+    );
     assert_eq!(
         events,
         [
@@ -252,15 +264,15 @@ fn out_of_order_calls_have_java_error_messages() {
             &format!("{state} IN_TRANSACTION to state IN_TRANSACTION"),
         ]
     );
-    let (events, ..) = run(vec![V2], &[("transactional.id", "")], &[(0, Do::Init)]);
+    let (events, ..) = run(vec![V2], &[("transactional.id", "")], &[(0, Step::Init)]);
     let text = "Transactional method invoked on a non-transactional producer.";
     assert_eq!(events, [format!("Init: java.lang.IllegalStateException: {text}")]);
 }
 
 #[test]
 fn timed_out_call_must_be_retried() {
-    let overrides = vec![V2, Override::Nothing(ApiKey::EndTxn, 0)];
-    let script = [ONE_COMMIT, &[(3000, Do::Abort), (3000, Do::Commit)]].concat();
+    let overrides = vec![V2, Override::NoResponse(ApiKey::EndTxn, 0)];
+    let script = [ONE_COMMIT, &[(3000, Step::Abort), (3000, Step::Commit)]].concat();
     let pairs = [("max.block.ms", "2000"), ("request.timeout.ms", "4000")];
     let (events, ..) = run(overrides, &pairs, &script);
     assert_eq!(
@@ -278,7 +290,7 @@ fn timed_out_call_must_be_retried() {
 
 #[test]
 fn close_aborts_the_open_transaction() {
-    let script = [(0, Do::Init), (0, Do::Begin), (0, Do::Send("a")), (500, Do::Close)];
+    let script = [(0, Step::Init), (0, Step::Begin), (0, Step::Send("a")), (500, Step::Close)];
     let (events, coordinator, _, app) = run(vec![V2], &[], &script);
     assert_eq!(events, ["Init", "Begin", "delivered 0"]);
     assert_eq!(coordinator, ["init after epoch -1", "abort epoch 1"]);
@@ -298,10 +310,10 @@ fn only_kafkas_transitions_are_allowed() {
         (AbortableError, "U....AEF"),
         (FatalError, ".......F"),
     ];
-    let all = table.map(|(state, _)| state);
+    let states = table.map(|(state, _)| state);
     for (from, row) in table {
         let allowed =
-            all.iter().zip("UIRTCAEF".chars()).map(|(to, c)| if from.can_transition_to(*to) { c } else { '.' });
+            states.iter().zip("UIRTCAEF".chars()).map(|(to, c)| if from.can_transition_to(*to) { c } else { '.' });
         assert_eq!(allowed.collect::<String>(), row, "{from:?}");
     }
 }
