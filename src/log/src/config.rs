@@ -1,7 +1,7 @@
 //! The configs of one log (`LogConfig`), read from a topic's configs by name.
 //!
-//! The defaults are those of Kafka 4.3, and no floats are used. Callers have already validated names and ranges, so this module
-//! rejects only values that it cannot parse.
+//! The defaults are those of Kafka 4.3, and ratios are stored as integers. Callers have already validated names and ranges, so
+//! this module rejects only values that it cannot parse or represent.
 
 use crate::LogError;
 use ottla_records::{Compression, TimestampType};
@@ -111,8 +111,8 @@ impl LogConfig {
     pub fn from_configs(configs: &BTreeMap<String, String>) -> Result<Self, LogError> {
         let mut config = Self::default();
         for (name, value) in configs {
-            let known = config.set(name, value.trim());
-            known.ok_or_else(|| LogError::InvalidConfig { name: name.clone(), value: value.clone() })?;
+            let parsed = config.set(name, value.trim());
+            parsed.ok_or_else(|| LogError::InvalidConfig { name: name.clone(), value: value.clone() })?;
         }
         if let Some(bytes) = configs.get("internal.segment.bytes").and_then(|value| value.trim().parse().ok()) {
             config.segment_bytes = bytes;
@@ -120,8 +120,8 @@ impl LogConfig {
         // Before Kafka 4, one setting limited both past and future timestamps.
         if let Some(ms) = configs.get("message.timestamp.difference.max.ms").and_then(|value| value.trim().parse().ok())
         {
-            let both = [&mut config.message_timestamp_before_max_ms, &mut config.message_timestamp_after_max_ms];
-            both.into_iter().filter(|max_ms| **max_ms == i64::MAX).for_each(|max_ms| *max_ms = ms);
+            let limits = [&mut config.message_timestamp_before_max_ms, &mut config.message_timestamp_after_max_ms];
+            limits.into_iter().filter(|max_ms| **max_ms == i64::MAX).for_each(|max_ms| *max_ms = ms);
         }
         Ok(config)
     }

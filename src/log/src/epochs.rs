@@ -122,10 +122,10 @@ impl LeaderEpochs {
 
     /// Removes the epochs that start at or after `end_offset`. Returns whether the cache changed.
     pub(crate) fn truncate_from_end(&mut self, end_offset: i64) -> bool {
-        let kept = self.entries.partition_point(|entry| entry.start_offset < end_offset);
-        let changed = kept < self.entries.len();
+        let new_len = self.entries.partition_point(|entry| entry.start_offset < end_offset);
+        let changed = new_len < self.entries.len();
         if changed {
-            Arc::make_mut(&mut self.entries).truncate(kept);
+            Arc::make_mut(&mut self.entries).truncate(new_len);
         }
         changed
     }
@@ -181,11 +181,11 @@ mod tests {
     #[test]
     fn ends_follow_kip_101() {
         let epochs = epochs(&[(2, 10), (4, 20), (5, 30)]);
-        for (asked, expected) in
+        for (requested, expected) in
             [(-1, (-1, -1)), (0, (0, 10)), (2, (2, 20)), (3, (2, 20)), (4, (4, 30)), (5, (5, 42)), (6, (-1, -1))]
         {
-            let end = epochs.end_offset_for(asked, 42);
-            assert_eq!((end.epoch, end.end_offset), expected, "epoch {asked}");
+            let end = epochs.end_offset_for(requested, 42);
+            assert_eq!((end.epoch, end.end_offset), expected, "epoch {requested}");
         }
         assert!(LeaderEpochs::default().end_offset_for(0, 42).is_undefined());
     }
@@ -208,11 +208,11 @@ mod tests {
 
     #[test]
     fn truncation_from_both_ends() {
-        let all = epochs(&[(2, 10), (4, 20), (5, 30)]);
+        let original = epochs(&[(2, 10), (4, 20), (5, 30)]);
         for (end, expected) in [(31, 3), (30, 2), (11, 1), (10, 0), (0, 0)] {
-            let mut cut = all.clone();
-            assert_eq!(cut.truncate_from_end(end), expected < 3);
-            assert_eq!(cut.entries().len(), expected, "end {end}");
+            let mut truncated = original.clone();
+            assert_eq!(truncated.truncate_from_end(end), expected < 3);
+            assert_eq!(truncated.entries().len(), expected, "end {end}");
         }
         for (start, expected) in [
             (5, vec![(2, 10), (4, 20), (5, 30)]),
@@ -221,9 +221,9 @@ mod tests {
             (20, vec![(4, 20), (5, 30)]),
             (99, vec![(5, 99)]),
         ] {
-            let mut cut = all.clone();
-            assert_eq!(cut.truncate_from_start(start), expected != pairs(&all));
-            assert_eq!(pairs(&cut), expected, "start {start}");
+            let mut truncated = original.clone();
+            assert_eq!(truncated.truncate_from_start(start), expected != pairs(&original));
+            assert_eq!(pairs(&truncated), expected, "start {start}");
         }
     }
 

@@ -1,6 +1,7 @@
 //! Log errors, with the messages and error codes that Kafka uses in responses.
 //!
-//! A failed call leaves the log unchanged, unless the error is [`LogError::Disk`].
+//! An append that fails validation leaves the log unchanged. A disk error or a corrupt segment can interrupt an operation
+//! partway.
 
 use ottla_records::RecordError;
 use ottla_wire::ErrorCode;

@@ -62,8 +62,8 @@ pub(crate) fn parse_segment_file(path: &str) -> Option<i64> {
 pub(crate) fn parse_offset_file(path: &str, suffix: &str) -> Option<i64> {
     let name = path.rsplit('/').next()?;
     let digits = name.strip_suffix(suffix)?.strip_suffix('.')?;
-    let plain = digits.len() == OFFSET_DIGITS && digits.bytes().all(|byte| byte.is_ascii_digit());
-    if plain { digits.parse().ok() } else { None }
+    let is_numeric = digits.len() == OFFSET_DIGITS && digits.bytes().all(|byte| byte.is_ascii_digit());
+    if is_numeric { digits.parse().ok() } else { None }
 }
 
 /// Topic and partition of a log's directory: `orders-0` or `node-1/orders-0` gives (`orders`, 0).
@@ -71,8 +71,8 @@ pub(crate) fn parse_offset_file(path: &str, suffix: &str) -> Option<i64> {
 pub fn parse_log_dir_name(dir: &str) -> Option<(&str, i32)> {
     let name = dir.rsplit('/').next()?;
     let (topic, partition) = name.rsplit_once('-')?;
-    let plain = !partition.is_empty() && partition.bytes().all(|byte| byte.is_ascii_digit());
-    if topic.is_empty() || !plain { None } else { Some((topic, partition.parse().ok()?)) }
+    let is_numeric = !partition.is_empty() && partition.bytes().all(|byte| byte.is_ascii_digit());
+    if topic.is_empty() || !is_numeric { None } else { Some((topic, partition.parse().ok()?)) }
 }
 
 /// The last component of a path. For a log directory, this is the partition name used in messages.

@@ -151,9 +151,9 @@ fn offsets_are_found_by_time() {
 #[test]
 fn bad_batches_are_refused_and_nothing_changes() {
     let good = batch(&["a", "b"]);
-    let changed = |at: usize, value: u8| {
+    let with_byte = |position: usize, value: u8| {
         let mut bytes = good.to_vec();
-        bytes[at] = value;
+        bytes[position] = value;
         Bytes::from(bytes)
     };
     let mut control = BatchBuilder::new(Compression::None, None, TimestampType::CreateTime);
@@ -166,9 +166,9 @@ fn bad_batches_are_refused_and_nothing_changes() {
     for (name, bytes, code) in [
         ("no batch", Bytes::new(), ErrorCode::InvalidRecord),
         ("half a batch", good.slice(..good.len() - 1), ErrorCode::InvalidRecord),
-        ("damaged", changed(good.len() - 2, 0xff), ErrorCode::CorruptMessage),
-        ("another magic", changed(16, 1), ErrorCode::InvalidRecord),
-        ("base offset", changed(7, 9), ErrorCode::InvalidRecord),
+        ("damaged", with_byte(good.len() - 2, 0xff), ErrorCode::CorruptMessage),
+        ("another magic", with_byte(16, 1), ErrorCode::InvalidRecord),
+        ("base offset", with_byte(7, 9), ErrorCode::InvalidRecord),
         ("control records", control.clone(), ErrorCode::InvalidRecord),
         ("no sequence", idempotent(1, 0, -1, 1), ErrorCode::InvalidRecord),
         ("log append time", append_time, ErrorCode::InvalidTimestamp),
@@ -230,14 +230,14 @@ fn topic_config_overrides_timestamps_and_compression() {
 
 #[test]
 fn wrong_max_timestamp_is_corrected() {
-    let honest = Batch::parse(batch_at(NOW, &["v"])).unwrap();
-    let mut lying = honest.bytes.to_vec();
-    lying[35..43].copy_from_slice(&(NOW + 99).to_be_bytes());
-    let crc = ottla_records::crc32c(&lying[21..]);
-    lying[17..21].copy_from_slice(&crc.to_be_bytes());
+    let original = Batch::parse(batch_at(NOW, &["v"])).unwrap();
+    let mut tampered = original.bytes.to_vec();
+    tampered[35..43].copy_from_slice(&(NOW + 99).to_be_bytes());
+    let crc = ottla_records::crc32c(&tampered[21..]);
+    tampered[17..21].copy_from_slice(&crc.to_be_bytes());
     let mut disk = Disk::default();
     let mut log = open(&mut disk, &LogConfig::default());
-    let info = log.append_as_leader(&mut disk, lying.into(), 0, NOW).unwrap();
+    let info = log.append_as_leader(&mut disk, tampered.into(), 0, NOW).unwrap();
     assert_eq!(info.max_timestamp, NOW);
     assert_eq!(read_all(&log, &disk, 0).len(), 1);
 }
@@ -247,13 +247,13 @@ fn follower_appends_require_increasing_offsets() {
     let mut disk = Disk::default();
     let mut log = open(&mut disk, &LogConfig::default());
     let stamped = |offset, epoch| ottla_records::stamp(batch(&["a", "b"]), offset, epoch);
-    let info = log.append_as_follower(&mut disk, joined(&[stamped(0, 0), stamped(2, 1)])).unwrap();
+    let info = log.append_as_follower(&mut disk, concat_batches(&[stamped(0, 0), stamped(2, 1)])).unwrap();
     assert_eq!((info.first_offset, info.last_offset), (0, 3));
     assert_eq!(epochs(&log), [(0, 0), (1, 2)]);
     // Compaction leaves gaps.
     log.append_as_follower(&mut disk, stamped(10, 1)).unwrap();
     assert_eq!(log.log_end_offset(), 12);
-    for bytes in [stamped(11, 1), joined(&[stamped(12, 1), stamped(12, 1)])] {
+    for bytes in [stamped(11, 1), concat_batches(&[stamped(12, 1), stamped(12, 1)])] {
         let error = log.append_as_follower(&mut disk, bytes).unwrap_err();
         assert!(matches!(error, LogError::UnexpectedOffset { .. }), "{error}");
     }

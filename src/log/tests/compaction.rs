@@ -85,25 +85,29 @@ fn row(offset: i64, key: &str, value: Option<&str>) -> (i64, String, Option<Stri
 fn the_last_value_of_each_key_stays_with_its_offset() {
     let mut disk = Disk::default();
     let mut log = open(&mut disk, &compacted());
-    let some = |key, value| (key, Some(value));
-    put(&mut log, &mut disk, &[some("mark", "1"), some("lucy", "1"), some("mark", "2"), some("bob", "1")]);
+    let key_value = |key, value| (key, Some(value));
+    put(
+        &mut log,
+        &mut disk,
+        &[key_value("mark", "1"), key_value("lucy", "1"), key_value("mark", "2"), key_value("bob", "1")],
+    );
     assert_eq!(log.cleanable(NOW), None, "the active segment is not cleaned");
     roll(&mut log, &mut disk);
-    let done = clean(&mut log, &mut disk, NOW).unwrap();
+    let stats = clean(&mut log, &mut disk, NOW).unwrap();
     assert_eq!(records(&log, &disk), [row(1, "lucy", Some("1")), row(2, "mark", Some("2")), row(3, "bob", Some("1"))]);
-    assert_eq!((done.keys, done.records_before - done.records_after), (4, 1));
-    assert_eq!((log.log_start_offset(), log.cleaned_to()), (0, Some(done.end_offset)));
+    assert_eq!((stats.keys, stats.records_before - stats.records_after), (4, 1));
+    assert_eq!((log.log_start_offset(), log.cleaned_to()), (0, Some(stats.end_offset)));
     // A newer record replaces one in the clean part of the log.
-    put(&mut log, &mut disk, &[some("lucy", "2")]);
+    put(&mut log, &mut disk, &[key_value("lucy", "2")]);
     roll(&mut log, &mut disk);
     clean(&mut log, &mut disk, NOW).unwrap();
-    let left = records(&log, &disk);
-    assert_eq!(left.iter().map(|(_, key, _)| key.as_str()).collect::<Vec<_>>(), ["mark", "bob", "lucy"]);
+    let remaining = records(&log, &disk);
+    assert_eq!(remaining.iter().map(|(_, key, _)| key.as_str()).collect::<Vec<_>>(), ["mark", "bob", "lucy"]);
     // The result survives a restart.
-    for after in [Shutdown::Clean, Shutdown::Unclean] {
-        let (again, recovery) = open_after(&mut disk, &compacted(), after);
-        assert_eq!((records(&again, &disk), recovery.damage), (left.clone(), None));
-        assert_eq!(again.log_end_offset(), log.log_end_offset());
+    for shutdown in [Shutdown::Clean, Shutdown::Unclean] {
+        let (reopened, recovery) = open_after(&mut disk, &compacted(), shutdown);
+        assert_eq!((records(&reopened, &disk), recovery.damage), (remaining.clone(), None));
+        assert_eq!(reopened.log_end_offset(), log.log_end_offset());
     }
 }
 
@@ -115,10 +119,10 @@ fn a_tombstone_stays_until_its_horizon() {
     roll(&mut log, &mut disk);
     clean(&mut log, &mut disk, NOW).unwrap();
     assert_eq!(records(&log, &disk), [row(1, "bob", None)]);
-    for (wall_ms, left) in [(NOW + 999, 1), (NOW + 1000, 0)] {
+    for (wall_ms, remaining) in [(NOW + 999, 1), (NOW + 1000, 0)] {
         roll(&mut log, &mut disk);
         clean(&mut log, &mut disk, wall_ms).unwrap();
-        assert_eq!(records(&log, &disk).len(), left, "{} ms later", wall_ms - NOW);
+        assert_eq!(records(&log, &disk).len(), remaining, "{} ms later", wall_ms - NOW);
     }
     assert_eq!(log.log_start_offset(), 0);
 }
@@ -162,61 +166,61 @@ fn dirty_ratio_or_max_lag_triggers_compaction() {
 fn last_batch_and_sequence_of_a_producer_are_retained() {
     let mut disk = Disk::default();
     let mut log = open(&mut disk, &compacted());
-    let produced = |sequence, key: &str| {
+    let idempotent_batch = |sequence, key: &str| {
         let mut builder = BatchBuilder::new(Compression::None, None, TimestampType::CreateTime);
         builder.set_producer(7, 0, sequence);
         builder.append(NOW, Some(key.as_bytes()), Some(b"v"), &[]);
         builder.build(0, NO_PARTITION_LEADER_EPOCH)
     };
     for sequence in 0..3 {
-        log.append_as_leader(&mut disk, produced(sequence, "a"), 0, NOW).unwrap();
+        log.append_as_leader(&mut disk, idempotent_batch(sequence, "a"), 0, NOW).unwrap();
     }
     put(&mut log, &mut disk, &[("a", Some("last"))]);
     roll(&mut log, &mut disk);
     clean(&mut log, &mut disk, NOW).unwrap();
     assert_eq!(records(&log, &disk), [row(3, "a", Some("last"))]);
-    let (mut again, _) = open_after(&mut disk, &compacted(), Shutdown::Unclean);
-    assert_eq!(again.producers().get(7).unwrap().last_sequence(), 2);
-    assert!(again.append_as_leader(&mut disk, produced(2, "a"), 0, NOW).unwrap().is_duplicate);
-    again.append_as_leader(&mut disk, produced(3, "a"), 0, NOW).unwrap();
+    let (mut reopened, _) = open_after(&mut disk, &compacted(), Shutdown::Unclean);
+    assert_eq!(reopened.producers().get(7).unwrap().last_sequence(), 2);
+    assert!(reopened.append_as_leader(&mut disk, idempotent_batch(2, "a"), 0, NOW).unwrap().is_duplicate);
+    reopened.append_as_leader(&mut disk, idempotent_batch(3, "a"), 0, NOW).unwrap();
 }
 
 #[test]
 fn markers_are_removed_after_their_records() {
     let mut disk = Disk::default();
     let mut log = open(&mut disk, &compacted());
-    let written = |id, sequence, key: &str| {
+    let transactional_batch = |id, sequence, key: &str| {
         let mut builder = BatchBuilder::new(Compression::None, None, TimestampType::CreateTime);
         builder.set_producer(id, 0, sequence);
         builder.set_transactional(true);
         builder.append(NOW, Some(key.as_bytes()), Some(b"v"), &[]);
         builder.build(0, NO_PARTITION_LEADER_EPOCH)
     };
-    let end = |log: &mut PartitionLog, disk: &mut Disk, id, committed| {
+    let end_transaction = |log: &mut PartitionLog, disk: &mut Disk, id, committed| {
         let marker = EndTransactionMarker { committed, coordinator_epoch: 0 }.batch(id, 0, NOW);
         log.append_as_leader_from(disk, marker, 0, NOW, AppendOrigin::Coordinator).unwrap();
     };
-    log.append_as_leader(&mut disk, written(1, 0, "a"), 0, NOW).unwrap();
-    log.append_as_leader(&mut disk, written(2, 0, "b"), 0, NOW).unwrap();
-    end(&mut log, &mut disk, 1, false);
-    end(&mut log, &mut disk, 2, true);
+    log.append_as_leader(&mut disk, transactional_batch(1, 0, "a"), 0, NOW).unwrap();
+    log.append_as_leader(&mut disk, transactional_batch(2, 0, "b"), 0, NOW).unwrap();
+    end_transaction(&mut log, &mut disk, 1, false);
+    end_transaction(&mut log, &mut disk, 2, true);
     put(&mut log, &mut disk, &[("b", Some("w"))]);
     assert_eq!(log.aborted_transactions(0, 9).len(), 1);
     // Expire the producers. Otherwise their last batches and markers would be retained.
     assert_eq!(log.remove_expired_producers(NOW, 0), 2);
-    let markers = |log: &PartitionLog, disk: &Disk| {
-        let headers = (0..4).filter_map(|at| {
-            let bytes = log.read(disk, at, 1, i64::MAX, true).ok()?;
+    let count_markers = |log: &PartitionLog, disk: &Disk| {
+        let headers = (0..4).filter_map(|record_offset| {
+            let bytes = log.read(disk, record_offset, 1, i64::MAX, true).ok()?;
             Batches::strict(bytes).next()?.ok().map(|batch| batch.header)
         });
-        let kept = headers.filter(|header| header.is_control() && header.records_count > 0);
-        kept.map(|header| header.base_offset).collect::<std::collections::BTreeSet<i64>>().len()
+        let retained = headers.filter(|header| header.is_control() && header.records_count > 0);
+        retained.map(|header| header.base_offset).collect::<std::collections::BTreeSet<i64>>().len()
     };
     // The records are removed first. The markers then get a delete horizon, and are removed after it passes.
-    for (wall_ms, left) in [(NOW, 2), (NOW + 500, 2), (NOW + 1000, 2), (NOW + 1500, 0)] {
+    for (wall_ms, remaining) in [(NOW, 2), (NOW + 500, 2), (NOW + 1000, 2), (NOW + 1500, 0)] {
         roll(&mut log, &mut disk);
         clean(&mut log, &mut disk, wall_ms).unwrap();
-        assert_eq!(markers(&log, &disk), left, "{} ms after the first cleaning", wall_ms - NOW);
+        assert_eq!(count_markers(&log, &disk), remaining, "{} ms after the first cleaning", wall_ms - NOW);
         assert_eq!(records(&log, &disk), [row(4, "b", Some("w"))]);
     }
     assert_eq!(log.aborted_transactions(0, 9), []);
@@ -232,26 +236,28 @@ fn recovers_from_a_crash_during_segment_swap() {
     }
     let before = disk.clone();
     clean(&mut log, &mut disk, NOW).unwrap();
-    let (wanted, end) = (records(&log, &disk), log.log_end_offset());
-    let last: BTreeMap<String, i64> = records(&log, &disk).into_iter().map(|(at, key, _)| (key, at)).collect();
+    let (expected, end) = (records(&log, &disk), log.log_end_offset());
+    let last: BTreeMap<String, i64> =
+        records(&log, &disk).into_iter().map(|(record_offset, key, _)| (key, record_offset)).collect();
     // Simulate a crash at each stage of the swap.
     let cleaned = format!("{DIR}/{:020}", 0);
-    for (suffix, old_gone) in [(".cleaned", false), (".swap", false), (".swap", true)] {
+    for (suffix, old_deleted) in [(".cleaned", false), (".swap", false), (".swap", true)] {
         let mut crashed = before.clone();
-        for ending in ["log", "index", "timeindex"] {
-            let path = format!("{cleaned}.{ending}");
+        for extension in ["log", "index", "timeindex"] {
+            let path = format!("{cleaned}.{extension}");
             crashed.replace(&format!("{path}{suffix}"), &disk.read_all(&path).unwrap()).unwrap();
-            if old_gone {
+            if old_deleted {
                 crashed.rename(&path, &format!("{path}.deleted")).unwrap();
             }
         }
         let (log, recovery) = open_after(&mut crashed, &config, Shutdown::Unclean);
         assert_eq!((recovery.damage, log.log_end_offset()), (None, end), "{suffix}");
         let found = records(&log, &crashed);
-        let latest: BTreeMap<String, i64> = found.iter().map(|(at, key, _)| (key.clone(), *at)).collect();
+        let latest: BTreeMap<String, i64> =
+            found.iter().map(|(record_offset, key, _)| (key.clone(), *record_offset)).collect();
         assert_eq!(latest, last, "{suffix}");
         assert!(suffix == ".cleaned" || found.len() < 20);
-        assert!(wanted.iter().all(|row| found.contains(row)));
+        assert!(expected.iter().all(|row| found.contains(row)));
         assert!(!crashed.list(DIR).any(|path| path.ends_with(suffix)));
     }
 }
@@ -268,12 +274,15 @@ fn small_offset_map_needs_several_rounds() {
     roll(&mut log, &mut disk);
     let mut rounds = 0;
     while let Some(cleanable) = log.cleanable(NOW) {
-        let done = log.clean(&mut disk, &cleanable, NOW, 2).unwrap();
-        assert!(done.end_offset > cleanable.first_dirty_offset);
+        let stats = log.clean(&mut disk, &cleanable, NOW, 2).unwrap();
+        assert!(stats.end_offset > cleanable.first_dirty_offset);
         rounds += 1;
     }
     assert!(rounds > 3);
-    assert_eq!(records(&log, &disk).iter().map(|(at, ..)| *at).collect::<Vec<_>>(), [10, 11, 12, 13, 14]);
+    assert_eq!(
+        records(&log, &disk).iter().map(|(record_offset, ..)| *record_offset).collect::<Vec<_>>(),
+        [10, 11, 12, 13, 14]
+    );
 }
 
 proptest! {
@@ -288,14 +297,14 @@ proptest! {
         let config = LogConfig { segment_bytes: 400, index_interval_bytes: 100, ..compacted() };
         let mut log = open(&mut disk, &config);
         let (mut table, mut wall_ms) = (BTreeMap::new(), NOW);
-        for (key, value, what) in writes {
+        for (key, value, action) in writes {
             let (key, value) = (format!("k{key}"), value.map(|value| format!("v{value}")));
             put(&mut log, &mut disk, &[(&key, value.as_deref())]);
             match value {
                 Some(value) => table.insert(key, value),
                 None => table.remove(&key),
             };
-            match what {
+            match action {
                 0 => drop(clean(&mut log, &mut disk, wall_ms)),
                 1 => wall_ms += 1500,
                 2 => {

@@ -10,7 +10,7 @@ use ottla_records::EndTransactionMarker;
 use ottla_world::Disk;
 use proptest::prelude::*;
 
-fn end(log: &mut PartitionLog, disk: &mut Disk, producer_id: i64, committed: bool) {
+fn end_transaction(log: &mut PartitionLog, disk: &mut Disk, producer_id: i64, committed: bool) {
     let marker = EndTransactionMarker { committed, coordinator_epoch: 0 }.batch(producer_id, 0, NOW);
     log.append_as_leader_from(disk, marker, 0, NOW, AppendOrigin::Coordinator).unwrap();
 }
@@ -30,7 +30,7 @@ fn files_have_kafkas_names_and_contents() {
     let config = LogConfig { segment_bytes: 400, ..LogConfig::default() };
     let mut log = open(&mut disk, &config);
     log.append_as_leader(&mut disk, transactional(5, 0, 0, 2), 0, NOW).unwrap();
-    end(&mut log, &mut disk, 5, false);
+    end_transaction(&mut log, &mut disk, 5, false);
     let index = "node-1/orders-0/00000000000000000000.txnindex";
     let aborted = AbortedTransaction { producer_id: 5, first_offset: 0, last_offset: 2, last_stable_offset: 3 };
     assert_eq!(read_transaction_index(&disk.read_all(index).unwrap()), Some(vec![aborted]));
@@ -57,15 +57,15 @@ fn corrupt_snapshot_falls_back_to_a_scan() {
     for sequence in 0..20 {
         log.append_as_leader(&mut disk, idempotent(7, 0, sequence, 1), 0, NOW).unwrap();
     }
-    let wanted = producer_state(&log);
+    let expected = producer_state(&log);
     let snapshots: Vec<String> = disk.list("").filter(|p| p.ends_with(".snapshot")).map(str::to_owned).collect();
     assert!(snapshots.len() > 2);
     for path in snapshots {
         disk.replace(&path, b"damaged").unwrap();
     }
     let point = log.recovery_point();
-    for after in [Shutdown::Clean, Shutdown::Unclean, Shutdown::UncleanAfter(point)] {
-        assert_eq!(producer_state(&open_after(&mut disk.clone(), &config, after).0), wanted);
+    for shutdown in [Shutdown::Clean, Shutdown::Unclean, Shutdown::UncleanAfter(point)] {
+        assert_eq!(producer_state(&open_after(&mut disk.clone(), &config, shutdown).0), expected);
     }
 }
 
@@ -106,13 +106,13 @@ proptest! {
                     let batch = if id < 3 { idempotent(id, 0, next, 1) } else { transactional(id, 0, next, 1) };
                     log.append_as_leader(&mut disk, batch, 0, NOW).unwrap();
                 }
-                Step::End(id, committed) => end(&mut log, &mut disk, id, committed),
-                Step::Truncate(at) => {
-                    let offset = i64::from(at) % (log.log_end_offset() + 1);
+                Step::End(id, committed) => end_transaction(&mut log, &mut disk, id, committed),
+                Step::Truncate(target) => {
+                    let offset = i64::from(target) % (log.log_end_offset() + 1);
                     log.truncate_to(&mut disk, offset).unwrap();
                 }
-                Step::Reopen(how) => {
-                    let after = match how % 3 {
+                Step::Reopen(mode) => {
+                    let shutdown = match mode % 3 {
                         0 => {
                             log.close(&mut disk).unwrap();
                             Shutdown::Clean
@@ -120,19 +120,19 @@ proptest! {
                         1 => Shutdown::UncleanAfter(log.recovery_point()),
                         _ => Shutdown::Unclean,
                     };
-                    log = open_after(&mut disk, &config, after).0;
+                    log = open_after(&mut disk, &config, shutdown).0;
                 }
             }
             log.set_high_watermark(i64::MAX);
             // Rebuild the state from the `.log` files alone.
-            let mut bare = disk.clone();
-            let files: Vec<String> = bare.list("").filter(|path| !path.ends_with(".log")).map(str::to_owned).collect();
+            let mut log_files_only = disk.clone();
+            let files: Vec<String> = log_files_only.list("").filter(|path| !path.ends_with(".log")).map(str::to_owned).collect();
             for path in files {
-                bare.remove(&path);
+                log_files_only.remove(&path);
             }
-            let mut walked = open_after(&mut bare, &config, Shutdown::Unclean).0;
-            walked.set_high_watermark(i64::MAX);
-            prop_assert_eq!(producer_state(&log), producer_state(&walked));
+            let mut scanned = open_after(&mut log_files_only, &config, Shutdown::Unclean).0;
+            scanned.set_high_watermark(i64::MAX);
+            prop_assert_eq!(producer_state(&log), producer_state(&scanned));
             let indexed = disk.list("").filter(|path| path.ends_with(".txnindex"));
             let indexed: Vec<_> = indexed.flat_map(|p| read_transaction_index(&disk.read_all(p).unwrap()).unwrap()).collect();
             prop_assert_eq!(indexed, log.aborted_transactions(0, i64::MAX));

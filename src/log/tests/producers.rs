@@ -90,21 +90,21 @@ fn a_duplicate_answers_with_the_old_offsets_and_appends_nothing() {
     let mut disk = Disk::default();
     let mut log = open(&mut disk, &LogConfig::default());
     let first = log.append_as_leader(&mut disk, idempotent(1, 0, 0, 3), 0, NOW).unwrap();
-    let again = log.append_as_leader(&mut disk, idempotent(1, 0, 0, 3), 0, NOW).unwrap();
-    assert!(!first.is_duplicate && again.is_duplicate);
-    assert_eq!((again.first_offset, again.last_offset, again.records_count), (0, 2, 0));
+    let duplicate = log.append_as_leader(&mut disk, idempotent(1, 0, 0, 3), 0, NOW).unwrap();
+    assert!(!first.is_duplicate && duplicate.is_duplicate);
+    assert_eq!((duplicate.first_offset, duplicate.last_offset, duplicate.records_count), (0, 2, 0));
     assert_eq!((log.log_end_offset(), log.producers().get(1).unwrap().batches().len()), (3, 1));
 }
 
 #[test]
 fn state_is_rebuilt_from_the_log() {
-    for after in [Shutdown::Clean, Shutdown::Unclean] {
+    for shutdown in [Shutdown::Clean, Shutdown::Unclean] {
         let mut disk = Disk::default();
         let mut log = open(&mut disk, &small_segments());
         for sequence in 0..20 {
             log.append_as_leader(&mut disk, idempotent(1, 0, sequence, 1), 0, NOW).unwrap();
         }
-        let (mut log, _) = open_after(&mut disk, &small_segments(), after);
+        let (mut log, _) = open_after(&mut disk, &small_segments(), shutdown);
         let steps = [((1, 0, 19, 1), Ok((19, 19))), ((1, 0, 20, 1), Ok((20, 20)))];
         run(&mut log, &mut disk, &steps);
         run(&mut log, &mut disk, &[((1, 0, 3, 1), Err(ErrorCode::OutOfOrderSequenceNumber))]);
@@ -123,7 +123,7 @@ fn idle_producers_expire() {
     run(&mut log, &mut disk, &[((1, 0, 5, 1), Ok((1, 1)))]);
 }
 
-fn end(log: &mut PartitionLog, disk: &mut Disk, producer_id: i64, committed: bool, coordinator_epoch: i32) {
+fn end_transaction(log: &mut PartitionLog, disk: &mut Disk, producer_id: i64, committed: bool, coordinator_epoch: i32) {
     let marker = EndTransactionMarker { committed, coordinator_epoch }.batch(producer_id, 0, NOW);
     log.append_as_leader_from(disk, marker, 0, NOW, AppendOrigin::Coordinator).unwrap();
 }
@@ -137,11 +137,11 @@ fn the_last_stable_offset_waits_for_open_transactions() {
     log.append_as_leader(&mut disk, transactional(2, 0, 0, 1), 0, NOW).unwrap();
     log.set_high_watermark(4);
     assert_eq!(log.last_stable_offset(), 1);
-    end(&mut log, &mut disk, 1, false, 5);
+    end_transaction(&mut log, &mut disk, 1, false, 5);
     assert_eq!(log.last_stable_offset(), 1, "the marker is not replicated yet");
     log.set_high_watermark(5);
     assert_eq!(log.last_stable_offset(), 3);
-    end(&mut log, &mut disk, 2, true, 5);
+    end_transaction(&mut log, &mut disk, 2, true, 5);
     log.set_high_watermark(6);
     assert_eq!(log.last_stable_offset(), 6);
 
@@ -164,7 +164,7 @@ fn plain_writes_within_a_transaction_and_old_coordinators_are_refused() {
     log.append_as_leader(&mut disk, transactional(1, 0, 0, 1), 0, NOW).unwrap();
     let error = log.append_as_leader(&mut disk, idempotent(1, 0, 1, 1), 0, NOW).unwrap_err();
     assert_eq!(error.error_code(), ErrorCode::InvalidTxnState);
-    end(&mut log, &mut disk, 1, true, 5);
+    end_transaction(&mut log, &mut disk, 1, true, 5);
     let marker = EndTransactionMarker { committed: true, coordinator_epoch: 4 }.batch(1, 0, NOW);
     let error = log.append_as_leader_from(&mut disk, marker, 0, NOW, AppendOrigin::Coordinator).unwrap_err();
     assert_eq!(error.error_code(), ErrorCode::TransactionCoordinatorFenced);
@@ -178,11 +178,12 @@ fn first_transactional_append_requires_verification() {
     let first =
         |producer_epoch, base_sequence| FirstBatch { producer_id: 1, producer_epoch, base_sequence, bumps_epoch: true };
     let append = |log: &mut PartitionLog, disk: &mut Disk, bytes, guard| {
-        let done = log.append_verified(disk, bytes, (0, NOW), AppendOrigin::Client, Verification::Needed(guard));
-        done.map(|info| info.first_offset).map_err(|error| error.error_code())
+        let append_result =
+            log.append_verified(disk, bytes, (0, NOW), AppendOrigin::Client, Verification::Needed(guard));
+        append_result.map(|info| info.first_offset).map_err(|error| error.error_code())
     };
-    let refused = Err(ErrorCode::InvalidTxnState);
-    assert_eq!(append(&mut log, &mut disk, transactional(1, 0, 0, 1), None), refused);
+    let invalid_txn_state = Err(ErrorCode::InvalidTxnState);
+    assert_eq!(append(&mut log, &mut disk, transactional(1, 0, 0, 1), None), invalid_txn_state);
     let guard = log.begin_verification(first(0, 0), NOW).unwrap();
     assert!(guard.is_some());
     assert_eq!(append(&mut log, &mut disk, transactional(1, 0, 0, 1), guard), Ok(0));
@@ -193,7 +194,7 @@ fn first_transactional_append_requires_verification() {
     let stale = log.begin_verification(first(1, 0), NOW).unwrap();
     let marker = EndTransactionMarker { committed: true, coordinator_epoch: 5 }.batch(1, 1, NOW);
     log.append_as_leader_from(&mut disk, marker, 0, NOW, AppendOrigin::Coordinator).unwrap();
-    assert_eq!(append(&mut log, &mut disk, transactional(1, 1, 0, 1), stale), refused);
+    assert_eq!(append(&mut log, &mut disk, transactional(1, 1, 0, 1), stale), invalid_txn_state);
     let guard = log.begin_verification(first(1, 0), NOW).unwrap();
     assert_ne!(guard, stale);
     // The first batch of a new epoch must have sequence 0.
@@ -208,13 +209,13 @@ fn a_late_marker_does_not_end_the_next_transaction() {
     let mut log = open(&mut disk, &LogConfig::default());
     log.append_as_leader(&mut disk, transactional(1, 0, 0, 1), 0, NOW).unwrap();
     let marker = |epoch| EndTransactionMarker { committed: false, coordinator_epoch: 0 }.batch(1, epoch, NOW);
-    let end = |log: &mut PartitionLog, disk: &mut Disk| {
-        let done = log.append_as_leader_from(disk, marker(1), 0, NOW, AppendOrigin::EpochMarker);
-        done.map(|info| info.last_offset).map_err(|error| error.error_code())
+    let end_transaction = |log: &mut PartitionLog, disk: &mut Disk| {
+        let append_result = log.append_as_leader_from(disk, marker(1), 0, NOW, AppendOrigin::EpochMarker);
+        append_result.map(|info| info.last_offset).map_err(|error| error.error_code())
     };
-    assert_eq!(end(&mut log, &mut disk), Ok(1));
+    assert_eq!(end_transaction(&mut log, &mut disk), Ok(1));
     // The coordinator may retry a marker if it does not know whether the write succeeded.
-    assert_eq!(end(&mut log, &mut disk), Ok(2));
+    assert_eq!(end_transaction(&mut log, &mut disk), Ok(2));
     log.append_as_leader(&mut disk, transactional(1, 1, 0, 1), 0, NOW).unwrap();
-    assert_eq!(end(&mut log, &mut disk), Err(ErrorCode::InvalidProducerEpoch));
+    assert_eq!(end_transaction(&mut log, &mut disk), Err(ErrorCode::InvalidProducerEpoch));
 }

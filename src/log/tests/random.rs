@@ -12,7 +12,7 @@ enum Step {
     Append { batches: Vec<u8>, new_epoch: bool },
     FlushActive,
     FlushAll,
-    StopAndStart,
+    CleanRestart,
     Kill,
     PowerCut(u64),
     Truncate(u8),
@@ -25,7 +25,7 @@ fn step() -> impl Strategy<Value = Step> {
             .prop_map(|(batches, new_epoch)| Step::Append { batches, new_epoch }),
         2 => Just(Step::FlushActive),
         1 => Just(Step::FlushAll),
-        1 => Just(Step::StopAndStart),
+        1 => Just(Step::CleanRestart),
         1 => Just(Step::Kill),
         2 => any::<u64>().prop_map(Step::PowerCut),
         1 => any::<u8>().prop_map(Step::Truncate),
@@ -34,26 +34,26 @@ fn step() -> impl Strategy<Value = Step> {
 }
 
 /// A log and its model: the expected value and epoch at each offset.
-struct Pair {
+struct Harness {
     disk: Disk,
     log: PartitionLog,
     config: LogConfig,
     model: Vec<(String, i32)>,
     /// The end offset of each batch, to check that batches are never split.
-    ends: Vec<i64>,
+    batch_end_offsets: Vec<i64>,
     flushed: i64,
     start: i64,
     written: u64,
     epoch: i32,
 }
 
-impl Pair {
+impl Harness {
     fn new() -> Self {
         let mut disk = Disk::default();
         let config = small_segments();
         let log = open(&mut disk, &config);
-        let (model, ends) = (Vec::new(), Vec::new());
-        Self { disk, log, config, model, ends, flushed: 0, start: 0, written: 0, epoch: 0 }
+        let (model, batch_end_offsets) = (Vec::new(), Vec::new());
+        Self { disk, log, config, model, batch_end_offsets, flushed: 0, start: 0, written: 0, epoch: 0 }
     }
 
     fn run(&mut self, step: &Step) {
@@ -67,7 +67,7 @@ impl Pair {
                 self.disk.flush_all().unwrap();
                 self.flushed = self.log.log_end_offset();
             }
-            Step::StopAndStart => {
+            Step::CleanRestart => {
                 self.log.close(&mut self.disk).unwrap();
                 self.disk.flush_all().unwrap();
                 self.flushed = self.log.log_end_offset();
@@ -83,20 +83,20 @@ impl Pair {
                 self.reopen(if seed % 2 == 0 { Shutdown::Unclean } else { Shutdown::UncleanAfter(point) });
                 let end = self.log.log_end_offset();
                 assert!(end >= self.flushed, "{end} left of {} flushed", self.flushed);
-                self.cut_model(end);
+                self.truncate_model(end);
                 self.flushed = end;
             }
-            Step::Truncate(at) => {
-                let offset = i64::from(*at) % (self.log.log_end_offset() + 1);
+            Step::Truncate(target) => {
+                let offset = i64::from(*target) % (self.log.log_end_offset() + 1);
                 self.log.truncate_to(&mut self.disk, offset).unwrap();
-                let end = self.ends.iter().copied().filter(|end| *end <= offset).max().unwrap_or(0);
-                self.cut_model(end);
+                let end = self.batch_end_offsets.iter().copied().filter(|end| *end <= offset).max().unwrap_or(0);
+                self.truncate_model(end);
                 self.flushed = self.flushed.min(end);
                 self.start = self.start.min(end);
             }
-            Step::AdvanceStart(at) => {
+            Step::AdvanceStart(target) => {
                 self.log.set_high_watermark(i64::MAX);
-                let offset = i64::from(*at) % (self.log.log_end_offset() + 1);
+                let offset = i64::from(*target) % (self.log.log_end_offset() + 1);
                 self.log.advance_log_start(&mut self.disk, offset).unwrap();
                 self.start = self.start.max(offset);
             }
@@ -110,7 +110,7 @@ impl Pair {
             let borrowed: Vec<&str> = values.iter().map(String::as_str).collect();
             self.log.append_as_leader(&mut self.disk, batch(&borrowed), self.epoch, NOW).unwrap();
             self.model.extend(values.into_iter().map(|value| (value, self.epoch)));
-            self.ends.push(self.model.len() as i64);
+            self.batch_end_offsets.push(self.model.len() as i64);
         }
     }
 
@@ -119,25 +119,25 @@ impl Pair {
         format!("value-{}", self.written)
     }
 
-    fn reopen(&mut self, after: Shutdown) {
-        self.log = open_after(&mut self.disk, &self.config, after).0;
+    fn reopen(&mut self, shutdown: Shutdown) {
+        self.log = open_after(&mut self.disk, &self.config, shutdown).0;
         self.log.restore_log_start(&mut self.disk, self.start.min(self.log.log_end_offset())).unwrap();
         self.start = self.log.log_start_offset();
     }
 
-    fn cut_model(&mut self, end: i64) {
+    fn truncate_model(&mut self, end: i64) {
         self.model.truncate(end as usize);
-        self.ends.retain(|batch_end| *batch_end <= end);
-        assert_eq!(self.ends.last().copied().unwrap_or(0), end, "batches stay whole");
+        self.batch_end_offsets.retain(|batch_end| *batch_end <= end);
+        assert_eq!(self.batch_end_offsets.last().copied().unwrap_or(0), end, "batches stay whole");
     }
 
     fn check(&self) {
         assert_eq!(self.log.log_end_offset(), self.model.len() as i64);
         assert_eq!(self.log.log_start_offset(), self.start);
-        let found = read_all(&self.log, &self.disk, self.start);
-        let wanted = self.model.iter().enumerate().skip(self.start as usize);
-        let found: Vec<_> = found.into_iter().filter(|(offset, _)| *offset >= self.start).collect();
-        assert_eq!(found, wanted.map(|(offset, (value, _))| (offset as i64, value.clone())).collect::<Vec<_>>());
+        let actual = read_all(&self.log, &self.disk, self.start);
+        let expected = self.model.iter().enumerate().skip(self.start as usize);
+        let actual: Vec<_> = actual.into_iter().filter(|(offset, _)| *offset >= self.start).collect();
+        assert_eq!(actual, expected.map(|(offset, (value, _))| (offset as i64, value.clone())).collect::<Vec<_>>());
         for (offset, (_, epoch)) in self.model.iter().enumerate().skip(self.start as usize) {
             assert_eq!(self.log.epochs().epoch_for_offset(offset as i64), Some(*epoch), "epoch of {offset}");
         }
@@ -157,10 +157,10 @@ proptest! {
 
     #[test]
     fn log_matches_the_model(steps in prop::collection::vec(step(), 1..60)) {
-        let mut pair = Pair::new();
+        let mut harness = Harness::new();
         for step in &steps {
-            pair.run(step);
-            pair.check();
+            harness.run(step);
+            harness.check();
         }
     }
 }

@@ -7,10 +7,10 @@ use ottla_log::{LogConfig, Recovery, Shutdown};
 use ottla_records::RecordError;
 use ottla_world::{Disk, Rng};
 
-const FIRST: &str = "node-1/orders-0/00000000000000000000";
+const FIRST_SEGMENT: &str = "node-1/orders-0/00000000000000000000";
 
 /// A log of `count` batches with one record each, three quarters of it flushed.
-fn filled(config: &LogConfig, count: i64) -> Disk {
+fn disk_with_log(config: &LogConfig, count: i64) -> Disk {
     let mut disk = Disk::default();
     let mut log = open(&mut disk, config);
     for number in 0..count {
@@ -27,51 +27,51 @@ fn filled(config: &LogConfig, count: i64) -> Disk {
 fn flushed_records_survive_a_power_cut_in_order() {
     for config in [LogConfig::default(), small_segments()] {
         for seed in 0..100 {
-            let mut disk = filled(&config, 41);
+            let mut disk = disk_with_log(&config, 41);
             disk.power_cut(&mut Rng::new(seed));
             let (mut log, recovery) = open_after(&mut disk, &config, Shutdown::Unclean);
-            let found = read_all(&log, &disk, 0);
-            assert!(found.len() >= 31, "seed {seed}: {} left", found.len());
-            assert!((0..).zip(&found).all(|(at, (offset, value))| *offset == at && *value == format!("v{at}")));
-            assert_eq!(log.log_end_offset(), found.len() as i64);
+            let records = read_all(&log, &disk, 0);
+            assert!(records.len() >= 31, "seed {seed}: {} left", records.len());
+            assert!((0..).zip(&records).all(|(at, (offset, value))| *offset == at && *value == format!("v{at}")));
+            assert_eq!(log.log_end_offset(), records.len() as i64);
             assert_eq!(recovery.dropped_segments, 0);
             assert_eq!(recovery.damage.is_some(), recovery.truncated_bytes > 0);
-            let expected: Vec<(i32, i64)> = (0..).map(|epoch| (epoch, i64::from(epoch) * 10)).collect_until(&found);
+            let expected: Vec<(i32, i64)> = (0..).map(|epoch| (epoch, i64::from(epoch) * 10)).collect_until(&records);
             assert_eq!(epochs(&log), expected);
             log.append_as_leader(&mut disk, batch(&["next"]), 9, NOW).unwrap();
-            assert_eq!(read_all(&log, &disk, found.len() as i64).len(), 1);
+            assert_eq!(read_all(&log, &disk, records.len() as i64).len(), 1);
         }
     }
 }
 
 trait CollectUntil {
-    fn collect_until(self, found: &[(i64, String)]) -> Vec<(i32, i64)>;
+    fn collect_until(self, records: &[(i64, String)]) -> Vec<(i32, i64)>;
 }
 
 impl<I: Iterator<Item = (i32, i64)>> CollectUntil for I {
-    fn collect_until(self, found: &[(i64, String)]) -> Vec<(i32, i64)> {
-        self.take_while(|(_, start_offset)| *start_offset < found.len() as i64).collect()
+    fn collect_until(self, records: &[(i64, String)]) -> Vec<(i32, i64)> {
+        self.take_while(|(_, start_offset)| *start_offset < records.len() as i64).collect()
     }
 }
 
 #[test]
 fn a_kill_loses_nothing() {
-    let mut disk = filled(&small_segments(), 41);
+    let mut disk = disk_with_log(&small_segments(), 41);
     let before: Vec<(String, _)> = disk.list("").map(|path| (path.to_owned(), disk.read_all(path))).collect();
     let (log, recovery) = open_after(&mut disk, &small_segments(), Shutdown::Unclean);
     assert_eq!(recovery, Recovery::default());
     assert_eq!(read_all(&log, &disk, 0).len(), 41);
     for (path, content) in before {
         // The active segment's time index is completed, nothing else differs.
-        let now = disk.read_all(&path).unwrap();
-        assert!(now.starts_with(&content.unwrap()), "{path}");
+        let current = disk.read_all(&path).unwrap();
+        assert!(current.starts_with(&content.unwrap()), "{path}");
     }
 }
 
 #[test]
 fn a_clean_stop_is_trusted_and_changes_nothing() {
     let config = small_segments();
-    let mut disk = filled(&config, 41);
+    let mut disk = disk_with_log(&config, 41);
     let (mut log, _) = open_after(&mut disk, &config, Shutdown::Unclean);
     log.close(&mut disk).unwrap();
     disk.flush_all().unwrap();
@@ -81,22 +81,22 @@ fn a_clean_stop_is_trusted_and_changes_nothing() {
         digest
     };
     let before = format!("{:?}", digest(&disk));
-    let (again, recovery) = open_after(&mut disk, &config, Shutdown::Clean);
+    let (reopened, recovery) = open_after(&mut disk, &config, Shutdown::Clean);
     assert_eq!(recovery, Recovery::default());
     assert_eq!(format!("{:?}", digest(&disk)), before);
-    assert_eq!(again.segments().collect::<Vec<_>>(), log.segments().collect::<Vec<_>>());
-    assert_eq!(again.epochs(), log.epochs());
-    assert_eq!(read_all(&again, &disk, 17).len(), 24);
+    assert_eq!(reopened.segments().collect::<Vec<_>>(), log.segments().collect::<Vec<_>>());
+    assert_eq!(reopened.epochs(), log.epochs());
+    assert_eq!(read_all(&reopened, &disk, 17).len(), 24);
 }
 
 #[test]
 fn damaged_indexes_are_rebuilt() {
     let config = small_segments();
-    for after in [Shutdown::Clean, Shutdown::Unclean] {
+    for shutdown in [Shutdown::Clean, Shutdown::Unclean] {
         for suffix in ["index", "timeindex"] {
             for damage in ["removed", "cut", "garbage"] {
-                let mut disk = filled(&config, 41);
-                let path = format!("{FIRST}.{suffix}");
+                let mut disk = disk_with_log(&config, 41);
+                let path = format!("{FIRST_SEGMENT}.{suffix}");
                 let original = disk.read_all(&path).unwrap();
                 assert!(!original.is_empty());
                 match damage {
@@ -104,7 +104,7 @@ fn damaged_indexes_are_rebuilt() {
                     "cut" => disk.append(&path, b"xyz").unwrap(),
                     _ => disk.replace(&path, &vec![0xee; original.len()]).unwrap(),
                 }
-                let (log, recovery) = open_after(&mut disk, &config, after);
+                let (log, recovery) = open_after(&mut disk, &config, shutdown);
                 assert_eq!(recovery.rebuilt_indexes, 1, "{suffix} {damage}");
                 assert_eq!(disk.read_all(&path).unwrap(), original, "{suffix} {damage}");
                 assert_eq!(read_all(&log, &disk, 3).len(), 38);
@@ -116,15 +116,15 @@ fn damaged_indexes_are_rebuilt() {
 #[test]
 fn log_is_truncated_at_the_first_corrupt_batch() {
     let config = small_segments();
-    let mut disk = filled(&config, 41);
+    let mut disk = disk_with_log(&config, 41);
     let second = {
         let log = open(&mut disk, &config);
         log.segments().nth(1).unwrap()
     };
     let path = format!("node-1/orders-0/{:020}.log", second.base_offset);
     let mut bytes = disk.read_all(&path).unwrap().to_vec();
-    let whole = ottla_records::Batches::strict(bytes.clone().into()).take(4);
-    let middle: usize = whole.map(|batch| batch.unwrap().bytes.len()).sum();
+    let first_batches = ottla_records::Batches::strict(bytes.clone().into()).take(4);
+    let middle: usize = first_batches.map(|batch| batch.unwrap().bytes.len()).sum();
     bytes[middle - 2] ^= 1;
     disk.replace(&path, &bytes).unwrap();
     let (log, recovery) = open_after(&mut disk, &config, Shutdown::Unclean);
@@ -139,8 +139,8 @@ fn log_is_truncated_at_the_first_corrupt_batch() {
 
 #[test]
 fn segments_that_overlap_end_the_log() {
-    let mut disk = filled(&LogConfig::default(), 10);
-    let bytes = disk.read_all(&format!("{FIRST}.log")).unwrap();
+    let mut disk = disk_with_log(&LogConfig::default(), 10);
+    let bytes = disk.read_all(&format!("{FIRST_SEGMENT}.log")).unwrap();
     disk.replace("node-1/orders-0/00000000000000000005.log", &bytes).unwrap();
     let (log, recovery) = open_after(&mut disk, &LogConfig::default(), Shutdown::Unclean);
     assert_eq!((recovery.dropped_segments, log.log_end_offset()), (1, 10));
@@ -150,7 +150,7 @@ fn segments_that_overlap_end_the_log() {
 fn random_corruption_does_not_panic() {
     for seed in 0..200 {
         let mut rng = Rng::new(seed);
-        let mut disk = filled(&small_segments(), 20);
+        let mut disk = disk_with_log(&small_segments(), 20);
         let paths: Vec<String> = disk.list("").map(str::to_owned).collect();
         for path in paths {
             let mut bytes = disk.read_all(&path).unwrap().to_vec();
@@ -162,13 +162,13 @@ fn random_corruption_does_not_panic() {
             }
             disk.replace(&path, &bytes).unwrap();
         }
-        for after in [Shutdown::Clean, Shutdown::Unclean] {
+        for shutdown in [Shutdown::Clean, Shutdown::Unclean] {
             let mut disk = disk.clone();
-            let (mut log, _) = open_after(&mut disk, &small_segments(), after);
+            let (mut log, _) = open_after(&mut disk, &small_segments(), shutdown);
             let (start, end) = (log.log_start_offset(), log.log_end_offset());
             for offset in (start..end).take(60) {
                 let read = log.read(&disk, offset, 500, end, true);
-                assert!(read.is_ok() || after == Shutdown::Clean);
+                assert!(read.is_ok() || shutdown == Shutdown::Clean);
             }
             let _ = log.offset_for_timestamp(&disk, ottla_log::Lookup::At(NOW + 5));
             let _ = log.offset_for_timestamp(&disk, ottla_log::Lookup::MaxTimestamp);
@@ -180,7 +180,7 @@ fn random_corruption_does_not_panic() {
 #[test]
 fn segments_below_the_recovery_point_are_not_verified() {
     let config = small_segments();
-    let mut disk = filled(&config, 41);
+    let mut disk = disk_with_log(&config, 41);
     let log = open(&mut disk, &config);
     let views: Vec<_> = log.segments().collect();
     let point = log.recovery_point();
@@ -208,7 +208,7 @@ fn segments_below_the_recovery_point_are_not_verified() {
         assert_eq!(epochs(&log), expected);
     }
     // A missing index is rebuilt even below the recovery point.
-    disk.remove(&format!("{FIRST}.index"));
+    disk.remove(&format!("{FIRST_SEGMENT}.index"));
     let (log, recovery) = open_after(&mut disk, &config, Shutdown::UncleanAfter(views[1].base_offset));
     // The truncated segment's index is also rebuilt.
     assert_eq!((recovery.rebuilt_indexes, read_all(&log, &disk, 0).len() as i64), (2, views[1].base_offset));
@@ -216,7 +216,7 @@ fn segments_below_the_recovery_point_are_not_verified() {
 
 #[test]
 fn leftovers_are_removed() {
-    let mut disk = filled(&LogConfig::default(), 3);
+    let mut disk = disk_with_log(&LogConfig::default(), 3);
     for name in ["00000000000000000009.index", "00000000000000000000.log.deleted", "00000000000000000000.log.cleaned"] {
         disk.replace(&format!("node-1/orders-0/{name}"), b"x").unwrap();
     }

@@ -7,7 +7,7 @@ use ottla_log::{CleanupPolicy, DeletionReason, LogConfig, PartitionLog, Shutdown
 use ottla_world::Disk;
 
 /// Segments of two batches, one record each, a minute apart: 0 and 1, 2 and 3, …; all below the high watermark.
-fn filled(disk: &mut Disk, config: &LogConfig, count: i64) -> PartitionLog {
+fn populated_log(disk: &mut Disk, config: &LogConfig, count: i64) -> PartitionLog {
     let mut log = open(disk, config);
     for number in 0..count {
         let bytes = batch_at(NOW + number * 60_000, &[&format!("v{number}")]);
@@ -30,7 +30,7 @@ fn run_retention(log: &mut PartitionLog, disk: &mut Disk, wall_ms: i64) -> Vec<(
 fn segment_age_uses_the_newest_record() {
     let config = LogConfig { retention_ms: 100_000, ..two_per_segment() };
     let mut disk = Disk::default();
-    let mut log = filled(&mut disk, &config, 5);
+    let mut log = populated_log(&mut disk, &config, 5);
     // The first segment's newest record is one minute after the start.
     assert_eq!(run_retention(&mut log, &mut disk, NOW + 160_000), []);
     assert_eq!(run_retention(&mut log, &mut disk, NOW + 160_001), [(0, DeletionReason::RetentionTime)]);
@@ -43,7 +43,7 @@ fn segment_age_uses_the_newest_record() {
 fn deleting_the_active_segment_preserves_the_end_offset() {
     let config = LogConfig { retention_ms: 100_000, ..two_per_segment() };
     let mut disk = Disk::default();
-    let mut log = filled(&mut disk, &config, 3);
+    let mut log = populated_log(&mut disk, &config, 3);
     let deleted = log.delete_old_segments(&mut disk, NOW + 1_000_000).unwrap();
     assert!(deleted.rolled);
     assert_eq!((segments(&log), log.log_start_offset(), log.log_end_offset()), (vec![(3, 3)], 3, 3));
@@ -57,7 +57,7 @@ fn deleting_the_active_segment_preserves_the_end_offset() {
 fn nothing_above_the_high_watermark_is_deleted() {
     let config = LogConfig { retention_ms: 0, ..two_per_segment() };
     let mut disk = Disk::default();
-    let mut log = filled(&mut disk, &config, 5);
+    let mut log = populated_log(&mut disk, &config, 5);
     log.set_high_watermark(3);
     assert_eq!(run_retention(&mut log, &mut disk, i64::MAX), [(0, DeletionReason::RetentionTime)]);
     assert_eq!((log.log_start_offset(), log.high_watermark()), (2, 3));
@@ -66,16 +66,16 @@ fn nothing_above_the_high_watermark_is_deleted() {
 #[test]
 fn size_counts_whole_segments() {
     let size = 2 * i64::try_from(batch(&["v0"]).len()).unwrap();
-    for (bytes, left) in [(-1, 3), (3 * size, 3), (2 * size + 1, 3), (2 * size, 2), (size, 1), (1, 1), (0, 1)] {
+    for (bytes, remaining) in [(-1, 3), (3 * size, 3), (2 * size + 1, 3), (2 * size, 2), (size, 1), (1, 1), (0, 1)] {
         let config = LogConfig { retention_bytes: bytes, ..two_per_segment() };
         let mut disk = Disk::default();
-        let mut log = filled(&mut disk, &config, 6);
+        let mut log = populated_log(&mut disk, &config, 6);
         run_retention(&mut log, &mut disk, NOW);
-        assert_eq!(segments(&log).len(), left, "retention.bytes={bytes}");
+        assert_eq!(segments(&log).len(), remaining, "retention.bytes={bytes}");
     }
     let config = LogConfig { retention_bytes: 0, ..two_per_segment() };
     let mut disk = Disk::default();
-    let mut log = filled(&mut disk, &config, 6);
+    let mut log = populated_log(&mut disk, &config, 6);
     assert!(log.delete_old_segments(&mut disk, NOW).unwrap().rolled);
     assert_eq!(log.log_start_offset(), 6);
 }
@@ -86,7 +86,7 @@ fn segments_below_the_log_start_are_always_deleted() {
         let cleanup_policy = CleanupPolicy { delete: !compact, compact };
         let config = LogConfig { cleanup_policy, retention_bytes: 1 << 20, ..two_per_segment() };
         let mut disk = Disk::default();
-        let mut log = filled(&mut disk, &config, 6);
+        let mut log = populated_log(&mut disk, &config, 6);
         log.advance_log_start(&mut disk, 3).unwrap();
         assert_eq!(run_retention(&mut log, &mut disk, NOW), [(0, DeletionReason::LogStartOffset)]);
         assert_eq!((log.log_start_offset(), segments(&log)), (3, vec![(2, 4), (4, 6)]));
@@ -95,7 +95,7 @@ fn segments_below_the_log_start_are_always_deleted() {
     let cleanup_policy = CleanupPolicy { delete: false, compact: true };
     let mut disk = Disk::default();
     let config = LogConfig { cleanup_policy, retention_ms: 0, retention_bytes: 0, ..two_per_segment() };
-    let mut log = filled(&mut disk, &config, 6);
+    let mut log = populated_log(&mut disk, &config, 6);
     assert_eq!(run_retention(&mut log, &mut disk, i64::MAX), []);
 }
 
@@ -103,7 +103,7 @@ fn segments_below_the_log_start_are_always_deleted() {
 fn renamed_files_are_deleted_after_a_crash() {
     let config = LogConfig { retention_ms: 100_000, ..two_per_segment() };
     let mut disk = Disk::default();
-    let mut log = filled(&mut disk, &config, 5);
+    let mut log = populated_log(&mut disk, &config, 5);
     run_retention(&mut log, &mut disk, NOW + 200_000);
     let to_delete = log.take_files_to_delete();
     let zeros = "node-1/orders-0/00000000000000000000";
@@ -113,8 +113,8 @@ fn renamed_files_are_deleted_after_a_crash() {
     );
     assert!(to_delete.iter().all(|path| disk.exists(path)) && !disk.exists(&format!("{zeros}.log")));
     assert!(!log.has_files_to_delete());
-    let (again, _) = open_after(&mut disk, &config, Shutdown::Unclean);
-    assert_eq!((again.log_start_offset(), again.log_end_offset()), (2, 5));
+    let (reopened, _) = open_after(&mut disk, &config, Shutdown::Unclean);
+    assert_eq!((reopened.log_start_offset(), reopened.log_end_offset()), (2, 5));
     assert!(to_delete.iter().all(|path| !disk.exists(path)));
 }
 
@@ -122,20 +122,24 @@ fn renamed_files_are_deleted_after_a_crash() {
 fn segments_roll_by_the_age_of_their_first_batch() {
     let mut disk = Disk::default();
     let mut log = open(&mut disk, &LogConfig { segment_ms: 1000, ..LogConfig::default() });
-    for (at, rolled) in [(0, None), (1000, None), (1001, Some(2)), (1500, None), (2002, Some(4))] {
-        let info = log.append_as_leader(&mut disk, batch_at(NOW + at, &["v"]), 0, NOW + at).unwrap();
-        assert_eq!(info.rolled_segment, rolled, "at {at}");
+    for (elapsed_ms, rolled) in [(0, None), (1000, None), (1001, Some(2)), (1500, None), (2002, Some(4))] {
+        let info = log.append_as_leader(&mut disk, batch_at(NOW + elapsed_ms, &["v"]), 0, NOW + elapsed_ms).unwrap();
+        assert_eq!(info.rolled_segment, rolled, "at {elapsed_ms}");
     }
     // Jitter only makes segments roll earlier, by less than `segment.jitter.ms`.
     let mut log =
         open(&mut Disk::default(), &LogConfig { segment_ms: 1000, segment_jitter_ms: 400, ..LogConfig::default() });
     let mut disk = Disk::default();
-    let (mut begun, mut rolls) = (0, 0);
-    for at in (0..20_000).step_by(10) {
-        let info = log.append_as_leader(&mut disk, batch_at(NOW + at, &["v"]), 0, NOW + at).unwrap();
+    let (mut segment_start_ms, mut rolls) = (0, 0);
+    for elapsed_ms in (0..20_000).step_by(10) {
+        let info = log.append_as_leader(&mut disk, batch_at(NOW + elapsed_ms, &["v"]), 0, NOW + elapsed_ms).unwrap();
         if info.rolled_segment.is_some() {
-            assert!((600..=1010).contains(&(at - begun)), "rolled after {}", at - begun);
-            (begun, rolls) = (at, rolls + 1);
+            assert!(
+                (600..=1010).contains(&(elapsed_ms - segment_start_ms)),
+                "rolled after {}",
+                elapsed_ms - segment_start_ms
+            );
+            (segment_start_ms, rolls) = (elapsed_ms, rolls + 1);
         }
     }
     assert!(rolls > 20, "{rolls}");

@@ -7,7 +7,7 @@ use ottla_log::{LogConfig, PartitionLog, Shutdown};
 use ottla_world::{Disk, Rng};
 
 /// 60 batches of one record in several segments; a new epoch every ten offsets.
-fn sixty(disk: &mut Disk) -> PartitionLog {
+fn log_with_sixty_records(disk: &mut Disk) -> PartitionLog {
     let mut log = open(disk, &small_segments());
     for number in 0..60 {
         let bytes = batch_at(NOW + i64::from(number), &[&format!("v{number}")]);
@@ -32,7 +32,7 @@ fn fresh(count: i64) -> (Disk, PartitionLog) {
 fn truncated_log_matches_a_fresh_log() {
     for offset in 0..=60 {
         let mut disk = Disk::default();
-        let mut log = sixty(&mut disk);
+        let mut log = log_with_sixty_records(&mut disk);
         log.truncate_to(&mut disk, offset).unwrap();
         let (fresh_disk, fresh) = fresh(offset);
         assert_eq!(log.log_end_offset(), offset);
@@ -40,9 +40,9 @@ fn truncated_log_matches_a_fresh_log() {
         assert_eq!(epochs(&log), epochs(&fresh), "offset {offset}");
         assert_eq!(read_all(&log, &disk, 0), read_all(&fresh, &fresh_disk, 0));
         // Segments roll lazily, so only the log truncated to a base offset has an empty segment. Ignore it.
-        let filled =
+        let non_empty_segments =
             |log: &PartitionLog| segments(log).into_iter().filter(|(base, next)| base < next).collect::<Vec<_>>();
-        assert_eq!(filled(&log), filled(&fresh), "offset {offset}");
+        assert_eq!(non_empty_segments(&log), non_empty_segments(&fresh), "offset {offset}");
         for (path, name) in disk.list("").filter_map(|path| Some((path, path.strip_suffix(".index")?))) {
             let size = disk.len(&format!("{name}.log")).unwrap();
             if size > 0 {
@@ -62,16 +62,16 @@ fn truncated_log_matches_a_fresh_log() {
 fn truncation_survives_a_power_cut() {
     for seed in 0..20 {
         let mut disk = Disk::default();
-        let mut log = sixty(&mut disk);
+        let mut log = log_with_sixty_records(&mut disk);
         disk.flush_all().unwrap();
         log.truncate_to(&mut disk, 25).unwrap();
         log.append_as_leader(&mut disk, batch(&["other"]), 9, NOW).unwrap();
         disk.power_cut(&mut Rng::new(seed));
         let log = open(&mut disk, &small_segments());
-        let found = read_all(&log, &disk, 0);
-        assert!((25..=26).contains(&found.len()), "{}", found.len());
-        assert!(found.get(25).is_none_or(|last| last.1 == "other"));
-        let last_epoch = if found.len() == 26 { 9 } else { 2 };
+        let records = read_all(&log, &disk, 0);
+        assert!((25..=26).contains(&records.len()), "{}", records.len());
+        assert!(records.get(25).is_none_or(|last| last.1 == "other"));
+        let last_epoch = if records.len() == 26 { 9 } else { 2 };
         assert_eq!(log.latest_epoch(), Some(last_epoch));
     }
 }
@@ -93,7 +93,7 @@ fn truncation_removes_whole_batches() {
 fn full_truncation_restarts_at_any_offset() {
     for offset in [0, 30, 500] {
         let mut disk = Disk::default();
-        let mut log = sixty(&mut disk);
+        let mut log = log_with_sixty_records(&mut disk);
         log.truncate_fully_and_start_at(&mut disk, offset).unwrap();
         assert_eq!((log.log_start_offset(), log.high_watermark(), log.log_end_offset()), (offset, offset, offset));
         assert_eq!((segments(&log), epochs(&log)), (vec![(offset, offset)], vec![]));
@@ -108,7 +108,7 @@ fn full_truncation_restarts_at_any_offset() {
 #[test]
 fn truncation_below_the_first_segment_resets_the_log() {
     let mut disk = Disk::default();
-    let mut log = sixty(&mut disk);
+    let mut log = log_with_sixty_records(&mut disk);
     log.truncate_fully_and_start_at(&mut disk, 100).unwrap();
     log.append_as_leader(&mut disk, batch(&["a"]), 9, NOW).unwrap();
     log.truncate_to(&mut disk, 50).unwrap();
@@ -118,7 +118,7 @@ fn truncation_below_the_first_segment_resets_the_log() {
 #[test]
 fn the_log_start_is_restored_from_its_checkpoint() {
     let mut disk = Disk::default();
-    sixty(&mut disk);
+    log_with_sixty_records(&mut disk);
     let mut log = open(&mut disk, &small_segments());
     log.restore_log_start(&mut disk, 35).unwrap();
     assert_eq!((log.log_start_offset(), log.high_watermark()), (35, 35));

@@ -4,7 +4,7 @@
 //! sequence numbers and offsets.
 
 use super::map::OffsetMap;
-use super::transactions::{CleanedTransactions, Verdict};
+use super::transactions::{BatchStatus, CleanedTransactions};
 use crate::{LogConfig, ProducerStateManager};
 use bytes::Bytes;
 use ottla_records::{Batch, Limits, Record, RecordError, retain_records};
@@ -37,7 +37,7 @@ impl Filter<'_> {
         config: &LogConfig,
     ) -> Result<Retained, RecordError> {
         let header = &batch.header;
-        let discardable = transactions.on_batch(batch) == Verdict::Discardable;
+        let discardable = transactions.on_batch(batch) == BatchStatus::Discardable;
         let horizon_passed = header.delete_horizon_ms().is_some_and(|horizon_ms| horizon_ms <= self.wall_ms);
         let discard = discardable && (!header.is_control() || horizon_passed);
         let keep_empty = is_last_of_producer(batch, producers) || header.next_offset() == self.upper_bound;
@@ -48,13 +48,13 @@ impl Filter<'_> {
         let retained: Vec<Record> = records.into_iter().filter(should_retain).collect();
         let records_after = retained.len() as u64;
         let tombstones = retained.iter().any(|record| record.value.is_none());
-        let wants_horizon = (tombstones || (discardable && header.is_control())) && !header.has_delete_horizon();
+        let needs_delete_horizon = (tombstones || (discardable && header.is_control())) && !header.has_delete_horizon();
         let bytes = if retained.is_empty() {
             keep_empty.then(|| retain_records(header, &[], None, None))
-        } else if records_after == records_before && !wants_horizon {
+        } else if records_after == records_before && !needs_delete_horizon {
             Some(batch.bytes.clone())
         } else {
-            let horizon_ms = wants_horizon.then(|| self.wall_ms.saturating_add(self.delete_retention_ms));
+            let horizon_ms = needs_delete_horizon.then(|| self.wall_ms.saturating_add(self.delete_retention_ms));
             let level = config.compression_level(header.compression());
             Some(retain_records(header, &retained, horizon_ms, level))
         };

@@ -2,7 +2,7 @@
 //!
 //! Records of aborted transactions are ignored. The map tracks the last offset it covers, because it may fill up early.
 
-use super::transactions::{CleanedTransactions, Verdict};
+use super::transactions::{BatchStatus, CleanedTransactions};
 use crate::PartitionLog;
 use crate::names::LOG_SUFFIX;
 use crate::segment::Headers;
@@ -30,7 +30,7 @@ impl OffsetMap {
     ) -> Result<Self, RecordError> {
         let mut map = Self { offsets: BTreeMap::new(), latest_offset: start - 1 };
         let mut transactions = CleanedTransactions::default();
-        transactions.expect(log.producers.aborted_transactions(start, end));
+        transactions.add_aborted_transactions(log.producers.aborted_transactions(start, end));
         for (index, segment) in log.closed.iter().enumerate() {
             let next = log.closed.get(index + 1).unwrap_or(&log.active).base_offset;
             if next <= start || segment.base_offset >= end {
@@ -38,8 +38,8 @@ impl OffsetMap {
             }
             let path = segment.file(&log.dir, LOG_SUFFIX);
             let mut headers = Headers::new(disk, &path, 0, segment.size_bytes);
-            while let Some(found) = headers.next() {
-                let (position, header) = found?;
+            while let Some(entry) = headers.next() {
+                let (position, header) = entry?;
                 let is_marker = header.is_control();
                 if header.last_offset() >= start && !is_marker {
                     let batch_records = u64::from(header.records_count.unsigned_abs());
@@ -48,7 +48,7 @@ impl OffsetMap {
                     }
                 }
                 let batch = headers.batch(position, &header)?;
-                if transactions.on_batch(&batch) == Verdict::Needed && !is_marker {
+                if transactions.on_batch(&batch) == BatchStatus::Needed && !is_marker {
                     map.put_records(batch.records(&Limits::default())?, start);
                 }
                 if header.last_offset() >= start {

@@ -62,7 +62,7 @@ impl PartitionLog {
         // Groups are cleaned in order, because transactions are tracked from the start of the log. Replacing a group shifts the
         // indexes of later groups.
         let mut replaced = 0;
-        for group in groups(&self.closed[..count], self) {
+        for group in group_segments_by_size(&self.closed[..count], self) {
             let group = group.start - replaced..group.end - replaced;
             replaced += group.len() - 1;
             let context = filter::Filter {
@@ -90,7 +90,7 @@ impl PartitionLog {
 }
 
 /// Groups adjacent segments that together fit in one segment (`groupSegmentsBySize`).
-fn groups(segments: &[Segment], log: &PartitionLog) -> Vec<Range<usize>> {
+fn group_segments_by_size(segments: &[Segment], log: &PartitionLog) -> Vec<Range<usize>> {
     let config = log.config();
     let mut groups: Vec<Range<usize>> = Vec::new();
     let (mut size, mut offset_entries, mut time_entries) = (0, 0, 0);

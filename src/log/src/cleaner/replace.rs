@@ -19,7 +19,7 @@ use ottla_world::Disk;
 use std::ops::Range;
 use std::sync::Arc;
 
-/// The size of each read and write.
+/// The target size of each read and write.
 const CHUNK_BYTES: usize = 1 << 16;
 
 impl PartitionLog {
@@ -35,15 +35,15 @@ impl PartitionLog {
         let old = self.closed[group.clone()].to_vec();
         let Some(first) = old.first() else { return Ok(()) };
         let end = self.closed.get(group.end).unwrap_or(&self.active).base_offset;
-        transactions.expect(self.producers.aborted_transactions(first.base_offset, end));
-        let new = self.copy(disk, &old, filter, transactions, stats)?;
-        let kept = transactions.take_retained();
-        if !kept.is_empty() {
+        transactions.add_aborted_transactions(self.producers.aborted_transactions(first.base_offset, end));
+        let new = self.clean_into(disk, &old, filter, transactions, stats)?;
+        let retained_aborted = transactions.take_retained();
+        if !retained_aborted.is_empty() {
             let path = format!("{}{CLEANED_SUFFIX}", new.file(&self.dir, TXN_INDEX_SUFFIX));
-            disk.replace(&path, &aborted_index::encode(kept.iter()))?;
+            disk.replace(&path, &aborted_index::encode(retained_aborted.iter()))?;
         }
-        self.swap_in(disk, &old, &new)?;
-        self.producers.keep_aborted(first.base_offset..end, &kept);
+        self.replace_segments(disk, &old, &new)?;
+        self.producers.retain_aborted(first.base_offset..end, &retained_aborted);
         stats.bytes_before += old.iter().map(|segment| segment.size_bytes).sum::<u64>();
         stats.bytes_after += new.size_bytes;
         stats.segments_before += old.len() as u64;
@@ -53,7 +53,7 @@ impl PartitionLog {
     }
 
     /// Copies the retained records of the `old` segments to `.cleaned` files.
-    fn copy(
+    fn clean_into(
         &self,
         disk: &mut Disk,
         old: &[Segment],
@@ -70,15 +70,15 @@ impl PartitionLog {
             let path = segment.file(&self.dir, LOG_SUFFIX);
             let mut position = 0;
             while position < segment.size_bytes {
-                let read = read_some(disk, &path, position).map_err(|error| self.bad_batch(error))?;
+                let read = read_chunk(disk, &path, position).map_err(|error| self.bad_batch(error))?;
                 for batch in Batches::new(read) {
                     let batch = batch.map_err(|error| self.bad_batch(error))?;
                     position += batch.header.size_in_bytes();
-                    let left = filter.apply(&batch, transactions, &self.producers, &self.config);
-                    let left = left.map_err(|error| self.bad_batch(error))?;
-                    stats.records_before += left.records_before;
-                    stats.records_after += left.records_after;
-                    let Some(bytes) = left.bytes else { continue };
+                    let retained = filter.apply(&batch, transactions, &self.producers, &self.config);
+                    let retained = retained.map_err(|error| self.bad_batch(error))?;
+                    stats.records_before += retained.records_before;
+                    stats.records_after += retained.records_after;
+                    let Some(bytes) = retained.bytes else { continue };
                     let header = BatchHeader::parse(&bytes).map_err(|error| self.bad_batch(error))?;
                     new.track_batch(&header, &self.config, &mut entries);
                     chunk.extend_from_slice(&bytes);
@@ -96,9 +96,9 @@ impl PartitionLog {
         Ok(new)
     }
 
-    fn swap_in(&mut self, disk: &mut Disk, old: &[Segment], new: &Segment) -> Result<(), LogError> {
-        let all = [LOG_SUFFIX, INDEX_SUFFIX, TIME_INDEX_SUFFIX, TXN_INDEX_SUFFIX];
-        let paths = all.map(|suffix| new.file(&self.dir, suffix));
+    fn replace_segments(&mut self, disk: &mut Disk, old: &[Segment], new: &Segment) -> Result<(), LogError> {
+        let suffixes = [LOG_SUFFIX, INDEX_SUFFIX, TIME_INDEX_SUFFIX, TXN_INDEX_SUFFIX];
+        let paths = suffixes.map(|suffix| new.file(&self.dir, suffix));
         let written = paths.iter().filter(|path| disk.exists(&format!("{path}{CLEANED_SUFFIX}")));
         let written: Vec<&String> = written.collect();
         for path in &written {
@@ -106,8 +106,8 @@ impl PartitionLog {
         }
         for segment in old {
             // The new segment has the first old segment's base offset, so that producer snapshot is still valid.
-            let keep: &[&str] = if segment.base_offset == new.base_offset { &[SNAPSHOT_SUFFIX] } else { &[] };
-            self.mark_segment_deleted(disk, segment.base_offset, keep)?;
+            let skip_suffixes: &[&str] = if segment.base_offset == new.base_offset { &[SNAPSHOT_SUFFIX] } else { &[] };
+            self.mark_segment_deleted(disk, segment.base_offset, skip_suffixes)?;
         }
         for path in &written {
             disk.rename(&format!("{path}{SWAP_SUFFIX}"), path)?;
@@ -117,7 +117,7 @@ impl PartitionLog {
 }
 
 /// Reads a chunk at `position` that contains at least one complete batch.
-fn read_some(disk: &Disk, path: &str, position: u64) -> Result<Bytes, RecordError> {
+fn read_chunk(disk: &Disk, path: &str, position: u64) -> Result<Bytes, RecordError> {
     let bytes = disk.read(path, position, CHUNK_BYTES as u64).unwrap_or_default();
     match BatchHeader::parse(&bytes)?.size_in_bytes() {
         needed if needed <= bytes.len() as u64 => Ok(bytes),

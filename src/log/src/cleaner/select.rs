@@ -23,8 +23,9 @@ impl Cleanable {
     /// Compares two logs by dirty ratio (`LogToClean.compareTo`).
     #[must_use]
     pub fn compare(&self, other: &Cleanable) -> Ordering {
-        let cross = |one: &Cleanable, two: &Cleanable| u128::from(one.cleanable_bytes) * u128::from(two.total_bytes());
-        cross(self, other).cmp(&cross(other, self))
+        let cross_multiply =
+            |left: &Cleanable, right: &Cleanable| u128::from(left.cleanable_bytes) * u128::from(right.total_bytes());
+        cross_multiply(self, other).cmp(&cross_multiply(other, self))
     }
 
     fn total_bytes(&self) -> u64 {
@@ -52,19 +53,19 @@ impl PartitionLog {
         };
         let uncleanable = self.first_uncleanable(first_dirty_offset, wall_ms).max(first_dirty_offset);
         // Only whole segments are cleaned, so round down to a segment boundary.
-        let end = self.floor(uncleanable);
+        let end = self.floor_segment_index(uncleanable);
         let first_uncleanable_offset = self.closed.get(end).unwrap_or(&self.active).base_offset;
         let clean = self.closed.partition_point(|segment| segment.base_offset < first_dirty_offset);
-        let dirty = self.floor(first_dirty_offset.min(first_uncleanable_offset)).min(end);
+        let dirty = self.floor_segment_index(first_dirty_offset.min(first_uncleanable_offset)).min(end);
         let bytes = |segments: &[Segment]| segments.iter().map(|segment| segment.size_bytes).sum();
-        let found = Cleanable {
+        let candidate = Cleanable {
             first_dirty_offset,
             first_uncleanable_offset,
             clean_bytes: bytes(&self.closed[..clean]),
             cleanable_bytes: bytes(&self.closed[dirty..end]),
         };
-        let overdue = || found.cleanable_bytes > 0 && self.exceeds_max_lag(first_dirty_offset, wall_ms);
-        (found.exceeds(self.config.min_cleanable_dirty_ratio_millionths) || overdue()).then_some(found)
+        let overdue = || candidate.cleanable_bytes > 0 && self.exceeds_max_lag(first_dirty_offset, wall_ms);
+        (candidate.exceeds(self.config.min_cleanable_dirty_ratio_millionths) || overdue()).then_some(candidate)
     }
 
     /// The first uncleanable offset. Cleaning stops at the active segment, the last stable offset, or the first segment with
@@ -75,20 +76,24 @@ impl PartitionLog {
         if lag_ms == 0 {
             return bound;
         }
-        let from = self.floor(first_dirty_offset);
-        let young = |segment: &&Segment| segment.newest_ms() > wall_ms.saturating_sub(lag_ms);
-        self.closed[from..].iter().find(young).map_or(bound, |segment| bound.min(segment.base_offset))
+        let from = self.floor_segment_index(first_dirty_offset);
+        let is_within_min_lag = |segment: &&Segment| segment.largest_timestamp() > wall_ms.saturating_sub(lag_ms);
+        self.closed[from..].iter().find(is_within_min_lag).map_or(bound, |segment| bound.min(segment.base_offset))
     }
 
     /// Whether a dirty segment's first batch is older than `max.compaction.lag.ms` (`maxCompactionDelay`, KIP-354).
     fn exceeds_max_lag(&self, first_dirty_offset: i64, wall_ms: i64) -> bool {
-        let until = wall_ms.saturating_sub(self.config.max_compaction_lag_ms.max(0));
-        let dirty = &self.closed[self.floor(first_dirty_offset)..];
-        dirty.iter().filter_map(Segment::first_timestamp).filter(|at| *at > 0).any(|at| at < until)
+        let cutoff_ms = wall_ms.saturating_sub(self.config.max_compaction_lag_ms.max(0));
+        let dirty = &self.closed[self.floor_segment_index(first_dirty_offset)..];
+        dirty
+            .iter()
+            .filter_map(Segment::first_timestamp)
+            .filter(|timestamp| *timestamp > 0)
+            .any(|timestamp| timestamp < cutoff_ms)
     }
 
     /// The index of the closed segment that contains `offset`, or `closed.len()` for the active segment.
-    fn floor(&self, offset: i64) -> usize {
+    fn floor_segment_index(&self, offset: i64) -> usize {
         let next_index = self.closed.partition_point(|segment| segment.base_offset <= offset);
         if offset >= self.active.base_offset { next_index } else { next_index.saturating_sub(1) }
     }

@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// Whether transaction state allows a batch to be discarded.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Verdict {
+pub(super) enum BatchStatus {
     /// The batch is subject to normal compaction.
     Needed,
     /// The batch belongs to an aborted transaction, or is the marker of a transaction with no remaining batches.
@@ -32,14 +32,14 @@ pub(super) struct CleanedTransactions {
 
 impl CleanedTransactions {
     /// Adds the aborted transactions of the next range to be read.
-    pub(super) fn expect(&mut self, transactions: impl Iterator<Item = AbortedTransaction>) {
-        let known: BTreeSet<i64> = self.pending_aborted.iter().map(|txn| txn.first_offset).collect();
-        self.pending_aborted.extend(transactions.filter(|txn| !known.contains(&txn.first_offset)));
+    pub(super) fn add_aborted_transactions(&mut self, transactions: impl Iterator<Item = AbortedTransaction>) {
+        let pending_offsets: BTreeSet<i64> = self.pending_aborted.iter().map(|txn| txn.first_offset).collect();
+        self.pending_aborted.extend(transactions.filter(|txn| !pending_offsets.contains(&txn.first_offset)));
         self.pending_aborted.make_contiguous().sort_by_key(|txn| txn.first_offset);
     }
 
     /// Classifies a batch. Batches must be passed in offset order.
-    pub(super) fn on_batch(&mut self, batch: &Batch) -> Verdict {
+    pub(super) fn on_batch(&mut self, batch: &Batch) -> BatchStatus {
         let header = &batch.header;
         while let Some(next) = self.pending_aborted.front().filter(|txn| txn.first_offset <= header.last_offset()) {
             self.aborted.entry(next.producer_id).or_insert((*next, false));
@@ -48,40 +48,40 @@ impl CleanedTransactions {
         if header.is_control() { self.on_control_batch(batch) } else { self.on_data_batch(batch) }
     }
 
-    fn on_data_batch(&mut self, batch: &Batch) -> Verdict {
+    fn on_data_batch(&mut self, batch: &Batch) -> BatchStatus {
         if !batch.header.is_transactional() {
-            return Verdict::Needed;
+            return BatchStatus::Needed;
         }
         if let Some((_, seen)) = self.aborted.get_mut(&batch.header.producer_id) {
             *seen = true;
-            return Verdict::Discardable;
+            return BatchStatus::Discardable;
         }
         self.committed.insert(batch.header.producer_id);
-        Verdict::Needed
+        BatchStatus::Needed
     }
 
-    fn on_control_batch(&mut self, batch: &Batch) -> Verdict {
+    fn on_control_batch(&mut self, batch: &Batch) -> BatchStatus {
         if batch.header.records_count == 0 {
             // An earlier round already removed the marker record.
-            return Verdict::Discardable;
+            return BatchStatus::Discardable;
         }
         let id = batch.header.producer_id;
         match end_transaction_marker(batch) {
             Some(marker) if marker.committed => {
                 if self.committed.remove(&id) {
-                    Verdict::Needed
+                    BatchStatus::Needed
                 } else {
-                    Verdict::Discardable
+                    BatchStatus::Discardable
                 }
             }
             Some(_) => match self.aborted.remove(&id) {
                 Some((transaction, true)) => {
                     self.retained.push(transaction);
-                    Verdict::Needed
+                    BatchStatus::Needed
                 }
-                _ => Verdict::Discardable,
+                _ => BatchStatus::Discardable,
             },
-            None => Verdict::Needed,
+            None => BatchStatus::Needed,
         }
     }
 

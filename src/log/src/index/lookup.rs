@@ -30,19 +30,20 @@ impl SegmentIndexes {
         }
         let path = segment_file(dir, self.base_offset(), TIME_INDEX_SUFFIX);
         let read = |index: u64| read_time_entry(disk, &path, index);
-        let count =
-            partition_point(self.time_entries, |index| read(index).is_some_and(|(found, _)| found <= timestamp));
+        let count = partition_point(self.time_entries, |index| {
+            read(index).is_some_and(|(entry_timestamp, _)| entry_timestamp <= timestamp)
+        });
         let (timestamp, relative) = count.checked_sub(1).and_then(read)?;
         Some(TimeEntry { timestamp, offset: self.base_offset().saturating_add(i64::from(relative)) })
     }
 }
 
 /// Binary search for the first index in `0..count` for which the predicate is false, like `slice::partition_point`.
-fn partition_point(count: u64, holds: impl Fn(u64) -> bool) -> u64 {
+fn partition_point(count: u64, predicate: impl Fn(u64) -> bool) -> u64 {
     let (mut low, mut high) = (0, count);
     while low < high {
         let middle = low + (high - low) / 2;
-        if holds(middle) {
+        if predicate(middle) {
             low = middle + 1;
         } else {
             high = middle;
@@ -69,7 +70,9 @@ pub(crate) fn is_valid_offset_index(bytes: &[u8], log_bytes: u64) -> bool {
         && entries.iter().all(|entry| {
             let mut entry = &entry[..];
             let (offset, position) = (entry.get_i32(), entry.get_i32());
-            let valid = offset > last.0 && position > last.1 && u64::try_from(position).is_ok_and(|at| at < log_bytes);
+            let valid = offset > last.0
+                && position > last.1
+                && u64::try_from(position).is_ok_and(|byte_position| byte_position < log_bytes);
             last = (offset, position);
             valid
         })

@@ -1,8 +1,8 @@
 //! The two sparse indexes of a segment (`OffsetIndex`, `TimeIndex`). They let a read start near an offset or timestamp without
 //! scanning the whole segment.
 //!
-//! Entries are stored on disk, in increasing order of offset and timestamp. Only the entry counts and the last time entry are
-//! held in memory. A corrupt index never causes a read outside the segment.
+//! Entries are stored on disk, in increasing order of offset and timestamp. Only a summary is held in memory, such as the entry
+//! counts and the last time entry. A corrupt index never causes a read outside the segment.
 
 mod lookup;
 mod writer;

@@ -3,7 +3,7 @@
 //! A rejected append changes nothing. The batches and the in-memory state are updated together.
 
 use super::PartitionLog;
-use crate::producers::{Check, Prepared, PreparedAppend, VerificationCheck};
+use crate::producers::{AppendValidator, PreparedAppend, ProducerUpdates, VerificationCheck};
 use crate::segment::{RollParams, Segment, end_transaction_marker};
 use crate::validate::Validator;
 use crate::{LogError, ProducerStateManager, Verification};
@@ -175,14 +175,14 @@ impl PartitionLog {
             Verification::Off => None,
             Verification::Needed(guard) => Some(VerificationCheck { verifications: &self.verifications, guard }),
         };
-        let check = Check { origin, partition: self.name(), verifier };
-        let prepared = match self.producers.prepare(with_markers, check)? {
+        let validator = AppendValidator { origin, partition: self.name(), verifier };
+        let prepared = match self.producers.prepare(with_markers, validator)? {
             PreparedAppend::Append(prepared) => prepared,
-            PreparedAppend::Duplicate(known) => {
+            PreparedAppend::Duplicate(duplicate) => {
                 return Ok(AppendInfo {
-                    first_offset: known.first_offset(),
-                    last_offset: known.last_offset,
-                    log_append_time_ms: known.timestamp,
+                    first_offset: duplicate.first_offset(),
+                    last_offset: duplicate.last_offset,
+                    log_append_time_ms: duplicate.timestamp,
                     is_duplicate: true,
                     ..AppendInfo::empty(self.log_start_offset)
                 });
@@ -207,7 +207,7 @@ impl PartitionLog {
         })
     }
 
-    fn write(&mut self, disk: &mut Disk, batches: &[Batch], prepared: Prepared) -> Result<(), LogError> {
+    fn write(&mut self, disk: &mut Disk, batches: &[Batch], prepared: ProducerUpdates) -> Result<(), LogError> {
         let mut epochs = self.epochs.clone();
         let mut is_new_epoch = false;
         for Batch { header, .. } in batches {
@@ -220,10 +220,10 @@ impl PartitionLog {
         let headers: Vec<BatchHeader> = batches.iter().map(|batch| batch.header).collect();
         self.active.append(disk, &self.dir, &concatenated(batches), &headers, &self.config)?;
         self.log_end_offset = self.active.next_offset;
-        let known = self.producers.all_aborted().len() as u64;
-        ProducerStateManager::producers_of(&prepared).for_each(|id| self.verifications.used(id));
+        let previous_aborted_count = self.producers.all_aborted().len() as u64;
+        ProducerStateManager::updated_producer_ids(&prepared).for_each(|id| self.verifications.clear(id));
         self.producers.apply(prepared);
-        self.index_aborted(disk, known)?;
+        self.update_txn_index(disk, previous_aborted_count)?;
         if self.log_end_offset - self.recovery_point >= self.config.flush_messages {
             self.flush(disk)?;
         }

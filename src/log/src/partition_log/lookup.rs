@@ -38,39 +38,39 @@ impl PartitionLog {
         match lookup {
             Lookup::Earliest => {
                 let epoch = self.epochs.earliest().filter(|entry| entry.start_offset <= self.log_start_offset);
-                Ok(Some(bound(self.log_start_offset, epoch.map(|entry| entry.epoch))))
+                Ok(Some(boundary_offset(self.log_start_offset, epoch.map(|entry| entry.epoch))))
             }
-            Lookup::Latest => Ok(Some(bound(self.log_end_offset, self.latest_epoch()))),
+            Lookup::Latest => Ok(Some(boundary_offset(self.log_end_offset, self.latest_epoch()))),
             Lookup::MaxTimestamp => self.find_max_timestamp(disk),
             Lookup::At(timestamp) => self.find_timestamp(disk, timestamp),
         }
     }
 
     fn find_max_timestamp(&self, disk: &Disk) -> Result<Option<TimestampOffset>, LogError> {
-        let filled = self.all_segments().filter(|segment| segment.size_bytes > 0);
+        let non_empty = self.all_segments().filter(|segment| segment.size_bytes > 0);
         // If several segments have the maximum timestamp, use the first.
-        let newest = filled.rev().max_by_key(|segment| segment.max_time().timestamp);
+        let newest = non_empty.rev().max_by_key(|segment| segment.max_time().timestamp);
         let Some(segment) = newest else { return Ok(None) };
         let found = segment.find_max_timestamp(disk, &self.dir).map_err(|error| self.bad_batch(error))?;
-        Ok(found.map(record))
+        Ok(found.map(record_offset))
     }
 
     fn find_timestamp(&self, disk: &Disk, timestamp: i64) -> Result<Option<TimestampOffset>, LogError> {
         for segment in self.all_segments().filter(|segment| segment.max_time().timestamp >= timestamp) {
             let found = segment.find_timestamp(disk, &self.dir, timestamp, self.log_start_offset);
             if let Some(found) = found.map_err(|error| self.bad_batch(error))? {
-                return Ok(Some(record(found)));
+                return Ok(Some(record_offset(found)));
             }
         }
         Ok(None)
     }
 }
 
-fn bound(offset: i64, leader_epoch: Option<i32>) -> TimestampOffset {
+fn boundary_offset(offset: i64, leader_epoch: Option<i32>) -> TimestampOffset {
     TimestampOffset { timestamp: NO_TIMESTAMP, offset, leader_epoch }
 }
 
-fn record((header, timestamp, offset): (BatchHeader, i64, i64)) -> TimestampOffset {
+fn record_offset((header, timestamp, offset): (BatchHeader, i64, i64)) -> TimestampOffset {
     let leader_epoch = Some(header.partition_leader_epoch).filter(|epoch| *epoch >= 0);
     TimestampOffset { timestamp, offset, leader_epoch }
 }

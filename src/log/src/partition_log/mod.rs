@@ -2,8 +2,8 @@
 //! it for the metadata log.
 //!
 //! `log_start_offset <= high_watermark <= log_end_offset` always holds. Every segment except the last is closed and flushed.
-//! All state can be rebuilt from the log's files, except the high watermark and log start offset, which have their own
-//! checkpoints.
+//! Persistent state can be rebuilt from the log's files, except the high watermark, log start offset, recovery point and first
+//! dirty offset, which have their own checkpoints.
 
 mod append;
 mod lookup;
@@ -52,7 +52,7 @@ pub struct PartitionLog {
     /// The offset up to which the log is flushed.
     pub(crate) recovery_point: i64,
     /// Offset of the last snapshot of the producers, or the log start offset.
-    pub(crate) snapshot_at: i64,
+    pub(crate) last_snapshot_offset: i64,
 }
 
 impl PartitionLog {
@@ -168,10 +168,10 @@ impl PartitionLog {
         wall_ms: i64,
     ) -> Result<Option<VerificationGuard>, LogError> {
         let (id, epoch) = (batch.producer_id, batch.producer_epoch);
-        if let Some(known) = self.producers.get(id).filter(|known| known.producer_epoch > epoch) {
+        if let Some(state) = self.producers.get(id).filter(|state| state.producer_epoch > epoch) {
             return Err(LogError::InvalidProducerEpoch(format!(
                 "Epoch of producer {id} is {epoch}, which is smaller than the last seen epoch {}",
-                known.producer_epoch
+                state.producer_epoch
             )));
         }
         let is_open = self.producers.is_in_transaction(id, epoch);

@@ -68,32 +68,33 @@ impl PartitionLog {
         disk: &mut Disk,
         dir: &str,
         config: LogConfig,
-        after: Shutdown,
+        shutdown: Shutdown,
         wall_ms: i64,
     ) -> Result<(PartitionLog, Recovery), LogError> {
-        match Self::open_once(disk, dir, &config, after, wall_ms) {
+        match Self::try_open(disk, dir, &config, shutdown, wall_ms) {
             // A trusted segment is corrupt, so retry with full recovery.
-            Err(LogError::BadBatch { .. }) if after != Shutdown::Unclean => {
-                Self::open_once(disk, dir, &config, Shutdown::Unclean, wall_ms)
+            Err(LogError::BadBatch { .. }) if shutdown != Shutdown::Unclean => {
+                Self::try_open(disk, dir, &config, Shutdown::Unclean, wall_ms)
             }
             opened => opened,
         }
     }
 
-    fn open_once(
+    fn try_open(
         disk: &mut Disk,
         dir: &str,
         config: &LogConfig,
-        after: Shutdown,
+        shutdown: Shutdown,
         wall_ms: i64,
     ) -> Result<(PartitionLog, Recovery), LogError> {
-        let LogLoader { mut segments, epochs, recovery } = LogLoader::all(disk, dir, config, after, wall_ms)?;
+        let LogLoader { mut segments, epochs, recovery } =
+            LogLoader::load_segments(disk, dir, config, shutdown, wall_ms)?;
         let active = match segments.pop() {
             Some(segment) => segment,
             None => Segment::create(disk, dir, 0, wall_ms)?,
         };
         let log_start_offset = segments.first().unwrap_or(&active).base_offset;
-        let recovery_point = if after == Shutdown::Clean { active.next_offset } else { active.base_offset };
+        let recovery_point = if shutdown == Shutdown::Clean { active.next_offset } else { active.base_offset };
         let mut log = PartitionLog {
             dir: dir.into(),
             config: Arc::new(config.clone()),
@@ -108,7 +109,7 @@ impl PartitionLog {
             files_to_delete: Vec::new(),
             cleaned_to: None,
             recovery_point,
-            snapshot_at: log_start_offset,
+            last_snapshot_offset: log_start_offset,
         };
         log.reconcile_epochs(disk)?;
         log.remove_stray_snapshots(disk);
@@ -138,36 +139,42 @@ impl PartitionLog {
         if offset > self.log_end_offset {
             return self.truncate_fully_and_start_at(disk, offset);
         }
-        self.move_log_start(disk, offset)
+        self.maybe_increment_log_start(disk, offset)
     }
 }
 
 impl LogLoader {
-    /// Loads all segments. Trusted segments are not scanned.
-    fn all(disk: &mut Disk, dir: &str, config: &LogConfig, after: Shutdown, wall_ms: i64) -> Result<Self, LogError> {
-        let bases = remove_temp_files(disk, dir);
+    /// Loads all segments. A trusted segment is scanned only if its files are missing or inconsistent.
+    fn load_segments(
+        disk: &mut Disk,
+        dir: &str,
+        config: &LogConfig,
+        shutdown: Shutdown,
+        wall_ms: i64,
+    ) -> Result<Self, LogError> {
+        let base_offsets = remove_temp_files(disk, dir);
         let stored = LeaderEpochs::load(disk, dir).ok().filter(|epochs| !epochs.entries().is_empty());
-        let trusts = |index: usize| match (after, bases.get(index + 1)) {
+        let is_trusted = |index: usize| match (shutdown, base_offsets.get(index + 1)) {
             _ if stored.is_none() => false,
             (Shutdown::Clean, _) => true,
             (Shutdown::UncleanAfter(recovery_point), Some(next)) => *next <= recovery_point,
             _ => false,
         };
         let mut loader = Self::default();
-        let first_scanned = (0..bases.len()).find(|index| !trusts(*index));
+        let first_scanned = (0..base_offsets.len()).find(|index| !is_trusted(*index));
         if let (Some(stored), false) = (&stored, first_scanned == Some(0)) {
             // Use the checkpointed epochs for trusted segments, and rebuild the rest from the batches.
             loader.epochs = stored.clone();
-            loader.epochs.truncate_from_end(first_scanned.map_or(i64::MAX, |index| bases[index]));
+            loader.epochs.truncate_from_end(first_scanned.map_or(i64::MAX, |index| base_offsets[index]));
         }
-        for (index, base_offset) in bases.iter().copied().enumerate() {
-            let (next, trusted) = (bases.get(index + 1).copied(), trusts(index));
-            loader.add(disk, dir, &LoadParams { base_offset, next, trusted, config, wall_ms })?;
+        for (index, base_offset) in base_offsets.iter().copied().enumerate() {
+            let (next, trusted) = (base_offsets.get(index + 1).copied(), is_trusted(index));
+            loader.load_segment(disk, dir, &LoadParams { base_offset, next, trusted, config, wall_ms })?;
         }
         Ok(loader)
     }
 
-    fn add(&mut self, disk: &mut Disk, dir: &str, params: &LoadParams<'_>) -> Result<(), LogError> {
+    fn load_segment(&mut self, disk: &mut Disk, dir: &str, params: &LoadParams<'_>) -> Result<(), LogError> {
         let LoadParams { base_offset, next, trusted, config, wall_ms } = *params;
         let end = self.segments.last().map_or(0, |segment| segment.next_offset);
         if self.recovery.damage.is_some() || base_offset < end {
@@ -202,19 +209,19 @@ fn remove_temp_files(disk: &mut Disk, dir: &str) -> Vec<i64> {
     let prefix = format!("{dir}/");
     finish_swap(disk, &prefix);
     let paths: Vec<String> = disk.list(&prefix).map(str::to_owned).collect();
-    let bases: Vec<i64> = paths.iter().filter_map(|path| parse_segment_file(path)).collect();
+    let base_offsets: Vec<i64> = paths.iter().filter_map(|path| parse_segment_file(path)).collect();
     for path in &paths {
         let name = partition_name(path);
-        let leftover = [DELETED_SUFFIX, CLEANED_SUFFIX].iter().any(|suffix| name.ends_with(suffix));
+        let is_temporary = [DELETED_SUFFIX, CLEANED_SUFFIX].iter().any(|suffix| name.ends_with(suffix));
         let orphan = name.split_once('.').is_some_and(|(base, suffix)| {
             let is_index = ["index", "timeindex", "txnindex"].contains(&suffix);
             is_index && !disk.exists(&format!("{prefix}{base}.{LOG_SUFFIX}"))
         });
-        if leftover || orphan {
+        if is_temporary || orphan {
             disk.remove(path);
         }
     }
-    bases
+    base_offsets
 }
 
 /// Completes an interrupted segment swap (`LogLoader.removeTempFilesAndCollectSwapFiles`): deletes the replaced segments and

@@ -14,17 +14,17 @@ use ottla_world::Disk;
 impl PartitionLog {
     /// Writes a producer state snapshot at `offset`, the end of the log, unless one already exists (`takeSnapshot`).
     pub(super) fn take_snapshot(&mut self, disk: &mut Disk, offset: i64) -> Result<(), LogError> {
-        if offset > self.snapshot_at {
+        if offset > self.last_snapshot_offset {
             let path = segment_file(&self.dir, offset, SNAPSHOT_SUFFIX);
             disk.replace(&path, &self.producers.snapshot())?;
-            self.snapshot_at = offset;
+            self.last_snapshot_offset = offset;
         }
         Ok(())
     }
 
     /// Adds the transactions that the last append aborted to the active segment's index.
-    pub(super) fn index_aborted(&self, disk: &mut Disk, known: u64) -> Result<(), LogError> {
-        let new = self.producers.all_aborted().get(known as usize..).unwrap_or_default();
+    pub(super) fn update_txn_index(&self, disk: &mut Disk, previous_count: u64) -> Result<(), LogError> {
+        let new = self.producers.all_aborted().get(previous_count as usize..).unwrap_or_default();
         if !new.is_empty() {
             let path = self.active.file(&self.dir, TXN_INDEX_SUFFIX);
             disk.append(&path, &aborted_index::encode(new.iter()))?;
@@ -47,7 +47,7 @@ impl PartitionLog {
         for offset in self.snapshots(disk) {
             self.remove_snapshot(disk, offset);
         }
-        self.snapshot_at = self.log_start_offset;
+        self.last_snapshot_offset = self.log_start_offset;
     }
 
     /// Deletes snapshots that match no segment's base offset, except the latest if it is past all of them
@@ -57,8 +57,8 @@ impl PartitionLog {
         let latest = offsets.last().copied();
         for offset in offsets {
             let closed = self.closed.binary_search_by_key(&offset, |segment| segment.base_offset);
-            let belongs = closed.is_ok() || offset == self.active.base_offset;
-            if !belongs && (Some(offset) != latest || offset < self.active.base_offset) {
+            let has_segment = closed.is_ok() || offset == self.active.base_offset;
+            if !has_segment && (Some(offset) != latest || offset < self.active.base_offset) {
                 self.remove_snapshot(disk, offset);
             }
         }
@@ -78,13 +78,13 @@ impl PartitionLog {
         let indexed = self.read_transaction_indexes(disk);
         let mut from = self.first_segment_base_offset();
         let mut producers = ProducerStateManager::default();
-        self.snapshot_at = self.log_start_offset;
+        self.last_snapshot_offset = self.log_start_offset;
         while let (Some(offset), Some(aborted)) = (usable.pop(), &indexed) {
             let bytes = disk.read_all(&segment_file(&self.dir, offset, SNAPSHOT_SUFFIX)).unwrap_or_default();
             if let Some(entries) = read_producer_snapshot(&bytes) {
                 let before = aborted.iter().filter(|txn| txn.last_offset < offset).copied();
                 producers = ProducerStateManager::from_snapshot(&entries, offset, before.collect());
-                (from, self.snapshot_at) = (offset, offset);
+                (from, self.last_snapshot_offset) = (offset, offset);
                 break;
             }
             self.remove_snapshot(disk, offset);
@@ -96,14 +96,15 @@ impl PartitionLog {
     }
 
     fn replay_producers(&self, disk: &Disk, from: i64, producers: &mut ProducerStateManager) -> Result<(), LogError> {
-        let segments = self.closed.partition_point(|segment| segment.next_offset <= from);
-        for segment in self.all_segments().skip(segments).filter(|segment| segment.next_offset > from) {
+        let first_segment = self.closed.partition_point(|segment| segment.next_offset <= from);
+        for segment in self.all_segments().skip(first_segment).filter(|segment| segment.next_offset > from) {
             let path = segment.file(&self.dir, LOG_SUFFIX);
-            let located = segment.locate(disk, &self.dir, &path, from).map_err(|error| self.bad_batch(error))?;
+            let located =
+                segment.translate_offset(disk, &self.dir, &path, from).map_err(|error| self.bad_batch(error))?;
             let Some((start, _)) = located else { continue };
             let mut headers = Headers::new(disk, &path, start, segment.size_bytes);
-            while let Some(found) = headers.next() {
-                let (position, header) = found.map_err(|error| self.bad_batch(error))?;
+            while let Some(entry) = headers.next() {
+                let (position, header) = entry.map_err(|error| self.bad_batch(error))?;
                 let marker = match header.is_control() {
                     true => headers.batch(position, &header).ok().as_ref().and_then(end_transaction_marker),
                     false => None,
@@ -116,13 +117,13 @@ impl PartitionLog {
 
     /// Reads the transaction indexes of all segments. Returns `None` if one is corrupt.
     fn read_transaction_indexes(&self, disk: &Disk) -> Option<Vec<AbortedTransaction>> {
-        let mut found = Vec::new();
+        let mut aborted = Vec::new();
         for segment in self.all_segments() {
             if let Some(bytes) = disk.read_all(&segment.file(&self.dir, TXN_INDEX_SUFFIX)) {
-                found.extend(read_transaction_index(&bytes)?);
+                aborted.extend(read_transaction_index(&bytes)?);
             }
         }
-        Some(found)
+        Some(aborted)
     }
 
     /// Rewrites the transaction indexes of segments that end after `from` to match the in-memory state.
@@ -132,15 +133,15 @@ impl PartitionLog {
             let end = segments.peek().map_or(i64::MAX, |next| next.base_offset);
             let path = segment.file(&self.dir, TXN_INDEX_SUFFIX);
             let range = segment.base_offset..end;
-            let here = self.producers.all_aborted().iter().filter(|txn| range.contains(&txn.last_offset));
-            let wanted = aborted_index::encode(here);
-            if end <= from || disk.read_all(&path).unwrap_or_default() == wanted {
+            let segment_txns = self.producers.all_aborted().iter().filter(|txn| range.contains(&txn.last_offset));
+            let expected = aborted_index::encode(segment_txns);
+            if end <= from || disk.read_all(&path).unwrap_or_default() == expected {
                 continue;
             }
-            if wanted.is_empty() {
+            if expected.is_empty() {
                 disk.remove(&path);
             } else {
-                disk.replace(&path, &wanted)?;
+                disk.replace(&path, &expected)?;
             }
         }
         Ok(())

@@ -31,8 +31,8 @@ impl PartitionLog {
             return Ok(Bytes::new());
         }
         let range = ReadRange { offset, max_bytes, upper_bound, min_one };
-        let before = self.closed.partition_point(|segment| segment.next_offset <= offset);
-        for segment in self.all_segments().skip(before) {
+        let first_segment = self.closed.partition_point(|segment| segment.next_offset <= offset);
+        for segment in self.all_segments().skip(first_segment) {
             let found = segment.read(disk, &self.dir, &range).map_err(|error| self.bad_batch(error))?;
             if let Some(bytes) = found {
                 return Ok(bytes);

@@ -39,23 +39,23 @@ impl PartitionLog {
     pub fn delete_old_segments(&mut self, disk: &mut Disk, wall_ms: i64) -> Result<Deleted, LogError> {
         let mut deleted = Deleted::default();
         if self.config.cleanup_policy.delete {
-            self.delete_for(disk, wall_ms, DeletionReason::LogStartOffset, &mut deleted)?;
-            self.delete_for(disk, wall_ms, DeletionReason::RetentionSize, &mut deleted)?;
-            self.delete_for(disk, wall_ms, DeletionReason::RetentionTime, &mut deleted)?;
+            self.delete_segments(disk, wall_ms, DeletionReason::LogStartOffset, &mut deleted)?;
+            self.delete_segments(disk, wall_ms, DeletionReason::RetentionSize, &mut deleted)?;
+            self.delete_segments(disk, wall_ms, DeletionReason::RetentionTime, &mut deleted)?;
         } else {
-            self.delete_for(disk, wall_ms, DeletionReason::LogStartOffset, &mut deleted)?;
+            self.delete_segments(disk, wall_ms, DeletionReason::LogStartOffset, &mut deleted)?;
         }
         Ok(deleted)
     }
 
-    fn delete_for(
+    fn delete_segments(
         &mut self,
         disk: &mut Disk,
         wall_ms: i64,
         reason: DeletionReason,
         deleted: &mut Deleted,
     ) -> Result<(), LogError> {
-        let count: u64 = self.deletable(wall_ms, reason);
+        let count: u64 = self.count_deletable_segments(wall_ms, reason);
         if count == 0 {
             return Ok(());
         }
@@ -68,11 +68,11 @@ impl PartitionLog {
             self.mark_segment_deleted(disk, segment.base_offset, &[])?;
             deleted.segments.push((segment.base_offset, reason));
         }
-        self.move_log_start(disk, self.first_segment_base_offset())
+        self.maybe_increment_log_start(disk, self.first_segment_base_offset())
     }
 
     /// Counts the oldest segments that can be deleted for this reason (`deletableSegments`).
-    fn deletable(&self, wall_ms: i64, reason: DeletionReason) -> u64 {
+    fn count_deletable_segments(&self, wall_ms: i64, reason: DeletionReason) -> u64 {
         let config = &*self.config;
         let mut excess = match reason {
             DeletionReason::RetentionSize => match u64::try_from(config.retention_bytes) {
@@ -105,17 +105,18 @@ impl PartitionLog {
         count
     }
 
-    /// Renames a removed segment's files to `.deleted`, except those with a suffix in `keep`
+    /// Renames a removed segment's files to `.deleted`, except those with a suffix in `skip_suffixes`
     /// (`LocalLog.removeAndDeleteSegments`).
     pub(crate) fn mark_segment_deleted(
         &mut self,
         disk: &mut Disk,
         base_offset: i64,
-        keep: &[&str],
+        skip_suffixes: &[&str],
     ) -> Result<(), LogError> {
         let prefix = format!("{}/{base_offset:020}.", self.dir);
         let paths: Vec<String> = disk.list(&prefix).map(str::to_owned).collect();
-        for path in paths.into_iter().filter(|path| is_live(path) && !keep.iter().any(|suffix| path.ends_with(suffix)))
+        for path in
+            paths.into_iter().filter(|path| is_live(path) && !skip_suffixes.iter().any(|suffix| path.ends_with(suffix)))
         {
             let renamed = format!("{path}{DELETED_SUFFIX}");
             disk.rename(&path, &renamed)?;
@@ -144,5 +145,5 @@ fn is_live(path: &str) -> bool {
 
 /// Whether the segment's newest record is older than `retention.ms`.
 fn is_expired(segment: &Segment, config: &LogConfig, wall_ms: i64) -> bool {
-    wall_ms.saturating_sub(segment.newest_ms()) > config.retention_ms
+    wall_ms.saturating_sub(segment.largest_timestamp()) > config.retention_ms
 }

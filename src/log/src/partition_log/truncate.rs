@@ -14,7 +14,7 @@ impl PartitionLog {
     /// Removes all records at or after `offset` (`truncateTo`). The batch that contains `offset` is removed entirely.
     ///
     /// # Errors
-    /// [`LogError::Disk`].
+    /// [`LogError::Disk`], or `BadBatch` if a segment is corrupt.
     pub fn truncate_to(&mut self, disk: &mut Disk, offset: i64) -> Result<(), LogError> {
         if offset >= self.log_end_offset {
             return self.truncate_epochs_from_end(disk, offset);
@@ -29,7 +29,7 @@ impl PartitionLog {
         self.recovery_point = self.recovery_point.min(end);
         self.log_start_offset = self.log_start_offset.min(end);
         self.truncate_epochs_from_end(disk, end)?;
-        if self.snapshot_at > end || !self.producers.ends_before(end) {
+        if self.last_snapshot_offset > end || !self.producers.ends_before(end) {
             self.rebuild_producers(disk)?;
         }
         self.set_high_watermark(self.high_watermark);
@@ -41,9 +41,9 @@ impl PartitionLog {
     /// # Errors
     /// [`LogError::Disk`].
     pub fn truncate_fully_and_start_at(&mut self, disk: &mut Disk, offset: i64) -> Result<(), LogError> {
-        let bases: Vec<i64> = self.all_segments().map(|segment| segment.base_offset).collect();
+        let base_offsets: Vec<i64> = self.all_segments().map(|segment| segment.base_offset).collect();
         let active = Segment::create(disk, &self.dir, offset, self.active.created_ms())?;
-        for base_offset in bases.into_iter().filter(|base_offset| *base_offset != offset) {
+        for base_offset in base_offsets.into_iter().filter(|base_offset| *base_offset != offset) {
             Segment::remove_files(disk, &self.dir, base_offset);
         }
         self.active = active;
@@ -73,10 +73,10 @@ impl PartitionLog {
                 self.high_watermark
             )));
         }
-        self.move_log_start(disk, offset)
+        self.maybe_increment_log_start(disk, offset)
     }
 
-    pub(super) fn move_log_start(&mut self, disk: &mut Disk, offset: i64) -> Result<(), LogError> {
+    pub(super) fn maybe_increment_log_start(&mut self, disk: &mut Disk, offset: i64) -> Result<(), LogError> {
         if offset <= self.log_start_offset {
             return Ok(());
         }
@@ -103,12 +103,14 @@ impl PartitionLog {
     /// Truncates the active segment before the batch that contains `offset`. Returns the new log end offset.
     fn truncate_active(&mut self, disk: &mut Disk, offset: i64) -> Result<i64, LogError> {
         let path = self.active.file(&self.dir, LOG_SUFFIX);
-        let located = self.active.locate(disk, &self.dir, &path, offset).map_err(|error| self.bad_batch(error))?;
+        let located =
+            self.active.translate_offset(disk, &self.dir, &path, offset).map_err(|error| self.bad_batch(error))?;
         let Some((position, header)) = located else { return Ok(offset) };
         disk.truncate(&path, position)?;
         disk.flush(&path)?;
-        let (base_offset, how) = (self.active.base_offset, (&*self.config, ScanMode::Reindex));
-        let recovered = Segment::recover(disk, &self.dir, base_offset, self.active.created_ms(), how, &mut |_| {})?;
+        let (base_offset, scan_params) = (self.active.base_offset, (&*self.config, ScanMode::Reindex));
+        let recovered =
+            Segment::recover(disk, &self.dir, base_offset, self.active.created_ms(), scan_params, &mut |_| {})?;
         self.active = recovered.segment;
         Ok(offset.min(header.base_offset).max(self.active.next_offset))
     }

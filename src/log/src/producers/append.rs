@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 /// Producer state updates to apply after an append.
 #[derive(Debug, Default)]
-pub(crate) struct Prepared {
+pub(crate) struct ProducerUpdates {
     updated: BTreeMap<i64, ProducerState>,
     /// First offset and producer of each transaction that begins.
     started: Vec<(i64, i64)>,
@@ -24,14 +24,14 @@ pub(crate) struct Prepared {
 #[derive(Debug)]
 pub(crate) enum PreparedAppend {
     /// Append, then [`ProducerStateManager::apply`].
-    Append(Prepared),
+    Append(ProducerUpdates),
     /// The batch is a duplicate. The broker responds with the original offsets.
     Duplicate(BatchMetadata),
 }
 
 /// The context for validating an append.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Check<'a> {
+pub(crate) struct AppendValidator<'a> {
     pub(crate) origin: AppendOrigin,
     pub(crate) partition: &'a str,
     /// The check for transactional batches, if verification is required.
@@ -43,41 +43,41 @@ impl ProducerStateManager {
     pub(crate) fn prepare<'b>(
         &self,
         batches: impl Iterator<Item = (&'b BatchHeader, Option<EndTransactionMarker>)>,
-        check: Check<'_>,
+        validator: AppendValidator<'_>,
     ) -> Result<PreparedAppend, LogError> {
-        let mut prepared = Prepared::default();
-        if check.origin == AppendOrigin::Replication && mutation::is(Mutation::FollowersForgetProducers) {
+        let mut prepared = ProducerUpdates::default();
+        if validator.origin == AppendOrigin::Replication && mutation::is(Mutation::FollowersForgetProducers) {
             return Ok(PreparedAppend::Append(prepared));
         }
         for (header, marker) in batches.filter(|(header, _)| header.has_producer_id()) {
-            if check.origin == AppendOrigin::Client
-                && let Some(known) = self.get(header.producer_id)
-                && let Some(duplicate) = known.find_duplicate(header)
+            if validator.origin == AppendOrigin::Client
+                && let Some(existing) = self.get(header.producer_id)
+                && let Some(duplicate) = existing.find_duplicate(header)
             {
                 return Ok(PreparedAppend::Duplicate(duplicate));
             }
-            if let Some(verifier) = check.verifier {
+            if let Some(verifier) = validator.verifier {
                 verifier.check(self, header)?;
             }
-            self.prepare_batch(&mut prepared, header, marker, check)?;
+            self.prepare_batch(&mut prepared, header, marker, validator)?;
         }
         Ok(PreparedAppend::Append(prepared))
     }
 
     fn prepare_batch(
         &self,
-        prepared: &mut Prepared,
+        prepared: &mut ProducerUpdates,
         header: &BatchHeader,
         marker: Option<EndTransactionMarker>,
-        check: Check<'_>,
+        validator: AppendValidator<'_>,
     ) -> Result<(), LogError> {
         let id = header.producer_id;
-        let known = self.get(id).cloned();
-        let state = prepared.updated.entry(id).or_insert_with(|| known.unwrap_or_else(|| ProducerState::new(id)));
-        check.producer_epoch(state, header)?;
+        let existing = self.get(id).cloned();
+        let state = prepared.updated.entry(id).or_insert_with(|| existing.unwrap_or_else(|| ProducerState::new(id)));
+        validator.validate_producer_epoch(state, header)?;
         if header.is_control() {
             let Some(marker) = marker else { return Ok(()) };
-            check.coordinator_epoch(state, header, marker)?;
+            validator.validate_coordinator_epoch(state, header, marker)?;
             prepared.completed.extend(state.current_txn_first_offset.map(|first_offset| CompletedTransaction {
                 producer_id: id,
                 first_offset,
@@ -87,15 +87,15 @@ impl ProducerStateManager {
             state.add_marker(header, marker.coordinator_epoch);
             return Ok(());
         }
-        if check.origin == AppendOrigin::Client {
-            if let Some(verifier) = check.verifier {
-                verifier.check_sequence(self.get(id), header, check.partition)?;
+        if validator.origin == AppendOrigin::Client {
+            if let Some(verifier) = validator.verifier {
+                verifier.check_sequence(self.get(id), header, validator.partition)?;
             }
-            check.sequence(state, header)?;
+            validator.validate_sequence(state, header)?;
         }
         state.add_batch(header);
         match state.current_txn_first_offset {
-            Some(_) if !header.is_transactional() => return check.expected_transactional(header),
+            Some(_) if !header.is_transactional() => return validator.reject_non_transactional(header),
             None if header.is_transactional() => {
                 state.current_txn_first_offset = Some(header.base_offset);
                 prepared.started.push((header.base_offset, id));
@@ -106,12 +106,12 @@ impl ProducerStateManager {
     }
 
     /// The producers that a prepared append changes.
-    pub(crate) fn producers_of(prepared: &Prepared) -> impl Iterator<Item = i64> {
+    pub(crate) fn updated_producer_ids(prepared: &ProducerUpdates) -> impl Iterator<Item = i64> {
         prepared.updated.keys().copied()
     }
 
     /// Applies the prepared updates after the batches are appended.
-    pub(crate) fn apply(&mut self, prepared: Prepared) {
+    pub(crate) fn apply(&mut self, prepared: ProducerUpdates) {
         if !prepared.updated.is_empty() {
             Arc::make_mut(&mut self.producers).extend(prepared.updated);
         }
@@ -139,7 +139,7 @@ impl ProducerStateManager {
     pub(crate) fn replay(&mut self, header: &BatchHeader, marker: Option<EndTransactionMarker>) {
         let prepared = self.prepare(
             std::iter::once((header, marker)),
-            Check { origin: AppendOrigin::Replication, partition: "", verifier: None },
+            AppendValidator { origin: AppendOrigin::Replication, partition: "", verifier: None },
         );
         // The leader already accepted this batch, so replay never fails. A batch with an inconsistent transaction state is
         // skipped.
@@ -149,11 +149,11 @@ impl ProducerStateManager {
     }
 }
 
-impl Check<'_> {
-    fn producer_epoch(&self, state: &ProducerState, header: &BatchHeader) -> Result<(), LogError> {
-        let is_repeated = header.producer_epoch == state.producer_epoch && state.current_txn_first_offset.is_none();
+impl AppendValidator<'_> {
+    fn validate_producer_epoch(&self, state: &ProducerState, header: &BatchHeader) -> Result<(), LogError> {
+        let is_retry = header.producer_epoch == state.producer_epoch && state.current_txn_first_offset.is_none();
         let is_valid = match self.origin {
-            AppendOrigin::EpochMarker => header.producer_epoch > state.producer_epoch || is_repeated,
+            AppendOrigin::EpochMarker => header.producer_epoch > state.producer_epoch || is_retry,
             _ => header.producer_epoch >= state.producer_epoch,
         };
         if is_valid || self.origin == AppendOrigin::Replication {
@@ -171,7 +171,7 @@ impl Check<'_> {
         )))
     }
 
-    fn coordinator_epoch(
+    fn validate_coordinator_epoch(
         &self,
         state: &ProducerState,
         header: &BatchHeader,
@@ -187,7 +187,7 @@ impl Check<'_> {
     }
 
     /// `ProducerAppendInfo.checkSequence`.
-    fn sequence(&self, state: &ProducerState, header: &BatchHeader) -> Result<(), LogError> {
+    fn validate_sequence(&self, state: &ProducerState, header: &BatchHeader) -> Result<(), LogError> {
         let (id, offset, partition) = (header.producer_id, header.base_offset, self.partition);
         let first = header.base_sequence;
         if state.producer_epoch == NO_PRODUCER_EPOCH {
@@ -216,7 +216,7 @@ impl Check<'_> {
         )))
     }
 
-    fn expected_transactional(&self, header: &BatchHeader) -> Result<(), LogError> {
+    fn reject_non_transactional(&self, header: &BatchHeader) -> Result<(), LogError> {
         Err(LogError::InvalidTxnState(format!(
             "Expected transactional write from producer {} at offset {} in partition {}",
             header.producer_id, header.base_offset, self.partition

@@ -10,7 +10,7 @@ mod state;
 mod verification;
 
 pub use aborted_index::read_transaction_index;
-pub(crate) use append::{Check, Prepared, PreparedAppend};
+pub(crate) use append::{AppendValidator, PreparedAppend, ProducerUpdates};
 pub use snapshot::{SnapshotEntry, read_producer_snapshot};
 pub use state::{BatchMetadata, ProducerState};
 pub use verification::{FirstBatch, Verification, VerificationGuard};
@@ -112,12 +112,12 @@ impl ProducerStateManager {
         count
     }
 
-    /// Removes the aborted transactions that ended in the compacted range `part`, except those in `kept` (the cleaned segment's
+    /// Removes the aborted transactions that ended in the compacted range `range`, except those in `retained` (the cleaned segment's
     /// `TransactionIndex`).
-    pub(crate) fn keep_aborted(&mut self, part: std::ops::Range<i64>, kept: &[AbortedTransaction]) {
-        let gone = |txn: &AbortedTransaction| part.contains(&txn.last_offset) && !kept.contains(txn);
-        if self.aborted.iter().any(gone) {
-            Arc::make_mut(&mut self.aborted).retain(|txn| !gone(txn));
+    pub(crate) fn retain_aborted(&mut self, range: std::ops::Range<i64>, retained: &[AbortedTransaction]) {
+        let should_remove = |txn: &AbortedTransaction| range.contains(&txn.last_offset) && !retained.contains(txn);
+        if self.aborted.iter().any(should_remove) {
+            Arc::make_mut(&mut self.aborted).retain(|txn| !should_remove(txn));
         }
     }
 

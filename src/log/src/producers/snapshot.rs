@@ -10,7 +10,7 @@ use ottla_records::crc32c;
 
 const VERSION: i16 = 1;
 /// The position of the first byte that the checksum covers.
-const ENTRIES_AT: usize = 6;
+const ENTRIES_OFFSET: usize = 6;
 const ENTRY_BYTES: usize = 46;
 
 /// One producer's entry in a snapshot.
@@ -76,25 +76,25 @@ impl SnapshotEntry {
 
 /// Encodes a snapshot file.
 pub(super) fn encode<'a>(producers: impl ExactSizeIterator<Item = &'a ProducerState>) -> Vec<u8> {
-    let mut bytes = vec![0; ENTRIES_AT];
+    let mut bytes = vec![0; ENTRIES_OFFSET];
     bytes.put_i32(i32::try_from(producers.len()).unwrap_or(i32::MAX));
     producers.take(i32::MAX as usize).for_each(|state| SnapshotEntry::from_state(state).write(&mut bytes));
-    let crc = crc32c(&bytes[ENTRIES_AT..]);
+    let crc = crc32c(&bytes[ENTRIES_OFFSET..]);
     bytes[..2].copy_from_slice(&VERSION.to_be_bytes());
-    bytes[2..ENTRIES_AT].copy_from_slice(&crc.to_be_bytes());
+    bytes[2..ENTRIES_OFFSET].copy_from_slice(&crc.to_be_bytes());
     bytes
 }
 
 /// Parses a `.snapshot` file (`ProducerStateManager.readSnapshot`). Returns `None` if it is corrupt.
 #[must_use]
 pub fn read_producer_snapshot(mut bytes: &[u8]) -> Option<Vec<SnapshotEntry>> {
-    if bytes.len() < ENTRIES_AT + 4 || bytes.get_i16() != VERSION || bytes.get_u32() != crc32c(bytes) {
+    if bytes.len() < ENTRIES_OFFSET + 4 || bytes.get_i16() != VERSION || bytes.get_u32() != crc32c(bytes) {
         return None;
     }
     let count = usize::try_from(bytes.get_i32()).ok()?;
     let (entries, rest) = bytes.as_chunks::<ENTRY_BYTES>();
-    let whole = entries.len() == count && rest.is_empty();
-    whole.then(|| entries.iter().map(|entry| SnapshotEntry::read(entry)).collect())
+    let is_complete = entries.len() == count && rest.is_empty();
+    is_complete.then(|| entries.iter().map(|entry| SnapshotEntry::read(entry)).collect())
 }
 
 #[cfg(test)]
@@ -110,11 +110,11 @@ mod tests {
         let entries = read_producer_snapshot(&bytes).unwrap();
         assert_eq!(entries, [SnapshotEntry::from_state(&state), SnapshotEntry::from_state(&ProducerState::new(9))]);
         assert_eq!((entries[0].current_txn_first_offset, entries[1].current_txn_first_offset), (40, -1));
-        for at in 0..bytes.len() {
-            let mut damaged = bytes.clone();
-            damaged[at] ^= 1;
-            assert_eq!(read_producer_snapshot(&damaged), None, "byte {at}");
-            assert_eq!(read_producer_snapshot(&bytes[..at]), None, "cut at {at}");
+        for position in 0..bytes.len() {
+            let mut corrupted = bytes.clone();
+            corrupted[position] ^= 1;
+            assert_eq!(read_producer_snapshot(&corrupted), None, "byte {position}");
+            assert_eq!(read_producer_snapshot(&bytes[..position]), None, "cut at {position}");
         }
     }
 }

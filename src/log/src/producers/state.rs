@@ -102,9 +102,10 @@ impl ProducerState {
     #[must_use]
     pub fn find_duplicate(&self, header: &BatchHeader) -> Option<BatchMetadata> {
         let (first, last) = (header.base_sequence, header.last_sequence());
-        let same = |batch: &&BatchMetadata| batch.first_sequence() == first && batch.last_sequence == last;
+        let has_same_sequences =
+            |batch: &&BatchMetadata| batch.first_sequence() == first && batch.last_sequence == last;
         let same_epoch = header.producer_epoch == self.producer_epoch;
-        self.batches.iter().find(same).filter(|_| same_epoch).copied()
+        self.batches.iter().find(has_same_sequences).filter(|_| same_epoch).copied()
     }
 
     pub(crate) fn last_touched_offset(&self) -> i64 {

@@ -37,7 +37,7 @@ struct Entry {
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Verifications {
     entries: BTreeMap<i64, Entry>,
-    next: u64,
+    last_guard_id: u64,
 }
 
 /// The first batch of a producer in a transaction.
@@ -57,10 +57,10 @@ impl Verifications {
     /// Starts a verification or updates the pending one (`maybeCreateVerificationStateEntry`).
     pub(crate) fn begin(&mut self, batch: FirstBatch, wall_ms: i64) -> VerificationGuard {
         let FirstBatch { producer_id, producer_epoch, base_sequence, bumps_epoch } = batch;
-        let next = &mut self.next;
+        let last_guard_id = &mut self.last_guard_id;
         let entry = self.entries.entry(producer_id).or_insert_with(|| {
-            *next += 1;
-            let guard = VerificationGuard(*next);
+            *last_guard_id += 1;
+            let guard = VerificationGuard(*last_guard_id);
             Entry { guard, lowest_sequence: base_sequence, producer_epoch, bumps_epoch, started_ms: wall_ms }
         });
         if producer_epoch > entry.producer_epoch {
@@ -72,7 +72,7 @@ impl Verifications {
     }
 
     /// Clears the producer's verification after an append.
-    pub(crate) fn used(&mut self, producer_id: i64) {
+    pub(crate) fn clear(&mut self, producer_id: i64) {
         self.entries.remove(&producer_id);
     }
 
@@ -94,8 +94,8 @@ impl VerificationCheck<'_> {
         if !header.is_transactional() || header.is_control() {
             return Ok(());
         }
-        let known = self.verifications.entries.get(&header.producer_id);
-        let verified = self.guard.is_some() && known.map(|entry| entry.guard) == self.guard;
+        let pending = self.verifications.entries.get(&header.producer_id);
+        let verified = self.guard.is_some() && pending.map(|entry| entry.guard) == self.guard;
         if verified || producers.is_in_transaction(header.producer_id, header.producer_epoch) {
             return Ok(());
         }
@@ -105,13 +105,13 @@ impl VerificationCheck<'_> {
     /// Rejects a batch if an earlier batch of the transaction has not been appended yet (`ProducerAppendInfo.checkSequence`).
     pub(crate) fn check_sequence(
         &self,
-        known: Option<&ProducerState>,
+        producer: Option<&ProducerState>,
         header: &BatchHeader,
         partition: &str,
     ) -> Result<(), LogError> {
         let Some(entry) = self.verifications.entries.get(&header.producer_id) else { return Ok(()) };
         let (id, offset, first) = (header.producer_id, header.base_offset, header.base_sequence);
-        if entry.bumps_epoch && first != 0 && known.is_none_or(|state| state.batches().is_empty()) {
+        if entry.bumps_epoch && first != 0 && producer.is_none_or(|state| state.batches().is_empty()) {
             return Err(LogError::OutOfOrderSequence(format!(
                 "Invalid sequence number for producer {id} at offset {offset} in partition {partition}: {first} (incoming \
                  seq. number). Expected sequence 0 for transactions v2 idempotent producer with no existing state."

@@ -20,12 +20,12 @@ impl Segment {
         let path = segment_file(dir, base_offset, LOG_SUFFIX);
         let mut segment = Self::empty(base_offset, wall_ms);
         segment.size_bytes = disk.len(&path)?;
-        let offsets = disk.read_all(&segment_file(dir, base_offset, INDEX_SUFFIX))?;
-        let times = disk.read_all(&segment_file(dir, base_offset, TIME_INDEX_SUFFIX))?;
-        if !is_valid_offset_index(&offsets, segment.size_bytes) || !is_valid_time_index(&times) {
+        let offset_index = disk.read_all(&segment_file(dir, base_offset, INDEX_SUFFIX))?;
+        let time_index = disk.read_all(&segment_file(dir, base_offset, TIME_INDEX_SUFFIX))?;
+        if !is_valid_offset_index(&offset_index, segment.size_bytes) || !is_valid_time_index(&time_index) {
             return None;
         }
-        segment.load_index_state(&offsets, &times);
+        segment.load_index_state(&offset_index, &time_index);
         segment.indexes.max_time = segment.indexes.last_time;
         if segment.size_bytes == 0 {
             segment.next_offset = next_base_offset.unwrap_or(base_offset);
@@ -38,19 +38,19 @@ impl Segment {
         segment.first_timestamp = Some(first.max_timestamp);
         segment.next_offset = match next_base_offset {
             Some(next) => next,
-            None => segment.walk_tail(disk, &path, &offsets)?,
+            None => segment.read_next_offset(disk, &path, &offset_index)?,
         };
         Some(segment)
     }
 
     /// Finds the last segment's end offset by scanning from its last index entry.
-    fn walk_tail(&mut self, disk: &Disk, path: &str, offsets: &[u8]) -> Option<i64> {
-        let last_entry = offsets.last_chunk::<{ OFFSET_ENTRY_BYTES as usize }>();
+    fn read_next_offset(&mut self, disk: &Disk, path: &str, offset_index: &[u8]) -> Option<i64> {
+        let last_entry = offset_index.last_chunk::<{ OFFSET_ENTRY_BYTES as usize }>();
         let position =
             last_entry.map_or(0, |entry| u32::from_be_bytes([entry[4], entry[5], entry[6], entry[7]]).into());
         let mut next_offset = None;
-        for found in Headers::new(disk, path, position, self.size_bytes) {
-            let (_, header) = found.ok()?;
+        for result in Headers::new(disk, path, position, self.size_bytes) {
+            let (_, header) = result.ok()?;
             self.indexes.skip_batch(&header);
             next_offset = Some(header.next_offset());
         }

@@ -1,7 +1,7 @@
 //! One segment of a log (`LogSegment`): a file of batches with its two indexes.
 //!
-//! Offsets increase and fit in 32 bits relative to the base offset. The in-memory fields mirror the disk, so a failed write
-//! leaves the segment unchanged.
+//! Offsets increase and fit in 32 bits relative to the base offset. If the write to the `.log` file fails, the segment is
+//! unchanged. If an index write fails, the append still succeeds without those index entries.
 
 mod load;
 mod read;
@@ -43,7 +43,7 @@ pub(crate) struct Segment {
     pub(crate) size_bytes: u64,
     /// The first batch's maximum timestamp, used for time-based rolling.
     first_timestamp: Option<i64>,
-    /// Wall clock at creation, for records without timestamps.
+    /// The wall clock time when the segment was created or loaded, used for records without timestamps.
     created_ms: i64,
     /// The location of the last batch, if known. It saves an index lookup for followers and consumers at the end of the log.
     last_batch: Option<LastBatch>,
@@ -93,13 +93,13 @@ impl Segment {
     pub(crate) fn should_roll(&self, append: &RollParams, config: &LogConfig) -> bool {
         let too_large = self.size_bytes.saturating_add(append.size_bytes) > config.segment_bytes;
         let too_old = self.size_bytes > 0
-            && self.waited_ms(append) > config.max_segment_ms() - config.segment_jitter(self.base_offset);
+            && self.time_waited_for_roll(append) > config.max_segment_ms() - config.segment_jitter(self.base_offset);
         let out_of_range = relative_offset(self.base_offset, append.last_offset).is_none();
         too_large || too_old || self.indexes.is_full(config) || out_of_range
     }
 
     /// The segment's age by record timestamps, or by the wall clock if there are none (`timeWaitedForRoll`).
-    fn waited_ms(&self, append: &RollParams) -> i64 {
+    fn time_waited_for_roll(&self, append: &RollParams) -> i64 {
         match self.first_timestamp {
             Some(first) if first >= 0 => append.max_timestamp.saturating_sub(first),
             _ => append.wall_ms.saturating_sub(self.created_ms),
@@ -122,7 +122,7 @@ impl Segment {
         let mut new = NewEntries::default();
         for header in headers {
             indexes.track_batch(header, self.size_bytes, config, &mut new);
-            self.count(header);
+            self.advance_end(header);
         }
         self.write_entries(disk, dir, indexes, &new);
         Ok(())
@@ -131,10 +131,10 @@ impl Segment {
     /// Updates the state for the next batch, and adds any resulting index entries to `entries`.
     pub(crate) fn track_batch(&mut self, header: &BatchHeader, config: &LogConfig, entries: &mut NewEntries) {
         self.indexes.track_batch(header, self.size_bytes, config, entries);
-        self.count(header);
+        self.advance_end(header);
     }
 
-    fn count(&mut self, header: &BatchHeader) {
+    fn advance_end(&mut self, header: &BatchHeader) {
         self.first_timestamp.get_or_insert(header.max_timestamp);
         self.last_batch = Some(LastBatch { from_offset: self.next_offset, position: self.size_bytes });
         self.size_bytes += header.size_in_bytes();
@@ -165,7 +165,7 @@ impl Segment {
         disk.remove_all(&format!("{dir}/{base_offset:020}."));
     }
 
-    /// Paths of the segment's files.
+    /// Paths of the segment's `.log`, `.index` and `.timeindex` files.
     pub(crate) fn paths(&self, dir: &str) -> [String; 3] {
         [LOG_SUFFIX, INDEX_SUFFIX, TIME_INDEX_SUFFIX].map(|suffix| self.file(dir, suffix))
     }
@@ -184,8 +184,9 @@ impl Segment {
         self.first_timestamp
     }
 
-    /// The largest record timestamp in milliseconds, or the segment's creation time if there is none (`largestTimestamp`).
-    pub(crate) fn newest_ms(&self) -> i64 {
+    /// The largest record timestamp in milliseconds or, if there is none, the time when the segment was created or loaded
+    /// (`largestTimestamp`).
+    pub(crate) fn largest_timestamp(&self) -> i64 {
         match self.max_time().timestamp {
             ottla_records::NO_TIMESTAMP => self.created_ms,
             timestamp => timestamp,

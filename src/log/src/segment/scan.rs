@@ -20,25 +20,25 @@ pub(crate) struct Headers<'a> {
     path: &'a str,
     position: u64,
     end: u64,
-    /// The read buffer, which starts at file position `window_at`.
+    /// The read buffer, which starts at file position `window_start`.
     window: Bytes,
-    window_at: u64,
+    window_start: u64,
 }
 
 impl<'a> Headers<'a> {
     /// Iterates from `position`, which must be the start of a batch, to `end`.
     pub(crate) fn new(disk: &'a Disk, path: &'a str, position: u64, end: u64) -> Self {
-        Self { disk, path, position, end, window: Bytes::new(), window_at: position }
+        Self { disk, path, position, end, window: Bytes::new(), window_start: position }
     }
 
     /// Returns the bytes at `position`, refilling the buffer if necessary.
     fn peek(&mut self, position: u64, len: u64) -> Bytes {
-        if position < self.window_at || position + len > self.window_at + self.window.len() as u64 {
+        if position < self.window_start || position + len > self.window_start + self.window.len() as u64 {
             let window = (self.end - position).min(WINDOW_BYTES);
             self.window = self.disk.read(self.path, position, window).unwrap_or_default();
-            self.window_at = position;
+            self.window_start = position;
         }
-        let from = (position - self.window_at) as usize;
+        let from = (position - self.window_start) as usize;
         let to = from.saturating_add(len as usize).min(self.window.len());
         self.window.slice(from..to)
     }
@@ -113,7 +113,7 @@ impl Segment {
         let file_bytes = disk.len(&path).unwrap_or(0);
         let mut segment = Self::empty(base_offset, wall_ms);
         let mut entries = NewEntries::default();
-        let damage = segment.walk(disk, &path, file_bytes, (config, mode), &mut entries, visit).err();
+        let damage = segment.scan_batches(disk, &path, file_bytes, (config, mode), &mut entries, visit).err();
         let truncated_bytes = file_bytes - segment.size_bytes;
         if truncated_bytes > 0 {
             disk.truncate(&path, segment.size_bytes)?;
@@ -123,7 +123,7 @@ impl Segment {
         Ok(Recovered { segment, damage, truncated_bytes, index_rebuilt })
     }
 
-    fn walk(
+    fn scan_batches(
         &mut self,
         disk: &Disk,
         path: &str,
@@ -133,8 +133,8 @@ impl Segment {
         visit: &mut dyn FnMut(&BatchHeader),
     ) -> Result<(), RecordError> {
         let mut headers = Headers::new(disk, path, 0, file_bytes);
-        while let Some(found) = headers.next() {
-            let (position, header) = found?;
+        while let Some(entry) = headers.next() {
+            let (position, header) = entry?;
             self.check_offsets(&header)?;
             if mode == ScanMode::Verify {
                 let batch = headers.batch(position, &header)?;
@@ -177,15 +177,15 @@ impl Segment {
         if mode != ScanMode::Reindex {
             self.indexes.push_time(&mut entries);
         }
-        let mut wrong = false;
-        for (path, found, wanted) in [(offset_path, offset, &entries.offset), (time_path, time, &entries.time)] {
-            if found.as_deref() != Some(wanted) {
-                disk.replace(&path, wanted)?;
+        let mut missing_or_corrupt = false;
+        for (path, stored, expected) in [(offset_path, offset, &entries.offset), (time_path, time, &entries.time)] {
+            if stored.as_deref() != Some(expected) {
+                disk.replace(&path, expected)?;
             }
             // Missing trailing entries are not corruption: they were unflushed, or are only added when a segment closes.
-            wrong |= !found.is_some_and(|found| wanted.starts_with(&found));
+            missing_or_corrupt |= !stored.is_some_and(|stored| expected.starts_with(&stored));
         }
-        Ok(wrong)
+        Ok(missing_or_corrupt)
     }
 
     /// Initialises the in-memory index state from existing index files.

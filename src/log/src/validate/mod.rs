@@ -61,14 +61,14 @@ impl Validator<'_> {
     pub(crate) fn assign(&self, batches: Vec<Batch>, mut next_offset: i64) -> Result<Vec<Batch>, LogError> {
         let mut assigned = Vec::with_capacity(batches.len());
         for batch in batches {
-            let batch = self.assign_one(batch, next_offset)?;
+            let batch = self.assign_batch(batch, next_offset)?;
             next_offset = batch.header.next_offset();
             assigned.push(batch);
         }
         Ok(assigned)
     }
 
-    fn assign_one(&self, batch: Batch, offset: i64) -> Result<Batch, LogError> {
+    fn assign_batch(&self, batch: Batch, offset: i64) -> Result<Batch, LogError> {
         let mut bytes = batch.bytes.clone();
         if self.origin == AppendOrigin::Client {
             self.check_header(&batch)?;
@@ -87,8 +87,9 @@ impl Validator<'_> {
         } else if batch.header.timestamp_type() == TimestampType::LogAppendTime {
             bytes = set_create_time(bytes);
         }
-        let too_far = offset.checked_add(i64::from(batch.header.last_offset_delta)).is_none_or(|last| last == i64::MAX);
-        if too_far {
+        let offset_overflows =
+            offset.checked_add(i64::from(batch.header.last_offset_delta)).is_none_or(|last| last == i64::MAX);
+        if offset_overflows {
             return Err(LogError::InvalidRecord(format!("No offsets are left in {}", self.partition)));
         }
         let stamped = Batch::parse(stamp(bytes, offset, self.leader_epoch)).map_err(|error| self.bad_batch(error))?;
@@ -127,7 +128,7 @@ impl Validator<'_> {
         let mut invalid_timestamp = false;
         let mut errors = Vec::new();
         for (batch_index, record) in (0..).zip(records) {
-            let Some(rejection) = record::reject(self, batch, record) else { continue };
+            let Some(rejection) = record::check_record(self, batch, record) else { continue };
             invalid_timestamp |= rejection.is_timestamp;
             errors.push(RecordRejection { batch_index, message: rejection.message });
         }
@@ -151,6 +152,6 @@ impl Validator<'_> {
 fn header_matches_records(batch: &Batch, records: &[Record]) -> bool {
     let header = &batch.header;
     let max_timestamp = records.iter().map(|record| record.timestamp).fold(NO_TIMESTAMP, i64::max);
-    let offsets_follow = (header.base_offset..).zip(records).all(|(expected, record)| record.offset == expected);
-    offsets_follow && max_timestamp == header.max_timestamp
+    let offsets_consecutive = (header.base_offset..).zip(records).all(|(expected, record)| record.offset == expected);
+    offsets_consecutive && max_timestamp == header.max_timestamp
 }

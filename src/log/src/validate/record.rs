@@ -9,11 +9,11 @@ pub(super) struct Rejection {
     pub(super) message: String,
 }
 
-pub(super) fn reject(validator: &Validator<'_>, batch: &Batch, record: &Record) -> Option<Rejection> {
-    reject_key(validator, record).or_else(|| reject_timestamp(validator, batch, record))
+pub(super) fn check_record(validator: &Validator<'_>, batch: &Batch, record: &Record) -> Option<Rejection> {
+    check_key(validator, record).or_else(|| check_timestamp(validator, batch, record))
 }
 
-fn reject_key(validator: &Validator<'_>, record: &Record) -> Option<Rejection> {
+fn check_key(validator: &Validator<'_>, record: &Record) -> Option<Rejection> {
     if record.key.is_some() || !validator.config.cleanup_policy.compact {
         return None;
     }
@@ -22,7 +22,7 @@ fn reject_key(validator: &Validator<'_>, record: &Record) -> Option<Rejection> {
     Some(Rejection { is_timestamp: false, message })
 }
 
-fn reject_timestamp(validator: &Validator<'_>, batch: &Batch, record: &Record) -> Option<Rejection> {
+fn check_timestamp(validator: &Validator<'_>, batch: &Batch, record: &Record) -> Option<Rejection> {
     let Validator { config, wall_ms, .. } = *validator;
     if config.message_timestamp_type != TimestampType::CreateTime || record.timestamp == NO_TIMESTAMP {
         if batch.header.timestamp_type() != TimestampType::LogAppendTime {

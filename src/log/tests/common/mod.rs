@@ -43,7 +43,7 @@ pub fn transactional(producer_id: i64, epoch: i16, sequence: i32, count: usize) 
     builder.build(0, NO_PARTITION_LEADER_EPOCH)
 }
 
-pub fn joined(batches: &[Bytes]) -> Bytes {
+pub fn concat_batches(batches: &[Bytes]) -> Bytes {
     let mut bytes = BytesMut::new();
     batches.iter().for_each(|batch| bytes.extend_from_slice(batch));
     bytes.freeze()
@@ -53,23 +53,23 @@ pub fn open(disk: &mut Disk, config: &LogConfig) -> PartitionLog {
     open_after(disk, config, Shutdown::Unclean).0
 }
 
-pub fn open_after(disk: &mut Disk, config: &LogConfig, after: Shutdown) -> (PartitionLog, Recovery) {
-    PartitionLog::open(disk, DIR, config.clone(), after, NOW).unwrap()
+pub fn open_after(disk: &mut Disk, config: &LogConfig, shutdown: Shutdown) -> (PartitionLog, Recovery) {
+    PartitionLog::open(disk, DIR, config.clone(), shutdown, NOW).unwrap()
 }
 
 /// Everything from `offset` to the end of the log: offset and value of each record.
 pub fn read_all(log: &PartitionLog, disk: &Disk, mut offset: i64) -> Vec<(i64, String)> {
-    let mut found = Vec::new();
+    let mut records = Vec::new();
     while offset < log.log_end_offset() {
         let bytes = log.read(disk, offset, 1 << 20, log.log_end_offset(), true).unwrap();
-        let Some(next) = records_of(bytes, &mut found) else { break };
+        let Some(next) = collect_records(bytes, &mut records) else { break };
         offset = next;
     }
-    found
+    records
 }
 
-/// Appends the batches' records to `found` and returns the next offset.
-pub fn records_of(bytes: Bytes, found: &mut Vec<(i64, String)>) -> Option<i64> {
+/// Appends the batches' records to `records` and returns the next offset.
+pub fn collect_records(bytes: Bytes, records: &mut Vec<(i64, String)>) -> Option<i64> {
     let mut next = None;
     for batch in Batches::strict(bytes) {
         let batch = batch.unwrap();
@@ -77,7 +77,7 @@ pub fn records_of(bytes: Bytes, found: &mut Vec<(i64, String)>) -> Option<i64> {
         next = Some(batch.header.next_offset());
         for record in batch.records(&Limits::default()).unwrap() {
             let value = record.value.map(|value| String::from_utf8_lossy(&value).into_owned());
-            found.push((record.offset, value.unwrap_or_default()));
+            records.push((record.offset, value.unwrap_or_default()));
         }
     }
     next
