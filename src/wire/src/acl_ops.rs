@@ -23,6 +23,6 @@ pub const ON_TOPIC: i32 = READ | WRITE | CREATE | DELETE | ALTER | DESCRIBE | DE
 pub const ON_GROUP: i32 = READ | DELETE | DESCRIBE | DESCRIBE_CONFIGS | ALTER_CONFIGS;
 
 /// Returns `operations` if the client requested them, and [`NOT_ASKED_FOR`] otherwise.
-pub fn if_asked(asked: bool, operations: i32) -> i32 {
-    if asked { operations } else { NOT_ASKED_FOR }
+pub fn if_asked(requested: bool, operations: i32) -> i32 {
+    if requested { operations } else { NOT_ASKED_FOR }
 }

@@ -86,15 +86,15 @@ impl ScramMechanism {
         ScramKeys { stored, server }
     }
 
-    fn mac(self, key: &[u8], text: &[u8]) -> Vec<u8> {
-        fn with<M: Mac + hmac::digest::KeyInit>(key: &[u8], text: &[u8]) -> Vec<u8> {
+    fn mac(self, key: &[u8], message: &[u8]) -> Vec<u8> {
+        fn compute_mac<M: Mac + hmac::digest::KeyInit>(key: &[u8], message: &[u8]) -> Vec<u8> {
             let mut mac = <M as Mac>::new_from_slice(key).expect("HMAC takes keys of any length");
-            mac.update(text);
+            mac.update(message);
             mac.finalize().into_bytes().to_vec()
         }
         match self {
-            ScramMechanism::Sha256 => with::<Hmac<Sha256>>(key, text),
-            ScramMechanism::Sha512 => with::<Hmac<Sha512>>(key, text),
+            ScramMechanism::Sha256 => compute_mac::<Hmac<Sha256>>(key, message),
+            ScramMechanism::Sha512 => compute_mac::<Hmac<Sha512>>(key, message),
         }
     }
 }

@@ -6,7 +6,7 @@ const MAX_NAME_LENGTH: usize = 249;
 /// Returns an error message if the topic name is invalid.
 pub fn topic_name_fault(name: &str) -> Option<String> {
     let allowed = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-');
-    let fault = if name.is_empty() {
+    let reason = if name.is_empty() {
         "the empty string is not allowed".to_owned()
     } else if name == "." || name == ".." {
         format!("'{name}' is not allowed")
@@ -17,7 +17,7 @@ pub fn topic_name_fault(name: &str) -> Option<String> {
     } else {
         return None;
     };
-    Some(format!("Topic name is invalid: {fault}"))
+    Some(format!("Topic name is invalid: {reason}"))
 }
 
 /// Whether two different topic names collide in metric names, where `.` becomes `_`.
@@ -45,8 +45,8 @@ mod tests {
                 ),
             ),
         ];
-        for (name, fault) in cases {
-            assert_eq!(topic_name_fault(name), fault.map(|fault| format!("Topic name is invalid: {fault}")));
+        for (name, reason) in cases {
+            assert_eq!(topic_name_fault(name), reason.map(|reason| format!("Topic name is invalid: {reason}")));
         }
         let pairs = [("a.b", "a_b"), ("a.b", "a.b"), ("a", "b")];
         assert_eq!(pairs.map(|(a, b)| topic_names_collide(a, b)), [true, false, false]);

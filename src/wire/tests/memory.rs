@@ -50,14 +50,14 @@ fn invalid_lengths_cause_no_large_allocations() {
         for version in first..=last {
             for pattern in patterns {
                 for phase in 0..8 {
-                    try_body(api_key, version, pattern, phase);
+                    assert_bounded_allocation(api_key, version, pattern, phase);
                 }
             }
         }
     }
 }
 
-fn try_body(api_key: ApiKey, version: i16, pattern: &[u8], phase: usize) {
+fn assert_bounded_allocation(api_key: ApiKey, version: i16, pattern: &[u8], phase: usize) {
     let body: Vec<u8> = std::iter::repeat_n(0, phase).chain(pattern.iter().copied().cycle().take(200)).collect();
     let mut frame = [(api_key as i16).to_be_bytes(), version.to_be_bytes()].concat();
     frame.extend_from_slice(&[0, 0, 0, 1, 0xff, 0xff]);

@@ -164,30 +164,30 @@ pub fn is_supported(role: Role, api_key: ApiKey, version: i16) -> bool {
 /// The entries of a role's ApiVersions response (API key, minimum version, maximum version), sorted by key. Like Kafka 4, it
 /// advertises Produce from version 0, because old librdkafka clients otherwise disable compression (KAFKA-18659).
 pub fn advertised(role: Role) -> impl Iterator<Item = (i16, i16, i16)> {
-    let row = |&(api_key, min, max): &Row| match api_key {
+    let to_entry = |&(api_key, min, max): &Row| match api_key {
         ApiKey::Produce => (api_key as i16, 0, max),
         _ => (api_key as i16, min, max),
     };
     let streams = if role == Role::Broker { &STREAMS_APIS[..] } else { &[] };
-    let mut all: Vec<_> = table(role).iter().map(row).chain(streams.iter().copied()).collect();
-    all.sort_unstable();
-    all.into_iter()
+    let mut entries: Vec<_> = table(role).iter().map(to_entry).chain(streams.iter().copied()).collect();
+    entries.sort_unstable();
+    entries.into_iter()
 }
 
 /// Whether this is a valid client software name or version (`ApiVersionsRequest.isValid`): letters and digits, with dots and
 /// dashes allowed except at either end.
 pub fn is_software_name(name: &str) -> bool {
     let bytes = name.as_bytes();
-    let is_end = |byte: Option<&u8>| byte.is_some_and(u8::is_ascii_alphanumeric);
-    is_end(bytes.first())
-        && is_end(bytes.last())
+    let is_alphanumeric = |byte: Option<&u8>| byte.is_some_and(u8::is_ascii_alphanumeric);
+    is_alphanumeric(bytes.first())
+        && is_alphanumeric(bytes.last())
         && bytes.iter().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'.'))
 }
 
 /// The highest version that both sides support, if any.
-pub fn highest_common(ours: (i16, i16), theirs: (i16, i16)) -> Option<i16> {
-    let min = ours.0.max(theirs.0);
-    let max = ours.1.min(theirs.1);
+pub fn highest_common(local: (i16, i16), remote: (i16, i16)) -> Option<i16> {
+    let min = local.0.max(remote.0);
+    let max = local.1.min(remote.1);
     (min <= max).then_some(max)
 }
 

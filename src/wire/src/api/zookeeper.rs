@@ -74,21 +74,21 @@ const MAX_VERSIONS: &[(i16, i16, i16)] = &[
 /// The entries of a ZooKeeper-mode broker's ApiVersions response (API key, minimum version, maximum version), sorted by key.
 /// Empty for a Kafka version without ZooKeeper.
 pub fn advertised_beside_zookeeper(version: KafkaVersion) -> impl Iterator<Item = (i16, i16, i16)> {
-    let last = move |&(api_key, in_2_8, in_3_9): &(i16, i16, i16)| match version {
+    let to_entry = move |&(api_key, in_2_8, in_3_9): &(i16, i16, i16)| match version {
         KafkaVersion::V2_8 => (api_key, 0, in_2_8),
         KafkaVersion::V3_9 => (api_key, 0, in_3_9),
         KafkaVersion::V4_3 => (api_key, 0, -1),
     };
-    MAX_VERSIONS.iter().map(last).filter(|(_, _, last)| *last >= 0)
+    MAX_VERSIONS.iter().map(to_entry).filter(|(_, _, max)| *max >= 0)
 }
 
 /// Whether a ZooKeeper-mode broker handles this API version: it must be both advertised and decodable. AlterPartition v1 cannot
 /// be decoded, but only brokers of other Kafka versions send it.
 pub fn is_served_beside_zookeeper(version: KafkaVersion, api_key: i16, api_version: i16) -> bool {
-    let is_advertised = |(key, first, last)| key == api_key && (first..=last).contains(&api_version);
+    let is_advertised = |(key, min, max)| key == api_key && (min..=max).contains(&api_version);
     let is_decodable = ApiKey::try_from(api_key).is_ok_and(|key| {
-        let (first, last) = codec_versions(key);
-        (first..=last).contains(&api_version)
+        let (min, max) = codec_versions(key);
+        (min..=max).contains(&api_version)
     });
     advertised_beside_zookeeper(version).any(is_advertised)
         && (is_decodable || is_early(api_key, api_version) || zk::can_read(api_key, api_version))
@@ -100,10 +100,10 @@ mod tests {
 
     #[test]
     fn api_ranges_depend_on_the_kafka_version() {
-        let all = |version| advertised_beside_zookeeper(version).collect::<Vec<_>>();
-        assert!(all(KafkaVersion::V2_8).is_sorted() && all(KafkaVersion::V3_9).is_sorted());
-        assert_eq!(all(KafkaVersion::V2_8).len(), 56);
-        assert_eq!(all(KafkaVersion::V4_3), []);
+        let advertised = |version| advertised_beside_zookeeper(version).collect::<Vec<_>>();
+        assert!(advertised(KafkaVersion::V2_8).is_sorted() && advertised(KafkaVersion::V3_9).is_sorted());
+        assert_eq!(advertised(KafkaVersion::V2_8).len(), 56);
+        assert_eq!(advertised(KafkaVersion::V4_3), []);
         for (version, api_key, api_version, served) in [
             (KafkaVersion::V2_8, 1, 12, true),
             (KafkaVersion::V2_8, 1, 13, false),

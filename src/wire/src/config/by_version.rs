@@ -37,17 +37,17 @@ const HIDDEN_2_8: &str = "broker.heartbeat.interval.ms broker.session.timeout.ms
     initial.broker.registration.timeout.ms metadata.log.dir node.id process.roles sasl.mechanism.controller.protocol";
 const HIDDEN_3_9: &str = "group.consumer.migration.policy";
 
-const LARGEST: &str = "9223372036854775807";
+const LONG_MAX: &str = "9223372036854775807";
 
 /// A config's kind, name and default value. An empty string means no default.
-type Default = (ConfigKind, &'static str, &'static str);
+type DefaultOverride = (ConfigKind, &'static str, &'static str);
 
 /// Defaults that differ from 4.3 in both older versions. If a version lacks the config, the value is the one that reproduces
 /// that version's behaviour.
-const DEFAULTS: &[Default] = &[
+const DEFAULTS: &[DefaultOverride] = &[
     (Admin, "metadata.recovery.strategy", "none"),
     (Admin, "metric.reporters", ""),
-    (Broker, "log.message.timestamp.after.max.ms", LARGEST),
+    (Broker, "log.message.timestamp.after.max.ms", LONG_MAX),
     (Broker, "metric.reporters", ""),
     (Broker, "num.recovery.threads.per.data.dir", "1"),
     (Consumer, "metadata.recovery.strategy", "none"),
@@ -55,10 +55,10 @@ const DEFAULTS: &[Default] = &[
     (Producer, "linger.ms", "0"),
     (Producer, "metadata.recovery.strategy", "none"),
     (Producer, "metric.reporters", ""),
-    (Topic, "message.timestamp.after.max.ms", LARGEST),
+    (Topic, "message.timestamp.after.max.ms", LONG_MAX),
 ];
 
-const DEFAULTS_2_8: &[Default] = &[
+const DEFAULTS_2_8: &[DefaultOverride] = &[
     (Broker, "inter.broker.protocol.version", "2.8-IV1"),
     (
         Broker,
@@ -76,7 +76,7 @@ const DEFAULTS_2_8: &[Default] = &[
     (Topic, "message.format.version", "2.8-IV1"),
 ];
 
-const DEFAULTS_3_9: &[Default] = &[
+const DEFAULTS_3_9: &[DefaultOverride] = &[
     (Admin, "enable.metrics.push", "true"),
     (
         Broker,
@@ -102,12 +102,17 @@ const MIN_SEGMENT_BYTES: i64 = 14;
 
 /// The names and values of a version's defaults that differ from 4.3.
 pub fn defaults_in(version: KafkaVersion, kind: ConfigKind) -> impl Iterator<Item = (&'static str, &'static str)> {
-    let tables: &[&[Default]] = match version {
+    let tables: &[&[DefaultOverride]] = match version {
         KafkaVersion::V2_8 => &[DEFAULTS, DEFAULTS_2_8],
         KafkaVersion::V3_9 => &[DEFAULTS, DEFAULTS_3_9],
         KafkaVersion::V4_3 => &[],
     };
-    tables.iter().copied().flatten().filter(move |(of, ..)| *of == kind).map(|(_, name, value)| (*name, *value))
+    tables
+        .iter()
+        .copied()
+        .flatten()
+        .filter(move |(config_kind, ..)| *config_kind == kind)
+        .map(|(_, name, value)| (*name, *value))
 }
 
 /// A version's configs that were removed by Kafka 4.
@@ -122,17 +127,17 @@ fn removed_configs(version: KafkaVersion, kind: ConfigKind) -> &'static [&'stati
 }
 
 fn matches_any(names: &str, name: &str) -> bool {
-    names.split(' ').any(|one| name == one || (one.ends_with('.') && name.starts_with(one)))
+    names.split(' ').any(|pattern| name == pattern || (pattern.ends_with('.') && name.starts_with(pattern)))
 }
 
 fn table(version: KafkaVersion, kind: ConfigKind) -> Vec<ConfigKey> {
-    let (later, hidden) = if version == KafkaVersion::V2_8 { (SINCE_3_9, HIDDEN_2_8) } else { ("", HIDDEN_3_9) };
-    let kept = config_keys(kind)
+    let (added_later, hidden) = if version == KafkaVersion::V2_8 { (SINCE_3_9, HIDDEN_2_8) } else { ("", HIDDEN_3_9) };
+    let existing = config_keys(kind)
         .iter()
         .copied()
-        .filter(|key| !matches_any(SINCE_4_3, key.name) && !matches_any(later, key.name));
+        .filter(|key| !matches_any(SINCE_4_3, key.name) && !matches_any(added_later, key.name));
     let mut keys: Vec<ConfigKey> = Vec::new();
-    for mut key in kept.chain(removed_configs(version, kind).iter().copied().flatten()).copied() {
+    for mut key in existing.chain(removed_configs(version, kind).iter().copied().flatten()).copied() {
         if let Some((_, default)) = defaults_in(version, kind).find(|(name, _)| *name == key.name) {
             key.default = Some(default).filter(|default| !default.is_empty());
         }
@@ -164,7 +169,7 @@ pub fn config_key_in(version: KafkaVersion, kind: ConfigKind, name: &str) -> Opt
 }
 
 /// Tie-breakers for topic configs that share a `HashMap` bucket, in the order that older tools list them.
-const LISTED_FIRST: [&str; 7] = [
+const BUCKET_ORDER: [&str; 7] = [
     "segment.bytes",
     "flush.messages",
     "message.format.version",
@@ -176,11 +181,11 @@ const LISTED_FIRST: [&str; 7] = [
 
 /// The sort key for a topic config in the output of a version's tools.
 pub fn described_place(version: KafkaVersion, name: &str) -> (u32, usize) {
-    let among = |names: &[&str]| names.iter().position(|other| *other == name).unwrap_or(usize::MAX);
+    let position_in = |names: &[&str]| names.iter().position(|other| *other == name).unwrap_or(usize::MAX);
     if version == KafkaVersion::V4_3 {
-        return (0, among(DESCRIBE_ORDER));
+        return (0, position_in(DESCRIBE_ORDER));
     }
     // The older tools use a `HashMap` with 64 buckets.
     let hash = string_hash(name).cast_unsigned();
-    ((hash ^ (hash >> 16)) % 64, among(&LISTED_FIRST))
+    ((hash ^ (hash >> 16)) % 64, position_in(&BUCKET_ORDER))
 }

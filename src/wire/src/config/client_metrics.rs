@@ -1,6 +1,6 @@
 //! Configs of client metrics subscriptions (Kafka: `ClientMetricsConfigs`, KIP-714).
 //!
-//! Used to alter and describe subscriptions. Values that pass validation here are also valid on a real broker.
+//! Used to alter and describe subscriptions. `match` patterns are validated with Rust's regex syntax rather than Java's.
 
 use super::{ConfigError, ConfigKey, ConfigType, Validator, parse_valid};
 use regex::Regex;

@@ -32,12 +32,12 @@ impl GroupConfigKey {
         GroupConfigKey { broker: Some(broker), ..self }
     }
 
-    const fn from(self, low: &'static str) -> GroupConfigKey {
-        GroupConfigKey { bounds: (Some(low), self.bounds.1), ..self }
+    const fn with_min(self, min_config: &'static str) -> GroupConfigKey {
+        GroupConfigKey { bounds: (Some(min_config), self.bounds.1), ..self }
     }
 
-    const fn to(self, high: &'static str) -> GroupConfigKey {
-        GroupConfigKey { bounds: (self.bounds.0, Some(high)), ..self }
+    const fn with_max(self, max_config: &'static str) -> GroupConfigKey {
+        GroupConfigKey { bounds: (self.bounds.0, Some(max_config)), ..self }
     }
 }
 
@@ -45,48 +45,48 @@ impl GroupConfigKey {
 const GROUP_CONFIGS: &[GroupConfigKey] = &[
     key("consumer.assignment.interval.ms", Int, "1000", AtLeast(0), "How long lies between two assignments, at least.")
         .with_broker_default("group.consumer.assignment.interval.ms")
-        .from("group.consumer.min.assignment.interval.ms").to("group.consumer.max.assignment.interval.ms"),
+        .with_min("group.consumer.min.assignment.interval.ms").with_max("group.consumer.max.assignment.interval.ms"),
     key("consumer.heartbeat.interval.ms", Int, "5000", AtLeast(1), "How often the members are told to report.")
         .with_broker_default("group.consumer.heartbeat.interval.ms")
-        .from("group.consumer.min.heartbeat.interval.ms").to("group.consumer.max.heartbeat.interval.ms"),
+        .with_min("group.consumer.min.heartbeat.interval.ms").with_max("group.consumer.max.heartbeat.interval.ms"),
     key("consumer.session.timeout.ms", Int, "45000", AtLeast(1), "How long a member may be silent before it is removed.")
         .with_broker_default("group.consumer.session.timeout.ms")
-        .from("group.consumer.min.session.timeout.ms").to("group.consumer.max.session.timeout.ms"),
+        .with_min("group.consumer.min.session.timeout.ms").with_max("group.consumer.max.session.timeout.ms"),
     key("share.assignment.interval.ms", Int, "1000", AtLeast(0), "How long lies between two assignments, at least.")
         .with_broker_default("group.share.assignment.interval.ms")
-        .from("group.share.min.assignment.interval.ms").to("group.share.max.assignment.interval.ms"),
+        .with_min("group.share.min.assignment.interval.ms").with_max("group.share.max.assignment.interval.ms"),
     key("share.auto.offset.reset", Text, "latest", ShareReset, "Where a new share group begins: latest, earliest or some time back."),
     key("share.delivery.count.limit", Int, "5", AtLeast(2), "How often a record is handed out before it is given up.")
         .with_broker_default("group.share.delivery.count.limit")
-        .from("group.share.min.delivery.count.limit").to("group.share.max.delivery.count.limit"),
+        .with_min("group.share.min.delivery.count.limit").with_max("group.share.max.delivery.count.limit"),
     key("share.heartbeat.interval.ms", Int, "5000", AtLeast(1), "How often the members are told to report.")
         .with_broker_default("group.share.heartbeat.interval.ms")
-        .from("group.share.min.heartbeat.interval.ms").to("group.share.max.heartbeat.interval.ms"),
+        .with_min("group.share.min.heartbeat.interval.ms").with_max("group.share.max.heartbeat.interval.ms"),
     key("share.isolation.level", Text, "read_uncommitted", OneOf(&["read_committed", "read_uncommitted"]),
         "Whether records of open and aborted transactions are handed out."),
     key("share.partition.max.record.locks", Int, "2000", AtLeast(100), "How many records of a partition may be in flight at once.")
         .with_broker_default("group.share.partition.max.record.locks")
-        .from("group.share.min.partition.max.record.locks").to("group.share.max.partition.max.record.locks"),
+        .with_min("group.share.min.partition.max.record.locks").with_max("group.share.max.partition.max.record.locks"),
     key("share.record.lock.duration.ms", Int, "30000", AtLeast(1000), "How long a member has for a record before others get it.")
         .with_broker_default("group.share.record.lock.duration.ms")
-        .from("group.share.min.record.lock.duration.ms").to("group.share.max.record.lock.duration.ms"),
+        .with_min("group.share.min.record.lock.duration.ms").with_max("group.share.max.record.lock.duration.ms"),
     key("share.renew.acknowledge.enable", Boolean, "true", Any, "Whether members may renew the lock of a record."),
     key("share.session.timeout.ms", Int, "45000", AtLeast(1), "How long a member may be silent before it is removed.")
         .with_broker_default("group.share.session.timeout.ms")
-        .from("group.share.min.session.timeout.ms").to("group.share.max.session.timeout.ms"),
+        .with_min("group.share.min.session.timeout.ms").with_max("group.share.max.session.timeout.ms"),
     key("streams.assignment.interval.ms", Int, "1000", AtLeast(0), "How long lies between two assignments, at least.")
         .with_broker_default("group.streams.assignment.interval.ms")
-        .from("group.streams.min.assignment.interval.ms").to("group.streams.max.assignment.interval.ms"),
+        .with_min("group.streams.min.assignment.interval.ms").with_max("group.streams.max.assignment.interval.ms"),
     key("streams.heartbeat.interval.ms", Int, "5000", AtLeast(1), "How often the members are told to report.")
         .with_broker_default("group.streams.heartbeat.interval.ms")
-        .from("group.streams.min.heartbeat.interval.ms").to("group.streams.max.heartbeat.interval.ms"),
+        .with_min("group.streams.min.heartbeat.interval.ms").with_max("group.streams.max.heartbeat.interval.ms"),
     key("streams.initial.rebalance.delay.ms", Int, "3000", AtLeast(0), "How long a new group waits for more members.")
         .with_broker_default("group.streams.initial.rebalance.delay.ms"),
     key("streams.num.standby.replicas", Int, "0", AtLeast(0), "How many standby copies of its state a task has.")
-        .with_broker_default("group.streams.num.standby.replicas").to("group.streams.max.standby.replicas"),
+        .with_broker_default("group.streams.num.standby.replicas").with_max("group.streams.max.standby.replicas"),
     key("streams.session.timeout.ms", Int, "45000", AtLeast(1), "How long a member may be silent before it is removed.")
         .with_broker_default("group.streams.session.timeout.ms")
-        .from("group.streams.min.session.timeout.ms").to("group.streams.max.session.timeout.ms"),
+        .with_min("group.streams.min.session.timeout.ms").with_max("group.streams.max.session.timeout.ms"),
 ];
 
 /// All group configs, sorted by name.

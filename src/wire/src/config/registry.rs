@@ -46,17 +46,17 @@ pub fn config_keys(kind: ConfigKind) -> &'static [&'static ConfigKey] {
 /// Looks up a config by name.
 pub fn config_key(kind: ConfigKind, name: &str) -> Option<&'static ConfigKey> {
     let keys = config_keys(kind);
-    let at = keys.binary_search_by_key(&name, |key| key.name).ok()?;
-    keys.get(at).copied()
+    let index = keys.binary_search_by_key(&name, |key| key.name).ok()?;
+    keys.get(index).copied()
 }
 
-/// The config's value in `given`, or its default.
-pub fn value_of<'a>(kind: ConfigKind, given: &'a BTreeMap<String, String>, name: &str) -> Option<&'a str> {
-    given.get(name).map(|value| value.trim()).or_else(|| config_key(kind, name)?.default)
+/// The config's value in `configs`, or its default.
+pub fn value_of<'a>(kind: ConfigKind, configs: &'a BTreeMap<String, String>, name: &str) -> Option<&'a str> {
+    configs.get(name).map(|value| value.trim()).or_else(|| config_key(kind, name)?.default)
 }
 
-/// The config's integer value in `given`. If it is missing or invalid, returns the default, or 0 if there is none.
-pub fn number_of(kind: ConfigKind, given: &BTreeMap<String, String>, name: &str) -> i64 {
-    let own = given.get(name).and_then(|value| value.trim().parse().ok());
-    own.or_else(|| config_key(kind, name)?.default?.parse().ok()).unwrap_or(0)
+/// The config's integer value in `configs`. If it is missing or invalid, returns the default, or 0 if there is none.
+pub fn number_of(kind: ConfigKind, configs: &BTreeMap<String, String>, name: &str) -> i64 {
+    let configured = configs.get(name).and_then(|value| value.trim().parse().ok());
+    configured.or_else(|| config_key(kind, name)?.default?.parse().ok()).unwrap_or(0)
 }

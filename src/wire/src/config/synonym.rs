@@ -21,7 +21,7 @@ pub struct Synonym {
 }
 
 impl Synonym {
-    pub(super) const fn same(name: &'static str) -> Synonym {
+    pub(super) const fn identity(name: &'static str) -> Synonym {
         Synonym { name, unit: SynonymUnit::Same }
     }
 
@@ -33,8 +33,8 @@ impl Synonym {
         Synonym { name, unit: SynonymUnit::Hours }
     }
 
-    /// Converts the broker config's value to the topic config's unit: minutes and hours become milliseconds. A value that is
-    /// not a number, or would overflow, is returned unchanged.
+    /// Converts the broker config's value to the topic config's unit: minutes and hours become milliseconds, or -1 if negative.
+    /// A value that is not a number, or would overflow, is returned unchanged.
     pub fn convert(&self, value: &str) -> String {
         let factor_ms: i64 = match self.unit {
             SynonymUnit::Same => return value.to_owned(),

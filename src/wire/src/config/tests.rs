@@ -129,25 +129,25 @@ fn valid_values_are_accepted() {
 
 #[test]
 fn all_settings_of_a_topic() {
-    let given = |rows: &[(&str, &str)]| {
+    let validate_pairs = |rows: &[(&str, &str)]| {
         let configs: BTreeMap<String, String> =
             rows.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect();
         validate_topic_configs(&configs).map_err(|error| error.to_string())
     };
-    assert_eq!(given(&[("retention.ms", "1"), ("cleanup.policy", "compact")]), Ok(()));
-    assert_eq!(given(&[("retention", "1")]), Err("Unknown topic config name: retention".to_owned()));
+    assert_eq!(validate_pairs(&[("retention.ms", "1"), ("cleanup.policy", "compact")]), Ok(()));
+    assert_eq!(validate_pairs(&[("retention", "1")]), Err("Unknown topic config name: retention".to_owned()));
     assert_eq!(
-        given(&[("min.compaction.lag.ms", "5"), ("max.compaction.lag.ms", "4")]),
+        validate_pairs(&[("min.compaction.lag.ms", "5"), ("max.compaction.lag.ms", "4")]),
         Err("conflict topic config setting min.compaction.lag.ms (5) > max.compaction.lag.ms (4)".to_owned())
     );
 }
 
 #[test]
 fn synonyms_of_topic_settings() {
-    let of = |name: &str| topic_config(name).and_then(ConfigKey::synonym);
-    assert_eq!(of("max.message.bytes"), Some("message.max.bytes"));
-    assert_eq!(of("retention.ms"), Some("log.retention.ms"));
-    assert_eq!(of("remote.storage.enable"), None);
+    let broker_synonym = |name: &str| topic_config(name).and_then(ConfigKey::synonym);
+    assert_eq!(broker_synonym("max.message.bytes"), Some("message.max.bytes"));
+    assert_eq!(broker_synonym("retention.ms"), Some("log.retention.ms"));
+    assert_eq!(broker_synonym("remote.storage.enable"), None);
     let retention = topic_config("retention.ms").expect("a setting");
     assert_eq!(retention.synonyms[2].convert("168"), "604800000");
     assert_eq!(retention.synonyms[1].convert("-1"), "-1");
@@ -155,15 +155,15 @@ fn synonyms_of_topic_settings() {
 
 #[test]
 fn doubles_as_java_shows_them() {
-    let show = |text: &str| {
+    let java_text = |text: &str| {
         let value = ConfigValue::parse("x", ConfigType::Double, text);
         value.map(|value| value.to_java_text()).map_err(|error| error.to_string())
     };
     let rows = [("1", "1.0"), ("0.5d", "0.5"), ("1e-7", "1.0E-7"), ("12345678", "1.2345678E7"), ("NaN", "NaN")];
-    for (text, shown) in rows {
-        assert_eq!(show(text), Ok(shown.to_owned()));
+    for (text, expected_text) in rows {
+        assert_eq!(java_text(text), Ok(expected_text.to_owned()));
     }
-    assert!(show("inf").is_err() && show("nan").is_err() && show("").is_err());
+    assert!(java_text("inf").is_err() && java_text("nan").is_err() && java_text("").is_err());
 }
 
 proptest::proptest! {

@@ -9,9 +9,9 @@ use crate::{KafkaVersion, catalog::msg};
 use std::collections::BTreeMap;
 
 /// A message and the configs it applies to, as full names or prefixes that end with a dot.
-type Reason = (&'static str, &'static [&'static str]);
+type UnsupportedFeature = (&'static str, &'static [&'static str]);
 
-const BROKER: &[Reason] = &[
+const BROKER: &[UnsupportedFeature] = &[
     (msg!(unsupported_authorizer), &["authorizer.class.name", "early.start.listeners"]),
     (
         msg!(unsupported_broker_security),
@@ -71,18 +71,18 @@ const BROKER: &[Reason] = &[
     ),
 ];
 
-const CLIENT: &[Reason] = &[
+const CLIENT: &[UnsupportedFeature] = &[
     (msg!(unsupported_client_security), &["security.protocol", "security.providers"]),
     (msg!(unsupported_custom_classes), &["config.providers"]),
     (msg!(unsupported_client_setting), &["partitioner.availability.timeout.ms", "transaction.two.phase.commit.enable"]),
 ];
 
 /// Unsupported broker and topic configs in ZooKeeper mode.
-const ZOOKEEPER_MODE: &[Reason] = &[
+const ZOOKEEPER_MODE: &[UnsupportedFeature] = &[
     (msg!(unsupported_zookeeper_security), &["zookeeper.clientCnxnSocket", "zookeeper.set.acl", "zookeeper.ssl."]),
     (msg!(unsupported_migration), &["zookeeper.metadata.migration.enable"]),
     (msg!(unsupported_protocol_version), &["inter.broker.protocol.version"]),
-    (msg!(unsupported_message_format), FORMATS),
+    (msg!(unsupported_message_format), FORMAT_VERSION_CONFIGS),
     (msg!(unsupported_static_quotas), &["quota.consumer.default", "quota.producer.default"]),
     (
         msg!(unsupported_server_setting),
@@ -96,18 +96,18 @@ const ZOOKEEPER_MODE: &[Reason] = &[
         ],
     ),
 ];
-const FORMATS: &[&str] = &["log.message.format.version", "message.format.version"];
+const FORMAT_VERSION_CONFIGS: &[&str] = &["log.message.format.version", "message.format.version"];
 
-const GROUP: &[Reason] = &[(msg!(unsupported_streams_groups), &["streams."])];
+const GROUP: &[UnsupportedFeature] = &[(msg!(unsupported_streams_groups), &["streams."])];
 
-fn rejection_message(reasons: &[Reason], key: &ConfigKey, value: &str) -> Option<String> {
-    let covers = |name: &&str| key.name == *name || (name.ends_with('.') && key.name.starts_with(name));
-    let (why, _) = reasons.iter().find(|(_, names)| names.iter().any(&covers))?;
+fn rejection_message(features: &[UnsupportedFeature], key: &ConfigKey, value: &str) -> Option<String> {
+    let matches_key = |name: &&str| key.name == *name || (name.ends_with('.') && key.name.starts_with(name));
+    let (message, _) = features.iter().find(|(_, names)| names.iter().any(&matches_key))?;
     let is_default = match key.default {
         None => value.trim().is_empty(),
         Some(default) => value.trim().eq_ignore_ascii_case(default) || parse(key, value) == parse(key, default),
     };
-    (!is_default).then(|| format!("[ottla] {}: {why}", key.name))
+    (!is_default).then(|| format!("[ottla] {}: {message}", key.name))
 }
 
 /// Returns an error message if the config requires an unsupported feature.
@@ -118,26 +118,27 @@ pub fn absence(kind: ConfigKind, name: &str, value: &str) -> Option<String> {
 /// Like [`absence`], for a given Kafka version.
 pub fn absence_in(version: KafkaVersion, kind: ConfigKind, name: &str, value: &str) -> Option<String> {
     // Accept values that are equivalent to the default. The message format has not changed since 0.11.
-    let is_any_of = |prefixes: &[&str]| prefixes.iter().any(|prefix| value.trim().starts_with(prefix));
-    if (FORMATS.contains(&name) && is_any_of(&["0.11", "1.", "2.", "3."]))
-        || (name == "inter.broker.protocol.version" && is_any_of(&[version.as_str()]))
+    let starts_with_any = |prefixes: &[&str]| prefixes.iter().any(|prefix| value.trim().starts_with(prefix));
+    if (FORMAT_VERSION_CONFIGS.contains(&name) && starts_with_any(&["0.11", "1.", "2.", "3."]))
+        || (name == "inter.broker.protocol.version" && starts_with_any(&[version.as_str()]))
     {
         return None;
     }
-    let reasons = match kind {
+    let features = match kind {
         ConfigKind::Broker => BROKER,
         // The controller rejects these topic configs with Kafka's own messages.
         ConfigKind::Topic => &[],
         ConfigKind::Producer | ConfigKind::Consumer | ConfigKind::Admin => CLIENT,
     };
     // Strip the `listener.name.<listener>.` prefix of a per-listener config.
-    let general = name.strip_prefix("listener.name.").and_then(|rest| rest.split_once('.')).map(|(_, rest)| rest);
-    let general = general.filter(|_| kind == ConfigKind::Broker);
-    let name = general.unwrap_or(name);
-    let (then, current) = (config_key_in(version, kind, name), config_key(kind, name));
-    let of = |key| rejection_message(reasons, key, value).or_else(|| rejection_message(ZOOKEEPER_MODE, key, value));
+    let unprefixed = name.strip_prefix("listener.name.").and_then(|rest| rest.split_once('.')).map(|(_, rest)| rest);
+    let unprefixed = unprefixed.filter(|_| kind == ConfigKind::Broker);
+    let name = unprefixed.unwrap_or(name);
+    let (versioned, current) = (config_key_in(version, kind, name), config_key(kind, name));
+    let error_for =
+        |key| rejection_message(features, key, value).or_else(|| rejection_message(ZOOKEEPER_MODE, key, value));
     // Accept the default of both this version and 4.3.
-    of(then.or(current)?).and(of(current.or(then)?))
+    error_for(versioned.or(current)?).and(error_for(current.or(versioned)?))
 }
 
 /// Like [`absence`], for a group config.
@@ -146,30 +147,30 @@ pub fn group_absence(name: &str, value: &str) -> Option<String> {
 }
 
 /// The error messages for a server's unsupported configs, in order of name, followed by any listener error.
-pub fn server_absences(given: &BTreeMap<String, String>) -> impl Iterator<Item = String> {
-    server_absences_in(KafkaVersion::V4_3, given)
+pub fn server_absences(configs: &BTreeMap<String, String>) -> impl Iterator<Item = String> {
+    server_absences_in(KafkaVersion::V4_3, configs)
 }
 
 /// Like [`server_absences`], for a given Kafka version.
-pub fn server_absences_in(version: KafkaVersion, given: &BTreeMap<String, String>) -> impl Iterator<Item = String> {
-    let settings = given.iter().filter_map(move |(name, value)| absence_in(version, ConfigKind::Broker, name, value));
-    settings.chain(secured_listener(given))
+pub fn server_absences_in(version: KafkaVersion, configs: &BTreeMap<String, String>) -> impl Iterator<Item = String> {
+    let settings = configs.iter().filter_map(move |(name, value)| absence_in(version, ConfigKind::Broker, name, value));
+    settings.chain(secure_listener_error(configs))
 }
 
 /// Returns an error message if a listener uses TLS or SASL, according to `listener.security.protocol.map` or its own name.
-fn secured_listener(given: &BTreeMap<String, String>) -> Option<String> {
-    let map = given.get("listener.security.protocol.map").map_or("", String::as_str);
+fn secure_listener_error(configs: &BTreeMap<String, String>) -> Option<String> {
+    let map = configs.get("listener.security.protocol.map").map_or("", String::as_str);
     let protocol_of = |name: &str| {
         let pairs = map.split(',').filter_map(|pair| pair.trim().split_once(':'));
-        let known =
+        let mapped =
             pairs.filter(|(listener, _)| listener.eq_ignore_ascii_case(name)).map(|(_, protocol)| protocol).next();
-        known.unwrap_or(name).to_ascii_uppercase()
+        mapped.unwrap_or(name).to_ascii_uppercase()
     };
-    let is_secured = |one: &&str| {
-        let name = one.split_once("://").map_or("", |(name, _)| name);
+    let is_secured = |endpoint: &&str| {
+        let name = endpoint.split_once("://").map_or("", |(name, _)| name);
         ["SSL", "SASL_PLAINTEXT", "SASL_SSL"].contains(&protocol_of(name).as_str())
     };
-    let listener = given.get("listeners")?.split(',').map(str::trim).find(is_secured)?;
+    let listener = configs.get("listeners")?.split(',').map(str::trim).find(is_secured)?;
     Some(format!("[ottla] listeners: {}", msg!(unsupported_listener, listener)))
 }
 
@@ -186,12 +187,14 @@ mod tests {
                 assert_eq!(absence(kind, key.name, key.default.unwrap_or_default()), None, "{}", key.name);
             }
         }
-        let of = |kinds: &[ConfigKind]| -> Vec<&str> {
+        let config_names = |kinds: &[ConfigKind]| -> Vec<&str> {
             kinds.iter().flat_map(|kind| config_keys(*kind)).map(|key| key.name).collect()
         };
         let groups = group_configs().iter().map(|config| config.key.name).collect();
-        for (reasons, known) in [(BROKER, of(&[Broker])), (CLIENT, of(&[Producer, Consumer, Admin])), (GROUP, groups)] {
-            for name in reasons.iter().flat_map(|(_, names)| names.iter()) {
+        for (features, known) in
+            [(BROKER, config_names(&[Broker])), (CLIENT, config_names(&[Producer, Consumer, Admin])), (GROUP, groups)]
+        {
+            for name in features.iter().flat_map(|(_, names)| names.iter()) {
                 let is_known = |key: &&str| key == name || (name.ends_with('.') && key.starts_with(name));
                 assert!(known.iter().any(is_known), "{name}");
             }
@@ -215,9 +218,9 @@ mod tests {
         );
         assert!(group_absence("streams.num.standby.replicas", "1").is_some_and(|text| text.contains("Streams groups")));
         let server = |listeners: &str, map: &str| {
-            let given = [("listeners", listeners), ("listener.security.protocol.map", map)];
-            let given = given.map(|(name, value)| (name.to_owned(), value.to_owned())).into();
-            server_absences(&given).collect::<String>()
+            let configs = [("listeners", listeners), ("listener.security.protocol.map", map)];
+            let configs = configs.map(|(name, value)| (name.to_owned(), value.to_owned())).into();
+            server_absences(&configs).collect::<String>()
         };
         assert_eq!(server("PLAINTEXT://:9092,CONTROLLER://:9093", "CONTROLLER:PLAINTEXT,SSL:SSL"), "");
         assert!(server("OUT://:9092", "OUT:SASL_SSL").starts_with("[ottla] listeners: OUT://:9092"));

@@ -41,36 +41,36 @@ impl Validator {
     /// # Errors
     /// [`ConfigError::InvalidValue`] or [`ConfigError::InvalidList`].
     pub fn check(&self, name: &str, value: &ConfigValue) -> Result<(), ConfigError> {
-        let refuse = |reason: String| {
+        let invalid = |reason: String| {
             Err(ConfigError::InvalidValue { name: name.to_owned(), value: value.to_java_text(), reason })
         };
         match self {
             Validator::Any => Ok(()),
-            Validator::AtLeast(min) if below(value, *min) => refuse(format!("Value must be at least {min}")),
-            Validator::Between(min, _) if below(value, *min) => refuse(format!("Value must be at least {min}")),
-            Validator::Between(_, max) if above(value, *max) => refuse(format!("Value must be no more than {max}")),
+            Validator::AtLeast(min) if is_below(value, *min) => invalid(format!("Value must be at least {min}")),
+            Validator::Between(min, _) if is_below(value, *min) => invalid(format!("Value must be at least {min}")),
+            Validator::Between(_, max) if is_above(value, *max) => invalid(format!("Value must be no more than {max}")),
             Validator::AtLeast(_) | Validator::Between(..) => Ok(()),
             Validator::BetweenHundredths(min, max) => {
                 let bound = |hundredths: &i64| ConfigValue::Double(*hundredths as f64 / 100.0);
                 match value {
                     ConfigValue::Double(number) if *number < *min as f64 / 100.0 => {
-                        refuse(format!("Value must be at least {}", bound(min).to_java_text()))
+                        invalid(format!("Value must be at least {}", bound(min).to_java_text()))
                     }
                     ConfigValue::Double(number) if *number > *max as f64 / 100.0 => {
-                        refuse(format!("Value must be no more than {}", bound(max).to_java_text()))
+                        invalid(format!("Value must be no more than {}", bound(max).to_java_text()))
                     }
                     _ => Ok(()),
                 }
             }
-            Validator::OneOf(texts) => check_one_of(name, &text_of(value), texts),
-            Validator::OneOfIgnoringCase(texts) => {
-                let text = text_of(value);
-                if texts.iter().any(|known| known.eq_ignore_ascii_case(&text)) {
+            Validator::OneOf(valid_values) => check_one_of(name, &config_text(value), valid_values),
+            Validator::OneOfIgnoringCase(valid_values) => {
+                let text = config_text(value);
+                if valid_values.iter().any(|valid| valid.eq_ignore_ascii_case(&text)) {
                     return Ok(());
                 }
-                refuse(format!("String must be one of (case insensitive): {}", texts.join(", ")))
+                invalid(format!("String must be one of (case insensitive): {}", valid_values.join(", ")))
             }
-            Validator::ListOf(texts) => check_list(name, value.list().unwrap_or_default(), texts),
+            Validator::ListOf(valid_values) => check_list(name, value.list().unwrap_or_default(), valid_values),
             Validator::NonEmptyList => match value.list() {
                 Some([]) => Err(ConfigError::InvalidList {
                     name: name.to_owned(),
@@ -78,20 +78,20 @@ impl Validator {
                 }),
                 items => check_list(name, items.unwrap_or_default(), &[]),
             },
-            Validator::NonEmpty if text_of(value).is_empty() => refuse("String must be non-empty".to_owned()),
+            Validator::NonEmpty if config_text(value).is_empty() => invalid("String must be non-empty".to_owned()),
             Validator::NonEmpty => Ok(()),
             Validator::GzipLevel => match value.number() {
                 Some(-1 | 1..=9) => Ok(()),
-                _ => refuse("Value must be between 1 and 9 or equal to -1".to_owned()),
+                _ => invalid("Value must be between 1 and 9 or equal to -1".to_owned()),
             },
-            Validator::ShareReset if is_share_reset(&text_of(value)) => Ok(()),
-            Validator::ShareReset => refuse(format!(
+            Validator::ShareReset if is_share_reset(&config_text(value)) => Ok(()),
+            Validator::ShareReset => invalid(format!(
                 "Invalid value `{}` for configuration {name}. The value must be either 'earliest', 'latest' or of the \
                  format 'by_duration:<PnDTnHnMn.nS>'.",
-                text_of(value)
+                config_text(value)
             )),
             Validator::ThrottledReplicas if are_throttled_replicas(value.list().unwrap_or_default()) => Ok(()),
-            Validator::ThrottledReplicas => refuse(format!(
+            Validator::ThrottledReplicas => invalid(format!(
                 "{name} must be the literal '*' or a list of replicas in the following format: \
                  [partitionId]:[brokerId],[partitionId]:[brokerId],..."
             )),
@@ -99,7 +99,7 @@ impl Validator {
     }
 }
 
-fn below(value: &ConfigValue, min: i64) -> bool {
+fn is_below(value: &ConfigValue, min: i64) -> bool {
     match value {
         ConfigValue::Number(number) => *number < min,
         ConfigValue::Double(number) => *number < min as f64,
@@ -107,7 +107,7 @@ fn below(value: &ConfigValue, min: i64) -> bool {
     }
 }
 
-fn above(value: &ConfigValue, max: i64) -> bool {
+fn is_above(value: &ConfigValue, max: i64) -> bool {
     match value {
         ConfigValue::Number(number) => *number > max,
         ConfigValue::Double(number) => *number > max as f64,
@@ -115,38 +115,38 @@ fn above(value: &ConfigValue, max: i64) -> bool {
     }
 }
 
-fn text_of(value: &ConfigValue) -> String {
+fn config_text(value: &ConfigValue) -> String {
     value.to_config_text()
 }
 
-fn check_one_of(name: &str, text: &str, texts: &[&str]) -> Result<(), ConfigError> {
-    if texts.contains(&text) {
+fn check_one_of(name: &str, text: &str, valid_values: &[&str]) -> Result<(), ConfigError> {
+    if valid_values.contains(&text) {
         return Ok(());
     }
-    let reason = format!("String must be one of: {}", texts.join(", "));
+    let reason = format!("String must be one of: {}", valid_values.join(", "));
     Err(ConfigError::InvalidValue { name: name.to_owned(), value: text.to_owned(), reason })
 }
 
-fn check_list(name: &str, items: &[String], texts: &[&str]) -> Result<(), ConfigError> {
-    let refuse = |reason: &str| ConfigError::InvalidList { name: name.to_owned(), reason: reason.to_owned() };
-    let is_repeated = |(index, item): (usize, &String)| items[..index].contains(item);
-    if items.iter().enumerate().any(is_repeated) {
-        return Err(refuse("values must not be duplicated."));
+fn check_list(name: &str, items: &[String], valid_values: &[&str]) -> Result<(), ConfigError> {
+    let invalid = |reason: &str| ConfigError::InvalidList { name: name.to_owned(), reason: reason.to_owned() };
+    let is_duplicate = |(index, item): (usize, &String)| items[..index].contains(item);
+    if items.iter().enumerate().any(is_duplicate) {
+        return Err(invalid("values must not be duplicated."));
     }
     for item in items {
         if item.is_empty() {
-            return Err(refuse("values must not be empty."));
+            return Err(invalid("values must not be empty."));
         }
-        if !texts.is_empty() {
-            check_one_of(name, item, texts)?;
+        if !valid_values.is_empty() {
+            check_one_of(name, item, valid_values)?;
         }
     }
     Ok(())
 }
 
 fn is_share_reset(text: &str) -> bool {
-    let ago_ms = text.strip_prefix("by_duration:").and_then(parse_duration_ms);
-    matches!(text, "earliest" | "latest") || ago_ms.is_some_and(|ms| ms >= 0)
+    let duration_ms = text.strip_prefix("by_duration:").and_then(parse_duration_ms);
+    matches!(text, "earliest" | "latest") || duration_ms.is_some_and(|ms| ms >= 0)
 }
 
 fn are_throttled_replicas(items: &[String]) -> bool {

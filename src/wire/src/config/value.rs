@@ -46,7 +46,7 @@ impl ConfigValue {
             ConfigType::Int => number(trimmed.parse::<i32>().ok().map(i64::from)),
             ConfigType::Short => number(trimmed.parse::<i16>().ok().map(i64::from)),
             ConfigType::Long => number(trimmed.parse::<i64>().ok()),
-            ConfigType::Double => match java_double(trimmed) {
+            ConfigType::Double => match parse_java_double(trimmed) {
                 Some(value) => Ok(ConfigValue::Double(value)),
                 None => Err(invalid("Not a number of type DOUBLE".to_owned())),
             },
@@ -100,7 +100,7 @@ fn split_list(text: &str) -> Vec<String> {
 
 /// `Double.parseDouble` for decimal input. Unlike Rust, it accepts an `f` or `d` suffix and requires the exact spellings `NaN`
 /// and `Infinity`.
-fn java_double(text: &str) -> Option<f64> {
+fn parse_java_double(text: &str) -> Option<f64> {
     let unsigned = text.strip_prefix(['+', '-']).unwrap_or(text);
     match unsigned {
         "NaN" => return Some(f64::NAN),

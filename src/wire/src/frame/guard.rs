@@ -22,18 +22,18 @@ use kafka_protocol::protocol::buf::ByteBuf;
 const SLACK: u64 = 1024;
 
 /// A decoded value, or the decoder's error message.
-pub(super) type Decoded<T> = Result<T, String>;
+pub(super) type DecodeResult<T> = Result<T, String>;
 
 /// The message's bytes, read with the two rules above.
-pub(super) struct Guard {
+pub(super) struct BoundedBuf {
     bytes: Bytes,
     clamping: bool,
     has_clamped: bool,
 }
 
-impl Guard {
-    fn new(bytes: Bytes, clamping: bool) -> Guard {
-        Guard { bytes, clamping, has_clamped: false }
+impl BoundedBuf {
+    fn new(bytes: Bytes, clamping: bool) -> BoundedBuf {
+        BoundedBuf { bytes, clamping, has_clamped: false }
     }
 
     fn max_elements(&self, bytes_ahead: usize) -> u64 {
@@ -58,19 +58,22 @@ impl Guard {
 ///
 /// # Errors
 /// The error message from `read`.
-pub(super) fn decode_bounded<T>(bytes: &Bytes, read: impl Fn(&mut Guard) -> Decoded<T>) -> Decoded<(T, u64)> {
-    let mut first = Guard::new(bytes.clone(), true);
+pub(super) fn decode_bounded<T>(
+    bytes: &Bytes,
+    read: impl Fn(&mut BoundedBuf) -> DecodeResult<T>,
+) -> DecodeResult<(T, u64)> {
+    let mut first = BoundedBuf::new(bytes.clone(), true);
     let message = read(&mut first)?;
     if !first.has_clamped {
         return Ok((message, first.bytes.len() as u64));
     }
     drop(message);
-    let mut second = Guard::new(bytes.clone(), false);
+    let mut second = BoundedBuf::new(bytes.clone(), false);
     let message = read(&mut second)?;
     Ok((message, second.bytes.len() as u64))
 }
 
-impl Buf for Guard {
+impl Buf for BoundedBuf {
     fn remaining(&self) -> usize {
         self.bytes.len()
     }
@@ -104,7 +107,7 @@ impl Buf for Guard {
     }
 }
 
-impl ByteBuf for Guard {
+impl ByteBuf for BoundedBuf {
     fn peek_bytes(&mut self, range: Range<usize>) -> Bytes {
         self.bytes.slice(range)
     }

@@ -1,7 +1,6 @@
 //! Adapts requests and responses for older brokers, so that client code only handles the newest message format.
 //!
-//! All client-side conversions between versions are in this module. A field that the older version cannot represent is still an
-//! encoding error.
+//! This module converts FindCoordinator and OffsetFetch. `require_stable` is cleared for versions that lack it.
 
 use kafka_protocol::messages::{
     RequestKind, ResponseKind,
@@ -11,19 +10,19 @@ use kafka_protocol::messages::{
 };
 
 /// The first FindCoordinator version that supports multiple keys (KIP-699).
-const SEVERAL_KEYS: i16 = 4;
+const BATCHED_KEYS_VERSION: i16 = 4;
 /// The first OffsetFetch versions that support `require_stable` and multiple groups (KIP-709).
-const STABLE: i16 = 7;
-const SEVERAL_GROUPS: i16 = 8;
+const REQUIRE_STABLE_VERSION: i16 = 7;
+const BATCHED_GROUPS_VERSION: i16 = 8;
 
 /// Converts a request to the format of `version`. Versions without batching use only the first key or group.
 pub fn fit_request(version: i16, body: &mut RequestKind) {
     match body {
-        RequestKind::FindCoordinator(body) if version < SEVERAL_KEYS => {
+        RequestKind::FindCoordinator(body) if version < BATCHED_KEYS_VERSION => {
             body.key = std::mem::take(&mut body.coordinator_keys).into_iter().next().unwrap_or_default();
         }
-        RequestKind::OffsetFetch(body) if version < SEVERAL_GROUPS => {
-            body.require_stable &= version >= STABLE;
+        RequestKind::OffsetFetch(body) if version < BATCHED_GROUPS_VERSION => {
+            body.require_stable &= version >= REQUIRE_STABLE_VERSION;
             let Some(group) = std::mem::take(&mut body.groups).into_iter().next() else { return };
             body.group_id = group.group_id;
             body.topics = group.topics.map(|topics| {
@@ -42,16 +41,16 @@ pub fn fit_request(version: i16, body: &mut RequestKind) {
 /// it.
 pub fn lift_response(version: i16, body: &mut ResponseKind) {
     match body {
-        ResponseKind::FindCoordinator(body) if version < SEVERAL_KEYS => {
-            let found = Coordinator::default()
+        ResponseKind::FindCoordinator(body) if version < BATCHED_KEYS_VERSION => {
+            let coordinator = Coordinator::default()
                 .with_node_id(body.node_id)
                 .with_host(std::mem::take(&mut body.host))
                 .with_port(body.port)
                 .with_error_code(body.error_code)
                 .with_error_message(body.error_message.take());
-            body.coordinators = vec![found];
+            body.coordinators = vec![coordinator];
         }
-        ResponseKind::OffsetFetch(body) if version < SEVERAL_GROUPS => {
+        ResponseKind::OffsetFetch(body) if version < BATCHED_GROUPS_VERSION => {
             let topics = std::mem::take(&mut body.topics).into_iter().map(|topic| {
                 let partitions = topic.partitions.into_iter().map(|partition| {
                     OffsetFetchResponsePartitions::default()
@@ -87,12 +86,12 @@ mod tests {
             FindCoordinatorRequest::default().with_coordinator_keys(vec![str_bytes("shoppers")]),
         );
         fit_request(3, &mut body);
-        let RequestKind::FindCoordinator(read) =
+        let RequestKind::FindCoordinator(decoded) =
             decode_request(&encode_request(3, 1, None, &body).unwrap()).unwrap().body
         else {
             panic!("another request")
         };
-        assert_eq!(&*read.key, "shoppers");
+        assert_eq!(&*decoded.key, "shoppers");
 
         let topic = OffsetFetchRequestTopics::default().with_name(topic_name("orders")).with_partition_indexes(vec![1]);
         let group =
@@ -102,10 +101,10 @@ mod tests {
             let mut body = RequestKind::OffsetFetch(request.clone());
             fit_request(version, &mut body);
             let frame = encode_request(version, 1, None, &body).unwrap();
-            let RequestKind::OffsetFetch(read) = decode_request(&frame).unwrap().body else {
+            let RequestKind::OffsetFetch(decoded) = decode_request(&frame).unwrap().body else {
                 panic!("another request")
             };
-            assert_eq!((&*read.group_id.0, read.topics.unwrap().len()), ("shoppers", 1));
+            assert_eq!((&*decoded.group_id.0, decoded.topics.unwrap().len()), ("shoppers", 1));
         }
     }
 
@@ -115,15 +114,15 @@ mod tests {
         let frame = encode_response(3, 1, &response.into()).unwrap();
         let (_, mut body) = decode_response(ApiKey::FindCoordinator, 3, &frame).unwrap();
         lift_response(3, &mut body);
-        let ResponseKind::FindCoordinator(read) = body else { panic!("another answer") };
-        assert_eq!(read.coordinators[0].node_id, BrokerId(2));
+        let ResponseKind::FindCoordinator(decoded) = body else { panic!("another answer") };
+        assert_eq!(decoded.coordinators[0].node_id, BrokerId(2));
 
         let partition = OffsetFetchResponsePartition::default().with_committed_offset(5);
         let topic = OffsetFetchResponseTopic::default().with_partitions(vec![partition]);
         let frame = encode_response(7, 1, &OffsetFetchResponse::default().with_topics(vec![topic]).into()).unwrap();
         let (_, mut body) = decode_response(ApiKey::OffsetFetch, 7, &frame).unwrap();
         lift_response(7, &mut body);
-        let ResponseKind::OffsetFetch(read) = body else { panic!("another answer") };
-        assert_eq!(read.groups[0].topics[0].partitions[0].committed_offset, 5);
+        let ResponseKind::OffsetFetch(decoded) = body else { panic!("another answer") };
+        assert_eq!(decoded.groups[0].topics[0].partitions[0].committed_offset, 5);
     }
 }

@@ -6,7 +6,7 @@ use bytes::{Bytes, BytesMut};
 use kafka_protocol::messages::*;
 use kafka_protocol::protocol::{Decodable, Encodable, Message, Request as ProtocolRequest};
 
-use super::guard::{Decoded, Guard, decode_bounded};
+use super::guard::{BoundedBuf, DecodeResult, decode_bounded};
 use super::later::{self, Side};
 use super::list::with_every_api;
 use super::{WireError, legacy};
@@ -39,10 +39,10 @@ pub fn encode_message<R: ProtocolRequest>(
     client_id: Option<&str>,
     body: &R,
 ) -> Result<Bytes, WireError> {
-    let fail = |reason: String| WireError::Encode { api_key: R::KEY, version, reason };
+    let encode_error = |reason: String| WireError::Encode { api_key: R::KEY, version, reason };
     let (supported, codec_version) = (R::VERSIONS, later::codec_version(Side::Request, R::KEY, version));
     if codec_version < supported.min || codec_version > supported.max {
-        return Err(fail(format!("the API has versions {supported}")));
+        return Err(encode_error(format!("the API has versions {supported}")));
     }
     let header = RequestHeader::default()
         .with_request_api_key(R::KEY)
@@ -50,8 +50,8 @@ pub fn encode_message<R: ProtocolRequest>(
         .with_correlation_id(correlation_id)
         .with_client_id(client_id.map(str_bytes));
     let mut bytes = BytesMut::new();
-    header.encode(&mut bytes, R::header_version(version)).map_err(|error| fail(error.to_string()))?;
-    body.encode(&mut bytes, codec_version).map_err(|error| fail(error.to_string()))?;
+    header.encode(&mut bytes, R::header_version(version)).map_err(|error| encode_error(error.to_string()))?;
+    body.encode(&mut bytes, codec_version).map_err(|error| encode_error(error.to_string()))?;
     later::to_wire(Side::Request, R::KEY, version, bytes.freeze())
 }
 
@@ -72,19 +72,19 @@ pub fn decode_request(frame: &Bytes) -> Result<Request, WireError> {
     let (key, version, correlation_id) = peek_api(frame).ok_or(WireError::TruncatedHeader { size_bytes })?;
     let api_key =
         ApiKey::try_from(key).map_err(|()| WireError::UnknownApi { api_key: key, version, correlation_id })?;
-    let (range, lifted) = (codec_versions(api_key), legacy::codec_version(key, version));
-    if (version < range.0 && lifted.is_none()) || version > range.1 {
+    let (range, legacy_codec_version) = (codec_versions(api_key), legacy::codec_version(key, version));
+    if (version < range.0 && legacy_codec_version.is_none()) || version > range.1 {
         return Err(WireError::UnsupportedVersion { api_key: key, version, correlation_id });
     }
-    let header_version = api_key.request_header_version(lifted.unwrap_or(version));
-    let codec_version = lifted.unwrap_or_else(|| later::codec_version(Side::Request, key, version));
-    let read = |guard: &mut Guard| {
+    let header_version = api_key.request_header_version(legacy_codec_version.unwrap_or(version));
+    let codec_version = legacy_codec_version.unwrap_or_else(|| later::codec_version(Side::Request, key, version));
+    let read = |guard: &mut BoundedBuf| {
         let header = RequestHeader::decode(guard, header_version).map_err(|error| error.to_string())?;
         Ok((header, decode_body(api_key, guard, codec_version)?))
     };
     let malformed = |reason| WireError::Malformed { api_key: key, version, reason };
-    let frame = match lifted {
-        Some(_) => legacy::lift_request(frame).map_err(|error| malformed(error.to_string()))?,
+    let frame = match legacy_codec_version {
+        Some(_) => legacy::upconvert_request(frame).map_err(|error| malformed(error.to_string()))?,
         None => later::from_wire(Side::Request, key, version, frame.clone())?,
     };
     let ((header, body), _) = decode_bounded(&frame, read).map_err(malformed)?;
@@ -130,11 +130,11 @@ macro_rules! define_dispatch {
             let (request, response) = match api_key {
                 $(ApiKey::$variant => (<$request as Message>::VERSIONS, <$response as Message>::VERSIONS),)*
             };
-            let both = request.intersect(&response);
-            (both.min, later::newest(api_key, both.max))
+            let common = request.intersect(&response);
+            (common.min, later::newest(api_key, common.max))
         }
 
-        fn decode_body(api_key: ApiKey, guard: &mut Guard, version: i16) -> Decoded<RequestKind> {
+        fn decode_body(api_key: ApiKey, guard: &mut BoundedBuf, version: i16) -> DecodeResult<RequestKind> {
             Ok(match api_key {
                 $(ApiKey::$variant => RequestKind::$variant($request::decode(guard, version).map_err(|error| error.to_string())?),)*
             })

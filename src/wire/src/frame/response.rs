@@ -7,7 +7,7 @@ use bytes::{Bytes, BytesMut};
 use kafka_protocol::messages::*;
 use kafka_protocol::protocol::{Decodable, Encodable, Request as ProtocolRequest};
 
-use super::guard::{Decoded, Guard, decode_bounded};
+use super::guard::{BoundedBuf, DecodeResult, decode_bounded};
 use super::later::{self, Side};
 use super::list::with_every_api;
 use super::request::codec_versions;
@@ -23,19 +23,20 @@ pub fn encode_response_message<R: ProtocolRequest>(
     correlation_id: i32,
     body: &R::Response,
 ) -> Result<Bytes, WireError> {
-    let fail = |reason: String| WireError::Encode { api_key: R::KEY, version, reason };
-    let api_key = ApiKey::try_from(R::KEY).map_err(|()| fail("unknown API".to_owned()))?;
+    let encode_error = |reason: String| WireError::Encode { api_key: R::KEY, version, reason };
+    let api_key = ApiKey::try_from(R::KEY).map_err(|()| encode_error("unknown API".to_owned()))?;
     let header = ResponseHeader::default().with_correlation_id(correlation_id);
     let mut bytes = BytesMut::new();
-    let early = legacy::codec_version(R::KEY, version);
-    let header_version = api_key.response_header_version(early.unwrap_or(version));
-    header.encode(&mut bytes, header_version).map_err(|error| fail(error.to_string()))?;
-    if let Some(codec_version) = early {
-        body.encode(&mut bytes, codec_version).map_err(|error| fail(error.to_string()))?;
-        return legacy::lower_response(R::KEY, version, bytes.freeze()).map_err(|error| fail(error.to_string()));
+    let legacy_codec_version = legacy::codec_version(R::KEY, version);
+    let header_version = api_key.response_header_version(legacy_codec_version.unwrap_or(version));
+    header.encode(&mut bytes, header_version).map_err(|error| encode_error(error.to_string()))?;
+    if let Some(codec_version) = legacy_codec_version {
+        body.encode(&mut bytes, codec_version).map_err(|error| encode_error(error.to_string()))?;
+        return legacy::downconvert_response(R::KEY, version, bytes.freeze())
+            .map_err(|error| encode_error(error.to_string()));
     }
     let codec_version = later::codec_version(Side::Response, R::KEY, version);
-    body.encode(&mut bytes, codec_version).map_err(|error| fail(error.to_string()))?;
+    body.encode(&mut bytes, codec_version).map_err(|error| encode_error(error.to_string()))?;
     later::to_wire(Side::Response, R::KEY, version, bytes.freeze())
 }
 
@@ -75,7 +76,7 @@ fn decode_in_version(api_key: ApiKey, version: i16, frame: &Bytes) -> Result<(i3
     }
     let header_version = api_key.response_header_version(version);
     let codec_version = later::codec_version(Side::Response, key, version);
-    let read = |guard: &mut Guard| {
+    let read = |guard: &mut BoundedBuf| {
         ResponseHeader::decode(guard, header_version).map_err(|error| error.to_string())?;
         decode_body(api_key, guard, codec_version)
     };
@@ -111,7 +112,7 @@ macro_rules! define_dispatch {
             }
         }
 
-        fn decode_body(api_key: ApiKey, guard: &mut Guard, version: i16) -> Decoded<ResponseKind> {
+        fn decode_body(api_key: ApiKey, guard: &mut BoundedBuf, version: i16) -> DecodeResult<ResponseKind> {
             Ok(match api_key {
                 $(ApiKey::$variant => ResponseKind::$variant($response::decode(guard, version).map_err(|error| error.to_string())?),)*
             })

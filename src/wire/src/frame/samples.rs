@@ -1,4 +1,4 @@
-//! Sample messages for tests, covering every field type.
+//! Sample requests and responses for tests.
 
 use bytes::Bytes;
 use kafka_protocol::messages::{
@@ -79,7 +79,7 @@ pub(crate) fn responses() -> Vec<(ResponseKind, i16, i16)> {
     let diverging = partition
         .with_diverging_epoch(EpochEndOffset::default().with_epoch(2).with_end_offset(9))
         .with_current_leader(LeaderIdAndEpoch::default().with_leader_id(BrokerId(2)).with_leader_epoch(3));
-    let fetched = |topic: FetchableTopicResponse, partition| {
+    let build_fetch_response = |topic: FetchableTopicResponse, partition| {
         FetchResponse::default().with_responses(vec![topic.with_partitions(vec![partition])])
     };
     let by_name = FetchableTopicResponse::default().with_topic(topic_name("orders"));
@@ -91,8 +91,8 @@ pub(crate) fn responses() -> Vec<(ResponseKind, i16, i16)> {
         (versions.into(), 1, 4),
         (features.into(), 3, 4),
         (metadata.into(), 1, 12),
-        (fetched(by_name, plain).into(), 4, 12),
-        (fetched(by_id, diverging).into(), 13, 17),
+        (build_fetch_response(by_name, plain).into(), 4, 12),
+        (build_fetch_response(by_id, diverging).into(), 13, 17),
         (join.into(), 0, 6),
     ]
 }

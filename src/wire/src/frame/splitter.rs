@@ -51,8 +51,8 @@ impl FrameSplitter {
     /// Takes a ZooKeeper four-letter command, if one was sent in place of a length prefix. Four lowercase letters cannot be a
     /// valid size, because they far exceed the limit.
     pub fn take_word(&mut self) -> Option<Bytes> {
-        let is_word = self.buffer.first_chunk::<4>().is_some_and(|word| word.iter().all(u8::is_ascii_lowercase));
-        is_word.then(|| self.buffer.split_to(4).freeze())
+        let is_command = self.buffer.first_chunk::<4>().is_some_and(|word| word.iter().all(u8::is_ascii_lowercase));
+        is_command.then(|| self.buffer.split_to(4).freeze())
     }
 
     /// The next whole frame without its prefix, or None until more bytes are pushed.

@@ -19,13 +19,13 @@ pub const STREAMS_APIS: [(i16, i16, i16); 2] = [(HEARTBEAT, 0, 0), (DESCRIBE, 0,
 const MAX_GROUPS: u32 = 10_000;
 
 /// Builds the error response to a streams group request. A heartbeat gets UNSUPPORTED_VERSION. For a describe request,
-/// `missing` supplies each group's error code and message.
+/// `group_error` supplies each group's error code and message.
 ///
 /// # Errors
-/// [`WireError::UnknownApi`], [`WireError::UnsupportedVersion`] or [`WireError::Malformed`].
+/// [`WireError::TruncatedHeader`], [`WireError::UnknownApi`], [`WireError::UnsupportedVersion`] or [`WireError::Malformed`].
 pub fn refuse_streams(
     frame: &Bytes,
-    missing: impl Fn(&str) -> (ErrorCode, Option<String>),
+    group_error: impl Fn(&str) -> (ErrorCode, Option<String>),
 ) -> Result<Bytes, WireError> {
     let size_bytes = frame.len() as u64;
     let (api_key, version, correlation_id) = peek_api(frame).ok_or(WireError::TruncatedHeader { size_bytes })?;
@@ -38,22 +38,22 @@ pub fn refuse_streams(
         HEARTBEAT | DESCRIBE if version != 0 => {
             return Err(WireError::UnsupportedVersion { api_key, version, correlation_id });
         }
-        HEARTBEAT => heartbeat(&mut out, ErrorCode::UnsupportedVersion),
+        HEARTBEAT => put_heartbeat_error(&mut out, ErrorCode::UnsupportedVersion),
         DESCRIBE => {
             let malformed = |error: SchemaError| WireError::Malformed { api_key, version, reason: error.to_string() };
-            let mut groups = described_groups(frame).map_err(malformed)?;
+            let mut groups = parse_group_ids(frame).map_err(malformed)?;
             // Empty group IDs come first.
             groups.sort_by_key(|group| !group.is_empty());
             put_length(&mut out, groups.len());
             for group in groups {
-                let (error, text) = missing(group);
+                let (error, text) = group_error(group);
                 out.put_i16(error.code());
                 match text {
-                    Some(text) => put_text(&mut out, &text),
+                    Some(text) => put_compact_string(&mut out, &text),
                     None => out.put_u8(0),
                 }
-                put_text(&mut out, group);
-                put_text(&mut out, "");
+                put_compact_string(&mut out, group);
+                put_compact_string(&mut out, "");
                 // Group and assignment epochs, null topology (-1), no members, authorized operations omitted.
                 out.put_i64(0);
                 out.put_slice(&[0xff, 1]);
@@ -67,11 +67,11 @@ pub fn refuse_streams(
     Ok(out.freeze())
 }
 
-fn heartbeat(out: &mut BytesMut, error: ErrorCode) {
+fn put_heartbeat_error(out: &mut BytesMut, error: ErrorCode) {
     out.put_i16(error.code());
-    put_text(out, error.message());
+    put_compact_string(out, error.message());
     // Empty member ID; member epoch, heartbeat interval, recovery lag and task offset interval; no status or tasks.
-    put_text(out, "");
+    put_compact_string(out, "");
     out.put_slice(&[0; 16]);
     out.put_slice(&[1, 0, 0, 0]);
     // Endpoint information epoch, no endpoints, no tagged fields.
@@ -79,7 +79,7 @@ fn heartbeat(out: &mut BytesMut, error: ErrorCode) {
 }
 
 /// Parses the group IDs of a StreamsGroupDescribe request.
-fn described_groups(frame: &Bytes) -> Result<Vec<&str>, SchemaError> {
+fn parse_group_ids(frame: &Bytes) -> Result<Vec<&str>, SchemaError> {
     let mut cursor = Cursor { rest: frame };
     cursor.take(8)?;
     let client_id = cursor.int16()?;
@@ -101,15 +101,15 @@ fn described_groups(frame: &Bytes) -> Result<Vec<&str>, SchemaError> {
 }
 
 fn put_length(out: &mut BytesMut, length: usize) {
-    let mut left = length + 1;
-    while left >= 0x80 {
-        out.put_u8((left & 0x7f) as u8 | 0x80);
-        left >>= 7;
+    let mut remaining = length + 1;
+    while remaining >= 0x80 {
+        out.put_u8((remaining & 0x7f) as u8 | 0x80);
+        remaining >>= 7;
     }
-    out.put_u8(left as u8);
+    out.put_u8(remaining as u8);
 }
 
-fn put_text(out: &mut BytesMut, text: &str) {
+fn put_compact_string(out: &mut BytesMut, text: &str) {
     put_length(out, text.len());
     out.put_slice(text.as_bytes());
 }
@@ -118,7 +118,7 @@ fn put_text(out: &mut BytesMut, text: &str) {
 mod tests {
     use super::*;
 
-    fn missing(group: &str) -> (ErrorCode, Option<String>) {
+    fn group_error(group: &str) -> (ErrorCode, Option<String>) {
         (ErrorCode::GroupIdNotFound, Some(format!("no {group}")))
     }
 
@@ -128,22 +128,22 @@ mod tests {
 
     #[test]
     fn error_responses() {
-        let response = refuse_streams(&request(89, &[2, 2, b'g', 0, 0]), missing).unwrap();
+        let response = refuse_streams(&request(89, &[2, 2, b'g', 0, 0]), group_error).unwrap();
         let start = [0, 0, 0, 7, 0, 0, 0, 0, 0, 2, 0, 69, 5];
         assert_eq!(response[..13], start);
         assert_eq!(response[13..], *b"no g\x02g\x01\0\0\0\0\0\0\0\0\xff\x01\x80\0\0\0\0\0");
-        let response = refuse_streams(&request(88, &[2, b'g']), missing).unwrap();
+        let response = refuse_streams(&request(88, &[2, b'g']), group_error).unwrap();
         assert_eq!(response[..11], [0, 0, 0, 7, 0, 0, 0, 0, 0, 0, 35]);
         assert_eq!(response.len(), 11 + 1 + ErrorCode::UnsupportedVersion.message().len() + 1 + 16 + 4 + 6);
     }
 
     #[test]
     fn broken_requests_are_errors() {
-        let whole = request(89, &[2, 2, b'g', 0, 0]);
-        for end in 0..whole.len() - 2 {
-            assert!(refuse_streams(&whole.slice(..end), missing).is_err(), "{end} bytes");
+        let valid_frame = request(89, &[2, 2, b'g', 0, 0]);
+        for end in 0..valid_frame.len() - 2 {
+            assert!(refuse_streams(&valid_frame.slice(..end), group_error).is_err(), "{end} bytes");
         }
-        assert!(refuse_streams(&request(89, &[255, 255, 255, 255, 15]), missing).is_err());
-        assert!(refuse_streams(&request(87, &[]), missing).is_err());
+        assert!(refuse_streams(&request(89, &[255, 255, 255, 255, 15]), group_error).is_err());
+        assert!(refuse_streams(&request(87, &[]), group_error).is_err());
     }
 }

@@ -25,14 +25,14 @@ with_every_api!(define_defaults);
 /// All sample frames: of requests, and of responses with their API and version.
 fn frames() -> (Vec<Bytes>, Vec<(ApiKey, i16, Bytes)>) {
     let mut requests = Vec::new();
-    for (body, first, last) in samples::requests() {
-        for version in first..=last {
+    for (body, min_version, max_version) in samples::requests() {
+        for version in min_version..=max_version {
             requests.push(encode_request(version, 7, Some("tests"), &body).unwrap());
         }
     }
     let mut responses = Vec::new();
-    for (body, first, last) in samples::responses() {
-        for version in first..=last {
+    for (body, min_version, max_version) in samples::responses() {
+        for version in min_version..=max_version {
             let frame = encode_response(version, 7, &body).unwrap();
             responses.push((response_api_key(&body), version, frame));
         }
@@ -43,40 +43,40 @@ fn frames() -> (Vec<Bytes>, Vec<(ApiKey, i16, Bytes)>) {
 #[test]
 fn default_messages_round_trip_in_every_version() {
     for (api_key, request, response) in every_api() {
-        let (first, last) = codec_versions(api_key);
-        assert!(first <= last, "{api_key:?}");
-        for version in first..=last {
+        let (min_version, max_version) = codec_versions(api_key);
+        assert!(min_version <= max_version, "{api_key:?}");
+        for version in min_version..=max_version {
             let frame = encode_request(version, -5, None, &request).unwrap();
             assert_eq!(peek_api(&frame), Some((api_key as i16, version, -5)));
-            let read = decode_request(&frame).unwrap();
-            assert_eq!((read.api_key, read.version, read.correlation_id), (api_key, version, -5));
-            assert_eq!((read.client_id, read.size_bytes), (None, frame.len() as u64));
-            assert_eq!(encode_request(version, -5, None, &read.body).unwrap(), frame);
+            let decoded = decode_request(&frame).unwrap();
+            assert_eq!((decoded.api_key, decoded.version, decoded.correlation_id), (api_key, version, -5));
+            assert_eq!((decoded.client_id, decoded.size_bytes), (None, frame.len() as u64));
+            assert_eq!(encode_request(version, -5, None, &decoded.body).unwrap(), frame);
 
             let frame = encode_response(version, 9, &response).unwrap();
             assert_eq!(peek_correlation_id(&frame), Some(9));
-            let (correlation_id, read) = decode_response(api_key, version, &frame).unwrap();
+            let (correlation_id, decoded) = decode_response(api_key, version, &frame).unwrap();
             assert_eq!(correlation_id, 9);
-            assert_eq!(encode_response(version, 9, &read).unwrap(), frame);
+            assert_eq!(encode_response(version, 9, &decoded).unwrap(), frame);
         }
     }
 }
 
 #[test]
 fn samples_round_trip() {
-    for (body, first, last) in samples::requests() {
-        for version in first..=last {
+    for (body, min_version, max_version) in samples::requests() {
+        for version in min_version..=max_version {
             let frame = encode_request(version, 1, Some("console-producer"), &body).unwrap();
-            let read = decode_request(&frame).unwrap();
-            assert_eq!(read.client_id.as_deref(), Some("console-producer"));
-            assert_eq!(read.body, body, "version {version}");
+            let decoded = decode_request(&frame).unwrap();
+            assert_eq!(decoded.client_id.as_deref(), Some("console-producer"));
+            assert_eq!(decoded.body, body, "version {version}");
         }
     }
-    for (body, first, last) in samples::responses() {
-        for version in first..=last {
+    for (body, min_version, max_version) in samples::responses() {
+        for version in min_version..=max_version {
             let frame = encode_response(version, 1, &body).unwrap();
-            let read = decode_response(response_api_key(&body), version, &frame).unwrap();
-            assert_eq!(read, (1, body.clone()), "version {version}");
+            let decoded = decode_response(response_api_key(&body), version, &frame).unwrap();
+            assert_eq!(decoded, (1, body.clone()), "version {version}");
         }
     }
 }
@@ -109,10 +109,10 @@ fn header_errors_are_distinguished() {
 
 #[test]
 fn api_versions_response_falls_back_to_v0() {
-    let known = api_versions_response::ApiVersion::default().with_api_key(18).with_max_version(4);
-    let answer = ApiVersionsResponse::default().with_error_code(35).with_api_keys(vec![known]);
-    let frame = encode_response(0, 1, &answer.clone().into()).unwrap();
-    assert_eq!(decode_response(ApiKey::ApiVersions, 4, &frame), Ok((1, answer.into())));
+    let api_version = api_versions_response::ApiVersion::default().with_api_key(18).with_max_version(4);
+    let error_response = ApiVersionsResponse::default().with_error_code(35).with_api_keys(vec![api_version]);
+    let frame = encode_response(0, 1, &error_response.clone().into()).unwrap();
+    assert_eq!(decode_response(ApiKey::ApiVersions, 4, &frame), Ok((1, error_response.into())));
 }
 
 #[test]
@@ -177,8 +177,8 @@ proptest! {
     #[test]
     fn arbitrary_bytes_never_panic(api in 0..every_api().len(), step in 0i16..20, body: Vec<u8>) {
         let api_key = every_api()[api].0;
-        let (first, last) = codec_versions(api_key);
-        let version = first + step % (last - first + 1);
+        let (min_version, max_version) = codec_versions(api_key);
+        let version = min_version + step % (max_version - min_version + 1);
         let header = [(api_key as i16).to_be_bytes(), version.to_be_bytes()].concat();
         let _ = decode_request(&Bytes::from([header, body.clone()].concat()));
         let _ = decode_request(&Bytes::from(body.clone()));

@@ -38,7 +38,7 @@ mod tests {
 
     macro_rules! define_default {
         ($($variant:ident $request:ident $response:ident;)*) => {
-            fn default_of(api_key: ApiKey) -> ResponseKind {
+            fn default_response(api_key: ApiKey) -> ResponseKind {
                 match api_key {
                     $(ApiKey::$variant => ResponseKind::$variant($response::default()),)*
                 }
@@ -52,12 +52,12 @@ mod tests {
         for &(api_key, min, max) in table(Role::Broker) {
             let mut seen = Vec::new();
             for version in min..=max {
-                let mut response = default_of(api_key);
+                let mut response = default_response(api_key);
                 let Some(ms) = throttle_time_ms(&mut response) else { continue };
                 *ms = 7;
                 let frame = encode_response(version, 1, &response).unwrap_or_else(|e| panic!("{api_key:?}: {e}"));
-                let (_, mut read) = decode_response(api_key, version, &frame).unwrap();
-                seen.push(throttle_time_ms(&mut read).copied());
+                let (_, mut decoded) = decode_response(api_key, version, &frame).unwrap();
+                seen.push(throttle_time_ms(&mut decoded).copied());
             }
             assert!(seen.is_empty() || seen.last() == Some(&Some(7)), "{api_key:?}: {seen:?}");
         }

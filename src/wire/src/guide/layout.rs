@@ -25,7 +25,7 @@ pub(super) struct Field {
     pub(super) ty: &'static str,
     pub(super) is_list: bool,
     /// The first version in which it may be null.
-    pub(super) null_since: i16,
+    pub(super) nullable_since: i16,
     pub(super) since: i16,
     pub(super) until: i16,
     pub(super) tag: Option<u32>,
@@ -34,17 +34,17 @@ pub(super) struct Field {
 
 impl Field {
     /// Creates a field that is present in all versions.
-    pub(super) fn plain(name: &'static str, ty: &'static str) -> Field {
+    pub(super) fn unversioned(name: &'static str, ty: &'static str) -> Field {
         let (ty, null) = ty.split_once('?').map_or((ty, None), |(ty, since)| (ty, Some(since)));
         let (ty, is_list) = ty.strip_prefix("[]").map_or((ty, false), |item| (item, true));
-        let null_since = null.map_or(i16::MAX, |since| since.parse().unwrap_or(0));
+        let nullable_since = null.map_or(i16::MAX, |since| since.parse().unwrap_or(0));
         let ty = if ty == "{}" { "" } else { ty };
-        Field { name, ty, is_list, null_since, since: 0, until: i16::MAX, tag: None, fields: Vec::new() }
+        Field { name, ty, is_list, nullable_since, since: 0, until: i16::MAX, tag: None, fields: Vec::new() }
     }
 
     fn parse(line: &'static str) -> Field {
         let mut words = line.split_whitespace();
-        let mut field = Field::plain(words.next().unwrap_or_default(), words.next().unwrap_or_default());
+        let mut field = Field::unversioned(words.next().unwrap_or_default(), words.next().unwrap_or_default());
         for word in words.filter(|word| !word.starts_with('=')) {
             if let Some(tag) = word.strip_prefix('#') {
                 field.tag = tag.parse().ok();
@@ -58,7 +58,7 @@ impl Field {
     }
 
     /// Whether the field is present in `version`.
-    pub(super) fn is_in(&self, version: i16) -> bool {
+    pub(super) fn is_in_version(&self, version: i16) -> bool {
         (self.since..=self.until).contains(&version)
     }
 }
@@ -66,16 +66,17 @@ impl Field {
 /// The first flexible version of a message, and its fields.
 pub(super) fn find(side: Side, api_key: i16) -> Option<(i16, Vec<Field>)> {
     let name = crate::frame::variant_name(ApiKey::try_from(api_key).ok()?);
-    let word = if side == Side::Request { "request" } else { "response" };
+    let keyword = if side == Side::Request { "request" } else { "response" };
     let mut lines = LAYOUTS.lines();
-    let flexible =
-        lines.by_ref().find_map(|line| line.strip_prefix(word)?.trim_start().strip_prefix(name)?.strip_prefix(' '))?;
+    let flexible = lines
+        .by_ref()
+        .find_map(|line| line.strip_prefix(keyword)?.trim_start().strip_prefix(name)?.strip_prefix(' '))?;
     let lines: Vec<&'static str> = lines.take_while(|line| line.starts_with(' ')).collect();
-    Some((flexible.parse().unwrap_or(i16::MAX), nested(&mut lines.as_slice(), 1)))
+    Some((flexible.parse().unwrap_or(i16::MAX), parse_fields(&mut lines.as_slice(), 1)))
 }
 
 /// Parses the fields at this indentation depth, including their nested fields.
-fn nested(lines: &mut &[&'static str], depth: usize) -> Vec<Field> {
+fn parse_fields(lines: &mut &[&'static str], depth: usize) -> Vec<Field> {
     let mut fields: Vec<Field> = Vec::new();
     while let Some(line) = lines.first() {
         let indent = line.len() - line.trim_start().len();
@@ -83,7 +84,7 @@ fn nested(lines: &mut &[&'static str], depth: usize) -> Vec<Field> {
             break;
         }
         if indent > depth {
-            let inner = nested(lines, indent);
+            let inner = parse_fields(lines, indent);
             if let Some(field) = fields.last_mut() {
                 field.fields = inner;
             }

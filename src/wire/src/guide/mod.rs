@@ -41,36 +41,36 @@ pub struct Explained {
 
 /// Explains a request.
 pub fn explain_request(frame: &Bytes) -> Explained {
-    let Some((api_key, version, _)) = crate::peek_api(frame) else { return too_short() };
-    let Some((flexible, fields)) = layout::find(Side::Request, api_key) else { return unknown(api_key) };
+    let Some((api_key, version, _)) = crate::peek_api(frame) else { return missing_header() };
+    let Some((flexible, fields)) = layout::find(Side::Request, api_key) else { return unknown_api(api_key) };
     let mut header = vec![
-        Field::plain("RequestApiKey", "int16"),
-        Field::plain("RequestApiVersion", "int16"),
-        Field::plain("CorrelationId", "int32"),
+        Field::unversioned("RequestApiKey", "int16"),
+        Field::unversioned("RequestApiVersion", "int16"),
+        Field::unversioned("CorrelationId", "int32"),
         // The client id is never compact, so that a server can read the header of a version it does not know.
-        Field::plain("ClientId", "classic?"),
+        Field::unversioned("ClientId", "classic?"),
     ];
-    header.extend((version >= flexible).then(|| Field::plain("TaggedFields", "tags")));
+    header.extend((version >= flexible).then(|| Field::unversioned("TaggedFields", "tags")));
     Reader::new(frame, version, flexible).explain(&header, &fields)
 }
 
 /// Explains the response to a request of an API and version.
 pub fn explain_response(api_key: i16, version: i16, frame: &Bytes) -> Explained {
-    let Some((flexible, fields)) = layout::find(Side::Response, api_key) else { return unknown(api_key) };
-    let is_versions = api_key == ApiKey::ApiVersions as i16;
+    let Some((flexible, fields)) = layout::find(Side::Response, api_key) else { return unknown_api(api_key) };
+    let is_api_versions = api_key == ApiKey::ApiVersions as i16;
     // A server that does not support the requested version responds with version 0 (KIP-511).
     let unsupported = (ErrorCode::UnsupportedVersion as i16).to_be_bytes();
-    let version = if is_versions && frame.get(4..6) == Some(&unsupported) { 0 } else { version };
-    let mut header = vec![Field::plain("CorrelationId", "int32")];
-    header.extend((version >= flexible && !is_versions).then(|| Field::plain("TaggedFields", "tags")));
+    let version = if is_api_versions && frame.get(4..6) == Some(&unsupported) { 0 } else { version };
+    let mut header = vec![Field::unversioned("CorrelationId", "int32")];
+    header.extend((version >= flexible && !is_api_versions).then(|| Field::unversioned("TaggedFields", "tags")));
     Reader::new(frame, version, flexible).explain(&header, &fields)
 }
 
-fn too_short() -> Explained {
+fn missing_header() -> Explained {
     Explained { parts: Vec::new(), problem: Some(msg!(xray_no_header).to_owned()) }
 }
 
-fn unknown(api_key: i16) -> Explained {
+fn unknown_api(api_key: i16) -> Explained {
     let name = crate::api::api_name(api_key);
     Explained { parts: Vec::new(), problem: Some(msg!(xray_no_schema, api = name)) }
 }

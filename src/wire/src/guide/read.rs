@@ -10,12 +10,12 @@ const MAX_PARTS: usize = 4_000;
 /// The maximum number of characters or array items shown for one value.
 const MAX_SHOWN: usize = 400;
 
-pub(super) type Read<T> = Result<T, String>;
+pub(super) type DecodeResult<T> = Result<T, String>;
 
 /// A cursor over a frame.
 pub(super) struct Reader<'f> {
     frame: &'f Bytes,
-    at: usize,
+    position: usize,
     version: i16,
     flexible: bool,
     parts: usize,
@@ -23,82 +23,82 @@ pub(super) struct Reader<'f> {
 
 impl<'f> Reader<'f> {
     pub(super) fn new(frame: &'f Bytes, version: i16, flexible_since: i16) -> Reader<'f> {
-        Reader { frame, at: 0, version, flexible: version >= flexible_since, parts: 0 }
+        Reader { frame, position: 0, version, flexible: version >= flexible_since, parts: 0 }
     }
 
     /// The whole frame: a header, then the body.
     pub(super) fn explain(mut self, header: &[Field], body: &[Field]) -> Explained {
         let mut parts = Vec::new();
-        let read = self.fields(header, &mut parts).and_then(|()| self.structure(body, &mut parts));
-        let left = self.frame.len() - self.at;
-        let problem = match read {
+        let result = self.read_fields(header, &mut parts).and_then(|()| self.read_struct(body, &mut parts));
+        let remaining = self.frame.len() - self.position;
+        let problem = match result {
             Err(problem) => Some(problem),
-            Ok(()) if left > 0 => Some(msg!(xray_trailing_bytes, count = left)),
+            Ok(()) if remaining > 0 => Some(msg!(xray_trailing_bytes, count = remaining)),
             Ok(()) => None,
         };
         Explained { parts, problem }
     }
 
-    fn take(&mut self, length: usize) -> Read<&'f [u8]> {
-        let end = self.at.checked_add(length).filter(|end| *end <= self.frame.len());
+    fn take(&mut self, length: usize) -> DecodeResult<&'f [u8]> {
+        let end = self.position.checked_add(length).filter(|end| *end <= self.frame.len());
         let end = end.ok_or(msg!(xray_truncated))?;
-        let bytes = &self.frame[self.at..end];
-        self.at = end;
+        let bytes = &self.frame[self.position..end];
+        self.position = end;
         Ok(bytes)
     }
 
     /// Reads a signed integer of `size` bytes.
-    fn number(&mut self, size: usize) -> Read<i64> {
+    fn read_int(&mut self, size: usize) -> DecodeResult<i64> {
         let bytes = self.take(size)?;
         let start = if bytes.first().is_some_and(|byte| *byte >= 0x80) { -1 } else { 0 };
         Ok(bytes.iter().fold(start, |number, byte| (number << 8) | i64::from(*byte)))
     }
 
-    fn varint(&mut self) -> Read<u32> {
-        let mut rest = &self.frame[self.at..];
+    fn read_varint(&mut self) -> DecodeResult<u32> {
+        let mut rest = &self.frame[self.position..];
         let before = rest.len();
         let value = ottla_records::varint::get_unsigned_varint(&mut rest).map_err(|error| error.to_string())?;
-        self.at += before - rest.len();
+        self.position += before - rest.len();
         Ok(value)
     }
 
     /// Reads a length, or `None` for null. It is a varint in flexible versions, and otherwise an integer of `size` bytes.
-    fn length(&mut self, size: usize, flexible: bool) -> Read<Option<usize>> {
-        let length = if flexible { i64::from(self.varint()?) - 1 } else { self.number(size)? };
+    fn read_length(&mut self, size: usize, flexible: bool) -> DecodeResult<Option<usize>> {
+        let length = if flexible { i64::from(self.read_varint()?) - 1 } else { self.read_int(size)? };
         match usize::try_from(length) {
             // Each element takes at least one byte.
-            Ok(length) if length <= self.frame.len() - self.at => Ok(Some(length)),
+            Ok(length) if length <= self.frame.len() - self.position => Ok(Some(length)),
             Err(_) if length == -1 => Ok(None),
             _ => Err(msg!(xray_bad_length, length)),
         }
     }
 
     /// Reads a struct's regular fields, then its tagged fields.
-    fn structure(&mut self, fields: &[Field], into: &mut Vec<Part>) -> Read<()> {
-        self.fields(fields, into)?;
-        if self.flexible { self.tagged(fields, into) } else { Ok(()) }
+    fn read_struct(&mut self, fields: &[Field], out: &mut Vec<Part>) -> DecodeResult<()> {
+        self.read_fields(fields, out)?;
+        if self.flexible { self.read_tagged_fields(fields, out) } else { Ok(()) }
     }
 
-    fn fields(&mut self, fields: &[Field], into: &mut Vec<Part>) -> Read<()> {
+    fn read_fields(&mut self, fields: &[Field], out: &mut Vec<Part>) -> DecodeResult<()> {
         let version = self.version;
-        let here = fields.iter().filter(|field| field.tag.is_none() && field.is_in(version));
-        here.into_iter().try_for_each(|field| self.field(field, into))
+        let present = fields.iter().filter(|field| field.tag.is_none() && field.is_in_version(version));
+        present.into_iter().try_for_each(|field| self.read_field(field, out))
     }
 
-    fn tagged(&mut self, fields: &[Field], into: &mut Vec<Part>) -> Read<()> {
-        for _ in 0..self.varint()? {
-            let tag = self.varint()?;
-            let size = self.varint()? as usize;
-            let end = self.at.saturating_add(size);
-            match fields.iter().find(|field| field.tag == Some(tag) && field.is_in(self.version)) {
-                Some(field) => self.field(field, into)?,
+    fn read_tagged_fields(&mut self, fields: &[Field], out: &mut Vec<Part>) -> DecodeResult<()> {
+        for _ in 0..self.read_varint()? {
+            let tag = self.read_varint()?;
+            let size = self.read_varint()? as usize;
+            let end = self.position.saturating_add(size);
+            match fields.iter().find(|field| field.tag == Some(tag) && field.is_in_version(self.version)) {
+                Some(field) => self.read_field(field, out)?,
                 None => {
-                    let start = self.at;
+                    let start = self.position;
                     let value = format_bytes(self.take(size)?);
-                    self.push(Part { name: format!("tag {tag}"), value, ..Part::default() }, start, into)?;
+                    self.push(Part { name: format!("tag {tag}"), value, ..Part::default() }, start, out)?;
                 }
             }
-            if self.at != end {
+            if self.position != end {
                 return Err(msg!(xray_bad_tag_size, tag));
             }
         }
@@ -106,42 +106,42 @@ impl<'f> Reader<'f> {
     }
 
     /// Reads a field. On error, the partly decoded field is kept.
-    fn field(&mut self, field: &Field, into: &mut Vec<Part>) -> Read<()> {
-        let start = self.at;
+    fn read_field(&mut self, field: &Field, out: &mut Vec<Part>) -> DecodeResult<()> {
+        let start = self.position;
         let mut part = Part { name: field.name.to_owned(), ..Part::default() };
-        let read = if field.is_list { self.list(field, &mut part) } else { self.value(field, &mut part) };
+        let result = if field.is_list { self.read_array(field, &mut part) } else { self.read_value(field, &mut part) };
         if field.ty == "tags" && part.parts.is_empty() {
-            return read;
+            return result;
         }
-        self.push(part, start, into).and(read)
+        self.push(part, start, out).and(result)
     }
 
-    fn push(&mut self, mut part: Part, start: usize, into: &mut Vec<Part>) -> Read<()> {
-        (part.start, part.end) = (start as u32, self.at as u32);
-        into.push(part);
+    fn push(&mut self, mut part: Part, start: usize, out: &mut Vec<Part>) -> DecodeResult<()> {
+        (part.start, part.end) = (start as u32, self.position as u32);
+        out.push(part);
         self.parts += 1;
         if self.parts > MAX_PARTS { Err(msg!(xray_too_many_fields, limit = MAX_PARTS)) } else { Ok(()) }
     }
 
-    fn list(&mut self, field: &Field, part: &mut Part) -> Read<()> {
-        let Some(length) = self.length(4, self.flexible)? else {
+    fn read_array(&mut self, field: &Field, part: &mut Part) -> DecodeResult<()> {
+        let Some(length) = self.read_length(4, self.flexible)? else {
             part.value = "null".to_owned();
             return Ok(());
         };
         if field.ty.is_empty() {
             part.value = if length == 0 { "[]".to_owned() } else { String::new() };
             for index in 0..length {
-                let start = self.at;
+                let start = self.position;
                 let mut item = Part { name: index.to_string(), ..Part::default() };
-                let read = self.structure(&field.fields, &mut item.parts);
-                self.push(item, start, &mut part.parts).and(read)?;
+                let result = self.read_struct(&field.fields, &mut item.parts);
+                self.push(item, start, &mut part.parts).and(result)?;
             }
             return Ok(());
         }
         let mut values = Vec::new();
         for index in 0..length {
             let mut item = Part::default();
-            self.value(field, &mut item)?;
+            self.read_value(field, &mut item)?;
             if index < MAX_SHOWN {
                 values.push(item.value);
             }
@@ -153,28 +153,28 @@ impl<'f> Reader<'f> {
         Ok(())
     }
 
-    fn value(&mut self, field: &Field, part: &mut Part) -> Read<()> {
+    fn read_value(&mut self, field: &Field, part: &mut Part) -> DecodeResult<()> {
         part.value = match field.ty {
             "" => {
-                if field.null_since <= self.version && self.number(1)? < 0 {
+                if field.nullable_since <= self.version && self.read_int(1)? < 0 {
                     part.value = "null".to_owned();
                     return Ok(());
                 }
-                return self.structure(&field.fields, &mut part.parts);
+                return self.read_struct(&field.fields, &mut part.parts);
             }
-            "tags" => return self.tagged(&[], &mut part.parts),
-            "bool" => (self.number(1)? != 0).to_string(),
-            "int8" => self.number(1)?.to_string(),
+            "tags" => return self.read_tagged_fields(&[], &mut part.parts),
+            "bool" => (self.read_int(1)? != 0).to_string(),
+            "int8" => self.read_int(1)?.to_string(),
             "int16" if field.name.ends_with("ErrorCode") => {
-                let code = self.number(2)? as i16;
+                let code = self.read_int(2)? as i16;
                 ErrorCode::from_code(code).name().to_owned()
             }
-            "int16" => self.number(2)?.to_string(),
-            "uint16" => (self.number(2)? & 0xffff).to_string(),
-            "int32" => self.number(4)?.to_string(),
-            "uint32" => (self.number(4)? & 0xffff_ffff).to_string(),
-            "int64" => self.number(8)?.to_string(),
-            "float64" => f64::from_bits(self.number(8)? as u64).to_string(),
+            "int16" => self.read_int(2)?.to_string(),
+            "uint16" => (self.read_int(2)? & 0xffff).to_string(),
+            "int32" => self.read_int(4)?.to_string(),
+            "uint32" => (self.read_int(4)? & 0xffff_ffff).to_string(),
+            "int64" => self.read_int(8)?.to_string(),
+            "float64" => f64::from_bits(self.read_int(8)? as u64).to_string(),
             "uuid" => {
                 let mut bytes = [0; 16];
                 bytes.copy_from_slice(self.take(16)?);
@@ -182,19 +182,20 @@ impl<'f> Reader<'f> {
             }
             "string" | "classic" => {
                 let flexible = self.flexible && field.ty == "string";
-                let length = self.length(2, flexible)?;
+                let length = self.read_length(2, flexible)?;
                 length.map_or(Ok("null".to_owned()), |length| self.take(length).map(format_text))?
             }
             "bytes" => {
-                let length = self.length(4, self.flexible)?;
+                let length = self.read_length(4, self.flexible)?;
                 length.map_or(Ok("null".to_owned()), |length| self.take(length).map(format_bytes))?
             }
-            "records" => match self.length(4, self.flexible)? {
+            "records" => match self.read_length(4, self.flexible)? {
                 None => "null".to_owned(),
                 Some(length) => {
-                    let start = self.at;
+                    let start = self.position;
                     self.take(length)?;
-                    part.parts = records::explain(self.frame.slice(start..self.at), start, MAX_PARTS - self.parts);
+                    part.parts =
+                        records::explain(self.frame.slice(start..self.position), start, MAX_PARTS - self.parts);
                     self.parts += part.parts.iter().map(|batch| batch.parts.len()).sum::<usize>();
                     if length == 0 { msg!(xray_no_records).to_owned() } else { String::new() }
                 }
@@ -217,7 +218,9 @@ pub(super) fn format_text(bytes: &[u8]) -> String {
 /// Formats bytes as text if they are printable, and otherwise as a byte count.
 pub(super) fn format_bytes(bytes: &[u8]) -> String {
     match std::str::from_utf8(bytes) {
-        Ok(text) if !text.chars().any(|letter| letter.is_control() && !letter.is_whitespace()) => format_text(bytes),
+        Ok(text) if !text.chars().any(|character| character.is_control() && !character.is_whitespace()) => {
+            format_text(bytes)
+        }
         _ => msg!(xray_bytes, count = bytes.len()),
     }
 }

@@ -28,43 +28,43 @@ const HEADER: &[(&str, usize)] = &[
 
 /// Decodes the batches at frame position `start`, stopping after about `max` fields.
 pub(super) fn explain(bytes: Bytes, start: usize, max: usize) -> Vec<Part> {
-    let (mut parts, mut at, mut left) = (Vec::new(), start, max);
+    let (mut parts, mut position, mut remaining) = (Vec::new(), start, max);
     for (index, batch) in Batches::new(bytes.clone()).map_while(Result::ok).enumerate() {
-        let end = at + batch.bytes.len();
-        let inner = fields(&batch, at, left);
-        left = left.saturating_sub(inner.iter().map(|part| 1 + part.parts.len()).sum());
+        let end = position + batch.bytes.len();
+        let inner = batch_fields(&batch, position, remaining);
+        remaining = remaining.saturating_sub(inner.iter().map(|part| 1 + part.parts.len()).sum());
         let name = msg!(xray_batch, index);
-        parts.push(Part { name, value: String::new(), start: at as u32, end: end as u32, parts: inner });
-        at = end;
-        if left == 0 {
+        parts.push(Part { name, value: String::new(), start: position as u32, end: end as u32, parts: inner });
+        position = end;
+        if remaining == 0 {
             break;
         }
     }
     let end = start + bytes.len();
-    if at < end {
+    if position < end {
         // A Fetch response may end with a partial batch.
-        let value = msg!(xray_more_bytes, count = end - at);
-        parts.push(Part { name: "rest".to_owned(), value, start: at as u32, end: end as u32, parts: Vec::new() });
+        let value = msg!(xray_more_bytes, count = end - position);
+        parts.push(Part { name: "rest".to_owned(), value, start: position as u32, end: end as u32, parts: Vec::new() });
     }
     parts
 }
 
-fn fields(batch: &Batch, start: usize, max: usize) -> Vec<Part> {
-    let mut at = start;
+fn batch_fields(batch: &Batch, start: usize, max: usize) -> Vec<Part> {
+    let mut position = start;
     let mut parts: Vec<Part> = Vec::new();
     for (name, size) in HEADER {
-        let bytes = &batch.bytes[at - start..at - start + size];
+        let bytes = &batch.bytes[position - start..position - start + size];
         let sign = if *name != "crc" && bytes[0] >= 0x80 { -1 } else { 0 };
         let number = bytes.iter().fold(sign, |number: i64, byte| (number << 8) | i64::from(*byte));
         let value = if *name == "attributes" { attributes(batch) } else { number.to_string() };
         parts.push(Part {
             name: (*name).to_owned(),
             value,
-            start: at as u32,
-            end: (at + size) as u32,
+            start: position as u32,
+            end: (position + size) as u32,
             parts: Vec::new(),
         });
-        at += size;
+        position += size;
     }
     let body = &batch.bytes[BATCH_OVERHEAD..];
     let records = batch.records(&Limits::default()).unwrap_or_default();
@@ -72,7 +72,7 @@ fn fields(batch: &Batch, start: usize, max: usize) -> Vec<Part> {
         if batch.header.compression() == Compression::None { record_ranges(body) } else { Vec::new() }.into_iter();
     for record in records.iter().take(max.saturating_sub(parts.len()) / 4) {
         let (from, to) = record_ranges.next().unwrap_or((0, body.len()));
-        parts.push(explain_record(record, (at + from) as u32, (at + to) as u32));
+        parts.push(explain_record(record, (position + from) as u32, (position + to) as u32));
     }
     if parts.len() < HEADER.len() + records.len() {
         let value = msg!(xray_more_records, count = HEADER.len() + records.len() - parts.len());
@@ -85,11 +85,11 @@ fn fields(batch: &Batch, start: usize, max: usize) -> Vec<Part> {
 /// Formats the batch's codec, timestamp type and flags.
 fn attributes(batch: &Batch) -> String {
     let header = &batch.header;
-    let mut words = vec![format!("compression {}", header.compression().name())];
-    words.push(header.timestamp_type().name().to_owned());
-    words.extend(header.is_transactional().then(|| "transactional".to_owned()));
-    words.extend(header.is_control().then(|| "control".to_owned()));
-    words.join(", ")
+    let mut labels = vec![format!("compression {}", header.compression().name())];
+    labels.push(header.timestamp_type().name().to_owned());
+    labels.extend(header.is_transactional().then(|| "transactional".to_owned()));
+    labels.extend(header.is_control().then(|| "control".to_owned()));
+    labels.join(", ")
 }
 
 /// The byte range of each record, including its length prefix.

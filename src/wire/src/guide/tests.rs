@@ -32,28 +32,28 @@ fn lines(parts: &[Part], depth: usize) -> Vec<String> {
 }
 
 /// Asserts that decoding had no errors and left no trailing bytes.
-fn assert_complete(explained: &Explained, what: &str) {
-    assert_eq!(explained.problem, None, "{what}: {:#?}", lines(&explained.parts, 0));
+fn assert_complete(explained: &Explained, context: &str) {
+    assert_eq!(explained.problem, None, "{context}: {:#?}", lines(&explained.parts, 0));
 }
 
 #[test]
 fn empty_messages_are_read_to_their_end() {
-    let mut known = 0;
+    let mut checked_apis = 0;
     for (api_key, request, response) in every_api() {
         let (first, last) = codec_versions(api_key);
         if layout::find(Side::Request, api_key as i16).is_none() {
             continue;
         }
-        known += 1;
+        checked_apis += 1;
         for version in first..=last {
-            let what = format!("{api_key:?} {version}");
+            let context = format!("{api_key:?} {version}");
             let frame = encode_request(version, 5, Some("me"), &request).unwrap();
-            assert_eq!(explain_request(&frame).problem, None, "{what}");
+            assert_eq!(explain_request(&frame).problem, None, "{context}");
             let frame = encode_response(version, 5, &response).unwrap();
-            assert_eq!(explain_response(api_key as i16, version, &frame).problem, None, "{what}");
+            assert_eq!(explain_response(api_key as i16, version, &frame).problem, None, "{context}");
         }
     }
-    assert!(known > 50, "{known}");
+    assert!(checked_apis > 50, "{checked_apis}");
 }
 
 #[test]
@@ -125,10 +125,10 @@ fn malformed_frames_return_partial_results() {
         assert!(end < 40 || explained.parts.len() > 4, "{end} bytes: {explained:?}");
     }
     let mut bytes = frame.to_vec();
-    for at in 0..bytes.len() {
-        let was = std::mem::replace(&mut bytes[at], 0xff);
+    for position in 0..bytes.len() {
+        let original = std::mem::replace(&mut bytes[position], 0xff);
         let _ = explain_request(&Bytes::copy_from_slice(&bytes));
-        bytes[at] = was;
+        bytes[position] = original;
     }
 }
 

@@ -16,13 +16,13 @@ pub fn parse_duration_ms(text: &str) -> Option<i64> {
     if days.is_empty() && time.is_empty() {
         return None;
     }
-    let total = units(days, &[('D', 86_400_000)])?
-        .checked_add(units(time, &[('H', 3_600_000), ('M', 60_000), ('S', 1000)])?)?;
+    let total = sum_components(days, &[('D', 86_400_000)])?
+        .checked_add(sum_components(time, &[('H', 3_600_000), ('M', 60_000), ('S', 1000)])?)?;
     Some(if negative { -total } else { total })
 }
 
 /// Sums the components of `text`, which must appear in the order of `units`.
-fn units(mut text: &str, units: &[(char, i64)]) -> Option<i64> {
+fn sum_components(mut text: &str, units: &[(char, i64)]) -> Option<i64> {
     let mut total: i64 = 0;
     for (unit, factor_ms) in units {
         let Some(end) = text.find(|c: char| c.is_ascii_alphabetic()) else { break };
@@ -30,21 +30,21 @@ fn units(mut text: &str, units: &[(char, i64)]) -> Option<i64> {
             continue;
         }
         let (number, rest) = text.split_at(end);
-        total = total.checked_add(millis(number, *factor_ms, *unit == 'S')?)?;
+        total = total.checked_add(parse_component_ms(number, *factor_ms, *unit == 'S')?)?;
         text = &rest[1..];
     }
     text.is_empty().then_some(total)
 }
 
-fn millis(number: &str, factor_ms: i64, may_have_fraction: bool) -> Option<i64> {
-    let (whole, fraction) = number.split_once(['.', ',']).unwrap_or((number, ""));
+fn parse_component_ms(number: &str, factor_ms: i64, may_have_fraction: bool) -> Option<i64> {
+    let (integer, fraction) = number.split_once(['.', ',']).unwrap_or((number, ""));
     if !fraction.is_empty() && (!may_have_fraction || !fraction.bytes().all(|b| b.is_ascii_digit())) {
         return None;
     }
-    let whole_ms = whole.parse::<i64>().ok()?.checked_mul(factor_ms)?;
+    let integer_ms = integer.parse::<i64>().ok()?.checked_mul(factor_ms)?;
     let digits: String = fraction.chars().chain("000".chars()).take(3).collect();
     let fraction_ms = digits.parse::<i64>().ok()?;
-    whole_ms.checked_add(if whole.starts_with('-') { -fraction_ms } else { fraction_ms })
+    integer_ms.checked_add(if integer.starts_with('-') { -fraction_ms } else { fraction_ms })
 }
 
 #[cfg(test)]

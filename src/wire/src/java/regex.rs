@@ -22,5 +22,8 @@ const MESSAGES: &[(&str, &str)] = &[
 /// Translates a `regex` crate error to RE2/J's message. Only the last line is matched, because earlier lines quote the pattern.
 pub fn regex_complaint(message: &str) -> &'static str {
     let text = message.lines().last().unwrap_or_default();
-    MESSAGES.iter().find(|(ours, _)| text.contains(ours)).map_or("internal error", |(_, words)| words)
+    MESSAGES
+        .iter()
+        .find(|(substring, _)| text.contains(substring))
+        .map_or("internal error", |(_, re2j_message)| re2j_message)
 }

@@ -21,22 +21,22 @@ pub fn order_as_mutable_map<T>(keys: &mut [T], hash: impl Fn(&T) -> i32) {
 /// Sorts keys into the iteration order of an `immutable.HashMap`, a trie with 32 slots per node. A node's own entries come
 /// before its child nodes.
 pub fn order_as_map<T>(keys: Vec<T>, hash: impl Fn(&T) -> i32) -> Vec<T> {
-    let keyed = keys.into_iter().map(|key| (improved(hash(&key)), key)).collect();
-    walk(keyed, 0).into_iter().map(|(_, key)| key).collect()
+    let keyed = keys.into_iter().map(|key| (improve_hash(hash(&key)), key)).collect();
+    trie_order(keyed, 0).into_iter().map(|(_, key)| key).collect()
 }
 
-fn walk<T>(keys: Vec<(u32, T)>, shift: u32) -> Vec<(u32, T)> {
+fn trie_order<T>(keys: Vec<(u32, T)>, shift: u32) -> Vec<(u32, T)> {
     if keys.len() < 2 || shift >= u32::BITS {
         return keys;
     }
     let mut buckets: BTreeMap<u32, Vec<(u32, T)>> = BTreeMap::new();
     keys.into_iter().for_each(|key| buckets.entry((key.0 >> shift) & 31).or_default().push(key));
     let (leaves, nodes): (Vec<_>, Vec<_>) = buckets.into_values().partition(|keys| keys.len() == 1);
-    leaves.into_iter().flatten().chain(nodes.into_iter().flat_map(|node| walk(node, shift + 5))).collect()
+    leaves.into_iter().flatten().chain(nodes.into_iter().flat_map(|node| trie_order(node, shift + 5))).collect()
 }
 
 /// `Hashing.improve`.
-fn improved(hash: i32) -> u32 {
+fn improve_hash(hash: i32) -> u32 {
     let mut hash = hash as u32;
     hash = hash.wrapping_add(!(hash << 9));
     hash ^= hash >> 14;
@@ -60,10 +60,10 @@ mod tests {
     #[test]
     fn ordering_preserves_all_keys() {
         for count in [0, 1, 40, 1000] {
-            let mut walked = order_as_map((0..count).collect(), |number| *number % 500);
-            order_as_mutable_map(&mut walked, |number| *number);
-            walked.sort_unstable();
-            assert!(walked.into_iter().eq(0..count));
+            let mut ordered = order_as_map((0..count).collect(), |number| *number % 500);
+            order_as_mutable_map(&mut ordered, |number| *number);
+            ordered.sort_unstable();
+            assert!(ordered.into_iter().eq(0..count));
         }
     }
 }

@@ -14,9 +14,9 @@ use uuid::Uuid;
 const BASE64: GeneralPurpose = GeneralPurpose::new(&URL_SAFE, NO_PAD.with_decode_allow_trailing_bits(true));
 
 /// Generates a random UUID, retrying if its text starts with `-` and could be mistaken for an option (`Uuid.randomUuid`).
-pub fn random_uuid(mut draw: impl FnMut() -> [u8; 16]) -> Uuid {
+pub fn random_uuid(mut random_bytes: impl FnMut() -> [u8; 16]) -> Uuid {
     loop {
-        let uuid = Uuid::from_bytes(draw());
+        let uuid = Uuid::from_bytes(random_bytes());
         if !uuid_text(uuid).starts_with('-') {
             return uuid;
         }

@@ -20,11 +20,11 @@ pub enum CoordinatorLog {
     Shares,
 }
 
-const NEVER: i16 = i16::MAX;
+const NOT_FLEXIBLE: i16 = i16::MAX;
 
 const OFFSET_COMMIT_KEY: Schema = Schema {
     newest: 1,
-    flexible: NEVER,
+    flexible: NOT_FLEXIBLE,
     fields: &[field("group", Text), field("topic", Text), field("partition", Int32)],
 };
 
@@ -41,12 +41,12 @@ const OFFSET_COMMIT_VALUE: Schema = Schema {
     ],
 };
 
-const GROUP_METADATA_KEY: Schema = Schema { newest: 2, flexible: NEVER, fields: &[field("group", Text)] };
+const GROUP_METADATA_KEY: Schema = Schema { newest: 2, flexible: NOT_FLEXIBLE, fields: &[field("group", Text)] };
 
 /// A member's subscription (`ConsumerProtocolSubscription`).
 const SUBSCRIPTION: Schema = Schema {
     newest: 3,
-    flexible: NEVER,
+    flexible: NOT_FLEXIBLE,
     fields: &[
         field("topics", List(&Text)),
         field("userData", Bytes).nullable(),
@@ -59,7 +59,7 @@ const SUBSCRIPTION: Schema = Schema {
 /// A member's assignment from the group leader (`ConsumerProtocolAssignment`).
 const ASSIGNMENT: Schema = Schema {
     newest: 3,
-    flexible: NEVER,
+    flexible: NOT_FLEXIBLE,
     fields: &[field("assignedPartitions", List(&Struct(TOPIC_PARTITIONS))), field("userData", Bytes).nullable()],
 };
 
@@ -68,7 +68,7 @@ const TOPIC_PARTITIONS: &[Field] = &[field("topic", Text), field("partitions", L
 const GROUP_METADATA_VALUE: Schema =
     group_metadata(&group_fields(List(&Struct(&member(Embedded(&SUBSCRIPTION), Embedded(&ASSIGNMENT))))));
 /// Metadata of groups that do not use the consumer protocol. Subscriptions and assignments are left as bytes.
-const OTHER_METADATA_VALUE: Schema = group_metadata(&group_fields(List(&Struct(&member(Bytes, Bytes)))));
+const OPAQUE_METADATA_VALUE: Schema = group_metadata(&group_fields(List(&Struct(&member(Bytes, Bytes)))));
 
 const fn group_metadata(fields: &'static [Field]) -> Schema {
     Schema { newest: 4, flexible: 4, fields }
@@ -98,7 +98,7 @@ const fn member(subscription: Type, assignment: Type) -> [Field; 8] {
     ]
 }
 
-const TRANSACTION_KEY: Schema = Schema { newest: 0, flexible: NEVER, fields: &[field("transactionalId", Text)] };
+const TRANSACTION_KEY: Schema = Schema { newest: 0, flexible: NOT_FLEXIBLE, fields: &[field("transactionalId", Text)] };
 
 const TRANSACTION_VALUE: Schema = Schema {
     newest: 1,
@@ -143,7 +143,8 @@ pub fn coordinator_key(log: CoordinatorLog, bytes: &[u8]) -> Result<(i16, Option
 /// Decodes a value of record type `key_type` into its version and JSON.
 ///
 /// # Errors
-/// [`SchemaError`] if the value is malformed, or its type or version is unknown.
+/// [`SchemaError`] if the value is malformed or its version is unknown. An unknown record type is rejected only for
+/// [`CoordinatorLog::Shares`].
 pub fn coordinator_value(log: CoordinatorLog, key_type: i16, bytes: &[u8]) -> Result<(i16, String), SchemaError> {
     let mut cursor = Cursor { rest: bytes };
     let version = cursor.int16()?;
@@ -151,7 +152,7 @@ pub fn coordinator_value(log: CoordinatorLog, key_type: i16, bytes: &[u8]) -> Re
         (CoordinatorLog::Groups | CoordinatorLog::OpaqueGroups, 0 | 1) => &OFFSET_COMMIT_VALUE,
         (CoordinatorLog::Groups | CoordinatorLog::OpaqueGroups, _) => match group_record_schemas(key_type) {
             Some((_, value)) => value,
-            None if log == CoordinatorLog::OpaqueGroups => &OTHER_METADATA_VALUE,
+            None if log == CoordinatorLog::OpaqueGroups => &OPAQUE_METADATA_VALUE,
             None => group_schema(version, cursor),
         },
         (CoordinatorLog::Transactions, _) => &TRANSACTION_VALUE,
@@ -171,9 +172,9 @@ fn group_record_schemas(key_type: i16) -> Option<(&'static Schema, &'static Sche
 
 /// Selects the group metadata schema. Subscriptions and assignments can be decoded only for protocol type `consumer`.
 fn group_schema(version: i16, mut cursor: Cursor<'_>) -> &'static Schema {
-    let first = match version >= GROUP_METADATA_VALUE.flexible {
+    let protocol_type = match version >= GROUP_METADATA_VALUE.flexible {
         true => cursor.varint().and_then(|length| cursor.take(length.saturating_sub(1) as usize)),
         false => cursor.int16().and_then(|length| cursor.take(usize::try_from(length).unwrap_or(0))),
     };
-    if first == Ok(b"consumer".as_slice()) { &GROUP_METADATA_VALUE } else { &OTHER_METADATA_VALUE }
+    if protocol_type == Ok(b"consumer".as_slice()) { &GROUP_METADATA_VALUE } else { &OPAQUE_METADATA_VALUE }
 }

@@ -90,7 +90,7 @@ const SCRAM_CREDENTIAL: &[Field] = &[
 ];
 
 /// The types: number, name (Kafka: `MetadataRecordType`), newest version, fields.
-const TYPES: &[(u32, &str, i16, &[Field])] = &[
+const RECORD_TYPES: &[(u32, &str, i16, &[Field])] = &[
     (0, "REGISTER_BROKER_RECORD", 4, REGISTER_BROKER),
     (1, "UNREGISTER_BROKER_RECORD", 0, &[field("brokerId", Int32), field("brokerEpoch", Int64)]),
     (2, "TOPIC_RECORD", 0, &[field("name", Text), field("topicId", Uuid)]),
@@ -156,13 +156,13 @@ pub const LEADER_CHANGE: Schema = Schema {
 /// [`SchemaError`] if the record is malformed, or its type or version is unknown.
 pub fn metadata_record(bytes: &[u8]) -> Result<String, SchemaError> {
     let mut cursor = Cursor { rest: bytes };
-    let frame = cursor.varint()?;
-    if frame != 1 {
-        return Err(SchemaError::UnknownVersion(i16::try_from(frame).unwrap_or(i16::MAX)));
+    let frame_version = cursor.varint()?;
+    if frame_version != 1 {
+        return Err(SchemaError::UnknownVersion(i16::try_from(frame_version).unwrap_or(i16::MAX)));
     }
     let (id, version) = (cursor.varint()?, i16::try_from(cursor.varint()?).unwrap_or(i16::MAX));
-    let found = TYPES.iter().find(|(number, ..)| *number == id);
-    let (_, name, newest, fields) = found.ok_or(SchemaError::UnknownType(id))?;
+    let record_type = RECORD_TYPES.iter().find(|(number, ..)| *number == id);
+    let (_, name, newest, fields) = record_type.ok_or(SchemaError::UnknownType(id))?;
     let schema = Schema { newest: *newest, flexible: 0, fields };
     let data = to_json(&schema, version, &mut cursor)?;
     match cursor.rest.len() {

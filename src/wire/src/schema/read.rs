@@ -1,11 +1,11 @@
-//! Decodes a message to JSON for the dump tools. It accepts the same input as Kafka's generated classes, and omits the same
-//! fields as their JSON converters.
+//! Decodes a message to JSON for the dump tools.
+//! It omits the same fields as the JSON converters of Kafka's generated classes.
 
 use super::{Field, Schema, SchemaError, Type, json};
 use crate::{config::ConfigValue, java::uuid_text};
 use uuid::Uuid;
 
-type Read<T> = Result<T, SchemaError>;
+type DecodeResult<T> = Result<T, SchemaError>;
 
 /// The maximum struct nesting depth. No schema exceeds it.
 const MAX_DEPTH: u8 = 8;
@@ -22,13 +22,13 @@ impl<'a> Cursor<'a> {
     ///
     /// # Errors
     /// [`SchemaError::Truncated`] if there are fewer.
-    pub fn take(&mut self, length: usize) -> Read<&'a [u8]> {
+    pub fn take(&mut self, length: usize) -> DecodeResult<&'a [u8]> {
         let (head, rest) = self.rest.split_at_checked(length).ok_or(SchemaError::Truncated)?;
         self.rest = rest;
         Ok(head)
     }
 
-    pub(crate) fn array<const N: usize>(&mut self) -> Read<[u8; N]> {
+    pub(crate) fn array<const N: usize>(&mut self) -> DecodeResult<[u8; N]> {
         let mut out = [0; N];
         out.copy_from_slice(self.take(N)?);
         Ok(out)
@@ -38,7 +38,7 @@ impl<'a> Cursor<'a> {
     ///
     /// # Errors
     /// [`SchemaError::Truncated`].
-    pub fn int16(&mut self) -> Read<i16> {
+    pub fn int16(&mut self) -> DecodeResult<i16> {
         self.array().map(i16::from_be_bytes)
     }
 
@@ -46,7 +46,7 @@ impl<'a> Cursor<'a> {
     ///
     /// # Errors
     /// [`SchemaError::Truncated`], or [`SchemaError::BadLength`] for one beyond 32 bits.
-    pub fn varint(&mut self) -> Read<u32> {
+    pub fn varint(&mut self) -> DecodeResult<u32> {
         let mut value = 0u64;
         for shift in [0, 7, 14, 21, 28] {
             let [byte] = self.array()?;
@@ -59,8 +59,8 @@ impl<'a> Cursor<'a> {
     }
 
     /// Reads a length, or `None` for null. In non-flexible versions, string lengths are 16 bits and all others are 32.
-    pub(crate) fn length(&mut self, flexible: bool, short: bool) -> Read<Option<usize>> {
-        let length = match (flexible, short) {
+    pub(crate) fn length(&mut self, flexible: bool, is_string: bool) -> DecodeResult<Option<usize>> {
+        let length = match (flexible, is_string) {
             (true, _) => i64::from(self.varint()?) - 1,
             (false, true) => i64::from(self.int16()?),
             (false, false) => i64::from(i32::from_be_bytes(self.array()?)),
@@ -77,7 +77,7 @@ impl<'a> Cursor<'a> {
 ///
 /// # Errors
 /// [`SchemaError`] if the message is malformed or the version is unknown.
-pub fn to_json(schema: &Schema, version: i16, cursor: &mut Cursor<'_>) -> Read<String> {
+pub fn to_json(schema: &Schema, version: i16, cursor: &mut Cursor<'_>) -> DecodeResult<String> {
     if !(0..=schema.newest).contains(&version) {
         return Err(SchemaError::UnknownVersion(version));
     }
@@ -92,7 +92,7 @@ struct Reader {
 }
 
 impl Reader {
-    fn fields(self, fields: &[Field], cursor: &mut Cursor<'_>, depth: u8) -> Read<String> {
+    fn fields(self, fields: &[Field], cursor: &mut Cursor<'_>, depth: u8) -> DecodeResult<String> {
         let in_version = |field: &&Field| (field.since..=field.until).contains(&self.version);
         let mut values: Vec<Option<String>> = vec![None; fields.len()];
         for (value, field) in
@@ -103,8 +103,8 @@ impl Reader {
         for _ in 0..if self.flexible { cursor.varint()? } else { 0 } {
             let (tag, length) = (cursor.varint()?, cursor.varint()?);
             let mut bytes = Cursor { rest: cursor.take(length as usize)? };
-            if let Some(at) = fields.iter().position(|field| field.tag == Some(tag) && in_version(&field)) {
-                values[at] = Some(self.value(&fields[at], fields[at].ty, &mut bytes, depth)?);
+            if let Some(index) = fields.iter().position(|field| field.tag == Some(tag) && in_version(&field)) {
+                values[index] = Some(self.value(&fields[index], fields[index].ty, &mut bytes, depth)?);
             }
         }
         let members = fields.iter().zip(values);
@@ -113,8 +113,8 @@ impl Reader {
         Ok(format!("{{{}}}", members.join(",")))
     }
 
-    fn value(self, field: &Field, ty: Type, cursor: &mut Cursor<'_>, depth: u8) -> Read<String> {
-        let length = |cursor: &mut Cursor<'_>, short| match cursor.length(self.flexible, short)? {
+    fn value(self, field: &Field, ty: Type, cursor: &mut Cursor<'_>, depth: u8) -> DecodeResult<String> {
+        let length = |cursor: &mut Cursor<'_>, is_string| match cursor.length(self.flexible, is_string)? {
             None if !field.nullable => Err(SchemaError::Null(field.name)),
             length => Ok(length),
         };
@@ -140,7 +140,7 @@ impl Reader {
             Type::Embedded(schema) => {
                 let Some(length) = length(cursor, false)? else { return null() };
                 let bytes = cursor.take(length)?;
-                embedded(schema, bytes).unwrap_or_else(|_| json::base64(bytes))
+                embedded_to_json(schema, bytes).unwrap_or_else(|_| json::base64(bytes))
             }
             Type::Struct(_) if depth >= MAX_DEPTH => return Err(SchemaError::BadLength),
             // A nullable struct field starts with a presence marker. Array items have none.
@@ -154,14 +154,15 @@ impl Reader {
                 if length > cursor.rest.len() {
                     return Err(SchemaError::Truncated);
                 }
-                let items = (0..length).map(|_| self.value(field, *item, cursor, depth)).collect::<Read<Vec<_>>>()?;
+                let items =
+                    (0..length).map(|_| self.value(field, *item, cursor, depth)).collect::<DecodeResult<Vec<_>>>()?;
                 format!("[{}]", items.join(","))
             }
         })
     }
 }
 
-fn embedded(schema: &Schema, bytes: &[u8]) -> Read<String> {
+fn embedded_to_json(schema: &Schema, bytes: &[u8]) -> DecodeResult<String> {
     let mut cursor = Cursor { rest: bytes };
     let version = cursor.int16()?;
     to_json(schema, version, &mut cursor)

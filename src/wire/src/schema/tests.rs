@@ -52,12 +52,12 @@ fn records_of_consumer_groups() {
     let key = coordinator_key(groups, &bytes("0005 0001 67 0001 6d"));
     assert_eq!(key, Ok((5, Some(r#"{"groupId":"g","memberId":"m"}"#.to_owned()))));
     let member = "0000 00 00 02 63 02 68 02 02 74 01 00000005 00";
-    let about = r#"{"instanceId":null,"rackId":null,"clientId":"c","clientHost":"h","subscribedTopicNames":["t"],"subscribedTopicRegex":"","rebalanceTimeoutMs":5,"serverAssignor":null,"classicMemberMetadata":"#;
-    for (classic, shown) in
+    let json_prefix = r#"{"instanceId":null,"rackId":null,"clientId":"c","clientHost":"h","subscribedTopicNames":["t"],"subscribedTopicRegex":"","rebalanceTimeoutMs":5,"serverAssignor":null,"classicMemberMetadata":"#;
+    for (classic, classic_json) in
         [("01 00 01 00", "null"), ("01 00 07 01 00000009 01 00", r#"{"sessionTimeoutMs":9,"supportedProtocols":[]}"#)]
     {
         let value = coordinator_value(groups, 5, &bytes(&format!("{member} {classic}")));
-        assert_eq!(value, Ok((0, format!("{about}{shown}}}"))));
+        assert_eq!(value, Ok((0, format!("{json_prefix}{classic_json}}}"))));
     }
     let owned = "02 00000000000000000000000000000001 02 00000003 01 00 05 02 00000002";
     let value = coordinator_value(groups, 8, &bytes(&format!("0000 00000002 00000001 00 {owned} 01 00")));

@@ -36,23 +36,23 @@ const fn key(
 
 /// Reuses the definition of a client security config.
 const fn from_client(name: &'static str, importance: Importance, update: UpdateMode) -> ConfigKey {
-    let mut at = 0;
-    while at < SECURITY.len() {
-        if is_same(SECURITY[at].name, name) {
-            return ConfigKey { importance, update, ..SECURITY[at] };
+    let mut index = 0;
+    while index < SECURITY.len() {
+        if str_eq(SECURITY[index].name, name) {
+            return ConfigKey { importance, update, ..SECURITY[index] };
         }
-        at += 1;
+        index += 1;
     }
     panic!("clients have no such setting")
 }
 
-const fn is_same(left: &str, right: &str) -> bool {
+const fn str_eq(left: &str, right: &str) -> bool {
     let (left, right) = (left.as_bytes(), right.as_bytes());
-    let mut at = 0;
-    while at < left.len() && at < right.len() && left[at] == right[at] {
-        at += 1;
+    let mut index = 0;
+    while index < left.len() && index < right.len() && left[index] == right[index] {
+        index += 1;
     }
-    at == left.len() && at == right.len()
+    index == left.len() && index == right.len()
 }
 
 /// The synonyms of a broker config, in order of precedence (Kafka: `DynamicBrokerConfig.brokerConfigSynonyms`).

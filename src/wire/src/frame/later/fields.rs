@@ -51,14 +51,14 @@ impl Added {
     pub fn get(&self, fields: &TaggedFields) -> i64 {
         let bytes = fields.get(&(self.tag as i32)).map_or(self.default, |bytes| bytes);
         let bytes = if bytes.len() == self.default.len() { bytes } else { self.default };
-        let start = if bytes.first().is_some_and(|byte| *byte >= 0x80) { -1 } else { 0 };
-        bytes.iter().fold(start, |number, byte| (number << 8) | i64::from(*byte))
+        let sign_extension = if bytes.first().is_some_and(|byte| *byte >= 0x80) { -1 } else { 0 };
+        bytes.iter().fold(sign_extension, |number, byte| (number << 8) | i64::from(*byte))
     }
 
     /// Sets the field to an integer, truncated to the field's size like a Java cast.
     pub fn set(&self, fields: &mut TaggedFields, value: i64) {
-        let all = value.to_be_bytes();
-        let bytes = &all[all.len() - self.default.len()..];
+        let encoded = value.to_be_bytes();
+        let bytes = &encoded[encoded.len() - self.default.len()..];
         if bytes == self.default {
             fields.remove(&(self.tag as i32));
         } else {

@@ -3,106 +3,151 @@
 
 use super::{
     ACK_WHEN_COMMITTED, ACQUISITION_LOCK_TIMEOUT_MS, DELIVERY_COMPLETE_COUNT, IS_CORDONED, IS_RENEW_ACK, LAG, Layout,
-    NewerVersions, SHARE_ACQUIRE_MODE, TOPIC_ID, TRANSACTION_VERSION, rewrite::Part,
+    NewerVersions, SHARE_ACQUIRE_MODE, TOPIC_ID, TRANSACTION_VERSION, rewrite::FieldLayout,
 };
-use Layout::{Known, Of, Same};
-use Part::{Added, Fixed, InsteadOfText, Items, Structs, Structure, Text};
+use FieldLayout::{Added, Array, Fixed, ReplacesString, Str, Struct, StructArray};
+use Layout::{CodecSupported, Fields, Unchanged};
 use kafka_protocol::messages::ApiKey;
 
-pub(super) const LATER: &[NewerVersions] = &[
+pub(super) const NEWER_VERSIONS: &[NewerVersions] = &[
     // Version 11 adds a lookup for the earliest offset that is pending upload to tiered storage.
-    NewerVersions { api_key: ApiKey::ListOffsets, codec: 10, newest: 11, request: Same, response: Same },
-    NewerVersions { api_key: ApiKey::OffsetCommit, codec: 9, newest: 10, request: Of(OFFSET_COMMIT), response: Known },
-    NewerVersions { api_key: ApiKey::OffsetFetch, codec: 9, newest: 10, request: Of(OFFSET_FETCH), response: Known },
-    NewerVersions { api_key: ApiKey::WriteTxnMarkers, codec: 1, newest: 2, request: Of(WRITE_MARKERS), response: Same },
-    NewerVersions { api_key: ApiKey::DescribeLogDirs, codec: 4, newest: 5, request: Same, response: Of(LOG_DIRS) },
-    NewerVersions { api_key: ApiKey::AddRaftVoter, codec: 0, newest: 1, request: Of(ADD_VOTER), response: Same },
-    NewerVersions { api_key: ApiKey::ShareFetch, codec: 1, newest: 2, request: Of(SHARE_FETCH), response: Same },
+    NewerVersions { api_key: ApiKey::ListOffsets, codec: 10, newest: 11, request: Unchanged, response: Unchanged },
+    NewerVersions {
+        api_key: ApiKey::OffsetCommit,
+        codec: 9,
+        newest: 10,
+        request: Fields(OFFSET_COMMIT),
+        response: CodecSupported,
+    },
+    NewerVersions {
+        api_key: ApiKey::OffsetFetch,
+        codec: 9,
+        newest: 10,
+        request: Fields(OFFSET_FETCH),
+        response: CodecSupported,
+    },
+    NewerVersions {
+        api_key: ApiKey::WriteTxnMarkers,
+        codec: 1,
+        newest: 2,
+        request: Fields(WRITE_MARKERS),
+        response: Unchanged,
+    },
+    NewerVersions {
+        api_key: ApiKey::DescribeLogDirs,
+        codec: 4,
+        newest: 5,
+        request: Unchanged,
+        response: Fields(LOG_DIRS),
+    },
+    NewerVersions {
+        api_key: ApiKey::AddRaftVoter,
+        codec: 0,
+        newest: 1,
+        request: Fields(ADD_VOTER),
+        response: Unchanged,
+    },
+    NewerVersions {
+        api_key: ApiKey::ShareFetch,
+        codec: 1,
+        newest: 2,
+        request: Fields(SHARE_FETCH),
+        response: Unchanged,
+    },
     NewerVersions {
         api_key: ApiKey::ShareAcknowledge,
         codec: 1,
         newest: 2,
-        request: Of(SHARE_ACKNOWLEDGE),
-        response: Of(SHARE_ACKNOWLEDGED),
+        request: Fields(SHARE_ACKNOWLEDGE_REQUEST),
+        response: Fields(SHARE_ACKNOWLEDGE_RESPONSE),
     },
     NewerVersions {
         api_key: ApiKey::WriteShareGroupState,
         codec: 0,
         newest: 1,
-        request: Of(WRITE_STATE),
-        response: Same,
+        request: Fields(WRITE_STATE),
+        response: Unchanged,
     },
     NewerVersions {
         api_key: ApiKey::ReadShareGroupStateSummary,
         codec: 0,
         newest: 1,
-        request: Same,
-        response: Of(STATE_SUMMARY),
+        request: Unchanged,
+        response: Fields(STATE_SUMMARY),
     },
     NewerVersions {
         api_key: ApiKey::DescribeShareGroupOffsets,
         codec: 0,
         newest: 1,
-        request: Same,
-        response: Of(SHARE_OFFSETS),
+        request: Unchanged,
+        response: Fields(SHARE_OFFSETS),
     },
 ];
 
 /// Group, generation, member, instance; topics with partition, offset, leader epoch and metadata.
-const OFFSET_COMMIT: &[Part] =
-    &[Text, Fixed(4), Text, Text, Structs(&[InsteadOfText(&TOPIC_ID), Structs(&[Fixed(16), Text])])];
+const OFFSET_COMMIT: &[FieldLayout] =
+    &[Str, Fixed(4), Str, Str, StructArray(&[ReplacesString(&TOPIC_ID), StructArray(&[Fixed(16), Str])])];
 
 /// Groups, each with a member and its epoch, and the topics' partitions; then whether offsets have to be stable.
-const OFFSET_FETCH: &[Part] =
-    &[Structs(&[Text, Text, Fixed(4), Structs(&[InsteadOfText(&TOPIC_ID), Items(4)])]), Fixed(1)];
+const OFFSET_FETCH: &[FieldLayout] =
+    &[StructArray(&[Str, Str, Fixed(4), StructArray(&[ReplacesString(&TOPIC_ID), Array(4)])]), Fixed(1)];
 
 /// Producer, epoch and result; topics with their partitions; the coordinator's epoch.
-const WRITE_MARKERS: &[Part] =
-    &[Structs(&[Fixed(11), Structs(&[Text, Items(4)]), Fixed(4), Added(&TRANSACTION_VERSION)])];
+const WRITE_MARKERS: &[FieldLayout] =
+    &[StructArray(&[Fixed(11), StructArray(&[Str, Array(4)]), Fixed(4), Added(&TRANSACTION_VERSION)])];
 
 /// Throttle time and error; directories with topics, their partitions' sizes, and the bytes of the volume.
-const LOG_DIRS: &[Part] =
-    &[Fixed(6), Structs(&[Fixed(2), Text, Structs(&[Text, Structs(&[Fixed(21)])]), Fixed(16), Added(&IS_CORDONED)])];
+const LOG_DIRS: &[FieldLayout] = &[
+    Fixed(6),
+    StructArray(&[Fixed(2), Str, StructArray(&[Str, StructArray(&[Fixed(21)])]), Fixed(16), Added(&IS_CORDONED)]),
+];
 
 /// Cluster; time-out, voter and its directory; listeners.
-const ADD_VOTER: &[Part] = &[Text, Fixed(24), Structs(&[Text, Text, Fixed(2)]), Added(&ACK_WHEN_COMMITTED)];
+const ADD_VOTER: &[FieldLayout] = &[Str, Fixed(24), StructArray(&[Str, Str, Fixed(2)]), Added(&ACK_WHEN_COMMITTED)];
 
 /// Partition, then batches of first and last offset with their types.
-const ACKNOWLEDGED_PARTITIONS: Part = Structs(&[Fixed(4), Structs(&[Fixed(16), Items(1)])]);
-const ACKNOWLEDGED_TOPICS: Part = Structs(&[Fixed(16), ACKNOWLEDGED_PARTITIONS]);
+const ACKNOWLEDGED_PARTITIONS: FieldLayout = StructArray(&[Fixed(4), StructArray(&[Fixed(16), Array(1)])]);
+const ACKNOWLEDGED_TOPICS: FieldLayout = StructArray(&[Fixed(16), ACKNOWLEDGED_PARTITIONS]);
 
 /// Group, member, then session epoch, max wait, min bytes, max bytes, max records and batch size.
-const SHARE_FETCH: &[Part] = &[
-    Text,
-    Text,
+const SHARE_FETCH: &[FieldLayout] = &[
+    Str,
+    Str,
     Fixed(24),
     Added(&SHARE_ACQUIRE_MODE),
     Added(&IS_RENEW_ACK),
     ACKNOWLEDGED_TOPICS,
-    Structs(&[Fixed(16), Items(4)]),
+    StructArray(&[Fixed(16), Array(4)]),
 ];
 
 /// Group, member, epoch.
-const SHARE_ACKNOWLEDGE: &[Part] = &[Text, Text, Fixed(4), Added(&IS_RENEW_ACK), ACKNOWLEDGED_TOPICS];
+const SHARE_ACKNOWLEDGE_REQUEST: &[FieldLayout] = &[Str, Str, Fixed(4), Added(&IS_RENEW_ACK), ACKNOWLEDGED_TOPICS];
 
 /// Throttle time, error code, error message; then topics and leader endpoints.
-const SHARE_ACKNOWLEDGED: &[Part] = &[
+const SHARE_ACKNOWLEDGE_RESPONSE: &[FieldLayout] = &[
     Fixed(6),
-    Text,
+    Str,
     Added(&ACQUISITION_LOCK_TIMEOUT_MS),
-    Structs(&[Fixed(16), Structs(&[Fixed(6), Text, Structure(&[Fixed(8)])])]),
-    Structs(&[Fixed(4), Text, Fixed(4), Text]),
+    StructArray(&[Fixed(16), StructArray(&[Fixed(6), Str, Struct(&[Fixed(8)])])]),
+    StructArray(&[Fixed(4), Str, Fixed(4), Str]),
 ];
 /// Partition, both epochs, start offset; batches of offsets, state and delivery count.
-const WRITE_STATE: &[Part] =
-    &[Text, Structs(&[Fixed(16), Structs(&[Fixed(20), Added(&DELIVERY_COMPLETE_COUNT), Structs(&[Fixed(19)])])])];
+const WRITE_STATE: &[FieldLayout] = &[
+    Str,
+    StructArray(&[Fixed(16), StructArray(&[Fixed(20), Added(&DELIVERY_COMPLETE_COUNT), StructArray(&[Fixed(19)])])]),
+];
 
 /// Partition, error code, error message; state epoch, leader epoch and start offset.
-const STATE_SUMMARY: &[Part] =
-    &[Structs(&[Fixed(16), Structs(&[Fixed(6), Text, Fixed(16), Added(&DELIVERY_COMPLETE_COUNT)])])];
+const STATE_SUMMARY: &[FieldLayout] =
+    &[StructArray(&[Fixed(16), StructArray(&[Fixed(6), Str, Fixed(16), Added(&DELIVERY_COMPLETE_COUNT)])])];
 
 /// Groups with their topics: partition, start offset, leader epoch.
-const SHARE_OFFSETS: &[Part] = &[
+const SHARE_OFFSETS: &[FieldLayout] = &[
     Fixed(4),
-    Structs(&[Text, Structs(&[Text, Fixed(16), Structs(&[Fixed(16), Added(&LAG), Fixed(2), Text])]), Fixed(2), Text]),
+    StructArray(&[
+        Str,
+        StructArray(&[Str, Fixed(16), StructArray(&[Fixed(16), Added(&LAG), Fixed(2), Str])]),
+        Fixed(2),
+        Str,
+    ]),
 ];

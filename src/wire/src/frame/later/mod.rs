@@ -18,7 +18,7 @@ pub use fields::{
 use super::WireError;
 use bytes::Bytes;
 use kafka_protocol::messages::ApiKey;
-use rewrite::{Direction, Part, rewrite};
+use rewrite::{Direction, FieldLayout, rewrite};
 
 /// An API that has versions beyond the codec's.
 #[derive(Debug)]
@@ -36,28 +36,29 @@ pub(super) struct NewerVersions {
 #[derive(Debug)]
 enum Layout {
     /// As in the codec's last version.
-    Same,
+    Unchanged,
     /// The codec already supports this version of the message.
-    Known,
+    CodecSupported,
     /// An explicit list of all fields, including the new ones.
-    Of(&'static [Part]),
+    Fields(&'static [FieldLayout]),
 }
 
 /// The newest version of an API that can be read and written, given the codec's last one.
 pub(super) fn newest(api_key: ApiKey, codec: i16) -> i16 {
-    find(api_key, codec.saturating_add(1)).map_or(codec, |later| later.newest)
+    find(api_key, codec.saturating_add(1)).map_or(codec, |entry| entry.newest)
 }
 
 fn find(api_key: ApiKey, version: i16) -> Option<&'static NewerVersions> {
-    let of = |later: &&NewerVersions| later.api_key == api_key && (later.codec + 1..=later.newest).contains(&version);
-    layouts::LATER.iter().find(of)
+    let has_version =
+        |entry: &&NewerVersions| entry.api_key == api_key && (entry.codec + 1..=entry.newest).contains(&version);
+    layouts::NEWER_VERSIONS.iter().find(has_version)
 }
 
 /// The version in which the codec writes and reads a message of this version.
 pub(super) fn codec_version(side: Side, api_key: i16, version: i16) -> i16 {
-    let later = ApiKey::try_from(api_key).ok().and_then(|api_key| find(api_key, version));
-    match later.map(|later| (later.layout(side), later.codec)) {
-        None | Some((Layout::Known, _)) => version,
+    let entry = ApiKey::try_from(api_key).ok().and_then(|api_key| find(api_key, version));
+    match entry.map(|entry| (entry.layout(side), entry.codec)) {
+        None | Some((Layout::CodecSupported, _)) => version,
         Some((_, codec)) => codec,
     }
 }
@@ -70,11 +71,11 @@ impl NewerVersions {
         }
     }
 
-    fn translated(&self, side: Side, version: i16, frame: Bytes, direction: Direction) -> Result<Bytes, WireError> {
+    fn convert(&self, side: Side, version: i16, frame: Bytes, direction: Direction) -> Result<Bytes, WireError> {
         let header = if side == Side::Request { REQUEST_HEADER } else { RESPONSE_HEADER };
         match self.layout(side) {
-            Layout::Same | Layout::Known => Ok(frame),
-            Layout::Of(body) => rewrite(&[header, body], frame, direction).ok_or_else(|| {
+            Layout::Unchanged | Layout::CodecSupported => Ok(frame),
+            Layout::Fields(body) => rewrite(&[header, body], frame, direction).ok_or_else(|| {
                 let reason = "the fields are not those of this version".to_owned();
                 WireError::Malformed { api_key: self.api_key as i16, version, reason }
             }),
@@ -90,28 +91,28 @@ pub(super) enum Side {
 }
 
 /// The request header in flexible versions.
-const REQUEST_HEADER: &[Part] = &[Part::Fixed(8), Part::ShortText];
+const REQUEST_HEADER: &[FieldLayout] = &[FieldLayout::Fixed(8), FieldLayout::HeaderString];
 /// The response header in flexible versions.
-const RESPONSE_HEADER: &[Part] = &[Part::Fixed(4)];
+const RESPONSE_HEADER: &[FieldLayout] = &[FieldLayout::Fixed(4)];
 
 /// Converts a frame that the codec encoded to the wire format of `version`.
 pub(super) fn to_wire(side: Side, api_key: i16, version: i16, frame: Bytes) -> Result<Bytes, WireError> {
-    let is_last = |later: &&NewerVersions| later.api_key as i16 == api_key && later.codec == version;
-    match layouts::LATER.iter().find(is_last) {
-        Some(last) => last.translated(side, version, frame, Direction::Older),
-        None => translated(side, api_key, version, frame, Direction::ToWire),
+    let is_codec_version = |entry: &&NewerVersions| entry.api_key as i16 == api_key && entry.codec == version;
+    match layouts::NEWER_VERSIONS.iter().find(is_codec_version) {
+        Some(last) => last.convert(side, version, frame, Direction::ToCodecVersion),
+        None => convert(side, api_key, version, frame, Direction::ToWire),
     }
 }
 
 /// Converts a frame in the wire format of `version` to one that the codec can decode.
 pub(super) fn from_wire(side: Side, api_key: i16, version: i16, frame: Bytes) -> Result<Bytes, WireError> {
-    translated(side, api_key, version, frame, Direction::FromWire)
+    convert(side, api_key, version, frame, Direction::FromWire)
 }
 
-fn translated(side: Side, api_key: i16, version: i16, frame: Bytes, direction: Direction) -> Result<Bytes, WireError> {
-    let later = ApiKey::try_from(api_key).ok().and_then(|api_key| find(api_key, version));
-    match later {
-        Some(later) => later.translated(side, version, frame, direction),
+fn convert(side: Side, api_key: i16, version: i16, frame: Bytes, direction: Direction) -> Result<Bytes, WireError> {
+    let entry = ApiKey::try_from(api_key).ok().and_then(|api_key| find(api_key, version));
+    match entry {
+        Some(entry) => entry.convert(side, version, frame, direction),
         None => Ok(frame),
     }
 }

@@ -5,27 +5,27 @@ use bytes::{Buf, BufMut, Bytes, BytesMut};
 
 /// The wire layout of a field. All structs use flexible versions, so they end with tagged fields.
 #[derive(Debug, Clone, Copy)]
-pub(super) enum Part {
+pub(super) enum FieldLayout {
     /// Fixed-size fields with this total size in bytes.
     Fixed(usize),
     /// A nullable compact string or compact bytes.
-    Text,
+    Str,
     /// A string in the request header, which is never compact.
-    ShortText,
+    HeaderString,
     /// A struct.
-    Structure(&'static [Part]),
+    Struct(&'static [FieldLayout]),
     /// A compact array of structs; may be null.
-    Structs(&'static [Part]),
+    StructArray(&'static [FieldLayout]),
     /// A nullable compact array of items with this size in bytes.
-    Items(usize),
+    Array(usize),
     /// A field that only the newer version has.
     Added(&'static Added),
     /// A field that replaces a string in the newer version.
-    InsteadOfText(&'static Added),
+    ReplacesString(&'static Added),
 }
 
 /// The length prefix of an empty compact string.
-const EMPTY_TEXT: u32 = 1;
+const EMPTY_STRING: u32 = 1;
 
 /// The direction of a rewrite.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -33,61 +33,63 @@ pub(super) enum Direction {
     ToWire,
     FromWire,
     /// To the wire in the codec's latest version. Added fields are dropped.
-    Older,
+    ToCodecVersion,
 }
 
 /// Rewrites a frame's structs in order and copies any trailing bytes. Returns `None` if the frame is truncated.
-pub(super) fn rewrite(structs: &[&[Part]], frame: Bytes, direction: Direction) -> Option<Bytes> {
-    let mut rewriter = Rewriter { out: BytesMut::with_capacity(frame.len() + 16), from: frame, direction };
-    structs.iter().try_for_each(|parts| rewriter.structure(parts))?;
-    let rest = std::mem::take(&mut rewriter.from);
+pub(super) fn rewrite(structs: &[&[FieldLayout]], frame: Bytes, direction: Direction) -> Option<Bytes> {
+    let mut rewriter = Rewriter { out: BytesMut::with_capacity(frame.len() + 16), input: frame, direction };
+    structs.iter().try_for_each(|fields| rewriter.rewrite_struct(fields))?;
+    let rest = std::mem::take(&mut rewriter.input);
     rewriter.out.put(rest);
     Some(rewriter.out.freeze())
 }
 
 struct Rewriter {
-    from: Bytes,
+    input: Bytes,
     out: BytesMut,
     direction: Direction,
 }
 
 impl Rewriter {
-    fn structure(&mut self, parts: &[Part]) -> Option<()> {
+    fn rewrite_struct(&mut self, fields: &[FieldLayout]) -> Option<()> {
         // The output positions of added fields when encoding, and their values when decoding.
         let mut positions: Vec<(&Added, usize)> = Vec::new();
         let mut values: Vec<(&Added, Bytes)> = Vec::new();
-        for part in parts {
-            match *part {
-                Part::Added(added) if self.direction == Direction::Older => positions.push((added, 0)),
-                Part::InsteadOfText(added) if self.direction == Direction::Older => {
+        for field in fields {
+            match *field {
+                FieldLayout::Added(added) if self.direction == Direction::ToCodecVersion => positions.push((added, 0)),
+                FieldLayout::ReplacesString(added) if self.direction == Direction::ToCodecVersion => {
                     self.copy_array(1)?;
                     positions.push((added, 0));
                 }
-                Part::Fixed(size) => self.copy(size)?,
-                Part::Text => self.copy_array(1)?,
-                Part::ShortText => {
-                    let size = i16::from_be_bytes(*self.from.first_chunk()?);
+                FieldLayout::Fixed(size) => self.copy(size)?,
+                FieldLayout::Str => self.copy_array(1)?,
+                FieldLayout::HeaderString => {
+                    let size = i16::from_be_bytes(*self.input.first_chunk()?);
                     self.copy(2 + usize::try_from(size).unwrap_or(0))?;
                 }
-                Part::Structure(parts) => self.structure(parts)?,
-                Part::Structs(parts) => {
-                    for _ in 1..self.varint()?.max(1) {
-                        self.structure(parts)?;
+                FieldLayout::Struct(fields) => self.rewrite_struct(fields)?,
+                FieldLayout::StructArray(fields) => {
+                    for _ in 1..self.copy_varint()?.max(1) {
+                        self.rewrite_struct(fields)?;
                     }
                 }
-                Part::Items(size) => self.copy_array(size)?,
-                Part::Added(added) | Part::InsteadOfText(added) if self.direction == Direction::ToWire => {
-                    if matches!(part, Part::InsteadOfText(_)) {
-                        let length = read_varint(&mut self.from)?.saturating_sub(1);
+                FieldLayout::Array(size) => self.copy_array(size)?,
+                FieldLayout::Added(added) | FieldLayout::ReplacesString(added)
+                    if self.direction == Direction::ToWire =>
+                {
+                    if matches!(field, FieldLayout::ReplacesString(_)) {
+                        let length = read_varint(&mut self.input)?.saturating_sub(1);
                         self.take(length as usize)?;
                     }
                     positions.push((added, self.out.len()));
                     self.out.put_slice(added.default);
                 }
-                Part::Added(added) | Part::InsteadOfText(added) => {
+                FieldLayout::Added(added) | FieldLayout::ReplacesString(added) => {
                     let value = self.take(added.default.len())?;
-                    if matches!(part, Part::InsteadOfText(_)) {
-                        put_varint(&mut self.out, EMPTY_TEXT);
+                    if matches!(field, FieldLayout::ReplacesString(_)) {
+                        put_varint(&mut self.out, EMPTY_STRING);
                     }
                     if value != added.default {
                         values.push((added, value));
@@ -95,25 +97,25 @@ impl Rewriter {
                 }
             }
         }
-        self.tagged(&positions, &values)
+        self.rewrite_tagged_fields(&positions, &values)
     }
 
     /// Rewrites a struct's tagged fields. Encoding moves added fields to their wire positions, and decoding appends them as
     /// tagged fields.
-    fn tagged(&mut self, positions: &[(&Added, usize)], values: &[(&Added, Bytes)]) -> Option<()> {
-        let mut kept: Vec<(u32, Bytes)> = Vec::new();
-        for _ in 0..read_varint(&mut self.from)? {
-            let (tag, size) = (read_varint(&mut self.from)?, read_varint(&mut self.from)?);
+    fn rewrite_tagged_fields(&mut self, positions: &[(&Added, usize)], values: &[(&Added, Bytes)]) -> Option<()> {
+        let mut tagged_fields: Vec<(u32, Bytes)> = Vec::new();
+        for _ in 0..read_varint(&mut self.input)? {
+            let (tag, size) = (read_varint(&mut self.input)?, read_varint(&mut self.input)?);
             let value = self.take(size as usize)?;
             match positions.iter().find(|(added, _)| added.tag == tag && added.default.len() == value.len()) {
-                Some(_) if self.direction == Direction::Older => {}
-                Some((_, at)) => self.out[*at..*at + value.len()].copy_from_slice(&value),
-                None => kept.push((tag, value)),
+                Some(_) if self.direction == Direction::ToCodecVersion => {}
+                Some((_, position)) => self.out[*position..*position + value.len()].copy_from_slice(&value),
+                None => tagged_fields.push((tag, value)),
             }
         }
-        kept.extend(values.iter().map(|(added, value)| (added.tag, value.clone())));
-        put_varint(&mut self.out, kept.len() as u32);
-        for (tag, value) in kept {
+        tagged_fields.extend(values.iter().map(|(added, value)| (added.tag, value.clone())));
+        put_varint(&mut self.out, tagged_fields.len() as u32);
+        for (tag, value) in tagged_fields {
             put_varint(&mut self.out, tag);
             put_varint(&mut self.out, value.len() as u32);
             self.out.put(value);
@@ -122,7 +124,7 @@ impl Rewriter {
     }
 
     fn take(&mut self, size: usize) -> Option<Bytes> {
-        (size <= self.from.len()).then(|| self.from.split_to(size))
+        (size <= self.input.len()).then(|| self.input.split_to(size))
     }
 
     fn copy(&mut self, size: usize) -> Option<()> {
@@ -132,23 +134,23 @@ impl Rewriter {
     }
 
     /// Copies and returns a compact length: the length plus one, or 0 for null.
-    fn varint(&mut self) -> Option<u32> {
-        let value = read_varint(&mut self.from)?;
+    fn copy_varint(&mut self) -> Option<u32> {
+        let value = read_varint(&mut self.input)?;
         put_varint(&mut self.out, value);
         Some(value)
     }
 
     /// Copies a compact array whose items have `size` bytes each.
     fn copy_array(&mut self, size: usize) -> Option<()> {
-        let count = self.varint()?.saturating_sub(1) as usize;
+        let count = self.copy_varint()?.saturating_sub(1) as usize;
         self.copy(count.checked_mul(size)?)
     }
 }
 
-fn read_varint(from: &mut Bytes) -> Option<u32> {
+fn read_varint(input: &mut Bytes) -> Option<u32> {
     let mut value = 0u64;
     for shift in [0, 7, 14, 21, 28] {
-        let byte = from.try_get_u8().ok()?;
+        let byte = input.try_get_u8().ok()?;
         value |= u64::from(byte & 0x7f) << shift;
         if byte & 0x80 == 0 {
             return u32::try_from(value).ok();

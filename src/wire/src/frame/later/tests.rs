@@ -50,17 +50,17 @@ fn new_fields_round_trip() {
     let mut request = fetch();
     SHARE_ACQUIRE_MODE.set(&mut request.unknown_tagged_fields, 1);
     let body = RequestKind::ShareFetch(request);
-    let read = decode_request(&encode_request(2, 1, Some("me"), &body).unwrap()).unwrap();
-    assert_eq!((read.version, &read.body, read.client_id.as_deref()), (2, &body, Some("me")));
+    let decoded = decode_request(&encode_request(2, 1, Some("me"), &body).unwrap()).unwrap();
+    assert_eq!((decoded.version, &decoded.body, decoded.client_id.as_deref()), (2, &body, Some("me")));
 
     let mut partition = PartitionData::default().with_state_batches(vec![StateBatch::default().with_last_offset(9)]);
     DELIVERY_COMPLETE_COUNT.set(&mut partition.unknown_tagged_fields, 70_000);
     let topic = WriteStateData::default().with_partitions(vec![PartitionData::default(), partition]);
     let body = RequestKind::WriteShareGroupState(WriteShareGroupStateRequest::default().with_topics(vec![topic]));
-    let read = decode_request(&encode_request(1, 1, None, &body).unwrap()).unwrap().body;
-    assert_eq!(read, body);
-    let RequestKind::WriteShareGroupState(read) = read else { panic!("another request") };
-    let counts = read.topics[0].partitions.iter().map(|p| DELIVERY_COMPLETE_COUNT.get(&p.unknown_tagged_fields));
+    let decoded = decode_request(&encode_request(1, 1, None, &body).unwrap()).unwrap().body;
+    assert_eq!(decoded, body);
+    let RequestKind::WriteShareGroupState(decoded) = decoded else { panic!("another request") };
+    let counts = decoded.topics[0].partitions.iter().map(|p| DELIVERY_COMPLETE_COUNT.get(&p.unknown_tagged_fields));
     assert_eq!(counts.collect::<Vec<_>>(), [-1, 70_000]);
 
     let mut partition = DescribeShareGroupOffsetsResponsePartition::default().with_start_offset(5);

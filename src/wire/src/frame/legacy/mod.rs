@@ -10,7 +10,7 @@ use super::request::peek_api;
 use crate::schema::SchemaError;
 use bytes::Bytes;
 use kafka_protocol::messages::ApiKey;
-use rewrite::{Direction, Part, rewrite};
+use rewrite::{Direction, FieldLayout, rewrite};
 
 /// An API's legacy versions up to `last`, and how they differ from the codec's oldest version.
 #[derive(Debug)]
@@ -19,12 +19,14 @@ struct LegacyVersions {
     last: i16,
     /// The codec's oldest version.
     codec: i16,
-    request: &'static [Part],
-    response: &'static [Part],
+    request: &'static [FieldLayout],
+    response: &'static [FieldLayout],
 }
 
 fn find(api_key: i16, version: i16) -> Option<&'static LegacyVersions> {
-    layouts::EARLY.iter().find(|early| early.api_key as i16 == api_key && (0..=early.last).contains(&version))
+    layouts::LEGACY_VERSIONS
+        .iter()
+        .find(|legacy| legacy.api_key as i16 == api_key && (0..=legacy.last).contains(&version))
 }
 
 impl LegacyVersions {
@@ -36,7 +38,7 @@ impl LegacyVersions {
 
 /// The codec version used for a legacy message, or `None` if this is not a legacy version.
 pub(super) fn codec_version(api_key: i16, version: i16) -> Option<i16> {
-    find(api_key, version).map(|early| early.codec)
+    find(api_key, version).map(|legacy| legacy.codec)
 }
 
 /// Whether this is a supported legacy API version.
@@ -48,12 +50,12 @@ pub fn is_early(api_key: i16, version: i16) -> bool {
 ///
 /// # Errors
 /// The frame is truncated or has an invalid length.
-pub(super) fn lift_request(frame: &Bytes) -> Result<Bytes, SchemaError> {
+pub(super) fn upconvert_request(frame: &Bytes) -> Result<Bytes, SchemaError> {
     let (api_key, version, _) = peek_api(frame).ok_or(SchemaError::Truncated)?;
     let client_id = frame.get(8..).and_then(<[u8]>::first_chunk).ok_or(SchemaError::Truncated)?;
     let header = 10 + usize::try_from(i16::from_be_bytes(*client_id)).unwrap_or(0);
     match find(api_key, version) {
-        Some(early) => rewrite(header, early.request, frame, Direction::Up { flexible: early.is_flexible() }),
+        Some(legacy) => rewrite(header, legacy.request, frame, Direction::Upconvert { flexible: legacy.is_flexible() }),
         None => Ok(frame.clone()),
     }
 }
@@ -62,9 +64,9 @@ pub(super) fn lift_request(frame: &Bytes) -> Result<Bytes, SchemaError> {
 ///
 /// # Errors
 /// The frame does not match the expected layout.
-pub(super) fn lower_response(api_key: i16, version: i16, frame: Bytes) -> Result<Bytes, SchemaError> {
+pub(super) fn downconvert_response(api_key: i16, version: i16, frame: Bytes) -> Result<Bytes, SchemaError> {
     match find(api_key, version) {
-        Some(early) => rewrite(4, early.response, &frame, Direction::Down { flexible: early.is_flexible() }),
+        Some(legacy) => rewrite(4, legacy.response, &frame, Direction::Downconvert { flexible: legacy.is_flexible() }),
         None => Ok(frame),
     }
 }
@@ -94,19 +96,19 @@ mod tests {
     fn old_requests_are_read() {
         // Acks, timeout, and a three-byte message set.
         let frame = request(0, 1, &[b"\0\x01\0\0\x03\xe8", ONE_TOPIC, b"\0\0\0\x03abc"]);
-        let read = decode_request(&frame).unwrap();
-        assert_eq!((read.version, read.correlation_id, read.client_id.as_deref()), (1, 7, Some("me")));
-        let RequestKind::Produce(body) = read.body else { panic!("another request") };
-        let row = &body.topic_data[0].partition_data[0];
-        assert_eq!((body.acks, row.index, row.records.as_deref()), (1, 5, Some(&b"abc"[..])));
+        let decoded = decode_request(&frame).unwrap();
+        assert_eq!((decoded.version, decoded.correlation_id, decoded.client_id.as_deref()), (1, 7, Some("me")));
+        let RequestKind::Produce(body) = decoded.body else { panic!("another request") };
+        let partition = &body.topic_data[0].partition_data[0];
+        assert_eq!((body.acks, partition.index, partition.records.as_deref()), (1, 5, Some(&b"abc"[..])));
 
         let (replica_id, offset, max) = ([255; 4], [0, 0, 0, 0, 0, 0, 0, 9], [0, 0, 1, 0]);
         for (version, max_bytes) in [(0, i32::MAX), (3, 256)] {
             let total_max = if version == 3 { &max[..] } else { &[] };
             let frame = request(1, version, &[&replica_id, &[0; 8], total_max, ONE_TOPIC, &offset, &max]);
             let RequestKind::Fetch(body) = decode_request(&frame).unwrap().body else { panic!("another request") };
-            let row = &body.topics[0].partitions[0];
-            assert_eq!((body.max_bytes, row.fetch_offset, row.partition_max_bytes), (max_bytes, 9, 256));
+            let partition = &body.topics[0].partitions[0];
+            assert_eq!((body.max_bytes, partition.fetch_offset, partition.partition_max_bytes), (max_bytes, 9, 256));
         }
 
         let frame = request(2, 0, &[&replica_id, ONE_TOPIC, &[255; 8], &[0, 0, 0, 1]]);
@@ -119,13 +121,15 @@ mod tests {
 
     #[test]
     fn responses_omit_newer_fields() {
-        let row = PartitionProduceResponse::default().with_index(5).with_base_offset(2).with_log_append_time_ms(-1);
-        let topic = TopicProduceResponse::default().with_name(topic_name("t")).with_partition_responses(vec![row]);
+        let partition =
+            PartitionProduceResponse::default().with_index(5).with_base_offset(2).with_log_append_time_ms(-1);
+        let topic =
+            TopicProduceResponse::default().with_name(topic_name("t")).with_partition_responses(vec![partition]);
         let body = ProduceResponse::default().with_responses(vec![topic]).with_throttle_time_ms(3).into();
         let parts: [&[u8]; 5] = [b"\0\0\0\x07", ONE_TOPIC, b"\0\0\0\0\0\0\0\0\0\x02", &[255; 8], b"\0\0\0\x03"];
-        for (version, has) in [(0, vec![0, 1, 2]), (1, vec![0, 1, 2, 4]), (2, vec![0, 1, 2, 3, 4])] {
-            let wanted: Vec<u8> = has.into_iter().flat_map(|part: usize| parts[part].to_vec()).collect();
-            assert_eq!(encode_response(version, 7, &body).unwrap(), wanted, "version {version}");
+        for (version, included) in [(0, vec![0, 1, 2]), (1, vec![0, 1, 2, 4]), (2, vec![0, 1, 2, 3, 4])] {
+            let expected: Vec<u8> = included.into_iter().flat_map(|part: usize| parts[part].to_vec()).collect();
+            assert_eq!(encode_response(version, 7, &body).unwrap(), expected, "version {version}");
         }
     }
 }

@@ -5,22 +5,22 @@ use crate::schema::{Cursor, SchemaError};
 use bytes::{BufMut, BytesMut};
 use uuid::Uuid;
 
-pub(super) type Read<T> = Result<T, SchemaError>;
+pub(super) type DecodeResult<T> = Result<T, SchemaError>;
 
 /// A type that can be encoded in a message. All supported versions are flexible: lengths are compact, and structs end with
 /// tagged fields.
-pub(super) trait Wire: Sized {
+pub(super) trait WireFormat: Sized {
     /// Reads it from a message of this version.
-    fn read(from: &mut Cursor<'_>, version: i16) -> Read<Self>;
+    fn read(cursor: &mut Cursor<'_>, version: i16) -> DecodeResult<Self>;
     /// Writes it into a message of this version.
     fn write(&self, out: &mut BytesMut, version: i16);
 }
 
 macro_rules! define_numbers {
     ($($number:ty)*) => {$(
-        impl Wire for $number {
-            fn read(from: &mut Cursor<'_>, _: i16) -> Read<Self> {
-                from.array().map(<$number>::from_be_bytes)
+        impl WireFormat for $number {
+            fn read(cursor: &mut Cursor<'_>, _: i16) -> DecodeResult<Self> {
+                cursor.array().map(<$number>::from_be_bytes)
             }
 
             fn write(&self, out: &mut BytesMut, _: i16) {
@@ -32,9 +32,9 @@ macro_rules! define_numbers {
 
 define_numbers!(i8 i16 i32 i64);
 
-impl Wire for bool {
-    fn read(from: &mut Cursor<'_>, version: i16) -> Read<Self> {
-        Ok(i8::read(from, version)? != 0)
+impl WireFormat for bool {
+    fn read(cursor: &mut Cursor<'_>, version: i16) -> DecodeResult<Self> {
+        Ok(i8::read(cursor, version)? != 0)
     }
 
     fn write(&self, out: &mut BytesMut, _: i16) {
@@ -42,9 +42,9 @@ impl Wire for bool {
     }
 }
 
-impl Wire for Uuid {
-    fn read(from: &mut Cursor<'_>, _: i16) -> Read<Self> {
-        from.array().map(Uuid::from_bytes)
+impl WireFormat for Uuid {
+    fn read(cursor: &mut Cursor<'_>, _: i16) -> DecodeResult<Self> {
+        cursor.array().map(Uuid::from_bytes)
     }
 
     fn write(&self, out: &mut BytesMut, _: i16) {
@@ -52,10 +52,10 @@ impl Wire for Uuid {
     }
 }
 
-impl Wire for Option<String> {
-    fn read(from: &mut Cursor<'_>, _: i16) -> Read<Self> {
-        let Some(length) = from.varint()?.checked_sub(1) else { return Ok(None) };
-        let text = std::str::from_utf8(from.take(length as usize)?).map_err(|_| SchemaError::NotText)?;
+impl WireFormat for Option<String> {
+    fn read(cursor: &mut Cursor<'_>, _: i16) -> DecodeResult<Self> {
+        let Some(length) = cursor.varint()?.checked_sub(1) else { return Ok(None) };
+        let text = std::str::from_utf8(cursor.take(length as usize)?).map_err(|_| SchemaError::NotText)?;
         Ok(Some(text.to_owned()))
     }
 
@@ -70,9 +70,9 @@ impl Wire for Option<String> {
     }
 }
 
-impl Wire for String {
-    fn read(from: &mut Cursor<'_>, version: i16) -> Read<Self> {
-        Option::<String>::read(from, version)?.ok_or(SchemaError::Null("text"))
+impl WireFormat for String {
+    fn read(cursor: &mut Cursor<'_>, version: i16) -> DecodeResult<Self> {
+        Option::<String>::read(cursor, version)?.ok_or(SchemaError::Null("text"))
     }
 
     fn write(&self, out: &mut BytesMut, _: i16) {
@@ -81,14 +81,14 @@ impl Wire for String {
     }
 }
 
-impl<T: Wire> Wire for Vec<T> {
-    fn read(from: &mut Cursor<'_>, version: i16) -> Read<Self> {
-        let length = from.varint()?.checked_sub(1).ok_or(SchemaError::Null("list"))?;
+impl<T: WireFormat> WireFormat for Vec<T> {
+    fn read(cursor: &mut Cursor<'_>, version: i16) -> DecodeResult<Self> {
+        let length = cursor.varint()?.checked_sub(1).ok_or(SchemaError::Null("list"))?;
         // Each item takes at least one byte.
-        if length as usize > from.rest.len() {
+        if length as usize > cursor.rest.len() {
             return Err(SchemaError::Truncated);
         }
-        (0..length).map(|_| T::read(from, version)).collect()
+        (0..length).map(|_| T::read(cursor, version)).collect()
     }
 
     fn write(&self, out: &mut BytesMut, version: i16) {
@@ -98,11 +98,11 @@ impl<T: Wire> Wire for Vec<T> {
 }
 
 /// Skips the tagged fields at the end of a struct.
-pub(super) fn skip_tagged(from: &mut Cursor<'_>) -> Read<()> {
-    for _ in 0..from.varint()? {
-        from.varint()?;
-        let length = from.varint()?;
-        from.take(length as usize)?;
+pub(super) fn skip_tagged_fields(cursor: &mut Cursor<'_>) -> DecodeResult<()> {
+    for _ in 0..cursor.varint()? {
+        cursor.varint()?;
+        let length = cursor.varint()?;
+        cursor.take(length as usize)?;
     }
     Ok(())
 }

@@ -1,23 +1,23 @@
 //! Messages between the controller and brokers in ZooKeeper mode. Fields are in the order of Kafka's message definitions.
 
-use super::fields::{Read, Wire, skip_tagged};
+use super::fields::{DecodeResult, WireFormat, skip_tagged_fields};
 use crate::schema::Cursor;
 use bytes::{BufMut, BytesMut};
 use uuid::Uuid;
 
 /// Defines message structs and their encoding. `= N` after a field is the first version that has it.
 macro_rules! define_messages {
-    ($($(#[$about:meta])* $name:ident { $($(#[$what:meta])* $field:ident: $ty:ty $(= $since:literal)?,)* })*) => {$(
-        $(#[$about])*
+    ($($(#[$struct_attr:meta])* $name:ident { $($(#[$field_attr:meta])* $field:ident: $ty:ty $(= $since:literal)?,)* })*) => {$(
+        $(#[$struct_attr])*
         #[derive(Clone, Debug, Default, PartialEq, Eq)]
         pub struct $name {
-            $($(#[$what])* pub $field: $ty,)*
+            $($(#[$field_attr])* pub $field: $ty,)*
         }
 
-        impl Wire for $name {
-            fn read(from: &mut Cursor<'_>, version: i16) -> Read<Self> {
-                $(let $field = if version >= 0 $(+ $since)? { Wire::read(from, version)? } else { Default::default() };)*
-                skip_tagged(from)?;
+        impl WireFormat for $name {
+            fn read(cursor: &mut Cursor<'_>, version: i16) -> DecodeResult<Self> {
+                $(let $field = if version >= 0 $(+ $since)? { WireFormat::read(cursor, version)? } else { Default::default() };)*
+                skip_tagged_fields(cursor)?;
                 Ok($name { $($field,)* })
             }
 

@@ -16,7 +16,7 @@ use crate::{
     schema::{Cursor, SchemaError},
 };
 use bytes::{BufMut, Bytes, BytesMut};
-use fields::{Read, Wire, skip_tagged};
+use fields::{DecodeResult, WireFormat, skip_tagged_fields};
 
 macro_rules! define_apis {
     ($($api:ident $request:ident $response:ident = $key:literal in $v2_8:literal $v3_9:literal,)*) => {
@@ -42,9 +42,9 @@ macro_rules! define_apis {
                 }
             }
 
-            fn read(api_key: i16, from: &mut Cursor<'_>, version: i16) -> Read<Request> {
+            fn read(api_key: i16, cursor: &mut Cursor<'_>, version: i16) -> DecodeResult<Request> {
                 match api_key {
-                    $($key => Wire::read(from, version).map(Request::$api),)*
+                    $($key => WireFormat::read(cursor, version).map(Request::$api),)*
                     _ => Err(SchemaError::UnknownVersion(version)),
                 }
             }
@@ -57,9 +57,9 @@ macro_rules! define_apis {
         }
 
         impl Response {
-            fn read(api_key: i16, from: &mut Cursor<'_>, version: i16) -> Read<Response> {
+            fn read(api_key: i16, cursor: &mut Cursor<'_>, version: i16) -> DecodeResult<Response> {
                 match api_key {
-                    $($key => Wire::read(from, version).map(Response::$api),)*
+                    $($key => WireFormat::read(cursor, version).map(Response::$api),)*
                     _ => Err(SchemaError::UnknownVersion(version)),
                 }
             }
@@ -123,7 +123,7 @@ pub fn decode_request(frame: &Bytes) -> Result<(i16, i32, Request), WireError> {
         let mut cursor = Cursor { rest: &frame[8..] };
         let client_id = cursor.int16()?;
         cursor.take(usize::try_from(client_id).unwrap_or(0))?;
-        skip_tagged(&mut cursor)?;
+        skip_tagged_fields(&mut cursor)?;
         Request::read(api_key, &mut cursor, version)
     };
     let request = read().map_err(|error| WireError::Malformed { api_key, version, reason: error.to_string() })?;
@@ -147,7 +147,7 @@ pub fn decode_response(api_key: i16, version: i16, frame: &Bytes) -> Result<(i32
     let read = || {
         let mut cursor = Cursor { rest: frame };
         let correlation_id = cursor.array().map(i32::from_be_bytes)?;
-        skip_tagged(&mut cursor)?;
+        skip_tagged_fields(&mut cursor)?;
         Ok((correlation_id, Response::read(api_key, &mut cursor, version)?))
     };
     read().map_err(|error: SchemaError| WireError::Malformed { api_key, version, reason: error.to_string() })

@@ -75,7 +75,7 @@ fn captured_responses_round_trip() {
 
 #[test]
 fn fields_decode_to_expected_values() {
-    let read = |at: usize| decode_request(&bytes(REQUESTS[at])).unwrap().2;
+    let read = |index: usize| decode_request(&bytes(REQUESTS[index])).unwrap().2;
     let Request::LeaderAndIsr(request) = read(0) else { panic!("another request") };
     assert_eq!((request.controller_id, request.controller_epoch, request.kind), (1, 1, 0));
     let partition = &request.topics[0].partitions[0];
