@@ -4,7 +4,7 @@
 
 use bytes::Bytes;
 
-use crate::header::{ATTRIBUTES_AT, BATCH_OVERHEAD, BatchHeader};
+use crate::header::{ATTRIBUTES_OFFSET, BATCH_OVERHEAD, BatchHeader};
 use crate::record::{MIN_RECORD_BYTES, RecordContext, RecordReader};
 use crate::{Compression, Limits, Record, RecordError, TimestampType, crc32c};
 
@@ -39,7 +39,7 @@ impl Batch {
     /// # Errors
     /// [`RecordError::CrcMismatch`].
     pub fn verify_crc(&self) -> Result<(), RecordError> {
-        let (stored, computed) = (self.header.crc, crc32c(&self.bytes[ATTRIBUTES_AT..]));
+        let (stored, computed) = (self.header.crc, crc32c(&self.bytes[ATTRIBUTES_OFFSET..]));
         if stored == computed { Ok(()) } else { Err(RecordError::CrcMismatch { stored, computed }) }
     }
 

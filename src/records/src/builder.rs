@@ -5,7 +5,7 @@
 use bytes::{Bytes, BytesMut};
 
 use crate::header::{
-    ATTRIBUTES_AT, BATCH_OVERHEAD, BatchHeader, CONTROL, CRC_AT, DELETE_HORIZON, LOG_APPEND_TIME, LOG_OVERHEAD,
+    ATTRIBUTES_OFFSET, BATCH_OVERHEAD, BatchHeader, CONTROL, CRC_OFFSET, DELETE_HORIZON, LOG_APPEND_TIME, LOG_OVERHEAD,
     NO_PRODUCER_EPOCH, NO_PRODUCER_ID, NO_SEQUENCE, NO_TIMESTAMP, TRANSACTIONAL,
 };
 use crate::record::{RecordParts, as_length};
@@ -150,7 +150,7 @@ impl BatchBuilder {
     /// The builder stays usable: the same records can be built again with another producer state.
     #[must_use]
     pub fn build(&self, base_offset: i64, leader_epoch: i32) -> Bytes {
-        self.build_until(base_offset, self.last_offset_delta.max(0), leader_epoch)
+        self.build_with_last_delta(base_offset, self.last_offset_delta.max(0), leader_epoch)
     }
 
     /// Builds a compacted batch that spans `base_offset` to `last_offset` (`MemoryRecords.filterTo`). The offsets of `records`
@@ -169,10 +169,10 @@ impl BatchBuilder {
             let delta = offset_delta(base_offset, record.offset);
             builder.append_at(delta, record.timestamp, record.key.as_deref(), record.value.as_deref(), &record.headers);
         }
-        builder.build_until(base_offset, offset_delta(base_offset, last_offset), leader_epoch)
+        builder.build_with_last_delta(base_offset, offset_delta(base_offset, last_offset), leader_epoch)
     }
 
-    fn build_until(&self, base_offset: i64, last_offset_delta: i32, leader_epoch: i32) -> Bytes {
+    fn build_with_last_delta(&self, base_offset: i64, last_offset_delta: i32, leader_epoch: i32) -> Bytes {
         assert!(last_offset_delta >= self.last_offset_delta, "the last offset lies before a record");
         // An empty batch has nothing to compress (`DefaultRecordBatch.writeEmptyHeader`).
         let compression = if self.is_empty() { Compression::None } else { self.compression };
@@ -239,6 +239,6 @@ pub(crate) fn assemble(header: BatchHeader, body: &[u8]) -> Bytes {
 
 /// Recomputes a batch's checksum in place.
 pub(crate) fn write_crc(batch: &mut [u8]) {
-    let crc = crc32c(&batch[ATTRIBUTES_AT..]);
-    batch[CRC_AT..ATTRIBUTES_AT].copy_from_slice(&crc.to_be_bytes());
+    let crc = crc32c(&batch[ATTRIBUTES_OFFSET..]);
+    batch[CRC_OFFSET..ATTRIBUTES_OFFSET].copy_from_slice(&crc.to_be_bytes());
 }

@@ -24,10 +24,10 @@ pub const NO_TIMESTAMP: i64 = -1;
 /// The leader epoch of a batch that no leader has appended yet.
 pub const NO_PARTITION_LEADER_EPOCH: i32 = -1;
 
-pub(crate) const CRC_AT: usize = 17;
-pub(crate) const ATTRIBUTES_AT: usize = 21;
-pub(crate) const MAX_TIMESTAMP_AT: usize = 35;
-const MAGIC_AT: usize = 16;
+pub(crate) const CRC_OFFSET: usize = 17;
+pub(crate) const ATTRIBUTES_OFFSET: usize = 21;
+pub(crate) const MAX_TIMESTAMP_OFFSET: usize = 35;
+const MAGIC_OFFSET: usize = 16;
 
 pub(crate) const COMPRESSION_MASK: i16 = 0b111;
 pub(crate) const LOG_APPEND_TIME: i16 = 1 << 3;
@@ -73,7 +73,7 @@ impl BatchHeader {
         if bytes.len() < BATCH_OVERHEAD {
             return Err(RecordError::Truncated { needed: BATCH_OVERHEAD as u64, available: bytes.len() as u64 });
         }
-        let magic = bytes[MAGIC_AT] as i8;
+        let magic = bytes[MAGIC_OFFSET] as i8;
         if magic != MAGIC {
             return Err(RecordError::UnsupportedMagic(magic));
         }
@@ -96,11 +96,11 @@ impl BatchHeader {
             base_sequence: input.get_i32(),
             records_count: input.get_i32(),
         };
-        header.check()?;
+        header.validate()?;
         Ok(header)
     }
 
-    fn check(&self) -> Result<(), RecordError> {
+    fn validate(&self) -> Result<(), RecordError> {
         let size = i64::from(self.batch_length) + LOG_OVERHEAD as i64;
         if size < BATCH_OVERHEAD as i64 {
             return Err(RecordError::TooSmall(size));
@@ -112,7 +112,7 @@ impl BatchHeader {
             ("lastOffsetDelta", i64::from(self.last_offset_delta), self.last_offset_delta >= 0),
             ("recordsCount", i64::from(self.records_count), self.records_count >= 0),
         ];
-        if let Some((field, value, _)) = checks.into_iter().find(|(_, _, good)| !good) {
+        if let Some((field, value, _)) = checks.into_iter().find(|(_, _, is_valid)| !is_valid) {
             return Err(RecordError::InvalidField { field, value });
         }
         Compression::from_id(self.attributes & COMPRESSION_MASK)?;
@@ -149,25 +149,25 @@ impl BatchHeader {
     /// Whether the batch uses `CreateTime` or `LogAppendTime`.
     #[must_use]
     pub fn timestamp_type(&self) -> TimestampType {
-        if self.has(LOG_APPEND_TIME) { TimestampType::LogAppendTime } else { TimestampType::CreateTime }
+        if self.has_flag(LOG_APPEND_TIME) { TimestampType::LogAppendTime } else { TimestampType::CreateTime }
     }
 
     /// Whether the batch belongs to a transaction (KIP-98).
     #[must_use]
     pub fn is_transactional(&self) -> bool {
-        self.has(TRANSACTIONAL)
+        self.has_flag(TRANSACTIONAL)
     }
 
     /// Whether the batch holds control records, which consumers never see.
     #[must_use]
     pub fn is_control(&self) -> bool {
-        self.has(CONTROL)
+        self.has_flag(CONTROL)
     }
 
     /// Whether the base timestamp is a delete horizon (KIP-534).
     #[must_use]
     pub fn has_delete_horizon(&self) -> bool {
-        self.has(DELETE_HORIZON)
+        self.has_flag(DELETE_HORIZON)
     }
 
     /// Time from which tombstones and markers of this batch may be removed, if set, in milliseconds.
@@ -209,7 +209,7 @@ impl BatchHeader {
         (i64::from(self.batch_length) + LOG_OVERHEAD as i64) as u64
     }
 
-    fn has(&self, flag: i16) -> bool {
+    fn has_flag(&self, flag: i16) -> bool {
         self.attributes & flag != 0
     }
 }

@@ -25,7 +25,7 @@ const OVERHEAD: usize = 12;
 /// The size of the CRC field, which covers the rest of the message.
 const CRC_BYTES: usize = 4;
 /// Attribute masks for the codec and the timestamp type.
-const CODEC: u8 = 7;
+const CODEC_MASK: u8 = 7;
 const LOG_APPEND_TIME: u8 = 8;
 
 /// A decoded legacy message.
@@ -73,29 +73,29 @@ fn append(builder: &mut BatchBuilder, message: &Message, limits: &Limits) -> Res
 }
 
 fn read_message(set: &mut Bytes) -> Result<Message, RecordError> {
-    let short =
+    let truncated =
         |needed: usize, set: &Bytes| RecordError::Truncated { needed: needed as u64, available: set.len() as u64 };
-    let mut head = set.get(8..OVERHEAD).ok_or_else(|| short(OVERHEAD, set))?;
+    let mut head = set.get(8..OVERHEAD).ok_or_else(|| truncated(OVERHEAD, set))?;
     let size = usize::try_from(head.get_i32()).map_err(|_| RecordError::InvalidRecord("a negative size"))?;
     if set.len() - OVERHEAD < size {
-        return Err(short(OVERHEAD + size, set));
+        return Err(truncated(OVERHEAD + size, set));
     }
     set.advance(OVERHEAD);
     let mut message = set.split_to(size);
-    let ended = |_| RecordError::InvalidRecord("a message ends too early");
-    let stored = message.try_get_u32().map_err(ended)?;
+    let unexpected_end = |_| RecordError::InvalidRecord("a message ends too early");
+    let stored = message.try_get_u32().map_err(unexpected_end)?;
     let computed = crc32(&message);
-    let magic = message.try_get_i8().map_err(ended)?;
+    let magic = message.try_get_i8().map_err(unexpected_end)?;
     if !(0..=1).contains(&magic) {
         return Err(RecordError::UnsupportedMagic(magic));
     }
     if stored != computed {
         return Err(RecordError::CrcMismatch { stored, computed });
     }
-    let compression = Compression::from_id(i16::from(message.try_get_u8().map_err(ended)? & CODEC))?;
-    let timestamp = if magic == 1 { message.try_get_i64().map_err(ended)? } else { NO_TIMESTAMP };
+    let compression = Compression::from_id(i16::from(message.try_get_u8().map_err(unexpected_end)? & CODEC_MASK))?;
+    let timestamp = if magic == 1 { message.try_get_i64().map_err(unexpected_end)? } else { NO_TIMESTAMP };
     let mut field = || {
-        let length = message.try_get_i32().map_err(ended)?;
+        let length = message.try_get_i32().map_err(unexpected_end)?;
         match usize::try_from(length) {
             Err(_) => Ok(None),
             Ok(length) if length <= message.len() => Ok(Some(message.split_to(length))),
@@ -158,9 +158,9 @@ mod tests {
     fn legacy_messages_round_trip() {
         for (set, format, timestamp) in [(V0, MessageFormat::V0, -1), (V1, MessageFormat::V1, 5)] {
             let batch = batch_of_messages(&Bytes::from_static(set), &Limits::default()).unwrap();
-            let found = records(batch.clone());
-            assert_eq!((found.len(), found[0].timestamp), (1, timestamp));
-            assert_eq!((found[0].key.as_deref(), found[0].value.as_deref()), (Some(&b"k"[..]), Some(&b"v"[..])));
+            let decoded = records(batch.clone());
+            assert_eq!((decoded.len(), decoded[0].timestamp), (1, timestamp));
+            assert_eq!((decoded[0].key.as_deref(), decoded[0].value.as_deref()), (Some(&b"k"[..]), Some(&b"v"[..])));
             assert_eq!(messages_of_batches(batch, format, &Limits::default()).unwrap(), set);
         }
     }

@@ -20,7 +20,7 @@ pub fn retain_records(
     level: Option<i32>,
 ) -> Bytes {
     if retained.is_empty() {
-        return empty(header);
+        return empty_batch(header);
     }
     let mut builder = BatchBuilder::like(header, level);
     if let Some(horizon_ms) = delete_horizon_ms.or(header.delete_horizon_ms()) {
@@ -30,7 +30,7 @@ pub fn retain_records(
 }
 
 /// `DefaultRecordBatch.writeEmptyHeader`.
-fn empty(header: &BatchHeader) -> Bytes {
+fn empty_batch(header: &BatchHeader) -> Bytes {
     let attributes = header.attributes & !(COMPRESSION_MASK | DELETE_HORIZON);
     assemble(BatchHeader { attributes, base_timestamp: NO_TIMESTAMP, records_count: 0, ..*header }, &[])
 }

@@ -5,7 +5,7 @@
 use bytes::{Bytes, BytesMut};
 
 use crate::builder::write_crc;
-use crate::header::{ATTRIBUTES_AT, BATCH_OVERHEAD, LOG_APPEND_TIME, LOG_OVERHEAD, MAX_TIMESTAMP_AT};
+use crate::header::{ATTRIBUTES_OFFSET, BATCH_OVERHEAD, LOG_APPEND_TIME, LOG_OVERHEAD, MAX_TIMESTAMP_OFFSET};
 
 /// Sets a batch's base offset and leader epoch, which the checksum does not cover. Copies the bytes only if they are shared.
 /// Panics if `batch` is shorter than a header, so parse it first.
@@ -23,8 +23,8 @@ pub fn stamp(batch: Bytes, base_offset: i64, leader_epoch: i32) -> Bytes {
 pub fn set_log_append_time(batch: Bytes, max_timestamp: i64) -> Bytes {
     let mut bytes = writable(batch);
     // The attributes' low byte holds the flag.
-    bytes[ATTRIBUTES_AT + 1] |= LOG_APPEND_TIME as u8;
-    bytes[MAX_TIMESTAMP_AT..MAX_TIMESTAMP_AT + 8].copy_from_slice(&max_timestamp.to_be_bytes());
+    bytes[ATTRIBUTES_OFFSET + 1] |= LOG_APPEND_TIME as u8;
+    bytes[MAX_TIMESTAMP_OFFSET..MAX_TIMESTAMP_OFFSET + 8].copy_from_slice(&max_timestamp.to_be_bytes());
     write_crc(&mut bytes);
     bytes.freeze()
 }
@@ -34,7 +34,7 @@ pub fn set_log_append_time(batch: Bytes, max_timestamp: i64) -> Bytes {
 #[must_use]
 pub fn set_create_time(batch: Bytes) -> Bytes {
     let mut bytes = writable(batch);
-    bytes[ATTRIBUTES_AT + 1] &= !(LOG_APPEND_TIME as u8);
+    bytes[ATTRIBUTES_OFFSET + 1] &= !(LOG_APPEND_TIME as u8);
     write_crc(&mut bytes);
     bytes.freeze()
 }

@@ -3,21 +3,21 @@
 mod common;
 
 use bytes::Bytes;
-use common::{build, compression, draft};
+use common::{build, compression, simple_record};
 use ottla_records::{
     Batch, BatchBuilder, BatchHeader, Batches, Compression, Limits, RecordError, TimestampType, set_log_append_time,
     varint::put_varint,
 };
 use proptest::prelude::*;
 
-const SMALL: Limits = Limits { max_decompressed_bytes: 1 << 20, max_records: 1000, max_headers: 1000 };
+const SMALL_LIMITS: Limits = Limits { max_decompressed_bytes: 1 << 20, max_records: 1000, max_headers: 1000 };
 
 /// Decodes everything in `bytes` and ignores errors, to check that nothing panics.
-fn read(bytes: Bytes) {
+fn decode_all(bytes: Bytes) {
     for batches in [Batches::new(bytes.clone()), Batches::strict(bytes)] {
         for batch in batches.flatten() {
             drop(batch.verify_crc());
-            drop(batch.records(&SMALL));
+            drop(batch.records(&SMALL_LIMITS));
             let header = &batch.header;
             assert!(header.next_offset() > header.base_offset && header.size_in_bytes() >= 61);
         }
@@ -33,7 +33,7 @@ proptest! {
         for codec in Compression::ALL {
             drop(codec.codec().decompress(&bytes, 1 << 16));
         }
-        read(Bytes::from(bytes));
+        decode_all(Bytes::from(bytes));
     }
 
     #[test]
@@ -47,17 +47,17 @@ proptest! {
         bytes[22] = codec.id() as u8;
         bytes[57..61].copy_from_slice(&count.to_be_bytes());
         bytes.extend_from_slice(&body);
-        read(Bytes::from(bytes));
+        decode_all(Bytes::from(bytes));
     }
 
     #[test]
     fn mutated_batches_do_not_panic(
         codec in compression(),
-        drafts in proptest::collection::vec(draft(), 1..6),
+        inputs in proptest::collection::vec(simple_record(), 1..6),
         changes in proptest::collection::vec((any::<proptest::sample::Index>(), any::<u8>()), 1..6),
         cut in proptest::option::of(any::<proptest::sample::Index>()),
     ) {
-        let mut bytes = build(codec, &drafts).bytes.to_vec();
+        let mut bytes = build(codec, &inputs).bytes.to_vec();
         for (index, byte) in changes {
             let index = index.index(bytes.len());
             bytes[index] = byte;
@@ -65,7 +65,7 @@ proptest! {
         if let Some(cut) = cut {
             bytes.truncate(cut.index(bytes.len()));
         }
-        read(Bytes::from(bytes));
+        decode_all(Bytes::from(bytes));
     }
 
     #[test]
@@ -98,9 +98,9 @@ fn decompression_bombs_are_rejected() {
         builder.set_compression(codec, None);
         let bomb = Batch::parse(builder.build(0, 0)).unwrap();
         assert!(bomb.bytes.len() < 1 << 20, "{} makes it small", codec.name());
-        let limit = SMALL.max_decompressed_bytes;
-        let refused = Err(RecordError::LimitExceeded { what: "decompressed bytes", limit });
-        assert_eq!(bomb.records(&SMALL), refused, "{}", codec.name());
+        let limit = SMALL_LIMITS.max_decompressed_bytes;
+        let limit_error = Err(RecordError::LimitExceeded { what: "decompressed bytes", limit });
+        assert_eq!(bomb.records(&SMALL_LIMITS), limit_error, "{}", codec.name());
         assert_eq!(bomb.records(&Limits::default()).map(|records| records.len()), Ok(1));
     }
 }
@@ -151,9 +151,9 @@ fn invalid_headers_are_rejected() {
         (57, &(-1_i32).to_be_bytes(), invalid("recordsCount", -1)),
         (22, &[7], RecordError::UnknownCompression(7)),
     ];
-    for (at, bytes, error) in table {
+    for (position, bytes, error) in table {
         let mut bad = good.to_vec();
-        bad[*at..at + bytes.len()].copy_from_slice(bytes);
+        bad[*position..position + bytes.len()].copy_from_slice(bytes);
         assert_eq!(BatchHeader::parse(&bad), Err(error.clone()));
     }
     let short = RecordError::Truncated { needed: 61, available: 60 };
@@ -174,7 +174,7 @@ fn checksum_detects_corruption() {
 }
 
 /// Decodes a batch whose only record is `body`, with a length prefix added.
-fn record(body: &[u8]) -> Result<usize, RecordError> {
+fn decode_record(body: &[u8]) -> Result<usize, RecordError> {
     let mut bytes = build(Compression::None, &[]).bytes.to_vec();
     put_varint(&mut bytes, body.len() as i32);
     bytes.extend_from_slice(body);
@@ -200,7 +200,7 @@ fn invalid_records_are_rejected() {
         (&[0, 0, 0, 1, 0xff, 0xff, 0xff, 0xff, 0xff, 0x0f], Err("varint is too long")),
     ];
     for (body, expected) in table {
-        let result = record(body).map_err(|error| error.to_string());
+        let result = decode_record(body).map_err(|error| error.to_string());
         assert_eq!(result, expected.map_err(str::to_owned), "{body:?}");
     }
 }

@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use ottla_records::{Batch, BatchBuilder, Compression, Limits, Record, RecordHeader, TimestampType};
 
-fn batches_of_kafka() -> [(Compression, &'static str); 5] {
+fn kafka_batches() -> [(Compression, &'static str); 5] {
     [
         (
             Compression::None,
@@ -48,7 +48,7 @@ fn batches_of_kafka() -> [(Compression, &'static str); 5] {
     ]
 }
 
-fn bytes_of(hex: &str) -> Bytes {
+fn decode_hex(hex: &str) -> Bytes {
     let nibble = |digit: u8| (digit as char).to_digit(16).unwrap() as u8;
     hex.as_bytes().chunks(2).map(|pair| nibble(pair[0]) << 4 | nibble(pair[1])).collect()
 }
@@ -76,8 +76,8 @@ fn expected() -> Vec<Record> {
 
 #[test]
 fn decodes_kafka_batches() {
-    for (codec, hex) in batches_of_kafka() {
-        let batch = Batch::parse(bytes_of(hex)).unwrap();
+    for (codec, hex) in kafka_batches() {
+        let batch = Batch::parse(decode_hex(hex)).unwrap();
         batch.verify_crc().unwrap();
         let header = &batch.header;
         assert_eq!((header.compression(), header.records_count), (codec, 3));
@@ -91,7 +91,7 @@ fn decodes_kafka_batches() {
 /// Skips gzip and Zstandard, whose encoders can produce different but equivalent output. The others must match byte for byte.
 #[test]
 fn encoding_matches_kafka() {
-    for (codec, hex) in batches_of_kafka() {
+    for (codec, hex) in kafka_batches() {
         if matches!(codec, Compression::Gzip | Compression::Zstd) {
             continue;
         }
@@ -100,6 +100,6 @@ fn encoding_matches_kafka() {
         for record in expected() {
             builder.append(record.timestamp, record.key.as_deref(), record.value.as_deref(), &record.headers);
         }
-        assert_eq!(builder.build(0, -1), bytes_of(hex), "{}", codec.name());
+        assert_eq!(builder.build(0, -1), decode_hex(hex), "{}", codec.name());
     }
 }

@@ -3,7 +3,7 @@
 mod common;
 
 use bytes::Bytes;
-use common::{Draft, build, compression, draft};
+use common::{SimpleRecord, build, compression, simple_record};
 use ottla_records::{
     Batch, BatchBuilder, Batches, Compression, Limits, Record, RecordError, TimestampType, retain_records,
     set_log_append_time, stamp,
@@ -13,15 +13,15 @@ use proptest::prelude::*;
 const LIMITS: fn() -> Limits = Limits::default;
 
 /// The records that decoding should return.
-fn records(base_offset: i64, drafts: &[Draft]) -> Vec<Record> {
+fn records(base_offset: i64, inputs: &[SimpleRecord]) -> Vec<Record> {
     (base_offset..)
-        .zip(drafts.iter().cloned())
-        .map(|(offset, draft)| Record {
+        .zip(inputs.iter().cloned())
+        .map(|(offset, simple_record)| Record {
             offset,
-            timestamp: draft.timestamp,
-            key: draft.key,
-            value: draft.value,
-            headers: draft.headers,
+            timestamp: simple_record.timestamp,
+            key: simple_record.key,
+            value: simple_record.value,
+            headers: simple_record.headers,
         })
         .collect()
 }
@@ -30,29 +30,29 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(200))]
 
     #[test]
-    fn batches(codec in compression(), drafts in proptest::collection::vec(draft(), 0..20)) {
-        let batch = build(codec, &drafts);
+    fn batches(codec in compression(), inputs in proptest::collection::vec(simple_record(), 0..20)) {
+        let batch = build(codec, &inputs);
         batch.verify_crc().unwrap();
-        prop_assert_eq!(batch.header.records_count as usize, drafts.len());
-        if !drafts.is_empty() {
+        prop_assert_eq!(batch.header.records_count as usize, inputs.len());
+        if !inputs.is_empty() {
             prop_assert_eq!(batch.header.compression(), codec);
         }
-        prop_assert_eq!(batch.records(&LIMITS()).unwrap(), records(0, &drafts));
+        prop_assert_eq!(batch.records(&LIMITS()).unwrap(), records(0, &inputs));
     }
 
     #[test]
-    fn estimates_are_exact_without_compression(drafts in proptest::collection::vec(draft(), 1..10)) {
+    fn estimates_are_exact_without_compression(inputs in proptest::collection::vec(simple_record(), 1..10)) {
         let mut builder = BatchBuilder::new(Compression::None, None, TimestampType::CreateTime);
-        for d in &drafts {
-            let expected = builder.estimated_size_with(d.timestamp, d.key.as_deref(), d.value.as_deref(), &d.headers);
-            builder.append(d.timestamp, d.key.as_deref(), d.value.as_deref(), &d.headers);
+        for item in &inputs {
+            let expected = builder.estimated_size_with(item.timestamp, item.key.as_deref(), item.value.as_deref(), &item.headers);
+            builder.append(item.timestamp, item.key.as_deref(), item.value.as_deref(), &item.headers);
             prop_assert_eq!(builder.estimated_size(), expected);
         }
         prop_assert_eq!(builder.build(0, -1).len(), builder.estimated_size());
-        prop_assert_eq!(builder.len(), drafts.len());
-        let first = &drafts[0];
+        prop_assert_eq!(builder.len(), inputs.len());
+        let first = &inputs[0];
         let bound = ottla_records::record_size_upper_bound(first.key.as_deref(), first.value.as_deref(), &first.headers);
-        prop_assert!(build(Compression::None, &drafts[..1]).bytes.len() <= bound);
+        prop_assert!(build(Compression::None, &inputs[..1]).bytes.len() <= bound);
     }
 
     #[test]
@@ -66,29 +66,29 @@ proptest! {
         let compressed = codec.codec().compress(&input, level);
         prop_assert_eq!(&codec.codec().compress(&input, level), &compressed);
         prop_assert_eq!(&codec.codec().decompress(&compressed, input.len() as u64).unwrap(), &input);
-        if let Some(less) = (input.len() as u64).checked_sub(1) {
-            let refused = codec.codec().decompress(&compressed, less);
-            let refused = matches!(refused, Err(RecordError::LimitExceeded { .. }));
-            prop_assert!(refused);
+        if let Some(lower_limit) = (input.len() as u64).checked_sub(1) {
+            let rejected = codec.codec().decompress(&compressed, lower_limit);
+            let rejected = matches!(rejected, Err(RecordError::LimitExceeded { .. }));
+            prop_assert!(rejected);
         }
     }
 
     #[test]
     fn stamps_keep_checksum_and_records(
         codec in compression(),
-        drafts in proptest::collection::vec(draft(), 1..5),
+        inputs in proptest::collection::vec(simple_record(), 1..5),
         base_offset in 0..i64::MAX / 2,
         epoch in 0..i32::MAX,
     ) {
-        let batch = build(codec, &drafts);
+        let batch = build(codec, &inputs);
         // The inner call gets shared bytes and the outer call gets uniquely owned bytes.
         let stamped = stamp(stamp(batch.bytes.clone(), 1, 1), base_offset, epoch);
         let stamped = Batch::parse(stamped).unwrap();
         stamped.verify_crc().unwrap();
         prop_assert_eq!(stamped.header.base_offset, base_offset);
         prop_assert_eq!(stamped.header.partition_leader_epoch, epoch);
-        prop_assert_eq!(stamped.header.next_offset(), base_offset + drafts.len() as i64);
-        prop_assert_eq!(stamped.records(&LIMITS()).unwrap(), records(base_offset, &drafts));
+        prop_assert_eq!(stamped.header.next_offset(), base_offset + inputs.len() as i64);
+        prop_assert_eq!(stamped.records(&LIMITS()).unwrap(), records(base_offset, &inputs));
         prop_assert_eq!(&batch.bytes[..8], &[0; 8]);
 
         let appended = Batch::parse(set_log_append_time(stamped.bytes, 42)).unwrap();
@@ -100,49 +100,49 @@ proptest! {
     #[test]
     fn compaction_preserves_the_batch_header(
         codec in compression(),
-        drafts in proptest::collection::vec((draft(), any::<bool>()), 1..10),
+        inputs in proptest::collection::vec((simple_record(), any::<bool>()), 1..10),
         horizon_ms in proptest::option::of(0..i64::MAX),
     ) {
-        let (drafts, keep): (Vec<_>, Vec<_>) = drafts.into_iter().unzip();
+        let (inputs, retain_flags): (Vec<_>, Vec<_>) = inputs.into_iter().unzip();
         let mut builder = BatchBuilder::new(codec, None, TimestampType::CreateTime);
         builder.set_producer(7, 3, i32::MAX);
         builder.set_transactional(true);
-        for d in &drafts {
-            builder.append(d.timestamp, d.key.as_deref(), d.value.as_deref(), &d.headers);
+        for item in &inputs {
+            builder.append(item.timestamp, item.key.as_deref(), item.value.as_deref(), &item.headers);
         }
         let before = Batch::parse(builder.build(1000, 9)).unwrap();
-        let mut kept = records(1000, &drafts);
-        let mut flags = keep.iter();
-        kept.retain(|_| *flags.next().unwrap());
+        let mut retained = records(1000, &inputs);
+        let mut flags = retain_flags.iter();
+        retained.retain(|_| *flags.next().unwrap());
 
-        let after = Batch::parse(retain_records(&before.header, &kept, horizon_ms, None)).unwrap();
+        let after = Batch::parse(retain_records(&before.header, &retained, horizon_ms, None)).unwrap();
         after.verify_crc().unwrap();
         prop_assert_eq!(after.header.base_offset, 1000);
         prop_assert_eq!(after.header.last_offset(), before.header.last_offset());
         prop_assert_eq!(after.header.last_sequence(), before.header.last_sequence());
         prop_assert_eq!(after.header.partition_leader_epoch, 9);
         prop_assert!(after.header.is_transactional());
-        if kept.is_empty() {
+        if retained.is_empty() {
             prop_assert_eq!(after.bytes.len(), 61);
         } else {
             prop_assert_eq!(after.header.delete_horizon_ms(), horizon_ms);
         }
-        prop_assert_eq!(after.records(&LIMITS()).unwrap(), kept);
+        prop_assert_eq!(after.records(&LIMITS()).unwrap(), retained);
     }
 
     #[test]
     fn concatenated_batches(
-        batches in proptest::collection::vec((compression(), proptest::collection::vec(draft(), 1..4)), 0..5),
+        batches in proptest::collection::vec((compression(), proptest::collection::vec(simple_record(), 1..4)), 0..5),
         cut in 0_usize..40,
     ) {
-        let built: Vec<_> = batches.iter().map(|(codec, drafts)| build(*codec, drafts)).collect();
-        let run: Vec<u8> = built.iter().flat_map(|batch| batch.bytes.to_vec()).collect();
-        let whole = Bytes::from(run.clone());
-        let walked: Vec<_> = Batches::strict(whole).map(Result::unwrap).collect();
-        prop_assert_eq!(&walked, &built);
+        let built: Vec<_> = batches.iter().map(|(codec, inputs)| build(*codec, inputs)).collect();
+        let concatenated: Vec<u8> = built.iter().flat_map(|batch| batch.bytes.to_vec()).collect();
+        let buffer = Bytes::from(concatenated.clone());
+        let parsed: Vec<_> = Batches::strict(buffer).map(Result::unwrap).collect();
+        prop_assert_eq!(&parsed, &built);
 
-        let cut = cut.min(run.len());
-        let torn = Bytes::from(run).slice(..walked.iter().map(|b| b.bytes.len()).sum::<usize>() - cut);
+        let cut = cut.min(concatenated.len());
+        let torn = Bytes::from(concatenated).slice(..parsed.iter().map(|b| b.bytes.len()).sum::<usize>() - cut);
         let complete = if cut == 0 { built.len() } else { built.len() - 1 };
         let mut lenient = Batches::new(torn.clone());
         prop_assert_eq!(lenient.by_ref().map(Result::unwrap).count(), complete);

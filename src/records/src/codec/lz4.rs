@@ -7,7 +7,7 @@ use std::io::Write;
 
 use lz4_flex::frame::{BlockMode, BlockSize, FrameDecoder, FrameEncoder, FrameInfo};
 
-use super::{Codec, failed, read_limited, unwrap_write};
+use super::{Codec, decompression_error, read_limited, unwrap_write};
 use crate::{Compression, RecordError};
 
 const MAGIC: [u8; 4] = 0x184D_2204_u32.to_le_bytes();
@@ -30,8 +30,8 @@ impl Codec for Lz4 {
             Some(flags) if flags & FLAGS_MASK == FLAGS => {
                 read_limited(Compression::Lz4, FrameDecoder::new(input), limit)
             }
-            Some(_) => Err(failed(Compression::Lz4, "frame with unsupported flags")),
-            None => Err(failed(Compression::Lz4, "no LZ4 frame")),
+            Some(_) => Err(decompression_error(Compression::Lz4, "frame with unsupported flags")),
+            None => Err(decompression_error(Compression::Lz4, "no LZ4 frame")),
         }
     }
 }

@@ -35,19 +35,19 @@ pub(crate) fn for_compression(compression: Compression) -> &'static dyn Codec {
     }
 }
 
-fn failed(codec: Compression, reason: impl ToString) -> RecordError {
+fn decompression_error(codec: Compression, reason: impl ToString) -> RecordError {
     RecordError::Decompression { codec: codec.name(), reason: reason.to_string() }
 }
 
-fn too_large(limit: u64) -> RecordError {
+fn limit_error(limit: u64) -> RecordError {
     RecordError::LimitExceeded { what: "decompressed bytes", limit }
 }
 
 /// Reads `source` to the end, and fails if it yields more than `limit` bytes.
 fn read_limited(codec: Compression, source: impl Read, limit: u64) -> Result<Vec<u8>, RecordError> {
     let mut output = Vec::new();
-    source.take(limit.saturating_add(1)).read_to_end(&mut output).map_err(|error| failed(codec, error))?;
-    if output.len() as u64 > limit { Err(too_large(limit)) } else { Ok(output) }
+    source.take(limit.saturating_add(1)).read_to_end(&mut output).map_err(|error| decompression_error(codec, error))?;
+    if output.len() as u64 > limit { Err(limit_error(limit)) } else { Ok(output) }
 }
 
 /// Unwraps the result of an in-memory write, which cannot fail.

@@ -2,7 +2,7 @@
 //!
 //! The bytes are copied unchanged.
 
-use super::{Codec, too_large};
+use super::{Codec, limit_error};
 use crate::RecordError;
 
 pub(super) struct None;
@@ -13,6 +13,6 @@ impl Codec for None {
     }
 
     fn decompress(&self, input: &[u8], limit: u64) -> Result<Vec<u8>, RecordError> {
-        if input.len() as u64 > limit { Err(too_large(limit)) } else { Ok(input.to_vec()) }
+        if input.len() as u64 > limit { Err(limit_error(limit)) } else { Ok(input.to_vec()) }
     }
 }

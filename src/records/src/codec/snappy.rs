@@ -5,7 +5,7 @@
 
 use bytes::Buf;
 
-use super::{Codec, failed, too_large};
+use super::{Codec, decompression_error, limit_error};
 use crate::{Compression, RecordError};
 
 const MAGIC: [u8; 8] = [0x82, b'S', b'N', b'A', b'P', b'P', b'Y', 0];
@@ -39,7 +39,9 @@ impl Codec for Snappy {
         while !rest.is_empty() {
             // Streams can be concatenated, so another header can precede any block.
             if rest.starts_with(&MAGIC) {
-                rest = rest.get(HEADER.len()..).ok_or_else(|| failed(Compression::Snappy, "truncated header"))?;
+                rest = rest
+                    .get(HEADER.len()..)
+                    .ok_or_else(|| decompression_error(Compression::Snappy, "truncated header"))?;
                 continue;
             }
             let block = take_block(&mut rest)?;
@@ -50,7 +52,7 @@ impl Codec for Snappy {
 }
 
 fn take_block<'a>(rest: &mut &'a [u8]) -> Result<&'a [u8], RecordError> {
-    let truncated = || failed(Compression::Snappy, "truncated block");
+    let truncated = || decompression_error(Compression::Snappy, "truncated block");
     let length = rest.try_get_u32().map_err(|_| truncated())?;
     let (block, tail_bytes) = rest.split_at_checked(length as usize).ok_or_else(truncated)?;
     *rest = tail_bytes;
@@ -58,11 +60,11 @@ fn take_block<'a>(rest: &mut &'a [u8]) -> Result<&'a [u8], RecordError> {
 }
 
 fn append_block(output: &mut Vec<u8>, block: &[u8], limit: u64) -> Result<(), RecordError> {
-    let error = |error| failed(Compression::Snappy, error);
+    let error = |error| decompression_error(Compression::Snappy, error);
     let size = snap::raw::decompress_len(block).map_err(error)?;
     let start = output.len();
     if (start as u64).saturating_add(size as u64) > limit {
-        return Err(too_large(limit));
+        return Err(limit_error(limit));
     }
     output.resize(start + size, 0);
     let written = snap::raw::Decoder::new().decompress(block, &mut output[start..]).map_err(error)?;

@@ -7,7 +7,7 @@ use ruzstd::decoding::errors::{FrameDecoderError, ReadFrameHeaderError};
 use ruzstd::decoding::{BlockDecodingStrategy, FrameDecoder};
 use ruzstd::encoding::{CompressionLevel, compress_to_vec};
 
-use super::{Codec, failed, too_large};
+use super::{Codec, decompression_error, limit_error};
 use crate::{Compression, RecordError};
 
 /// The default maximum window of libzstd's decoder (2^27). Memory is allocated as the output grows.
@@ -32,30 +32,31 @@ impl Codec for Zstd {
 }
 
 fn decode_frame(rest: &mut &[u8], output: &mut Vec<u8>, limit: u64) -> Result<(), RecordError> {
-    let error = |error: FrameDecoderError| failed(Compression::Zstd, error);
+    let error = |error: FrameDecoderError| decompression_error(Compression::Zstd, error);
     let mut decoder = FrameDecoder::new();
     decoder.set_max_window_size(MAX_WINDOW_BYTES);
     match decoder.reset(&mut *rest) {
         Err(FrameDecoderError::ReadFrameHeaderError(ReadFrameHeaderError::SkipFrame { length, .. })) => {
-            *rest =
-                rest.get(length as usize..).ok_or_else(|| failed(Compression::Zstd, "truncated skippable frame"))?;
+            *rest = rest
+                .get(length as usize..)
+                .ok_or_else(|| decompression_error(Compression::Zstd, "truncated skippable frame"))?;
             return Ok(());
         }
         other => other.map_err(error)?,
     }
     // Stop once the output exceeds the limit. It overshoots by at most one block (128 KiB).
-    let allowed = limit - output.len() as u64;
-    let enough = usize::try_from(allowed.saturating_add(1)).unwrap_or(usize::MAX);
-    let finished = decoder.decode_blocks(&mut *rest, BlockDecodingStrategy::UptoBytes(enough)).map_err(error)?;
+    let remaining = limit - output.len() as u64;
+    let decode_limit = usize::try_from(remaining.saturating_add(1)).unwrap_or(usize::MAX);
+    let finished = decoder.decode_blocks(&mut *rest, BlockDecodingStrategy::UptoBytes(decode_limit)).map_err(error)?;
     if !finished {
-        return Err(too_large(limit));
+        return Err(limit_error(limit));
     }
     let decoded = decoder.collect().unwrap_or_default();
-    if decoded.len() as u64 > allowed {
-        return Err(too_large(limit));
+    if decoded.len() as u64 > remaining {
+        return Err(limit_error(limit));
     }
     if decoder.get_checksum_from_data().is_some_and(|stored| decoder.get_calculated_checksum() != Some(stored)) {
-        return Err(failed(Compression::Zstd, "checksum does not match"));
+        return Err(decompression_error(Compression::Zstd, "checksum does not match"));
     }
     output.extend_from_slice(&decoded);
     Ok(())

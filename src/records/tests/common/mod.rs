@@ -6,7 +6,7 @@ use proptest::prelude::*;
 
 /// A record without its offset.
 #[derive(Debug, Clone)]
-pub struct Draft {
+pub struct SimpleRecord {
     pub timestamp: i64,
     pub key: Option<Bytes>,
     pub value: Option<Bytes>,
@@ -26,20 +26,25 @@ fn header() -> impl Strategy<Value = RecordHeader> {
         .prop_map(|(key, value)| RecordHeader { key: Bytes::from_static(key.as_bytes()), value })
 }
 
-pub fn draft() -> impl Strategy<Value = Draft> {
+pub fn simple_record() -> impl Strategy<Value = SimpleRecord> {
     let timestamp = prop_oneof![Just(-1_i64), 0..i64::MAX, 1_700_000_000_000..1_700_000_100_000_i64];
     (timestamp, nullable_bytes(40), nullable_bytes(400), proptest::collection::vec(header(), 0..4))
-        .prop_map(|(timestamp, key, value, headers)| Draft { timestamp, key, value, headers })
+        .prop_map(|(timestamp, key, value, headers)| SimpleRecord { timestamp, key, value, headers })
 }
 
 pub fn compression() -> impl Strategy<Value = Compression> {
     proptest::sample::select(&Compression::ALL[..])
 }
 
-pub fn build(compression: Compression, drafts: &[Draft]) -> Batch {
+pub fn build(compression: Compression, inputs: &[SimpleRecord]) -> Batch {
     let mut builder = BatchBuilder::new(compression, None, TimestampType::CreateTime);
-    for draft in drafts {
-        builder.append(draft.timestamp, draft.key.as_deref(), draft.value.as_deref(), &draft.headers);
+    for simple_record in inputs {
+        builder.append(
+            simple_record.timestamp,
+            simple_record.key.as_deref(),
+            simple_record.value.as_deref(),
+            &simple_record.headers,
+        );
     }
     Batch::parse(builder.build(0, -1)).unwrap()
 }
