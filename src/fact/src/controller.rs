@@ -184,11 +184,11 @@ impl Display for QuorumFact {
 impl Display for Decision {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         let mut partitions = 0;
-        let named = self.changes.iter().filter(|change| {
+        let listed = self.changes.iter().filter(|change| {
             partitions += usize::from(matches!(change, Change::Partition(_)));
             !matches!(change, Change::Partition(_)) || partitions <= MAX_LISTED_PARTITIONS
         });
-        let mut parts: Vec<String> = named.map(Change::to_string).collect();
+        let mut parts: Vec<String> = listed.map(Change::to_string).collect();
         if partitions > MAX_LISTED_PARTITIONS {
             parts.push(format!("and {} more partitions", partitions - MAX_LISTED_PARTITIONS));
         }

@@ -60,7 +60,7 @@ fn display_text_is_stable() {
              epoch=3 isr=; orders-2 leader=1->none epoch=3 isr=; and 2 more partitions",
         ),
     ];
-    for (fact, sentence) in facts {
-        assert_eq!(fact.to_string(), sentence);
+    for (fact, expected) in facts {
+        assert_eq!(fact.to_string(), expected);
     }
 }
