@@ -70,16 +70,16 @@ pub(crate) fn allows(acl: &[Acl], perm: i32, ids: &[Id]) -> bool {
     acl.is_empty()
         || ids.iter().any(|id| id.scheme == "super")
         || acl.iter().filter(|entry| entry.perms & perm != 0).any(|entry| {
-            let own = &entry.id;
-            own.scheme == "world" && own.id == "anyone"
-                || ids.iter().any(|id| id.scheme == own.scheme && matches(&own.scheme, &id.id, &own.id))
+            let grantee = &entry.id;
+            grantee.scheme == "world" && grantee.id == "anyone"
+                || ids.iter().any(|id| id.scheme == grantee.scheme && matches(&grantee.scheme, &id.id, &grantee.id))
         })
 }
 
-fn matches(scheme: &str, id: &str, wanted: &str) -> bool {
+fn matches(scheme: &str, id: &str, pattern: &str) -> bool {
     match scheme {
-        "ip" => wanted.split_once('/').map_or(wanted == id, |(network, bits)| in_network(id, network, bits)),
-        _ => id == wanted,
+        "ip" => pattern.split_once('/').map_or(pattern == id, |(network, bits)| in_network(id, network, bits)),
+        _ => id == pattern,
     }
 }
 
@@ -99,17 +99,17 @@ pub(crate) fn fixup_acl(acl: &[Acl], ids: &[Id]) -> Result<Vec<Acl>, ZkError> {
     let mut entries: Vec<Acl> = Vec::new();
     for entry in acl {
         let Acl { perms, id } = entry;
-        let named: Vec<Id> = match id.scheme.as_str() {
+        let expanded: Vec<Id> = match id.scheme.as_str() {
             "world" if id.id == "anyone" => vec![id.clone()],
             "auth" => ids.iter().filter(|id| id.scheme == "digest").cloned().collect(),
             "digest" if id.id.split(':').count() == 2 => vec![id.clone()],
             "ip" if is_address(&id.id) => vec![id.clone()],
             _ => Vec::new(),
         };
-        if named.is_empty() {
+        if expanded.is_empty() {
             return Err(ZkError::InvalidAcl);
         }
-        for id in named {
+        for id in expanded {
             let entry = Acl { perms: *perms, id };
             if !entries.contains(&entry) {
                 entries.push(entry);
@@ -151,10 +151,11 @@ mod tests {
 
     #[test]
     fn digest_acl_requires_the_same_password() {
-        let me = Id::digest("u:p");
-        assert_eq!(me.id, "u:Jq7wMyA/w2Vd5WIDAKdu4OIIFEQ=");
-        let acl = fixup_acl(&[Acl { perms: perms::ALL, id: Id::new("auth", "") }], std::slice::from_ref(&me)).unwrap();
-        assert!(allows(&acl, perms::READ, &[me]));
+        let identity = Id::digest("u:p");
+        assert_eq!(identity.id, "u:Jq7wMyA/w2Vd5WIDAKdu4OIIFEQ=");
+        let acl =
+            fixup_acl(&[Acl { perms: perms::ALL, id: Id::new("auth", "") }], std::slice::from_ref(&identity)).unwrap();
+        assert!(allows(&acl, perms::READ, &[identity]));
         assert!(!allows(&acl, perms::READ, &[Id::digest("u:q"), Id::new("ip", "127.0.0.1")]));
     }
 

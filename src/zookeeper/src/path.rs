@@ -38,22 +38,22 @@ pub fn check_path(path: &str) -> Result<(), PathError> {
         _ if path.ends_with('/') => return Err(PathError::EndsWithSlash),
         _ => {}
     }
-    let wrong = |what, at| Err(PathError::Inside { path: path.to_owned(), what, at });
+    let invalid = |what, at| Err(PathError::Inside { path: path.to_owned(), what, at });
     let mut at = 1;
     for name in path[1..].split('/') {
         if name.is_empty() {
-            return wrong("empty node name specified", at);
+            return invalid("empty node name specified", at);
         }
         if name == "." || name == ".." {
-            return wrong("relative paths not allowed", at + name.len() - 1);
+            return invalid("relative paths not allowed", at + name.len() - 1);
         }
-        for letter in name.chars() {
-            match letter {
-                '\0' => return wrong("null character not allowed", at),
+        for character in name.chars() {
+            match character {
+                '\0' => return invalid("null character not allowed", at),
                 '\u{1}'..='\u{1f}' | '\u{7f}'..='\u{9f}' | '\u{e000}'..='\u{f8ff}' | '\u{fff0}'.. => {
-                    return wrong("invalid character", at);
+                    return invalid("invalid character", at);
                 }
-                _ => at += letter.len_utf16(),
+                _ => at += character.len_utf16(),
             }
         }
         at += 1;

@@ -53,10 +53,10 @@ impl Watches {
         let mut clients = BTreeSet::new();
         if event.kind != EventKind::NodeChildrenChanged {
             clients.extend(self.data.remove(path).into_iter().flatten());
-            let mut above = Some(path);
-            while let Some(path) = above.filter(|_| !self.recursive.is_empty()) {
+            let mut ancestor = Some(path);
+            while let Some(path) = ancestor.filter(|_| !self.recursive.is_empty()) {
                 clients.extend(self.recursive.get(path).into_iter().flatten());
-                above = parent_of(path);
+                ancestor = parent_of(path);
             }
         }
         if matches!(event.kind, EventKind::NodeChildrenChanged | EventKind::NodeDeleted) {
@@ -98,7 +98,7 @@ impl Watches {
     }
 
     /// Removes all watches of a closed connection.
-    pub(crate) fn forget(&mut self, client: ConnectionId) {
+    pub(crate) fn remove_client(&mut self, client: ConnectionId) {
         for list in self.lists() {
             list.retain(|_, clients| {
                 clients.remove(&client);
@@ -109,11 +109,11 @@ impl Watches {
 
     /// The watching clients, by path.
     pub(crate) fn by_path(&self) -> BTreeMap<&str, BTreeSet<ConnectionId>> {
-        let mut all: BTreeMap<&str, BTreeSet<ConnectionId>> = BTreeMap::new();
+        let mut watchers: BTreeMap<&str, BTreeSet<ConnectionId>> = BTreeMap::new();
         for (path, clients) in [&self.data, &self.children, &self.persistent, &self.recursive].into_iter().flatten() {
-            all.entry(path).or_default().extend(clients);
+            watchers.entry(path).or_default().extend(clients);
         }
-        all
+        watchers
     }
 
     /// The total number of watches.
@@ -130,7 +130,7 @@ impl Watches {
 mod tests {
     use super::*;
 
-    const ME: ConnectionId = ConnectionId(1);
+    const CLIENT: ConnectionId = ConnectionId(1);
 
     fn count_notified(watches: &mut Watches, kind: EventKind, path: &str) -> usize {
         watches.take(&WatchedEvent { kind, path: path.into() }).len()
@@ -139,8 +139,8 @@ mod tests {
     #[test]
     fn a_watch_fires_once() {
         let mut watches = Watches::default();
-        watches.watch_data("/a", ME);
-        watches.watch_children("/a", ME);
+        watches.watch_data("/a", CLIENT);
+        watches.watch_children("/a", CLIENT);
         assert_eq!(count_notified(&mut watches, EventKind::NodeDeleted, "/a"), 1);
         assert_eq!((count_notified(&mut watches, EventKind::NodeCreated, "/a"), watches.count()), (0, 0));
     }
@@ -148,12 +148,12 @@ mod tests {
     #[test]
     fn a_persistent_watch_fires_repeatedly() {
         let mut watches = Watches::default();
-        watches.add_persistent_watch("/a", true, ME);
+        watches.add_persistent_watch("/a", true, CLIENT);
         for _ in 0..2 {
             assert_eq!(count_notified(&mut watches, EventKind::NodeCreated, "/a/b/c"), 1);
         }
         assert_eq!(count_notified(&mut watches, EventKind::NodeChildrenChanged, "/a/b"), 0);
-        assert!(watches.has("/a", WatcherKind::Data, ME) && watches.remove("/a", WatcherKind::Any, ME));
-        assert!(!watches.remove("/a", WatcherKind::Any, ME));
+        assert!(watches.has("/a", WatcherKind::Data, CLIENT) && watches.remove("/a", WatcherKind::Any, CLIENT));
+        assert!(!watches.remove("/a", WatcherKind::Any, CLIENT));
     }
 }

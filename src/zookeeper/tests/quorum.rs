@@ -2,13 +2,13 @@
 
 mod common;
 
-use common::{Client, answers, spawn};
+use common::{Client, responses, spawn};
 use ottla_world::{Fault, HostId, Pid, Rng, Signal, Time, World, WorldConfig};
 use ottla_zookeeper::{CreateMode, Member, Request, ServerConfig, ServerNode, ServerRole, Session, Tree};
 
 const SERVERS: u32 = 3;
 
-struct Bench {
+struct Fixture {
     world: World,
     hosts: Vec<HostId>,
     servers: Vec<Pid>,
@@ -25,28 +25,28 @@ fn config(id: u32) -> ServerConfig {
     ServerConfig { members, snap_count: 40, ..ServerConfig::new(id, 2180 + id as u16, "data") }
 }
 
-impl Bench {
-    fn new(seed: u64) -> Bench {
+impl Fixture {
+    fn new(seed: u64) -> Fixture {
         let mut world = World::new(WorldConfig { seed, ..WorldConfig::default() });
-        let mut bench = Bench { hosts: Vec::new(), servers: Vec::new(), world: world.clone() };
+        let mut fixture = Fixture { hosts: Vec::new(), servers: Vec::new(), world: world.clone() };
         for id in 1..=SERVERS {
             let host = world.add_host(&format!("zookeeper-{id}"));
             for port in [2180, 2887, 3887] {
                 world.assign_port(port + id as u16, host);
             }
-            bench.hosts.push(host);
+            fixture.hosts.push(host);
         }
-        bench.hosts.push(world.add_host("laptop"));
-        bench.world = world;
-        bench.servers = (1..=SERVERS).map(|id| bench.start(id)).collect();
-        bench
+        fixture.hosts.push(world.add_host("laptop"));
+        fixture.world = world;
+        fixture.servers = (1..=SERVERS).map(|id| fixture.start(id)).collect();
+        fixture
     }
 
     fn start(&mut self, id: u32) -> Pid {
         spawn(&mut self.world, self.hosts[id as usize - 1], ServerNode::new(config(id)))
     }
 
-    fn until(&mut self, seconds: u64) {
+    fn run_until_secs(&mut self, seconds: u64) {
         self.world.run_until(Time::from_millis(seconds * 1000));
     }
 
@@ -75,8 +75,11 @@ impl Bench {
         spawn(&mut self.world, self.hosts[SERVERS as usize], client)
     }
 
-    fn answered(&self, client: Pid) -> usize {
-        answers(&self.world.process::<Client>(client).unwrap().received).iter().filter(|answer| answer.is_ok()).count()
+    fn acknowledged(&self, client: Pid) -> usize {
+        responses(&self.world.process::<Client>(client).unwrap().received)
+            .iter()
+            .filter(|response| response.is_ok())
+            .count()
     }
 
     fn kill(&mut self, id: u32) {
@@ -90,21 +93,21 @@ fn sequential_creates(count: usize) -> Vec<Request> {
 
 #[test]
 fn a_client_of_a_follower_writes_through_the_leader() {
-    let mut bench = Bench::new(1);
-    bench.until(2);
-    let leader = bench.leader().expect("they have found one");
+    let mut fixture = Fixture::new(1);
+    fixture.run_until_secs(2);
+    let leader = fixture.leader().expect("they have found one");
     let follower = if leader == 1 { 2 } else { 1 };
-    assert_eq!(bench.role(follower), ServerRole::Following);
+    assert_eq!(fixture.role(follower), ServerRole::Following);
     let mut requests = vec![Request::create("/e", None, CreateMode::Ephemeral), Request::Sync { path: "/".into() }];
     requests.extend(sequential_creates(3));
-    let client = bench.client(&[follower], requests);
-    bench.until(20);
-    assert_eq!(bench.answered(client), 5);
-    assert!((2..=SERVERS).all(|id| bench.tree(id) == bench.tree(1)) && bench.tree(1).node("/e").is_some());
-    bench.world.cause(&Fault::Signal { pid: client, signal: Signal::Kill });
-    bench.until(40);
+    let client = fixture.client(&[follower], requests);
+    fixture.run_until_secs(20);
+    assert_eq!(fixture.acknowledged(client), 5);
+    assert!((2..=SERVERS).all(|id| fixture.tree(id) == fixture.tree(1)) && fixture.tree(1).node("/e").is_some());
+    fixture.world.cause(&Fault::Signal { pid: client, signal: Signal::Kill });
+    fixture.run_until_secs(40);
     assert!(
-        (1..=SERVERS).all(|id| bench.tree(id).node("/e").is_none()),
+        (1..=SERVERS).all(|id| fixture.tree(id).node("/e").is_none()),
         "the leader ends sessions of followers' clients"
     );
 }
@@ -112,76 +115,77 @@ fn a_client_of_a_follower_writes_through_the_leader() {
 #[test]
 fn leader_failure_loses_no_acknowledged_writes() {
     for seed in 1..=5 {
-        let mut bench = Bench::new(seed);
-        let client = bench.client(&[1, 2, 3], sequential_creates(60));
-        bench.until(20);
-        let leader = bench.leader().unwrap();
-        bench.kill(leader);
-        bench.until(40);
-        let next = bench.leader().expect("the other two go on");
+        let mut fixture = Fixture::new(seed);
+        let client = fixture.client(&[1, 2, 3], sequential_creates(60));
+        fixture.run_until_secs(20);
+        let leader = fixture.leader().unwrap();
+        fixture.kill(leader);
+        fixture.run_until_secs(40);
+        let next = fixture.leader().expect("the other two go on");
         assert_ne!(next, leader);
-        let pid = bench.start(leader);
-        bench.servers[leader as usize - 1] = pid;
-        bench.until(100);
-        assert!((2..=SERVERS).all(|id| bench.tree(id) == bench.tree(1)), "seed {seed}");
-        let children = bench.tree(1).node("/").unwrap().children().filter(|name| name.starts_with("n-")).count();
-        let answered = bench.answered(client);
-        assert!(answered >= 55 && children >= answered, "seed {seed}: {children} of {answered}");
+        let pid = fixture.start(leader);
+        fixture.servers[leader as usize - 1] = pid;
+        fixture.run_until_secs(100);
+        assert!((2..=SERVERS).all(|id| fixture.tree(id) == fixture.tree(1)), "seed {seed}");
+        let children = fixture.tree(1).node("/").unwrap().children().filter(|name| name.starts_with("n-")).count();
+        let acknowledged = fixture.acknowledged(client);
+        assert!(acknowledged >= 55 && children >= acknowledged, "seed {seed}: {children} of {acknowledged}");
     }
 }
 
 #[test]
 fn a_minority_does_not_serve_clients() {
-    let mut bench = Bench::new(1);
-    bench.until(2);
-    bench.kill(1);
-    bench.kill(2);
-    let client = bench.client(&[3], sequential_creates(1));
-    bench.until(30);
-    assert_eq!((bench.answered(client), bench.role(3)), (0, ServerRole::Looking));
-    let pid = bench.start(1);
-    bench.servers[0] = pid;
-    bench.until(100);
-    assert_eq!(bench.answered(client), 1);
+    let mut fixture = Fixture::new(1);
+    fixture.run_until_secs(2);
+    fixture.kill(1);
+    fixture.kill(2);
+    let client = fixture.client(&[3], sequential_creates(1));
+    fixture.run_until_secs(30);
+    assert_eq!((fixture.acknowledged(client), fixture.role(3)), (0, ServerRole::Looking));
+    let pid = fixture.start(1);
+    fixture.servers[0] = pid;
+    fixture.run_until_secs(100);
+    assert_eq!(fixture.acknowledged(client), 1);
 }
 
 #[test]
 fn a_lagging_follower_receives_a_snapshot() {
-    let mut bench = Bench::new(1);
-    bench.until(2);
-    let away = (1..=SERVERS).find(|id| Some(*id) != bench.leader()).unwrap();
-    bench.kill(away);
-    let many = Request::Multi((0..2).map(|_| Request::create("/m-", None, CreateMode::PersistentSequential)).collect());
+    let mut fixture = Fixture::new(1);
+    fixture.run_until_secs(2);
+    let lagging = (1..=SERVERS).find(|id| Some(*id) != fixture.leader()).unwrap();
+    fixture.kill(lagging);
+    let multi =
+        Request::Multi((0..2).map(|_| Request::create("/m-", None, CreateMode::PersistentSequential)).collect());
     for _ in 0..6 {
-        bench.client(&[1, 2, 3], vec![many.clone(); 100]);
+        fixture.client(&[1, 2, 3], vec![multi.clone(); 100]);
     }
-    bench.until(130);
-    let pid = bench.start(away);
-    bench.servers[away as usize - 1] = pid;
-    bench.until(140);
-    assert!((2..=SERVERS).all(|id| bench.tree(id) == bench.tree(1)));
-    assert!(bench.tree(away).nodes().len() > 1000);
+    fixture.run_until_secs(130);
+    let pid = fixture.start(lagging);
+    fixture.servers[lagging as usize - 1] = pid;
+    fixture.run_until_secs(140);
+    assert!((2..=SERVERS).all(|id| fixture.tree(id) == fixture.tree(1)));
+    assert!(fixture.tree(lagging).nodes().len() > 1000);
 }
 
 #[test]
 fn power_cuts_lose_no_acknowledged_writes() {
     for seed in 1..=8 {
-        let mut bench = Bench::new(seed);
-        let clients: Vec<Pid> = (0..3).map(|_| bench.client(&[1, 2, 3], sequential_creates(150))).collect();
+        let mut fixture = Fixture::new(seed);
+        let clients: Vec<Pid> = (0..3).map(|_| fixture.client(&[1, 2, 3], sequential_creates(150))).collect();
         let mut rng = Rng::new(seed);
         for round in 1..=10 {
-            let unlucky = rng.below(u64::from(SERVERS)) as usize;
-            let host = bench.hosts[unlucky];
-            bench.world.run_until(Time::from_millis(round * 15_000 + rng.below(1000)));
-            bench.world.cause(&Fault::PowerCut { host });
-            bench.world.run_until(bench.world.now().plus_millis(rng.below(8000)));
-            bench.world.cause(&Fault::PowerOn { host });
-            bench.servers[unlucky] = bench.start(unlucky as u32 + 1);
+            let victim = rng.below(u64::from(SERVERS)) as usize;
+            let host = fixture.hosts[victim];
+            fixture.world.run_until(Time::from_millis(round * 15_000 + rng.below(1000)));
+            fixture.world.cause(&Fault::PowerCut { host });
+            fixture.world.run_until(fixture.world.now().plus_millis(rng.below(8000)));
+            fixture.world.cause(&Fault::PowerOn { host });
+            fixture.servers[victim] = fixture.start(victim as u32 + 1);
         }
-        bench.until(220);
-        assert!((2..=SERVERS).all(|id| bench.tree(id) == bench.tree(1)), "seed {seed}");
-        let children = bench.tree(1).node("/").unwrap().children().filter(|name| name.starts_with("n-")).count();
-        let answered: usize = clients.iter().map(|client| bench.answered(*client)).sum();
-        assert!(answered > 200 && children >= answered, "seed {seed}: {children} of {answered}");
+        fixture.run_until_secs(220);
+        assert!((2..=SERVERS).all(|id| fixture.tree(id) == fixture.tree(1)), "seed {seed}");
+        let children = fixture.tree(1).node("/").unwrap().children().filter(|name| name.starts_with("n-")).count();
+        let acknowledged: usize = clients.iter().map(|client| fixture.acknowledged(*client)).sum();
+        assert!(acknowledged > 200 && children >= acknowledged, "seed {seed}: {children} of {acknowledged}");
     }
 }

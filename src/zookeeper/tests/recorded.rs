@@ -13,21 +13,21 @@ use std::fmt::Write;
 struct Exchange {
     /// The opcode of each xid, for decoding responses.
     ops: BTreeMap<i32, i32>,
-    wanted: Vec<(String, String)>,
-    got: Vec<String>,
+    expected: Vec<(String, String)>,
+    actual: Vec<String>,
 }
 
-struct Bench {
+struct Fixture {
     world: World,
     open: BTreeMap<ConnectionId, String>,
     exchanges: BTreeMap<String, Exchange>,
 }
 
-fn bytes_of(hex: &str) -> Bytes {
+fn decode_hex(hex: &str) -> Bytes {
     (0..hex.len() / 2).map(|at| u8::from_str_radix(&hex[2 * at..2 * at + 2], 16).unwrap()).collect()
 }
 
-fn hex_of(bytes: &[u8]) -> String {
+fn encode_hex(bytes: &[u8]) -> String {
     bytes.iter().fold(String::new(), |mut text, byte| {
         write!(text, "{byte:02x}").unwrap();
         text
@@ -41,17 +41,17 @@ fn masked(ops: &BTreeMap<i32, i32>, frame: &Bytes) -> String {
     if let (Ok(xid), Ok(_), Ok(0)) = (reader.int(), reader.long(), reader.int())
         && let Some(op) = ops.get(&xid).and_then(|code| Op::from_code(*code))
         && matches!(op, Op::GetChildren | Op::GetChildren2 | Op::GetEphemerals)
-        && let Ok(mut answer) = Answer::read(op, &mut reader)
+        && let Ok(mut response) = Answer::read(op, &mut reader)
     {
-        if let Answer::Children { names, .. } | Answer::Ephemerals(names) = &mut answer {
+        if let Answer::Children { names, .. } | Answer::Ephemerals(names) = &mut response {
             names.sort();
         }
         let mut writer = Writer::default();
         writer.raw(&frame[..16]);
-        answer.write(&mut writer);
+        response.write(&mut writer);
         frame = writer.finish();
     }
-    let mut hex = hex_of(&frame);
+    let mut hex = encode_hex(&frame);
     // Epoch milliseconds from the period of the recordings have this prefix.
     while let Some(at) = hex.find("000001a2") {
         hex.replace_range(at..at + 16, "-the--time--now-");
@@ -59,9 +59,9 @@ fn masked(ops: &BTreeMap<i32, i32>, frame: &Bytes) -> String {
     hex
 }
 
-impl Bench {
+impl Fixture {
     /// Starts a server at the same machine uptime as the recorded one, because session IDs are derived from it.
-    fn new(release: Release, start_ms: u64) -> Bench {
+    fn new(release: Release, start_ms: u64) -> Fixture {
         let start = Time::from_millis(start_ms);
         let mut world = World::new(WorldConfig { start, start_ms: 0x1a2_a000_0000, ..WorldConfig::default() });
         let host = world.add_host("zookeeper");
@@ -70,13 +70,13 @@ impl Bench {
         let process: Box<dyn Process> = Box::new(ServerNode::new(config));
         let command = "zookeeper".to_owned();
         world.spawn(SpawnSpec { process, host, stdio: Stdio::null(), command, reads_stdin: false, delay_us: 0 });
-        Bench { world, open: BTreeMap::new(), exchanges: BTreeMap::new() }
+        Fixture { world, open: BTreeMap::new(), exchanges: BTreeMap::new() }
     }
 
     fn run(&mut self) {
         self.world.run_until(self.world.now().plus_millis(20));
         for input in self.world.take_outside() {
-            let (connection, got) = match &input {
+            let (connection, actual) = match &input {
                 Input::Frame { connection, frame } => {
                     let exchange = &self.exchanges[&self.open[connection]];
                     (*connection, masked(&exchange.ops, frame))
@@ -84,7 +84,7 @@ impl Bench {
                 Input::Closed { connection } => (*connection, "closed".to_owned()),
                 _ => continue,
             };
-            self.exchanges.get_mut(&self.open[&connection]).unwrap().got.push(got);
+            self.exchanges.get_mut(&self.open[&connection]).unwrap().actual.push(actual);
         }
     }
 
@@ -110,42 +110,42 @@ fn differences(release: Release, recording: &str) -> String {
     let session = recording.lines().find_map(|line| line.strip_prefix("a< ")).unwrap();
     // A session ID has the start time in milliseconds after the server ID.
     let start_ms = u64::from_str_radix(&session[18..28], 16).unwrap();
-    let mut bench = Bench::new(release, start_ms);
-    let (mut what, mut asked) = ("", false);
+    let mut fixture = Fixture::new(release, start_ms);
+    let (mut label, mut last_was_request) = ("", false);
     for line in recording.lines() {
         if let Some(text) = line.strip_prefix("# ") {
-            what = text;
+            label = text;
             continue;
         }
         let (name, rest) = line.split_at(1);
-        let unanswered = std::mem::replace(&mut asked, rest.starts_with('>'));
+        let unanswered = std::mem::replace(&mut last_was_request, rest.starts_with('>'));
         match rest.split_at(2) {
-            ("> ", hex) => bench.send(name, bytes_of(hex), what.starts_with("connect ")),
+            ("> ", hex) => fixture.send(name, decode_hex(hex), label.starts_with("connect ")),
             ("< ", hex) => {
-                let exchange = bench.exchanges.get_mut(name).unwrap();
-                let wanted = masked(&exchange.ops, &bytes_of(hex));
-                exchange.wanted.push((what.to_owned(), wanted));
+                let exchange = fixture.exchanges.get_mut(name).unwrap();
+                let expected = masked(&exchange.ops, &decode_hex(hex));
+                exchange.expected.push((label.to_owned(), expected));
             }
             // A documented difference: accept any response in place of the recorded one, or where none was recorded.
             ("! ", _) => {
-                let wanted = &mut bench.exchanges.get_mut(name).unwrap().wanted;
-                wanted.pop_if(|_| !unanswered);
-                wanted.push((what.to_owned(), String::new()));
+                let expected = &mut fixture.exchanges.get_mut(name).unwrap().expected;
+                expected.pop_if(|_| !unanswered);
+                expected.push((label.to_owned(), String::new()));
             }
-            _ => bench.exchanges.get_mut(name).unwrap().wanted.push((what.to_owned(), "closed".to_owned())),
+            _ => fixture.exchanges.get_mut(name).unwrap().expected.push((label.to_owned(), "closed".to_owned())),
         }
     }
     let mut text = String::new();
-    for (name, Exchange { wanted, got, .. }) in &bench.exchanges {
-        for (at, (what, wanted)) in wanted.iter().enumerate() {
-            let got = got.get(at).map_or("nothing", String::as_str);
-            if !wanted.is_empty() && got != wanted {
-                writeln!(text, "{name}, {what}:\n  wanted {wanted}\n  got    {got}").unwrap();
+    for (name, Exchange { expected, actual, .. }) in &fixture.exchanges {
+        for (at, (label, expected)) in expected.iter().enumerate() {
+            let actual = actual.get(at).map_or("nothing", String::as_str);
+            if !expected.is_empty() && actual != expected {
+                writeln!(text, "{name}, {label}:\n  wanted {expected}\n  got    {actual}").unwrap();
             }
         }
         // The recording does not capture connections that close after the last request.
-        for more in got.iter().skip(wanted.len()).filter(|got| *got != "closed") {
-            writeln!(text, "{name}: and {more}").unwrap();
+        for extra in actual.iter().skip(expected.len()).filter(|actual| *actual != "closed") {
+            writeln!(text, "{name}: and {extra}").unwrap();
         }
     }
     text

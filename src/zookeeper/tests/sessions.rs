@@ -3,23 +3,23 @@
 mod common;
 
 use bytes::Bytes;
-use common::{Client, answers, spawn};
+use common::{Client, responses, spawn};
 use ottla_world::{Fault, HostId, Pid, Signal, Time, World, WorldConfig};
 use ottla_zookeeper::{Answer, CreateMode, EventKind, Request, ServerConfig, ServerNode, Session, SessionEvent};
 
-struct Bench {
+struct Fixture {
     world: World,
     hosts: [HostId; 2],
     server: Pid,
 }
 
-impl Bench {
-    fn new() -> Bench {
+impl Fixture {
+    fn new() -> Fixture {
         let mut world = World::new(WorldConfig::default());
         let hosts = [world.add_host("zookeeper"), world.add_host("laptop")];
         world.assign_port(2181, hosts[0]);
         let server = spawn(&mut world, hosts[0], ServerNode::new(ServerConfig::new(1, 2181, "data")));
-        Bench { world, hosts, server }
+        Fixture { world, hosts, server }
     }
 
     fn client(&mut self, requests: Vec<Request>) -> Pid {
@@ -28,7 +28,7 @@ impl Bench {
         spawn(&mut self.world, self.hosts[1], client)
     }
 
-    fn until(&mut self, seconds: u64) {
+    fn run_until_secs(&mut self, seconds: u64) {
         self.world.run_until(Time::from_millis(seconds * 1000));
     }
 
@@ -44,44 +44,46 @@ impl Bench {
 
 #[test]
 fn session_expiry_deletes_ephemerals_and_fires_watches() {
-    let mut bench = Bench::new();
-    let owner = bench.client(vec![Request::create("/controller", Some(Bytes::from("1")), CreateMode::Ephemeral)]);
-    bench.until(1);
-    let watcher = bench.client(vec![Request::exists("/controller", true), Request::exists("/controller", false)]);
-    bench.until(30);
-    assert!(bench.has("/controller"), "pings keep the session alive");
-    bench.world.cause(&Fault::Signal { pid: owner, signal: Signal::Kill });
-    bench.until(35);
-    assert!(bench.has("/controller"), "its session outlives it");
-    bench.until(45);
-    assert!(!bench.has("/controller"));
-    let received = bench.received(watcher);
+    let mut fixture = Fixture::new();
+    let owner = fixture.client(vec![Request::create("/controller", Some(Bytes::from("1")), CreateMode::Ephemeral)]);
+    fixture.run_until_secs(1);
+    let watcher = fixture.client(vec![Request::exists("/controller", true), Request::exists("/controller", false)]);
+    fixture.run_until_secs(30);
+    assert!(fixture.has("/controller"), "pings keep the session alive");
+    fixture.world.cause(&Fault::Signal { pid: owner, signal: Signal::Kill });
+    fixture.run_until_secs(35);
+    assert!(fixture.has("/controller"), "its session outlives it");
+    fixture.run_until_secs(45);
+    assert!(!fixture.has("/controller"));
+    let received = fixture.received(watcher);
     let notified = |event: &SessionEvent| matches!(event, SessionEvent::Watched(e) if e.kind == EventKind::NodeDeleted);
     assert_eq!(received.iter().filter(|event| notified(event)).count(), 1);
     assert!(
-        answers(&received).iter().all(|answer| matches!(answer, Ok(Answer::Stat(stat)) if stat.ephemeral_owner != 0))
+        responses(&received)
+            .iter()
+            .all(|response| matches!(response, Ok(Answer::Stat(stat)) if stat.ephemeral_owner != 0))
     );
 }
 
 #[test]
 fn a_session_reconnects_and_restores_its_watches() {
-    let mut bench = Bench::new();
+    let mut fixture = Fixture::new();
     let requests = vec![
         Request::create("/a", None, CreateMode::Persistent),
         Request::create("/b", None, CreateMode::Ephemeral),
         Request::get("/a", true),
     ];
-    let client = bench.client(requests);
-    bench.until(5);
-    bench.world.cause(&Fault::Signal { pid: bench.server, signal: Signal::Kill });
-    bench.until(8);
-    let host = bench.hosts[0];
-    bench.server = spawn(&mut bench.world, host, ServerNode::new(ServerConfig::new(1, 2181, "data")));
-    bench.until(20);
-    assert!(bench.has("/a") && bench.has("/b"), "the log has them, and the session goes on");
-    bench.client(vec![Request::set("/a", "x", -1)]);
-    bench.until(25);
-    let received = bench.received(client);
+    let client = fixture.client(requests);
+    fixture.run_until_secs(5);
+    fixture.world.cause(&Fault::Signal { pid: fixture.server, signal: Signal::Kill });
+    fixture.run_until_secs(8);
+    let host = fixture.hosts[0];
+    fixture.server = spawn(&mut fixture.world, host, ServerNode::new(ServerConfig::new(1, 2181, "data")));
+    fixture.run_until_secs(20);
+    assert!(fixture.has("/a") && fixture.has("/b"), "the log has them, and the session goes on");
+    fixture.client(vec![Request::set("/a", "x", -1)]);
+    fixture.run_until_secs(25);
+    let received = fixture.received(client);
     let kinds: Vec<&SessionEvent> = received.iter().filter(|e| !matches!(e, SessionEvent::Answered(..))).collect();
     assert!(
         matches!(
@@ -94,33 +96,33 @@ fn a_session_reconnects_and_restores_its_watches() {
 
 #[test]
 fn a_partitioned_session_expires() {
-    let mut bench = Bench::new();
-    let client = bench.client(vec![Request::create("/b", None, CreateMode::Ephemeral)]);
-    bench.until(5);
-    let [server, laptop] = bench.hosts;
+    let mut fixture = Fixture::new();
+    let client = fixture.client(vec![Request::create("/b", None, CreateMode::Ephemeral)]);
+    fixture.run_until_secs(5);
+    let [server, laptop] = fixture.hosts;
     for (from, to) in [(server, laptop), (laptop, server)] {
-        bench.world.cause(&Fault::CutLink { from, to });
+        fixture.world.cause(&Fault::CutLink { from, to });
     }
-    bench.until(20);
-    assert!(!bench.has("/b"));
+    fixture.run_until_secs(20);
+    assert!(!fixture.has("/b"));
     for (from, to) in [(server, laptop), (laptop, server)] {
-        bench.world.cause(&Fault::HealLink { from, to });
+        fixture.world.cause(&Fault::HealLink { from, to });
     }
-    bench.until(30);
-    assert_eq!(bench.received(client).last(), Some(&SessionEvent::Expired));
+    fixture.run_until_secs(30);
+    assert_eq!(fixture.received(client).last(), Some(&SessionEvent::Expired));
 }
 
 #[test]
 fn acknowledged_writes_survive_a_power_cut() {
-    let mut bench = Bench::new();
+    let mut fixture = Fixture::new();
     let client =
-        bench.client((0..20).map(|_| Request::create("/n-", None, CreateMode::PersistentSequential)).collect());
-    bench.world.run_until(Time::from_micros(14_001_700));
-    let known = answers(&bench.received(client)).len();
-    let host = bench.hosts[0];
-    bench.world.cause(&Fault::PowerCut { host });
-    bench.world.cause(&Fault::PowerOn { host });
-    bench.server = spawn(&mut bench.world, host, ServerNode::new(ServerConfig::new(1, 2181, "data")));
-    bench.until(16);
-    assert!(known >= 14 && bench.has(&format!("/n-{:010}", known - 1)), "{known}");
+        fixture.client((0..20).map(|_| Request::create("/n-", None, CreateMode::PersistentSequential)).collect());
+    fixture.world.run_until(Time::from_micros(14_001_700));
+    let acknowledged = responses(&fixture.received(client)).len();
+    let host = fixture.hosts[0];
+    fixture.world.cause(&Fault::PowerCut { host });
+    fixture.world.cause(&Fault::PowerOn { host });
+    fixture.server = spawn(&mut fixture.world, host, ServerNode::new(ServerConfig::new(1, 2181, "data")));
+    fixture.run_until_secs(16);
+    assert!(acknowledged >= 14 && fixture.has(&format!("/n-{:010}", acknowledged - 1)), "{acknowledged}");
 }

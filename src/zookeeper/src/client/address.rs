@@ -64,8 +64,8 @@ impl Chroot {
     }
 
     /// Strips the chroot from the paths in a response.
-    pub(super) fn strip_response(&self, answer: &mut Result<Answer, ZkError>) {
-        match answer {
+    pub(super) fn strip_response(&self, response: &mut Result<Answer, ZkError>) {
+        match response {
             Ok(Answer::Created { path, .. } | Answer::Synced { path }) => self.strip(path),
             Ok(Answer::Multi(parts)) => parts.iter_mut().for_each(|part| self.strip_response(part)),
             Ok(Answer::Ephemerals(paths)) => paths.iter_mut().for_each(|path| self.strip(path)),

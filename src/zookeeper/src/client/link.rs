@@ -5,9 +5,9 @@
 use ottla_world::{ConnectionId, Context, Time};
 
 /// How long to wait once all servers were tried.
-const ROUND_MS: u64 = 1000;
+const ROUND_BACKOFF_MS: u64 = 1000;
 /// The maximum random delay before reconnecting, so that the clients of a failed server do not all reconnect at once.
-const SPREAD_MS: u64 = 1000;
+const MAX_JITTER_MS: u64 = 1000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum State {
@@ -27,17 +27,17 @@ pub(super) struct Link {
     /// The index of the next server to try. `None` before the first attempt.
     next: Option<usize>,
     /// The number of consecutive failures.
-    failed: usize,
+    failures: usize,
     state: State,
 }
 
 impl Link {
     pub(super) fn new(servers: Vec<(String, u16)>) -> Link {
-        Link { servers, next: None, failed: 0, state: State::Idle { at: Time::ZERO } }
+        Link { servers, next: None, failures: 0, state: State::Idle { at: Time::ZERO } }
     }
 
     /// The connection, whether or not the handshake is complete.
-    pub(super) fn any(&self) -> Option<ConnectionId> {
+    pub(super) fn connection_id(&self) -> Option<ConnectionId> {
         match self.state {
             State::Idle { .. } => None,
             State::Opening(connection) | State::Open(connection) => Some(connection),
@@ -49,18 +49,18 @@ impl Link {
         if let State::Open(connection) = self.state { Some(connection) } else { None }
     }
 
-    pub(super) fn is(&self, connection: ConnectionId) -> bool {
-        self.any() == Some(connection)
+    pub(super) fn owns(&self, connection: ConnectionId) -> bool {
+        self.connection_id() == Some(connection)
     }
 
     /// When the next attempt is due.
-    pub(super) fn due(&self) -> Time {
+    pub(super) fn retry_at(&self) -> Time {
         if let State::Idle { at } = self.state { at } else { Time::MAX }
     }
 
     /// Connects to the next server if an attempt is due. Returns whether it did.
     pub(super) fn connect_if_due(&mut self, cx: &mut Context<'_>) -> bool {
-        if self.due() > cx.now() || self.servers.is_empty() {
+        if self.retry_at() > cx.now() || self.servers.is_empty() {
             return false;
         }
         let count = self.servers.len();
@@ -72,20 +72,20 @@ impl Link {
     }
 
     /// Marks the handshake as complete.
-    pub(super) fn opened(&mut self) -> ConnectionId {
-        let connection = self.any().unwrap_or_default();
+    pub(super) fn mark_open(&mut self) -> ConnectionId {
+        let connection = self.connection_id().unwrap_or_default();
         self.state = State::Open(connection);
-        self.failed = 0;
+        self.failures = 0;
         connection
     }
 
     /// Schedules a reconnect. Returns whether the lost connection had completed its handshake.
     pub(super) fn handle_disconnect(&mut self, cx: &mut Context<'_>) -> bool {
         let was_open = self.open().is_some();
-        self.failed += 1;
-        let round = if self.failed.is_multiple_of(self.servers.len().max(1)) { ROUND_MS } else { 0 };
-        let spread = cx.rng().below(SPREAD_MS);
-        self.state = State::Idle { at: cx.now().plus_millis(round + spread) };
+        self.failures += 1;
+        let round = if self.failures.is_multiple_of(self.servers.len().max(1)) { ROUND_BACKOFF_MS } else { 0 };
+        let jitter = cx.rng().below(MAX_JITTER_MS);
+        self.state = State::Idle { at: cx.now().plus_millis(round + jitter) };
         was_open
     }
 }

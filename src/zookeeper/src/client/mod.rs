@@ -58,29 +58,29 @@ struct InFlight {
 #[derive(Clone, Debug)]
 pub struct Session {
     link: Link,
-    times: Timeouts,
+    timers: Timeouts,
     chroot: Chroot,
     id: i64,
     password: Bytes,
     last_zxid: i64,
-    end: Option<End>,
+    close_state: Option<CloseState>,
     /// Requests that have not been sent yet.
-    waiting: VecDeque<(RequestId, Request)>,
+    outgoing: VecDeque<(RequestId, Request)>,
     in_flight: VecDeque<InFlight>,
     next_xid: i32,
     next_id: u64,
-    watching: ClientWatches,
+    watch_manager: ClientWatches,
     /// Whether queued requests fail when a connection or connection attempt fails.
     fails_fast: bool,
     /// Auth requests to replay after reconnecting.
-    identities: Vec<Request>,
+    auth_requests: Vec<Request>,
     /// Auth requests that await a response. These responses bypass the request order.
     pending_auth: VecDeque<Option<RequestId>>,
 }
 
 /// How a session has ended, or is about to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum End {
+enum CloseState {
     /// The session closes after its pending requests.
     Closing,
     Closed,
@@ -91,20 +91,20 @@ impl Session {
     /// Creates a session that connects to one of `servers` and requests a session timeout of `timeout_ms`.
     pub fn new(servers: Vec<(String, u16)>, timeout_ms: u32) -> Session {
         Session {
-            times: Timeouts::new(timeout_ms, servers.len()),
+            timers: Timeouts::new(timeout_ms, servers.len()),
             link: Link::new(servers),
             chroot: Chroot::default(),
             id: 0,
             password: Bytes::from_static(&[0; 16]),
             last_zxid: 0,
-            end: None,
-            waiting: VecDeque::new(),
+            close_state: None,
+            outgoing: VecDeque::new(),
             in_flight: VecDeque::new(),
             next_xid: 1,
             next_id: 1,
-            watching: ClientWatches::default(),
+            watch_manager: ClientWatches::default(),
             fails_fast: false,
-            identities: Vec::new(),
+            auth_requests: Vec::new(),
             pending_auth: VecDeque::new(),
         }
     }
@@ -127,7 +127,7 @@ impl Session {
 
     /// The negotiated session timeout in milliseconds.
     pub fn timeout_ms(&self) -> u32 {
-        self.times.session_ms as u32
+        self.timers.session_ms as u32
     }
 
     /// Whether the session is connected to a server.
@@ -137,7 +137,7 @@ impl Session {
 
     /// Whether the session is closed or expired.
     pub fn is_over(&self) -> bool {
-        matches!(self.end, Some(End::Closed | End::Expired))
+        matches!(self.close_state, Some(CloseState::Closed | CloseState::Expired))
     }
 
     /// Queues a request to be sent once connected. Responses arrive in request order.
@@ -145,14 +145,14 @@ impl Session {
         let id = RequestId(self.next_id);
         self.next_id += 1;
         self.chroot.prepend(&mut request);
-        self.waiting.push_back((id, request));
+        self.outgoing.push_back((id, request));
         id
     }
 
     /// Closes the session after its pending requests. The server then deletes its ephemeral znodes immediately.
     pub fn close(&mut self, cx: &mut Context<'_>) {
         if !self.is_over() {
-            self.end = Some(End::Closing);
+            self.close_state = Some(CloseState::Closing);
             self.transmit(cx);
         }
     }
@@ -161,13 +161,15 @@ impl Session {
     pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> Option<Vec<SessionEvent>> {
         let mut events = Vec::new();
         match input {
-            Input::Connected { connection } if self.link.is(*connection) => self.send_connect_request(cx, *connection),
-            Input::ConnectFailed { connection, .. } | Input::Closed { connection } if self.link.is(*connection) => {
+            Input::Connected { connection } if self.link.owns(*connection) => {
+                self.send_connect_request(cx, *connection)
+            }
+            Input::ConnectFailed { connection, .. } | Input::Closed { connection } if self.link.owns(*connection) => {
                 self.handle_disconnect(cx, &mut events);
             }
-            Input::Frame { connection, frame } if self.link.is(*connection) => {
-                self.times.last_received = cx.now();
-                if self.read(cx, frame.clone(), &mut events).is_err() {
+            Input::Frame { connection, frame } if self.link.owns(*connection) => {
+                self.timers.last_received = cx.now();
+                if self.handle_frame(cx, frame.clone(), &mut events).is_err() {
                     cx.close(*connection);
                     self.handle_disconnect(cx, &mut events);
                 }
@@ -182,20 +184,24 @@ impl Session {
         let mut events = Vec::new();
         let now = cx.now();
         if self.is_over() {
-            let error = if self.end == Some(End::Expired) { ZkError::SessionExpired } else { ZkError::ConnectionLoss };
+            let error = if self.close_state == Some(CloseState::Expired) {
+                ZkError::SessionExpired
+            } else {
+                ZkError::ConnectionLoss
+            };
             self.fail_all(error, &mut events);
             return events;
         }
-        if self.link.any().is_some() && self.times.read_deadline(self.is_connected()) <= now {
-            self.link.any().into_iter().for_each(|connection| cx.close(connection));
+        if self.link.connection_id().is_some() && self.timers.read_deadline(self.is_connected()) <= now {
+            self.link.connection_id().into_iter().for_each(|connection| cx.close(connection));
             self.handle_disconnect(cx, &mut events);
         }
         if self.link.connect_if_due(cx) {
-            self.times.last_received = now;
+            self.timers.last_received = now;
         }
         self.transmit(cx);
-        if let Some(connection) = self.link.open().filter(|_| self.times.ping_at() <= now) {
-            self.times.sent = now;
+        if let Some(connection) = self.link.open().filter(|_| self.timers.ping_at() <= now) {
+            self.timers.last_sent = now;
             cx.send(connection, request_frame(PING_XID, &Request::Ping));
         }
         events
@@ -203,11 +209,11 @@ impl Session {
 
     /// The time at which `poll` must run next.
     pub fn next_wakeup(&self) -> Option<Time> {
-        match self.link.any() {
-            _ if self.is_over() => (!self.waiting.is_empty()).then_some(Time::ZERO),
-            Some(_) if self.is_connected() => Some(self.times.ping_at().min(self.times.read_deadline(true))),
-            Some(_) => Some(self.times.read_deadline(false)),
-            None => Some(self.link.due()),
+        match self.link.connection_id() {
+            _ if self.is_over() => (!self.outgoing.is_empty()).then_some(Time::ZERO),
+            Some(_) if self.is_connected() => Some(self.timers.ping_at().min(self.timers.read_deadline(true))),
+            Some(_) => Some(self.timers.read_deadline(false)),
+            None => Some(self.link.retry_at()),
         }
     }
 
@@ -215,7 +221,7 @@ impl Session {
     fn send_connect_request(&mut self, cx: &mut Context<'_>, connection: ConnectionId) {
         let request = ConnectRequest {
             last_zxid: self.last_zxid,
-            timeout_ms: self.times.requested_ms as i32,
+            timeout_ms: self.timers.requested_ms as i32,
             session: self.id,
             password: self.password.clone(),
             read_only: Some(false),
@@ -229,15 +235,15 @@ impl Session {
         let lost = std::mem::take(&mut self.in_flight);
         let pending_auth = std::mem::take(&mut self.pending_auth).into_iter().flatten();
         events.extend(pending_auth.map(|id| SessionEvent::Answered(id, Err(ZkError::ConnectionLoss))));
-        let is_last = lost.iter().any(|sent| sent.request == Request::CloseSession);
+        let was_closing = lost.iter().any(|sent| sent.request == Request::CloseSession);
         for id in lost.into_iter().filter_map(|sent| sent.id) {
             events.push(SessionEvent::Answered(id, Err(ZkError::ConnectionLoss)));
         }
         if self.fails_fast {
             self.fail_all(ZkError::ConnectionLoss, events);
         }
-        if is_last {
-            self.end = Some(End::Closed);
+        if was_closing {
+            self.close_state = Some(CloseState::Closed);
             events.push(SessionEvent::Closed);
         } else if was_open {
             events.push(SessionEvent::Disconnected);
@@ -245,12 +251,12 @@ impl Session {
     }
 
     fn fail_all(&mut self, error: ZkError, events: &mut Vec<SessionEvent>) {
-        let waiting = std::mem::take(&mut self.waiting);
-        events.extend(waiting.into_iter().map(|(id, _)| SessionEvent::Answered(id, Err(error))));
+        let outgoing = std::mem::take(&mut self.outgoing);
+        events.extend(outgoing.into_iter().map(|(id, _)| SessionEvent::Answered(id, Err(error))));
     }
 
     /// Handles a frame from the server.
-    fn read(
+    fn handle_frame(
         &mut self,
         cx: &mut Context<'_>,
         frame: Bytes,
@@ -267,45 +273,45 @@ impl Session {
         match header.xid {
             PING_XID | SET_WATCHES_XID => {}
             AUTH_XID => {
-                let answer = if header.err == 0 { Ok(Answer::Done) } else { Err(ZkError::from_code(header.err)) };
+                let result = if header.err == 0 { Ok(Answer::Done) } else { Err(ZkError::from_code(header.err)) };
                 let id = self.pending_auth.pop_front().flatten();
-                events.extend(id.map(|id| SessionEvent::Answered(id, answer)));
+                events.extend(id.map(|id| SessionEvent::Answered(id, result)));
             }
             NOTIFICATION_XID => {
                 let mut event = WatchedEvent::read(&mut reader)?;
-                self.watching.on_event(&event);
+                self.watch_manager.on_event(&event);
                 self.chroot.strip(&mut event.path);
                 events.push(SessionEvent::Watched(event));
             }
             xid => {
                 let sent = self.in_flight.pop_front_if(|sent| sent.xid == xid).ok_or(crate::jute::Malformed)?;
-                let answer = match header.err {
+                let result = match header.err {
                     0 => Ok(Answer::read(sent.request.op(), &mut reader)?),
                     code => Err(ZkError::from_code(code)),
                 };
-                self.finish(cx, sent, answer, events);
+                self.complete_request(cx, sent, result, events);
             }
         }
         Ok(())
     }
 
-    fn finish(
+    fn complete_request(
         &mut self,
         cx: &mut Context<'_>,
         sent: InFlight,
-        mut answer: Result<Answer, ZkError>,
+        mut result: Result<Answer, ZkError>,
         events: &mut Vec<SessionEvent>,
     ) {
-        self.watching.on_response(&sent.request, &answer);
+        self.watch_manager.on_response(&sent.request, &result);
         if sent.request.op() == Op::CloseSession {
-            self.link.any().into_iter().for_each(|connection| cx.close(connection));
+            self.link.connection_id().into_iter().for_each(|connection| cx.close(connection));
             self.link.handle_disconnect(cx);
-            self.end = Some(End::Closed);
+            self.close_state = Some(CloseState::Closed);
             events.push(SessionEvent::Closed);
         }
         if let Some(id) = sent.id {
-            self.chroot.strip_response(&mut answer);
-            events.push(SessionEvent::Answered(id, answer));
+            self.chroot.strip_response(&mut result);
+            events.push(SessionEvent::Answered(id, result));
         }
     }
 
@@ -316,41 +322,41 @@ impl Session {
         events: &mut Vec<SessionEvent>,
     ) {
         if response.timeout_ms <= 0 {
-            self.link.any().into_iter().for_each(|connection| cx.close(connection));
+            self.link.connection_id().into_iter().for_each(|connection| cx.close(connection));
             self.link.handle_disconnect(cx);
-            self.end = Some(End::Expired);
+            self.close_state = Some(CloseState::Expired);
             events.push(SessionEvent::Expired);
             return self.fail_all(ZkError::SessionExpired, events);
         }
         self.id = response.session;
         self.password = response.password;
-        self.times.session_ms = response.timeout_ms as u64;
-        let connection = self.link.opened();
-        for request in &self.identities {
+        self.timers.session_ms = response.timeout_ms as u64;
+        let connection = self.link.mark_open();
+        for request in &self.auth_requests {
             cx.send(connection, request_frame(AUTH_XID, request));
             self.pending_auth.push_back(None);
         }
-        if let Some(watched) = self.watching.all(self.last_zxid) {
+        if let Some(watched) = self.watch_manager.to_set_watches(self.last_zxid) {
             cx.send(connection, request_frame(SET_WATCHES_XID, &Request::SetWatches(watched)));
         }
-        self.times.sent = cx.now();
+        self.timers.last_sent = cx.now();
         events.push(SessionEvent::Connected);
     }
 
     /// Sends the queued requests, if connected.
     fn transmit(&mut self, cx: &mut Context<'_>) {
         let Some(connection) = self.link.open() else { return };
-        while let Some((id, request)) = self.waiting.pop_front() {
+        while let Some((id, request)) = self.outgoing.pop_front() {
             if let Request::Auth { .. } = &request {
                 cx.send(connection, request_frame(AUTH_XID, &request));
-                self.identities.push(request);
+                self.auth_requests.push(request);
                 self.pending_auth.push_back(Some(id));
                 continue;
             }
             self.transmit_one(cx, connection, Some(id), request);
         }
-        let closes = self.in_flight.iter().any(|sent| sent.request == Request::CloseSession);
-        if self.end == Some(End::Closing) && !closes {
+        let close_sent = self.in_flight.iter().any(|sent| sent.request == Request::CloseSession);
+        if self.close_state == Some(CloseState::Closing) && !close_sent {
             self.transmit_one(cx, connection, None, Request::CloseSession);
         }
     }
@@ -364,7 +370,7 @@ impl Session {
     ) {
         let xid = self.next_xid;
         self.next_xid = self.next_xid.checked_add(1).unwrap_or(1);
-        self.times.sent = cx.now();
+        self.timers.last_sent = cx.now();
         cx.send(connection, request_frame(xid, &request));
         self.in_flight.push_back(InFlight { xid, id, request });
     }

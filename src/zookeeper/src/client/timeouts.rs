@@ -16,7 +16,7 @@ pub(super) struct Timeouts {
     pub(super) session_ms: u64,
     servers: u64,
     /// The times of the last send and receive. A connection attempt also resets the receive time.
-    pub(super) sent: Time,
+    pub(super) last_sent: Time,
     pub(super) last_received: Time,
 }
 
@@ -27,7 +27,7 @@ impl Timeouts {
             requested_ms,
             session_ms: requested_ms,
             servers: servers.max(1) as u64,
-            sent: Time::ZERO,
+            last_sent: Time::ZERO,
             last_received: Time::ZERO,
         }
     }
@@ -45,7 +45,7 @@ impl Timeouts {
     /// The time at which the next ping is due.
     pub(super) fn ping_at(&self) -> Time {
         let half = self.read_ms() / 2;
-        let early = if half > 2000 { half - 1000 } else { half };
-        self.sent.plus_millis(early.clamp(1, MAX_PING_INTERVAL_MS))
+        let interval_ms = if half > 2000 { half - 1000 } else { half };
+        self.last_sent.plus_millis(interval_ms.clamp(1, MAX_PING_INTERVAL_MS))
     }
 }

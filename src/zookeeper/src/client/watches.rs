@@ -12,16 +12,16 @@ pub(super) struct ClientWatches {
     data: BTreeSet<String>,
     missing: BTreeSet<String>,
     children: BTreeSet<String>,
-    lasting: BTreeSet<String>,
+    persistent: BTreeSet<String>,
     recursive: BTreeSet<String>,
 }
 
 impl ClientWatches {
     /// Records the watch that a completed request added or removed, if any.
-    pub(super) fn on_response(&mut self, request: &Request, answer: &Result<Answer, ZkError>) {
-        let succeeded = answer.is_ok();
+    pub(super) fn on_response(&mut self, request: &Request, response: &Result<Answer, ZkError>) {
+        let succeeded = response.is_ok();
         match request {
-            Request::Exists { path, watch: true } if *answer == Err(ZkError::NoNode) => {
+            Request::Exists { path, watch: true } if *response == Err(ZkError::NoNode) => {
                 self.missing.insert(path.clone());
             }
             Request::Exists { path, watch: true } | Request::GetData { path, watch: true } if succeeded => {
@@ -31,7 +31,7 @@ impl ClientWatches {
                 self.children.insert(path.clone());
             }
             Request::AddWatch { path, recursive } if succeeded => {
-                let list = if *recursive { &mut self.recursive } else { &mut self.lasting };
+                let list = if *recursive { &mut self.recursive } else { &mut self.persistent };
                 list.insert(path.clone());
             }
             Request::RemoveWatches { path, kind } if succeeded => self.remove(path, *kind),
@@ -48,7 +48,7 @@ impl ClientWatches {
             self.children.remove(path);
         }
         if kind == WatcherKind::Any {
-            self.lasting.remove(path);
+            self.persistent.remove(path);
             self.recursive.remove(path);
         }
     }
@@ -67,14 +67,14 @@ impl ClientWatches {
     }
 
     /// Builds the body of a SetWatches request, or returns `None` if there are no watches.
-    pub(super) fn all(&self, since: i64) -> Option<Watched> {
+    pub(super) fn to_set_watches(&self, since: i64) -> Option<Watched> {
         let list = |paths: &BTreeSet<String>| paths.iter().cloned().collect::<Vec<_>>();
         let watched = Watched {
             since,
             data: list(&self.data),
             missing: list(&self.missing),
             children: list(&self.children),
-            lasting: list(&self.lasting),
+            lasting: list(&self.persistent),
             recursive: list(&self.recursive),
         };
         (watched != Watched { since, ..Watched::default() }).then_some(watched)

@@ -28,9 +28,9 @@ pub(super) fn encode(txn: &Txn) -> Bytes {
 
 /// Reads the next entry. Returns `None` at EOF, at ZooKeeper's zero padding or at a corrupt entry.
 fn next(reader: &mut Reader) -> Option<Txn> {
-    let sum = reader.long().ok()?;
+    let checksum = reader.long().ok()?;
     let txn = reader.buffer().ok()??;
-    let is_intact = !txn.is_empty() && reader.raw(1).ok()?[0] == END && sum == i64::from(adler32(&txn));
+    let is_intact = !txn.is_empty() && reader.raw(1).ok()?[0] == END && checksum == i64::from(adler32(&txn));
     Txn::read(&mut Reader::new(txn)).ok().filter(|_| is_intact)
 }
 
@@ -50,9 +50,9 @@ pub(super) fn read_all(file: Bytes) -> Vec<Txn> {
 pub(super) fn len_until(file: Bytes, zxid: i64) -> u64 {
     let len = file.len();
     let Some(mut reader) = entries(file) else { return 0 };
-    let mut kept = HEADER_BYTES;
+    let mut valid_len = HEADER_BYTES;
     while next(&mut reader).is_some_and(|txn| txn.zxid <= zxid) {
-        kept = len - reader.left();
+        valid_len = len - reader.left();
     }
-    kept as u64
+    valid_len as u64
 }

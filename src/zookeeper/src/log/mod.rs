@@ -31,16 +31,17 @@ pub(crate) struct Storage {
     dir: String,
     /// The active log file.
     file: Option<String>,
-    /// The number of transactions since the last snapshot. The next snapshot is taken when it exceeds `due`.
+    /// The number of transactions since the last snapshot. The next snapshot is taken when it exceeds `snapshot_threshold`.
     count: u64,
-    due: u64,
+    snapshot_threshold: u64,
     snap_count: u64,
 }
 
 impl Storage {
     /// Creates the storage for `data_dir`. `snap_count` sets the approximate snapshot interval in transactions (`snapCount`).
     pub(crate) fn new(data_dir: &str, snap_count: u64, rng: &mut Rng) -> Storage {
-        let mut storage = Storage { dir: format!("{data_dir}/version-2"), file: None, count: 0, due: 0, snap_count };
+        let mut storage =
+            Storage { dir: format!("{data_dir}/version-2"), file: None, count: 0, snapshot_threshold: 0, snap_count };
         storage.reset_snapshot_threshold(rng);
         storage
     }
@@ -48,14 +49,14 @@ impl Storage {
     /// Picks a random threshold, so that servers do not all take snapshots at the same time.
     pub(crate) fn reset_snapshot_threshold(&mut self, rng: &mut Rng) {
         self.count = 0;
-        self.due = self.snap_count / 2 + rng.below(self.snap_count / 2 + 1);
+        self.snapshot_threshold = self.snap_count / 2 + rng.below(self.snap_count / 2 + 1);
     }
 
     /// Restores the tree and the recent transaction history from disk.
     pub(crate) fn recover(&self, disk: &Disk) -> (Tree, History) {
         let snapshots = self.files(disk, "snapshot.");
-        let whole = snapshots.iter().rev().find_map(|(zxid, path)| snapshot::read(disk.read_all(path)?, *zxid));
-        let mut tree = whole.unwrap_or_default();
+        let newest_valid = snapshots.iter().rev().find_map(|(zxid, path)| snapshot::read(disk.read_all(path)?, *zxid));
+        let mut tree = newest_valid.unwrap_or_default();
         let mut history = History::after(tree.zxid());
         for (_, path) in self.logs_from(disk, tree.zxid()) {
             for txn in entry::read_all(disk.read_all(&path).unwrap_or_default()) {
@@ -103,8 +104,8 @@ impl Storage {
     }
 
     /// Whether a snapshot is due.
-    pub(crate) fn is_due(&self) -> bool {
-        self.count > self.due
+    pub(crate) fn should_snapshot(&self) -> bool {
+        self.count > self.snapshot_threshold
     }
 
     /// Writes a snapshot of the committed state and rolls the log.

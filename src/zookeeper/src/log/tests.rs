@@ -12,7 +12,7 @@ fn txn(tree: &Tree, request: &Request) -> Txn {
 }
 
 /// Logs `count` transactions and returns the storage, disk and resulting tree.
-fn filled(count: usize, snap_count: u64) -> (Storage, Disk, Tree) {
+fn populated_storage(count: usize, snap_count: u64) -> (Storage, Disk, Tree) {
     let (mut disk, mut rng, mut tree) = (Disk::default(), Rng::new(1), Tree::default());
     let mut storage = Storage::new("data", snap_count, &mut rng);
     for _ in 0..count {
@@ -20,7 +20,7 @@ fn filled(count: usize, snap_count: u64) -> (Storage, Disk, Tree) {
         let path = storage.append(&mut disk, &next).unwrap();
         disk.flush(&path).unwrap();
         tree.apply(&next);
-        if storage.is_due() {
+        if storage.should_snapshot() {
             storage.reset_snapshot_threshold(&mut rng);
             storage.snapshot(&mut disk, &tree).unwrap();
         }
@@ -31,16 +31,16 @@ fn filled(count: usize, snap_count: u64) -> (Storage, Disk, Tree) {
 #[test]
 fn recovery_restores_the_tree() {
     for snap_count in [10, 100_000] {
-        let (storage, disk, tree) = filled(95, snap_count);
+        let (storage, disk, tree) = populated_storage(95, snap_count);
         assert_eq!(storage.recover(&disk).0, tree);
-        let kept = |kind| storage.files(&disk, kind).len();
-        assert!(kept("snapshot.") <= RETAINED_SNAPSHOTS && kept("log.") <= RETAINED_SNAPSHOTS + 1);
+        let file_count = |kind| storage.files(&disk, kind).len();
+        assert!(file_count("snapshot.") <= RETAINED_SNAPSHOTS && file_count("log.") <= RETAINED_SNAPSHOTS + 1);
     }
 }
 
 #[test]
 fn recovery_ignores_corrupt_entries_and_snapshots() {
-    let (storage, mut disk, tree) = filled(20, 100_000);
+    let (storage, mut disk, tree) = populated_storage(20, 100_000);
     disk.append("data/version-2/log.1", &[0, 0, 0, 0, 1, 2, 3]).unwrap();
     assert_eq!(storage.recover(&disk).0, tree);
     disk.append("data/version-2/snapshot.ff", &snapshot::write(&Tree::default())[..90]).unwrap();
@@ -49,8 +49,8 @@ fn recovery_ignores_corrupt_entries_and_snapshots() {
 
 #[test]
 fn old_files_are_removed_only_after_the_leaders_snapshot_is_written() {
-    let (mut storage, mut disk, old) = filled(25, 10);
-    let (.., new) = filled(40, 10);
+    let (mut storage, mut disk, old) = populated_storage(25, 10);
+    let (.., new) = populated_storage(40, 10);
     disk.set_failing(true);
     assert!(storage.replace_all(&mut disk, &new).is_err());
     disk.set_failing(false);
@@ -80,7 +80,7 @@ fn files_of_real_servers_are_read() {
 
 #[test]
 fn truncation_discards_later_transactions() {
-    let (mut storage, mut disk, _) = filled(20, 100_000);
+    let (mut storage, mut disk, _) = populated_storage(20, 100_000);
     assert_eq!(storage.truncate(&mut disk, 12), Ok(true));
     let (tree, history) = storage.recover(&disk);
     assert_eq!((tree.zxid(), history.last(), tree.node("/n-0000000012")), (12, 12, None));

@@ -71,7 +71,7 @@ impl Answer {
             Answer::Synced { path } => {
                 to.string(path);
             }
-            Answer::Multi(parts) => write_parts(to, parts),
+            Answer::Multi(parts) => write_multi(to, parts),
             Answer::Ephemerals(paths) => write_names(to, paths),
             Answer::Count(count) => {
                 to.int(*count);
@@ -104,7 +104,7 @@ impl Answer {
             Op::GetChildren => Answer::Children { names: from.list(Reader::string)?, stat: None },
             Op::GetChildren2 => Answer::Children { names: from.list(Reader::string)?, stat: Some(Stat::read(from)?) },
             Op::Sync => Answer::Synced { path: from.string()? },
-            Op::Multi | Op::MultiRead => Answer::Multi(read_parts(from)?),
+            Op::Multi | Op::MultiRead => Answer::Multi(read_multi(from)?),
             Op::GetEphemerals => Answer::Ephemerals(from.list(Reader::string)?),
             Op::CountDescendants => Answer::Count(from.int()?),
             Op::WhoAmI => Answer::Identities(from.list(Id::read)?),
@@ -143,7 +143,7 @@ fn write_names(to: &mut Writer, names: &[String]) {
 /// The opcode of a failed operation in a multi response.
 const FAILED: i32 = -1;
 
-fn write_parts(to: &mut Writer, parts: &[Result<Answer, ZkError>]) {
+fn write_multi(to: &mut Writer, parts: &[Result<Answer, ZkError>]) {
     for part in parts {
         match part {
             Ok(answer) => {
@@ -158,7 +158,7 @@ fn write_parts(to: &mut Writer, parts: &[Result<Answer, ZkError>]) {
     to.int(-1).bool(true).int(-1);
 }
 
-fn read_parts(from: &mut Reader) -> Result<Vec<Result<Answer, ZkError>>, Malformed> {
+fn read_multi(from: &mut Reader) -> Result<Vec<Result<Answer, ZkError>>, Malformed> {
     let mut parts = Vec::new();
     loop {
         let (code, done, _) = (from.int()?, from.bool()?, from.int()?);

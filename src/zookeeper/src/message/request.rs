@@ -240,7 +240,7 @@ impl Request {
             | Request::CountDescendants { path } => {
                 to.string(path);
             }
-            Request::Multi(parts) | Request::MultiRead(parts) => write_parts(to, parts),
+            Request::Multi(parts) | Request::MultiRead(parts) => write_multi(to, parts),
             Request::CheckWatches { path, kind } | Request::RemoveWatches { path, kind } => {
                 to.string(path).int(*kind as i32 + 1);
             }
@@ -268,8 +268,8 @@ impl Request {
     pub fn read(op: Op, from: &mut Reader) -> Result<Request, ZkError> {
         match op {
             Op::Create | Op::Create2 | Op::CreateContainer | Op::CreateTtl => read_create(op, from),
-            Op::Multi => read_parts(from).map(Request::Multi),
-            Op::MultiRead => read_parts(from).map(Request::MultiRead),
+            Op::Multi => read_multi(from).map(Request::Multi),
+            Op::MultiRead => read_multi(from).map(Request::MultiRead),
             Op::CheckWatches | Op::RemoveWatches => read_watcher(op, from),
             Op::CreateSession => Err(ZkError::Unimplemented),
             _ => read_plain(op, from).map_err(|_| ZkError::MarshallingError),
@@ -348,7 +348,7 @@ fn read_watcher(op: Op, from: &mut Reader) -> Result<Request, ZkError> {
 }
 
 /// Encodes a multi: a header and body for each operation, then a terminating header.
-fn write_parts(to: &mut Writer, parts: &[Request]) {
+fn write_multi(to: &mut Writer, parts: &[Request]) {
     for part in parts {
         to.int(part.op().code()).bool(false).int(-1);
         part.write(to);
@@ -356,7 +356,7 @@ fn write_parts(to: &mut Writer, parts: &[Request]) {
     to.int(-1).bool(true).int(-1);
 }
 
-fn read_parts(from: &mut Reader) -> Result<Vec<Request>, ZkError> {
+fn read_multi(from: &mut Reader) -> Result<Vec<Request>, ZkError> {
     let mut parts = Vec::new();
     loop {
         let mut header = || Ok::<_, Malformed>((from.int()?, from.bool()?, from.int()?));
@@ -364,14 +364,14 @@ fn read_parts(from: &mut Reader) -> Result<Vec<Request>, ZkError> {
         if done {
             return Ok(parts);
         }
-        let op = Op::from_code(code).filter(|op| op.is_part()).ok_or(ZkError::MarshallingError)?;
+        let op = Op::from_code(code).filter(|op| op.is_allowed_in_multi()).ok_or(ZkError::MarshallingError)?;
         parts.push(Request::read(op, from)?);
     }
 }
 
 impl Op {
     /// Whether the operation may appear in a Multi or MultiRead.
-    fn is_part(self) -> bool {
+    fn is_allowed_in_multi(self) -> bool {
         let writes = self.writes() && !matches!(self, Op::Multi | Op::Reconfig | Op::CreateSession | Op::CloseSession);
         writes || matches!(self, Op::GetData | Op::GetChildren)
     }
@@ -389,7 +389,7 @@ impl Watched {
         }
     }
 
-    fn read(from: &mut Reader, with_lasting: bool) -> Result<Watched, Malformed> {
+    fn read(from: &mut Reader, with_persistent: bool) -> Result<Watched, Malformed> {
         let mut watched = Watched {
             since: from.long()?,
             data: from.list(Reader::string)?,
@@ -397,7 +397,7 @@ impl Watched {
             children: from.list(Reader::string)?,
             ..Watched::default()
         };
-        if with_lasting {
+        if with_persistent {
             watched.lasting = from.list(Reader::string)?;
             watched.recursive = from.list(Reader::string)?;
         }

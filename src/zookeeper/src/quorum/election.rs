@@ -49,10 +49,10 @@ pub(crate) struct Election {
     /// The votes of this round.
     votes: BTreeMap<u32, Vote>,
     /// Notifications from servers that are already leading or following.
-    settled: BTreeMap<u32, Notification>,
+    out_of_election: BTreeMap<u32, Notification>,
     decided_at: Option<Time>,
     notify_at: Time,
-    pause_ms: u64,
+    backoff_ms: u64,
 }
 
 impl Election {
@@ -65,10 +65,10 @@ impl Election {
             own,
             vote: own,
             votes: [(own.leader, own)].into(),
-            settled: BTreeMap::new(),
+            out_of_election: BTreeMap::new(),
             decided_at: None,
             notify_at: now,
-            pause_ms: FINALIZE_WAIT_MS,
+            backoff_ms: FINALIZE_WAIT_MS,
         }
     }
 
@@ -80,7 +80,7 @@ impl Election {
     /// Processes a peer's vote. Returns the peers to which this server must send its own vote, if any.
     pub(crate) fn handle_notification(&mut self, now: Time, received: &Notification) -> Option<Recipients> {
         if received.peer_state != PeerState::Looking {
-            self.settled.insert(received.from, *received);
+            self.out_of_election.insert(received.from, *received);
             return None;
         }
         let before = (self.round, self.vote);
@@ -95,8 +95,8 @@ impl Election {
         self.vote = self.vote.max(received.vote);
         self.votes.insert(self.id, self.vote);
         self.votes.insert(received.from, received.vote);
-        let agree = self.votes.values().filter(|vote| **vote == self.vote).count();
-        match agree >= self.majority {
+        let vote_count = self.votes.values().filter(|vote| **vote == self.vote).count();
+        match vote_count >= self.majority {
             true if before != (self.round, self.vote) => self.decided_at = Some(now.plus_millis(FINALIZE_WAIT_MS)),
             true => _ = self.decided_at.get_or_insert(now.plus_millis(FINALIZE_WAIT_MS)),
             false => self.decided_at = None,
@@ -108,8 +108,8 @@ impl Election {
     pub(crate) fn is_notification_due(&mut self, now: Time) -> bool {
         let is_due = self.notify_at <= now;
         if is_due {
-            self.notify_at = now.plus_millis(self.pause_ms);
-            self.pause_ms = (self.pause_ms * 2).min(MAX_NOTIFICATION_INTERVAL_MS);
+            self.notify_at = now.plus_millis(self.backoff_ms);
+            self.backoff_ms = (self.backoff_ms * 2).min(MAX_NOTIFICATION_INTERVAL_MS);
         }
         is_due
     }
@@ -120,11 +120,11 @@ impl Election {
             return Some((self.vote.leader, self.round));
         }
         // Join an existing quorum if its leader confirms that it is leading.
-        self.settled.values().find_map(|received| {
+        self.out_of_election.values().find_map(|received| {
             let leader = received.vote.leader;
-            let agree = self.settled.values().filter(|other| other.vote.leader == leader).count();
-            let leads = self.settled.get(&leader).is_some_and(|own| own.peer_state == PeerState::Leading);
-            (leads && agree >= self.majority && leader != self.id).then_some((leader, received.round))
+            let vote_count = self.out_of_election.values().filter(|other| other.vote.leader == leader).count();
+            let is_leading = self.out_of_election.get(&leader).is_some_and(|own| own.peer_state == PeerState::Leading);
+            (is_leading && vote_count >= self.majority && leader != self.id).then_some((leader, received.round))
         })
     }
 

@@ -35,9 +35,9 @@ impl History {
     /// For a follower at `zxid`, returns the last common zxid and the transactions after it. Returns `None` if `zxid` is older
     /// than the history.
     pub(crate) fn since(&self, zxid: i64) -> Option<(i64, impl Iterator<Item = &Txn>)> {
-        let shared = self.txns.partition_point(|txn| txn.zxid <= zxid);
-        let last = shared.checked_sub(1).map_or(self.base, |at| self.txns[at].zxid);
-        (zxid >= self.base).then(|| (last, self.txns.range(shared..)))
+        let common_len = self.txns.partition_point(|txn| txn.zxid <= zxid);
+        let last = common_len.checked_sub(1).map_or(self.base, |at| self.txns[at].zxid);
+        (zxid >= self.base).then(|| (last, self.txns.range(common_len..)))
     }
 }
 

@@ -14,11 +14,11 @@ pub(crate) enum Stage {
     /// Connected, with no packet received yet.
     Initial,
     /// The follower sent `FollowerInfo` with its accepted epoch.
-    Known { epoch: i64 },
+    InfoReceived { epoch: i64 },
     /// The leader sent `LeaderInfo` with the new epoch.
     EpochSent,
     /// The follower sent `AckEpoch` with its current epoch and last zxid.
-    Agreed { epoch: i64, zxid: i64 },
+    EpochAcked { epoch: i64, zxid: i64 },
     /// The leader sent the missing transactions and `NewLeader`.
     Syncing,
     /// The follower acknowledged `NewLeader`.

@@ -21,7 +21,7 @@ impl Running {
     pub(super) fn handle_client(&mut self, cx: &mut Context<'_>, connection: ConnectionId, frame: Bytes) {
         let Some(client) = self.clients.get_mut(&connection) else { return };
         client.stats.received += 1;
-        self.totals.received += 1;
+        self.server_stats.received += 1;
         match client.stage {
             _ if frame.len() as u64 > self.config.max_request_bytes => self.close_client(cx, Some(connection)),
             // `echo ruok | nc` also sends a newline.
@@ -55,7 +55,7 @@ impl Running {
             role => _ = role.primary_mut().map(|primary| primary.sessions.touch(at, session)),
         }
         if op.writes() {
-            client.queue.push_back(PendingRequest { xid, op, request: Ok(Request::Ping), waits: true, at });
+            client.queue.push_back(PendingRequest { xid, op, request: Ok(Request::Ping), is_blocked: true, at });
             let ids = client.ids.clone();
             self.submit(cx, Submission { server, session, cxid: xid, op, body, ids });
         } else {
@@ -66,10 +66,10 @@ impl Running {
             } else {
                 None
             };
-            client.queue.push_back(PendingRequest { xid, op, request, waits: forward_via.is_some(), at });
+            client.queue.push_back(PendingRequest { xid, op, request, is_blocked: forward_via.is_some(), at });
             match forward_via {
                 Some(follower) => follower.send_message(cx, &Packet::Sync { session, cxid: xid }),
-                None => self.serve(cx, connection),
+                None => self.process_queue(cx, connection),
             }
         }
     }
@@ -95,56 +95,56 @@ impl Running {
     }
 
     /// Responds to queued requests in order, up to the first one that is waiting for a commit or for the leader.
-    pub(super) fn serve(&mut self, cx: &mut Context<'_>, connection: ConnectionId) {
+    pub(super) fn process_queue(&mut self, cx: &mut Context<'_>, connection: ConnectionId) {
         loop {
             let Some(client) = self.clients.get_mut(&connection).filter(|client| client.stage == Stage::Open) else {
                 return;
             };
-            let Some(pending) = client.queue.pop_front_if(|pending| !pending.waits) else { return };
-            let answer = pending.request.clone().and_then(|request| self.read(cx, connection, &request));
-            self.answer(cx, connection, &pending, &answer);
+            let Some(pending) = client.queue.pop_front_if(|pending| !pending.is_blocked) else { return };
+            let response = pending.request.clone().and_then(|request| self.read(cx, connection, &request));
+            self.respond(cx, connection, &pending, &response);
         }
     }
 
     /// Responds to a committed write, then to the reads queued behind it.
-    pub(super) fn answer_write(
+    pub(super) fn respond_to_write(
         &mut self,
         cx: &mut Context<'_>,
         connection: ConnectionId,
         txn: &Txn,
-        answer: Result<Answer, ZkError>,
+        response: Result<Answer, ZkError>,
     ) {
         let Some(client) = self.clients.get_mut(&connection) else { return };
         // The request may have come from an earlier connection of this session. The client no longer expects that response.
-        let Some(pending) = client.queue.pop_front_if(|pending| pending.waits && pending.xid == txn.cxid) else {
+        let Some(pending) = client.queue.pop_front_if(|pending| pending.is_blocked && pending.xid == txn.cxid) else {
             return;
         };
         // A slow server revalidated the session for a connection that the client had abandoned. The client must reconnect to
         // move its session back (ZOOKEEPER-710).
-        if matches!(answer, Err(ZkError::SessionMoved)) {
+        if matches!(response, Err(ZkError::SessionMoved)) {
             return self.close_client(cx, Some(connection));
         }
-        self.answer(cx, connection, &pending, &answer);
-        self.serve(cx, connection);
+        self.respond(cx, connection, &pending, &response);
+        self.process_queue(cx, connection);
     }
 
-    pub(super) fn answer(
+    pub(super) fn respond(
         &mut self,
         cx: &mut Context<'_>,
         connection: ConnectionId,
         pending: &PendingRequest,
-        answer: &Result<Answer, ZkError>,
+        response: &Result<Answer, ZkError>,
     ) {
         let zxid = self.tree.zxid();
-        let took = cx.now().millis_since(pending.at);
-        self.totals.latency.add(took);
+        let latency_ms = cx.now().millis_since(pending.at);
+        self.server_stats.latency.add(latency_ms);
         if let Some(client) = self.clients.get_mut(&connection) {
-            client.stats.latency.add(took);
+            client.stats.latency.add(latency_ms);
             client.stats.last_op = Some(pending.op);
             client.stats.last_zxid = zxid;
-            client.stats.last_answer_ms = cx.now().as_millis();
+            client.stats.last_response_ms = cx.now().as_millis();
         }
-        self.send(cx, connection, answer_frame(pending.xid, zxid, answer));
+        self.send(cx, connection, answer_frame(pending.xid, zxid, response));
     }
 
     fn read(&mut self, cx: &mut Context<'_>, client: ConnectionId, request: &Request) -> Result<Answer, ZkError> {
@@ -157,7 +157,7 @@ impl Running {
                 }
                 // ZooKeeper 3.5 does not check the ACL for Exists.
                 if self.config.release >= Release::V3_8 && self.tree.node(path).is_some() {
-                    self.tree.allowed(path, perms::READ, requester)?;
+                    self.tree.authorize(path, perms::READ, requester)?;
                 }
                 if *watch {
                     self.watches.watch_data(path, client);
@@ -165,15 +165,15 @@ impl Running {
                 self.tree.node(path).map(|node| Answer::Stat(node.stat())).ok_or(ZkError::NoNode)
             }
             Request::GetData { path, watch } => {
-                let node = self.tree.allowed(path, perms::READ, requester)?;
-                let answer = Answer::Data { data: node.data.clone(), stat: node.stat() };
+                let node = self.tree.authorize(path, perms::READ, requester)?;
+                let response = Answer::Data { data: node.data.clone(), stat: node.stat() };
                 if *watch {
                     self.watches.watch_data(path, client);
                 }
-                Ok(answer)
+                Ok(response)
             }
             Request::GetChildren { path, watch, with_stat } => {
-                let node = self.tree.allowed(path, perms::READ, requester)?;
+                let node = self.tree.authorize(path, perms::READ, requester)?;
                 let names = node.children().map(str::to_owned).collect();
                 let stat = with_stat.then(|| node.stat());
                 if *watch {
@@ -182,9 +182,9 @@ impl Running {
                 Ok(Answer::Children { names, stat })
             }
             Request::GetAcl { path } => {
-                let node = self.tree.allowed(path, perms::READ | perms::ADMIN, requester)?;
-                let is_admin = self.tree.allowed(path, perms::ADMIN, requester).is_ok();
-                Ok(Answer::Acl { acl: shown_acl(node, is_admin), stat: node.stat() })
+                let node = self.tree.authorize(path, perms::READ | perms::ADMIN, requester)?;
+                let is_admin = self.tree.authorize(path, perms::ADMIN, requester).is_ok();
+                Ok(Answer::Acl { acl: masked_acl(node, is_admin), stat: node.stat() })
             }
             Request::MultiRead(parts) => {
                 Ok(Answer::Multi(parts.iter().map(|part| self.read_part(cx, client, part)).collect()))
@@ -194,7 +194,7 @@ impl Running {
                 Ok(Answer::Done)
             }
             Request::Sync { path } => Ok(Answer::Synced { path: path.clone() }),
-            Request::WhoAmI => Ok(Answer::Identities(ids.iter().map(shown_id).collect())),
+            Request::WhoAmI => Ok(Answer::Identities(ids.iter().map(masked_id).collect())),
             Request::GetEphemerals { prefix } => {
                 let paths = self.tree.ephemerals_of(session).filter(|path| path.starts_with(prefix.as_str()));
                 Ok(Answer::Ephemerals(paths.map(str::to_owned).collect()))
@@ -274,7 +274,7 @@ impl Running {
 }
 
 /// The ACL that GetAcl returns. Password digests are masked unless the client has the ADMIN permission.
-fn shown_acl(node: &Node, is_admin: bool) -> Vec<crate::Acl> {
+fn masked_acl(node: &Node, is_admin: bool) -> Vec<crate::Acl> {
     let mut acl = node.acl.to_vec();
     for entry in acl.iter_mut().filter(|entry| !is_admin && entry.id.scheme == "digest") {
         let user = entry.id.id.split(':').next().unwrap_or_default();
@@ -284,6 +284,6 @@ fn shown_acl(node: &Node, is_admin: bool) -> Vec<crate::Acl> {
 }
 
 /// An identity without its password digest.
-fn shown_id(id: &Id) -> Id {
+fn masked_id(id: &Id) -> Id {
     Id::new(&id.scheme, id.id.split(':').next().unwrap_or_default())
 }

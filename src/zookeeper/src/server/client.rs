@@ -27,7 +27,7 @@ pub(super) struct PendingRequest {
     /// The decoded request. For a write this is a placeholder, because only the leader decodes the body.
     pub(super) request: Result<Request, ZkError>,
     /// Whether the response must wait for a commit or for the leader.
-    pub(super) waits: bool,
+    pub(super) is_blocked: bool,
     pub(super) at: Time,
 }
 
@@ -54,7 +54,7 @@ pub(super) struct ConnectionStats {
     pub(super) last_op: Option<Op>,
     pub(super) last_cxid: i32,
     pub(super) last_zxid: i64,
-    pub(super) last_answer_ms: u64,
+    pub(super) last_response_ms: u64,
     pub(super) latency: Latency,
 }
 

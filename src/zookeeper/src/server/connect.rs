@@ -21,8 +21,8 @@ impl Running {
         if !self.role.is_serving() || request.last_zxid > self.tree.zxid() {
             return self.close_client(cx, Some(connection));
         }
-        let before = self.client_of(request.session).filter(|_| request.session != 0);
-        self.close_client(cx, before);
+        let old_connection = self.client_of(request.session).filter(|_| request.session != 0);
+        self.close_client(cx, old_connection);
         let timeout_ms = self.config.timeout_ms(request.timeout_ms);
         let Some(client) = self.clients.get_mut(&connection) else { return };
         client.stage = Stage::Opening;
@@ -38,7 +38,7 @@ impl Running {
             let server = self.config.id;
             self.submit(cx, Submission { server, session, cxid: 0, op: Op::CreateSession, body, ids: Vec::new() });
         } else if request.password != password(request.session) {
-            self.open(cx, connection, false);
+            self.finish_session_init(cx, connection, false);
         } else {
             self.revalidate(cx, connection, request.session);
         }
@@ -54,11 +54,11 @@ impl Running {
             primary.sessions.move_to(session, server);
             primary.sessions.touch(cx.now(), session)
         });
-        self.open(cx, connection, is_valid);
+        self.finish_session_init(cx, connection, is_valid);
     }
 
     /// Sends the ConnectResponse, and closes the connection if the session is not valid.
-    pub(super) fn open(&mut self, cx: &mut Context<'_>, connection: ConnectionId, is_valid: bool) {
+    pub(super) fn finish_session_init(&mut self, cx: &mut Context<'_>, connection: ConnectionId, is_valid: bool) {
         let Some(client) = self.clients.get_mut(&connection) else { return };
         // This server never runs in read-only mode.
         let read_only = client.read_only.map(|_| false);
@@ -70,7 +70,7 @@ impl Running {
         client.stage = Stage::Open;
         self.send(cx, connection, Writer::record(&response));
         if is_valid {
-            self.serve(cx, connection);
+            self.process_queue(cx, connection);
         } else {
             self.close_client(cx, Some(connection));
         }

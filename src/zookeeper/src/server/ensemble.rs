@@ -25,7 +25,7 @@ impl Running {
         match &self.role {
             Role::Following(follower) => cx.close(follower.connection),
             Role::Leading(leader) => leader.learners.keys().for_each(|learner| cx.close(*learner)),
-            Role::Alone(_) | Role::Looking(_) => {}
+            Role::Standalone(_) | Role::Looking(_) => {}
         }
         for txn in std::mem::take(&mut self.outstanding) {
             self.tree.apply(&txn);
@@ -75,8 +75,8 @@ impl Running {
                 leader.learners.insert(connection, learner);
             }
             // The peer may have concluded that this server is the leader before this server has.
-            Role::Looking(_) => _ = self.early.insert(connection, Vec::new()),
-            Role::Alone(_) | Role::Following(_) => cx.close(connection),
+            Role::Looking(_) => _ = self.pending_learners.insert(connection, Vec::new()),
+            Role::Standalone(_) | Role::Following(_) => cx.close(connection),
         }
     }
 
@@ -88,7 +88,7 @@ impl Running {
             }
             return true;
         }
-        if let Some(packets) = self.early.get_mut(&connection) {
+        if let Some(packets) = self.pending_learners.get_mut(&connection) {
             packets.extend(Packet::read(&mut reader));
             return true;
         }
@@ -109,7 +109,8 @@ impl Running {
     fn handle_peer_closed(&mut self, cx: &mut Context<'_>, connection: ConnectionId) -> bool {
         let election_connections = self.election_connections.len();
         self.election_connections.retain(|caller| *caller != connection);
-        if self.election_connections.len() < election_connections || self.early.remove(&connection).is_some() {
+        if self.election_connections.len() < election_connections || self.pending_learners.remove(&connection).is_some()
+        {
             return true;
         }
         match &mut self.role {
@@ -147,7 +148,7 @@ impl Running {
     pub(super) fn poll_quorum(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
         match &mut self.role {
-            Role::Alone(_) => {}
+            Role::Standalone(_) => {}
             Role::Looking(election) => {
                 if election.is_notification_due(now) {
                     let own_vote = election.notification();
@@ -174,20 +175,21 @@ impl Running {
     /// Becomes the leader or a follower after an election.
     fn finish_election(&mut self, cx: &mut Context<'_>, leader: u32) {
         let now = cx.now();
-        let early = std::mem::take(&mut self.early);
+        let pending_learners = std::mem::take(&mut self.pending_learners);
         if leader == self.config.id {
-            let mut own = Leader::new(self.config.members.len(), now);
-            for connection in early.keys() {
-                own.learners
+            let mut state = Leader::new(self.config.members.len(), now);
+            for connection in pending_learners.keys() {
+                state
+                    .learners
                     .insert(*connection, Learner { id: 0, stage: Stage::Initial, acked: 0, last_received: now });
             }
-            self.role = Role::Leading(Box::new(own));
-            for (connection, packets) in early {
+            self.role = Role::Leading(Box::new(state));
+            for (connection, packets) in pending_learners {
                 packets.into_iter().for_each(|packet| self.handle_learner(cx, connection, packet));
             }
             return self.lead(cx);
         }
-        early.into_keys().for_each(|connection| cx.close(connection));
+        pending_learners.into_keys().for_each(|connection| cx.close(connection));
         let Some(member) = self.config.members.iter().find(|member| member.id == leader) else { return };
         let connection = cx.connect(&member.host, member.quorum_port);
         self.role = Role::Following(Follower::new(connection, now));
@@ -196,7 +198,7 @@ impl Running {
     /// The next deadline of the current role.
     pub(super) fn next_quorum_wakeup(&self) -> Option<Time> {
         match &self.role {
-            Role::Alone(_) => None,
+            Role::Standalone(_) => None,
             Role::Looking(election) => Some(election.next_wakeup()),
             Role::Following(follower) => {
                 let limit = if follower.is_serving { self.config.sync_limit } else { self.config.init_limit };

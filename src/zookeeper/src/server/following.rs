@@ -41,7 +41,7 @@ impl Running {
                 follower.send_message(cx, &Packet::Ping(touched));
             }
             Packet::Revalidate { session, is_valid } => {
-                self.client_of(session).into_iter().for_each(|client| self.open(cx, client, is_valid));
+                self.client_of(session).into_iter().for_each(|client| self.finish_session_init(cx, client, is_valid));
             }
             Packet::Sync { session, cxid } => self.complete_sync(cx, session, cxid),
             _ => {}
@@ -80,11 +80,13 @@ impl Running {
     fn complete_sync(&mut self, cx: &mut Context<'_>, session: i64, cxid: i32) {
         let Some(connection) = self.client_of(session) else { return };
         let Some(client) = self.clients.get_mut(&connection) else { return };
-        let Some(pending) = client.queue.pop_front_if(|pending| pending.waits && pending.xid == cxid) else { return };
+        let Some(pending) = client.queue.pop_front_if(|pending| pending.is_blocked && pending.xid == cxid) else {
+            return;
+        };
         if let PendingRequest { request: Ok(Request::Sync { path }), .. } = &pending {
-            let answer = Ok(Answer::Synced { path: path.clone() });
-            self.answer(cx, connection, &pending, &answer);
+            let response = Ok(Answer::Synced { path: path.clone() });
+            self.respond(cx, connection, &pending, &response);
         }
-        self.serve(cx, connection);
+        self.process_queue(cx, connection);
     }
 }

@@ -26,7 +26,7 @@ impl Running {
                 true if !self.role.is_serving() && word != "ruok" => {
                     "This ZooKeeper instance is not currently serving requests\n".to_owned()
                 }
-                true => self.text_of(cx, word),
+                true => self.run_command(cx, word),
                 false => format!("{word} is not executed because it is not in the whitelist.\n"),
             };
             cx.send(connection, text.into());
@@ -34,7 +34,7 @@ impl Running {
         self.close_client(cx, Some(connection));
     }
 
-    fn text_of(&mut self, cx: &mut Context<'_>, word: &str) -> String {
+    fn run_command(&mut self, cx: &mut Context<'_>, word: &str) -> String {
         match word {
             "ruok" => "imok".to_owned(),
             "isro" => "rw".to_owned(),
@@ -42,13 +42,13 @@ impl Running {
             "srvr" => format!("{}\n{}", self.version(), self.metrics()),
             "stat" => {
                 let clients: String =
-                    self.clients.iter().map(|(id, client)| format!(" {}\n", short(*id, client))).collect();
+                    self.clients.iter().map(|(id, client)| format!(" {}\n", connection_summary(*id, client))).collect();
                 format!("{}\nClients:\n{clients}\n{}", self.version(), self.metrics())
             }
             "mntr" => self.mntr_report(cx),
             "conf" => self.conf_report(cx),
             "cons" => {
-                let clients = self.clients.iter().map(|(id, client)| format!(" {}\n", long(*id, client)));
+                let clients = self.clients.iter().map(|(id, client)| format!(" {}\n", connection_details(*id, client)));
                 clients.chain(["\n".to_owned()]).collect()
             }
             "envi" => format!("Environment:\nzookeeper.version={}\nhost.name=localhost\n", self.config.release.text()),
@@ -63,7 +63,7 @@ impl Running {
                 "Connection stats reset.\n".to_owned()
             }
             "srst" => {
-                self.totals = super::running::Totals::default();
+                self.server_stats = super::running::ServerStats::default();
                 "Server stats reset.\n".to_owned()
             }
             "dump" => self.dump(cx.now(), cx.wall_ms()),
@@ -76,7 +76,7 @@ impl Running {
     }
 
     fn average(&self) -> String {
-        let average = self.totals.latency.average();
+        let average = self.server_stats.latency.average();
         match self.config.release {
             Release::V3_5 => (average / 10_000).to_string(),
             Release::V3_8 => {
@@ -93,11 +93,11 @@ impl Running {
     }
 
     fn metrics(&self) -> String {
-        let latency = self.totals.latency;
+        let latency = self.server_stats.latency;
         let mut text = format!("Latency min/avg/max: {}/{}/{}\n", latency.min, self.average(), latency.max);
         let metrics = [
-            ("Received", self.totals.received.to_string()),
-            ("Sent", self.totals.sent.to_string()),
+            ("Received", self.server_stats.received.to_string()),
+            ("Sent", self.server_stats.sent.to_string()),
             ("Connections", self.clients.len().to_string()),
             ("Outstanding", self.outstanding_requests().to_string()),
             ("Zxid", format!("{:#x}", self.tree.zxid())),
@@ -116,7 +116,7 @@ impl Running {
     }
 
     fn mntr_report(&self, cx: &Context<'_>) -> String {
-        let latency = self.totals.latency;
+        let latency = self.server_stats.latency;
         let ephemerals: usize = self.tree.owners().map(|owner| self.tree.ephemerals_of(owner).count()).sum();
         let data = |(path, node): (&str, &crate::Node)| path.len() + node.data.as_ref().map_or(0, bytes::Bytes::len);
         let bytes: usize = self.tree.nodes().map(data).sum();
@@ -125,8 +125,8 @@ impl Running {
             ("avg_latency", self.average()),
             ("max_latency", latency.max.to_string()),
             ("min_latency", latency.min.to_string()),
-            ("packets_received", self.totals.received.to_string()),
-            ("packets_sent", self.totals.sent.to_string()),
+            ("packets_received", self.server_stats.received.to_string()),
+            ("packets_sent", self.server_stats.sent.to_string()),
             ("num_alive_connections", self.clients.len().to_string()),
             ("outstanding_requests", self.outstanding_requests().to_string()),
             ("server_state", self.role.name().mode().to_owned()),
@@ -225,14 +225,14 @@ fn address(id: ConnectionId) -> String {
     format!("/127.0.0.1:{}", 32_768 + id.0 % 28_232)
 }
 
-fn short(id: ConnectionId, client: &Client) -> String {
+fn connection_summary(id: ConnectionId, client: &Client) -> String {
     let (open, queued) = (u8::from(client.session != 0), client.queue.len());
     let ConnectionStats { received, sent, .. } = client.stats;
     format!("{}[{open}](queued={queued},recved={received},sent={sent})", address(id))
 }
 
-fn long(id: ConnectionId, client: &Client) -> String {
-    let mut text = short(id, client);
+fn connection_details(id: ConnectionId, client: &Client) -> String {
+    let mut text = connection_summary(id, client);
     if client.session == 0 {
         return text;
     }
@@ -243,7 +243,7 @@ fn long(id: ConnectionId, client: &Client) -> String {
         let _ = write!(text, ",lop={}", op.short());
     }
     let _ = write!(text, ",est={},to={},lcxid={:#x}", stats.since_ms, client.timeout_ms, stats.last_cxid);
-    let _ = write!(text, ",lzxid={:#x},lresp={}", stats.last_zxid, stats.last_answer_ms);
+    let _ = write!(text, ",lzxid={:#x},lresp={}", stats.last_zxid, stats.last_response_ms);
     let latency = stats.latency;
     let _ = write!(text, ",llat={},minlat={}", latency.last, latency.min);
     let _ = write!(text, ",avglat={},maxlat={})", latency.average() / 10_000, latency.max);

@@ -11,7 +11,7 @@ use ottla_world::{ConnectionId, Context};
 impl Running {
     /// Advances epoch negotiation, synchronization and the commit point.
     pub(super) fn lead(&mut self, cx: &mut Context<'_>) {
-        self.open_epoch(cx);
+        self.propose_epoch(cx);
         self.process_epoch_acks(cx);
         let Role::Leading(leader) = &mut self.role else { return };
         if !leader.is_serving && leader.is_established() && self.disk.is_idle() {
@@ -33,21 +33,21 @@ impl Running {
     }
 
     /// Chooses an epoch greater than any accepted by a majority, and proposes it to the followers.
-    fn open_epoch(&mut self, cx: &mut Context<'_>) {
+    fn propose_epoch(&mut self, cx: &mut Context<'_>) {
         let Role::Leading(leader) = &mut self.role else { return };
         if leader.epoch == 0 && leader.has_majority(|learner| learner.stage > Stage::Initial) {
-            let known = leader.learners.values().filter_map(|learner| match learner.stage {
-                Stage::Known { epoch } => Some(epoch),
+            let accepted_epochs = leader.learners.values().filter_map(|learner| match learner.stage {
+                Stage::InfoReceived { epoch } => Some(epoch),
                 _ => None,
             });
             let own = self.storage.epoch(cx.disk(), Epoch::Accepted);
-            leader.epoch = known.chain([own]).max().unwrap_or(0) + 1;
+            leader.epoch = accepted_epochs.chain([own]).max().unwrap_or(0) + 1;
             drop(self.storage.set_epoch(cx.disk(), Epoch::Accepted, leader.epoch));
         }
         if leader.epoch > 0 {
             let epoch = leader.epoch;
             for (connection, learner) in &mut leader.learners {
-                if matches!(learner.stage, Stage::Known { .. }) {
+                if matches!(learner.stage, Stage::InfoReceived { .. }) {
                     learner.stage = Stage::EpochSent;
                     cx.send(*connection, Writer::record(&Packet::LeaderInfo { epoch }));
                 }
@@ -58,17 +58,17 @@ impl Running {
     /// Once a majority has accepted the epoch, creates the write processor and synchronizes the followers.
     fn process_epoch_acks(&mut self, cx: &mut Context<'_>) {
         let Role::Leading(leader) = &mut self.role else { return };
-        let agreed: Vec<(ConnectionId, (i64, i64))> = leader
+        let epoch_acks: Vec<(ConnectionId, (i64, i64))> = leader
             .learners
             .iter()
             .filter_map(|(connection, learner)| match learner.stage {
-                Stage::Agreed { epoch, zxid } => Some((*connection, (epoch, zxid))),
+                Stage::EpochAcked { epoch, zxid } => Some((*connection, (epoch, zxid))),
                 _ => None,
             })
             .collect();
         if leader.primary.is_none() && leader.epoch > 0 && leader.has_majority(|l| l.stage > Stage::EpochSent) {
             let own = (self.storage.epoch(cx.disk(), Epoch::Current), self.history.last());
-            if agreed.iter().any(|(_, theirs)| *theirs > own) {
+            if epoch_acks.iter().any(|(_, follower_state)| *follower_state > own) {
                 // A follower is ahead of this server and should be the leader.
                 return self.start_election(cx);
             }
@@ -78,16 +78,16 @@ impl Running {
             leader.primary = Some(Primary::new(tree, &self.config, cx.now()));
         }
         if leader.primary.is_some() {
-            agreed.into_iter().for_each(|(connection, (_, zxid))| self.synchronize(cx, connection, zxid));
+            epoch_acks.into_iter().for_each(|(connection, (_, zxid))| self.synchronize(cx, connection, zxid));
         }
     }
 
     /// Sends a follower its missing transactions, preceded by a truncation or a snapshot if necessary.
     fn synchronize(&mut self, cx: &mut Context<'_>, connection: ConnectionId, zxid: i64) {
         let mut send_message = |packet: &Packet| cx.send(connection, Writer::record(packet));
-        if let Some((shared, txns)) = self.history.since(zxid) {
-            if shared != zxid {
-                send_message(&Packet::Trunc { zxid: shared });
+        if let Some((common_zxid, txns)) = self.history.since(zxid) {
+            if common_zxid != zxid {
+                send_message(&Packet::Trunc { zxid: common_zxid });
             }
             txns.for_each(|txn| send_message(&Packet::Proposal(txn.clone())));
         } else {
@@ -114,10 +114,10 @@ impl Running {
         let is_alive = |last_received: ottla_world::Time| {
             now.millis_since(last_received) <= self.config.sync_limit * self.config.tick_ms
         };
-        let is_late = now.millis_since(leader.since) > self.config.init_limit * self.config.tick_ms;
+        let init_timed_out = now.millis_since(leader.since) > self.config.init_limit * self.config.tick_ms;
         let has_quorum =
             leader.has_majority(|learner| learner.stage == Stage::Synced && is_alive(learner.last_received));
-        if !has_quorum && (leader.is_serving || is_late) {
+        if !has_quorum && (leader.is_serving || init_timed_out) {
             self.start_election(cx);
         }
     }
@@ -132,10 +132,10 @@ impl Running {
         match packet {
             Packet::FollowerInfo { epoch, id } => {
                 learner.id = id;
-                learner.stage = Stage::Known { epoch };
+                learner.stage = Stage::InfoReceived { epoch };
             }
             Packet::AckEpoch { epoch, zxid } if learner.stage == Stage::EpochSent => {
-                learner.stage = Stage::Agreed { epoch, zxid };
+                learner.stage = Stage::EpochAcked { epoch, zxid };
             }
             Packet::Ack { zxid } => {
                 learner.acked = learner.acked.max(zxid);

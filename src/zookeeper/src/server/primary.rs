@@ -88,12 +88,12 @@ impl Primary {
 
     /// The container znodes that once had children and are now empty.
     pub(crate) fn empty_containers(&self) -> Vec<String> {
-        let is_done = |node: &crate::tree::Node| {
+        let is_empty_container = |node: &crate::tree::Node| {
             node.stored.ephemeral_owner == crate::tree::CONTAINER_OWNER
                 && node.stored.cversion > 0
                 && node.children().len() == 0
         };
-        self.tree.nodes().filter(|(_, node)| is_done(node)).map(|(path, _)| path.to_owned()).collect()
+        self.tree.nodes().filter(|(_, node)| is_empty_container(node)).map(|(path, _)| path.to_owned()).collect()
     }
 }
 

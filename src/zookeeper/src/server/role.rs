@@ -9,7 +9,7 @@ use ottla_world::Time;
 #[derive(Clone, Debug)]
 pub(super) enum Role {
     /// Standalone mode, in which the server processes writes itself.
-    Alone(Box<Primary>),
+    Standalone(Box<Primary>),
     Looking(Election),
     Following(Follower),
     Leading(Box<Leader>),
@@ -19,7 +19,7 @@ impl Role {
     /// The role without its state.
     pub(super) fn name(&self) -> ServerRole {
         match self {
-            Role::Alone(_) => ServerRole::Alone,
+            Role::Standalone(_) => ServerRole::Alone,
             Role::Looking(_) => ServerRole::Looking,
             Role::Following(_) => ServerRole::Following,
             Role::Leading(_) => ServerRole::Leading,
@@ -31,14 +31,14 @@ impl Role {
         match self {
             Role::Looking(_) => PeerState::Looking,
             Role::Following(_) => PeerState::Following,
-            Role::Alone(_) | Role::Leading(_) => PeerState::Leading,
+            Role::Standalone(_) | Role::Leading(_) => PeerState::Leading,
         }
     }
 
     /// Whether it serves clients.
     pub(super) fn is_serving(&self) -> bool {
         match self {
-            Role::Alone(_) => true,
+            Role::Standalone(_) => true,
             Role::Looking(_) => false,
             Role::Following(follower) => follower.is_serving,
             Role::Leading(leader) => leader.is_serving,
@@ -48,7 +48,7 @@ impl Role {
     /// The write processor, if this server is standalone or an established leader.
     pub(super) fn primary(&self) -> Option<&Primary> {
         match self {
-            Role::Alone(primary) => Some(primary),
+            Role::Standalone(primary) => Some(primary),
             Role::Leading(leader) => leader.primary.as_ref().filter(|_| leader.is_serving),
             Role::Looking(_) | Role::Following(_) => None,
         }
@@ -57,7 +57,7 @@ impl Role {
     /// Mutable access to the write processor.
     pub(super) fn primary_mut(&mut self) -> Option<&mut Primary> {
         match self {
-            Role::Alone(primary) => Some(primary),
+            Role::Standalone(primary) => Some(primary),
             Role::Leading(leader) if leader.is_serving => leader.primary.as_mut(),
             Role::Looking(_) | Role::Following(_) | Role::Leading(_) => None,
         }

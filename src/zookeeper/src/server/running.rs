@@ -43,15 +43,15 @@ pub(super) struct Running {
     /// Incoming connections on the election port.
     pub(super) election_connections: Vec<ConnectionId>,
     /// Followers that connected before this server finished the election, with their buffered packets.
-    pub(super) early: BTreeMap<ConnectionId, Vec<Packet>>,
+    pub(super) pending_learners: BTreeMap<ConnectionId, Vec<Packet>>,
     /// The last election round and this server's vote in it.
     pub(super) vote: (i64, Vote),
     /// The zxid that precedes the first transaction of the leader's epoch.
     pub(super) epoch_zxid: i64,
     pub(super) next_session: i64,
-    pub(super) totals: Totals,
+    pub(super) server_stats: ServerStats,
     pub(super) started: Time,
-    containers_at: Time,
+    next_container_check: Time,
 }
 
 /// The flush progress of the transaction log.
@@ -74,7 +74,7 @@ impl DiskState {
 
 /// Server-wide statistics for the four-letter commands.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Totals {
+pub(super) struct ServerStats {
     pub(super) received: u64,
     pub(super) sent: u64,
     pub(super) latency: Latency,
@@ -91,7 +91,7 @@ impl Running {
             // A standalone server uses server ID 1 in its session IDs.
             next_session: first_id(config.id.max(1), now),
             disk: DiskState { flushed: tree.zxid(), ..DiskState::default() },
-            role: Role::Alone(Box::new(Primary::new(tree.clone(), &config, now))),
+            role: Role::Standalone(Box::new(Primary::new(tree.clone(), &config, now))),
             voters: Voters::new(&config.members, config.id),
             applied: tree.zxid(),
             storage,
@@ -101,12 +101,12 @@ impl Running {
             clients: BTreeMap::new(),
             watches: Watches::default(),
             election_connections: Vec::new(),
-            early: BTreeMap::new(),
+            pending_learners: BTreeMap::new(),
             vote: (0, Vote::default()),
             epoch_zxid: 0,
-            totals: Totals::default(),
+            server_stats: ServerStats::default(),
             started: now,
-            containers_at: now.plus_millis(CONTAINER_CHECK_INTERVAL_MS),
+            next_container_check: now.plus_millis(CONTAINER_CHECK_INTERVAL_MS),
             config,
         };
         if running.config.members.is_empty() {
@@ -126,7 +126,7 @@ impl Running {
                 self.clients.insert(*connection, Client::new(*peer, cx.wall_ms()));
             }
             Input::Frame { connection, frame } => self.handle_client(cx, *connection, frame.clone()),
-            Input::Closed { connection } => self.forget(*connection),
+            Input::Closed { connection } => self.remove_client(*connection),
             Input::Flushed(flush) => self.handle_flushed(cx, *flush),
             // The disk records a failed flush, and `ServerNode` then exits.
             _ => {}
@@ -141,18 +141,18 @@ impl Running {
     fn expire(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
         let Some(primary) = self.role.primary_mut() else { return };
-        let own = |session, op, body| {
+        let internal_request = |session, op, body| {
             let server = self.config.id;
             Submission { server, session, cxid: 0, op, body, ids: Vec::new() }
         };
         let expired = primary.sessions.expired(now).into_iter();
-        let mut due: Vec<Submission> = expired.map(|id| own(id, Op::CloseSession, Bytes::new())).collect();
-        if self.containers_at <= now {
-            self.containers_at = now.plus_millis(CONTAINER_CHECK_INTERVAL_MS);
+        let mut due: Vec<Submission> = expired.map(|id| internal_request(id, Op::CloseSession, Bytes::new())).collect();
+        if self.next_container_check <= now {
+            self.next_container_check = now.plus_millis(CONTAINER_CHECK_INTERVAL_MS);
             let delete = |path: String| {
                 let mut fields = Writer::default();
                 fields.string(&path);
-                own(0, Op::DeleteContainer, fields.finish())
+                internal_request(0, Op::DeleteContainer, fields.finish())
             };
             due.extend(primary.empty_containers().into_iter().map(delete));
         }
@@ -205,7 +205,7 @@ impl Running {
     /// Applies the committed transactions.
     fn commit(&mut self, cx: &mut Context<'_>) {
         let committed = match &self.role {
-            Role::Alone(_) => self.disk.flushed,
+            Role::Standalone(_) => self.disk.flushed,
             Role::Looking(_) => return,
             Role::Following(follower) if follower.is_serving => follower.committed,
             Role::Leading(leader) if leader.is_serving => leader.committed,
@@ -229,9 +229,9 @@ impl Running {
         }
         let client = self.client_of(txn.session);
         if let Change::CreateSession { .. } = &txn.change {
-            client.into_iter().for_each(|client| self.open(cx, client, true));
+            client.into_iter().for_each(|client| self.finish_session_init(cx, client, true));
         } else if let Some(client) = client {
-            self.answer_write(cx, client, txn, applied.answer);
+            self.respond_to_write(cx, client, txn, applied.answer);
         }
         if txn.change == Change::CloseSession {
             if let Some(primary) = self.role.primary_mut() {
@@ -239,7 +239,7 @@ impl Running {
             }
             self.close_client(cx, client);
         }
-        if self.storage.is_due() {
+        if self.storage.should_snapshot() {
             self.storage.reset_snapshot_threshold(cx.rng());
             // `ServerNode` detects any disk error and exits.
             drop(self.storage.snapshot(cx.disk(), &self.tree));
@@ -256,7 +256,7 @@ impl Running {
     pub(super) fn send(&mut self, cx: &mut Context<'_>, connection: ConnectionId, frame: Bytes) {
         if let Some(client) = self.clients.get_mut(&connection) {
             client.stats.sent += 1;
-            self.totals.sent += 1;
+            self.server_stats.sent += 1;
             cx.send(connection, frame);
         }
     }
@@ -265,19 +265,19 @@ impl Running {
     pub(super) fn close_client(&mut self, cx: &mut Context<'_>, connection: Option<ConnectionId>) {
         if let Some(connection) = connection {
             cx.close(connection);
-            self.forget(connection);
+            self.remove_client(connection);
         }
     }
 
-    fn forget(&mut self, connection: ConnectionId) {
+    fn remove_client(&mut self, connection: ConnectionId) {
         if self.clients.remove(&connection).is_some() {
-            self.watches.forget(connection);
+            self.watches.remove_client(connection);
         }
     }
 
     /// The earliest timer deadline.
     pub(super) fn next_wakeup(&self) -> Option<Time> {
-        let containers = (self.role.primary().is_some()).then_some(self.containers_at);
+        let containers = (self.role.primary().is_some()).then_some(self.next_container_check);
         let sessions = self.role.primary().and_then(|primary| primary.sessions.next_wakeup());
         [containers, sessions, self.next_quorum_wakeup()].into_iter().flatten().min()
     }

@@ -32,7 +32,7 @@ impl Tree {
             Request::CreateTtl { .. } => Err(ZkError::Unimplemented),
             Request::Delete { path, version } => {
                 let parent = parent_for_delete(path)?;
-                self.allowed(parent, perms::DELETE, requester)?;
+                self.authorize(parent, perms::DELETE, requester)?;
                 let node = self.node(path).ok_or(ZkError::NoNode)?;
                 next_version(node.stored.version, *version)?;
                 if node.children().len() > 0 {
@@ -51,7 +51,7 @@ impl Tree {
                 }
             }
             Request::SetData { path, data, version } => {
-                let current = self.checked(path, perms::WRITE, requester)?.stored.version;
+                let current = self.validate_and_authorize(path, perms::WRITE, requester)?.stored.version;
                 Ok(Change::SetData {
                     path: path.clone(),
                     data: data.clone(),
@@ -61,11 +61,11 @@ impl Tree {
             Request::SetAcl { path, acl, version } => {
                 check_path(path).map_err(|_| ZkError::BadArguments)?;
                 let acl = acl::fixup_acl(acl, requester.ids)?;
-                let current = self.checked(path, perms::ADMIN, requester)?.stored.aversion;
+                let current = self.validate_and_authorize(path, perms::ADMIN, requester)?.stored.aversion;
                 Ok(Change::SetAcl { path: path.clone(), acl, version: next_version(current, *version)? })
             }
             Request::Check { path, version } => {
-                let current = self.checked(path, perms::READ, requester)?.stored.version;
+                let current = self.validate_and_authorize(path, perms::READ, requester)?.stored.version;
                 Ok(Change::Check { path: path.clone(), version: next_version(current, *version)? })
             }
             Request::Reconfig { .. } => Err(ZkError::ReconfigDisabled),
@@ -104,14 +104,14 @@ impl Tree {
         Change::Multi(changes)
     }
 
-    /// Like `allowed`, but validates the path first.
-    fn checked(&self, path: &str, perm: i32, requester: Requester<'_>) -> Result<&super::Node, ZkError> {
+    /// Like `authorize`, but validates the path first.
+    fn validate_and_authorize(&self, path: &str, perm: i32, requester: Requester<'_>) -> Result<&super::Node, ZkError> {
         check_path(path).map_err(|_| ZkError::BadArguments)?;
-        self.allowed(path, perm, requester)
+        self.authorize(path, perm, requester)
     }
 
     /// Returns a znode if its ACL grants `perm` to the requester.
-    pub(crate) fn allowed(&self, path: &str, perm: i32, requester: Requester<'_>) -> Result<&super::Node, ZkError> {
+    pub(crate) fn authorize(&self, path: &str, perm: i32, requester: Requester<'_>) -> Result<&super::Node, ZkError> {
         let node = self.node(path).ok_or(ZkError::NoNode)?;
         if acl::allows(&node.acl, perm, requester.ids) { Ok(node) } else { Err(ZkError::NoAuth) }
     }
@@ -128,7 +128,7 @@ impl Tree {
         let slash = path.rfind('/').filter(|_| !path.contains('\0')).ok_or(ZkError::BadArguments)?;
         let parent = if slash == 0 { "/" } else { &path[..slash] };
         let acl = acl::fixup_acl(acl, requester.ids)?;
-        let parent_node = self.allowed(parent, perms::CREATE, requester)?;
+        let parent_node = self.authorize(parent, perms::CREATE, requester)?;
         let created = parent_node.stored.cversion;
         let path = if mode.is_sequential() { format!("{path}{created:010}") } else { path.to_owned() };
         check_path(&path).map_err(|_| ZkError::BadArguments)?;

@@ -5,7 +5,7 @@ use crate::ZkError;
 use crate::message::{Answer, CreateMode, Request};
 use crate::txn::{Change, Txn};
 
-const ME: Requester<'_> = Requester { session: 7, ids: &[] };
+const REQUESTER: Requester<'_> = Requester { session: 7, ids: &[] };
 
 fn next_txn(tree: &Tree) -> Txn {
     Txn { session: 7, cxid: 1, zxid: tree.zxid() + 1, time: 5, change: Change::CloseSession }
@@ -15,8 +15,8 @@ fn next_txn(tree: &Tree) -> Txn {
 fn execute(tree: &mut Tree, request: &Request) -> Result<Answer, ZkError> {
     let header = next_txn(tree);
     let change = match request {
-        Request::Multi(parts) => tree.decide_multi(ME, parts, &header),
-        _ => tree.decide(ME, request).unwrap_or_else(Change::Failed),
+        Request::Multi(parts) => tree.decide_multi(REQUESTER, parts, &header),
+        _ => tree.decide(REQUESTER, request).unwrap_or_else(Change::Failed),
     };
     tree.apply(&Txn { change, ..header }).answer
 }
@@ -35,7 +35,7 @@ fn validating_a_multi_leaves_the_tree_unchanged() {
         Request::set("/c", "x", 0),
     ];
     let header = next_txn(&tree);
-    let change = tree.decide_multi(ME, &parts, &header);
+    let change = tree.decide_multi(REQUESTER, &parts, &header);
     assert!(matches!(&change, Change::Multi(parts) if parts.iter().all(|part| !matches!(part, Change::Failed(_)))));
     assert_eq!(tree, before);
     tree.apply(&Txn { change, ..header });
@@ -52,8 +52,8 @@ fn a_failed_multi_reports_each_result_and_changes_nothing() {
         Request::delete("/a", -1),
     ];
     let answer = execute(&mut tree, &Request::Multi(parts)).unwrap();
-    let wanted = vec![Err(ZkError::RolledBack), Err(ZkError::BadVersion), Err(ZkError::RuntimeInconsistency)];
-    assert_eq!((answer, tree.node("/a")), (Answer::Multi(wanted), None));
+    let expected = vec![Err(ZkError::RolledBack), Err(ZkError::BadVersion), Err(ZkError::RuntimeInconsistency)];
+    assert_eq!((answer, tree.node("/a")), (Answer::Multi(expected), None));
 }
 
 #[test]

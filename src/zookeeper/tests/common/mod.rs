@@ -53,10 +53,10 @@ pub fn spawn(world: &mut World, host: HostId, process: impl Process + 'static) -
 }
 
 /// Extracts the responses, in order.
-pub fn answers(events: &[SessionEvent]) -> Vec<Result<Answer, ZkError>> {
-    let answer = |event: &SessionEvent| match event {
-        SessionEvent::Answered(_, answer) => Some(answer.clone()),
+pub fn responses(events: &[SessionEvent]) -> Vec<Result<Answer, ZkError>> {
+    let response = |event: &SessionEvent| match event {
+        SessionEvent::Answered(_, response) => Some(response.clone()),
         _ => None,
     };
-    events.iter().filter_map(answer).collect()
+    events.iter().filter_map(response).collect()
 }
