@@ -52,8 +52,8 @@ pub const APPLICATIONS: Section = apps::SECTION;
 
 /// The option flags of a program, including those of its subcommand if one is given.
 pub fn flags(name: &str, command: Option<&str>) -> Vec<String> {
-    let own = tools::options(name, command);
-    let options = if own.is_empty() { apps::options(name).iter().collect() } else { own };
+    let tool_options = tools::options(name, command);
+    let options = if tool_options.is_empty() { apps::options(name).iter().collect() } else { tool_options };
     options.iter().flat_map(|option| option.flags()).collect()
 }
 

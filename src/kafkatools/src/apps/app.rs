@@ -36,11 +36,11 @@ pub struct AppInfo {
     /// The command.
     pub name: &'static str,
     /// What it does, in a few sentences.
-    pub does: &'static str,
+    pub description: &'static str,
     /// Its options.
     pub options: &'static [OptionSpec],
     /// The accepted positional arguments.
-    pub words: &'static [&'static str],
+    pub operands: &'static [&'static str],
 }
 
 /// `--help`.
@@ -87,17 +87,18 @@ impl<A: App> Main for AppMain<A> {
 
 impl<A: App> AppMain<A> {
     fn start(&mut self, tool: &mut Tool<'_, '_>) {
-        let AppInfo { name, does, options, words } = A::ABOUT;
-        let parsed = Parsed::parse(options, &tool.invocation.args).map_err(|error| explained(&error));
+        let AppInfo { name, description, options, operands } = A::ABOUT;
+        let parsed = Parsed::parse(options, &tool.invocation.args).map_err(|error| describe_error(&error));
         if parsed.as_ref().is_ok_and(|parsed| parsed.has("help")) {
-            tool.print(format!("{name}: {does}\n\n{}", java::help(None, options)).as_bytes());
+            tool.print(format!("{name}: {description}\n\n{}", java::help(None, options)).as_bytes());
             return tool.exit(0);
         }
-        let known = |parsed: Parsed| match parsed.operands.iter().find(|word| !words.contains(&word.as_str())) {
-            Some(word) => Err(msg!(app_unexpected_argument, word)),
-            None => Ok(parsed),
-        };
-        match parsed.and_then(known).and_then(|parsed| A::start(tool, &parsed)) {
+        let check_operands =
+            |parsed: Parsed| match parsed.operands.iter().find(|word| !operands.contains(&word.as_str())) {
+                Some(word) => Err(msg!(app_unexpected_argument, word)),
+                None => Ok(parsed),
+            };
+        match parsed.and_then(check_operands).and_then(|parsed| A::start(tool, &parsed)) {
             Ok(app) => {
                 self.0 = Some(Box::new(app));
                 self.input(tool, &Input::Start);
@@ -111,9 +112,9 @@ impl<A: App> AppMain<A> {
 }
 
 /// The messages of an exception and its causes, on one line.
-pub fn explained(error: &JavaError) -> String {
+pub fn describe_error(error: &JavaError) -> String {
     match &error.cause {
-        Some(cause) => format!("{}: {}", error.text(), explained(cause)),
+        Some(cause) => format!("{}: {}", error.text(), describe_error(cause)),
         None => error.text().to_owned(),
     }
 }
@@ -123,7 +124,7 @@ pub fn explained(error: &JavaError) -> String {
 /// # Errors
 /// The value is invalid or repeated.
 pub fn number(parsed: &Parsed, name: &str, default: u64) -> Result<u64, String> {
-    let Some(text) = parsed.value(name).map_err(|error| explained(&error))? else { return Ok(default) };
+    let Some(text) = parsed.value(name).map_err(|error| describe_error(&error))? else { return Ok(default) };
     text.parse().map_err(|_| msg!(app_not_a_number, name, text))
 }
 
@@ -132,7 +133,7 @@ pub fn number(parsed: &Parsed, name: &str, default: u64) -> Result<u64, String> 
 /// # Errors
 /// It is given more than once.
 pub fn text(parsed: &Parsed, name: &str) -> Result<String, String> {
-    parsed.value(name).map(|text| text.unwrap_or_default().to_owned()).map_err(|error| explained(&error))
+    parsed.value(name).map(|text| text.unwrap_or_default().to_owned()).map_err(|error| describe_error(&error))
 }
 
 /// Looks up an option's value in `choices`.

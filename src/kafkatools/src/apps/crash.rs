@@ -9,7 +9,7 @@ use std::ops::RangeInclusive;
 
 /// Where a program can crash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Point {
+pub enum CrashPoint {
     /// The record has been polled but not processed.
     BeforeProcessing,
     /// The record has been processed.
@@ -21,11 +21,11 @@ pub enum Point {
 }
 
 /// The points by their names.
-pub const POINTS: [(&str, Point); 4] = [
-    ("before-processing", Point::BeforeProcessing),
-    ("after-processing", Point::AfterProcessing),
-    ("before-commit", Point::BeforeCommit),
-    ("after-commit", Point::AfterCommit),
+pub const POINTS: [(&str, CrashPoint); 4] = [
+    ("before-processing", CrashPoint::BeforeProcessing),
+    ("after-processing", CrashPoint::AfterProcessing),
+    ("before-commit", CrashPoint::BeforeCommit),
+    ("after-commit", CrashPoint::AfterCommit),
 ];
 
 /// `--crash-at`.
@@ -34,7 +34,7 @@ pub const CRASH_AT: OptionSpec = required_arg("crash-at", Kind::String, "POINT[:
 /// A crash that was asked for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Crash {
-    point: Point,
+    point: CrashPoint,
     /// The record to crash at, counted from 1.
     record: u64,
 }
@@ -62,17 +62,22 @@ impl Crash {
     }
 
     /// Whether it is at one of these points.
-    pub fn is_at(self, points: &[Point]) -> bool {
+    pub fn is_at(self, points: &[CrashPoint]) -> bool {
         points.contains(&self.point)
     }
 
     /// Whether a crash was requested at `point` for one of `records`.
-    pub fn is_due(crash: Option<Crash>, point: Point, records: RangeInclusive<u64>) -> bool {
+    pub fn is_due(crash: Option<Crash>, point: CrashPoint, records: RangeInclusive<u64>) -> bool {
         crash.is_some_and(|crash| crash.point == point && records.contains(&crash.record))
     }
 
     /// Crashes the program if the crash is due, and returns whether it did.
-    pub fn strike(crash: Option<Crash>, tool: &mut Tool<'_, '_>, point: Point, records: RangeInclusive<u64>) -> bool {
+    pub fn crash_if_due(
+        crash: Option<Crash>,
+        tool: &mut Tool<'_, '_>,
+        point: CrashPoint,
+        records: RangeInclusive<u64>,
+    ) -> bool {
         let Some(crash) = crash.filter(|_| Crash::is_due(crash, point, records)) else {
             return false;
         };

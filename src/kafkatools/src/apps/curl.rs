@@ -25,7 +25,7 @@ const TIMEOUT_MS: u64 = 120_000;
 
 /// The parsed options.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-struct Call {
+struct Options {
     url: Option<String>,
     method: Option<String>,
     data: Vec<(String, bool)>,
@@ -40,7 +40,7 @@ struct Call {
 #[derive(Clone, Debug)]
 struct Curl {
     invocation: Invocation,
-    call: Call,
+    options: Options,
     address: Option<Address>,
     exchange: Option<Exchange>,
     /// Buffered standard input, for `@-`.
@@ -49,24 +49,24 @@ struct Curl {
 
 /// The process of `curl`, and whether it reads its standard input.
 pub fn boxed(invocation: &Invocation) -> (Box<dyn Process>, bool) {
-    let reads = invocation.args.iter().any(|arg| arg.ends_with("@-"));
+    let reads_stdin = invocation.args.iter().any(|arg| arg.ends_with("@-"));
     let curl = Curl {
         invocation: invocation.clone(),
-        call: Call::default(),
+        options: Options::default(),
         address: None,
         exchange: None,
-        stdin: reads.then(Vec::new),
+        stdin: reads_stdin.then(Vec::new),
     };
-    (Box::new(curl), reads)
+    (Box::new(curl), reads_stdin)
 }
 
-impl Call {
+impl Options {
     /// Reads a command line.
     ///
     /// # Errors
     /// curl's exit code and error message.
-    fn parse(args: &[String]) -> Result<Call, (u8, String)> {
-        let mut call = Call::default();
+    fn parse(args: &[String]) -> Result<Options, (u8, String)> {
+        let mut options = Options::default();
         let mut rest = args.iter();
         while let Some(arg) = rest.next() {
             let (letters, long) = match arg.strip_prefix("--") {
@@ -74,26 +74,26 @@ impl Call {
                 None => (arg.strip_prefix('-').filter(|l| !l.is_empty()).unwrap_or_default().to_owned(), None),
             };
             if letters.is_empty() && long.is_none() {
-                call.url.get_or_insert_with(|| arg.clone());
+                options.url.get_or_insert_with(|| arg.clone());
                 continue;
             }
             let mut letters = letters.chars();
             let mut next = long.map(str::to_owned).or_else(|| letters.next().map(String::from));
             while let Some(option) = next {
-                if call.flag(&option) {
+                if options.set_flag(&option) {
                     next = letters.next().map(String::from);
                     continue;
                 }
                 let inline = letters.as_str().to_owned();
                 let value = if inline.is_empty() { rest.next().cloned() } else { Some(inline) };
-                call.valued(arg, &option, value)?;
+                options.set_value(arg, &option, value)?;
                 next = None;
             }
         }
-        Ok(call)
+        Ok(options)
     }
 
-    fn flag(&mut self, option: &str) -> bool {
+    fn set_flag(&mut self, option: &str) -> bool {
         match option {
             "s" | "silent" => self.silent = true,
             "i" | "include" => self.include = true,
@@ -105,7 +105,7 @@ impl Call {
         true
     }
 
-    fn valued(&mut self, arg: &str, option: &str, value: Option<String>) -> Result<(), (u8, String)> {
+    fn set_value(&mut self, arg: &str, option: &str, value: Option<String>) -> Result<(), (u8, String)> {
         if !matches!(option, "X" | "request" | "d" | "data" | "data-binary" | "json" | "H" | "header") {
             return Err((2, format!("option {arg}: is unknown")));
         }
@@ -142,22 +142,22 @@ fn url(text: &str) -> Result<(Address, String), (u8, String)> {
 }
 
 impl Curl {
-    fn begin(&mut self, cx: &mut Context<'_>) -> Result<(), (u8, String)> {
-        let Some(text) = &self.call.url else {
+    fn send_request(&mut self, cx: &mut Context<'_>) -> Result<(), (u8, String)> {
+        let Some(text) = &self.options.url else {
             return Err((2, "(2) no URL specified\ncurl: try 'curl --help' for more information".to_owned()));
         };
-        let (address, target) = url(text).map_err(|(code, why)| (code, format!("({code}) {why}")))?;
+        let (address, target) = url(text).map_err(|(code, reason)| (code, format!("({code}) {reason}")))?;
         let body = self.body(cx)?;
-        let method = match &self.call.method {
+        let method = match &self.options.method {
             Some(method) => method.clone(),
-            None => if self.call.data.is_empty() { "GET" } else { "POST" }.to_owned(),
+            None => if self.options.data.is_empty() { "GET" } else { "POST" }.to_owned(),
         };
         let mut headers = vec![("Host".to_owned(), address.to_string()), ("User-Agent".into(), "curl/8.5.0".into())];
-        let has_type = self.call.headers.iter().any(|(name, _)| name.eq_ignore_ascii_case("content-type"));
-        if !self.call.data.is_empty() && !has_type {
+        let has_type = self.options.headers.iter().any(|(name, _)| name.eq_ignore_ascii_case("content-type"));
+        if !self.options.data.is_empty() && !has_type {
             headers.push(("Content-Type".to_owned(), "application/x-www-form-urlencoded".to_owned()));
         }
-        headers.extend(self.call.headers.iter().cloned());
+        headers.extend(self.options.headers.iter().cloned());
         let request = Request { method, target, headers, body };
         self.exchange = Some(Exchange::begin(cx, &address, &request, TIMEOUT_MS));
         self.address = Some(address);
@@ -166,7 +166,7 @@ impl Curl {
 
     fn body(&self, cx: &Context<'_>) -> Result<Bytes, (u8, String)> {
         let mut parts: Vec<Vec<u8>> = Vec::new();
-        for (data, binary) in &self.call.data {
+        for (data, binary) in &self.options.data {
             let Some(file) = data.strip_prefix('@') else {
                 parts.push(data.clone().into_bytes());
                 continue;
@@ -184,15 +184,15 @@ impl Curl {
         Ok(parts.join(&b'&').into())
     }
 
-    fn ended(&self, cx: &mut Context<'_>, end: Result<Response, Failure>) {
-        let response = match end {
+    fn handle_response(&self, cx: &mut Context<'_>, outcome: Result<Response, Failure>) {
+        let response = match outcome {
             Ok(response) => response,
-            Err(failure) => return self.fail(cx, self.words(failure)),
+            Err(failure) => return self.fail(cx, self.describe_failure(failure)),
         };
-        if self.call.fail && response.status >= 400 {
+        if self.options.fail && response.status >= 400 {
             return self.fail(cx, (22, format!("(22) The requested URL returned error: {}", response.status)));
         }
-        if self.call.include {
+        if self.options.include {
             let headers = response.headers.iter().map(|(name, value)| format!("{name}: {value}\n"));
             cx.print(Fd::Stdout, format!("{}\n{}\n", response.status_line(), headers.collect::<String>()));
         }
@@ -202,7 +202,7 @@ impl Curl {
         cx.exit(0);
     }
 
-    fn words(&self, failure: Failure) -> (u8, String) {
+    fn describe_failure(&self, failure: Failure) -> (u8, String) {
         let Some(Address { host, port }) = &self.address else { return (7, String::new()) };
         match failure {
             Failure::UnknownHost => (6, format!("(6) Could not resolve host: {host}")),
@@ -215,11 +215,11 @@ impl Curl {
         }
     }
 
-    fn fail(&self, cx: &mut Context<'_>, (code, words): (u8, String)) {
-        let shown =
-            !self.call.silent || self.invocation.args.iter().any(|arg| arg.contains('S') && arg.starts_with('-'));
-        if shown {
-            cx.print(Fd::Stderr, format!("curl: {words}\n"));
+    fn fail(&self, cx: &mut Context<'_>, (code, message): (u8, String)) {
+        let shows_error =
+            !self.options.silent || self.invocation.args.iter().any(|arg| arg.contains('S') && arg.starts_with('-'));
+        if shows_error {
+            cx.print(Fd::Stderr, format!("curl: {message}\n"));
         }
         cx.exit(code);
     }
@@ -231,15 +231,15 @@ impl Process for Curl {
     }
 
     fn handle(&mut self, cx: &mut Context<'_>, input: Input) {
-        let begun = match &input {
-            Input::Start => match Call::parse(&self.invocation.args) {
-                Ok(call) if call.help => {
+        let result = match &input {
+            Input::Start => match Options::parse(&self.invocation.args) {
+                Ok(options) if options.help => {
                     cx.print(Fd::Stdout, HELP);
                     return cx.exit(0);
                 }
-                Ok(call) => {
-                    self.call = call;
-                    if self.stdin.is_some() { Ok(()) } else { self.begin(cx) }
+                Ok(options) => {
+                    self.options = options;
+                    if self.stdin.is_some() { Ok(()) } else { self.send_request(cx) }
                 }
                 Err(error) => Err(error),
             },
@@ -247,16 +247,16 @@ impl Process for Curl {
                 self.stdin.get_or_insert_default().extend_from_slice(data);
                 Ok(())
             }
-            Input::StdinClosed if self.stdin.is_some() && self.exchange.is_none() => self.begin(cx),
+            Input::StdinClosed if self.stdin.is_some() && self.exchange.is_none() => self.send_request(cx),
             Input::Signal(signal) => return cx.exit(128 + signal.number()),
             input => {
-                if let Some(end) = self.exchange.as_mut().and_then(|exchange| exchange.handle(cx, input)) {
-                    self.ended(cx, end);
+                if let Some(outcome) = self.exchange.as_mut().and_then(|exchange| exchange.handle(cx, input)) {
+                    self.handle_response(cx, outcome);
                 }
                 Ok(())
             }
         };
-        if let Err(error) = begun {
+        if let Err(error) = result {
             self.fail(cx, error);
         }
     }
@@ -278,17 +278,19 @@ impl Process for Curl {
 mod tests {
     use super::*;
 
-    fn parse(line: &str) -> Result<Call, (u8, String)> {
-        Call::parse(&line.split(' ').map(str::to_owned).collect::<Vec<_>>())
+    fn parse(line: &str) -> Result<Options, (u8, String)> {
+        Options::parse(&line.split(' ').map(str::to_owned).collect::<Vec<_>>())
     }
 
     #[test]
     fn command_lines() {
-        let call = parse("-sXPUT localhost:9200/a -H Accept:text -d x --data-binary @f").unwrap();
+        let options = parse("-sXPUT localhost:9200/a -H Accept:text -d x --data-binary @f").unwrap();
         assert!(
-            call.silent && call.method.as_deref() == Some("PUT") && call.url.as_deref() == Some("localhost:9200/a")
+            options.silent
+                && options.method.as_deref() == Some("PUT")
+                && options.url.as_deref() == Some("localhost:9200/a")
         );
-        assert_eq!(call.data, [("x".into(), false), ("@f".into(), true)]);
+        assert_eq!(options.data, [("x".into(), false), ("@f".into(), true)]);
         assert_eq!(parse("-d").unwrap_err(), (2, "option -d: requires parameter".into()));
         assert_eq!(parse("--fly x").unwrap_err(), (2, "option --fly: is unknown".into()));
     }

@@ -23,13 +23,13 @@ mod tests {
 
     #[test]
     fn both_forms() {
-        let of = |value: &str, name| field(value.as_bytes(), name);
-        assert_eq!(of("order=3 customer=ada amount=20", "amount"), Some("20".into()));
-        assert_eq!(of(r#"{"id":7,"lang":"en","gone":null}"#, "id"), Some("7".into()));
-        assert_eq!(of(r#"{"id":7,"lang":"en","gone":null}"#, "lang"), Some("en".into()));
-        assert_eq!(of(r#"{"id":7,"lang":"en","gone":null}"#, "gone"), None);
-        assert_eq!(of(r#"{"id":7,"#, "id"), None);
-        assert_eq!(of("rent 500", "order"), None);
+        let extract = |value: &str, name| field(value.as_bytes(), name);
+        assert_eq!(extract("order=3 customer=ada amount=20", "amount"), Some("20".into()));
+        assert_eq!(extract(r#"{"id":7,"lang":"en","gone":null}"#, "id"), Some("7".into()));
+        assert_eq!(extract(r#"{"id":7,"lang":"en","gone":null}"#, "lang"), Some("en".into()));
+        assert_eq!(extract(r#"{"id":7,"lang":"en","gone":null}"#, "gone"), None);
+        assert_eq!(extract(r#"{"id":7,"#, "id"), None);
+        assert_eq!(extract("rent 500", "order"), None);
         assert_eq!(field(b"\xff=1", "x"), None);
     }
 }

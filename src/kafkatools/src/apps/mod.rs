@@ -52,11 +52,11 @@ pub const COMMANDS: &[CommandInfo] = &[
     info("tweet-producer", msg!(app_summary_tweet_producer)),
 ];
 
-/// The applications; each explains itself with `--help`.
+/// The applications' section of the command catalogue. They have no manual pages.
 pub const SECTION: Section = Section { commands: COMMANDS, program, page: |_| None, class: |_| None, release: None };
 
 fn about(name: &str) -> Option<&'static AppInfo> {
-    let all: &[&'static AppInfo] = &[
+    let apps: &[&'static AppInfo] = &[
         LedgerCommand::ABOUT,
         Processor::<processor::Orders>::ABOUT,
         Processor::<processor::Posts>::ABOUT,
@@ -64,7 +64,7 @@ fn about(name: &str) -> Option<&'static AppInfo> {
         Source::<source::Posts>::ABOUT,
         StreamProcessor::ABOUT,
     ];
-    all.iter().copied().find(|about| about.name == name)
+    apps.iter().copied().find(|about| about.name == name)
 }
 
 /// The options of an application, for completion.

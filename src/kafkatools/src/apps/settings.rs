@@ -1,7 +1,7 @@
 //! Kafka client configuration for the sample applications. Unknown keys are rejected, and user settings override the
 //! application's defaults.
 
-use super::app::{explained, text};
+use super::app::{describe_error, text};
 use crate::{java::Parsed, java::parse_properties, messages::msg, tools::Tool};
 use ottla_wire::config::{ConfigKind, config_key};
 use std::collections::BTreeMap;
@@ -16,38 +16,41 @@ impl ClientSettings {
     /// # Errors
     /// A file is missing, a property has no `=`, or a key is unknown.
     pub fn read(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<ClientSettings, String> {
-        let mut given = BTreeMap::new();
+        let mut properties = BTreeMap::new();
         for path in parsed.values("config") {
             let file = tool.read_file(path).ok_or_else(|| msg!(app_no_file, path))?;
-            given.extend(parse_properties(&file));
+            properties.extend(parse_properties(&file));
         }
         for pair in parsed.values("property") {
             let split = pair.split_once('=');
             let (name, value) = split.ok_or_else(|| msg!(app_bad_property, pair))?;
-            given.insert(name.trim().to_owned(), value.trim().to_owned());
+            properties.insert(name.trim().to_owned(), value.trim().to_owned());
         }
-        if parsed.has("bootstrap-server") || !given.contains_key("bootstrap.servers") {
-            given.insert("bootstrap.servers".to_owned(), text(parsed, "bootstrap-server")?);
+        if parsed.has("bootstrap-server") || !properties.contains_key("bootstrap.servers") {
+            properties.insert("bootstrap.servers".to_owned(), text(parsed, "bootstrap-server")?);
         }
-        match given.keys().find(|name| !is_known(name)) {
+        match properties.keys().find(|name| !is_known(name)) {
             Some(name) => Err(msg!(app_unknown_property, name)),
-            None => Ok(ClientSettings(given)),
+            None => Ok(ClientSettings(properties)),
         }
     }
 
-    /// One client's configuration: user settings over the defaults in `chosen`. With `group.protocol=consumer`, the default
+    /// One client's configuration: user settings over the defaults in `defaults`. With `group.protocol=consumer`, the default
     /// `session.timeout.ms` is omitted, because the broker controls it and the client rejects it.
-    pub fn for_client(&self, kind: ConfigKind, chosen: &[(&str, &str)]) -> BTreeMap<String, String> {
-        let own = if kind == ConfigKind::Producer { "producer." } else { "consumer." };
+    pub fn for_client(&self, kind: ConfigKind, defaults: &[(&str, &str)]) -> BTreeMap<String, String> {
+        let prefix = if kind == ConfigKind::Producer { "producer." } else { "consumer." };
         let shared = self.0.iter().filter(|(name, _)| config_key(kind, name).is_some());
-        let mut all: BTreeMap<String, String> = shared.map(|(name, value)| (name.clone(), value.clone())).collect();
-        let mine = self.0.iter().filter_map(|(name, value)| Some((name.strip_prefix(own)?, value)));
-        all.extend(mine.map(|(name, value)| (name.to_owned(), value.clone())));
-        let is_given = all.get("group.protocol").is_some_and(|protocol| protocol.eq_ignore_ascii_case("consumer"));
-        for (name, value) in chosen.iter().filter(|(name, _)| !is_given || *name != "session.timeout.ms") {
-            all.entry((*name).to_owned()).or_insert_with(|| (*value).to_owned());
+        let mut config: BTreeMap<String, String> = shared.map(|(name, value)| (name.clone(), value.clone())).collect();
+        let prefixed = self.0.iter().filter_map(|(name, value)| Some((name.strip_prefix(prefix)?, value)));
+        config.extend(prefixed.map(|(name, value)| (name.to_owned(), value.clone())));
+        let uses_consumer_protocol =
+            config.get("group.protocol").is_some_and(|protocol| protocol.eq_ignore_ascii_case("consumer"));
+        for (name, value) in
+            defaults.iter().filter(|(name, _)| !uses_consumer_protocol || *name != "session.timeout.ms")
+        {
+            config.entry((*name).to_owned()).or_insert_with(|| (*value).to_owned());
         }
-        all
+        config
     }
 }
 
@@ -61,8 +64,8 @@ fn is_known(name: &str) -> bool {
 }
 
 /// Formats a client configuration error.
-pub fn refused(error: ottla_client::JavaError) -> String {
-    explained(&error)
+pub fn describe_config_error(error: ottla_client::JavaError) -> String {
+    describe_error(&error)
 }
 
 #[cfg(test)]

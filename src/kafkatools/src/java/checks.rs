@@ -40,7 +40,7 @@ pub fn one_of(parsed: &Parsed, names: &[&str]) -> Result<(), String> {
 ///
 /// # Errors
 /// The message.
-pub fn at_most_one_way(parsed: &Parsed, first: &str, second: &str) -> Result<(), String> {
+pub fn not_both(parsed: &Parsed, first: &str, second: &str) -> Result<(), String> {
     match parsed.has(first) && parsed.has(second) {
         true => Err(format!("Options --{first} and --{second} cannot be specified together.")),
         false => Ok(()),

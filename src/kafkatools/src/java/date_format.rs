@@ -13,38 +13,38 @@ pub fn format_date(pattern: &str, wall_ms: i64) -> Result<String, JavaError> {
     let mut out = String::new();
     let mut quoted = false;
     let mut chars = pattern.chars().peekable();
-    while let Some(letter) = chars.next() {
-        if letter == '\'' {
+    while let Some(c) = chars.next() {
+        if c == '\'' {
             match chars.next_if_eq(&'\'') {
                 Some(quote) => out.push(quote),
                 None => quoted = !quoted,
             }
             continue;
         }
-        if quoted || !letter.is_ascii_alphabetic() {
-            out.push(letter);
+        if quoted || !c.is_ascii_alphabetic() {
+            out.push(c);
             continue;
         }
         let mut width = 1;
-        while chars.next_if_eq(&letter).is_some() {
+        while chars.next_if_eq(&c).is_some() {
             width += 1;
         }
-        let twelve = (date.hour + 11) % 12 + 1;
-        let number = match letter {
+        let hour_12 = (date.hour + 11) % 12 + 1;
+        let number = match c {
             'y' if width == 2 => date.year.rem_euclid(100),
             'y' => date.year,
             'M' if width < 3 => i64::from(date.month),
             'd' => i64::from(date.day),
             'H' => i64::from(date.hour),
             'k' => i64::from((date.hour + 23) % 24 + 1),
-            'h' => i64::from(twelve),
+            'h' => i64::from(hour_12),
             'K' => i64::from(date.hour % 12),
             'm' => i64::from(date.minute),
             's' => i64::from(date.second),
             'S' => i64::from(date.millisecond),
             'u' => i64::from((date.weekday + 6) % 7 + 1),
             other => {
-                out.push_str(&word(date, other, width)?);
+                out.push_str(&text_field(date, other, width)?);
                 continue;
             }
         };
@@ -54,7 +54,7 @@ pub fn format_date(pattern: &str, wall_ms: i64) -> Result<String, JavaError> {
 }
 
 /// Formats a non-numeric field.
-fn word(date: DateTime, letter: char, width: usize) -> Result<String, JavaError> {
+fn text_field(date: DateTime, letter: char, width: usize) -> Result<String, JavaError> {
     Ok(match letter {
         'M' => date.format("%b"),
         'E' => date.format("%a"),

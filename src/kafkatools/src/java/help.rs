@@ -5,7 +5,7 @@ use super::{
     wrap,
 };
 
-const TOTAL: usize = 80;
+const TOTAL_WIDTH: usize = 80;
 const GAP: usize = 2;
 
 /// The help of a tool with a table of options. `width` is that of the real tool's table, if it is known.
@@ -16,13 +16,13 @@ pub fn help(width: Option<usize>, table: &[OptionSpec]) -> String {
     let rows: Vec<(String, String)> = options.into_iter().map(row).collect();
     let widest =
         |pick: fn(&(String, String)) -> usize, min: &str| rows.iter().map(pick).max().unwrap_or(0).max(min.len());
-    let left = widest(|r| r.0.chars().count(), title).min((TOTAL - GAP) / 2);
-    let right =
-        widest(|r| r.1.lines().map(|l| l.chars().count()).max().unwrap_or(0), "Description").min(TOTAL - GAP - left);
+    let left = widest(|r| r.0.chars().count(), title).min((TOTAL_WIDTH - GAP) / 2);
+    let right = widest(|r| r.1.lines().map(|l| l.chars().count()).max().unwrap_or(0), "Description")
+        .min(TOTAL_WIDTH - GAP - left);
     let line = "-".repeat(title.len());
-    let heads = [(title, "Description"), (&line, "-----------")].map(|(a, b)| (a.to_owned(), b.to_owned()));
+    let headers = [(title, "Description"), (&line, "-----------")].map(|(a, b)| (a.to_owned(), b.to_owned()));
     let layout = |right: usize| -> Vec<(String, String)> {
-        heads.iter().chain(&rows).flat_map(|row| wrap_row(row, left, right)).collect()
+        headers.iter().chain(&rows).flat_map(|row| wrap_row(row, left, right)).collect()
     };
     let mut lines = layout(right);
     // The wrapped lines determine the column widths (`Rows.fitToWidth`).
@@ -46,7 +46,7 @@ fn row(option: &OptionSpec) -> (String, String) {
     let star = if option.required { "* " } else { "" };
     let left = match option.argument {
         Argument::None => format!("--{}", option.name),
-        Argument::Required | Argument::Several => format!("{star}--{} <{value}>", option.name),
+        Argument::Required | Argument::OneOrMore => format!("{star}--{} <{value}>", option.name),
         Argument::Optional => format!("--{} [{value}]", option.name),
     };
     let right = match option.default {

@@ -6,12 +6,12 @@ use ottla_client::JavaError;
 use ottla_wire::KafkaVersion;
 use serde_json::Value;
 
-fn mapping(message: String) -> JavaError {
+fn mapping_exception(message: String) -> JavaError {
     JavaError::new("com.fasterxml.jackson.databind.JsonMappingException", message)
 }
 
 fn expected(what: &str, value: &Value) -> JavaError {
-    mapping(format!("Expected {what}, received {value}"))
+    mapping_exception(format!("Expected {what}, received {value}"))
 }
 
 /// Parses the first JSON value and ignores any trailing text.
@@ -64,7 +64,7 @@ pub fn optional_field<'v>(value: &'v Value, name: &str) -> Result<Option<&'v Val
 /// # Errors
 /// The field is missing, or the value is not an object.
 pub fn field<'v>(value: &'v Value, name: &str) -> Result<&'v Value, JavaError> {
-    optional_field(value, name)?.ok_or_else(|| mapping(format!("No such field exists: `{name}`")))
+    optional_field(value, name)?.ok_or_else(|| mapping_exception(format!("No such field exists: `{name}`")))
 }
 
 /// The items of an array.
@@ -120,7 +120,7 @@ mod tests {
 
     #[test]
     fn handles_hand_edited_files() {
-        for (text, is_read) in [
+        for (text, is_valid) in [
             ("{\"a\": 1}", true),
             ("\r\n {\"a\":\r\n1}\r\n\r\n", true),
             ("{\"a\": 1} and more", true),
@@ -129,7 +129,7 @@ mod tests {
             ("{'a': 1}", false),
             ("", false),
         ] {
-            assert_eq!(parse(text).is_some(), is_read, "{text:?}");
+            assert_eq!(parse(text).is_some(), is_valid, "{text:?}");
         }
     }
 

@@ -16,7 +16,7 @@ mod random;
 mod throwable;
 mod wrap;
 
-pub use checks::{at_most_one_way, invalid_with, one_of, required};
+pub use checks::{invalid_with, not_both, one_of, required};
 pub use date_format::format_date;
 pub use hash::{hash_set_order, partition_hash};
 pub use help::help;

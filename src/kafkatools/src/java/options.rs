@@ -16,7 +16,7 @@ pub enum Argument {
     /// An optional value.
     Optional,
     /// One value or more, up to the next option.
-    Several,
+    OneOrMore,
 }
 
 /// The type of an option's value.
@@ -82,7 +82,7 @@ pub struct OptionSpec {
 }
 
 /// The defaults for the constructors below.
-const PLAIN: OptionSpec = OptionSpec {
+const DEFAULTS: OptionSpec = OptionSpec {
     name: "",
     argument: Argument::None,
     kind: Kind::String,
@@ -97,7 +97,7 @@ const PLAIN: OptionSpec = OptionSpec {
 
 /// An option without a value.
 pub const fn flag(name: &'static str, description: &'static str) -> OptionSpec {
-    OptionSpec { name, description, ..PLAIN }
+    OptionSpec { name, description, ..DEFAULTS }
 }
 
 /// An option with a value.
@@ -107,18 +107,18 @@ pub const fn required_arg(
     shown: &'static str,
     description: &'static str,
 ) -> OptionSpec {
-    OptionSpec { name, argument: Argument::Required, kind, shown, description, ..PLAIN }
+    OptionSpec { name, argument: Argument::Required, kind, shown, description, ..DEFAULTS }
 }
 
 /// An option whose value may be left out.
 pub const fn optional(name: &'static str, shown: &'static str, description: &'static str) -> OptionSpec {
-    OptionSpec { name, argument: Argument::Optional, shown, description, ..PLAIN }
+    OptionSpec { name, argument: Argument::Optional, shown, description, ..DEFAULTS }
 }
 
 impl OptionSpec {
     /// Whether `word` can be this option's optional value. Numeric options take any number, even a negative one; others take
     /// anything that does not look like an option.
-    fn may_take(&self, word: &str) -> bool {
+    fn accepts_value(&self, word: &str) -> bool {
         match self.kind {
             Kind::Integer | Kind::Long | Kind::Short | Kind::Double => word.parse::<f64>().is_ok(),
             Kind::String | Kind::Boolean | Kind::Election | Kind::Pattern => !looks_like_option(word),
@@ -136,7 +136,7 @@ impl OptionSpec {
     }
 
     /// Makes the option required.
-    pub const fn needed(self) -> OptionSpec {
+    pub const fn required(self) -> OptionSpec {
         OptionSpec { required: true, ..self }
     }
 
@@ -146,8 +146,8 @@ impl OptionSpec {
     }
 
     /// Accepts one or more values.
-    pub const fn several(self) -> OptionSpec {
-        OptionSpec { argument: Argument::Several, ..self }
+    pub const fn one_or_more(self) -> OptionSpec {
+        OptionSpec { argument: Argument::OneOrMore, ..self }
     }
 
     /// Allows the option only together with one of these.
@@ -223,14 +223,14 @@ impl Parsed {
                 // A value attached to a flag is ignored.
                 (Argument::None, _) => {}
                 (_, Some(value)) => values.push(value),
-                (Argument::Required | Argument::Several, None) => match rest.next() {
+                (Argument::Required | Argument::OneOrMore, None) => match rest.next() {
                     Some(value) => values.push(value.clone()),
                     None => {
                         let message = format!("Option {name} requires an argument");
                         return Err(jopt("OptionMissingRequiredArgumentException", message));
                     }
                 },
-                (Argument::Optional, None) => values.extend(rest.next_if(|word| spec.may_take(word)).cloned()),
+                (Argument::Optional, None) => values.extend(rest.next_if(|word| spec.accepts_value(word)).cloned()),
             }
         }
         if !parsed.has("help") {
@@ -241,8 +241,8 @@ impl Parsed {
 
     /// Checks required options and dependencies between options.
     fn check_presence(&self, table: &[OptionSpec]) -> Result<(), JavaError> {
-        let names = |wanted: &dyn Fn(&OptionSpec) -> bool| {
-            let names: Vec<&str> = table.iter().filter(|option| wanted(option)).map(|option| option.name).collect();
+        let names = |predicate: &dyn Fn(&OptionSpec) -> bool| {
+            let names: Vec<&str> = table.iter().filter(|option| predicate(option)).map(|option| option.name).collect();
             // jopt-simple iterates over a hash map keyed by lists of names.
             let names = hash_set_order(names, |name| string_hash(name).wrapping_add(31));
             (!names.is_empty()).then(|| names.join(", "))
@@ -250,10 +250,10 @@ impl Parsed {
         if let Some(names) = names(&|option| option.required && !self.has(option.name)) {
             return Err(jopt("MissingRequiredOptionsException", format!("Missing required option(s) [{names}]")));
         }
-        let alone = |option: &OptionSpec| {
+        let lacks_dependency = |option: &OptionSpec| {
             !option.with.is_empty() && self.has(option.name) && !option.with.iter().any(|other| self.has(other))
         };
-        match names(&alone) {
+        match names(&lacks_dependency) {
             Some(names) => {
                 let text = format!("Option(s) [{names}] are unavailable given other options on the command line");
                 Err(jopt("UnavailableOptionException", text))
@@ -357,10 +357,10 @@ mod tests {
 
     #[test]
     fn the_rules_of_jopt() {
-        let all = parse("--topic --list -list --codec --n=3 extra").unwrap();
-        assert_eq!(all.value("topic").unwrap(), Some("--list"));
-        assert!(all.has("list") && all.has("codec") && all.value("codec").unwrap().is_none());
-        assert_eq!(all.integer("n").unwrap(), Some(3));
+        let options = parse("--topic --list -list --codec --n=3 extra").unwrap();
+        assert_eq!(options.value("topic").unwrap(), Some("--list"));
+        assert!(options.has("list") && options.has("codec") && options.value("codec").unwrap().is_none());
+        assert_eq!(options.integer("n").unwrap(), Some(3));
         let numbers = parse("--size -1 --list --size x").unwrap();
         assert_eq!((numbers.values("size"), numbers.operands.len()), (&["-1".to_owned()][..], 1));
         assert_eq!(parse("").unwrap().integer("n").unwrap(), Some(7));

@@ -54,10 +54,10 @@ fn uniform_below(bound: i32, mut draw: impl FnMut() -> i32) -> i32 {
         return 0;
     }
     loop {
-        let drawn = draw();
-        let rest = drawn % bound;
-        if drawn.wrapping_sub(rest).wrapping_add(bound - 1) >= 0 {
-            return rest;
+        let sample = draw();
+        let remainder = sample % bound;
+        if sample.wrapping_sub(remainder).wrapping_add(bound - 1) >= 0 {
+            return remainder;
         }
     }
 }

@@ -53,24 +53,22 @@ fn decode(text: &str) -> Vec<Attribute> {
 /// The attributes of the producer and the consumer in a Java program.
 pub fn client_attributes(world: &World, pid: Pid, version: KafkaVersion) -> Vec<Attribute> {
     let (clients, now) = (crate::clients_of(world, pid).unwrap_or_default(), world.now());
-    let producer =
-        clients.producer.map(|one| (Client::Producer, "producer", one.client_id(), one.sensor_snapshot(now)));
-    let consumer =
-        clients.consumer.map(|one| (Client::Consumer, "consumer", one.client_id(), one.sensor_snapshot(now)));
-    let mut all = Vec::new();
+    let producer = clients.producer.map(|p| (Client::Producer, "producer", p.client_id(), p.sensor_snapshot(now)));
+    let consumer = clients.consumer.map(|c| (Client::Consumer, "consumer", c.client_id(), c.sensor_snapshot(now)));
+    let mut attributes = Vec::new();
     for (client, domain, client_id, sensors) in producer.into_iter().chain(consumer) {
         let client_id = quoted(client_id);
-        all.extend(measure(client, version, &sensors, now).into_iter().map(|one| {
-            let tags = tags(one.scope).replace(' ', "");
-            let value = if one.is_integer { one.value.to_string() } else { double_text(one.value) };
+        attributes.extend(measure(client, version, &sensors, now).into_iter().map(|metric| {
+            let tags = tags(metric.scope).replace(' ', "");
+            let value = if metric.is_integer { metric.value.to_string() } else { double_text(metric.value) };
             Attribute {
-                object: format!("kafka.{domain}:type={},client-id={client_id}{tags}", one.group),
-                name: one.name,
+                object: format!("kafka.{domain}:type={},client-id={client_id}{tags}", metric.group),
+                name: metric.name,
                 value,
             }
         }));
     }
-    all
+    attributes
 }
 
 /// A client ID as a value in an object name (`Sanitizer.jmxSanitize`).

@@ -71,11 +71,11 @@ fn glob(pattern: &str, text: &str) -> bool {
     // Entry `n` says whether the pattern so far matches the first `n` characters.
     let mut reached = vec![false; text.len() + 1];
     reached[0] = true;
-    for wanted in pattern.chars() {
-        if wanted == '*' {
+    for symbol in pattern.chars() {
+        if symbol == '*' {
             (1..reached.len()).for_each(|n| reached[n] |= reached[n - 1]);
         } else {
-            (0..text.len()).rev().for_each(|n| reached[n + 1] = reached[n] && (wanted == '?' || wanted == text[n]));
+            (0..text.len()).rev().for_each(|n| reached[n + 1] = reached[n] && (symbol == '?' || symbol == text[n]));
             reached[0] = false;
         }
     }

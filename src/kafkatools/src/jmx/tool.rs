@@ -35,7 +35,7 @@ enum Phase {
     Disconnected,
     Connecting,
     /// `--wait` is waiting for MBeans.
-    Finding,
+    WaitingForMBeans,
     /// The MBeans and the number of attributes are fixed by the first report.
     Reporting {
         objects: BTreeSet<String>,
@@ -55,7 +55,7 @@ impl Main for JmxTool {
             (Input::Wake, Some(options)) if self.wakeup.take().is_some() => return self.query(tool, &options),
             (Input::HostAnswered { code: NO_RESPONSE, .. }, _) => return self.sleep(tool, RETRY_MS),
             (Input::HostAnswered { code: 0, text }, Some(options)) => self.report(tool, &options, &decode(text)),
-            (Input::HostAnswered { .. }, Some(options)) => self.refused(tool, &options),
+            (Input::HostAnswered { .. }, Some(options)) => self.on_connection_refused(tool, &options),
             _ => Ok(()),
         };
         if let Err(error) = result {
@@ -108,7 +108,7 @@ impl JmxTool {
         tool.cx.ask_host(words);
     }
 
-    fn refused(&mut self, tool: &mut Tool<'_, '_>, options: &Options) -> Result<(), JavaError> {
+    fn on_connection_refused(&mut self, tool: &mut Tool<'_, '_>, options: &Options) -> Result<(), JavaError> {
         let socket = JavaError::new("java.net.ConnectException", "Connection refused");
         let text = format!("Connection refused to host: {}; nested exception is: \n\t{socket}", options.host);
         let rmi = JavaError::new("java.rmi.ConnectException", text).caused_by(socket);
@@ -132,14 +132,15 @@ impl JmxTool {
         Ok(())
     }
 
-    fn report(&mut self, tool: &mut Tool<'_, '_>, options: &Options, all: &[Attribute]) -> Result<(), JavaError> {
+    fn report(&mut self, tool: &mut Tool<'_, '_>, options: &Options, available: &[Attribute]) -> Result<(), JavaError> {
         let is_first = !matches!(self.phase, Phase::Reporting { .. });
         if is_first {
-            self.find_objects(tool, options, all)?;
+            self.find_objects(tool, options, available)?;
         }
         let Phase::Reporting { objects, expected } = &self.phase else { return Ok(()) };
-        let selected = all.iter().filter(|one| objects.contains(&one.object) && is_selected(options, one));
-        let values: BTreeMap<_, _> = selected.map(|one| (format!("{}:{}", one.object, one.name), &one.value)).collect();
+        let selected = available.iter().filter(|attr| objects.contains(&attr.object) && is_selected(options, attr));
+        let values: BTreeMap<_, _> =
+            selected.map(|attr| (format!("{}:{}", attr.object, attr.name), &attr.value)).collect();
         // Kafka prints nothing if an attribute is missing.
         if values.len() == *expected {
             let wall_ms = tool.cx.wall_ms();
@@ -156,7 +157,12 @@ impl JmxTool {
     }
 
     /// Moves on to [`Phase::Reporting`], unless the tool has to wait or to exit.
-    fn find_objects(&mut self, tool: &mut Tool<'_, '_>, options: &Options, all: &[Attribute]) -> Result<(), JavaError> {
+    fn find_objects(
+        &mut self,
+        tool: &mut Tool<'_, '_>,
+        options: &Options,
+        available: &[Attribute],
+    ) -> Result<(), JavaError> {
         let wrapped =
             |error: JavaError| JavaError::new("java.lang.RuntimeException", error.to_string()).caused_by(error);
         let queries = options.object_names.iter().map(|text| ObjectName::parse(text));
@@ -166,7 +172,7 @@ impl JmxTool {
             tool.eprintln(msg!(jmx_patterns_2_8));
             return Err(pattern_failure(options));
         }
-        let names: BTreeSet<&str> = all.iter().map(|one| one.object.as_str()).collect();
+        let names: BTreeSet<&str> = available.iter().map(|attr| attr.object.as_str()).collect();
         let mut found: Vec<ObjectName> = names.into_iter().filter_map(|text| ObjectName::parse(text).ok()).collect();
         found.retain(|name| queries.is_empty() || queries.iter().any(|query| query.matches(name)));
         let missing = queries.iter().filter(|query| !found.iter().any(|name| query.matches(name)));
@@ -178,7 +184,7 @@ impl JmxTool {
         let objects: BTreeSet<String> = found.into_iter().map(|name| name.text).collect();
         let expected = match &options.attributes {
             Some(attributes) if !has_patterns => objects.len() * attributes.len(),
-            _ => all.iter().filter(|one| objects.contains(&one.object) && is_selected(options, one)).count(),
+            _ => available.iter().filter(|attr| objects.contains(&attr.object) && is_selected(options, attr)).count(),
         };
         let list = options.object_names.join(", ");
         if expected > 0 {
@@ -196,7 +202,7 @@ impl JmxTool {
     }
 
     fn wait_for(&mut self, tool: &mut Tool<'_, '_>, missing: &[&str], has_some: bool) {
-        if !matches!(std::mem::replace(&mut self.phase, Phase::Finding), Phase::Finding) {
+        if !matches!(std::mem::replace(&mut self.phase, Phase::WaitingForMBeans), Phase::WaitingForMBeans) {
             self.deadline = tool.cx.now().plus_millis(TIMEOUT_MS);
         }
         if tool.cx.now() >= self.deadline {

@@ -13,13 +13,13 @@ use std::collections::BTreeMap;
 pub(crate) fn client_settings(
     tool: &mut Tool<'_, '_>,
     kind: ConfigKind,
-    given: &BTreeMap<String, String>,
+    properties: &BTreeMap<String, String>,
 ) -> BTreeMap<String, String> {
-    let (version, mut settings) = (tool.version(), given.clone());
+    let (version, mut settings) = (tool.version(), properties.clone());
     if version == KafkaVersion::V4_3 {
         return settings;
     }
-    for name in unsized_hash_map_order(given.keys().map(String::as_str)) {
+    for name in unsized_hash_map_order(properties.keys().map(String::as_str)) {
         if config_key_in(version, kind, name).is_none() {
             settings.remove(name);
             if version == KafkaVersion::V2_8 {
@@ -30,7 +30,8 @@ pub(crate) fn client_settings(
     }
     // Idempotence needs `acks=all`, so the old defaults must not override it.
     let is_on = |text: &String| text.trim().eq_ignore_ascii_case("true");
-    let is_idempotent = given.contains_key("transactional.id") || given.get("enable.idempotence").is_some_and(is_on);
+    let is_idempotent =
+        properties.contains_key("transactional.id") || properties.get("enable.idempotence").is_some_and(is_on);
     for (name, value) in defaults_in(version, kind).filter(|(_, value)| !value.is_empty()) {
         if !(is_idempotent && ["acks", "enable.idempotence"].contains(&name)) {
             settings.entry(name.to_owned()).or_insert_with(|| value.to_owned());
@@ -43,12 +44,12 @@ pub(crate) fn client_settings(
 ///
 /// # Errors
 /// As [`Producer::new`].
-pub(crate) fn producer(tool: &mut Tool<'_, '_>, given: &BTreeMap<String, String>) -> Result<Producer, JavaError> {
+pub(crate) fn producer(tool: &mut Tool<'_, '_>, properties: &BTreeMap<String, String>) -> Result<Producer, JavaError> {
     const CLASS: &str = "partitioner.class";
-    let mut settings = client_settings(tool, ConfigKind::Producer, given);
+    let mut settings = client_settings(tool, ConfigKind::Producer, properties);
     let class = settings.get(CLASS).filter(|_| tool.version().has_zookeeper());
     let name = class.and_then(|class| class.trim().strip_prefix("org.apache.kafka.clients.producer."));
-    let (name, ignores_keys, instead) = match name {
+    let (name, ignores_keys, advice) = match name {
         Some("internals.DefaultPartitioner") => ("DefaultPartitioner", false, "to get the default"),
         Some(name @ "UniformStickyPartitioner") => {
             (name, true, "and set partitioner.ignore.keys to 'true' to get the uniform sticky")
@@ -58,7 +59,7 @@ pub(crate) fn producer(tool: &mut Tool<'_, '_>, given: &BTreeMap<String, String>
     if tool.version() == KafkaVersion::V3_9 {
         let id = settings.get("client.id").map_or("producer-1", String::as_str);
         let text = format!(
-            "[Producer clientId={id}] {name} is deprecated.  Please clear {CLASS} configuration setting {instead} partitioning behavior"
+            "[Producer clientId={id}] {name} is deprecated.  Please clear {CLASS} configuration setting {advice} partitioning behavior"
         );
         tool.log(&LogLine { level: Level::Warn, text, logger: "org.apache.kafka.clients.producer.KafkaProducer" });
     }

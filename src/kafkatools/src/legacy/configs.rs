@@ -3,7 +3,7 @@
 
 use super::options::CONFIGS;
 use super::topics::config_json;
-use super::znodes::{Answers, Round, ZnodeCommand, json};
+use super::znodes::{Responses, Round, ZnodeCommand, json};
 use crate::tools::Tool;
 use crate::tools::configs::{CommandError, added, deleted};
 use crate::{java::Parsed, messages::msg};
@@ -17,9 +17,9 @@ use ottla_zookeeper::{Answer, CreateMode, Request, ZkError};
 use std::collections::BTreeMap;
 
 const DEPRECATED: &str = "Warning: --zookeeper is deprecated and will be removed in a future version of Kafka.\nUse --bootstrap-server instead to specify a broker to connect to.";
-const NEEDED: &str = "requirement failed: --bootstrap-server option must be specified to";
+const NEEDS_BOOTSTRAP_SERVER: &str = "requirement failed: --bootstrap-server option must be specified to";
 const SCRAM: &str = "SCRAM-SHA-";
-const RUNS: &str =
+const BROKERS_RUNNING: &str =
     "Broker configuration operations using ZooKeeper are only supported if the affected broker(s) are not running.";
 
 /// The znode name of the default entity.
@@ -52,22 +52,22 @@ impl ZnodeCommand for Configs {
         })
     }
 
-    fn advance(&mut self, tool: &mut Tool<'_, '_>, answers: Answers) -> Round {
+    fn advance(&mut self, tool: &mut Tool<'_, '_>, responses: Responses) -> Round {
         self.step += 1;
         match self.step {
             1 => {
                 tool.println(DEPRECATED);
-                let all = Request::children(format!("/config/{}", self.kind), false);
-                Round::Ask(vec![Request::get(self.path(), false), Request::children("/brokers/ids", false), all])
+                let entities = Request::children(format!("/config/{}", self.kind), false);
+                Round::Send(vec![Request::get(self.path(), false), Request::children("/brokers/ids", false), entities])
             }
-            2 => self.act(tool, &answers).unwrap_or_else(|text| {
+            2 => self.run_action(tool, &responses).unwrap_or_else(|text| {
                 tool.eprintln(text);
                 Round::Exit(1)
             }),
             _ if self.parsed.has("describe") => {
-                for (name, answer) in std::mem::take(&mut self.names).into_iter().zip(&answers) {
+                for (name, response) in std::mem::take(&mut self.names).into_iter().zip(&responses) {
                     self.name = name.replace(DEFAULT, "");
-                    self.describe(tool, &configs_of(Some(answer)));
+                    self.describe(tool, &parse_configs(Some(response)));
                 }
                 Round::Exit(0)
             }
@@ -149,50 +149,50 @@ impl Configs {
             ),
         };
         let is_quota = added.keys().chain(deleted).any(|name| !name.starts_with(SCRAM));
-        let why = match (self.kind.as_str(), self.name.as_str()) {
+        let reason = match (self.kind.as_str(), self.name.as_str()) {
             ("users", _) if is_quota => {
                 ". User configuration updates using ZooKeeper are only supported for SCRAM credential updates."
                     .to_owned()
             }
             _ if running == 0 => return None,
-            (_, "") => format!(" - {running} brokers are running. {RUNS}"),
-            (_, name) => format!(" - broker {name} is running. {RUNS}"),
+            (_, "") => format!(" - {running} brokers are running. {BROKERS_RUNNING}"),
+            (_, name) => format!(" - broker {name} is running. {BROKERS_RUNNING}"),
         };
-        Some(format!("{NEEDED} {what}{why}"))
+        Some(format!("{NEEDS_BOOTSTRAP_SERVER} {what}{reason}"))
     }
 
     /// Runs the action, given the entity's znode, the live brokers and all entities of its type.
-    fn act(&mut self, tool: &mut Tool<'_, '_>, answers: &Answers) -> Result<Round, String> {
-        let text = |refusal: CommandError| match refusal {
+    fn run_action(&mut self, tool: &mut Tool<'_, '_>, responses: &Responses) -> Result<Round, String> {
+        let text = |failure: CommandError| match failure {
             CommandError::Usage(text) | CommandError::Line(text) => text,
         };
         let (added, deleted) = (added(&self.parsed).map_err(text)?, deleted(&self.parsed).map_err(text)?);
-        let (mut configs, exists) = (configs_of(answers.first()), answers.first().is_some_and(Result::is_ok));
+        let (mut configs, exists) = (parse_configs(responses.first()), responses.first().is_some_and(Result::is_ok));
         let is_selected = |id: &&String| self.kind == "brokers" && (self.name.is_empty() || self.name == **id);
-        let running = children(answers.get(1)).iter().filter(is_selected).count();
+        let running = children(responses.get(1)).iter().filter(is_selected).count();
         if self.version > KafkaVersion::V2_8
             && let Some(text) = self.bootstrap_server_error(running, &added, &deleted)
         {
             return Err(text);
         }
-        let runs = running > 0 && !self.name.is_empty();
+        let is_running = running > 0 && !self.name.is_empty();
         if self.parsed.has("describe") && self.name.is_empty() && !self.parsed.has("entity-default") {
-            self.names = children(answers.get(2)).to_vec();
+            self.names = children(responses.get(2)).to_vec();
             let node = |name: &String| Request::get(format!("/config/{}/{name}", self.kind), false);
             return Ok(if self.names.is_empty() {
                 Round::Exit(0)
             } else {
-                Round::Ask(self.names.iter().map(node).collect())
+                Round::Send(self.names.iter().map(node).collect())
             });
         }
         if self.parsed.has("describe") {
             self.describe(tool, &configs);
             return Ok(Round::Exit(0));
         }
-        if runs {
+        if is_running {
             let names = added.keys().map(String::as_str).collect::<Vec<_>>().join(", ");
             return Err(format!(
-                "{NEEDED} update broker configs Set({names}). when broker {} is running. Broker configuration updates using ZooKeeper are supported for bootstrapping before brokers are started to enable encrypted password configs to be stored in ZooKeeper.",
+                "{NEEDS_BOOTSTRAP_SERVER} update broker configs Set({names}). when broker {} is running. Broker configuration updates using ZooKeeper are supported for bootstrapping before brokers are started to enable encrypted password configs to be stored in ZooKeeper.",
                 self.name
             ));
         }
@@ -204,13 +204,13 @@ impl Configs {
         if added.keys().any(|name| name.starts_with(SCRAM)) {
             return Err(msg!(hint_scram).to_owned());
         }
-        if self.kind == "topics" && !children(answers.get(2)).contains(&self.name) {
+        if self.kind == "topics" && !children(responses.get(2)).contains(&self.name) {
             let args = tool.invocation.args.join(" ");
             let error =
                 JavaError::kafka("UnknownTopicOrPartitionException", format!("Topic '{}' does not exist.", self.name));
             return Err(format!("Error while executing config command with args '{args}'\n{error}"));
         }
-        tool.warn_of(&added);
+        tool.print_config_warnings(&added);
         configs.extend(added);
         configs.retain(|name, _| !deleted.contains(name));
         if self.kind == "topics" {
@@ -220,7 +220,12 @@ impl Configs {
             let text = "Setting entity configs without any checks on the controller.".to_owned();
             tool.log(&LogLine { level: Level::Warn, text, logger: "kafka.zk.KafkaZkClient" });
         }
-        let data = config_json(&configs);
+        Ok(Round::Send(self.write_requests(&configs, exists)))
+    }
+
+    /// The requests that store the configuration and notify the brokers.
+    fn write_requests(&self, configs: &BTreeMap<String, String>, exists: bool) -> Vec<Request> {
+        let data = config_json(configs);
         let write = match exists {
             true => Request::set(self.path(), data, -1),
             false => Request::create(self.path(), Some(data.into()), CreateMode::Persistent),
@@ -232,19 +237,19 @@ impl Configs {
             Some(notification.into()),
             CreateMode::PersistentSequential,
         );
-        Ok(Round::Ask(vec![write, notify]))
+        vec![write, notify]
     }
 }
 
 /// The settings in an entity's node.
-fn configs_of(answer: Option<&Result<Answer, ZkError>>) -> BTreeMap<String, String> {
-    let found = json(answer);
+fn parse_configs(response: Option<&Result<Answer, ZkError>>) -> BTreeMap<String, String> {
+    let found = json(response);
     let configs = found["config"].as_object().into_iter().flatten();
     configs.filter_map(|(name, value)| Some((name.clone(), value.as_str()?.to_owned()))).collect()
 }
 
-fn children(answer: Option<&Result<Answer, ZkError>>) -> &[String] {
-    match answer {
+fn children(response: Option<&Result<Answer, ZkError>>) -> &[String] {
+    match response {
         Some(Ok(Answer::Children { names, .. })) => names,
         _ => &[],
     }

@@ -6,12 +6,12 @@ use super::options::PREFERRED;
 use super::preferred::{DEPRECATED, partitions};
 use crate::java::{Parsed, stack_trace};
 use crate::tools::leader_election::LeaderElection;
-use crate::tools::{AdminCommand, AdminTool, Answer, Step};
+use crate::tools::{AdminCommand, AdminResult, AdminTool, Step};
 use ottla_client::{AdminRequest, AdminResponse, ElectionType, JavaError, TopicPartition};
 use std::collections::BTreeMap;
 
 /// The wording that differs between the two tools.
-struct Words {
+struct Wording {
     election: String,
     valid: &'static str,
     replicas: &'static str,
@@ -19,7 +19,7 @@ struct Words {
 
 type Results = BTreeMap<TopicPartition, Result<(), JavaError>>;
 
-fn report(io: &mut AdminTool<'_, '_, '_>, words: &Words, results: Results) -> Step {
+fn report(io: &mut AdminTool<'_, '_, '_>, wording: &Wording, results: Results) -> Step {
     let (mut elected, mut is_valid, mut failed) = (Vec::new(), false, Vec::new());
     for (partition, result) in results {
         match result {
@@ -28,17 +28,17 @@ fn report(io: &mut AdminTool<'_, '_, '_>, words: &Words, results: Results) -> St
             Err(error) => failed.push((partition, error)),
         }
     }
-    let (election, names) = (&words.election, elected.join(", "));
+    let (election, names) = (&wording.election, elected.join(", "));
     if !elected.is_empty() {
         io.tool.println(format!("Successfully completed {election} for partitions {names}"));
     }
     if is_valid {
-        io.tool.println(format!("{} replica already elected for partitions {names}", words.valid));
+        io.tool.println(format!("{} replica already elected for partitions {names}", wording.valid));
     }
     if failed.is_empty() {
         return Step::Exit(0);
     }
-    let message = format!("{} {} could not be elected", failed.len(), words.replicas);
+    let message = format!("{} {} could not be elected", failed.len(), wording.replicas);
     let root = JavaError::new("kafka.common.AdminCommandFailedException", message);
     let mut trace = stack_trace(&root);
     for (partition, error) in failed {
@@ -61,13 +61,13 @@ impl AdminCommand for Elections {
         self.0.start(io)
     }
 
-    fn answer(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step {
-        match answer {
+    fn handle_response(&mut self, io: &mut AdminTool<'_, '_, '_>, response: AdminResult) -> Step {
+        match response {
             Ok(AdminResponse::LeadersElected(results)) => {
                 let election = format!("leader election ({})", self.0.election_type());
-                report(io, &Words { election, valid: "Valid", replicas: "replica(s)" }, results)
+                report(io, &Wording { election, valid: "Valid", replicas: "replica(s)" }, results)
             }
-            other => self.0.answer(io, other),
+            other => self.0.handle_response(io, other),
         }
     }
 }
@@ -78,7 +78,7 @@ pub(super) struct PreferredThroughBroker;
 
 fn begin(io: &mut AdminTool<'_, '_, '_>) -> Result<Step, JavaError> {
     let parsed = Parsed::parse(&PREFERRED, &io.tool.invocation.args.clone())?;
-    let wanted = match parsed.value("path-to-json-file")? {
+    let selected = match parsed.value("path-to-json-file")? {
         None => None,
         Some(path) => Some(partitions(io.tool, path)?),
     };
@@ -89,7 +89,7 @@ fn begin(io: &mut AdminTool<'_, '_, '_>) -> Result<Step, JavaError> {
     let servers = parsed.value("bootstrap-server")?.unwrap_or_default();
     config.insert("bootstrap.servers".to_owned(), servers.to_owned());
     io.open(&config)?;
-    Ok(Step::Ask(AdminRequest::ElectLeaders { election_type: ElectionType::Preferred, partitions: wanted }))
+    Ok(Step::Send(AdminRequest::ElectLeaders { election_type: ElectionType::Preferred, partitions: selected }))
 }
 
 impl AdminCommand for PreferredThroughBroker {
@@ -103,11 +103,11 @@ impl AdminCommand for PreferredThroughBroker {
         })
     }
 
-    fn answer(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step {
-        match answer {
+    fn handle_response(&mut self, io: &mut AdminTool<'_, '_, '_>, response: AdminResult) -> Step {
+        match response {
             Ok(AdminResponse::LeadersElected(results)) => {
                 let election = "preferred leader election".to_owned();
-                report(io, &Words { election, valid: "Preferred", replicas: "preferred replica(s)" }, results)
+                report(io, &Wording { election, valid: "Preferred", replicas: "preferred replica(s)" }, results)
             }
             Ok(_) => Step::Exit(1),
             Err(error) => {

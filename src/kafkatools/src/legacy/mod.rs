@@ -24,8 +24,9 @@ use ottla_world::Process;
 use znodes::ZnodeMain;
 
 fn has_option(invocation: &Invocation, option: &str) -> bool {
-    let is_it = |word: &String| word.strip_prefix(option).is_some_and(|rest| rest.is_empty() || rest.starts_with('='));
-    invocation.args.iter().any(is_it)
+    let matches_option =
+        |word: &String| word.strip_prefix(option).is_some_and(|rest| rest.is_empty() || rest.starts_with('='));
+    invocation.args.iter().any(matches_option)
 }
 
 /// The process of `zookeeper-shell`.
@@ -44,22 +45,22 @@ pub(crate) fn preferred_election(invocation: &Invocation) -> Box<dyn Process> {
 
 /// An old version's own implementation of a tool, or `None` to use the current one.
 pub(crate) fn program(version: KafkaVersion, name: &str, invocation: &Invocation) -> Option<Program> {
-    let asks_zookeeper = has_option(invocation, "--zookeeper");
+    let uses_zookeeper = has_option(invocation, "--zookeeper");
     let process = match (name, version) {
-        ("kafka-topics", KafkaVersion::V2_8) if asks_zookeeper => {
+        ("kafka-topics", KafkaVersion::V2_8) if uses_zookeeper => {
             JavaProcess::boxed(ZnodeMain::<topics::Topics>::default(), invocation)
         }
-        ("kafka-configs", _) if asks_zookeeper => {
+        ("kafka-configs", _) if uses_zookeeper => {
             JavaProcess::boxed(ZnodeMain::<configs::Configs>::default(), invocation)
         }
-        ("kafka-reassign-partitions", KafkaVersion::V2_8) if asks_zookeeper => {
+        ("kafka-reassign-partitions", KafkaVersion::V2_8) if uses_zookeeper => {
             JavaProcess::boxed(ZnodeMain::<reassign::Reassign>::default(), invocation)
         }
         ("kafka-leader-election", KafkaVersion::V2_8) => {
             JavaProcess::boxed(AdminMain::<elections::Elections>::default(), invocation)
         }
         ("kafka-producer-perf-test" | "kafka-verifiable-consumer" | "kafka-verifiable-producer", _) => {
-            let args = renamed::translated(&[], options::TEST_NAMES, &invocation.args);
+            let args = renamed::translate_args(&[], options::TEST_NAMES, &invocation.args);
             return tools::program(name, &Invocation { args, ..invocation.clone() });
         }
         _ => return None,

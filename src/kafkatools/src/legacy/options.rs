@@ -21,15 +21,15 @@ pub(super) struct LegacyTool {
 }
 
 /// The current table with options removed, added or replaced, sorted by name.
-fn changed(current: &[OptionSpec], without: &[&str], with: &[OptionSpec]) -> Vec<OptionSpec> {
+fn patch_table(current: &[OptionSpec], removed: &[&str], added: &[OptionSpec]) -> Vec<OptionSpec> {
     let is_retained =
-        |option: &&OptionSpec| !without.contains(&option.name) && !with.iter().any(|o| o.name == option.name);
-    let mut table: Vec<OptionSpec> = current.iter().filter(is_retained).chain(with).copied().collect();
+        |option: &&OptionSpec| !removed.contains(&option.name) && !added.iter().any(|o| o.name == option.name);
+    let mut table: Vec<OptionSpec> = current.iter().filter(is_retained).chain(added).copied().collect();
     table.sort_by_key(|option| option.name);
     table
 }
 
-const PRODUCER_SINCE: &[&str] = &["command-config", "command-property", "reader-property"];
+const NEWER_PRODUCER_OPTIONS: &[&str] = &["command-config", "command-property", "reader-property"];
 const PRODUCER_NAMES: &[(&str, &str)] = &[
     ("broker-list", "bootstrap-server"),
     ("max-partition-memory-bytes", "batch-size"),
@@ -46,7 +46,7 @@ const PRODUCER_NAMES_2_8: &[(&str, &str)] = &[
     ("producer.config", "command-config"),
     ("property", "reader-property"),
 ];
-const CONSUMER_SINCE: &[&str] = &["command-config", "command-property", "formatter-property"];
+const NEWER_CONSUMER_OPTIONS: &[&str] = &["command-config", "command-property", "formatter-property"];
 const CONSUMER_NAMES: &[(&str, &str)] = &[
     ("consumer-property", "command-property"),
     ("consumer.config", "command-config"),
@@ -77,10 +77,10 @@ fn with_old_name(current: &[OptionSpec], name: &'static str, old: &'static str) 
 
 /// kafka-reassign-partitions of 2.8.
 pub(super) static REASSIGN: LazyLock<Vec<OptionSpec>> = LazyLock::new(|| {
-    let since = ["bootstrap-controller", "disallow-replication-factor-change"];
+    let newer = ["bootstrap-controller", "disallow-replication-factor-change"];
     let shown = "Server(s) to use for bootstrapping";
     let server = required_arg("bootstrap-server", Kind::String, shown, msg!(option_bootstrap));
-    changed(reassign::TABLE, &since, &[server, ZOOKEEPER_URLS])
+    patch_table(reassign::TABLE, &newer, &[server, ZOOKEEPER_URLS])
 });
 
 /// kafka-preferred-replica-election.
@@ -136,65 +136,73 @@ const PARTITION_MEMORY: OptionSpec = required_arg(
 
 /// kafka-topics of 2.8.
 pub(super) static TOPICS_2_8: LazyLock<Vec<OptionSpec>> = LazyLock::new(|| {
-    let with = [
+    let added = [
         flag("disable-rack-aware", msg!(old_disable_rack_aware)),
         flag("force", msg!(option_force)),
         required_arg("zookeeper", Kind::String, "hosts", msg!(old_zookeeper_2)),
     ];
-    changed(topics::TABLE, &["partition-size-limit-per-response", "topic-id"], &with)
+    patch_table(topics::TABLE, &["partition-size-limit-per-response", "topic-id"], &added)
 });
 
 /// kafka-configs in versions with ZooKeeper.
 pub(super) static CONFIGS: LazyLock<Vec<OptionSpec>> = LazyLock::new(|| {
-    let with = [
+    let added = [
         required_arg("zk-tls-config-file", Kind::String, "ZooKeeper TLS configuration", msg!(old_zk_tls_config_file)),
         required_arg("zookeeper", Kind::String, "urls", msg!(old_zookeeper_3)),
     ];
-    changed(configs::TABLE, &["client-metrics", "group"], &[&with[..], &[flag("force", msg!(option_force))]].concat())
+    patch_table(
+        configs::TABLE,
+        &["client-metrics", "group"],
+        &[&added[..], &[flag("force", msg!(option_force))]].concat(),
+    )
 });
 
 fn producer_2_8() -> Vec<OptionSpec> {
-    let of = |name, kind| OptionSpec { kind, ..with_old_name(console_producer::TABLE, name, name) };
-    let own = [
+    let with_kind = |name, kind| OptionSpec { kind, ..with_old_name(console_producer::TABLE, name, name) };
+    let overrides = [
         required_arg("batch-size", Kind::Integer, "size", msg!(old_batch_size)).or("200"),
         OptionSpec { kind: Kind::Long, ..PARTITION_MEMORY },
-        of("request-required-acks", Kind::String).or("1"),
-        of("retry-backoff-ms", Kind::Integer),
-        of("timeout", Kind::Integer),
+        with_kind("request-required-acks", Kind::String).or("1"),
+        with_kind("retry-backoff-ms", Kind::Integer),
+        with_kind("timeout", Kind::Integer),
     ];
-    changed(&changed(console_producer::TABLE, PRODUCER_SINCE, &producer_names()), &["reader-config"], &own)
+    patch_table(
+        &patch_table(console_producer::TABLE, NEWER_PRODUCER_OPTIONS, &producer_names()),
+        &["reader-config"],
+        &overrides,
+    )
 }
 
 fn consumer_2_8() -> Vec<OptionSpec> {
     let formatter = required_arg("formatter", Kind::String, "class", msg!(option_formatter));
-    let own = [
+    let overrides = [
         formatter.or("kafka.tools.DefaultMessageFormatter"),
         required_arg("timeout-ms", Kind::Integer, "timeout_ms", msg!(option_timeout_ms)),
         required_arg("whitelist", Kind::String, "whitelist", msg!(option_include)),
     ];
-    let without = [CONSUMER_SINCE, &["formatter-config", "include"]].concat();
-    changed(console_consumer::TABLE, &without, &[&consumer_names()[..], &own].concat())
+    let removed = [NEWER_CONSUMER_OPTIONS, &["formatter-config", "include"]].concat();
+    patch_table(console_consumer::TABLE, &removed, &[&consumer_names()[..], &overrides].concat())
 }
 
 fn consumer_3_9() -> Vec<OptionSpec> {
     let whitelist = "DEPRECATED: the old name of --include.";
-    let own = [required_arg("whitelist", Kind::String, "Java regex (String)", whitelist)];
-    changed(console_consumer::TABLE, CONSUMER_SINCE, &[&consumer_names()[..], &own].concat())
+    let overrides = [required_arg("whitelist", Kind::String, "Java regex (String)", whitelist)];
+    patch_table(console_consumer::TABLE, NEWER_CONSUMER_OPTIONS, &[&consumer_names()[..], &overrides].concat())
 }
 
-fn groups(without: &[&str]) -> Vec<OptionSpec> {
+fn groups(removed: &[&str]) -> Vec<OptionSpec> {
     let server =
         required_arg("bootstrap-server", Kind::String, "server to connect to", msg!(option_bootstrap_required));
-    changed(
+    patch_table(
         consumer_groups::TABLE,
-        without,
+        removed,
         &[server, with_old_name(consumer_groups::TABLE, "timeout", "timeout").or("5000")],
     )
 }
 
 fn consumer_perf() -> Vec<OptionSpec> {
     let ignored = |name| required_arg(name, Kind::Integer, "count", msg!(option_ignored));
-    let with = [
+    let added = [
         BROKER_LIST,
         with_old_name(perf::TABLE, "command-config", "consumer.config"),
         with_old_name(perf::TABLE, "num-records", "messages"),
@@ -202,7 +210,7 @@ fn consumer_perf() -> Vec<OptionSpec> {
         ignored("threads").or("10"),
         required_arg("topic", Kind::String, "topic", msg!(old_topic)),
     ];
-    changed(perf::TABLE, &["command-config", "command-property", "include", "num-records"], &with)
+    patch_table(perf::TABLE, &["command-config", "command-property", "include", "num-records"], &added)
 }
 
 fn offsets_2_8() -> Vec<OptionSpec> {
@@ -220,12 +228,12 @@ fn offsets_2_8() -> Vec<OptionSpec> {
 fn offsets_3_9() -> Vec<OptionSpec> {
     let shown = "<timestamp> / -1 or latest / -2 or earliest / -3 or max-timestamp / -4 or earliest-local / -5 or latest-tiered";
     let time = OptionSpec { shown, ..with_old_name(get_offsets::TABLE, "time", "time") };
-    changed(get_offsets::TABLE, &[], &[OptionSpec { shown: "HOST1:PORT1,...,HOST3:PORT3", ..BROKER_LIST }, time])
+    patch_table(get_offsets::TABLE, &[], &[OptionSpec { shown: "HOST1:PORT1,...,HOST3:PORT3", ..BROKER_LIST }, time])
 }
 
 fn reassign_3_9() -> Vec<OptionSpec> {
     let server = with_old_name(&REASSIGN, "bootstrap-server", "bootstrap-server");
-    changed(&REASSIGN, &["zookeeper"], &[OptionSpec { description: msg!(option_bootstrap_required), ..server }])
+    patch_table(&REASSIGN, &["zookeeper"], &[OptionSpec { description: msg!(option_bootstrap_required), ..server }])
 }
 
 fn topics_3_9() -> Vec<OptionSpec> {
@@ -234,12 +242,12 @@ fn topics_3_9() -> Vec<OptionSpec> {
         shown: "maximum number of partitions in one response.",
         ..with_old_name(topics::TABLE, name, name)
     };
-    changed(topics::TABLE, &[], &[limit])
+    patch_table(topics::TABLE, &[], &[limit])
 }
 
 fn election() -> Vec<OptionSpec> {
     let file = required_arg("admin.config", Kind::String, "config file", msg!(option_admin_config));
-    changed(leader_election::TABLE, &["command-config"], &[file])
+    patch_table(leader_election::TABLE, &["command-config"], &[file])
 }
 
 const fn old(
@@ -253,19 +261,19 @@ const fn old(
 
 /// The tools whose options differ from the current ones.
 #[rustfmt::skip]
-pub(super) static OLD: [LegacyTool; 20] = [
+pub(super) static LEGACY_TOOLS: [LegacyTool; 20] = [
     old(V2_8, "kafka-console-producer", producer_2_8, PRODUCER_NAMES_2_8),
-    old(V3_9, "kafka-console-producer", || changed(console_producer::TABLE, PRODUCER_SINCE, &producer_names()), PRODUCER_NAMES),
+    old(V3_9, "kafka-console-producer", || patch_table(console_producer::TABLE, NEWER_PRODUCER_OPTIONS, &producer_names()), PRODUCER_NAMES),
     old(V2_8, "kafka-console-consumer", consumer_2_8, CONSUMER_NAMES),
     old(V3_9, "kafka-console-consumer", consumer_3_9, CONSUMER_NAMES),
-    old(V2_8, "kafka-configs", || changed(&CONFIGS, &["bootstrap-controller"], &[]), &[("force", "")]),
+    old(V2_8, "kafka-configs", || patch_table(&CONFIGS, &["bootstrap-controller"], &[]), &[("force", "")]),
     old(V3_9, "kafka-configs", || CONFIGS.clone(), &[("force", "")]),
     old(V2_8, "kafka-consumer-groups", || groups(&["type", "validate-regex"]), &[]),
     old(V3_9, "kafka-consumer-groups", || groups(&["validate-regex"]), &[]),
     old(V2_8, "kafka-consumer-perf-test", consumer_perf, PERF_NAMES),
     old(V3_9, "kafka-consumer-perf-test", consumer_perf, PERF_NAMES),
-    old(V2_8, "kafka-dump-log", || changed(dump_log::TABLE, &["max-bytes", "remote-log-metadata-decoder", "share-group-state-decoder"], &[]), &[]),
-    old(V3_9, "kafka-dump-log", || changed(dump_log::TABLE, &["share-group-state-decoder"], &[]), &[]),
+    old(V2_8, "kafka-dump-log", || patch_table(dump_log::TABLE, &["max-bytes", "remote-log-metadata-decoder", "share-group-state-decoder"], &[]), &[]),
+    old(V3_9, "kafka-dump-log", || patch_table(dump_log::TABLE, &["share-group-state-decoder"], &[]), &[]),
     old(V2_8, "kafka-get-offsets", offsets_2_8, &[("broker-list", "bootstrap-server"), ("max-wait-ms", ""), ("offsets", "")]),
     old(V3_9, "kafka-get-offsets", offsets_3_9, &[("broker-list", "bootstrap-server")]),
     old(V2_8, "kafka-leader-election", election, &[("admin.config", "command-config")]),
@@ -278,10 +286,10 @@ pub(super) static OLD: [LegacyTool; 20] = [
 
 /// Removes the console reader and formatter properties that `version` does not know and therefore ignores.
 pub(crate) fn remove_unsupported_properties(version: KafkaVersion, properties: &mut BTreeMap<String, String>) {
-    let later: &[&str] = match version {
+    let unsupported: &[&str] = match version {
         KafkaVersion::V2_8 => &["null.marker", "parse.headers", "print.delivery", "print.epoch"],
         KafkaVersion::V3_9 => &["print.delivery", "print.epoch"],
         KafkaVersion::V4_3 => &[],
     };
-    properties.retain(|name, _| !later.contains(&name.as_str()));
+    properties.retain(|name, _| !unsupported.contains(&name.as_str()));
 }

@@ -4,7 +4,7 @@ use ottla_wire::KafkaVersion;
 use std::borrow::Cow;
 
 /// A tool name prefix, the current text and the old text.
-type Row = (&'static str, &'static str, &'static str);
+type Rewrite = (&'static str, &'static str, &'static str);
 
 const NOT_A_PAIR: &str = " or  \"key=[val1,val2]\" to group values which contain commas.";
 const ENTITIES: &str = "users, brokers, ips, client-metrics, groups, broker-loggers with a";
@@ -15,7 +15,7 @@ const PAIR: &str = "\"[[config], [bootstrap-server]]\"";
 const FAILED: &str = "org.apache.kafka.tools.AdminCommandFailedException";
 
 #[rustfmt::skip]
-const BOTH: &[Row] = &[
+const COMMON_REWRITES: &[Rewrite] = &[
     ("kafka-", " isFenced: false)", ")"),
     ("kafka-", "batch creation. The request has not been sent, or no server response has been received yet.", "batch creation"),
     ("kafka-configs", NOT_A_PAIR, "."),
@@ -31,7 +31,7 @@ const BOTH: &[Row] = &[
 ];
 
 #[rustfmt::skip]
-const OF_2_8: &[Row] = &[
+const REWRITES_2_8: &[Rewrite] = &[
     ("kafka-", "The metadata response from the cluster reported a recoverable issue with", "Error while fetching metadata with"),
     ("kafka-", "Node may not be available.", "Broker may not be available."),
     ("kafka-", "org.apache.kafka.tools.AdminOperationException", "kafka.admin.AdminOperationException"),
@@ -51,7 +51,7 @@ const OF_2_8: &[Row] = &[
 ];
 
 #[rustfmt::skip]
-const OF_3_9: &[Row] = &[
+const REWRITES_3_9: &[Rewrite] = &[
     ("kafka-", FAILED, "org.apache.kafka.server.common.AdminCommandFailedException"),
     ("kafka-", "org.apache.kafka.tools.AdminOperationException", "org.apache.kafka.server.common.AdminOperationException"),
     ("kafka-broker-api-versions", "ListConfigResources(74)", "ListClientMetricsResources(74)"),
@@ -64,15 +64,15 @@ const OF_3_9: &[Row] = &[
 
 /// Rewrites a message for `version`.
 pub(crate) fn versioned_text<'a>(version: KafkaVersion, tool: &str, text: &'a str) -> Cow<'a, str> {
-    let tables: &[&[Row]] = match version {
-        KafkaVersion::V2_8 => &[BOTH, OF_2_8],
-        KafkaVersion::V3_9 => &[BOTH, OF_3_9],
+    let tables: &[&[Rewrite]] = match version {
+        KafkaVersion::V2_8 => &[COMMON_REWRITES, REWRITES_2_8],
+        KafkaVersion::V3_9 => &[COMMON_REWRITES, REWRITES_3_9],
         KafkaVersion::V4_3 => &[],
     };
     let mut text = Cow::Borrowed(text);
-    for (of, today, then) in tables.iter().copied().flatten() {
-        if tool.starts_with(of) && text.contains(today) {
-            text = Cow::Owned(text.replace(today, then));
+    for (prefix, current, old) in tables.iter().copied().flatten() {
+        if tool.starts_with(prefix) && text.contains(current) {
+            text = Cow::Owned(text.replace(current, old));
         }
     }
     text
@@ -94,7 +94,7 @@ pub(crate) const fn release(version: KafkaVersion) -> &'static str {
 
 /// The warning that older tools print when this topic config is set, if any.
 pub(crate) fn warning(version: KafkaVersion, name: &str, value: &str) -> Option<String> {
-    let more = match version {
+    let suffix = match version {
         KafkaVersion::V2_8 => "",
         KafkaVersion::V3_9 => {
             " or if the inter.broker.protocol.version is 3.0 or newer. This configuration is deprecated and it will be removed in Apache Kafka 4.0"
@@ -104,7 +104,7 @@ pub(crate) fn warning(version: KafkaVersion, name: &str, value: &str) -> Option<
     (name == "message.format.version").then(|| {
         format!(
             "WARNING: The configuration {name}={value} is specified. This configuration will be ignored if the version is newer \
-             than the inter.broker.protocol.version specified in the broker{more}."
+             than the inter.broker.protocol.version specified in the broker{suffix}."
         )
     })
 }

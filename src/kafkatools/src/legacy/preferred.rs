@@ -1,7 +1,7 @@
 //! Kafka 2.8's `kafka-preferred-replica-election`: creates the znode that asks the controller to elect the preferred leaders.
 
 use super::options::PREFERRED;
-use super::znodes::{Answers, Round, ZnodeCommand, json, names};
+use super::znodes::{Responses, Round, ZnodeCommand, json, names};
 use crate::java::Parsed;
 use crate::tools::Tool;
 use ottla_client::{JavaError, TopicPartition};
@@ -18,9 +18,9 @@ pub(super) const DEPRECATED: &str =
 #[derive(Clone, Debug, Default)]
 pub(super) struct PreferredElection {
     /// The partitions in the JSON file; `None` selects all.
-    wanted: Option<Vec<TopicPartition>>,
+    requested: Option<Vec<TopicPartition>>,
     topics: Vec<String>,
-    chosen: Vec<String>,
+    selected: Vec<String>,
     step: u8,
 }
 
@@ -43,33 +43,33 @@ impl ZnodeCommand for PreferredElection {
             return Err(1);
         }
         if let Ok(Some(path)) = parsed.value("path-to-json-file") {
-            self.wanted = Some(partitions(tool, path).map_err(|error| tool.uncaught(&error)).map_err(|()| 1)?);
+            self.requested = Some(partitions(tool, path).map_err(|error| tool.uncaught(&error)).map_err(|()| 1)?);
         }
         tool.println("Warning: --zookeeper is deprecated and will be removed in a future version of Kafka.");
         tool.println("Use --bootstrap-server instead to specify a broker to connect to.");
         Ok(parsed.value("zookeeper").ok().flatten().unwrap_or_default().to_owned())
     }
 
-    fn advance(&mut self, tool: &mut Tool<'_, '_>, answers: Answers) -> Round {
+    fn advance(&mut self, tool: &mut Tool<'_, '_>, responses: Responses) -> Round {
         self.step += 1;
         match self.step {
-            1 => Round::Ask(vec![Request::children("/brokers/topics", false)]),
+            1 => Round::Send(vec![Request::children("/brokers/topics", false)]),
             2 => {
-                self.topics = names(answers.first());
+                self.topics = names(responses.first());
                 self.topics.sort();
                 let topic = |topic: &String| Request::get(format!("/brokers/topics/{topic}"), false);
-                Round::Ask(self.topics.iter().map(topic).chain([Request::exists("/admin", false)]).collect())
+                Round::Send(self.topics.iter().map(topic).chain([Request::exists("/admin", false)]).collect())
             }
-            3 => self.elect(tool, &answers),
-            _ if matches!(answers.first(), Some(Ok(_))) => {
-                tool.println(format!("Created preferred replica election path with {}", self.chosen.join(",")));
-                let list = self.chosen.join(", ");
+            3 => self.elect(tool, &responses),
+            _ if matches!(responses.first(), Some(Ok(_))) => {
+                tool.println(format!("Created preferred replica election path with {}", self.selected.join(",")));
+                let list = self.selected.join(", ");
                 tool.println(format!("Successfully started preferred replica election for partitions Set({list})"));
                 Round::Exit(0)
             }
             _ => {
                 tool.println("Failed to start preferred replica election");
-                let list = self.chosen.join(", ");
+                let list = self.selected.join(", ");
                 let text = format!(
                     "Preferred replica leader election currently in progress for Set({list}). Aborting operation"
                 );
@@ -93,24 +93,25 @@ pub(super) fn partitions(tool: &mut Tool<'_, '_>, path: &str) -> Result<Vec<Topi
 }
 
 impl PreferredElection {
-    fn elect(&mut self, tool: &mut Tool<'_, '_>, answers: &Answers) -> Round {
+    fn elect(&mut self, tool: &mut Tool<'_, '_>, responses: &Responses) -> Round {
         let mut existing = Vec::new();
-        for (topic, answer) in self.topics.iter().zip(answers) {
-            let node = json(Some(answer));
+        for (topic, response) in self.topics.iter().zip(responses) {
+            let node = json(Some(response));
             let numbers = node["partitions"].as_object().into_iter().flatten();
             existing.extend(numbers.filter_map(|(number, _)| Some(TopicPartition::new(topic, number.parse().ok()?))));
         }
         existing.sort();
-        let wanted = self.wanted.take().unwrap_or_else(|| existing.clone());
-        let (chosen, absent): (Vec<_>, Vec<_>) = wanted.into_iter().partition(|partition| existing.contains(partition));
+        let requested = self.requested.take().unwrap_or_else(|| existing.clone());
+        let (selected, absent): (Vec<_>, Vec<_>) =
+            requested.into_iter().partition(|partition| existing.contains(partition));
         for partition in absent {
             tool.println(format!(
                 "Skipping preferred replica leader election for partition {partition} since it doesn't exist."
             ));
         }
-        self.chosen = chosen.iter().map(ToString::to_string).collect();
-        let rows = chosen.iter().map(|p| serde_json::json!({ "topic": p.topic, "partition": p.partition }));
+        self.selected = selected.iter().map(ToString::to_string).collect();
+        let rows = selected.iter().map(|p| serde_json::json!({ "topic": p.topic, "partition": p.partition }));
         let data = serde_json::json!({ "version": 1, "partitions": rows.collect::<Vec<_>>() }).to_string();
-        Round::Ask(vec![Request::create(PATH, Some(data.into()), CreateMode::Persistent)])
+        Round::Send(vec![Request::create(PATH, Some(data.into()), CreateMode::Persistent)])
     }
 }

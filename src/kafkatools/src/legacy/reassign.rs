@@ -2,7 +2,7 @@
 //! one plan can be active.
 
 use super::options::REASSIGN;
-use super::znodes::{Answers, Round, ZnodeCommand, json, names};
+use super::znodes::{Responses, Round, ZnodeCommand, json, names};
 use crate::tools::Tool;
 use crate::tools::reassign::{Plan, brokers, check, propose, read, topics, write};
 use crate::{
@@ -16,7 +16,7 @@ use std::collections::BTreeSet;
 const PATH: &str = "/admin/reassign_partitions";
 const EXISTING: &str = "Cannot execute because there is an existing partition assignment.  Use --additional to override this and create a new partition assignment in addition to the existing one. The --additional flag can also be used to change the throttle by resubmitting the current reassignment.";
 const INCOMPLETE: &str = "Warning: because you are using the deprecated --zookeeper option, the results may be incomplete.  Use --bootstrap-server instead for more accurate results.";
-const ALWAYS: [&str; 3] = ["bootstrap-server", "command-config", "zookeeper"];
+const COMMON_OPTIONS: [&str; 3] = ["bootstrap-server", "command-config", "zookeeper"];
 /// Each action with its required and permitted options. The last two do not support `--zookeeper`.
 const ACTIONS: [(&str, &[&str], &[&str]); 5] = [
     ("generate", &["topics-to-move-json-file", "broker-list"], &["disable-rack-aware"]),
@@ -51,23 +51,23 @@ impl ZnodeCommand for Reassign {
         self.read(tool).map_err(|error| fail(tool, &error))
     }
 
-    fn advance(&mut self, tool: &mut Tool<'_, '_>, answers: Answers) -> Round {
+    fn advance(&mut self, tool: &mut Tool<'_, '_>, responses: Responses) -> Round {
         self.step += 1;
         match self.step {
             1 => {
                 let topics = self.topics.iter().map(|topic| Request::get(format!("/brokers/topics/{topic}"), false));
-                let known = [Request::children("/brokers/ids", false), Request::get(PATH, false)];
-                Round::Ask(known.into_iter().chain(topics).collect())
+                let requests = [Request::children("/brokers/ids", false), Request::get(PATH, false)];
+                Round::Send(requests.into_iter().chain(topics).collect())
             }
-            2 => self.act(tool, &answers).unwrap_or_else(|error| Round::Exit(fail(tool, &error))),
-            _ if matches!(answers.first(), Some(Ok(_))) => {
+            2 => self.run_action(tool, &responses).unwrap_or_else(|error| Round::Exit(fail(tool, &error))),
+            _ if matches!(responses.first(), Some(Ok(_))) => {
                 let partitions: Vec<String> = self.plan.keys().map(ToString::to_string).collect();
                 let plural = if partitions.len() == 1 { "" } else { "s" };
                 let list = partitions.join(",");
                 tool.println(format!("Successfully started partition reassignment{plural} for {list}"));
                 Round::Exit(0)
             }
-            _ => refuse(tool, EXISTING),
+            _ => exit_with_message(tool, EXISTING),
         }
     }
 }
@@ -78,7 +78,7 @@ fn fail(tool: &mut Tool<'_, '_>, error: &JavaError) -> u8 {
     1
 }
 
-fn refuse(tool: &mut Tool<'_, '_>, message: &str) -> Round {
+fn exit_with_message(tool: &mut Tool<'_, '_>, message: &str) -> Round {
     tool.println(message);
     Round::Exit(1)
 }
@@ -87,19 +87,19 @@ fn ids(list: &[i32]) -> String {
     list.iter().map(i32::to_string).collect::<Vec<_>>().join(",")
 }
 
-fn any(_: &TopicPartition, _: i32) -> String {
+fn any_log_dir(_: &TopicPartition, _: i32) -> String {
     "any".to_owned()
 }
 
 impl Reassign {
     fn check(&self, parsed: &Parsed) -> Result<(), String> {
-        let mut asked = ACTIONS.into_iter().filter(|(name, ..)| parsed.has(name));
-        let (Some((name, needed, allowed)), None) = (asked.next(), asked.next()) else {
+        let mut actions = ACTIONS.into_iter().filter(|(name, ..)| parsed.has(name));
+        let (Some((name, needed, allowed)), None) = (actions.next(), actions.next()) else {
             let names = "--generate, --execute, --verify, --cancel, --list";
             return Err(format!("Command must include exactly one action: {names}"));
         };
         required(parsed, needed)?;
-        let always = if matches!(name, "cancel" | "list") { &ALWAYS[..2] } else { &ALWAYS[..] };
+        let always = if matches!(name, "cancel" | "list") { &COMMON_OPTIONS[..2] } else { &COMMON_OPTIONS[..] };
         let is_known = |option: &str| {
             option == name || always.contains(&option) || needed.contains(&option) || allowed.contains(&option)
         };
@@ -128,70 +128,71 @@ impl Reassign {
         Ok(self.parsed.value("zookeeper")?.unwrap_or_default().to_owned())
     }
 
-    fn act(&self, tool: &mut Tool<'_, '_>, answers: &Answers) -> Result<Round, JavaError> {
-        let mut known: Vec<i32> = names(answers.first()).iter().filter_map(|id| id.parse().ok()).collect();
-        known.sort_unstable();
-        let now = self.replicas(answers.get(2..).unwrap_or_default());
+    fn run_action(&self, tool: &mut Tool<'_, '_>, responses: &Responses) -> Result<Round, JavaError> {
+        let mut live_brokers: Vec<i32> = names(responses.first()).iter().filter_map(|id| id.parse().ok()).collect();
+        live_brokers.sort_unstable();
+        let assignment = self.replicas(responses.get(2..).unwrap_or_default());
         if self.parsed.has("generate") {
-            return self.generate(tool, &known, &now);
+            return self.generate(tool, &live_brokers, &assignment);
         }
-        let moving = match answers.get(1) {
+        let ongoing = match responses.get(1) {
             Some(Ok(Answer::Data { data: Some(data), .. })) => read(tool.version(), &String::from_utf8_lossy(data))
                 .map(|(rows, _)| rows.into_iter().collect())
                 .unwrap_or_default(),
             _ => Plan::new(),
         };
         if self.parsed.has("verify") {
-            self.verify(tool, &known, &now, &moving);
+            self.verify(tool, &live_brokers, &assignment, &ongoing);
             return Ok(Round::Exit(0));
         }
-        if !moving.is_empty() {
-            return Ok(refuse(tool, EXISTING));
+        if !ongoing.is_empty() {
+            return Ok(exit_with_message(tool, EXISTING));
         }
         if self.parsed.long("throttle")?.unwrap_or(-1) >= 0 {
-            return Ok(refuse(tool, msg!(hint_throttle)));
+            return Ok(exit_with_message(tool, msg!(hint_throttle)));
         }
-        let absent = |kind: &str, text: String| Err(JavaError::new(format!("kafka.admin.{kind}"), text));
-        if let Some(partition) = self.plan.keys().find(|partition| !now.contains_key(partition)) {
+        let admin_error = |kind: &str, text: String| Err(JavaError::new(format!("kafka.admin.{kind}"), text));
+        if let Some(partition) = self.plan.keys().find(|partition| !assignment.contains_key(partition)) {
             let text = format!("The proposed assignment contains non-existent partitions: List({partition})");
-            return absent("AdminCommandFailedException", text);
+            return admin_error("AdminCommandFailedException", text);
         }
-        if let Some(broker) = self.plan.values().flatten().find(|id| !known.contains(id)) {
+        if let Some(broker) = self.plan.values().flatten().find(|id| !live_brokers.contains(id)) {
             let text = format!("The proposed assignment contains non-existent brokerIDs: {broker}");
-            return absent("AdminCommandFailedException", text);
+            return admin_error("AdminCommandFailedException", text);
         }
-        let current = now.into_iter().filter(|(partition, _)| self.plan.contains_key(partition)).collect();
-        tool.println(format!("Current partition replica assignment\n\n{}\n", write(&current, &any)));
+        let current = assignment.into_iter().filter(|(partition, _)| self.plan.contains_key(partition)).collect();
+        tool.println(format!("Current partition replica assignment\n\n{}\n", write(&current, &any_log_dir)));
         tool.println("Save this to use as the --reassignment-json-file option during rollback");
         let rows = self.plan.iter().map(|(partition, replicas)| {
             let TopicPartition { topic, partition } = partition;
             serde_json::json!({ "topic": topic, "partition": partition, "replicas": replicas })
         });
         let data = serde_json::json!({ "version": 1, "partitions": rows.collect::<Vec<_>>() }).to_string();
-        Ok(Round::Ask(vec![Request::create(PATH, Some(data.into()), CreateMode::Persistent)]))
+        Ok(Round::Send(vec![Request::create(PATH, Some(data.into()), CreateMode::Persistent)]))
     }
 
     /// The current replica assignment.
-    fn replicas(&self, answers: &[Result<Answer, ottla_zookeeper::ZkError>]) -> Plan {
-        let mut now = Plan::new();
-        for (topic, answer) in self.topics.iter().zip(answers) {
-            for (number, replicas) in json(Some(answer))["partitions"].as_object().into_iter().flatten() {
+    fn replicas(&self, responses: &[Result<Answer, ottla_zookeeper::ZkError>]) -> Plan {
+        let mut assignment = Plan::new();
+        for (topic, response) in self.topics.iter().zip(responses) {
+            for (number, replicas) in json(Some(response))["partitions"].as_object().into_iter().flatten() {
                 let ids = replicas.as_array().into_iter().flatten().filter_map(serde_json::Value::as_i64);
                 let ids = ids.filter_map(|id| i32::try_from(id).ok()).collect();
                 if let Ok(number) = number.parse() {
-                    now.insert(TopicPartition::new(topic, number), ids);
+                    assignment.insert(TopicPartition::new(topic, number), ids);
                 }
             }
         }
-        now
+        assignment
     }
 
-    fn generate(&self, tool: &mut Tool<'_, '_>, known: &[i32], now: &Plan) -> Result<Round, JavaError> {
+    fn generate(&self, tool: &mut Tool<'_, '_>, live_brokers: &[i32], assignment: &Plan) -> Result<Round, JavaError> {
         let mut targets = brokers(self.parsed.value("broker-list")?.unwrap_or_default())?;
-        targets.retain(|id| known.contains(id));
+        targets.retain(|id| live_brokers.contains(id));
         let mut proposed = Plan::new();
         for topic in &self.topics {
-            let replicas: Vec<&Vec<i32>> = now.iter().filter(|(p, _)| p.topic == *topic).map(|(_, ids)| ids).collect();
+            let replicas: Vec<&Vec<i32>> =
+                assignment.iter().filter(|(p, _)| p.topic == *topic).map(|(_, ids)| ids).collect();
             let Some(first) = replicas.first() else {
                 return Err(JavaError::new(
                     "java.util.concurrent.ExecutionException",
@@ -201,17 +202,17 @@ impl Reassign {
             let count = i32::try_from(replicas.len()).unwrap_or(i32::MAX);
             propose(&mut proposed, topic, count, first.len(), &targets, tool.cx.rng())?;
         }
-        tool.println(format!("Current partition replica assignment\n{}\n", write(now, &any)));
-        tool.println(format!("Proposed partition reassignment configuration\n{}", write(&proposed, &any)));
+        tool.println(format!("Current partition replica assignment\n{}\n", write(assignment, &any_log_dir)));
+        tool.println(format!("Proposed partition reassignment configuration\n{}", write(&proposed, &any_log_dir)));
         Ok(Round::Exit(0))
     }
 
-    fn verify(&self, tool: &mut Tool<'_, '_>, known: &[i32], now: &Plan, moving: &Plan) {
+    fn verify(&self, tool: &mut Tool<'_, '_>, live_brokers: &[i32], assignment: &Plan, ongoing: &Plan) {
         tool.println(format!("{INCOMPLETE}\nStatus of partition reassignment:"));
         for (partition, target) in &self.plan {
-            let replicas = now.get(partition).map_or(&[][..], Vec::as_slice);
+            let replicas = assignment.get(partition).map_or(&[][..], Vec::as_slice);
             tool.println(match () {
-                () if moving.contains_key(partition) => {
+                () if ongoing.contains_key(partition) => {
                     format!("Reassignment of partition {partition} is still in progress.")
                 }
                 () if replicas == target => format!("Reassignment of partition {partition} is complete."),
@@ -222,9 +223,13 @@ impl Reassign {
                 ),
             });
         }
-        if moving.is_empty() && !self.parsed.has("preserve-throttles") {
+        if ongoing.is_empty() && !self.parsed.has("preserve-throttles") {
             let plural = |count: usize| if count == 1 { "" } else { "s" };
-            tool.println(format!("Clearing broker-level throttles on broker{} {}", plural(known.len()), ids(known)));
+            tool.println(format!(
+                "Clearing broker-level throttles on broker{} {}",
+                plural(live_brokers.len()),
+                ids(live_brokers)
+            ));
             let (count, topics) = (self.topics.len(), self.topics.join(","));
             tool.println(format!("Clearing topic-level throttles on topic{} {topics}", plural(count)));
         }

@@ -11,13 +11,13 @@ use std::fmt::Debug;
 const TIMEOUT_MS: u32 = 30_000;
 
 /// The responses of a round.
-pub(super) type Answers = Vec<Result<Answer, ZkError>>;
+pub(super) type Responses = Vec<Result<Answer, ZkError>>;
 
 /// What a tool does next.
 #[derive(Clone, Debug)]
 pub(super) enum Round {
     /// Send these requests.
-    Ask(Vec<Request>),
+    Send(Vec<Request>),
     /// Exit with this code.
     Exit(u8),
 }
@@ -29,7 +29,7 @@ pub(super) trait ZnodeCommand: Clone + Debug + 'static {
     /// Parses the command line. Returns the connect string, or an exit code.
     fn start(&mut self, tool: &mut Tool<'_, '_>) -> Result<String, u8>;
     /// Handles a round's responses. The first call has none.
-    fn advance(&mut self, tool: &mut Tool<'_, '_>, answers: Answers) -> Round;
+    fn advance(&mut self, tool: &mut Tool<'_, '_>, responses: Responses) -> Round;
 }
 
 /// Runs a [`ZnodeCommand`] and owns its session.
@@ -38,35 +38,35 @@ pub(super) struct ZnodeMain<C> {
     command: C,
     session: Option<Session>,
     pending: Vec<RequestId>,
-    answers: Answers,
+    responses: Responses,
     connect_deadline: Option<Time>,
 }
 
 impl<C: ZnodeCommand> ZnodeMain<C> {
-    fn next(&mut self, tool: &mut Tool<'_, '_>) {
-        let answers = std::mem::take(&mut self.answers);
-        match self.command.advance(tool, answers) {
+    fn next_round(&mut self, tool: &mut Tool<'_, '_>) {
+        let responses = std::mem::take(&mut self.responses);
+        match self.command.advance(tool, responses) {
             Round::Exit(code) => {
                 if let Some(session) = &mut self.session {
                     session.close(tool.cx);
                 }
                 tool.exit(code);
             }
-            Round::Ask(requests) => {
+            Round::Send(requests) => {
                 let session = self.session.as_mut();
                 self.pending = session.map(|s| requests.into_iter().map(|r| s.send(r)).collect()).unwrap_or_default();
             }
         }
     }
 
-    fn take(&mut self, tool: &mut Tool<'_, '_>, events: Vec<SessionEvent>) {
+    fn handle_events(&mut self, tool: &mut Tool<'_, '_>, events: Vec<SessionEvent>) {
         for event in events {
             match event {
                 SessionEvent::Connected => self.connect_deadline = None,
-                SessionEvent::Answered(id, answer) if self.pending.contains(&id) => {
-                    self.answers.push(answer);
-                    if self.answers.len() == self.pending.len() {
-                        self.next(tool);
+                SessionEvent::Answered(id, response) if self.pending.contains(&id) => {
+                    self.responses.push(response);
+                    if self.responses.len() == self.pending.len() {
+                        self.next_round(tool);
                     }
                 }
                 _ => {}
@@ -85,14 +85,14 @@ impl<C: ZnodeCommand> Main for ZnodeMain<C> {
                     let connect = ConnectString::parse(&servers).unwrap_or_default();
                     self.session = Some(Session::from_connect_string(connect, TIMEOUT_MS));
                     self.connect_deadline = Some(tool.cx.now().plus_millis(u64::from(TIMEOUT_MS)));
-                    self.next(tool);
+                    self.next_round(tool);
                 }
                 Err(code) => return tool.exit(code),
             },
             Input::Signal(signal) => return tool.exit(128 + signal.number()),
             input => {
                 let events = self.session.as_mut().and_then(|session| session.handle(tool.cx, input));
-                self.take(tool, events.unwrap_or_default());
+                self.handle_events(tool, events.unwrap_or_default());
             }
         }
         while !tool.has_exited() {
@@ -100,7 +100,7 @@ impl<C: ZnodeCommand> Main for ZnodeMain<C> {
             if events.is_empty() {
                 break;
             }
-            self.take(tool, events);
+            self.handle_events(tool, events);
         }
         if self.connect_deadline.is_some_and(|at| at <= tool.cx.now()) && !tool.has_exited() {
             let text = "Timed out waiting for connection while in state: CONNECTING";
@@ -114,16 +114,16 @@ impl<C: ZnodeCommand> Main for ZnodeMain<C> {
 }
 
 /// A znode's children; empty if the request failed.
-pub(super) fn names(answer: Option<&Result<Answer, ZkError>>) -> Vec<String> {
-    match answer {
+pub(super) fn names(response: Option<&Result<Answer, ZkError>>) -> Vec<String> {
+    match response {
         Some(Ok(Answer::Children { names, .. })) => names.clone(),
         _ => Vec::new(),
     }
 }
 
 /// A znode's data as JSON; `null` if missing or invalid.
-pub(super) fn json(answer: Option<&Result<Answer, ZkError>>) -> serde_json::Value {
-    match answer {
+pub(super) fn json(response: Option<&Result<Answer, ZkError>>) -> serde_json::Value {
+    match response {
         Some(Ok(Answer::Data { data: Some(data), .. })) => serde_json::from_slice(data).unwrap_or_default(),
         _ => serde_json::Value::Null,
     }

@@ -64,7 +64,7 @@ impl Entry {
             Argument::None => String::new(),
             Argument::Required => format!("<{name}>"),
             Argument::Optional => format!("[{name}]"),
-            Argument::Several => format!("<{name}>..."),
+            Argument::OneOrMore => format!("<{name}>..."),
         };
         let required = option.required || option.description.starts_with("REQUIRED");
         Entry { flags: option.flags(), value, description: option.description, default: option.default, required }
@@ -81,7 +81,7 @@ fn section(command: &'static str, about: &'static str, options: &[OptionSpec]) -
 }
 
 fn documented(name: &str) -> Option<(&'static ToolSpec, &'static Text)> {
-    let tool = tools::find(if tools::plain(name) == "kafkacat" { "kcat" } else { name })?;
+    let tool = tools::find(if tools::strip_sh(name) == "kafkacat" { "kcat" } else { name })?;
     Some((tool, tool.manual.as_ref()?))
 }
 
@@ -99,11 +99,13 @@ pub fn page(name: &str) -> Option<Page> {
         Syntax::Commands(tool) => {
             let mut sections = vec![section("", "", tool.options)];
             sections.extend(tool.commands.iter().map(|command| section(command.name, command.about, command.options)));
-            let own = if tool.options.len() > 1 { " [OPTION [VALUE]]..." } else { "" };
-            let calls =
-                tool.commands.iter().map(|command| format!("{script}{own} {} [OPTION [VALUE]]...", command.name));
-            let calls: Vec<String> = calls.collect();
-            (if calls.is_empty() { vec![format!("{script} [OPTION [VALUE]]...")] } else { calls }, sections)
+            let global_options = if tool.options.len() > 1 { " [OPTION [VALUE]]..." } else { "" };
+            let usages = tool
+                .commands
+                .iter()
+                .map(|command| format!("{script}{global_options} {} [OPTION [VALUE]]...", command.name));
+            let usages: Vec<String> = usages.collect();
+            (if usages.is_empty() { vec![format!("{script} [OPTION [VALUE]]...")] } else { usages }, sections)
         }
     };
     Some(Page { name, summary, about: text.about, synopsis, sections, examples: text.examples, see: text.see })

@@ -11,9 +11,9 @@ use std::{collections::BTreeMap, fmt::Debug};
 #[derive(Clone, Debug)]
 pub enum Step {
     /// Send a request and wait for the response.
-    Ask(AdminRequest),
+    Send(AdminRequest),
     /// Send a request with a timeout in milliseconds.
-    AskWithin(AdminRequest, u64),
+    SendWithTimeout(AdminRequest, u64),
     /// Wait for a line of user input.
     Wait,
     /// Exit with this code.
@@ -21,7 +21,7 @@ pub enum Step {
 }
 
 /// The result of an admin call.
-pub type Answer = Result<AdminResponse, JavaError>;
+pub type AdminResult = Result<AdminResponse, JavaError>;
 
 /// A tool that uses the admin client.
 pub trait AdminCommand: Clone + Debug + 'static {
@@ -30,9 +30,9 @@ pub trait AdminCommand: Clone + Debug + 'static {
     /// Reads the command line and takes the first step.
     fn start(&mut self, tool: &mut AdminTool<'_, '_, '_>) -> Step;
     /// Handles the result of the last call.
-    fn answer(&mut self, tool: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step;
+    fn handle_response(&mut self, tool: &mut AdminTool<'_, '_, '_>, result: AdminResult) -> Step;
     /// Handles a line of user input.
-    fn typed(&mut self, _tool: &mut AdminTool<'_, '_, '_>, _line: &str) -> Step {
+    fn handle_line(&mut self, _tool: &mut AdminTool<'_, '_, '_>, _line: &str) -> Step {
         Step::Wait
     }
 }
@@ -52,8 +52,8 @@ impl AdminTool<'_, '_, '_> {
     /// The exceptions of Kafka's `Admin.create`.
     pub fn open(&mut self, config: &BTreeMap<String, String>) -> Result<(), JavaError> {
         let config = crate::legacy::client_settings(self.tool, ConfigKind::Admin, config);
-        let admin =
-            Admin::with_resolver(&config, self.tool.cx.resolver()).inspect_err(|error| self.tool.log_of(error))?;
+        let admin = Admin::with_resolver(&config, self.tool.cx.resolver())
+            .inspect_err(|error| self.tool.print_attached_logs(error))?;
         *self.admin = Some(admin);
         Ok(())
     }
@@ -67,10 +67,10 @@ pub struct AdminMain<C> {
 }
 
 impl<C: AdminCommand> AdminMain<C> {
-    fn take(&mut self, tool: &mut Tool<'_, '_>, step: Step) {
+    fn run_step(&mut self, tool: &mut Tool<'_, '_>, step: Step) {
         let (request, timeout_ms) = match step {
-            Step::Ask(request) => (request, None),
-            Step::AskWithin(request, timeout_ms) => (request, Some(timeout_ms)),
+            Step::Send(request) => (request, None),
+            Step::SendWithTimeout(request, timeout_ms) => (request, Some(timeout_ms)),
             Step::Wait => return,
             Step::Exit(code) => {
                 if let Some(admin) = &mut self.admin {
@@ -87,7 +87,7 @@ impl<C: AdminCommand> AdminMain<C> {
         }
     }
 
-    fn work(&mut self, tool: &mut Tool<'_, '_>) {
+    fn drive(&mut self, tool: &mut Tool<'_, '_>) {
         // A response may trigger a call that completes immediately, so poll until there are no events.
         while !tool.has_exited()
             && let Some(admin) = &mut self.admin
@@ -99,8 +99,8 @@ impl<C: AdminCommand> AdminMain<C> {
                 return;
             }
             for event in events {
-                let step = self.command.answer(&mut AdminTool { tool, admin: &mut self.admin }, event.result);
-                self.take(tool, step);
+                let step = self.command.handle_response(&mut AdminTool { tool, admin: &mut self.admin }, event.result);
+                self.run_step(tool, step);
                 if tool.has_exited() {
                     return;
                 }
@@ -116,14 +116,14 @@ impl<C: AdminCommand> Main for AdminMain<C> {
         match input {
             Input::Start => {
                 let step = self.command.start(&mut AdminTool { tool, admin: &mut self.admin });
-                self.take(tool, step);
+                self.run_step(tool, step);
             }
             Input::Signal(Signal::Interrupt) => return tool.exit(130),
             Input::Signal(signal) => return tool.exit(128 + signal.number()),
             Input::Stdin(data) => {
                 let line = String::from_utf8_lossy(data);
-                let step = self.command.typed(&mut AdminTool { tool, admin: &mut self.admin }, line.trim_end());
-                self.take(tool, step);
+                let step = self.command.handle_line(&mut AdminTool { tool, admin: &mut self.admin }, line.trim_end());
+                self.run_step(tool, step);
             }
             input => {
                 if let Some(admin) = &mut self.admin {
@@ -131,7 +131,7 @@ impl<C: AdminCommand> Main for AdminMain<C> {
                 }
             }
         }
-        self.work(tool);
+        self.drive(tool);
     }
 
     fn next_wakeup(&self) -> Option<Time> {

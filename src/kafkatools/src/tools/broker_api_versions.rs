@@ -1,6 +1,6 @@
 //! `kafka-broker-api-versions` (`BrokerApiVersionsCommand`): prints each broker's ApiVersions response.
 
-use super::admin::{AdminCommand, AdminTool, Answer, Step};
+use super::admin::{AdminCommand, AdminResult, AdminTool, Step};
 use crate::{
     java::{Kind, OptionSpec, Parsed, flag, required_arg},
     messages::msg,
@@ -49,11 +49,11 @@ impl BrokerApiVersions {
         config.insert("bootstrap.servers".to_owned(), servers.to_owned());
         // Kafka's tool has its own admin client, which does not wrap exceptions.
         io.open(&config).map_err(|error| error.cause.clone().map_or(error, |cause| *cause))?;
-        Ok(Step::Ask(AdminRequest::DescribeCluster { include_fenced_brokers: false }))
+        Ok(Step::Send(AdminRequest::DescribeCluster { include_fenced_brokers: false }))
     }
 
     fn next(&self) -> Step {
-        self.nodes.last().map_or(Step::Exit(0), |node| Step::Ask(AdminRequest::ApiVersions { broker: node.id }))
+        self.nodes.last().map_or(Step::Exit(0), |node| Step::Send(AdminRequest::ApiVersions { broker: node.id }))
     }
 }
 
@@ -72,13 +72,13 @@ impl AdminCommand for BrokerApiVersions {
             io.tool.print_version();
             return Step::Exit(0);
         }
-        let refused = match () {
+        let usage_message = match () {
             () if parsed.is_empty || parsed.has("help") => "This tool helps to retrieve broker version information.",
             () if !parsed.has("bootstrap-server") => "Missing required argument \"[bootstrap-server]\"",
             () => "",
         };
-        if !refused.is_empty() {
-            io.tool.usage(refused, TABLE);
+        if !usage_message.is_empty() {
+            io.tool.usage(usage_message, TABLE);
             return Step::Exit(1);
         }
         self.begin(io, &parsed).unwrap_or_else(|error| {
@@ -87,9 +87,9 @@ impl AdminCommand for BrokerApiVersions {
         })
     }
 
-    fn answer(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step {
+    fn handle_response(&mut self, io: &mut AdminTool<'_, '_, '_>, result: AdminResult) -> Step {
         let version = io.tool.version();
-        match answer {
+        match result {
             Ok(AdminResponse::Cluster(cluster)) => {
                 self.nodes = cluster.nodes;
                 self.nodes.sort_by_key(|node| node.id);
@@ -101,7 +101,7 @@ impl AdminCommand for BrokerApiVersions {
                 if let Some(node) = self.nodes.pop() {
                     io.tool.println(format!(
                         "{} -> (\n\t{}\n)",
-                        shown(&node),
+                        format_node(&node),
                         versions(&ranges, version).join(",\n\t")
                     ));
                 }
@@ -110,7 +110,7 @@ impl AdminCommand for BrokerApiVersions {
             Ok(_) => Step::Exit(1),
             Err(error) => match self.nodes.pop() {
                 Some(node) => {
-                    io.tool.println(format!("{} -> ERROR: {error}\n", shown(&node)));
+                    io.tool.println(format!("{} -> ERROR: {error}\n", format_node(&node)));
                     self.next()
                 }
                 None => {
@@ -131,32 +131,35 @@ fn node_hash(node: &Node, version: KafkaVersion) -> i32 {
     parts.into_iter().take(known).fold(1, |hash: i32, part| hash.wrapping_mul(31).wrapping_add(part))
 }
 
-fn shown(node: &Node) -> String {
+fn format_node(node: &Node) -> String {
     let rack = node.rack.as_deref().unwrap_or("null");
     format!("{}:{} (id: {} rack: {rack} isFenced: {})", node.host, node.port, node.id, node.is_fenced)
 }
 
 /// One line per API, sorted by key (`NodeApiVersions.toString(true)`).
 fn versions(ranges: &[(i16, i16, i16)], version: KafkaVersion) -> Vec<String> {
-    let mut all: BTreeMap<i16, String> = BTreeMap::new();
-    let (ours, known): (Vec<_>, &[_]) = match version {
+    let mut lines: BTreeMap<i16, String> = BTreeMap::new();
+    let (client_versions, known): (Vec<_>, &[_]) = match version {
         KafkaVersion::V4_3 => (advertised(Role::Broker).collect(), &CLIENT_APIS),
         // A tool supports the same versions as the brokers of its release.
         KafkaVersion::V3_9 => (ranges.to_vec(), &CLIENT_APIS_3_9),
         KafkaVersion::V2_8 => (ranges.to_vec(), &[]),
     };
     for key in known.iter().flat_map(|(first, last)| *first..=*last) {
-        all.insert(key, format!("{}({key}): UNSUPPORTED", api_name(key)));
+        lines.insert(key, format!("{}({key}): UNSUPPORTED", api_name(key)));
     }
     for (key, low, high) in ranges {
         let range = if low == high { low.to_string() } else { format!("{low} to {high}") };
-        let usable = ours.iter().find(|(own, ..)| own == key).map(|(_, min, max)| (max.min(high), min.max(low)));
+        let usable = client_versions
+            .iter()
+            .find(|(api_key, ..)| api_key == key)
+            .map(|(_, min, max)| (max.min(high), min.max(low)));
         let usable = match usable {
             Some((highest, lowest)) if highest >= lowest => format!("usable: {highest}"),
             Some(_) => "unusable: node too new".to_owned(),
             None => "unusable: unknown".to_owned(),
         };
-        all.insert(*key, format!("{}({key}): {range} [{usable}]", api_name(*key)));
+        lines.insert(*key, format!("{}({key}): {range} [{usable}]", api_name(*key)));
     }
-    all.into_values().collect()
+    lines.into_values().collect()
 }

@@ -1,9 +1,8 @@
 //! Tool lookup by name, and each Kafka version's section of the shell's command catalogue.
 
 use super::{
-    plain,
     registry::{TOOLS, ToolSpec},
-    run_class, unsupported, version_of,
+    run_class, strip_sh, unsupported, version_of,
 };
 use crate::{legacy, manual};
 use ottla_command::{
@@ -78,7 +77,7 @@ pub fn all() -> impl Iterator<Item = &'static ToolSpec> {
 
 /// The tool of any version with this name, with or without `.sh`.
 pub fn find(name: &str) -> Option<&'static ToolSpec> {
-    all().find(|tool| tool.name == plain(name))
+    all().find(|tool| tool.name == strip_sh(name))
 }
 
 fn page_in(version: KafkaVersion, name: &str) -> Option<String> {
@@ -86,7 +85,7 @@ fn page_in(version: KafkaVersion, name: &str) -> Option<String> {
 }
 
 fn program_in(version: KafkaVersion, name: &str, invocation: &Invocation) -> Option<Program> {
-    if let Some(notice) = unsupported::program(version, plain(name), invocation) {
+    if let Some(notice) = unsupported::program(version, strip_sh(name), invocation) {
         return Some(notice);
     }
     let name = find(name).filter(|tool| tool.is_in(version))?.name;

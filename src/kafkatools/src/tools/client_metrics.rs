@@ -1,7 +1,7 @@
 //! `kafka-client-metrics` (`ClientMetricsCommand`): manages client metrics subscriptions. A subscription exists while it has at
 //! least one config.
 
-use super::admin::{AdminCommand, AdminTool, Answer, Step};
+use super::admin::{AdminCommand, AdminResult, AdminTool, Step};
 use crate::{
     java::{Kind, OptionSpec, Parsed, flag, invalid_with, required_arg, throwable},
     messages::msg,
@@ -37,7 +37,7 @@ pub struct ClientMetrics {
     parsed: Parsed,
     name: String,
     /// Subscriptions to be shown, the next one first.
-    shown: VecDeque<String>,
+    to_describe: VecDeque<String>,
 }
 
 /// A command-line error.
@@ -45,7 +45,7 @@ enum CommandError {
     /// Printed with the help.
     Usage(String),
     /// Thrown as an `IllegalArgumentException`.
-    Illegal(&'static str),
+    IllegalArgument(&'static str),
 }
 
 fn check(parsed: &Parsed) -> Result<(), CommandError> {
@@ -57,7 +57,7 @@ fn check(parsed: &Parsed) -> Result<(), CommandError> {
         return usage("Command must include exactly one action: --alter, --delete, --describe or --list.");
     }
     if !parsed.has("bootstrap-server") {
-        return Err(CommandError::Illegal("--bootstrap-server must be specified."));
+        return Err(CommandError::IllegalArgument("--bootstrap-server must be specified."));
     }
     let settings = ["generate-name", "interval", "match", "metrics"];
     for action in ["delete", "describe"] {
@@ -67,14 +67,16 @@ fn check(parsed: &Parsed) -> Result<(), CommandError> {
         .map_err(CommandError::Usage)?;
     let is_named = parsed.has("name");
     if parsed.has("alter") && is_named == parsed.has("generate-name") {
-        return Err(CommandError::Illegal("One of --name or --generate-name must be specified with --alter."));
+        return Err(CommandError::IllegalArgument("One of --name or --generate-name must be specified with --alter."));
     }
     let interval = parsed.values("interval").last().filter(|text| !text.is_empty());
     if interval.is_some_and(|text| text.parse::<i32>().is_err()) {
-        return Err(CommandError::Illegal("Invalid interval value. Enter an integer, or leave empty to reset."));
+        return Err(CommandError::IllegalArgument(
+            "Invalid interval value. Enter an integer, or leave empty to reset.",
+        ));
     }
     if parsed.has("delete") && !is_named {
-        return Err(CommandError::Illegal("A client metrics resource name must be specified with --delete."));
+        return Err(CommandError::IllegalArgument("A client metrics resource name must be specified with --delete."));
     }
     Ok(())
 }
@@ -104,7 +106,7 @@ impl ClientMetrics {
             () if self.parsed.has("delete") => self.describe(),
             () => {
                 let types = vec![ConfigResourceType::ClientMetrics];
-                Step::AskWithin(AdminRequest::ListConfigResources { types }, TIMEOUT_MS)
+                Step::SendWithTimeout(AdminRequest::ListConfigResources { types }, TIMEOUT_MS)
             }
         })
     }
@@ -123,29 +125,29 @@ impl ClientMetrics {
 
     fn alter(&self, ops: Vec<AlterConfigOp>) -> Step {
         let changes = vec![(resource(&self.name), ops)];
-        Step::AskWithin(AdminRequest::IncrementalAlterConfigs { changes, validate_only: false }, TIMEOUT_MS)
+        Step::SendWithTimeout(AdminRequest::IncrementalAlterConfigs { changes, validate_only: false }, TIMEOUT_MS)
     }
 
     fn describe(&self) -> Step {
         let resources = vec![resource(&self.name)];
         let request =
             AdminRequest::DescribeConfigs { resources, include_synonyms: false, include_documentation: false };
-        Step::AskWithin(request, TIMEOUT_MS)
+        Step::SendWithTimeout(request, TIMEOUT_MS)
     }
 
     /// Shows the next subscription, if there is one.
-    fn show_next(&mut self) -> Step {
-        let Some(name) = self.shown.pop_front() else { return Step::Exit(0) };
+    fn describe_next(&mut self) -> Step {
+        let Some(name) = self.to_describe.pop_front() else { return Step::Exit(0) };
         self.name = name;
         self.describe()
     }
 
-    fn listed(&mut self, io: &mut AdminTool<'_, '_, '_>, names: Vec<String>) -> Step {
+    fn handle_list_response(&mut self, io: &mut AdminTool<'_, '_, '_>, names: Vec<String>) -> Step {
         if self.parsed.has("list") {
             io.tool.println(names.join("\n"));
             return Step::Exit(0);
         }
-        self.shown = match self.parsed.has("name") {
+        self.to_describe = match self.parsed.has("name") {
             false => names.into(),
             true if names.contains(&self.name) => VecDeque::from([self.name.clone()]),
             true => {
@@ -156,16 +158,16 @@ impl ClientMetrics {
                 return Step::Exit(0);
             }
         };
-        self.show_next()
+        self.describe_next()
     }
 
     fn advance(&mut self, io: &mut AdminTool<'_, '_, '_>, response: AdminResponse) -> Result<Step, JavaError> {
         match response {
             AdminResponse::ConfigResources(found) => {
-                Ok(self.listed(io, found.into_iter().map(|resource| resource.name).collect()))
+                Ok(self.handle_list_response(io, found.into_iter().map(|resource| resource.name).collect()))
             }
-            AdminResponse::Configs(mut each) => {
-                let entries = each.remove(&resource(&self.name)).unwrap_or_else(|| Ok(Vec::new()))?;
+            AdminResponse::Configs(mut results) => {
+                let entries = results.remove(&resource(&self.name)).unwrap_or_else(|| Ok(Vec::new()))?;
                 if self.parsed.has("delete") {
                     return Ok(self.alter(entries.into_iter().map(|entry| AlterConfigOp::Delete(entry.name)).collect()));
                 }
@@ -173,12 +175,12 @@ impl ClientMetrics {
                 for entry in entries {
                     io.tool.println(format!("  {}={}", entry.name, entry.value.as_deref().unwrap_or("null")));
                 }
-                Ok(self.show_next())
+                Ok(self.describe_next())
             }
-            AdminResponse::ConfigsAltered(each) => {
-                each.into_values().collect::<Result<Vec<()>, JavaError>>()?;
-                let done = if self.parsed.has("delete") { "Deleted" } else { "Altered" };
-                io.tool.println(format!("{done} client metrics config for {}.", self.name));
+            AdminResponse::ConfigsAltered(results) => {
+                results.into_values().collect::<Result<Vec<()>, JavaError>>()?;
+                let verb = if self.parsed.has("delete") { "Deleted" } else { "Altered" };
+                io.tool.println(format!("{verb} client metrics config for {}.", self.name));
                 Ok(Step::Exit(0))
             }
             _ => Ok(Step::Exit(1)),
@@ -201,22 +203,22 @@ impl AdminCommand for ClientMetrics {
             io.tool.print_version();
             return Step::Exit(0);
         }
-        let begun = match check(&self.parsed) {
+        let first_step = match check(&self.parsed) {
             Ok(()) => self.begin(io),
-            Err(CommandError::Illegal(text)) => Err(throwable("java.lang.IllegalArgumentException", text)),
+            Err(CommandError::IllegalArgument(text)) => Err(throwable("java.lang.IllegalArgumentException", text)),
             Err(CommandError::Usage(text)) => {
                 io.tool.usage(&text, TABLE);
                 return Step::Exit(1);
             }
         };
-        begun.unwrap_or_else(|error| {
+        first_step.unwrap_or_else(|error| {
             io.tool.die(&error);
             Step::Exit(1)
         })
     }
 
-    fn answer(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step {
-        answer.and_then(|response| self.advance(io, response)).unwrap_or_else(|error| {
+    fn handle_response(&mut self, io: &mut AdminTool<'_, '_, '_>, result: AdminResult) -> Step {
+        result.and_then(|response| self.advance(io, response)).unwrap_or_else(|error| {
             let message = error.message.as_deref().unwrap_or("null");
             io.tool.println(format!("Error while executing client metrics command : {message}"));
             io.tool.log_trace(&error, LOGGER);

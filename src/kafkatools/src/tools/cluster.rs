@@ -1,7 +1,7 @@
 //! `kafka-cluster` (`ClusterTool`). Each subcommand makes one admin call.
 
 use super::{
-    admin::{AdminCommand, AdminTool, Answer, Step},
+    admin::{AdminCommand, AdminResult, AdminTool, Step},
     sub_commands::{admin_config, read},
 };
 use crate::{
@@ -36,7 +36,7 @@ pub const TOOL: CommandSpec = command("kafka-cluster", "The Kafka cluster tool."
             CONTROLLER,
             CONFIG,
             COMMAND_CONFIG,
-            required_arg("id", Kind::Integer, "", msg!(cluster_id)).letter("i").needed(),
+            required_arg("id", Kind::Integer, "", msg!(cluster_id)).letter("i").required(),
         ],
     )
     .groups(CONNECTION),
@@ -82,7 +82,7 @@ impl Cluster {
             let text = "The option --include-fenced-brokers is only supported with --bootstrap-server option";
             return Err(JavaError::new("java.lang.IllegalArgumentException", text));
         }
-        Ok(Step::Ask(match arguments.command {
+        Ok(Step::Send(match arguments.command {
             "unregister" => AdminRequest::UnregisterBroker { broker: self.broker() },
             _ => AdminRequest::DescribeCluster { include_fenced_brokers },
         }))
@@ -109,11 +109,11 @@ impl AdminCommand for Cluster {
         })
     }
 
-    fn answer(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step {
-        match (self.arguments.command, answer) {
+    fn handle_response(&mut self, io: &mut AdminTool<'_, '_, '_>, result: AdminResult) -> Step {
+        match (self.arguments.command, result) {
             ("list-endpoints", Ok(AdminResponse::Cluster(cluster))) => {
-                let of_controllers = self.arguments.has("bootstrap-controller");
-                endpoints(cluster.nodes, of_controllers).into_iter().for_each(|row| io.tool.println(row));
+                let are_controllers = self.arguments.has("bootstrap-controller");
+                endpoints(cluster.nodes, are_controllers).into_iter().for_each(|row| io.tool.println(row));
                 Step::Exit(0)
             }
             (_, Ok(AdminResponse::Cluster(cluster))) => {
@@ -146,18 +146,18 @@ impl AdminCommand for Cluster {
     }
 }
 
-fn endpoints(mut nodes: Vec<Node>, of_controllers: bool) -> Vec<String> {
+fn endpoints(mut nodes: Vec<Node>, are_controllers: bool) -> Vec<String> {
     nodes.sort_by_key(|node| node.id);
     let host = nodes.iter().map(|node| node.host.len()).max().unwrap_or(100);
     let rack = nodes.iter().filter_map(|node| node.rack.as_deref()).map(str::len).max().unwrap_or(10);
     let row = |[id, host_name, port, rack_name, state, kind]: [&str; 6]| {
-        let state = if of_controllers { String::new() } else { format!("{state:<10} ") };
+        let state = if are_controllers { String::new() } else { format!("{state:<10} ") };
         format!("{id:<10} {host_name:<host$} {port:<10} {rack_name:<rack$} {state}{kind:<15}")
     };
     let mut rows = vec![row(["ID", "HOST", "PORT", "RACK", "STATE", "ENDPOINT_TYPE"])];
     rows.extend(nodes.iter().map(|node| {
         let state = if node.is_fenced { "fenced" } else { "unfenced" };
-        let kind = if of_controllers { "controller" } else { "broker" };
+        let kind = if are_controllers { "controller" } else { "broker" };
         let rack = node.rack.as_deref().unwrap_or("null");
         row([&node.id.to_string(), &node.host, &node.port.to_string(), rack, state, kind])
     }));

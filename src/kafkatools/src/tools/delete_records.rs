@@ -1,6 +1,6 @@
 //! `kafka-delete-records` (`DeleteRecordsCommand`). Each partition succeeds or fails independently.
 
-use super::admin::{AdminCommand, AdminTool, Answer, Step};
+use super::admin::{AdminCommand, AdminResult, AdminTool, Step};
 use crate::{
     java::{Kind, OptionSpec, flag, hash_set_order, json, partition_hash, required, required_arg},
     messages::msg,
@@ -27,14 +27,15 @@ pub const TABLE: &[OptionSpec] = &[
 #[derive(Clone, Debug, Default)]
 pub struct DeleteRecords;
 
-fn operation(message: impl Into<String>) -> JavaError {
+fn operation_exception(message: impl Into<String>) -> JavaError {
     JavaError::new("org.apache.kafka.tools.AdminOperationException", message)
 }
 
 fn parse(text: &str) -> Result<BTreeMap<TopicPartition, i64>, JavaError> {
-    let value: Value = json::parse(text).ok_or_else(|| operation("The input string is not a valid JSON"))?;
+    let value: Value = json::parse(text).ok_or_else(|| operation_exception("The input string is not a valid JSON"))?;
     json::check_version(&value)?;
-    let list = json::optional_field(&value, "partitions")?.ok_or_else(|| operation("Missing partitions field"))?;
+    let list =
+        json::optional_field(&value, "partitions")?.ok_or_else(|| operation_exception("Missing partitions field"))?;
     let mut before = BTreeMap::new();
     for item in json::array(list)? {
         let topic = json::text(json::field(item, "topic")?)?;
@@ -63,11 +64,11 @@ impl AdminCommand for DeleteRecords {
         }
     }
 
-    fn answer(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step {
-        match answer {
-            Ok(AdminResponse::RecordsDeleted(each)) => {
+    fn handle_response(&mut self, io: &mut AdminTool<'_, '_, '_>, response: AdminResult) -> Step {
+        match response {
+            Ok(AdminResponse::RecordsDeleted(results)) => {
                 io.tool.println("Records delete operation completed:");
-                let rows: Vec<_> = each.into_iter().collect();
+                let rows: Vec<_> = results.into_iter().collect();
                 for (partition, result) in hash_set_order(rows, |(partition, _)| partition_hash(partition)) {
                     io.tool.println(match result {
                         Ok(start) => format!("partition: {partition}\tlow_watermark: {start}"),
@@ -93,7 +94,7 @@ fn begin(io: &mut AdminTool<'_, '_, '_>) -> Result<Step, JavaError> {
             return Ok(Step::Exit(1));
         }
     };
-    let refusal = match () {
+    let validation = match () {
         () if parsed.is_empty || parsed.has("help") => {
             Err("This tool helps to delete records of the given partitions down to the specified offset.".to_owned())
         }
@@ -103,7 +104,7 @@ fn begin(io: &mut AdminTool<'_, '_, '_>) -> Result<Step, JavaError> {
         }
         () => required(&parsed, &["bootstrap-server", "offset-json-file"]),
     };
-    if let Err(message) = refusal {
+    if let Err(message) = validation {
         io.tool.usage(&message, TABLE);
         return Ok(Step::Exit(1));
     }
@@ -119,5 +120,5 @@ fn begin(io: &mut AdminTool<'_, '_, '_>) -> Result<Step, JavaError> {
     let before = parse(&io.tool.read_json_file(path).ok_or(unreadable)?)?;
     io.open(&config)?;
     io.tool.println("Executing records delete operation");
-    Ok(Step::Ask(AdminRequest::DeleteRecords { before }))
+    Ok(Step::Send(AdminRequest::DeleteRecords { before }))
 }

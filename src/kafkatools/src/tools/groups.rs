@@ -1,6 +1,6 @@
 //! `kafka-groups` (`GroupsCommand`): lists groups of all types, in the order that the brokers return them.
 
-use super::admin::{AdminCommand, AdminTool, Answer, Step};
+use super::admin::{AdminCommand, AdminResult, AdminTool, Step};
 use crate::{
     java::{Kind, OptionSpec, Parsed, flag, invalid_with, required_arg},
     messages::msg,
@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 
 /// The options.
 pub const TABLE: &[OptionSpec] = &[
-    required_arg("bootstrap-server", Kind::String, "server to connect to", msg!(option_bootstrap_required)).needed(),
+    required_arg("bootstrap-server", Kind::String, "server to connect to", msg!(option_bootstrap_required)).required(),
     required_arg("command-config", Kind::String, "command config property file", msg!(option_admin_config)),
     flag("consumer", msg!(groups_consumer)),
     required_arg("group-type", Kind::String, "type", msg!(groups_group_type)),
@@ -65,19 +65,19 @@ impl Groups {
         let servers = self.parsed.value("bootstrap-server")?.unwrap_or_default();
         config.insert("bootstrap.servers".to_owned(), servers.to_owned());
         io.open(&config)?;
-        Ok(Step::Ask(AdminRequest::ListGroups { states: vec![], types: vec![], protocol_types: vec![] }))
+        Ok(Step::Send(AdminRequest::ListGroups { states: vec![], types: vec![], protocol_types: vec![] }))
     }
 
-    fn wants(&self, group: &GroupListing) -> bool {
+    fn is_selected(&self, group: &GroupListing) -> bool {
         let has = |name: &str| self.parsed.has(name);
-        let is = |kind: &str| group.group_type.eq_ignore_ascii_case(kind);
-        let of_type = self.parsed.values("group-type").iter().all(|kind| is(kind));
-        let of_protocol = self.parsed.values("protocol").iter().all(|protocol| *protocol == group.protocol_type);
-        of_type
-            && of_protocol
-            && (!has("consumer") || is("consumer") || matches!(group.protocol_type.as_str(), "consumer" | ""))
-            && (!has("share") || is("share"))
-            && (!has("streams") || is("streams"))
+        let has_type = |kind: &str| group.group_type.eq_ignore_ascii_case(kind);
+        let type_matches = self.parsed.values("group-type").iter().all(|kind| has_type(kind));
+        let protocol_matches = self.parsed.values("protocol").iter().all(|protocol| *protocol == group.protocol_type);
+        type_matches
+            && protocol_matches
+            && (!has("consumer") || has_type("consumer") || matches!(group.protocol_type.as_str(), "consumer" | ""))
+            && (!has("share") || has_type("share"))
+            && (!has("streams") || has_type("streams"))
     }
 }
 
@@ -111,10 +111,10 @@ impl AdminCommand for Groups {
         })
     }
 
-    fn answer(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step {
-        match answer {
+    fn handle_response(&mut self, io: &mut AdminTool<'_, '_, '_>, result: AdminResult) -> Step {
+        match result {
             Ok(AdminResponse::Groups { groups, .. }) => {
-                let groups: Vec<GroupListing> = groups.into_iter().filter(|group| self.wants(group)).collect();
+                let groups: Vec<GroupListing> = groups.into_iter().filter(|group| self.is_selected(group)).collect();
                 // Java's client capitalises the group type.
                 let kind =
                     |name: &str| name.get(..1).unwrap_or_default().to_uppercase() + name.get(1..).unwrap_or_default();

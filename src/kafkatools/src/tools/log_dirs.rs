@@ -1,6 +1,6 @@
 //! `kafka-log-dirs` (`LogDirsCommand`). A log directory without matching partitions is shown with an empty list.
 
-use super::admin::{AdminCommand, AdminTool, Answer, Step};
+use super::admin::{AdminCommand, AdminResult, AdminTool, Step};
 use crate::{
     java::{Kind, OptionSpec, flag, hash_set_order, partition_hash, required, required_arg},
     messages::msg,
@@ -49,26 +49,26 @@ impl AdminCommand for LogDirs {
         })
     }
 
-    fn answer(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step {
-        match answer {
+    fn handle_response(&mut self, io: &mut AdminTool<'_, '_, '_>, result: AdminResult) -> Step {
+        match result {
             Ok(AdminResponse::Cluster(cluster)) => {
-                let mut all: Vec<i32> = cluster.nodes.iter().map(|node| node.id).collect();
-                all.sort_unstable();
-                let unknown: Vec<i32> = self.broker_ids.iter().filter(|id| !all.contains(id)).copied().collect();
+                let mut existing: Vec<i32> = cluster.nodes.iter().map(|node| node.id).collect();
+                existing.sort_unstable();
+                let unknown: Vec<i32> = self.broker_ids.iter().filter(|id| !existing.contains(id)).copied().collect();
                 if !unknown.is_empty() {
-                    let (unknown, all) = (join(&unknown), join(&all));
-                    io.tool.error_line(format!("ERROR: The given brokers do not exist from --broker-list: {unknown}. Current existent brokers: {all}"));
+                    let (unknown, existing) = (join(&unknown), join(&existing));
+                    io.tool.error_line(format!("ERROR: The given brokers do not exist from --broker-list: {unknown}. Current existent brokers: {existing}"));
                     return Step::Exit(1);
                 }
                 if self.broker_ids.is_empty() {
-                    self.broker_ids = all;
+                    self.broker_ids = existing;
                 }
                 io.tool.println("Querying brokers for log directories information");
-                Step::Ask(AdminRequest::DescribeLogDirs { brokers: self.broker_ids.clone() })
+                Step::Send(AdminRequest::DescribeLogDirs { brokers: self.broker_ids.clone() })
             }
-            Ok(AdminResponse::LogDirs(each)) => {
+            Ok(AdminResponse::LogDirs(results)) => {
                 io.tool.println(format!("Received log directory information from brokers {}", join(&self.broker_ids)));
-                match self.json(each, io.tool.version()) {
+                match self.json(results, io.tool.version()) {
                     Ok(json) => {
                         io.tool.println(json);
                         Step::Exit(0)
@@ -97,7 +97,7 @@ impl LogDirs {
                 return Ok(Step::Exit(1));
             }
         };
-        let refusal = match () {
+        let validation = match () {
             () if parsed.is_empty || parsed.has("help") => {
                 Err("This tool helps to query log directory usage on the specified brokers.".to_owned())
             }
@@ -107,7 +107,7 @@ impl LogDirs {
             }
             () => required(&parsed, &["bootstrap-server", "describe"]),
         };
-        if let Err(message) = refusal {
+        if let Err(message) = validation {
             io.tool.usage(&message, TABLE);
             return Ok(Step::Exit(1));
         }
@@ -129,12 +129,16 @@ impl LogDirs {
         // Java's `HashSet` iterates small integers in ascending order.
         self.broker_ids.sort_unstable();
         self.broker_ids.dedup();
-        Ok(Step::Ask(AdminRequest::DescribeCluster { include_fenced_brokers: false }))
+        Ok(Step::Send(AdminRequest::DescribeCluster { include_fenced_brokers: false }))
     }
 
-    fn json(&self, each: ResultMap<i32, BTreeMap<String, LogDir>>, version: KafkaVersion) -> Result<String, JavaError> {
+    fn json(
+        &self,
+        results: ResultMap<i32, BTreeMap<String, LogDir>>,
+        version: KafkaVersion,
+    ) -> Result<String, JavaError> {
         let mut brokers = Vec::new();
-        for (broker, dirs) in each {
+        for (broker, dirs) in results {
             let dirs = dirs?;
             let mut dirs: Vec<(&String, &LogDir)> = dirs.iter().collect();
             order_by_hash(&mut dirs, |(path, _)| string_hash(path), 1);
@@ -145,8 +149,8 @@ impl LogDirs {
     }
 
     fn directory(&self, path: &str, dir: &LogDir, version: KafkaVersion) -> String {
-        let wanted = dir.replicas.iter().filter(|(p, _)| self.topics.is_empty() || self.topics.contains(&p.topic));
-        let rows: Vec<String> = hash_set_order(wanted.collect(), |(partition, _)| partition_hash(partition))
+        let selected = dir.replicas.iter().filter(|(p, _)| self.topics.is_empty() || self.topics.contains(&p.topic));
+        let rows: Vec<String> = hash_set_order(selected.collect(), |(partition, _)| partition_hash(partition))
             .into_iter()
             .map(|(partition, replica)| {
                 format!(

@@ -1,7 +1,7 @@
 //! `kafka-metadata-quorum` (`MetadataQuorumCommand`): describes the KRaft quorum's status and replication.
 
 use super::{
-    admin::{AdminCommand, AdminTool, Answer, Step},
+    admin::{AdminCommand, AdminResult, AdminTool, Step},
     sub_commands::{admin_config, read},
     table::table,
 };
@@ -17,7 +17,7 @@ use ottla_client::{AdminRequest, AdminResponse, JavaError, QuorumInfo, QuorumRep
 use ottla_wire::java::{uuid_from_text, uuid_text};
 
 /// The error for adding a controller to a static quorum.
-const FIXED: &str = msg!(quorum_fixed);
+const STATIC_QUORUM_ERROR: &str = msg!(quorum_fixed);
 
 /// Commands and options.
 pub const TOOL: CommandSpec = command(
@@ -52,10 +52,10 @@ pub const TOOL: CommandSpec = command(
         msg!(quorum_remove_controller),
         &[
             HELP,
-            required_arg("controller-id", Kind::Integer, "", msg!(quorum_controller_id)).letter("i").needed(),
+            required_arg("controller-id", Kind::Integer, "", msg!(quorum_controller_id)).letter("i").required(),
             required_arg("controller-directory-id", Kind::String, "", msg!(quorum_controller_directory_id))
                 .letter("d")
-                .needed(),
+                .required(),
             flag("dry-run", msg!(option_dry_run)),
         ],
     ),
@@ -73,12 +73,12 @@ enum CommandError {
     /// A message without a stack trace.
     Line(String),
     /// Message and stack trace.
-    Thrown(JavaError),
+    Exception(JavaError),
 }
 
 impl From<JavaError> for CommandError {
     fn from(error: JavaError) -> CommandError {
-        CommandError::Thrown(error)
+        CommandError::Exception(error)
     }
 }
 
@@ -105,13 +105,13 @@ impl MetadataQuorum {
             ("describe", true, _) if arguments.has("human-readable") => {
                 line("The option --human-readable is only supported along with --replication")
             }
-            ("describe", true, _) => Ok(Step::Ask(AdminRequest::DescribeCluster { include_fenced_brokers: false })),
-            ("describe", ..) => Ok(Step::Ask(AdminRequest::DescribeMetadataQuorum)),
+            ("describe", true, _) => Ok(Step::Send(AdminRequest::DescribeCluster { include_fenced_brokers: false })),
+            ("describe", ..) => Ok(Step::Send(AdminRequest::DescribeMetadataQuorum)),
             ("add-controller", ..) if file.is_none() => line(
                 "You must supply the configuration file of the controller you are adding when using add-controller.",
             ),
             ("remove-controller", ..) => self.remove(io),
-            _ => line(FIXED),
+            _ => line(STATIC_QUORUM_ERROR),
         }
     }
 
@@ -125,7 +125,7 @@ impl MetadataQuorum {
         let directory =
             directory.or_else(|error| line(format!("Failed to parse --controller-directory-id: {error}")))?;
         if !self.arguments.has("dry-run") {
-            return Ok(Step::Ask(AdminRequest::RemoveRaftVoter { controller: id, directory }));
+            return Ok(Step::Send(AdminRequest::RemoveRaftVoter { controller: id, directory }));
         }
         let directory = uuid_text(directory);
         io.tool.println(format!("DRY RUN of removing  KRaft controller {id} with directory id {directory}"));
@@ -141,20 +141,20 @@ impl AdminCommand for MetadataQuorum {
             Ok(arguments) => arguments,
             Err(code) => return Step::Exit(code),
         };
-        self.first_request(io).unwrap_or_else(|refusal| {
-            match refusal {
+        self.first_request(io).unwrap_or_else(|failure| {
+            match failure {
                 CommandError::Line(text) => io.tool.eprintln(text),
-                CommandError::Thrown(error) => io.tool.die(&error),
+                CommandError::Exception(error) => io.tool.die(&error),
             }
             Step::Exit(1)
         })
     }
 
-    fn answer(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step {
-        match answer {
+    fn handle_response(&mut self, io: &mut AdminTool<'_, '_, '_>, result: AdminResult) -> Step {
+        match result {
             Ok(AdminResponse::Cluster(cluster)) => {
                 self.cluster_id = Some(cluster.cluster_id);
-                Step::Ask(AdminRequest::DescribeMetadataQuorum)
+                Step::Send(AdminRequest::DescribeMetadataQuorum)
             }
             Ok(AdminResponse::Quorum(quorum)) => {
                 let rows = match &self.cluster_id {
@@ -179,7 +179,7 @@ fn leader(quorum: &QuorumInfo) -> Option<&QuorumReplica> {
 }
 
 /// Formats a replica as JSON. Voters in a static quorum have no directory ID.
-fn member(quorum: &QuorumInfo, replica: &QuorumReplica) -> String {
+fn format_replica(quorum: &QuorumInfo, replica: &QuorumReplica) -> String {
     let id = replica.replica_id;
     let directory = match replica.directory_id.is_nil() {
         true => String::new(),
@@ -203,7 +203,7 @@ fn status(cluster_id: &str, quorum: &QuorumInfo) -> Vec<String> {
         _ => (0, 0),
     };
     let list = |replicas: &[QuorumReplica]| {
-        let members: Vec<String> = replicas.iter().map(|replica| member(quorum, replica)).collect();
+        let members: Vec<String> = replicas.iter().map(|replica| format_replica(quorum, replica)).collect();
         format!("[{}]", members.join(", "))
     };
     let rows = [

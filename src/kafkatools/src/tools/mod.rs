@@ -45,7 +45,7 @@ mod unsupported;
 mod verifiable;
 
 use crate::java::{OptionSpec, argparse::CommandSpec};
-pub(crate) use admin::{AdminCommand, AdminMain, AdminTool, Answer, Step};
+pub(crate) use admin::{AdminCommand, AdminMain, AdminResult, AdminTool, Step};
 #[cfg(test)]
 pub use catalogue::COMMANDS;
 pub use catalogue::{KAFKA_TOOLS, TOOLS_2_8, TOOLS_3_9, all, find, program};
@@ -57,13 +57,13 @@ pub use server_config::validate_server;
 pub use tool::{Clients, JavaProcess, Main, STARTUP_US, Tool};
 
 /// A tool's name without the `.sh` suffix.
-pub fn plain(name: &str) -> &str {
+pub fn strip_sh(name: &str) -> &str {
     name.strip_suffix(".sh").unwrap_or(name)
 }
 
 /// The invoked tool's name, without its directory or `.sh`.
 pub(crate) fn command_of(invocation: &Invocation) -> &str {
-    plain(invocation.name.rsplit('/').next().unwrap_or_default())
+    strip_sh(invocation.name.rsplit('/').next().unwrap_or_default())
 }
 
 /// A tool's command-line syntax.
@@ -82,7 +82,7 @@ pub fn syntax(name: &str) -> Option<Syntax> {
 
 /// The options of a Kafka tool, for completion: its own, and those of its command if one is named.
 pub fn options(name: &str, command: Option<&str>) -> Vec<&'static OptionSpec> {
-    match syntax(plain(name)) {
+    match syntax(strip_sh(name)) {
         Some(Syntax::Options(options)) => options.iter().collect(),
         Some(Syntax::Commands(tool)) => {
             let command = tool.commands.iter().find(|known| Some(known.name) == command);
@@ -94,7 +94,7 @@ pub fn options(name: &str, command: Option<&str>) -> Vec<&'static OptionSpec> {
 
 /// The commands of a Kafka tool, for completion: `describe` of `kafka-metadata-quorum`.
 pub fn commands_of(name: &str) -> Vec<&'static str> {
-    match syntax(plain(name)) {
+    match syntax(strip_sh(name)) {
         Some(Syntax::Commands(tool)) => tool.commands.iter().map(|command| command.name).collect(),
         _ => Vec::new(),
     }
@@ -119,15 +119,15 @@ mod tests {
             Some(Syntax::Commands(tool)) => Some(tool),
             _ => None,
         });
-        let of = |tool: &'static CommandSpec| {
-            let of_commands = tool.commands.iter().map(move |command| usage(tool, Some(command)));
-            std::iter::once(usage(tool, None)).chain(of_commands)
+        let usages = |tool: &'static CommandSpec| {
+            let command_usages = tool.commands.iter().map(move |command| usage(tool, Some(command)));
+            std::iter::once(usage(tool, None)).chain(command_usages)
         };
-        let ours: Vec<String> = tools.flat_map(of).collect();
-        let theirs: Vec<String> = USAGES.split("\n\n").map(|text| format!("{}\n", text.trim_end())).collect();
-        for (ours, theirs) in ours.iter().zip(&theirs) {
-            assert_eq!(ours, theirs);
+        let actual: Vec<String> = tools.flat_map(usages).collect();
+        let expected: Vec<String> = USAGES.split("\n\n").map(|text| format!("{}\n", text.trim_end())).collect();
+        for (actual, expected) in actual.iter().zip(&expected) {
+            assert_eq!(actual, expected);
         }
-        assert_eq!(ours.len(), theirs.len());
+        assert_eq!(actual.len(), expected.len());
     }
 }

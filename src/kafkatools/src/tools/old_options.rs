@@ -9,7 +9,7 @@ use ottla_wire::KafkaVersion;
 const HINTS_VARIABLE: &str = "OTTLA_HINTS";
 
 /// A tool name prefix, a removed option and its hint.
-const OLD: &[(&str, &str, &str)] = &[
+const HINTS: &[(&str, &str, &str)] = &[
     ("kafka-acls", "authorizer-properties", msg!(hint_authorizer)),
     ("kafka-", "zookeeper", msg!(hint_no_zookeeper)),
     ("kafka-console-producer", "broker-list", msg!(hint_renamed_bootstrap)),
@@ -33,18 +33,18 @@ pub fn hints_enabled(invocation: &Invocation) -> bool {
 
 /// The hint for a failed command, if any.
 pub fn hint(invocation: &Invocation) -> Option<String> {
-    let old = if super::version_of(invocation) < KafkaVersion::V4_3 { LEGACY_HINTS } else { OLD };
+    let hints = if super::version_of(invocation) < KafkaVersion::V4_3 { LEGACY_HINTS } else { HINTS };
     if !hints_enabled(invocation) {
         return None;
     }
     let name = super::command_of(invocation);
-    let given = |option: &str| {
-        let written =
+    let has_option = |option: &str| {
+        let is_option =
             |word: &String| word.trim_start_matches('-').split('=').next() == Some(option) && word.starts_with('-');
-        invocation.args.iter().any(written)
+        invocation.args.iter().any(is_option)
     };
-    let (_, option, today) = old.iter().find(|(tool, option, _)| name.starts_with(tool) && given(option))?;
-    Some(format!("[ottla] --{option}: {today}\n"))
+    let (_, option, advice) = hints.iter().find(|(tool, option, _)| name.starts_with(tool) && has_option(option))?;
+    Some(format!("[ottla] --{option}: {advice}\n"))
 }
 
 #[cfg(test)]

@@ -56,7 +56,7 @@ const DEFAULTS: ToolSpec = ToolSpec {
     until: V4_3,
     class: None,
     syntax: Options(&[]),
-    process: |call| JavaProcess::boxed(run_class::NoClass, call),
+    process: |call| JavaProcess::boxed(run_class::ClassNotFound, call),
     reads_stdin: false,
     startup_us: STARTUP_US,
     help_width: None,
@@ -532,7 +532,7 @@ pub const TOOLS: &[ToolSpec] = &[
         name: "kafka-run-class",
         summary: msg!(summary_kafka_run_class),
         syntax: Options(&[]),
-        process: |call| JavaProcess::boxed(run_class::NoClass, call),
+        process: |call| JavaProcess::boxed(run_class::ClassNotFound, call),
         manual: Some(Text {
             about: msg!(manual_kafka_run_class_about),
             examples: &[run(

@@ -35,7 +35,7 @@ fn is_redirected(version: KafkaVersion, class: &str) -> bool {
     version == V3_9 && REDIRECTED.contains(&class)
 }
 
-/// The tool of a class in a version.
+/// Returns the tool that a main class runs in this Kafka version.
 pub fn tool_in(version: KafkaVersion, class: &str) -> Option<&'static str> {
     if let Some((_, tool, until)) = MOVED.iter().find(|(known, ..)| *known == class) {
         return (version <= *until || is_redirected(version, class)).then_some(tool);
@@ -45,7 +45,7 @@ pub fn tool_in(version: KafkaVersion, class: &str) -> Option<&'static str> {
     tool_of(class).filter(|tool| !has_old_name(tool) && !is_later(tool))
 }
 
-/// The name under which a class runs its tool. A redirected class becomes the tool's directory, for [`deprecation_warning`].
+/// Returns the command name. For a redirected class it is `CLASS/TOOL`, so that [`deprecation_warning`] can detect that.
 pub fn command_name(version: KafkaVersion, class: &str, tool: &str) -> String {
     if is_redirected(version, class) { format!("{class}/{tool}") } else { tool.to_owned() }
 }
@@ -57,7 +57,7 @@ pub fn deprecation_warning(command_name: &str) -> Option<&'static str> {
     command_name.split_once('/').filter(|(class, _)| REDIRECTED.contains(class)).map(|_| warning)
 }
 
-/// The tool of a class.
+/// Looks up a tool by its current main class.
 pub fn tool_of(class: &str) -> Option<&'static str> {
     super::all().find(|tool| tool.class == Some(class)).map(|tool| tool.name)
 }
@@ -69,9 +69,9 @@ pub fn class_of(tool: &str) -> Option<String> {
 
 /// Prints the JVM's error for an unknown main class.
 #[derive(Clone, Debug, Default)]
-pub struct NoClass;
+pub struct ClassNotFound;
 
-impl Main for NoClass {
+impl Main for ClassNotFound {
     const CLASS: &'static str = "java";
 
     fn input(&mut self, tool: &mut Tool<'_, '_>, _: &Input) {

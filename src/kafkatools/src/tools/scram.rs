@@ -21,7 +21,7 @@ fn salt(rng: &mut Rng) -> Vec<u8> {
     (0..26).map(|_| b"0123456789abcdefghijklmnopqrstuvwxyz"[rng.below(36) as usize]).collect()
 }
 
-fn hashed(mechanism: ScramMechanism, password: &str, salt: Vec<u8>, iterations: i32) -> NewCredential {
+fn hash_password(mechanism: ScramMechanism, password: &str, salt: Vec<u8>, iterations: i32) -> NewCredential {
     // The cluster rejects higher iteration counts, so there is no need to compute them.
     let rounds = iterations.clamp(1, MAX_ITERATIONS).unsigned_abs();
     let salted_password = mechanism.salted_password(password.as_bytes(), &salt, rounds);
@@ -37,11 +37,11 @@ pub fn from_setting(
     text: &str,
     rng: &mut Rng,
 ) -> Result<Result<NewCredential, String>, JavaError> {
-    let counted = || {
+    let with_iterations = || {
         let (iterations, password) = text.strip_prefix("iterations=")?.split_once(",password=")?;
         Some((iterations.parse().ok().filter(|_| !iterations.starts_with('+'))?, password))
     };
-    let parsed = text.strip_prefix("password=").map(|password| (-1, password)).or_else(counted);
+    let parsed = text.strip_prefix("password=").map(|password| (-1, password)).or_else(with_iterations);
     let Some((iterations, password)) = parsed else {
         return Ok(Err(format!("Invalid credential property {}={text}", mechanism.name().replace('-', "_"))));
     };
@@ -56,7 +56,7 @@ pub fn from_setting(
         let class = "org.apache.kafka.common.errors.UnacceptableCredentialException";
         return Err(JavaError::new(class, "Password must not be empty"));
     }
-    Ok(Ok(hashed(mechanism, password, salt(rng), iterations)))
+    Ok(Ok(hash_password(mechanism, password, salt(rng), iterations)))
 }
 
 /// Parses an `--add-scram` value such as `SCRAM-SHA-256=[name=alice,password=secret]` (`ScramParser`).
@@ -75,8 +75,8 @@ pub fn parse_bootstrap_user(argument: &str, rng: &mut Rng) -> Result<BootstrapUs
     for part in config.split(',') {
         let (key, value) =
             part.split_once('=').ok_or_else(|| format!("No equals sign found in SCRAM component: {part}"))?;
-        let bare = value.strip_prefix('"').and_then(|value| value.strip_suffix('"'));
-        parts.insert(key, bare.unwrap_or(value));
+        let unquoted = value.strip_prefix('"').and_then(|value| value.strip_suffix('"'));
+        parts.insert(key, unquoted.unwrap_or(value));
     }
     let name = parts.remove("name").ok_or("You must supply 'name' to add-scram")?.to_owned();
     let decode =
@@ -98,10 +98,10 @@ pub fn parse_bootstrap_user(argument: &str, rng: &mut Rng) -> Result<BootstrapUs
         let names: Vec<&str> = parts.into_keys().collect();
         return Err(format!("Unknown SCRAM configurations: {}", names.join(", ")));
     }
-    for (wrong, sign, bound) in
+    for (is_violated, sign, bound) in
         [(iterations < MIN_ITERATIONS, ">=", MIN_ITERATIONS), (iterations > MAX_ITERATIONS, "<=", MAX_ITERATIONS)]
     {
-        if wrong {
+        if is_violated {
             let mechanism = mechanism.name().replace('-', "_");
             return Err(format!("The 'iterations' value must be {sign} {bound} for add-scram using {mechanism}"));
         }
@@ -109,7 +109,7 @@ pub fn parse_bootstrap_user(argument: &str, rng: &mut Rng) -> Result<BootstrapUs
     let salt = given_salt.unwrap_or_else(|| salt(rng));
     let credential = match salted {
         Ok(salted_password) => NewCredential { mechanism, iterations, salt, salted_password },
-        Err(password) => hashed(mechanism, password, salt, iterations),
+        Err(password) => hash_password(mechanism, password, salt, iterations),
     };
     Ok(BootstrapUser { name, credential })
 }

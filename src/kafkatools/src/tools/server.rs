@@ -190,13 +190,13 @@ fn stop(tool: &mut Tool<'_, '_>) {
     if node.is_some() && role.is_some() {
         tool.println("When both node-id and process-role are provided, the value for node-id will take precedence");
     }
-    let wanted = match (node, role) {
+    let selector = match (node, role) {
         (Some(node), _) => Some(("node.id", node)),
         (None, role) => role.map(|role| ("process.roles", role)),
     };
     let server = server(tool);
     let mut servers = servers(tool.cx, server.main, &tool.invocation.cwd);
-    if wanted.is_none() {
+    if selector.is_none() {
         // A cluster's dedicated controllers stay up: its brokers need them for a controlled shutdown.
         servers.retain(|server| server.is_local || server.property("process.roles") != Some("controller"));
     }
@@ -205,7 +205,7 @@ fn stop(tool: &mut Tool<'_, '_>) {
         return tool.exit(1);
     }
     for server in servers {
-        if wanted.as_ref().is_none_or(|(key, value)| server.property(key) == Some(value)) {
+        if selector.as_ref().is_none_or(|(key, value)| server.property(key) == Some(value)) {
             tool.cx.signal(server.pid, Signal::Terminate);
         }
     }

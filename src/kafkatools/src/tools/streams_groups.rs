@@ -4,7 +4,7 @@
 //! error.
 
 use super::{
-    admin::{AdminCommand, AdminTool, Answer, Step},
+    admin::{AdminCommand, AdminResult, AdminTool, Step},
     consumer_groups::{
         connect::connect,
         failure::{execution, print_exception, runtime},
@@ -62,54 +62,54 @@ pub struct StreamsGroups {
 }
 
 fn check(parsed: &Parsed) -> Result<(), String> {
-    let refuse = |text: &str| Err(text.to_owned());
+    let usage_error = |text: &str| Err(text.to_owned());
     required(parsed, &["bootstrap-server"])?;
     let has_groups = parsed.has("group") || parsed.has("all-groups");
     if parsed.has("describe") {
         if !has_groups {
-            return refuse("Option [describe] takes one of these options: [all-groups], [group]");
+            return usage_error("Option [describe] takes one of these options: [all-groups], [group]");
         }
         if ["members", "offsets", "state"].iter().filter(|view| parsed.has(view)).count() > 1 {
-            return refuse("Option [describe] takes at most one of these options: [members], [offsets], [state]");
+            return usage_error("Option [describe] takes at most one of these options: [members], [offsets], [state]");
         }
         if !parsed.values("state").is_empty() {
-            return refuse("Option [describe] does not take a value for [state]");
+            return usage_error("Option [describe] does not take a value for [state]");
         }
     }
     if parsed.has("delete") && !has_groups {
-        return refuse("Option [delete] takes one of these options: [all-groups], [group]");
+        return usage_error("Option [delete] takes one of these options: [all-groups], [group]");
     }
     let has_topics = parsed.has("input-topic") || parsed.has("all-input-topics");
     if parsed.has("delete") && has_topics {
-        return refuse("Kafka Streams does not support topic-specific offset deletion from a streams group.");
+        return usage_error("Kafka Streams does not support topic-specific offset deletion from a streams group.");
     }
     if parsed.has("delete-offsets") && !(has_topics && parsed.has("group")) {
-        return refuse(
+        return usage_error(
             "Option [delete-offsets] takes the [group] and one of these options: [all-input-topics], [input-topic]",
         );
     }
     if parsed.has("reset-offsets") {
         check_reset(parsed, has_groups)?;
     } else if parsed.has("dry-run") || parsed.has("execute") {
-        return refuse("Only Option [reset-offsets] accepts [execute] or [dry-run]");
+        return usage_error("Only Option [reset-offsets] accepts [execute] or [dry-run]");
     }
     invalid_with(parsed, "list", &["members", "offsets"])?;
     invalid_with(parsed, "group", &["all-groups", "list"])?;
     invalid_with(parsed, "input-topic", &["delete", "describe", "list"])?;
     match ACTIONS.iter().filter(|action| parsed.has(action)).count() {
         1 => check_states(parsed),
-        _ => refuse(
+        _ => usage_error(
             "Command must include exactly one action: --list, --describe, --delete, --reset-offsets, or --delete-offsets.",
         ),
     }
 }
 
 fn check_reset(parsed: &Parsed, has_groups: bool) -> Result<(), String> {
-    let refuse = |text: &str| Err(format!("Option [reset-offsets] {text}"));
+    let usage_error = |text: &str| Err(format!("Option [reset-offsets] {text}"));
     match (parsed.has("dry-run"), parsed.has("execute")) {
-        (true, true) => return refuse("only accepts one of [execute] and [dry-run]"),
-        (false, false) => return refuse("takes the option: [execute] or [dry-run]"),
-        _ if !has_groups => return refuse("takes one of these options: [all-groups], [group]"),
+        (true, true) => return usage_error("only accepts one of [execute] and [dry-run]"),
+        (false, false) => return usage_error("takes the option: [execute] or [dry-run]"),
+        _ if !has_groups => return usage_error("takes one of these options: [all-groups], [group]"),
         _ => {}
     }
     for reset in RESETS {
@@ -129,8 +129,8 @@ fn check_states(parsed: &Parsed) -> Result<(), String> {
 }
 
 /// The error for a group that is missing or has another type.
-fn no_streams_group(group: &str, all: &[GroupListing]) -> JavaError {
-    let text = match all.iter().any(|listed| listed.group_id == group) {
+fn group_not_found(group: &str, listings: &[GroupListing]) -> JavaError {
+    let text = match listings.iter().any(|listed| listed.group_id == group) {
         true => format!("Group {group} is not a streams group."),
         false => format!("Group {group} not found."),
     };
@@ -141,10 +141,10 @@ impl StreamsGroups {
     fn begin(&self, io: &mut AdminTool<'_, '_, '_>) -> Result<Step, JavaError> {
         let timeout_ms = connect(io, &self.parsed, std::convert::identity)?.unwrap_or(0);
         let request = AdminRequest::ListGroups { states: vec![], types: vec![], protocol_types: vec![] };
-        Ok(Step::AskWithin(request, timeout_ms))
+        Ok(Step::SendWithTimeout(request, timeout_ms))
     }
 
-    fn listed(&self, io: &mut AdminTool<'_, '_, '_>, all: &[GroupListing]) -> Result<(), JavaError> {
+    fn handle_listings(&self, io: &mut AdminTool<'_, '_, '_>, listings: &[GroupListing]) -> Result<(), JavaError> {
         let groups = self.parsed.values("group");
         if self.parsed.has("list") {
             if self.parsed.has("state") {
@@ -163,7 +163,7 @@ impl StreamsGroups {
                 ));
             }
         } else if let Some(group) = groups.first() {
-            let error = execution(no_streams_group(group, all));
+            let error = execution(group_not_found(group, listings));
             return Err(match self.parsed.has("reset-offsets") && self.parsed.has("all-input-topics") {
                 true => runtime(error),
                 false => error,
@@ -198,20 +198,20 @@ impl AdminCommand for StreamsGroups {
             io.tool.print_version();
             return Step::Exit(0);
         }
-        self.begin(io).unwrap_or_else(|error| failed(io, &error))
+        self.begin(io).unwrap_or_else(|error| fail(io, &error))
     }
 
-    fn answer(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step {
-        let done = match answer {
-            Ok(AdminResponse::Groups { groups, .. }) => self.listed(io, &groups),
+    fn handle_response(&mut self, io: &mut AdminTool<'_, '_, '_>, result: AdminResult) -> Step {
+        let handled = match result {
+            Ok(AdminResponse::Groups { groups, .. }) => self.handle_listings(io, &groups),
             Ok(_) => return Step::Exit(1),
             Err(error) => Err(error),
         };
-        done.map_or_else(|error| failed(io, &error), |()| Step::Exit(0))
+        handled.map_or_else(|error| fail(io, &error), |()| Step::Exit(0))
     }
 }
 
-fn failed(io: &mut AdminTool<'_, '_, '_>, error: &JavaError) -> Step {
+fn fail(io: &mut AdminTool<'_, '_, '_>, error: &JavaError) -> Step {
     print_exception(io, "streams", error);
     Step::Exit(1)
 }

@@ -16,11 +16,11 @@ const COMMIT: &str = "26b251a451ce941d";
 /// # Errors
 /// The exit code, which is `help` if help was requested.
 pub fn read(tool: &mut Tool<'_, '_>, spec: &'static CommandSpec, help: u8) -> Result<Arguments, u8> {
-    parse(spec, &tool.invocation.args).map_err(|early_exit| refuse(tool, early_exit, help))
+    parse(spec, &tool.invocation.args).map_err(|early_exit| report_early_exit(tool, early_exit, help))
 }
 
 /// Prints the help, version or error, and returns the exit code.
-pub fn refuse(tool: &mut Tool<'_, '_>, early_exit: EarlyExit, help: u8) -> u8 {
+pub fn report_early_exit(tool: &mut Tool<'_, '_>, early_exit: EarlyExit, help: u8) -> u8 {
     match early_exit {
         EarlyExit::Help(text) => {
             tool.print(text.as_bytes());
@@ -50,14 +50,15 @@ pub fn admin_config(
         Some(path) => tool.load_properties(path)?,
         None => BTreeMap::new(),
     };
-    let places = [("bootstrap-server", "bootstrap.servers"), ("bootstrap-controller", "bootstrap.controllers")];
-    let given = places.into_iter().find_map(|(option, setting)| Some((setting, arguments.text(option)?)));
+    let bootstrap_options =
+        [("bootstrap-server", "bootstrap.servers"), ("bootstrap-controller", "bootstrap.controllers")];
+    let given = bootstrap_options.into_iter().find_map(|(option, setting)| Some((setting, arguments.text(option)?)));
     let Some((setting, servers)) = given else {
         let text = "You must specify either --bootstrap-controller or --bootstrap-server.";
         let class = "org.apache.kafka.server.util.CommandLineUtils$InitializeBootstrapException";
         return Err(JavaError::new(class, text));
     };
-    for (_, other) in places {
+    for (_, other) in bootstrap_options {
         config.remove(other);
     }
     config.insert(setting.to_owned(), servers.to_owned());

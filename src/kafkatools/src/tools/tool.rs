@@ -90,12 +90,12 @@ pub struct Tool<'a, 'w> {
     output: Output,
     /// An `[ottla]` line that explains a failure during this input.
     hint: Option<String>,
-    exit: Option<Ending>,
+    exit: Option<ExitStatus>,
 }
 
 /// How a program ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Ending {
+enum ExitStatus {
     /// A normal exit with this code.
     Code(u8),
     /// Killed by SIGKILL.
@@ -119,7 +119,7 @@ impl Tool<'_, '_> {
     }
 
     /// Prints this version's warnings about topic configs.
-    pub fn warn_of(&mut self, configs: &BTreeMap<String, String>) {
+    pub fn print_config_warnings(&mut self, configs: &BTreeMap<String, String>) {
         let version = self.version();
         configs
             .iter()
@@ -139,16 +139,16 @@ impl Tool<'_, '_> {
     ///
     /// # Errors
     /// As [`Producer::new`].
-    pub fn producer(&mut self, given: &BTreeMap<String, String>) -> Result<Producer, JavaError> {
-        legacy::producer(self, given)
+    pub fn producer(&mut self, properties: &BTreeMap<String, String>) -> Result<Producer, JavaError> {
+        legacy::producer(self, properties)
     }
 
     /// A consumer with the defaults of its version.
     ///
     /// # Errors
     /// As [`Consumer::new`].
-    pub fn consumer(&mut self, given: &BTreeMap<String, String>) -> Result<Consumer, JavaError> {
-        Consumer::with_resolver(&legacy::client_settings(self, ConfigKind::Consumer, given), self.cx.resolver())
+    pub fn consumer(&mut self, properties: &BTreeMap<String, String>) -> Result<Consumer, JavaError> {
+        Consumer::with_resolver(&legacy::client_settings(self, ConfigKind::Consumer, properties), self.cx.resolver())
     }
 
     /// The tool's Kafka version.
@@ -250,7 +250,7 @@ impl Tool<'_, '_> {
     }
 
     /// Writes the lines that were logged before an exception.
-    pub fn log_of(&mut self, error: &JavaError) {
+    pub fn print_attached_logs(&mut self, error: &JavaError) {
         error.log.iter().for_each(|line| self.log(line));
     }
 
@@ -269,19 +269,19 @@ impl Tool<'_, '_> {
 
     /// Prints an uncaught exception and exits with code 1.
     pub fn uncaught(&mut self, error: &JavaError) {
-        self.log_of(error);
+        self.print_attached_logs(error);
         self.print_uncaught(error);
         self.exit(1);
     }
 
     /// Ends the program after this input.
     pub fn exit(&mut self, code: u8) {
-        self.exit.get_or_insert(Ending::Code(code));
+        self.exit.get_or_insert(ExitStatus::Code(code));
     }
 
     /// Kills the program with SIGKILL after this input, without a graceful shutdown.
     pub fn crash(&mut self) {
-        self.exit.get_or_insert(Ending::Crash);
+        self.exit.get_or_insert(ExitStatus::Crash);
     }
 
     /// Whether the program has ended.
@@ -325,7 +325,7 @@ trait AnyMain: Debug {
     fn class(&self) -> &'static str;
     fn handle_input(&mut self, tool: &mut Tool<'_, '_>, input: &Input);
     fn wakeup(&self) -> Option<Time>;
-    fn held_clients(&self) -> Clients<'_>;
+    fn kafka_clients(&self) -> Clients<'_>;
     fn clone_main(&self) -> Box<dyn AnyMain>;
 }
 
@@ -342,7 +342,7 @@ impl<M: Main> AnyMain for M {
         self.next_wakeup()
     }
 
-    fn held_clients(&self) -> Clients<'_> {
+    fn kafka_clients(&self) -> Clients<'_> {
         self.clients()
     }
 
@@ -376,7 +376,7 @@ impl JavaProcess {
 
     /// Its Kafka clients.
     pub fn clients(&self) -> Clients<'_> {
-        self.main.held_clients()
+        self.main.kafka_clients()
     }
 }
 
@@ -394,14 +394,14 @@ impl Process for JavaProcess {
         }
         self.main.handle_input(&mut tool, &input);
         let Tool { cx, mut output, hint: own_hint, exit, .. } = tool;
-        if matches!(exit, Some(Ending::Code(1..))) && matches!(cx.stdio().stderr, Sink::Terminal(_)) {
+        if matches!(exit, Some(ExitStatus::Code(1..))) && matches!(cx.stdio().stderr, Sink::Terminal(_)) {
             let text = own_hint.filter(|_| hints_enabled(&self.invocation)).or_else(|| hint(&self.invocation));
             output.write(Fd::Stderr, text.unwrap_or_default().as_bytes());
         }
         output.flush(cx);
         match exit {
-            Some(Ending::Code(code)) => cx.exit(code),
-            Some(Ending::Crash) => cx.signal(cx.pid(), Signal::Kill),
+            Some(ExitStatus::Code(code)) => cx.exit(code),
+            Some(ExitStatus::Crash) => cx.signal(cx.pid(), Signal::Kill),
             None => {}
         }
     }

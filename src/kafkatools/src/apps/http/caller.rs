@@ -10,26 +10,26 @@ const RETRY_BACKOFF_MS: u64 = 1000;
 
 /// The result of an attempt.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum CallStatus {
+pub enum AttemptResult {
     /// The service answered.
-    Answered(Response),
+    Responded(Response),
     /// The attempt failed and will be retried in a second.
     Failed(Failure),
 }
 
 /// A client of one service.
 #[derive(Clone, Debug)]
-pub struct Caller {
+pub struct RetryingClient {
     address: Address,
     request: Option<Request>,
     exchange: Option<Exchange>,
     retry_at: Time,
 }
 
-impl Caller {
+impl RetryingClient {
     /// Creates an idle client.
-    pub fn new(address: Address) -> Caller {
-        Caller { address, request: None, exchange: None, retry_at: Time::MAX }
+    pub fn new(address: Address) -> RetryingClient {
+        RetryingClient { address, request: None, exchange: None, retry_at: Time::MAX }
     }
 
     /// The service's address.
@@ -45,7 +45,7 @@ impl Caller {
     }
 
     /// Handles a process input. Returns the result when an attempt finishes.
-    pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> Option<CallStatus> {
+    pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> Option<AttemptResult> {
         if self.retry_at <= cx.now()
             && let Some(request) = self.request.take()
         {
@@ -55,19 +55,19 @@ impl Caller {
         match self.exchange.as_mut()?.handle(cx, input)? {
             Ok(response) => {
                 (self.exchange, self.request) = (None, None);
-                Some(CallStatus::Answered(response))
+                Some(AttemptResult::Responded(response))
             }
             Err(failure) => {
                 self.exchange = None;
                 self.retry_at = cx.now().plus_millis(RETRY_BACKOFF_MS);
-                Some(CallStatus::Failed(failure))
+                Some(AttemptResult::Failed(failure))
             }
         }
     }
 
     /// The time of the next timeout or retry.
     pub fn next_wakeup(&self) -> Option<Time> {
-        let again = Some(self.retry_at).filter(|at| *at < Time::MAX);
-        self.exchange.as_ref().map(Exchange::next_wakeup).into_iter().chain(again).min()
+        let retry = Some(self.retry_at).filter(|at| *at < Time::MAX);
+        self.exchange.as_ref().map(Exchange::next_wakeup).into_iter().chain(retry).min()
     }
 }

@@ -74,7 +74,7 @@ impl Exchange {
 
     /// Handles a process input. Returns the result when the exchange finishes.
     pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> Option<Result<Response, Failure>> {
-        let end = match input {
+        let result = match input {
             Input::Connected { connection } if *connection == self.connection => {
                 cx.send(self.connection, self.frame.clone());
                 return None;
@@ -91,7 +91,7 @@ impl Exchange {
             _ => return None,
         };
         cx.close(self.connection);
-        Some(end)
+        Some(result)
     }
 
     /// The request's deadline.

@@ -36,7 +36,7 @@ struct Message<'a> {
 }
 
 fn parse(frame: &Bytes) -> Option<Message<'_>> {
-    let end = frame.windows(4).take(MAX_HEAD_BYTES).position(|four| four == b"\r\n\r\n")?;
+    let end = frame.windows(4).take(MAX_HEAD_BYTES).position(|window| window == b"\r\n\r\n")?;
     let head = std::str::from_utf8(&frame[..end]).ok()?;
     let mut lines = head.split("\r\n");
     let first = lines.next()?;
@@ -48,8 +48,8 @@ fn parse(frame: &Bytes) -> Option<Message<'_>> {
     if length.transpose().ok()?.unwrap_or(0) != body.len() {
         return None;
     }
-    let kept = headers.into_iter().filter(|(name, _)| !is_length(name));
-    Some(Message { first, headers: kept.map(|(n, v)| (n.to_owned(), v.to_owned())).collect(), body })
+    let other_headers = headers.into_iter().filter(|(name, _)| !is_length(name));
+    Some(Message { first, headers: other_headers.map(|(n, v)| (n.to_owned(), v.to_owned())).collect(), body })
 }
 
 fn frame(first: &str, headers: &[(String, String)], body: &[u8]) -> Bytes {
@@ -92,14 +92,14 @@ impl Request {
     /// The decoded path segments.
     pub fn path(&self) -> Vec<String> {
         let path = self.target.split('?').next().unwrap_or_default();
-        path.split('/').filter(|part| !part.is_empty()).map(decoded).collect()
+        path.split('/').filter(|part| !part.is_empty()).map(percent_decode).collect()
     }
 
     /// A parameter of its query.
     pub fn parameter(&self, name: &str) -> Option<String> {
         let (_, query) = self.target.split_once('?')?;
         let pairs = query.split('&').map(|pair| pair.split_once('=').unwrap_or((pair, "")));
-        pairs.filter(|(key, _)| decoded(key) == name).map(|(_, value)| decoded(value)).next()
+        pairs.filter(|(key, _)| percent_decode(key) == name).map(|(_, value)| percent_decode(value)).next()
     }
 }
 
@@ -139,12 +139,12 @@ impl Response {
 }
 
 /// Percent-decodes text, treating `+` as a space.
-fn decoded(text: &str) -> String {
+fn percent_decode(text: &str) -> String {
     let mut out = Vec::new();
     let mut rest = text.as_bytes();
     while let [first, after @ ..] = rest {
-        let hex = after.first_chunk::<2>().and_then(|two| std::str::from_utf8(two).ok());
-        let value = hex.filter(|_| *first == b'%').and_then(|two| u8::from_str_radix(two, 16).ok());
+        let hex = after.first_chunk::<2>().and_then(|digits| std::str::from_utf8(digits).ok());
+        let value = hex.filter(|_| *first == b'%').and_then(|digits| u8::from_str_radix(digits, 16).ok());
         out.push(value.unwrap_or(if *first == b'+' { b' ' } else { *first }));
         rest = if value.is_some() { &after[2..] } else { after };
     }
@@ -152,18 +152,18 @@ fn decoded(text: &str) -> String {
 }
 
 /// Percent-encodes text for a path or query.
-pub(super) fn encoded(text: &str) -> String {
-    let one = |byte: u8| match byte {
+pub(super) fn percent_encode(text: &str) -> String {
+    let encode_byte = |byte: u8| match byte {
         b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'-' | b'_' | b'.' | b'~' | b'@' => char::from(byte).to_string(),
         byte => format!("%{byte:02X}"),
     };
-    text.bytes().map(one).collect()
+    text.bytes().map(encode_byte).collect()
 }
 
 impl Request {
     /// Builds a request target from path segments.
     pub fn target_of(parts: &[&str]) -> String {
-        parts.iter().map(|part| format!("/{}", encoded(part))).collect()
+        parts.iter().map(|part| format!("/{}", percent_encode(part))).collect()
     }
 }
 
@@ -180,7 +180,7 @@ mod tests {
         assert_eq!(request.parameter("from"), None);
         let response = Response::json(404, "x");
         assert_eq!(Response::parse(&response.to_frame()), Some(response));
-        assert_eq!(decoded(&encoded("ä b/c%")), "ä b/c%");
+        assert_eq!(percent_decode(&percent_encode("ä b/c%")), "ä b/c%");
     }
 
     #[test]

@@ -7,7 +7,7 @@ mod exchange;
 mod message;
 mod server;
 
-pub use caller::{CallStatus, Caller};
+pub use caller::{AttemptResult, RetryingClient};
 pub use exchange::{Address, Exchange, Failure};
 pub use message::{Request, Response};
 pub use server::{Resource, Server};

@@ -14,7 +14,7 @@ pub trait Resource: Clone + Debug + Default + 'static {
     /// The path of the change log.
     const FILE: &'static str;
     /// Handles a request. Returns the response and any lines to append to the change log.
-    fn answer(&self, request: &Request) -> (Response, Vec<String>);
+    fn handle_request(&self, request: &Request) -> (Response, Vec<String>);
     /// Applies one line of the change log.
     fn replay(&mut self, line: &str);
 }
@@ -44,14 +44,15 @@ impl<R: Resource> Server<R> {
     }
 
     fn start(&mut self, cx: &mut Context<'_>) {
-        let me = cx.pid();
-        let other = cx.processes().values().find(|info| info.name == R::NAME && info.pid != me).map(|info| info.pid.0);
+        let own_pid = cx.pid();
+        let other =
+            cx.processes().values().find(|info| info.name == R::NAME && info.pid != own_pid).map(|info| info.pid.0);
         if let Some(other) = other {
             cx.print(Fd::Stderr, msg!(app_already_running, name = R::NAME, pid = other) + "\n");
             return cx.exit(1);
         }
-        let kept = cx.disk().read_all(R::FILE).unwrap_or_default();
-        self.replay(String::from_utf8_lossy(&kept).lines());
+        let change_log = cx.disk().read_all(R::FILE).unwrap_or_default();
+        self.replay(String::from_utf8_lossy(&change_log).lines());
         cx.listen(self.port);
         cx.print(Fd::Stdout, msg!(app_listening, name = R::NAME, port = self.port) + "\n");
     }
@@ -61,9 +62,9 @@ impl<R: Resource> Server<R> {
         lines.for_each(|line| resource.replay(line));
     }
 
-    fn answer(&mut self, cx: &mut Context<'_>, frame: &Bytes) -> Option<(Response, bool)> {
+    fn handle_request(&mut self, cx: &mut Context<'_>, frame: &Bytes) -> Option<(Response, bool)> {
         let request = Request::parse(frame)?;
-        let (response, lines) = self.resource.answer(&request);
+        let (response, lines) = self.resource.handle_request(&request);
         if lines.is_empty() {
             return Some((response, false));
         }
@@ -84,7 +85,7 @@ impl<R: Resource> Process for Server<R> {
     fn handle(&mut self, cx: &mut Context<'_>, input: Input) {
         match input {
             Input::Start => self.start(cx),
-            Input::Frame { connection, frame } => match self.answer(cx, &frame) {
+            Input::Frame { connection, frame } => match self.handle_request(cx, &frame) {
                 Some((response, true)) => {
                     let flush = cx.flush(vec![R::FILE.to_owned()]);
                     cx.send_after(flush, connection, response.to_frame());

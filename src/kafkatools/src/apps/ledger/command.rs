@@ -16,8 +16,12 @@ use ottla_world::{Input, Time};
 pub const SERVER: OptionSpec =
     required_arg("ledger", Kind::String, "HOST:PORT", msg!(app_ledger_address)).or("localhost:7000");
 
-const ABOUT: AppInfo =
-    AppInfo { name: "ledger", does: msg!(app_ledger_about), options: &[SERVER, HELP], words: &["clear", "serve"] };
+const ABOUT: AppInfo = AppInfo {
+    name: "ledger",
+    description: msg!(app_ledger_about),
+    options: &[SERVER, HELP],
+    operands: &["clear", "serve"],
+};
 
 /// The request timeout.
 const TIMEOUT_MS: u64 = 5000;
@@ -46,8 +50,8 @@ impl App for LedgerCommand {
             }
             (Input::Signal(signal), _) => tool.exit(128 + signal.number()),
             (input, Some(exchange)) => {
-                if let Some(end) = exchange.handle(tool.cx, input) {
-                    self.ended(tool, end);
+                if let Some(result) = exchange.handle(tool.cx, input) {
+                    self.handle_response(tool, result);
                 }
             }
             _ => {}
@@ -60,8 +64,8 @@ impl App for LedgerCommand {
 }
 
 impl LedgerCommand {
-    fn ended(&self, tool: &mut Tool<'_, '_>, end: Result<Response, Failure>) {
-        let entries = end.map(|response| serde_json::from_slice::<Vec<Entry>>(&response.body));
+    fn handle_response(&self, tool: &mut Tool<'_, '_>, result: Result<Response, Failure>) {
+        let entries = result.map(|response| serde_json::from_slice::<Vec<Entry>>(&response.body));
         match entries {
             Ok(Ok(entries)) => tool.print(table(&OrderLedger::from_entries(entries)).as_bytes()),
             Ok(Err(_)) if self.request.method == "DELETE" => tool.println(msg!(app_ledger_empty)),
@@ -70,7 +74,7 @@ impl LedgerCommand {
                 return tool.exit(1);
             }
             Err(failure) => {
-                tool.error_line(format!("ledger: {}", no_answer(&self.address, failure)));
+                tool.error_line(format!("ledger: {}", unreachable_message(&self.address, failure)));
                 return tool.exit(1);
             }
         }
@@ -88,7 +92,7 @@ pub fn address(parsed: &Parsed) -> Result<Address, String> {
 }
 
 /// The error message for an unreachable ledger.
-pub fn no_answer(address: &Address, failure: Failure) -> String {
+pub fn unreachable_message(address: &Address, failure: Failure) -> String {
     if failure == Failure::Refused && address.port == PORT {
         msg!(app_ledger_not_running, address, failure)
     } else {
@@ -96,19 +100,19 @@ pub fn no_answer(address: &Address, failure: Failure) -> String {
     }
 }
 
-fn table(book: &OrderLedger) -> String {
+fn table(ledger: &OrderLedger) -> String {
     let mut text = format!("{:<6} {:<10} {:<10} {:>6}  {}\n", "ENTRY", "ORDER", "CUSTOMER", "AMOUNT", "RECORD");
     let mut seen = std::collections::BTreeSet::new();
-    for (n, Entry { order, customer, amount, record, .. }) in (1..).zip(book.entries()) {
-        let again = if seen.insert(order) { "" } else { "  AGAIN" };
-        text += &format!("{n:<6} {order:<10} {customer:<10} {amount:>6}  {record}{again}\n");
+    for (n, Entry { order, customer, amount, record, .. }) in (1..).zip(ledger.entries()) {
+        let marker = if seen.insert(order) { "" } else { "  AGAIN" };
+        text += &format!("{n:<6} {order:<10} {customer:<10} {amount:>6}  {record}{marker}\n");
     }
     let plural = |count: u64, one: &str, many: &str| format!("{count} {}", if count == 1 { one } else { many });
-    let entries = plural(book.entries().len() as u64, "entry", "entries");
-    let orders = plural(book.orders(), "order", "orders");
-    let repeated = match book.repeated().count() {
+    let entries = plural(ledger.entries().len() as u64, "entry", "entries");
+    let orders = plural(ledger.orders(), "order", "orders");
+    let repeated = match ledger.repeated().count() {
         0 => "none booked twice".to_owned(),
-        some => format!("{some} booked more than once"),
+        duplicates => format!("{duplicates} booked more than once"),
     };
     text + &format!("{entries} for {orders}, {repeated}\n")
 }

@@ -74,9 +74,9 @@ impl OrderLedger {
 
     /// Creates a ledger with these entries.
     pub fn from_entries(entries: Vec<Entry>) -> OrderLedger {
-        let mut book = OrderLedger::default();
-        entries.into_iter().for_each(|entry| book.add(entry));
-        book
+        let mut ledger = OrderLedger::default();
+        entries.into_iter().for_each(|entry| ledger.add(entry));
+        ledger
     }
 
     fn add(&mut self, entry: Entry) {
@@ -84,7 +84,7 @@ impl OrderLedger {
         self.entries.push(entry);
     }
 
-    fn added(&self, entry: Entry, key: Option<String>) -> (Response, Vec<String>) {
+    fn handle_add(&self, entry: Entry, key: Option<String>) -> (Response, Vec<String>) {
         if key.as_ref().is_some_and(|key| self.keys.contains(key)) {
             return ignored(entry.order);
         }
@@ -113,22 +113,24 @@ impl Resource for OrderLedger {
     const NAME: &'static str = "Ledger";
     const FILE: &'static str = "var/ledger.jsonl";
 
-    fn answer(&self, request: &Request) -> (Response, Vec<String>) {
+    fn handle_request(&self, request: &Request) -> (Response, Vec<String>) {
         let path = request.path();
         let path: Vec<&str> = path.iter().map(String::as_str).collect();
-        let entry = || serde_json::from_slice::<Entry>(&request.body).map_err(|why| error(400, &why.to_string()));
+        let entry = || serde_json::from_slice::<Entry>(&request.body).map_err(|reason| error(400, &reason.to_string()));
         match (request.method.as_str(), &path[..]) {
             ("GET", ["entries"]) => (Response::json(200, json!(self.entries).to_string()), Vec::new()),
             ("DELETE", ["entries"]) => {
                 let line = serde_json::to_string(&Line::Clear).expect("a word");
                 (Response::json(200, r#"{"cleared":true}"#), vec![line])
             }
-            ("POST", ["entries"]) => entry()
-                .map_or_else(|no| (no, Vec::new()), |entry| self.added(entry, request.parameter("idempotency_key"))),
+            ("POST", ["entries"]) => entry().map_or_else(
+                |rejection| (rejection, Vec::new()),
+                |entry| self.handle_add(entry, request.parameter("idempotency_key")),
+            ),
             ("PUT", ["entries", order]) => match entry() {
-                Err(no) => (no, Vec::new()),
+                Err(rejection) => (rejection, Vec::new()),
                 Ok(_) if self.times.contains_key(*order) => ignored((*order).to_owned()),
-                Ok(entry) => self.added(Entry { order: (*order).to_owned(), ..entry }, None),
+                Ok(entry) => self.handle_add(Entry { order: (*order).to_owned(), ..entry }, None),
             },
             (_, ["entries", ..]) => (error(405, msg!(app_ledger_methods)), Vec::new()),
             _ => (error(404, msg!(app_ledger_not_found)), Vec::new()),
@@ -154,32 +156,32 @@ impl Resource for OrderLedger {
 mod tests {
     use super::*;
 
-    fn ask(book: &mut OrderLedger, method: &str, target: &str, body: &'static str) -> (u16, String) {
-        let (response, lines) = book.answer(&Request::json(method, target, body));
-        lines.iter().for_each(|line| book.replay(line));
+    fn send(ledger: &mut OrderLedger, method: &str, target: &str, body: &'static str) -> (u16, String) {
+        let (response, lines) = ledger.handle_request(&Request::json(method, target, body));
+        lines.iter().for_each(|line| ledger.replay(line));
         (response.status, String::from_utf8_lossy(&response.body).into_owned())
     }
 
     #[test]
     fn put_is_idempotent_and_post_is_not() {
-        let mut book = OrderLedger::default();
-        let lamp = r#"{"order":"3","customer":"ada","amount":20,"record":"orders-0@2"}"#;
-        assert_eq!(ask(&mut book, "POST", "/entries", lamp).0, 201);
-        assert_eq!(ask(&mut book, "POST", "/entries", lamp), (201, r#"{"entry":2,"new":true}"#.into()));
-        assert_eq!(ask(&mut book, "PUT", "/entries/3", lamp), (200, r#"{"new":false}"#.into()));
-        assert_eq!(ask(&mut book, "PUT", "/entries/4", lamp).0, 201);
-        assert_eq!((book.orders(), book.repeated().collect::<Vec<_>>()), (2, vec![("3", 2)]));
-        assert_eq!(std::mem::take(&mut book.ignored), BTreeMap::from([("3".into(), 1)]));
-        let all = ask(&mut book, "GET", "/entries", "").1;
-        assert_eq!(OrderLedger::from_entries(serde_json::from_str(&all).unwrap()), book);
-        assert_eq!(ask(&mut book, "DELETE", "/entries", "").0, 200);
-        assert_eq!(book, OrderLedger::default());
+        let mut ledger = OrderLedger::default();
+        let body_json = r#"{"order":"3","customer":"ada","amount":20,"record":"orders-0@2"}"#;
+        assert_eq!(send(&mut ledger, "POST", "/entries", body_json).0, 201);
+        assert_eq!(send(&mut ledger, "POST", "/entries", body_json), (201, r#"{"entry":2,"new":true}"#.into()));
+        assert_eq!(send(&mut ledger, "PUT", "/entries/3", body_json), (200, r#"{"new":false}"#.into()));
+        assert_eq!(send(&mut ledger, "PUT", "/entries/4", body_json).0, 201);
+        assert_eq!((ledger.orders(), ledger.repeated().collect::<Vec<_>>()), (2, vec![("3", 2)]));
+        assert_eq!(std::mem::take(&mut ledger.ignored), BTreeMap::from([("3".into(), 1)]));
+        let listing = send(&mut ledger, "GET", "/entries", "").1;
+        assert_eq!(OrderLedger::from_entries(serde_json::from_str(&listing).unwrap()), ledger);
+        assert_eq!(send(&mut ledger, "DELETE", "/entries", "").0, 200);
+        assert_eq!(ledger, OrderLedger::default());
     }
 
     #[test]
     fn invalid_requests_get_error_statuses() {
         let cases = [("POST", "/entries", "{"), ("PATCH", "/entries", ""), ("GET", "/", ""), ("PUT", "/entries/1", "")];
-        let status = |(method, target, body)| ask(&mut OrderLedger::default(), method, target, body).0;
+        let status = |(method, target, body)| send(&mut OrderLedger::default(), method, target, body).0;
         assert_eq!(cases.map(status), [400, 405, 404, 400]);
     }
 }

@@ -1,8 +1,8 @@
 //! Copies unprocessable records to a dead-letter topic. A record counts as processed only once its copy is acknowledged.
 
-use super::job::place;
+use super::job::record_location;
 use crate::{
-    apps::app::explained,
+    apps::app::describe_error,
     tools::{Clients, Tool},
 };
 use ottla_client::{ConsumerRecord, Producer, ProducerEvent, ProducerRecord};
@@ -21,18 +21,18 @@ impl DeadLetters {
     }
 
     /// Sends the record with added `error` and `from` headers.
-    pub(super) fn write(&mut self, tool: &mut Tool<'_, '_>, record: &ConsumerRecord, why: &str) {
+    pub(super) fn write(&mut self, tool: &mut Tool<'_, '_>, record: &ConsumerRecord, reason: &str) {
         let mut headers = record.headers.clone();
-        headers.push(("error".to_owned(), Some(why.to_owned().into())));
-        headers.push(("from".to_owned(), Some(place(record).into())));
-        let letter = ProducerRecord {
+        headers.push(("error".to_owned(), Some(reason.to_owned().into())));
+        headers.push(("from".to_owned(), Some(record_location(record).into())));
+        let dead_letter = ProducerRecord {
             topic: self.topic.clone(),
             key: record.key.clone(),
             value: record.value.clone(),
             headers,
             ..ProducerRecord::default()
         };
-        self.producer.send(tool.cx, letter);
+        self.producer.send(tool.cx, dead_letter);
     }
 
     /// Handles an input. When the send completes, returns the dead letter's location or the error.
@@ -42,7 +42,7 @@ impl DeadLetters {
         self.producer.take_log().iter().for_each(|line| tool.log(line));
         self.producer.take_events().pop().map(|event| match event {
             ProducerEvent::Delivered { topic, partition, offset, .. } => Ok(format!("{topic}-{partition}@{offset}")),
-            ProducerEvent::Failed { error, .. } => Err(explained(&error)),
+            ProducerEvent::Failed { error, .. } => Err(describe_error(&error)),
         })
     }
 

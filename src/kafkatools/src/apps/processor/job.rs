@@ -36,10 +36,10 @@ pub trait Job: Clone + Debug + 'static {
     /// The service rejected the request.
     fn report(&self, records: &[ConsumerRecord], response: &Response) -> Result<Vec<String>, String>;
     /// The error message for an unreachable service.
-    fn no_answer(address: &Address, failure: Failure) -> String;
+    fn unreachable_message(address: &Address, failure: Failure) -> String;
 }
 
 /// Formats a record's topic, partition and offset as `orders-0@3`.
-pub(super) fn place(record: &ConsumerRecord) -> String {
+pub(super) fn record_location(record: &ConsumerRecord) -> String {
     format!("{}-{}@{}", record.topic, record.partition, record.offset)
 }

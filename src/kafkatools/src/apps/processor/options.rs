@@ -3,7 +3,7 @@
 use crate::{
     apps::{
         app::{choice, number, text},
-        crash::{Crash, Point},
+        crash::{Crash, CrashPoint},
     },
     java::{Kind, OptionSpec, Parsed, required_arg},
     messages::msg,
@@ -24,7 +24,7 @@ pub(super) const COUNT: OptionSpec = required_arg("count", Kind::Long, "N", msg!
 
 /// When offsets are committed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum CommitWhen {
+pub(super) enum CommitStrategy {
     /// After processing each polled batch.
     After,
     /// After each record.
@@ -50,7 +50,7 @@ pub(super) enum OnError {
 pub(super) struct Options {
     pub(super) topic: String,
     pub(super) group: String,
-    pub(super) commit: CommitWhen,
+    pub(super) commit: CommitStrategy,
     pub(super) work_ms: u64,
     pub(super) on_error: OnError,
     pub(super) dead_letters: String,
@@ -61,11 +61,11 @@ pub(super) struct Options {
 impl Options {
     pub(super) fn read(parsed: &Parsed) -> Result<Options, String> {
         let commits = [
-            ("after", CommitWhen::After),
-            ("each", CommitWhen::Each),
-            ("before", CommitWhen::Before),
-            ("auto", CommitWhen::Auto),
-            ("never", CommitWhen::Never),
+            ("after", CommitStrategy::After),
+            ("each", CommitStrategy::Each),
+            ("before", CommitStrategy::Before),
+            ("auto", CommitStrategy::Auto),
+            ("never", CommitStrategy::Never),
         ];
         let errors = [("stop", OnError::Stop), ("skip", OnError::Skip), ("dead-letter", OnError::DeadLetter)];
         let topic = text(parsed, "topic")?;
@@ -83,8 +83,9 @@ impl Options {
             crash: Crash::read(parsed)?,
             topic,
         };
-        let no_commits = matches!(options.commit, CommitWhen::Auto | CommitWhen::Never);
-        let at_commit = options.crash.is_some_and(|crash| crash.is_at(&[Point::BeforeCommit, Point::AfterCommit]));
+        let no_commits = matches!(options.commit, CommitStrategy::Auto | CommitStrategy::Never);
+        let at_commit =
+            options.crash.is_some_and(|crash| crash.is_at(&[CrashPoint::BeforeCommit, CrashPoint::AfterCommit]));
         if no_commits && at_commit {
             return Err(msg!(app_crash_needs_commit).to_owned());
         }
@@ -92,15 +93,15 @@ impl Options {
     }
 }
 
-impl CommitWhen {
+impl CommitStrategy {
     /// The startup message that describes the commit strategy.
     pub(super) fn describe(self, group: &str) -> String {
         match self {
-            CommitWhen::After => msg!(app_commits_after, group),
-            CommitWhen::Each => msg!(app_commits_each, group),
-            CommitWhen::Before => msg!(app_commits_before, group),
-            CommitWhen::Auto => msg!(app_commits_auto, group),
-            CommitWhen::Never => msg!(app_commits_never, group),
+            CommitStrategy::After => msg!(app_commits_after, group),
+            CommitStrategy::Each => msg!(app_commits_each, group),
+            CommitStrategy::Before => msg!(app_commits_before, group),
+            CommitStrategy::Auto => msg!(app_commits_auto, group),
+            CommitStrategy::Never => msg!(app_commits_never, group),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! `order-processor`: books orders in the ledger. Each record needs an order ID and a numeric amount.
 
 use super::{
-    job::{Job, place},
+    job::{Job, record_location},
     options::{COMMIT, COUNT, DEAD_LETTERS, ON_ERROR, WORK_MS},
 };
 use crate::{
@@ -10,7 +10,7 @@ use crate::{
         crash::CRASH_AT,
         fields::field,
         http::{Address, Failure, Request, Response},
-        ledger::{Entry, SERVER, address, no_answer},
+        ledger::{Entry, SERVER, address, unreachable_message},
     },
     java::{Kind, Parsed, flag, required_arg},
     messages::msg,
@@ -19,7 +19,7 @@ use ottla_client::ConsumerRecord;
 
 const ABOUT: AppInfo = AppInfo {
     name: "order-processor",
-    does: msg!(app_orders_about),
+    description: msg!(app_orders_about),
     options: &[
         required_arg("topic", Kind::String, "NAME", msg!(app_orders_topic)).or("orders"),
         required_arg("group", Kind::String, "ID", msg!(app_group)).or("billing"),
@@ -36,7 +36,7 @@ const ABOUT: AppInfo = AppInfo {
         PROPERTY,
         HELP,
     ],
-    words: &[],
+    operands: &[],
 };
 
 /// Books orders.
@@ -69,20 +69,20 @@ impl Job for Orders {
     }
 
     fn report(&self, records: &[ConsumerRecord], response: &Response) -> Result<Vec<String>, String> {
-        let how = match response.status {
+        let outcome = match response.status {
             200 => msg!(app_duplicate_ignored),
             201 => msg!(app_booked),
             _ => return Err(msg!(app_ledger_rejected, body = String::from_utf8_lossy(&response.body))),
         };
         let line = |record: &ConsumerRecord| {
             let value = String::from_utf8_lossy(record.value.as_deref().unwrap_or_default()).into_owned();
-            format!("{}  {how}  {}", place(record), value.chars().take(60).collect::<String>())
+            format!("{}  {outcome}  {}", record_location(record), value.chars().take(60).collect::<String>())
         };
         Ok(records.iter().map(line).collect())
     }
 
-    fn no_answer(address: &Address, failure: Failure) -> String {
-        no_answer(address, failure)
+    fn unreachable_message(address: &Address, failure: Failure) -> String {
+        unreachable_message(address, failure)
     }
 }
 
@@ -94,6 +94,6 @@ impl Orders {
         let amount = amount.parse().map_err(|_| format!("its amount is no number: {amount}"))?;
         let key = || record.key.as_ref().map(|key| String::from_utf8_lossy(key).into_owned());
         let customer = field(value, "customer").or_else(key).unwrap_or_default();
-        Ok(Entry { order, customer, amount, record: place(record), by: self.group.clone() })
+        Ok(Entry { order, customer, amount, record: record_location(record), by: self.group.clone() })
     }
 }

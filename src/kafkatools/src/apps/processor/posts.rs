@@ -1,7 +1,7 @@
 //! `tweet-indexer`: bulk-indexes posts. Each record must be a JSON object.
 
 use super::{
-    job::{Job, place},
+    job::{Job, record_location},
     options::{COMMIT, COUNT, DEAD_LETTERS, ON_ERROR, WORK_MS},
 };
 use crate::{
@@ -19,7 +19,7 @@ use serde_json::{Map, Value, json};
 
 const ABOUT: AppInfo = AppInfo {
     name: "tweet-indexer",
-    does: msg!(app_indexer_about),
+    description: msg!(app_indexer_about),
     options: &[
         required_arg("topic", Kind::String, "NAME", msg!(app_indexer_topic)).or("tweets"),
         required_arg("group", Kind::String, "ID", msg!(app_group)).or("indexer"),
@@ -37,7 +37,7 @@ const ABOUT: AppInfo = AppInfo {
         PROPERTY,
         HELP,
     ],
-    words: &[],
+    operands: &[],
 };
 
 /// Where documents get their ids.
@@ -80,7 +80,7 @@ impl Job for Posts {
             let action = match (self.ids, post.get("id")) {
                 (Ids::Post, Some(Value::String(id))) => json!({ "index": { "_id": id } }),
                 (Ids::Post, Some(id)) => json!({ "index": { "_id": id.to_string() } }),
-                (Ids::Record, _) => json!({ "index": { "_id": place(record) } }),
+                (Ids::Record, _) => json!({ "index": { "_id": record_location(record) } }),
                 _ => json!({ "index": {} }),
             };
             body += &format!("{action}\n{}\n", Value::Object(post));
@@ -91,19 +91,19 @@ impl Job for Posts {
     }
 
     fn report(&self, records: &[ConsumerRecord], response: &Response) -> Result<Vec<String>, String> {
-        let answer: Value = serde_json::from_slice(&response.body).unwrap_or_default();
-        if response.status != 200 || answer["errors"] != false {
+        let response_json: Value = serde_json::from_slice(&response.body).unwrap_or_default();
+        if response.status != 200 || response_json["errors"] != false {
             return Err(msg!(app_indexer_rejected, body = String::from_utf8_lossy(&response.body)));
         }
-        let items = answer["items"].as_array().map_or(&[][..], Vec::as_slice);
+        let items = response_json["items"].as_array().map_or(&[][..], Vec::as_slice);
         let created = items.iter().filter(|item| item["index"]["result"] == "created").count();
-        let (first, last) = (records.first().map(place), records.last().map(place));
+        let (first, last) = (records.first().map(record_location), records.last().map(record_location));
         let (first, last) = (first.unwrap_or_default(), last.unwrap_or_default());
         let replaced = items.len() - created;
         Ok(vec![msg!(app_indexer_indexed, first, last, created, replaced)])
     }
 
-    fn no_answer(address: &Address, failure: Failure) -> String {
+    fn unreachable_message(address: &Address, failure: Failure) -> String {
         if failure == Failure::Refused && address.port == search::PORT {
             msg!(app_index_not_running, address, failure)
         } else {
@@ -113,5 +113,6 @@ impl Job for Posts {
 }
 
 fn post(record: &ConsumerRecord) -> Result<Map<String, Value>, String> {
-    serde_json::from_slice(record.value.as_deref().unwrap_or_default()).map_err(|why| format!("it is no JSON: {why}"))
+    serde_json::from_slice(record.value.as_deref().unwrap_or_default())
+        .map_err(|reason| format!("it is no JSON: {reason}"))
 }

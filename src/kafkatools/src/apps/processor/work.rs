@@ -2,15 +2,15 @@
 
 use super::{
     dead_letters::DeadLetters,
-    job::{Job, place},
-    options::{CommitWhen, OnError, Options},
+    job::{Job, record_location},
+    options::{CommitStrategy, OnError, Options},
 };
 use crate::{
     apps::{
-        app::{App, AppInfo, explained},
-        crash::{Crash, Point},
-        http::{CallStatus, Caller},
-        settings::{ClientSettings, refused},
+        app::{App, AppInfo, describe_error},
+        crash::{Crash, CrashPoint},
+        http::{AttemptResult, RetryingClient},
+        settings::{ClientSettings, describe_config_error},
     },
     java::Parsed,
     messages::msg,
@@ -34,9 +34,9 @@ enum Stage {
     /// Ready for the next polled record.
     Next,
     /// Processing until this time.
-    Working(Time),
+    Processing(Time),
     /// Waiting for the service's response.
-    Calling,
+    AwaitingResponse,
     /// A dead letter is being written.
     DeadLettering,
     /// A commit is under way.
@@ -51,7 +51,7 @@ pub struct Processor<J> {
     job: J,
     options: Options,
     consumer: Consumer,
-    service: Caller,
+    service: RetryingClient,
     dead_letters: Option<DeadLetters>,
     stage: Stage,
     /// The rest of the last poll.
@@ -65,7 +65,7 @@ pub struct Processor<J> {
     /// The number of the last record covered by a commit request.
     committed: u64,
     /// The exit code after a signal. The current records are finished first.
-    stopping: Option<u8>,
+    signal_exit_code: Option<u8>,
 }
 
 impl<J: Job> App for Processor<J> {
@@ -76,15 +76,16 @@ impl<J: Job> App for Processor<J> {
         let (job, address) = J::read(parsed)?;
         let options = Options::read(parsed)?;
         let settings = ClientSettings::read(tool, parsed)?;
-        let auto = (options.commit == CommitWhen::Auto).to_string();
-        let mut chosen = settings.for_client(
+        let auto = (options.commit == CommitStrategy::Auto).to_string();
+        let mut consumer_config = settings.for_client(
             ConfigKind::Consumer,
             &[("client.id", J::ABOUT.name), ("auto.offset.reset", "earliest"), ("session.timeout.ms", "6000")],
         );
-        chosen.insert("group.id".to_owned(), options.group.clone());
-        chosen.insert("enable.auto.commit".to_owned(), auto);
-        let mut consumer = Consumer::with_resolver(&chosen, tool.cx.resolver()).map_err(refused)?;
-        consumer.subscribe(std::slice::from_ref(&options.topic)).map_err(refused)?;
+        consumer_config.insert("group.id".to_owned(), options.group.clone());
+        consumer_config.insert("enable.auto.commit".to_owned(), auto);
+        let mut consumer =
+            Consumer::with_resolver(&consumer_config, tool.cx.resolver()).map_err(describe_config_error)?;
+        consumer.subscribe(std::slice::from_ref(&options.topic)).map_err(describe_config_error)?;
         let producer = settings.for_client(ConfigKind::Producer, &[("client.id", J::ABOUT.name)]);
         let dead_letters = (options.on_error == OnError::DeadLetter).then(|| {
             Producer::with_resolver(&producer, tool.cx.resolver())
@@ -93,55 +94,55 @@ impl<J: Job> App for Processor<J> {
         tool.println(options.commit.describe(&options.group));
         Ok(Processor {
             job,
-            service: Caller::new(address),
+            service: RetryingClient::new(address),
             options,
             consumer,
-            dead_letters: dead_letters.transpose().map_err(refused)?,
+            dead_letters: dead_letters.transpose().map_err(describe_config_error)?,
             stage: Stage::Polling,
             batch: VecDeque::new(),
             current: Vec::new(),
             processed: Offsets::new(),
             taken: 0,
             committed: 0,
-            stopping: None,
+            signal_exit_code: None,
         })
     }
 
     fn input(&mut self, tool: &mut Tool<'_, '_>, input: &Input) {
         if let Input::Signal(signal) = input {
-            self.stopping = Some(if *signal == Signal::Interrupt { 130 } else { 128 + signal.number() });
+            self.signal_exit_code = Some(if *signal == Signal::Interrupt { 130 } else { 128 + signal.number() });
         }
         self.consumer.handle(tool.cx, input);
-        let called = self.service.handle(tool.cx, input);
-        let dead_lettered = self.dead_letters.as_mut().and_then(|letters| letters.handle(tool, input));
+        let attempt = self.service.handle(tool.cx, input);
+        let send_result = self.dead_letters.as_mut().and_then(|dlq| dlq.handle(tool, input));
         match self.stage {
             Stage::Polling | Stage::Closing(_) => self.consumer.poll(tool.cx),
             _ => self.consumer.keep_alive(tool.cx),
         }
-        if let Some(called) = called {
-            self.called(tool, called);
+        if let Some(attempt) = attempt {
+            self.handle_service_result(tool, attempt);
         }
-        if let Some(dead_lettered) = dead_lettered {
-            self.dead_lettered(tool, dead_lettered);
+        if let Some(send_result) = send_result {
+            self.handle_dead_letter_result(tool, send_result);
         }
-        self.events(tool);
+        self.handle_events(tool);
         while !tool.has_exited() && self.step(tool) {
-            self.events(tool);
+            self.handle_events(tool);
         }
         self.consumer.take_log().iter().for_each(|line| tool.log(line));
     }
 
     fn next_wakeup(&self) -> Option<Time> {
-        let work = if let Stage::Working(until) = self.stage { Some(until) } else { None };
+        let work = if let Stage::Processing(until) = self.stage { Some(until) } else { None };
         let polls = self.stage == Stage::Polling;
         let consumer = if polls { self.consumer.next_poll() } else { self.consumer.next_wakeup() };
-        let letters = self.dead_letters.as_ref().and_then(DeadLetters::next_wakeup);
-        [work, consumer, letters, self.service.next_wakeup()].into_iter().flatten().min()
+        let dlq = self.dead_letters.as_ref().and_then(DeadLetters::next_wakeup);
+        [work, consumer, dlq, self.service.next_wakeup()].into_iter().flatten().min()
     }
 
     fn clients(&self) -> Clients<'_> {
-        let letters = self.dead_letters.as_ref().map(DeadLetters::clients).unwrap_or_default();
-        Clients { consumer: Some(&self.consumer), ..letters }
+        let dlq = self.dead_letters.as_ref().map(DeadLetters::clients).unwrap_or_default();
+        Clients { consumer: Some(&self.consumer), ..dlq }
     }
 }
 
@@ -151,7 +152,7 @@ impl<J: Job> Processor<J> {
         match &self.stage {
             Stage::Polling => self.poll(tool),
             Stage::Next => self.next(tool),
-            Stage::Working(until) if *until <= tool.cx.now() => self.process_current(tool),
+            Stage::Processing(until) if *until <= tool.cx.now() => self.process_current(tool),
             Stage::Closing(code) if self.consumer.is_closed() => {
                 tool.println(msg!(app_consumed, count = self.taken));
                 tool.exit(*code);
@@ -162,8 +163,8 @@ impl<J: Job> Processor<J> {
     }
 
     fn poll(&mut self, tool: &mut Tool<'_, '_>) -> bool {
-        let is_over = self.options.count.is_some_and(|count| self.taken >= count);
-        if let Some(code) = self.stopping.or(is_over.then_some(0)) {
+        let should_stop = self.options.count.is_some_and(|count| self.taken >= count);
+        if let Some(code) = self.signal_exit_code.or(should_stop.then_some(0)) {
             self.consumer.close(tool.cx);
             self.stage = Stage::Closing(code);
             return true;
@@ -173,39 +174,40 @@ impl<J: Job> Processor<J> {
             return false;
         }
         self.stage = Stage::Next;
-        if self.options.commit == CommitWhen::Before {
+        if self.options.commit == CommitStrategy::Before {
             let last = self.taken + self.batch.len() as u64;
-            let offsets = self.batch.iter().map(position).collect();
+            let offsets = self.batch.iter().map(next_offset).collect();
             self.commit(tool, offsets, last);
         }
         true
     }
 
     fn next(&mut self, tool: &mut Tool<'_, '_>) -> bool {
-        let is_over = self.stopping.is_some() || self.options.count.is_some_and(|count| self.taken >= count);
-        if is_over || self.batch.is_empty() {
+        let should_stop =
+            self.signal_exit_code.is_some() || self.options.count.is_some_and(|count| self.taken >= count);
+        if should_stop || self.batch.is_empty() {
             self.batch.clear();
             self.stage = Stage::Polling;
-            if self.options.commit == CommitWhen::After && !self.processed.is_empty() {
+            if self.options.commit == CommitStrategy::After && !self.processed.is_empty() {
                 let offsets = std::mem::take(&mut self.processed);
                 self.commit(tool, offsets, self.taken);
             }
             return true;
         }
         self.take_records();
-        if Crash::strike(self.options.crash, tool, Point::BeforeProcessing, self.current_range()) {
+        if Crash::crash_if_due(self.options.crash, tool, CrashPoint::BeforeProcessing, self.current_range()) {
             return false;
         }
-        self.stage = Stage::Working(tool.cx.now().plus_millis(self.options.work_ms));
+        self.stage = Stage::Processing(tool.cx.now().plus_millis(self.options.work_ms));
         true
     }
 
     /// Takes the records for one request. A malformed record is taken alone.
     fn take_records(&mut self) {
-        let room = self.options.count.map_or(u64::MAX, |count| count - self.taken);
-        let max = J::MAX_RECORDS.min(usize::try_from(room).unwrap_or(usize::MAX));
-        let good = self.batch.iter().take(max).take_while(|record| self.job.check(record).is_ok()).count();
-        self.current = self.batch.drain(..good.max(1)).collect();
+        let remaining = self.options.count.map_or(u64::MAX, |count| count - self.taken);
+        let max = J::MAX_RECORDS.min(usize::try_from(remaining).unwrap_or(usize::MAX));
+        let valid = self.batch.iter().take(max).take_while(|record| self.job.check(record).is_ok()).count();
+        self.current = self.batch.drain(..valid.max(1)).collect();
         self.taken += self.current.len() as u64;
     }
 
@@ -220,79 +222,84 @@ impl<J: Job> Processor<J> {
         match (self.job.check(record), self.options.on_error, &mut self.dead_letters) {
             (Ok(()), ..) => {
                 self.service.call(tool.cx, self.job.request(&self.current));
-                self.stage = Stage::Calling;
+                self.stage = Stage::AwaitingResponse;
                 false
             }
-            (Err(why), _, Some(letters)) => {
-                tool.error_line(msg!(app_unparsable, record = place(record), why));
-                letters.write(tool, record, &why);
+            (Err(reason), _, Some(dlq)) => {
+                tool.error_line(msg!(app_unparsable, record = record_location(record), why = reason));
+                dlq.write(tool, record, &reason);
                 self.stage = Stage::DeadLettering;
                 false
             }
-            (Err(why), OnError::Skip, _) => {
-                tool.error_line(msg!(app_unparsable_skipped, record = place(record), why));
-                self.done(tool)
+            (Err(reason), OnError::Skip, _) => {
+                tool.error_line(msg!(app_unparsable_skipped, record = record_location(record), why = reason));
+                self.mark_processed(tool)
             }
-            (Err(why), ..) => {
-                tool.error_line(msg!(app_unparsable_fatal, name = J::ABOUT.name, record = place(record), why));
+            (Err(reason), ..) => {
+                tool.error_line(msg!(
+                    app_unparsable_fatal,
+                    name = J::ABOUT.name,
+                    record = record_location(record),
+                    why = reason
+                ));
                 tool.exit(1);
                 false
             }
         }
     }
 
-    fn called(&mut self, tool: &mut Tool<'_, '_>, called: CallStatus) {
-        if self.stage != Stage::Calling {
+    fn handle_service_result(&mut self, tool: &mut Tool<'_, '_>, attempt: AttemptResult) {
+        if self.stage != Stage::AwaitingResponse {
             return;
         }
-        match called {
-            CallStatus::Answered(response) => match self.job.report(&self.current, &response) {
+        match attempt {
+            AttemptResult::Responded(response) => match self.job.report(&self.current, &response) {
                 Ok(lines) => {
                     lines.iter().for_each(|line| tool.println(line));
-                    self.done(tool);
+                    self.mark_processed(tool);
                 }
-                Err(why) => {
-                    tool.eprintln(format!("{}: {why}", J::ABOUT.name));
+                Err(reason) => {
+                    tool.eprintln(format!("{}: {reason}", J::ABOUT.name));
                     tool.exit(1);
                 }
             },
-            CallStatus::Failed(failure) => {
-                tool.eprintln(msg!(app_retrying, error = J::no_answer(self.service.address(), failure)));
+            AttemptResult::Failed(failure) => {
+                tool.eprintln(msg!(app_retrying, error = J::unreachable_message(self.service.address(), failure)));
             }
         }
     }
 
-    fn dead_lettered(&mut self, tool: &mut Tool<'_, '_>, dead_lettered: Result<String, String>) {
-        match dead_lettered {
-            Ok(place) => {
-                tool.println(msg!(app_dead_lettered, place));
-                self.done(tool);
+    fn handle_dead_letter_result(&mut self, tool: &mut Tool<'_, '_>, send_result: Result<String, String>) {
+        match send_result {
+            Ok(location) => {
+                tool.println(msg!(app_dead_lettered, place = location));
+                self.mark_processed(tool);
             }
-            Err(why) => {
-                tool.error_line(msg!(app_dead_letter_failed, name = J::ABOUT.name, why));
+            Err(reason) => {
+                tool.error_line(msg!(app_dead_letter_failed, name = J::ABOUT.name, why = reason));
                 tool.exit(1);
             }
         }
     }
 
     /// Marks the current records as processed.
-    fn done(&mut self, tool: &mut Tool<'_, '_>) -> bool {
+    fn mark_processed(&mut self, tool: &mut Tool<'_, '_>) -> bool {
         self.stage = Stage::Next;
-        if Crash::strike(self.options.crash, tool, Point::AfterProcessing, self.current_range()) {
+        if Crash::crash_if_due(self.options.crash, tool, CrashPoint::AfterProcessing, self.current_range()) {
             return false;
         }
-        let offsets: Offsets = std::mem::take(&mut self.current).iter().map(position).collect();
+        let offsets: Offsets = std::mem::take(&mut self.current).iter().map(next_offset).collect();
         match self.options.commit {
-            CommitWhen::After => self.processed.extend(offsets),
-            CommitWhen::Each => self.commit(tool, offsets, self.taken),
-            CommitWhen::Before | CommitWhen::Auto | CommitWhen::Never => {}
+            CommitStrategy::After => self.processed.extend(offsets),
+            CommitStrategy::Each => self.commit(tool, offsets, self.taken),
+            CommitStrategy::Before | CommitStrategy::Auto | CommitStrategy::Never => {}
         }
         true
     }
 
     /// Starts a commit. The loop pauses until it completes.
     fn commit(&mut self, tool: &mut Tool<'_, '_>, offsets: Offsets, last: u64) {
-        if Crash::strike(self.options.crash, tool, Point::BeforeCommit, self.committed + 1..=last) {
+        if Crash::crash_if_due(self.options.crash, tool, CrashPoint::BeforeCommit, self.committed + 1..=last) {
             return;
         }
         self.stage = Stage::Committing;
@@ -300,7 +307,7 @@ impl<J: Job> Processor<J> {
         self.committed = last;
     }
 
-    fn events(&mut self, tool: &mut Tool<'_, '_>) {
+    fn handle_events(&mut self, tool: &mut Tool<'_, '_>) {
         for event in self.consumer.take_events() {
             match event {
                 ConsumerEvent::Assigned { partitions } => {
@@ -318,14 +325,14 @@ impl<J: Job> Processor<J> {
                             tool.error_line(msg!(
                                 app_commit_failed,
                                 offsets = shown.join(" "),
-                                error = explained(&error)
+                                error = describe_error(&error)
                             ));
                         }
                     }
-                    self.committed(tool);
+                    self.on_committed(tool);
                 }
                 ConsumerEvent::Failed { error } if !matches!(self.stage, Stage::Closing(_)) => {
-                    tool.error_line(format!("{}: {}: {}", J::ABOUT.name, error.simple_name(), explained(&error)));
+                    tool.error_line(format!("{}: {}: {}", J::ABOUT.name, error.simple_name(), describe_error(&error)));
                     tool.exit(1);
                 }
                 ConsumerEvent::Failed { .. } | ConsumerEvent::OutOfRange { .. } => {}
@@ -333,16 +340,16 @@ impl<J: Job> Processor<J> {
         }
     }
 
-    fn committed(&mut self, tool: &mut Tool<'_, '_>) {
+    fn on_committed(&mut self, tool: &mut Tool<'_, '_>) {
         if self.stage == Stage::Committing {
             self.stage = Stage::Next;
-            Crash::strike(self.options.crash, tool, Point::AfterCommit, 1..=self.committed);
+            Crash::crash_if_due(self.options.crash, tool, CrashPoint::AfterCommit, 1..=self.committed);
         }
     }
 }
 
 /// The offset to commit after a record.
-fn position(record: &ConsumerRecord) -> (TopicPartition, OffsetAndMetadata) {
+fn next_offset(record: &ConsumerRecord) -> (TopicPartition, OffsetAndMetadata) {
     let leader_epoch = record.leader_epoch;
     let at = OffsetAndMetadata { leader_epoch, ..OffsetAndMetadata::new(record.offset + 1) };
     (TopicPartition::new(record.topic.clone(), record.partition), at)

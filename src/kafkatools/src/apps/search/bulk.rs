@@ -18,19 +18,19 @@ pub(super) fn bulk(documents: &Documents, index: Option<&str>, body: &str) -> Re
     }
     let mut lines = (1..).zip(body.lines()).filter(|(_, line)| !line.trim().is_empty());
     let (mut items, mut changes, mut errors) = (Vec::new(), Vec::new(), false);
-    let mut made: BTreeSet<(String, String)> = BTreeSet::new();
+    let mut written: BTreeSet<(String, String)> = BTreeSet::new();
     while let Some((number, line)) = lines.next() {
         let (action, meta) = action(line).ok_or_else(|| {
             format!("Malformed action/metadata line [{number}], expected {{\"index\":{{}}}}, create or delete")
         })?;
-        let given = |name: &str| meta.get(name).and_then(|value| value.as_str().map(str::to_owned));
-        let name = given("_index").or_else(|| index.map(str::to_owned)).ok_or(msg!(app_bulk_no_index))?;
-        let id = given("_id").unwrap_or_else(|| documents.new_id(number));
-        let place = (name.clone(), id.clone());
-        let exists = made.contains(&place) || documents.document(&name, &id).is_some();
+        let meta_field = |name: &str| meta.get(name).and_then(|value| value.as_str().map(str::to_owned));
+        let name = meta_field("_index").or_else(|| index.map(str::to_owned)).ok_or(msg!(app_bulk_no_index))?;
+        let id = meta_field("_id").unwrap_or_else(|| documents.new_id(number));
+        let key = (name.clone(), id.clone());
+        let exists = written.contains(&key) || documents.document(&name, &id).is_some();
         let (status, result) = if action == "delete" {
             changes.push(Change::Delete { index: name.clone(), id: id.clone() });
-            made.remove(&place);
+            written.remove(&key);
             if exists { (200, "deleted") } else { (404, "not_found") }
         } else {
             let (_, line) = lines.next().ok_or(msg!(app_bulk_no_document))?;
@@ -38,7 +38,7 @@ pub(super) fn bulk(documents: &Documents, index: Option<&str>, body: &str) -> Re
                 Ok(_) if action == "create" && exists => (409, "version_conflict_engine_exception"),
                 Ok(source) => {
                     changes.push(Change::Put { index: name.clone(), id: id.clone(), source });
-                    made.insert(place);
+                    written.insert(key);
                     if exists { (200, "updated") } else { (201, "created") }
                 }
                 Err(_) => (400, "document_parsing_exception"),

@@ -51,7 +51,7 @@ impl Documents {
         self.indices.get(index)?.get(id)
     }
 
-    /// Generates a random 20-character ID for the `n`-th document of a request.
+    /// Generates a pseudo-random 20-character ID from the write count and `n`, the line number in a bulk request.
     pub(super) fn new_id(&self, n: u64) -> String {
         const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
         let mut rng = ottla_world::Rng::stream(self.written, "document", n);

@@ -16,22 +16,22 @@ pub(super) enum Query {
 impl Query {
     /// Reads `kafka`, `two words` or `lang:en` (the query string of `?q=`).
     pub(super) fn parse(text: &str) -> Query {
-        let mut wanted = Vec::new();
+        let mut terms = Vec::new();
         for word in text.split_whitespace().filter(|word| !matches!(*word, "*" | "OR")) {
             let (field, text) = match word.split_once(':') {
                 Some((field, text)) => (Some(field.to_owned()), text),
                 None => (None, word),
             };
-            wanted.extend(words(text).map(|word| (field.clone(), word)));
+            terms.extend(words(text).map(|word| (field.clone(), word)));
         }
-        if wanted.is_empty() { Query::All } else { Query::Words(wanted) }
+        if terms.is_empty() { Query::All } else { Query::Words(terms) }
     }
 
     /// Reads the body of a search: `match_all`, `match`, `term` or `query_string`.
     ///
     /// # Errors
     /// The query is malformed or unsupported.
-    pub(super) fn of_body(body: &Map<String, Value>) -> Result<Query, String> {
+    pub(super) fn from_body(body: &Map<String, Value>) -> Result<Query, String> {
         let Some(query) = body.get("query") else { return Ok(Query::All) };
         let Some((kind, inner)) = query.as_object().and_then(|query| query.iter().next()) else {
             return Err(msg!(app_bad_query).to_owned());
@@ -50,7 +50,7 @@ impl Query {
 
     /// The number of matching words; 0 means no match.
     fn score(&self, document: &Document) -> u64 {
-        let Query::Words(wanted) = self else { return 1 };
+        let Query::Words(terms) = self else { return 1 };
         let has = |(field, word): &&(Option<String>, String)| {
             let fields = document.source.iter().filter(|(name, _)| field.as_ref().is_none_or(|field| field == *name));
             fields.into_iter().any(|(_, value)| match value {
@@ -58,7 +58,7 @@ impl Query {
                 other => words(&other.to_string()).any(|found| found == *word),
             })
         };
-        wanted.iter().filter(has).count() as u64
+        terms.iter().filter(has).count() as u64
     }
 
     /// The matching documents with their IDs and scores.

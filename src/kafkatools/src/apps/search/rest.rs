@@ -16,21 +16,21 @@ const SIZE: (usize, usize) = (10, 1000);
 /// The maximum length of an index name.
 const MAX_NAME_LENGTH: usize = 100;
 
-type Answer = (u16, Value, Vec<Change>);
+type RouteResult = (u16, Value, Vec<Change>);
 
 impl Resource for Documents {
     const NAME: &'static str = "SearchIndex";
     const FILE: &'static str = "var/search-index.jsonl";
 
-    fn answer(&self, request: &Request) -> (Response, Vec<String>) {
+    fn handle_request(&self, request: &Request) -> (Response, Vec<String>) {
         let path = request.path();
         let path: Vec<&str> = path.iter().map(String::as_str).collect();
         if let ("GET", ["_cat", "indices"]) = (request.method.as_str(), &path[..]) {
             let headers = vec![("content-type".to_owned(), "text/plain".to_owned())];
             return (Response { status: 200, headers, body: self.table().into() }, Vec::new());
         }
-        let (status, value, changes) = self.ask(request, &path).unwrap_or_else(|(status, why)| {
-            (status, json!({ "error": { "type": "illegal_argument", "reason": why }, "status": status }), Vec::new())
+        let (status, value, changes) = self.route(request, &path).unwrap_or_else(|(status, reason)| {
+            (status, json!({ "error": { "type": "illegal_argument", "reason": reason }, "status": status }), Vec::new())
         });
         let text = match request.parameter("pretty") {
             Some(_) => serde_json::to_string_pretty(&value).expect("names are text"),
@@ -49,7 +49,7 @@ impl Resource for Documents {
 }
 
 impl Documents {
-    fn ask(&self, request: &Request, path: &[&str]) -> Result<Answer, (u16, String)> {
+    fn route(&self, request: &Request, path: &[&str]) -> Result<RouteResult, (u16, String)> {
         let missing = |name: &str| (404, format!("no such index [{name}]"));
         match (request.method.as_str(), path) {
             ("GET", []) => Ok((200, json!({ "name": "search-index", "tagline": "Small, for a lab" }), Vec::new())),
@@ -91,12 +91,13 @@ impl Documents {
         }
     }
 
-    fn bulk(&self, request: &Request, index: Option<&str>) -> Result<Answer, (u16, String)> {
-        let (answer, changes) = bulk(self, index, &String::from_utf8_lossy(&request.body)).map_err(|why| (400, why))?;
-        Ok((200, answer, changes))
+    fn bulk(&self, request: &Request, index: Option<&str>) -> Result<RouteResult, (u16, String)> {
+        let (response_json, changes) =
+            bulk(self, index, &String::from_utf8_lossy(&request.body)).map_err(|reason| (400, reason))?;
+        Ok((200, response_json, changes))
     }
 
-    fn put(&self, request: &Request, index: &str, id: String) -> Result<Answer, (u16, String)> {
+    fn put(&self, request: &Request, index: &str, id: String) -> Result<RouteResult, (u16, String)> {
         let is_name = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || matches!(c, '-' | '_' | '.');
         if index.len() > MAX_NAME_LENGTH || index.starts_with(['_', '-']) || !index.chars().all(is_name) {
             return Err((400, msg!(app_bad_index_name, index)));
@@ -104,11 +105,11 @@ impl Documents {
         let source = object(request)?;
         let version = self.document(index, &id).map_or(1, |old| old.version + 1);
         let (status, result) = if version == 1 { (201, "created") } else { (200, "updated") };
-        let answer = json!({ "_index": index, "_id": id, "_version": version, "result": result });
-        Ok((status, answer, vec![Change::Put { index: index.to_owned(), id, source }]))
+        let response_json = json!({ "_index": index, "_id": id, "_version": version, "result": result });
+        Ok((status, response_json, vec![Change::Put { index: index.to_owned(), id, source }]))
     }
 
-    fn search(&self, request: &Request, name: &str) -> Result<Answer, (u16, String)> {
+    fn search(&self, request: &Request, name: &str) -> Result<RouteResult, (u16, String)> {
         let index = self.index(name).ok_or_else(|| (404, format!("no such index [{name}]")))?;
         let found = query(request)?.find(index);
         let size = request.parameter("size").map(|size| size.parse::<usize>());
@@ -116,8 +117,8 @@ impl Documents {
         let hit = |(id, document, score): &(&String, &super::Document, u64)| json!({ "_index": name, "_id": id, "_score": score, "_source": document.source });
         let hits: Vec<Value> = found.iter().take(size).map(hit).collect();
         let total = json!({ "value": found.len(), "relation": "eq" });
-        let answer = json!({ "took": 1, "timed_out": false, "hits": { "total": total, "hits": hits } });
-        Ok((200, answer, Vec::new()))
+        let response_json = json!({ "took": 1, "timed_out": false, "hits": { "total": total, "hits": hits } });
+        Ok((200, response_json, Vec::new()))
     }
 
     fn table(&self) -> String {
@@ -134,7 +135,7 @@ fn query(request: &Request) -> Result<Query, (u16, String)> {
     match request.parameter("q") {
         Some(text) => Ok(Query::parse(&text)),
         None if request.body.is_empty() => Ok(Query::All),
-        None => Query::of_body(&object(request)?).map_err(|why| (400, why)),
+        None => Query::from_body(&object(request)?).map_err(|reason| (400, reason)),
     }
 }
 
@@ -142,10 +143,10 @@ fn query(request: &Request) -> Result<Query, (u16, String)> {
 mod tests {
     use super::*;
 
-    fn ask(documents: &mut Documents, line: &str) -> (u16, Value) {
+    fn send(documents: &mut Documents, line: &str) -> (u16, Value) {
         let (first, body) = line.split_once('\n').unwrap_or((line, ""));
         let (method, target) = first.split_once(' ').unwrap();
-        let (response, lines) = documents.answer(&Request::json(method, target, body.as_bytes().to_vec()));
+        let (response, lines) = documents.handle_request(&Request::json(method, target, body.as_bytes().to_vec()));
         lines.iter().for_each(|line| documents.replay(line));
         (response.status, serde_json::from_slice(&response.body).unwrap())
     }
@@ -155,43 +156,43 @@ mod tests {
 
     #[test]
     fn written_in_bulk_and_found() {
-        let mut all = Documents::default();
-        let (status, answer) = ask(&mut all, BULK);
+        let mut documents = Documents::default();
+        let (status, response_json) = send(&mut documents, BULK);
         assert_eq!(
-            (status, &answer["errors"], &answer["items"][2]["index"]["status"]),
+            (status, &response_json["errors"], &response_json["items"][2]["index"]["status"]),
             (200, &json!(true), &json!(400))
         );
-        let again = ask(&mut all, BULK).1;
-        assert_eq!(again["items"][0]["index"]["result"], "updated");
-        assert_eq!(ask(&mut all, "GET /posts/_count").1, json!({ "count": 2 }));
-        let ids = |all: &mut Documents, target: &str| {
-            let hits = ask(all, target).1["hits"]["hits"].as_array().unwrap().clone();
+        let second = send(&mut documents, BULK).1;
+        assert_eq!(second["items"][0]["index"]["result"], "updated");
+        assert_eq!(send(&mut documents, "GET /posts/_count").1, json!({ "count": 2 }));
+        let ids = |documents: &mut Documents, target: &str| {
+            let hits = send(documents, target).1["hits"]["hits"].as_array().unwrap().clone();
             hits.iter().map(|hit| hit["_id"].as_str().unwrap().to_owned()).collect::<Vec<_>>().join(" ")
         };
-        assert_eq!(ids(&mut all, "GET /posts/_search?q=log"), "1 2");
-        assert_eq!(ids(&mut all, "GET /posts/_search?q=ein+log"), "2 1");
-        assert_eq!(ids(&mut all, "GET /posts/_search?q=lang:en"), "1");
-        assert_eq!(ids(&mut all, "POST /posts/_search\n{\"query\":{\"match\":{\"text\":\"kafka\"}}}"), "1");
-        assert_eq!(ids(&mut all, "GET /posts/_search?size=1"), "1");
+        assert_eq!(ids(&mut documents, "GET /posts/_search?q=log"), "1 2");
+        assert_eq!(ids(&mut documents, "GET /posts/_search?q=ein+log"), "2 1");
+        assert_eq!(ids(&mut documents, "GET /posts/_search?q=lang:en"), "1");
+        assert_eq!(ids(&mut documents, "POST /posts/_search\n{\"query\":{\"match\":{\"text\":\"kafka\"}}}"), "1");
+        assert_eq!(ids(&mut documents, "GET /posts/_search?size=1"), "1");
     }
 
     #[test]
     fn one_by_one() {
-        let mut all = Documents::default();
-        assert_eq!(ask(&mut all, "PUT /posts/_doc/7\n{\"text\":\"a\"}").0, 201);
-        assert_eq!(ask(&mut all, "PUT /posts/_doc/7\n{\"text\":\"b\"}").1["result"], "updated");
-        assert_eq!(ask(&mut all, "GET /posts/_doc/7").1["_source"], json!({ "text": "b" }));
-        let first = ask(&mut all, "POST /posts/_doc\n{\"text\":\"c\"}").1["_id"].clone();
-        assert_ne!(ask(&mut all, "POST /posts/_doc\n{\"text\":\"c\"}").1["_id"], first);
-        assert_eq!(ask(&mut all, "DELETE /posts/_doc/7").0, 200);
-        assert_eq!(ask(&mut all, "GET /posts/_doc/7").0, 404);
-        assert_eq!(ask(&mut all, "DELETE /posts").0, 200);
-        assert_eq!(all.indices().len(), 0);
+        let mut documents = Documents::default();
+        assert_eq!(send(&mut documents, "PUT /posts/_doc/7\n{\"text\":\"a\"}").0, 201);
+        assert_eq!(send(&mut documents, "PUT /posts/_doc/7\n{\"text\":\"b\"}").1["result"], "updated");
+        assert_eq!(send(&mut documents, "GET /posts/_doc/7").1["_source"], json!({ "text": "b" }));
+        let first = send(&mut documents, "POST /posts/_doc\n{\"text\":\"c\"}").1["_id"].clone();
+        assert_ne!(send(&mut documents, "POST /posts/_doc\n{\"text\":\"c\"}").1["_id"], first);
+        assert_eq!(send(&mut documents, "DELETE /posts/_doc/7").0, 200);
+        assert_eq!(send(&mut documents, "GET /posts/_doc/7").0, 404);
+        assert_eq!(send(&mut documents, "DELETE /posts").0, 200);
+        assert_eq!(documents.indices().len(), 0);
     }
 
     #[test]
     fn invalid_requests_get_error_statuses() {
-        let mut all = Documents::default();
+        let mut documents = Documents::default();
         let cases = [
             ("GET /nothing/_search", 404),
             ("PUT /posts/_doc/1\n[]", 400),
@@ -202,8 +203,8 @@ mod tests {
             ("PATCH /posts", 405),
         ];
         for (line, status) in cases {
-            assert_eq!(ask(&mut all, line).0, status, "{line}");
+            assert_eq!(send(&mut documents, line).0, status, "{line}");
         }
-        assert_eq!(all, Documents::default());
+        assert_eq!(documents, Documents::default());
     }
 }

@@ -63,7 +63,7 @@ mod tests {
     use super::*;
     use std::collections::BTreeMap;
 
-    fn drawn(text: &str) -> BTreeMap<String, u64> {
+    fn key_counts(text: &str) -> BTreeMap<String, u64> {
         let (keys, mut rng) = (Keys::parse(text).unwrap(), Rng::new(1));
         let mut counts = BTreeMap::new();
         (0..1000).filter_map(|n| keys.key(n, &mut rng)).for_each(|key| *counts.entry(key).or_default() += 1);
@@ -72,11 +72,11 @@ mod tests {
 
     #[test]
     fn kinds_of_keys() {
-        assert!(drawn("none").is_empty());
-        assert_eq!(drawn("x, y"), BTreeMap::from([("x".into(), 500), ("y".into(), 500)]));
-        let random = drawn("random:13");
+        assert!(key_counts("none").is_empty());
+        assert_eq!(key_counts("x, y"), BTreeMap::from([("x".into(), 500), ("y".into(), 500)]));
+        let random = key_counts("random:13");
         assert!(random.len() == 13 && random.values().all(|count| (40..120).contains(count)), "{random:?}");
-        let skewed = drawn("skewed:4");
+        let skewed = key_counts("skewed:4");
         assert!(skewed.len() == 4 && (450..550).contains(&skewed["ada"]), "{skewed:?}");
         for bad in ["", "a,,b", "random:0", "random:x", "odd:3"] {
             assert!(Keys::parse(bad).is_err(), "{bad}");

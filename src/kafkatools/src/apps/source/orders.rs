@@ -13,7 +13,7 @@ use ottla_world::Rng;
 
 const ABOUT: AppInfo = AppInfo {
     name: "order-producer",
-    does: msg!(app_order_producer_about),
+    description: msg!(app_order_producer_about),
     options: &[
         required_arg("topic", Kind::String, "NAME", msg!(app_producer_topic)).or("orders"),
         COUNT,
@@ -29,7 +29,7 @@ const ABOUT: AppInfo = AppInfo {
         PROPERTY,
         HELP,
     ],
-    words: &[],
+    operands: &[],
 };
 
 /// The maximum value size in bytes, well above the broker's default limit.
@@ -63,7 +63,7 @@ impl Generator for Orders {
         })
     }
 
-    fn make(&mut self, n: u64, rng: &mut Rng) -> GeneratedRecord {
+    fn generate(&mut self, n: u64, rng: &mut Rng) -> GeneratedRecord {
         let key = self.keys.key(n, rng);
         let amount = rng.between(5, 95).to_string();
         let is_malformed = self.malformed > 0 && (n + 1).is_multiple_of(self.malformed);
@@ -83,20 +83,23 @@ impl Generator for Orders {
 mod tests {
     use super::*;
 
-    fn made(args: &str) -> Vec<GeneratedRecord> {
+    fn generate_records(args: &str) -> Vec<GeneratedRecord> {
         let args: Vec<String> = args.split_whitespace().map(str::to_owned).collect();
         let mut orders = Orders::read(&Parsed::parse(ABOUT.options, &args).unwrap()).unwrap();
         let mut rng = Rng::new(1);
-        (0..3).map(|n| orders.make(n, &mut rng)).collect()
+        (0..3).map(|n| orders.generate(n, &mut rng)).collect()
     }
 
     #[test]
     fn values() {
-        let plain = made("--first 7");
+        let plain = generate_records("--first 7");
         assert_eq!(plain[0].key.as_deref(), Some("ada"));
         assert!(plain[0].value.starts_with("order=7 customer=ada amount="), "{}", plain[0].value);
-        assert!(made("--malformed 3")[2].value.ends_with("amount=plenty"));
-        assert_eq!(made("--keys none --value click-{n}")[1], GeneratedRecord { key: None, value: "click-2".into() });
-        assert!(made("--size 300").iter().all(|made| made.value.len() == 300));
+        assert!(generate_records("--malformed 3")[2].value.ends_with("amount=plenty"));
+        assert_eq!(
+            generate_records("--keys none --value click-{n}")[1],
+            GeneratedRecord { key: None, value: "click-2".into() }
+        );
+        assert!(generate_records("--size 300").iter().all(|record| record.value.len() == 300));
     }
 }

@@ -11,7 +11,7 @@ use serde_json::json;
 
 const ABOUT: AppInfo = AppInfo {
     name: "tweet-producer",
-    does: msg!(app_tweet_producer_about),
+    description: msg!(app_tweet_producer_about),
     options: &[
         required_arg("topic", Kind::String, "NAME", msg!(app_producer_topic)).or("tweets"),
         COUNT,
@@ -24,7 +24,7 @@ const ABOUT: AppInfo = AppInfo {
         PROPERTY,
         HELP,
     ],
-    words: &[],
+    operands: &[],
 };
 
 const AUTHORS: [&str; 8] = ["ada", "bjorn", "chloe", "dieter", "emil", "franka", "gregor", "ottla"];
@@ -74,7 +74,7 @@ impl Generator for Posts {
         Ok(Posts { first: number(parsed, "first", 1)?, malformed: number(parsed, "malformed", 0)? })
     }
 
-    fn make(&mut self, n: u64, rng: &mut Rng) -> GeneratedRecord {
+    fn generate(&mut self, n: u64, rng: &mut Rng) -> GeneratedRecord {
         let author = pick(rng, &AUTHORS);
         // Bias the choice towards English.
         let (lang, openings, subjects, ends) = if rng.chance(1, 2) { LANGUAGES[0] } else { pick(rng, &LANGUAGES) };
@@ -100,11 +100,11 @@ mod tests {
     #[test]
     fn posts() {
         let (mut posts, mut rng) = (Posts { first: 5, malformed: 4 }, Rng::new(1));
-        let made: Vec<GeneratedRecord> = (0..40).map(|n| posts.make(n, &mut rng)).collect();
-        let read: Vec<serde_json::Value> = made.iter().filter_map(|m| serde_json::from_str(&m.value).ok()).collect();
+        let records: Vec<GeneratedRecord> = (0..40).map(|n| posts.generate(n, &mut rng)).collect();
+        let read: Vec<serde_json::Value> = records.iter().filter_map(|m| serde_json::from_str(&m.value).ok()).collect();
         assert_eq!((read.len(), read[0]["id"].as_str()), (30, Some("5")));
         let languages: BTreeSet<&str> = read.iter().filter_map(|post| post["lang"].as_str()).collect();
         assert_eq!(languages.len(), 4);
-        assert_eq!(made[0].key.as_deref(), read[0]["author"].as_str());
+        assert_eq!(records[0].key.as_deref(), read[0]["author"].as_str());
     }
 }

@@ -2,8 +2,8 @@
 
 use crate::{
     apps::{
-        app::{App, AppInfo, explained, number, text},
-        settings::{ClientSettings, refused},
+        app::{App, AppInfo, describe_error, number, text},
+        settings::{ClientSettings, describe_config_error},
     },
     java::{Kind, OptionSpec, Parsed, flag, required_arg},
     messages::msg,
@@ -45,25 +45,25 @@ pub trait Generator: Clone + Debug + 'static {
     /// An option is invalid.
     fn read(parsed: &Parsed) -> Result<Self, String>;
     /// The `n`-th record, from 0.
-    fn make(&mut self, n: u64, rng: &mut Rng) -> GeneratedRecord;
+    fn generate(&mut self, n: u64, rng: &mut Rng) -> GeneratedRecord;
 }
 
 /// A program that produces a generator's records.
 #[derive(Clone, Debug)]
 pub struct Source<M> {
-    maker: M,
+    generator: M,
     producer: Producer,
     topic: String,
     /// The number of records to produce, if limited.
     count: Option<u64>,
     interval_us: u64,
     quiet: bool,
-    next: Time,
-    made: u64,
+    next_send_at: Time,
+    generated: u64,
     acknowledged: u64,
     failed: u64,
     /// The values of in-flight records.
-    open: BTreeMap<SendId, String>,
+    in_flight: BTreeMap<SendId, String>,
     code: Option<u8>,
 }
 
@@ -79,17 +79,17 @@ impl<M: Generator> App for Source<M> {
             return Err(msg!(app_rate_too_high).to_owned());
         }
         Ok(Source {
-            maker: M::read(parsed)?,
-            producer: Producer::with_resolver(&settings, tool.cx.resolver()).map_err(refused)?,
+            generator: M::read(parsed)?,
+            producer: Producer::with_resolver(&settings, tool.cx.resolver()).map_err(describe_config_error)?,
             topic: text(parsed, "topic")?,
             count: parsed.has("count").then(|| number(parsed, "count", 0)).transpose()?,
             interval_us: 1_000_000u64.checked_div(rate).unwrap_or(0),
             quiet: parsed.has("quiet"),
-            next: tool.cx.now(),
-            made: 0,
+            next_send_at: tool.cx.now(),
+            generated: 0,
             acknowledged: 0,
             failed: 0,
-            open: BTreeMap::new(),
+            in_flight: BTreeMap::new(),
             code: None,
         })
     }
@@ -110,15 +110,15 @@ impl<M: Generator> App for Source<M> {
         }
         self.producer.take_log().iter().for_each(|line| tool.log(line));
         if let Some(code) = self.code.filter(|_| self.producer.is_closed()) {
-            let Source { made, acknowledged, failed, .. } = self;
-            tool.println(msg!(app_produced, sent = made, acknowledged, failed));
+            let Source { generated, acknowledged, failed, .. } = self;
+            tool.println(msg!(app_produced, sent = generated, acknowledged, failed));
             tool.exit(if code == 0 && *failed > 0 { 1 } else { code });
         }
     }
 
     fn next_wakeup(&self) -> Option<Time> {
-        let next = (self.wants_more() && !self.producer.is_blocked()).then_some(self.next);
-        self.producer.next_wakeup().into_iter().chain(next).min()
+        let next_send_at = (self.has_more_to_send() && !self.producer.is_blocked()).then_some(self.next_send_at);
+        self.producer.next_wakeup().into_iter().chain(next_send_at).min()
     }
 
     fn clients(&self) -> Clients<'_> {
@@ -127,12 +127,12 @@ impl<M: Generator> App for Source<M> {
 }
 
 impl<M: Generator> Source<M> {
-    fn wants_more(&self) -> bool {
-        self.code.is_none() && self.count.is_none_or(|count| self.made < count)
+    fn has_more_to_send(&self) -> bool {
+        self.code.is_none() && self.count.is_none_or(|count| self.generated < count)
     }
 
     fn is_done(&self) -> bool {
-        self.code.is_none() && !self.wants_more() && self.open.is_empty()
+        self.code.is_none() && !self.has_more_to_send() && self.in_flight.is_empty()
     }
 
     fn close(&mut self, tool: &mut Tool<'_, '_>, code: u8) {
@@ -146,11 +146,11 @@ impl<M: Generator> Source<M> {
     fn send_due_records(&mut self, tool: &mut Tool<'_, '_>) {
         let now = tool.cx.now();
         for _ in 0..BURST.0 {
-            if !self.wants_more() || self.producer.is_blocked() || self.next > now {
+            if !self.has_more_to_send() || self.producer.is_blocked() || self.next_send_at > now {
                 return;
             }
-            let GeneratedRecord { key, value } = self.maker.make(self.made, tool.cx.rng());
-            self.made += 1;
+            let GeneratedRecord { key, value } = self.generator.generate(self.generated, tool.cx.rng());
+            self.generated += 1;
             let record = ProducerRecord {
                 topic: self.topic.clone(),
                 key: key.map(Into::into),
@@ -158,23 +158,23 @@ impl<M: Generator> Source<M> {
                 ..ProducerRecord::default()
             };
             let id = self.producer.send(tool.cx, record);
-            self.open.insert(id, value);
-            self.next = self.next + self.interval_us;
+            self.in_flight.insert(id, value);
+            self.next_send_at = self.next_send_at + self.interval_us;
         }
         // A burst must take time, or a very high rate would stall the virtual clock.
-        self.next = now + BURST.1;
+        self.next_send_at = now + BURST.1;
     }
 
     fn handle_send_results(&mut self, tool: &mut Tool<'_, '_>) {
         for event in self.producer.take_events() {
-            let value = self.open.remove(&event.send()).unwrap_or_default();
+            let value = self.in_flight.remove(&event.send()).unwrap_or_default();
             let shown: String = value.chars().take(60).collect();
             match event {
                 ProducerEvent::Delivered { topic, partition, offset, .. } => {
                     self.acknowledged += 1;
-                    let place = if offset < 0 { "sent".to_owned() } else { format!("{topic}-{partition}@{offset}") };
+                    let location = if offset < 0 { "sent".to_owned() } else { format!("{topic}-{partition}@{offset}") };
                     if !self.quiet {
-                        tool.println(format!("{place}  {shown}"));
+                        tool.println(format!("{location}  {shown}"));
                     }
                 }
                 ProducerEvent::Failed { error, .. } => {
@@ -183,7 +183,7 @@ impl<M: Generator> Source<M> {
                         app_send_failed,
                         record = shown,
                         exception = error.simple_name(),
-                        reason = explained(&error)
+                        reason = describe_error(&error)
                     ));
                 }
             }

@@ -12,7 +12,7 @@ use crate::{
 
 pub(super) const ABOUT: AppInfo = AppInfo {
     name: "stream-processor",
-    does: msg!(app_stream_about),
+    description: msg!(app_stream_about),
     options: &[
         required_arg("from", Kind::String, "TOPIC", msg!(app_stream_from)),
         required_arg("to", Kind::String, "TOPIC", msg!(app_stream_to)),
@@ -30,7 +30,7 @@ pub(super) const ABOUT: AppInfo = AppInfo {
         PROPERTY,
         HELP,
     ],
-    words: &[],
+    operands: &[],
 };
 
 /// The processing guarantee.

@@ -17,7 +17,7 @@ impl Counts {
     }
 
     /// Drops the counts of revoked or lost partitions.
-    pub(super) fn forget(&mut self, partitions: &[TopicPartition]) {
+    pub(super) fn remove_partitions(&mut self, partitions: &[TopicPartition]) {
         partitions.iter().for_each(|partition| _ = self.0.remove(&partition.partition));
     }
 }
@@ -28,8 +28,8 @@ pub(super) struct Restore {
     consumer: Consumer,
     partitions: BTreeSet<TopicPartition>,
     /// The end offsets, once known.
-    ends: Option<BTreeMap<TopicPartition, i64>>,
-    read: u64,
+    end_offsets: Option<BTreeMap<TopicPartition, i64>>,
+    records_read: u64,
 }
 
 impl Restore {
@@ -39,7 +39,7 @@ impl Restore {
             partitions.iter().map(|source| TopicPartition::new(changelog, source.partition)).collect();
         consumer.assign(&partitions);
         consumer.seek_to_end(&partitions);
-        Restore { consumer, partitions: partitions.into_iter().collect(), ends: None, read: 0 }
+        Restore { consumer, partitions: partitions.into_iter().collect(), end_offsets: None, records_read: 0 }
     }
 
     /// Handles an input. Returns the number of records read once the restore is complete.
@@ -49,10 +49,10 @@ impl Restore {
         let positions = |consumer: &Consumer| -> Option<BTreeMap<TopicPartition, i64>> {
             self.partitions.iter().map(|p| Some((p.clone(), consumer.position(p)?))).collect()
         };
-        if self.ends.is_none() {
-            self.ends = Some(positions(&self.consumer)?);
-            let all: Vec<TopicPartition> = self.partitions.iter().cloned().collect();
-            self.consumer.seek_to_beginning(&all);
+        if self.end_offsets.is_none() {
+            self.end_offsets = Some(positions(&self.consumer)?);
+            let assigned: Vec<TopicPartition> = self.partitions.iter().cloned().collect();
+            self.consumer.seek_to_beginning(&assigned);
             self.consumer.poll(cx);
         }
         for record in self.consumer.poll_records(cx) {
@@ -60,14 +60,14 @@ impl Restore {
             if let (Some(key), Some(count)) = (record.key, count) {
                 counts.0.entry(record.partition).or_default().insert(key.to_vec(), count);
             }
-            self.read += 1;
+            self.records_read += 1;
         }
-        let (ends, now) = (self.ends.as_ref()?, positions(&self.consumer)?);
-        if ends.iter().any(|(partition, end)| now.get(partition).is_none_or(|at| at < end)) {
+        let (end_offsets, current) = (self.end_offsets.as_ref()?, positions(&self.consumer)?);
+        if end_offsets.iter().any(|(partition, end)| current.get(partition).is_none_or(|offset| offset < end)) {
             return None;
         }
         self.consumer.close(cx);
-        Some(self.read)
+        Some(self.records_read)
     }
 
     pub(super) fn next_wakeup(&self) -> Option<Time> {

@@ -29,15 +29,15 @@ impl Condition {
         (!field.is_empty()).then(|| Condition { field: field.to_owned(), operator, value: value.to_owned() })
     }
 
-    fn holds(&self, value: &[u8]) -> bool {
+    fn matches(&self, value: &[u8]) -> bool {
         let Some(found) = field(value, &self.field) else { return self.operator == "!=" };
         let numbers = || Some((found.parse::<i64>().ok()?, self.value.parse::<i64>().ok()?));
         match self.operator {
             "=" => found == self.value,
             "!=" => found != self.value,
             "~" => found.to_lowercase().contains(&self.value.to_lowercase()),
-            "<" => numbers().is_some_and(|(found, wanted)| found < wanted),
-            _ => numbers().is_some_and(|(found, wanted)| found > wanted),
+            "<" => numbers().is_some_and(|(found, bound)| found < bound),
+            _ => numbers().is_some_and(|(found, bound)| found > bound),
         }
     }
 }
@@ -54,7 +54,7 @@ impl Transform {
 
     /// Transforms a value, or returns `None` if it is filtered out.
     pub(super) fn apply(&self, value: &[u8]) -> Option<Vec<u8>> {
-        if !self.conditions.iter().all(|condition| condition.holds(value)) {
+        if !self.conditions.iter().all(|condition| condition.matches(value)) {
             return None;
         }
         if self.select.is_empty() {
@@ -88,8 +88,8 @@ mod tests {
         ];
         for (filters, select, value, expected) in cases {
             let filters: Vec<String> = filters.iter().map(|text| (*text).to_owned()).collect();
-            let made = Transform::read(&filters, select).unwrap().apply(value);
-            assert_eq!(made.map(|made| String::from_utf8(made).unwrap()).as_deref(), expected, "{filters:?}");
+            let output = Transform::read(&filters, select).unwrap().apply(value);
+            assert_eq!(output.map(|output| String::from_utf8(output).unwrap()).as_deref(), expected, "{filters:?}");
         }
         assert!(Transform::read(&["=3".into()], "").is_err() && Transform::read(&["amount".into()], "").is_err());
     }

@@ -7,9 +7,9 @@ use super::{
 };
 use crate::{
     apps::{
-        app::{App, AppInfo, explained},
-        crash::{Crash, Point},
-        settings::{ClientSettings, refused},
+        app::{App, AppInfo, describe_error},
+        crash::{Crash, CrashPoint},
+        settings::{ClientSettings, describe_config_error},
     },
     java::Parsed,
     messages::msg,
@@ -30,22 +30,22 @@ type Offsets = BTreeMap<TopicPartition, OffsetAndMetadata>;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Stage {
     /// Creating the changelog topic if necessary.
-    Preparing,
+    CreatingChangelog,
     /// Waiting for `initTransactions`, which aborts an earlier instance's open transaction.
-    Starting,
+    InitializingTransactions,
     Polling,
     /// Ready for the next polled record.
     Next,
     /// Processing a record until this time.
-    Working(Time),
+    Processing(Time),
     /// Waiting for acknowledgements before the requested crash.
-    Dying,
+    FlushingBeforeCrash,
     /// Waiting for acknowledgements.
     Flushing,
     /// Waiting for `sendOffsetsToTransaction`.
     Offsets,
     /// The transaction is being committed.
-    Ending,
+    CommittingTransaction,
     /// The offsets are being committed by the consumer.
     Committing,
     /// Closing the clients before exiting with this code.
@@ -69,8 +69,8 @@ pub struct StreamProcessor {
     taken: u64,
     committed: u64,
     /// The line to print when each in-flight record is acknowledged.
-    open: BTreeMap<SendId, String>,
-    stopping: Option<u8>,
+    in_flight: BTreeMap<SendId, String>,
+    signal_exit_code: Option<u8>,
 }
 
 impl App for StreamProcessor {
@@ -81,7 +81,7 @@ impl App for StreamProcessor {
         let options = Options::read(parsed)?;
         let settings = ClientSettings::read(tool, parsed)?;
         let isolation = if options.is_transactional() { "read_committed" } else { "read_uncommitted" };
-        let mut reads = settings.for_client(
+        let mut consumer_config = settings.for_client(
             ConfigKind::Consumer,
             &[
                 ("client.id", &options.id),
@@ -90,14 +90,14 @@ impl App for StreamProcessor {
                 ("isolation.level", isolation),
             ],
         );
-        reads.insert("group.id".to_owned(), options.id.clone());
-        reads.insert("enable.auto.commit".to_owned(), "false".to_owned());
-        let mut chosen = vec![("client.id", options.id.as_str())];
+        consumer_config.insert("group.id".to_owned(), options.id.clone());
+        consumer_config.insert("enable.auto.commit".to_owned(), "false".to_owned());
+        let mut defaults = vec![("client.id", options.id.as_str())];
         if options.is_transactional() {
-            chosen.extend([("transactional.id", options.id.as_str()), ("transaction.timeout.ms", "10000")]);
+            defaults.extend([("transactional.id", options.id.as_str()), ("transaction.timeout.ms", "10000")]);
         }
-        let writes = settings.for_client(ConfigKind::Producer, &chosen);
-        let servers: BTreeMap<String, String> = writes
+        let producer_config = settings.for_client(ConfigKind::Producer, &defaults);
+        let servers: BTreeMap<String, String> = producer_config
             .iter()
             .filter(|(name, _)| *name == "bootstrap.servers")
             .map(|(n, v)| (n.clone(), v.clone()))
@@ -106,15 +106,15 @@ impl App for StreamProcessor {
             .count_by_key
             .then(|| Admin::with_resolver(&servers, tool.cx.resolver()))
             .transpose()
-            .map_err(refused)?;
+            .map_err(describe_config_error)?;
         tool.println(msg!(app_stream_started, id = options.id, from = options.from, to = options.to));
         Ok(StreamProcessor {
-            consumer: Consumer::with_resolver(&reads, tool.cx.resolver()).map_err(refused)?,
-            producer: Producer::with_resolver(&writes, tool.cx.resolver()).map_err(refused)?,
+            consumer: Consumer::with_resolver(&consumer_config, tool.cx.resolver()).map_err(describe_config_error)?,
+            producer: Producer::with_resolver(&producer_config, tool.cx.resolver()).map_err(describe_config_error)?,
             options,
             settings,
             admin,
-            stage: Stage::Preparing,
+            stage: Stage::CreatingChangelog,
             restore: None,
             counts: Counts::default(),
             batch: VecDeque::new(),
@@ -122,8 +122,8 @@ impl App for StreamProcessor {
             processed: Offsets::new(),
             taken: 0,
             committed: 0,
-            open: BTreeMap::new(),
-            stopping: None,
+            in_flight: BTreeMap::new(),
+            signal_exit_code: None,
         })
     }
 
@@ -131,7 +131,7 @@ impl App for StreamProcessor {
         match input {
             Input::Start => self.prepare(tool),
             Input::Signal(signal) => {
-                self.stopping = Some(if *signal == Signal::Interrupt { 130 } else { 128 + signal.number() });
+                self.signal_exit_code = Some(if *signal == Signal::Interrupt { 130 } else { 128 + signal.number() });
             }
             _ => {}
         }
@@ -143,10 +143,10 @@ impl App for StreamProcessor {
             self.consumer.keep_alive(tool.cx);
         }
         self.producer.poll(tool.cx);
-        self.prepared(tool, input);
-        self.restored(tool, input);
+        self.poll_admin(tool, input);
+        self.poll_restore(tool, input);
         loop {
-            self.events(tool);
+            self.handle_events(tool);
             if tool.has_exited() || !self.step(tool) {
                 break;
             }
@@ -155,7 +155,7 @@ impl App for StreamProcessor {
     }
 
     fn next_wakeup(&self) -> Option<Time> {
-        let work = if let Stage::Working(until) = self.stage { Some(until) } else { None };
+        let work = if let Stage::Processing(until) = self.stage { Some(until) } else { None };
         let polls = self.stage == Stage::Polling && self.restore.is_none();
         let consumer = if polls { self.consumer.next_poll() } else { self.consumer.next_wakeup() };
         let restore = self.restore.as_ref().and_then(Restore::next_wakeup);
@@ -180,14 +180,14 @@ impl StreamProcessor {
         }
     }
 
-    fn prepared(&mut self, tool: &mut Tool<'_, '_>, input: &Input) {
+    fn poll_admin(&mut self, tool: &mut Tool<'_, '_>, input: &Input) {
         let Some(admin) = &mut self.admin else { return };
         admin.handle(tool.cx, input);
         admin.poll(tool.cx);
         let changelog = self.options.changelog();
         for event in admin.take_events() {
             let error = match event.result {
-                Ok(AdminResponse::TopicDescriptions(mut all)) => match all.remove(&self.options.from) {
+                Ok(AdminResponse::TopicDescriptions(mut results)) => match results.remove(&self.options.from) {
                     Some(Ok(topic)) => {
                         let topic = NewTopic {
                             name: changelog.clone(),
@@ -201,7 +201,7 @@ impl StreamProcessor {
                     Some(Err(error)) => error,
                     None => continue,
                 },
-                Ok(AdminResponse::TopicsCreated(mut all)) => match all.remove(&changelog) {
+                Ok(AdminResponse::TopicsCreated(mut results)) => match results.remove(&changelog) {
                     Some(Err(error)) if !error.is("TopicExistsException") => error,
                     _ => {
                         admin.close(tool.cx);
@@ -221,14 +221,14 @@ impl StreamProcessor {
             return fail(tool, &error);
         }
         if self.options.is_transactional() {
-            self.stage = Stage::Starting;
+            self.stage = Stage::InitializingTransactions;
             self.producer.init_transactions(tool.cx);
         } else {
             self.stage = Stage::Polling;
         }
     }
 
-    fn restored(&mut self, tool: &mut Tool<'_, '_>, input: &Input) {
+    fn poll_restore(&mut self, tool: &mut Tool<'_, '_>, input: &Input) {
         let Some(restore) = &mut self.restore else { return };
         if let Some(read) = restore.handle(tool.cx, input, &mut self.counts) {
             tool.println(msg!(app_stream_restored, changelog = self.options.changelog(), count = read));
@@ -241,9 +241,9 @@ impl StreamProcessor {
         match self.stage {
             Stage::Polling if self.restore.is_none() => self.poll(tool),
             Stage::Next => self.next(tool),
-            Stage::Working(until) if until <= tool.cx.now() => self.process_record(tool),
-            Stage::Dying if self.producer.pending() == 0 => {
-                Crash::strike(self.options.crash, tool, Point::AfterProcessing, self.taken..=self.taken);
+            Stage::Processing(until) if until <= tool.cx.now() => self.process_record(tool),
+            Stage::FlushingBeforeCrash if self.producer.pending() == 0 => {
+                Crash::crash_if_due(self.options.crash, tool, CrashPoint::AfterProcessing, self.taken..=self.taken);
                 false
             }
             Stage::Flushing if self.producer.pending() == 0 => self.on_flushed(tool),
@@ -256,15 +256,15 @@ impl StreamProcessor {
         }
     }
 
-    fn is_over(&self) -> bool {
-        self.stopping.is_some() || self.options.count.is_some_and(|count| self.taken >= count)
+    fn should_stop(&self) -> bool {
+        self.signal_exit_code.is_some() || self.options.count.is_some_and(|count| self.taken >= count)
     }
 
     fn poll(&mut self, tool: &mut Tool<'_, '_>) -> bool {
-        if self.is_over() {
+        if self.should_stop() {
             self.consumer.close(tool.cx);
             self.producer.close(tool.cx);
-            self.stage = Stage::Closing(self.stopping.unwrap_or(0));
+            self.stage = Stage::Closing(self.signal_exit_code.unwrap_or(0));
             return true;
         }
         self.batch = self.consumer.poll_records(tool.cx).into();
@@ -279,42 +279,42 @@ impl StreamProcessor {
     }
 
     fn next(&mut self, tool: &mut Tool<'_, '_>) -> bool {
-        let over = self.is_over();
-        let Some(record) = self.batch.pop_front().filter(|_| !over) else {
+        let is_stopping = self.should_stop();
+        let Some(record) = self.batch.pop_front().filter(|_| !is_stopping) else {
             self.batch.clear();
             self.producer.flush(tool.cx);
             self.stage = Stage::Flushing;
             return true;
         };
         self.taken += 1;
-        if Crash::strike(self.options.crash, tool, Point::BeforeProcessing, self.taken..=self.taken) {
+        if Crash::crash_if_due(self.options.crash, tool, CrashPoint::BeforeProcessing, self.taken..=self.taken) {
             return false;
         }
         self.current = Some(record);
-        self.stage = Stage::Working(tool.cx.now().plus_millis(self.options.work_ms));
+        self.stage = Stage::Processing(tool.cx.now().plus_millis(self.options.work_ms));
         true
     }
 
     /// Transforms the current record and sends the output.
     fn process_record(&mut self, tool: &mut Tool<'_, '_>) -> bool {
         let Some(record) = self.current.take() else { return false };
-        let place = format!("{}-{}@{}", record.topic, record.partition, record.offset);
+        let location = format!("{}-{}@{}", record.topic, record.partition, record.offset);
         match self.options.transform.apply(record.value.as_deref().unwrap_or_default()) {
             Some(_) if self.options.count_by_key => {
                 let key = record.key.clone().unwrap_or_default();
                 let count = Bytes::from(self.counts.add(record.partition, &key).to_string());
                 let (changelog, partition) = (self.options.changelog(), Some(record.partition));
                 self.send(tool, changelog, partition, (Some(key.clone()), count.clone()), None);
-                self.send(tool, self.options.to.clone(), None, (Some(key), count), Some(place));
+                self.send(tool, self.options.to.clone(), None, (Some(key), count), Some(location));
             }
-            Some(value) => self.send(tool, self.options.to.clone(), None, (record.key, value.into()), Some(place)),
-            None => tool.println(msg!(app_stream_filtered, place)),
+            Some(value) => self.send(tool, self.options.to.clone(), None, (record.key, value.into()), Some(location)),
+            None => tool.println(msg!(app_stream_filtered, place = location)),
         }
         let next = OffsetAndMetadata { leader_epoch: record.leader_epoch, ..OffsetAndMetadata::new(record.offset + 1) };
         self.processed.insert(TopicPartition::new(record.topic, record.partition), next);
-        let dies = Crash::is_due(self.options.crash, Point::AfterProcessing, self.taken..=self.taken);
-        self.stage = if dies { Stage::Dying } else { Stage::Next };
-        if dies {
+        let crash_is_due = Crash::is_due(self.options.crash, CrashPoint::AfterProcessing, self.taken..=self.taken);
+        self.stage = if crash_is_due { Stage::FlushingBeforeCrash } else { Stage::Next };
+        if crash_is_due {
             self.producer.flush(tool.cx);
         }
         true
@@ -326,15 +326,15 @@ impl StreamProcessor {
         topic: String,
         partition: Option<i32>,
         (key, value): (Option<Bytes>, Bytes),
-        place: Option<String>,
+        location: Option<String>,
     ) {
         let shown = String::from_utf8_lossy(&value).chars().take(60).collect::<String>();
         let key_shown = key.as_ref().filter(|_| self.options.count_by_key);
         let key_shown = key_shown.map_or_else(String::new, |key| format!("{} ", String::from_utf8_lossy(key)));
         let record = ProducerRecord { topic, partition, key, value: Some(value), ..ProducerRecord::default() };
         let id = self.producer.send(tool.cx, record);
-        if let Some(place) = place {
-            self.open.insert(id, format!("{place} -> WHERE  {key_shown}{shown}"));
+        if let Some(location) = location {
+            self.in_flight.insert(id, format!("{location} -> WHERE  {key_shown}{shown}"));
         }
     }
 
@@ -346,7 +346,7 @@ impl StreamProcessor {
                 self.producer.send_offsets_to_transaction(tool.cx, self.processed.clone(), &group);
             }
             (Guarantee::Transactions, _) => {
-                self.stage = Stage::Ending;
+                self.stage = Stage::CommittingTransaction;
                 self.producer.commit_transaction(tool.cx);
             }
             _ => self.commit(tool),
@@ -355,21 +355,21 @@ impl StreamProcessor {
     }
 
     /// Crashes if a crash before this commit was requested, and returns whether it did.
-    fn dies_before_commit(&self, tool: &mut Tool<'_, '_>) -> bool {
-        Crash::strike(self.options.crash, tool, Point::BeforeCommit, self.committed + 1..=self.taken)
+    fn crash_before_commit(&self, tool: &mut Tool<'_, '_>) -> bool {
+        Crash::crash_if_due(self.options.crash, tool, CrashPoint::BeforeCommit, self.committed + 1..=self.taken)
     }
 
     /// Commits the transaction, which now contains the records and offsets.
     fn end_transaction(&mut self, tool: &mut Tool<'_, '_>) {
-        if !self.dies_before_commit(tool) {
-            self.stage = Stage::Ending;
+        if !self.crash_before_commit(tool) {
+            self.stage = Stage::CommittingTransaction;
             self.producer.commit_transaction(tool.cx);
         }
     }
 
     /// Commits the processed offsets through the consumer.
     fn commit(&mut self, tool: &mut Tool<'_, '_>) {
-        if !self.dies_before_commit(tool) {
+        if !self.crash_before_commit(tool) {
             self.stage = Stage::Committing;
             self.consumer.commit(tool.cx, Some(std::mem::take(&mut self.processed)));
         }
@@ -382,12 +382,12 @@ impl StreamProcessor {
         self.committed = self.taken;
         self.stage = Stage::Polling;
         tool.println(report);
-        Crash::strike(self.options.crash, tool, Point::AfterCommit, records);
+        Crash::crash_if_due(self.options.crash, tool, CrashPoint::AfterCommit, records);
     }
 
-    fn events(&mut self, tool: &mut Tool<'_, '_>) {
+    fn handle_events(&mut self, tool: &mut Tool<'_, '_>) {
         for event in self.producer.take_events() {
-            let shown = self.open.remove(&event.send());
+            let shown = self.in_flight.remove(&event.send());
             match (event, shown) {
                 (ProducerEvent::Delivered { topic, partition, offset, .. }, Some(shown)) => {
                     tool.println(shown.replace("WHERE", &format!("{topic}-{partition}@{offset}")));
@@ -408,10 +408,10 @@ impl StreamProcessor {
                 _ => {}
             }
         }
-        self.group_events(tool);
+        self.handle_consumer_events(tool);
     }
 
-    fn group_events(&mut self, tool: &mut Tool<'_, '_>) {
+    fn handle_consumer_events(&mut self, tool: &mut Tool<'_, '_>) {
         for event in self.consumer.take_events() {
             match event {
                 ConsumerEvent::Assigned { partitions } if !partitions.is_empty() => {
@@ -422,7 +422,7 @@ impl StreamProcessor {
                     }
                 }
                 ConsumerEvent::Revoked { partitions } | ConsumerEvent::Lost { partitions } => {
-                    self.counts.forget(&partitions);
+                    self.counts.remove_partitions(&partitions);
                 }
                 ConsumerEvent::Committed { error: Some(error), .. } => return fail(tool, &error),
                 ConsumerEvent::Committed { offsets, error: None } => {
@@ -444,7 +444,7 @@ impl StreamProcessor {
         match Consumer::with_resolver(&settings, tool.cx.resolver()) {
             Ok(consumer) => {
                 self.restore = Some(Restore::begin(consumer, &self.options.changelog(), partitions));
-                self.restored(tool, &Input::Wake);
+                self.poll_restore(tool, &Input::Wake);
             }
             Err(error) => fail(tool, &error),
         }
@@ -452,6 +452,6 @@ impl StreamProcessor {
 }
 
 fn fail(tool: &mut Tool<'_, '_>, error: &JavaError) {
-    tool.error_line(format!("stream-processor: {}: {}", error.simple_name(), explained(error)));
+    tool.error_line(format!("stream-processor: {}: {}", error.simple_name(), describe_error(error)));
     tool.exit(1);
 }

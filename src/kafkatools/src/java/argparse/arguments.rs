@@ -14,12 +14,12 @@ pub struct Arguments {
 
 impl Arguments {
     /// Notes the defaults of a command's options.
-    pub(super) fn begin(&mut self, options: &'static [OptionSpec]) {
+    pub(super) fn add_defaults(&mut self, options: &'static [OptionSpec]) {
         let with_default = options.iter().filter(|option| !option.default.is_empty());
         self.defaults.extend(with_default.map(|option| (option.name, option.default)));
     }
 
-    pub(super) fn put(&mut self, name: &'static str, values: Vec<String>) {
+    pub(super) fn add_values(&mut self, name: &'static str, values: Vec<String>) {
         self.found.entry(name).or_default().extend(values);
     }
 

@@ -12,31 +12,31 @@ const WIDTH: usize = 75;
 /// The column where descriptions start.
 const COLUMN: usize = 25;
 /// A longer `usage: NAME` prefix gets its own line.
-const LONGEST_START: usize = 30;
+const MAX_PREFIX_WIDTH: usize = 30;
 
 /// The metavar for an option's value.
-fn value(option: &OptionSpec) -> String {
+fn metavar(option: &OptionSpec) -> String {
     let name = match option.shown {
         "" => option.name.replace('-', "_").to_uppercase(),
         shown => shown.to_owned(),
     };
     match option.argument {
         Argument::None => String::new(),
-        Argument::Several => format!(" {name} [{name} ...]"),
+        Argument::OneOrMore => format!(" {name} [{name} ...]"),
         _ => format!(" {name}"),
     }
 }
 
-fn bare(option: &OptionSpec) -> String {
-    format!("{}{}", option.flags().first().map_or("", String::as_str), value(option))
+fn flag_with_metavar(option: &OptionSpec) -> String {
+    format!("{}{}", option.flags().first().map_or("", String::as_str), metavar(option))
 }
 
 fn syntax(option: &OptionSpec) -> String {
-    if option.required { bare(option) } else { format!("[{}]", bare(option)) }
+    if option.required { flag_with_metavar(option) } else { format!("[{}]", flag_with_metavar(option)) }
 }
 
 /// Formats a mutually exclusive group, such as `[--a | --b]`.
-fn exclusive(command: &CommandSpec, group: &GroupSpec, words: &mut Vec<String>) {
+fn push_exclusive_group(command: &CommandSpec, group: &GroupSpec, words: &mut Vec<String>) {
     let options: Vec<&OptionSpec> = group.options.iter().filter_map(|name| command.option(name)).collect();
     let (open, close) = match group.rule {
         Rule::ExactlyOne if options.len() == 1 => ("", ""),
@@ -49,16 +49,16 @@ fn exclusive(command: &CommandSpec, group: &GroupSpec, words: &mut Vec<String>) 
         if at > 0 {
             words.push("|".to_owned());
         }
-        words.push(format!("{open}{}{close}", bare(option)));
+        words.push(format!("{open}{}{close}", flag_with_metavar(option)));
     }
 }
 
-fn excluding(command: &'static CommandSpec) -> impl Iterator<Item = &'static GroupSpec> {
-    command.groups.iter().filter(|group| group.excludes())
+fn exclusive_groups(command: &'static CommandSpec) -> impl Iterator<Item = &'static GroupSpec> {
+    command.groups.iter().filter(|group| group.is_exclusive())
 }
 
-fn alone(command: &'static CommandSpec) -> impl Iterator<Item = &'static OptionSpec> {
-    command.options.iter().filter(|option| !command.group_of(option.name).is_some_and(GroupSpec::excludes))
+fn independent_options(command: &'static CommandSpec) -> impl Iterator<Item = &'static OptionSpec> {
+    command.options.iter().filter(|option| !command.group_of(option.name).is_some_and(GroupSpec::is_exclusive))
 }
 
 /// The commands in a usage.
@@ -71,20 +71,20 @@ fn choices(tool: &CommandSpec) -> String {
 pub fn usage(tool: &'static CommandSpec, command: Option<&'static CommandSpec>) -> String {
     let mut words = Vec::new();
     if let Some(command) = command {
-        words.extend(alone(tool).filter(|option| option.required).map(syntax));
-        excluding(tool)
+        words.extend(independent_options(tool).filter(|option| option.required).map(syntax));
+        exclusive_groups(tool)
             .filter(|group| group.rule == Rule::ExactlyOne)
-            .for_each(|group| exclusive(tool, group, &mut words));
+            .for_each(|group| push_exclusive_group(tool, group, &mut words));
         words.push(command.name.to_owned());
     }
-    let shown = command.unwrap_or(tool);
-    words.extend(alone(shown).map(syntax));
-    excluding(shown).for_each(|group| exclusive(shown, group, &mut words));
-    if !shown.commands.is_empty() {
-        words.extend([choices(shown), "...".to_owned()]);
+    let spec = command.unwrap_or(tool);
+    words.extend(independent_options(spec).map(syntax));
+    exclusive_groups(spec).for_each(|group| push_exclusive_group(spec, group, &mut words));
+    if !spec.commands.is_empty() {
+        words.extend([choices(spec), "...".to_owned()]);
     }
     let start = format!("usage: {}", tool.name);
-    let (mut out, indent, mut at) = match start.len() > LONGEST_START {
+    let (mut out, indent, mut at) = match start.len() > MAX_PREFIX_WIDTH {
         true => (format!("{start}\n      "), 6, 12),
         false => (start.clone(), start.len(), start.len()),
     };
@@ -103,22 +103,22 @@ pub fn usage(tool: &'static CommandSpec, command: Option<&'static CommandSpec>) 
 
 /// The help of a tool, or of one of its commands.
 pub fn help(tool: &'static CommandSpec, command: Option<&'static CommandSpec>) -> String {
-    let shown = command.unwrap_or(tool);
+    let spec = command.unwrap_or(tool);
     let mut out = usage(tool, command);
-    if !shown.about.is_empty() {
-        out.push_str(&format!("\n{}\n", filled(shown.about, 0, 0)));
+    if !spec.about.is_empty() {
+        out.push_str(&format!("\n{}\n", wrap_justified(spec.about, 0, 0)));
     }
     let commands = || -> String {
-        let all = shown.commands.iter().map(|command| entry(command.name, command.about));
-        format!("{}{}", entry(&choices(shown), ""), all.collect::<String>())
+        let entries = spec.commands.iter().map(|command| entry(command.name, command.about));
+        format!("{}{}", entry(&choices(spec), ""), entries.collect::<String>())
     };
-    if !shown.commands.is_empty() && shown.placeholder.is_empty() {
+    if !spec.commands.is_empty() && spec.placeholder.is_empty() {
         out.push_str(&format!("\npositional arguments:\n{}", commands()));
     }
     let explain = |option: &OptionSpec| {
-        let titles: Vec<String> = option.flags().iter().map(|flag| format!("{flag}{}", value(option))).collect();
+        let titles: Vec<String> = option.flags().iter().map(|flag| format!("{flag}{}", metavar(option))).collect();
         let default = match (command, option.argument, option.default) {
-            (None, Argument::None, "") if option.name != "help" && shown.commands.is_empty() => " (default: false)",
+            (None, Argument::None, "") if option.name != "help" && spec.commands.is_empty() => " (default: false)",
             _ => "",
         };
         let default = match option.default {
@@ -127,15 +127,15 @@ pub fn help(tool: &'static CommandSpec, command: Option<&'static CommandSpec>) -
         };
         entry(&titles.join(", "), &format!("{}{default}", option.description))
     };
-    let titled = |option: &&OptionSpec| shown.group_of(option.name).is_some_and(|group| !group.title.is_empty());
+    let titled = |option: &&OptionSpec| spec.group_of(option.name).is_some_and(|group| !group.title.is_empty());
     out.push_str("\noptional arguments:\n");
-    shown.options.iter().filter(|option| !titled(option)).for_each(|option| out.push_str(&explain(option)));
-    if !shown.commands.is_empty() && !shown.placeholder.is_empty() {
+    spec.options.iter().filter(|option| !titled(option)).for_each(|option| out.push_str(&explain(option)));
+    if !spec.commands.is_empty() && !spec.placeholder.is_empty() {
         out.push_str(&format!("\ncommands:\n{}", commands()));
     }
-    for group in shown.groups.iter().filter(|group| !group.title.is_empty()) {
+    for group in spec.groups.iter().filter(|group| !group.title.is_empty()) {
         out.push_str(&format!("\n{}:\n", group.title));
-        group.options.iter().filter_map(|name| shown.option(name)).for_each(|o| out.push_str(&explain(o)));
+        group.options.iter().filter_map(|name| spec.option(name)).for_each(|o| out.push_str(&explain(o)));
     }
     out
 }
@@ -145,7 +145,7 @@ fn entry(name: &str, explanation: &str) -> String {
     if explanation.is_empty() {
         return format!("  {name}\n");
     }
-    let text = filled(explanation, COLUMN, COLUMN);
+    let text = wrap_justified(explanation, COLUMN, COLUMN);
     match name.len() + 4 > COLUMN {
         true => format!("  {name}\n{}{text}\n", " ".repeat(COLUMN)),
         false => format!("  {name:<width$}{text}\n", width = COLUMN - 2),
@@ -153,11 +153,11 @@ fn entry(name: &str, explanation: &str) -> String {
 }
 
 /// Wraps and justifies text. The first line starts at `column`, the others at `indent`.
-pub fn filled(text: &str, column: usize, indent: usize) -> String {
+pub fn wrap_justified(text: &str, column: usize, indent: usize) -> String {
     let (mut out, mut line, mut length) = (String::new(), String::new(), column);
     for piece in pieces(text) {
-        let wide = piece.chars().count();
-        if length + wide > WIDTH {
+        let piece_width = piece.chars().count();
+        if length + piece_width > WIDTH {
             out.push_str(&justified(&line, WIDTH.saturating_sub(length)));
             out.push('\n');
             out.push_str(&" ".repeat(indent));
@@ -165,7 +165,7 @@ pub fn filled(text: &str, column: usize, indent: usize) -> String {
             length = indent;
         }
         line.push_str(piece);
-        length += wide;
+        length += piece_width;
     }
     out + &line
 }
@@ -176,7 +176,7 @@ fn justified(line: &str, missing: usize) -> String {
     let missing = missing + line.len() - trimmed.len();
     let words: Vec<&str> = trimmed.split(' ').collect();
     let gaps = words.windows(2).filter(|pair| !pair[0].is_empty()).count();
-    let (each, extra) = (missing.checked_div(gaps).unwrap_or(0), missing.checked_rem(gaps).unwrap_or(0));
+    let (per_gap, extra) = (missing.checked_div(gaps).unwrap_or(0), missing.checked_rem(gaps).unwrap_or(0));
     let first = (gaps - extra).div_ceil(2);
     let mut out = String::new();
     let mut gap = 0;
@@ -184,7 +184,7 @@ fn justified(line: &str, missing: usize) -> String {
         if at > 0 {
             out.push(' ');
             if !words[at - 1].is_empty() {
-                out.push_str(&" ".repeat(each + usize::from((first..first + extra).contains(&gap))));
+                out.push_str(&" ".repeat(per_gap + usize::from((first..first + extra).contains(&gap))));
                 gap += 1;
             }
         }

@@ -96,7 +96,7 @@ impl CommandSpec {
 
 impl GroupSpec {
     /// Whether its options exclude each other.
-    fn excludes(&self) -> bool {
+    fn is_exclusive(&self) -> bool {
         self.rule != Rule::Any
     }
 }

@@ -4,7 +4,7 @@ use super::{
     super::options::{Argument, OptionSpec},
     Arguments, CommandSpec, Rule,
     convert::check,
-    layout::{filled, help, usage},
+    layout::{help, usage, wrap_justified},
     similar::suggestions,
 };
 
@@ -29,25 +29,26 @@ pub enum EarlyExit {
 /// # Errors
 /// Help or the version was requested, or the arguments are invalid.
 pub fn parse(tool: &'static CommandSpec, args: &[String]) -> Result<Arguments, EarlyExit> {
-    let mut parser = Parser { tool, args, at: 0, separated: false, missing: None, found: Arguments::default() };
-    parser.level(None)?;
+    let mut parser =
+        Parser { tool, args, at: 0, after_double_dash: false, missing: None, arguments: Arguments::default() };
+    parser.parse_command(None)?;
     match parser.missing {
-        Some(refusal) => Err(refusal),
-        None => Ok(parser.found),
+        Some(early_exit) => Err(early_exit),
+        None => Ok(parser.arguments),
     }
 }
 
 /// Builds a usage error.
 pub fn usage_error(tool: &'static CommandSpec, command: Option<&'static CommandSpec>, message: &str) -> EarlyExit {
-    let line = filled(&format!("{}: error: {message}\n", tool.name), 0, 0);
+    let line = wrap_justified(&format!("{}: error: {message}\n", tool.name), 0, 0);
     EarlyExit::Error { message: message.to_owned(), text: usage(tool, command) + &line }
 }
 
 impl EarlyExit {
     /// Appends suggestions to an error.
-    fn suggesting(self, more: &str) -> EarlyExit {
+    fn with_suggestions(self, hint: &str) -> EarlyExit {
         match self {
-            EarlyExit::Error { message, text } => EarlyExit::Error { message, text: text + more },
+            EarlyExit::Error { message, text } => EarlyExit::Error { message, text: text + hint },
             other => other,
         }
     }
@@ -58,14 +59,14 @@ struct Parser<'a> {
     args: &'a [String],
     at: usize,
     /// Whether `--` was met: nothing after it is an option.
-    separated: bool,
+    after_double_dash: bool,
     /// The first missing-option error, deferred until the subcommand has been parsed.
     missing: Option<EarlyExit>,
-    found: Arguments,
+    arguments: Arguments,
 }
 
 /// Options as written: `--id/-i`.
-fn written(option: &OptionSpec) -> String {
+fn display_name(option: &OptionSpec) -> String {
     option.flags().join("/")
 }
 
@@ -74,38 +75,38 @@ fn is_number(word: &str) -> bool {
 }
 
 impl Parser<'_> {
-    fn refuse(&self, command: Option<&'static CommandSpec>, message: &str) -> EarlyExit {
+    fn error(&self, command: Option<&'static CommandSpec>, message: &str) -> EarlyExit {
         usage_error(self.tool, command, message)
     }
 
     fn is_flag(&self, word: &str) -> bool {
-        !self.separated && word.starts_with('-') && !word.trim_start_matches('-').is_empty() && !is_number(word)
+        !self.after_double_dash && word.starts_with('-') && !word.trim_start_matches('-').is_empty() && !is_number(word)
     }
 
     /// Parses the arguments of the tool (`None`) or of a subcommand.
-    fn level(&mut self, command: Option<&'static CommandSpec>) -> Result<(), EarlyExit> {
+    fn parse_command(&mut self, command: Option<&'static CommandSpec>) -> Result<(), EarlyExit> {
         let spec = command.unwrap_or(self.tool);
-        self.found.begin(spec.options);
+        self.arguments.add_defaults(spec.options);
         let mut used: Vec<&'static OptionSpec> = Vec::new();
         while let Some(word) = self.args.get(self.at) {
             if self.is_flag(word) {
                 self.option(command, word, &mut used)?;
-            } else if word == "--" && !self.separated {
-                self.separated = true;
+            } else if word == "--" && !self.after_double_dash {
+                self.after_double_dash = true;
                 self.at += 1;
-            } else if !self.separated && !spec.commands.is_empty() {
+            } else if !self.after_double_dash && !spec.commands.is_empty() {
                 self.check_missing(command, &used);
                 let next = self.command(word)?;
-                self.found.command = next.name;
+                self.arguments.command = next.name;
                 self.at += 1;
-                return self.level(Some(next));
+                return self.parse_command(Some(next));
             } else {
                 let rest = self.args[self.at..].join(" ");
-                return Err(self.refuse(command, &format!("unrecognized arguments: '{rest}'")));
+                return Err(self.error(command, &format!("unrecognized arguments: '{rest}'")));
             }
         }
         if !spec.commands.is_empty() {
-            return Err(self.refuse(command, "too few arguments"));
+            return Err(self.error(command, "too few arguments"));
         }
         self.check_missing(command, &used);
         Ok(())
@@ -126,12 +127,12 @@ impl Parser<'_> {
                 let message = format!("invalid choice: '{word}' (choose from {})", names.join(", "));
                 let names: Vec<(String, &str)> =
                     commands.iter().map(|command| (command.name.to_owned(), command.name)).collect();
-                Err(self.refuse(None, &message).suggesting(&suggestions(word, &names)))
+                Err(self.error(None, &message).with_suggestions(&suggestions(word, &names)))
             }
             _ => {
                 candidates.sort_by_key(|command| command.name);
                 let names: Vec<&str> = candidates.iter().map(|command| command.name).collect();
-                Err(self.refuse(None, &format!("ambiguous command: {word} could match {}", names.join(", "))))
+                Err(self.error(None, &format!("ambiguous command: {word} could match {}", names.join(", "))))
             }
         }
     }
@@ -143,19 +144,19 @@ impl Parser<'_> {
         flag: &str,
     ) -> Result<Option<&'static OptionSpec>, EarlyExit> {
         let options = command.unwrap_or(self.tool).options;
-        let all = || options.iter().flat_map(|option| option.flags().into_iter().map(move |flag| (flag, option)));
-        if let Some((_, option)) = all().find(|(known, _)| known == flag) {
+        let all_flags = || options.iter().flat_map(|option| option.flags().into_iter().map(move |flag| (flag, option)));
+        if let Some((_, option)) = all_flags().find(|(known, _)| known == flag) {
             return Ok(Some(option));
         }
         let mut candidates: Vec<(String, &'static OptionSpec)> =
-            all().filter(|(known, _)| known.starts_with(flag)).collect();
+            all_flags().filter(|(known, _)| known.starts_with(flag)).collect();
         match candidates.as_slice() {
             [] => Ok(None),
             [(_, option)] => Ok(Some(option)),
             _ => {
                 candidates.sort_by(|a, b| a.0.cmp(&b.0));
                 let names: Vec<String> = candidates.into_iter().map(|(flag, _)| flag).collect();
-                Err(self.refuse(command, &format!("ambiguous option: {flag} could match {}", names.join(", "))))
+                Err(self.error(command, &format!("ambiguous option: {flag} could match {}", names.join(", "))))
             }
         }
     }
@@ -169,7 +170,7 @@ impl Parser<'_> {
         let (flag, inline) = word.split_once('=').map_or((word, None), |(flag, value)| (flag, Some(value)));
         if let Some(option) = self.find(command, flag)? {
             self.at += 1;
-            return self.take(command, option, inline, used);
+            return self.consume_option(command, option, inline, used);
         }
         // Combined short options (`-abc`), or one with an attached value (`-i1`).
         let letters = if word.starts_with("--") { "" } else { &word[1..] };
@@ -178,20 +179,20 @@ impl Parser<'_> {
             let rest = &letters[at + letter.len_utf8()..];
             if option.argument != Argument::None || rest.is_empty() {
                 self.at += 1;
-                return self.take(command, option, Some(rest).filter(|rest| !rest.is_empty()), used);
+                return self.consume_option(command, option, Some(rest).filter(|rest| !rest.is_empty()), used);
             }
-            self.take(command, option, None, used)?;
+            self.consume_option(command, option, None, used)?;
         }
         let body = word.trim_start_matches('-');
         let options = command.unwrap_or(self.tool).options;
         let names: Vec<(String, &str)> =
             options.iter().map(|option| (format!("--{}", option.name), option.name)).collect();
-        let near = if body.chars().count() > 1 { suggestions(body, &names) } else { String::new() };
-        Err(self.refuse(command, &format!("unrecognized arguments: '{word}'")).suggesting(&near))
+        let hint = if body.chars().count() > 1 { suggestions(body, &names) } else { String::new() };
+        Err(self.error(command, &format!("unrecognized arguments: '{word}'")).with_suggestions(&hint))
     }
 
     /// Takes an option with its values.
-    fn take(
+    fn consume_option(
         &mut self,
         command: Option<&'static CommandSpec>,
         option: &'static OptionSpec,
@@ -199,19 +200,19 @@ impl Parser<'_> {
         used: &mut Vec<&'static OptionSpec>,
     ) -> Result<(), EarlyExit> {
         let spec = command.unwrap_or(self.tool);
-        let refuse = |parser: &Self, message: String| {
-            Err(parser.refuse(command, &format!("argument {}: {message}", written(option))))
+        let error = |parser: &Self, message: String| {
+            Err(parser.error(command, &format!("argument {}: {message}", display_name(option))))
         };
-        if let Some(group) = spec.group_of(option.name).filter(|group| group.excludes())
+        if let Some(group) = spec.group_of(option.name).filter(|group| group.is_exclusive())
             && let Some(other) =
                 used.iter().find(|other| other.name != option.name && group.options.contains(&other.name))
         {
-            return refuse(self, format!("not allowed with argument {}", written(other)));
+            return error(self, format!("not allowed with argument {}", display_name(other)));
         }
         used.push(option);
         let mut values = Vec::new();
         match (option.argument, inline) {
-            (Argument::None, Some(value)) => return refuse(self, format!("ignore implicit argument '{value}'")),
+            (Argument::None, Some(value)) => return error(self, format!("ignore implicit argument '{value}'")),
             (Argument::None, None) => match option.name {
                 "help" => return Err(EarlyExit::Help(help(self.tool, command))),
                 "version" => return Err(EarlyExit::Version),
@@ -220,25 +221,25 @@ impl Parser<'_> {
             (_, Some(value)) => values.push(value.to_owned()),
             (argument, None) => {
                 while let Some(value) = self.args.get(self.at)
-                    && (argument == Argument::Several || values.is_empty())
+                    && (argument == Argument::OneOrMore || values.is_empty())
                     && !self.is_flag(value)
-                    && (self.separated || value != "--")
+                    && (self.after_double_dash || value != "--")
                 {
                     values.push(value.clone());
                     self.at += 1;
                 }
                 if values.is_empty() {
-                    let expected = if argument == Argument::Several { "1 argument(s)" } else { "one argument" };
-                    return refuse(self, format!("expected {expected}"));
+                    let expected = if argument == Argument::OneOrMore { "1 argument(s)" } else { "one argument" };
+                    return error(self, format!("expected {expected}"));
                 }
             }
         }
         for value in &values {
             if let Err(message) = check(option, value) {
-                return refuse(self, message);
+                return error(self, message);
             }
         }
-        self.found.put(option.name, values);
+        self.arguments.add_values(option.name, values);
         Ok(())
     }
 
@@ -256,14 +257,14 @@ impl Parser<'_> {
             .rev()
             .find(|group| group.rule == Rule::ExactlyOne && !group.options.iter().any(|name| has(name)));
         let message = match (option, group) {
-            (Some(option), _) => format!("argument {} is required", written(option)),
+            (Some(option), _) => format!("argument {} is required", display_name(option)),
             (None, Some(group)) => {
                 let names: Vec<String> =
-                    group.options.iter().filter_map(|name| spec.option(name)).map(written).collect();
+                    group.options.iter().filter_map(|name| spec.option(name)).map(display_name).collect();
                 format!("one of the arguments {} is required", names.join(" "))
             }
             (None, None) => return,
         };
-        self.missing = Some(self.refuse(command, &message));
+        self.missing = Some(self.error(command, &message));
     }
 }

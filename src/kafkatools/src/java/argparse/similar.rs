@@ -8,13 +8,13 @@ const DELETION_COST: usize = 4;
 
 /// Formats the suggestions for `word`, if any. Each entry of `names` is a display name and the text to compare.
 pub fn suggestions(word: &str, names: &[(String, &str)]) -> String {
-    let mut near: Vec<(usize, &str)> = names
+    let mut ranked: Vec<(usize, &str)> = names
         .iter()
         .map(|(shown, body)| (if body.starts_with(word) { 0 } else { distance(word, body) }, shown.as_str()))
         .collect();
-    near.sort_unstable();
-    let Some((min, _)) = near.first().copied().filter(|(min, _)| *min < THRESHOLD) else { return String::new() };
-    let lines = near.iter().take_while(|(distance, _)| *distance == min).map(|(_, shown)| format!("\t{shown}\n"));
+    ranked.sort_unstable();
+    let Some((min, _)) = ranked.first().copied().filter(|(min, _)| *min < THRESHOLD) else { return String::new() };
+    let lines = ranked.iter().take_while(|(distance, _)| *distance == min).map(|(_, shown)| format!("\t{shown}\n"));
     format!("\nDid you mean:\n{}", lines.collect::<String>())
 }
 

@@ -5,14 +5,14 @@ use super::{
     *,
 };
 
-const ONE: CommandSpec = command(
+const DESCRIBE: CommandSpec = command(
     "describe",
     "Describe the metadata quorum info",
     &[
         HELP,
         flag("status", "A flag."),
-        required_arg("id", Kind::Integer, "", "A number.").letter("i").needed(),
-        required_arg("props", Kind::String, "P=V", "Many.").several(),
+        required_arg("id", Kind::Integer, "", "A number.").letter("i").required(),
+        required_arg("props", Kind::String, "P=V", "Many.").one_or_more(),
     ],
 );
 const TOOL: CommandSpec = command(
@@ -25,14 +25,14 @@ const TOOL: CommandSpec = command(
     ],
 )
 .groups(&[exactly_one(&["bootstrap-server", "bootstrap-controller"])])
-.commands(&[ONE, command("add-controller", "", &[HELP]), command("remove-controller", "", &[HELP])]);
+.commands(&[DESCRIBE, command("add-controller", "", &[HELP]), command("remove-controller", "", &[HELP])]);
 
 fn read(line: &str) -> Result<Arguments, EarlyExit> {
     let words: Vec<String> = line.split_whitespace().map(str::to_owned).collect();
     parse(&TOOL, &words)
 }
 
-fn refused(line: &str) -> String {
+fn error_message(line: &str) -> String {
     match read(line) {
         Err(EarlyExit::Error { message, .. }) => message,
         other => panic!("{line}: {other:?}"),
@@ -41,9 +41,12 @@ fn refused(line: &str) -> String {
 
 #[test]
 fn parses_valid_arguments() {
-    let all = read("--bootstrap-s a:1 describe --status -i1 --props a=b c=d --id=7").unwrap();
-    assert_eq!((all.command, all.text("bootstrap-server"), all.has("status")), ("describe", Some("a:1"), true));
-    assert_eq!((all.number("id"), all.all("props").join(" ")), (Some(7), "a=b c=d".to_owned()));
+    let parsed = read("--bootstrap-s a:1 describe --status -i1 --props a=b c=d --id=7").unwrap();
+    assert_eq!(
+        (parsed.command, parsed.text("bootstrap-server"), parsed.has("status")),
+        ("describe", Some("a:1"), true)
+    );
+    assert_eq!((parsed.number("id"), parsed.all("props").join(" ")), (Some(7), "a=b c=d".to_owned()));
     assert_eq!(read("--bootstrap-server a des -i 1").unwrap().command, "describe");
     assert!(matches!(read("describe --help"), Err(EarlyExit::Help(text)) if text.contains("--id ID, -i ID")));
 }
@@ -67,7 +70,7 @@ fn rejects_invalid_arguments() {
         ),
     ];
     for (line, message) in cases {
-        assert_eq!(refused(line), message, "{line}");
+        assert_eq!(error_message(line), message, "{line}");
     }
 }
 

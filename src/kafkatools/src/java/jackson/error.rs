@@ -101,18 +101,18 @@ impl SyntaxError {
             Problem::CloseMarker(marker, open) => {
                 let (other, kind) = if *marker == ']' { ('}', "Array") } else { (']', "Object") };
                 let expected = |kind: &str, start: String| format!("expected '{other}' (for {kind} starting at {start})");
-                let why = match (open, version) {
+                let reason = match (open, version) {
                     (Some((kind, start)), _) => expected(kind, location(*start)),
                     (None, V2_8) => expected("root", location(Position { line: 1, column: 0 })),
                     (None, V3_9) => expected("root", format!("[Source: {source}; line: 1]")),
                     (None, V4_3) => format!("no open {kind} to close"),
                 };
-                format!("Unexpected close marker '{marker}': {why}")
+                format!("Unexpected close marker '{marker}': {reason}")
             }
             Problem::Unclosed(kind, start) => {
                 format!("Unexpected end-of-input: expected close marker for {kind} (start marker at {})", location(*start))
             }
-            Problem::EndOfInput(why) => format!("Unexpected end-of-input{why}"),
+            Problem::EndOfInput(reason) => format!("Unexpected end-of-input{reason}"),
             Problem::EndAfterMinus => {
                 format!("Unexpected end-of-inputNo digit following {}sign", if version < V4_3 { "minus " } else { "" })
             }

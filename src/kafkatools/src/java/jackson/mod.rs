@@ -132,13 +132,15 @@ impl Parser {
                 '\r' if self.peek() == Some('\n') => {}
                 '\r' | '\n' => (self.line, self.line_start) = (self.line + 1, self.next),
                 '/' => {
-                    let why = ": maybe a (non-standard) comment? (not recognized as one since Feature 'ALLOW_COMMENTS' not \
+                    let reason = ": maybe a (non-standard) comment? (not recognized as one since Feature 'ALLOW_COMMENTS' not \
                                enabled for parser)";
-                    return Err(self.unexpected(c, why));
+                    return Err(self.unexpected(c, reason));
                 }
                 '\0'..' ' => {
-                    let why = r"only regular white space (\r, \n, \t) is allowed between tokens";
-                    return Err(self.error(Problem::Other(format!("Illegal character ({}): {why}", self.describe(c)))));
+                    let reason = r"only regular white space (\r, \n, \t) is allowed between tokens";
+                    return Err(
+                        self.error(Problem::Other(format!("Illegal character ({}): {reason}", self.describe(c))))
+                    );
                 }
                 _ => return Ok(Some(c)),
             }
@@ -173,11 +175,11 @@ impl Parser {
         SyntaxError { problem, at: self.position(self.next) }
     }
 
-    fn unexpected(&self, c: char, why: &str) -> SyntaxError {
-        self.error(Problem::Character(format!("Unexpected character ({}){why}", self.describe(c))))
+    fn unexpected(&self, c: char, reason: &str) -> SyntaxError {
+        self.error(Problem::Character(format!("Unexpected character ({}){reason}", self.describe(c))))
     }
 
-    fn end_of_input(&self, why: &'static str) -> SyntaxError {
-        self.error(Problem::EndOfInput(why))
+    fn end_of_input(&self, reason: &'static str) -> SyntaxError {
+        self.error(Problem::EndOfInput(reason))
     }
 }

@@ -41,8 +41,8 @@ impl Parser {
                 '"' => return Ok(String::from_utf16_lossy(&units)),
                 '\\' => units.push(self.escape()?),
                 c @ '\0'..' ' => {
-                    let why = format!("has to be escaped using backslash to be included in {what}");
-                    let message = format!("Illegal unquoted character ({}): {why}", self.describe(c));
+                    let reason = format!("has to be escaped using backslash to be included in {what}");
+                    let message = format!("Illegal unquoted character ({}): {reason}", self.describe(c));
                     return Err(self.error(Problem::Character(message)));
                 }
                 _ => units.push(self.units[self.next - 1]),
@@ -87,8 +87,8 @@ impl Parser {
             "NaN" | "Infinity" | "-Infinity" | "+Infinity" | "-INF" | "+INF" => Problem::NonStandardToken(word),
             _ => {
                 let length = self.next - start;
-                let more = if length == MAX_QUOTED_TOKEN { "..." } else { "" };
-                Problem::Token(format!("Unrecognized token '{word}{more}': was expecting {VALUES}"), length)
+                let ellipsis = if length == MAX_QUOTED_TOKEN { "..." } else { "" };
+                Problem::Token(format!("Unrecognized token '{word}{ellipsis}': was expecting {VALUES}"), length)
             }
         };
         Err(self.error(problem))

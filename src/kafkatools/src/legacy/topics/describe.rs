@@ -43,9 +43,9 @@ impl Topic {
     }
 
     /// Reads the partition state znodes.
-    pub(super) fn read_states<'a>(&mut self, answers: &mut impl Iterator<Item = &'a Result<Answer, ZkError>>) {
-        for (id, answer) in self.partitions.keys().zip(answers) {
-            let state = super::super::znodes::json(Some(answer));
+    pub(super) fn read_states<'a>(&mut self, responses: &mut impl Iterator<Item = &'a Result<Answer, ZkError>>) {
+        for (id, response) in self.partitions.keys().zip(responses) {
+            let state = super::super::znodes::json(Some(response));
             if let Some(leader) = state["leader"].as_i64() {
                 self.states.insert(*id, (leader as i32, ids(state.get("isr"))));
             }
@@ -55,10 +55,10 @@ impl Topic {
     /// The rows that the options ask for.
     pub(super) fn rows(&self, parsed: &Parsed, live: &[i32]) -> Vec<String> {
         let reports = ["unavailable-partitions", "under-replicated-partitions"];
-        let whole = !reports.iter().any(|report| parsed.has(report));
+        let is_unfiltered = !reports.iter().any(|report| parsed.has(report));
         let overridden = parsed.has("topics-with-overrides");
         let mut rows = Vec::new();
-        if whole && !(overridden && self.configs.is_empty()) {
+        if is_unfiltered && !(overridden && self.configs.is_empty()) {
             let mut configs: Vec<(&String, &String)> = self.configs.iter().collect();
             configs.sort_by_key(|(name, _)| described_place(KafkaVersion::V2_8, name));
             let configs: Vec<String> = configs.iter().map(|(name, value)| format!("{name}={value}")).collect();
@@ -76,7 +76,7 @@ impl Topic {
             let state = self.states.get(id);
             let isr = state.map(|(_, isr)| isr.as_slice()).unwrap_or_default();
             let leader = state.map(|(leader, _)| *leader).filter(|leader| *leader >= 0);
-            let is_reported = whole
+            let is_reported = is_unfiltered
                 || parsed.has("under-replicated-partitions") && isr.len() < replicas.len()
                 || parsed.has("unavailable-partitions") && leader.is_none_or(|leader| !live.contains(&leader));
             if is_reported {

@@ -4,7 +4,7 @@ mod describe;
 mod placement;
 
 use super::options::TOPICS_2_8;
-use super::znodes::{Answers, Round, ZnodeCommand, json, names};
+use super::znodes::{Responses, Round, ZnodeCommand, json, names};
 use crate::java::{Parsed, required};
 use crate::tools::{
     Tool,
@@ -21,8 +21,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
 pub(super) const LOGGER: &str = "kafka.admin.TopicCommand$";
-const MANY_PARTITIONS: &str = "WARNING: If partitions are increased for a topic that has a key, the partition logic or ordering of the messages will be affected";
-const CONFIGS_ELSEWHERE: &str = "WARNING: Altering topic configuration from this script has been deprecated and may be removed in future releases.\n         Going forward, please use kafka-configs.sh for this functionality";
+const ADD_PARTITIONS_WARNING: &str = "WARNING: If partitions are increased for a topic that has a key, the partition logic or ordering of the messages will be affected";
+const ALTER_CONFIG_WARNING: &str = "WARNING: Altering topic configuration from this script has been deprecated and may be removed in future releases.\n         Going forward, please use kafka-configs.sh for this functionality";
 
 /// kafka-topics with ZooKeeper.
 #[derive(Clone, Debug, Default)]
@@ -38,7 +38,7 @@ pub(super) struct Topics {
 enum State {
     #[default]
     Starting,
-    Looking,
+    Listing,
     ReadingTopics,
     ReadingPartitions,
     /// Holds the lines to print when the writes complete.
@@ -80,8 +80,8 @@ impl ZnodeCommand for Topics {
         })
     }
 
-    fn advance(&mut self, tool: &mut Tool<'_, '_>, answers: Answers) -> Round {
-        self.next(tool, &answers).unwrap_or_else(|error| {
+    fn advance(&mut self, tool: &mut Tool<'_, '_>, responses: Responses) -> Round {
+        self.next(tool, &responses).unwrap_or_else(|error| {
             let text = error.message.as_deref().unwrap_or("null");
             tool.println(format!("Error while executing topic command : {text}"));
             tool.log_trace(&error, LOGGER);
@@ -95,23 +95,23 @@ fn illegal(message: String) -> JavaError {
 }
 
 impl Topics {
-    fn next(&mut self, tool: &mut Tool<'_, '_>, answers: &Answers) -> Result<Round, JavaError> {
+    fn next(&mut self, tool: &mut Tool<'_, '_>, responses: &Responses) -> Result<Round, JavaError> {
         match std::mem::take(&mut self.state) {
             State::Starting => {
-                self.state = State::Looking;
+                self.state = State::Listing;
                 let lists = ["/brokers/ids", "/brokers/topics", "/admin/delete_topics"];
-                Ok(Round::Ask(lists.map(|path| Request::children(path, false)).into()))
+                Ok(Round::Send(lists.map(|path| Request::children(path, false)).into()))
             }
-            State::Looking => {
-                self.brokers = names(answers.first()).iter().filter_map(|name| name.parse().ok()).collect();
+            State::Listing => {
+                self.brokers = names(responses.first()).iter().filter_map(|name| name.parse().ok()).collect();
                 self.brokers.sort_unstable();
-                let mut topics = names(answers.get(1));
+                let mut topics = names(responses.get(1));
                 topics.sort();
-                self.choose(tool, topics, &names(answers.get(2)).into_iter().collect())
+                self.start_action(tool, topics, &names(responses.get(2)).into_iter().collect())
             }
             State::ReadingTopics => {
-                for (topic, both) in self.topics.iter_mut().zip(answers.chunks(2)) {
-                    topic.read(&json(both.first()), &json(both.get(1)));
+                for (topic, pair) in self.topics.iter_mut().zip(responses.chunks(2)) {
+                    topic.read(&json(pair.first()), &json(pair.get(1)));
                 }
                 if self.parsed.has("alter") {
                     return self.alter(tool);
@@ -119,10 +119,10 @@ impl Topics {
                 self.state = State::ReadingPartitions;
                 let states = self.topics.iter().flat_map(Topic::states);
                 let requests: Vec<Request> = states.map(|path| Request::get(path, false)).collect();
-                if requests.is_empty() { Ok(Round::Exit(0)) } else { Ok(Round::Ask(requests)) }
+                if requests.is_empty() { Ok(Round::Exit(0)) } else { Ok(Round::Send(requests)) }
             }
             State::ReadingPartitions => {
-                let mut states = answers.iter();
+                let mut states = responses.iter();
                 for topic in &mut self.topics {
                     topic.read_states(&mut states);
                     topic.rows(&self.parsed, &self.brokers).iter().for_each(|row| tool.println(row));
@@ -137,31 +137,31 @@ impl Topics {
     }
 
     /// Starts the action, given all topics and those marked for deletion.
-    fn choose(
+    fn start_action(
         &mut self,
         tool: &mut Tool<'_, '_>,
-        all: Vec<String>,
+        existing: Vec<String>,
         deleting: &BTreeSet<String>,
     ) -> Result<Round, JavaError> {
         if self.parsed.has("create") {
-            return self.create(tool, &all);
+            return self.create(tool, &existing);
         }
         let without_internal = self.parsed.has("exclude-internal");
-        let wanted = self.parsed.value("topic")?.map(str::to_owned);
-        let filter = wanted.as_deref().map(IncludeList::new).transpose()?;
+        let pattern = self.parsed.value("topic")?.map(str::to_owned);
+        let filter = pattern.as_deref().map(IncludeList::new).transpose()?;
         let is_selected = |topic: &String| match &filter {
             Some(filter) => filter.allows(topic, without_internal),
             None => !(without_internal && is_internal(topic)),
         };
-        let topics: Vec<String> = all.into_iter().filter(is_selected).collect();
+        let topics: Vec<String> = existing.into_iter().filter(is_selected).collect();
         if self.parsed.has("list") {
             for topic in topics {
                 tool.println(if deleting.contains(&topic) { format!("{topic} - marked for deletion") } else { topic });
             }
             return Ok(Round::Exit(0));
         }
-        if let (Some(wanted), true, false) = (wanted, topics.is_empty(), self.parsed.has("if-exists")) {
-            return Err(illegal(format!("Topic '{wanted}' does not exist as expected")));
+        if let (Some(pattern), true, false) = (pattern, topics.is_empty(), self.parsed.has("if-exists")) {
+            return Err(illegal(format!("Topic '{pattern}' does not exist as expected")));
         }
         if topics.is_empty() {
             return Ok(Round::Exit(0));
@@ -176,7 +176,7 @@ impl Topics {
             };
             self.state = State::Writing(topics.iter().map(deletion_message).collect());
             let mark = |topic| Request::create(format!("/admin/delete_topics/{topic}"), None, CreateMode::Persistent);
-            return Ok(Round::Ask(topics.into_iter().map(mark).collect()));
+            return Ok(Round::Send(topics.into_iter().map(mark).collect()));
         }
         self.topics = topics
             .into_iter()
@@ -187,25 +187,25 @@ impl Topics {
             .topics
             .iter()
             .flat_map(|t| [format!("/brokers/topics/{}", t.name), format!("/config/topics/{}", t.name)]);
-        Ok(Round::Ask(paths.map(|path| Request::get(path, false)).collect()))
+        Ok(Round::Send(paths.map(|path| Request::get(path, false)).collect()))
     }
 
-    fn create(&mut self, tool: &mut Tool<'_, '_>, all: &[String]) -> Result<Round, JavaError> {
+    fn create(&mut self, tool: &mut Tool<'_, '_>, existing: &[String]) -> Result<Round, JavaError> {
         let name = self.parsed.value("topic")?.unwrap_or_default().to_owned();
         let configs = parse_configs(ottla_wire::KafkaVersion::V2_8, self.parsed.values("config"))?;
         if name.contains(['.', '_']) {
             tool.println("WARNING: Due to limitations in metric names, topics with a period ('.') or underscore ('_') could collide. To avoid issues it is best to use either, but not both.");
         }
-        if all.contains(&name) {
+        if existing.contains(&name) {
             if self.parsed.has("if-not-exists") {
                 return Ok(Round::Exit(0));
             }
             return Err(JavaError::kafka("TopicExistsException", format!("Topic '{name}' already exists.")));
         }
-        let legal = |letter: char| letter.is_ascii_alphanumeric() || matches!(letter, '.' | '_' | '-');
+        let legal = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-');
         if !name.chars().all(legal) || name.is_empty() {
-            let why = "is illegal, it contains a character other than ASCII alphanumerics, '.', '_' and '-'";
-            return Err(JavaError::kafka("InvalidTopicException", format!("Topic name \"{name}\" {why}")));
+            let reason = "is illegal, it contains a character other than ASCII alphanumerics, '.', '_' and '-'";
+            return Err(JavaError::kafka("InvalidTopicException", format!("Topic name \"{name}\" {reason}")));
         }
         let partitions = match self.parsed.value("replica-assignment")? {
             Some(text) => parse_assignment(text)?,
@@ -220,7 +220,7 @@ impl Topics {
         };
         let id = Uuid::from_bytes(tool.cx.rng().uuid_bytes());
         self.state = State::Writing(vec![format!("Created topic {name}.")]);
-        Ok(Round::Ask(vec![
+        Ok(Round::Send(vec![
             Request::create(
                 format!("/config/topics/{name}"),
                 Some(config_json(&configs).into()),
@@ -243,7 +243,7 @@ impl Topics {
         let (mut requests, mut lines) = (Vec::new(), Vec::new());
         for topic in &mut self.topics {
             if !added.is_empty() || !removed.is_empty() {
-                tool.println(CONFIGS_ELSEWHERE);
+                tool.println(ALTER_CONFIG_WARNING);
                 topic.configs.extend(added.clone());
                 topic.configs.retain(|name, _| !removed.contains(name));
                 requests.push(Request::set(format!("/config/topics/{}", topic.name), config_json(&topic.configs), -1));
@@ -253,31 +253,31 @@ impl Topics {
                 lines.push(format!("Updated config for topic {}.", topic.name));
             }
             if let Some(total) = total {
-                tool.println(MANY_PARTITIONS);
-                let before = topic.partitions.len() as i32;
-                if total <= before {
+                tool.println(ADD_PARTITIONS_WARNING);
+                let old_count = topic.partitions.len() as i32;
+                if total <= old_count {
                     let text = format!(
-                        "The number of partitions for a topic can only be increased. Topic {} currently has {before} partitions, {total} would not be an increase.",
+                        "The number of partitions for a topic can only be increased. Topic {} currently has {old_count} partitions, {total} would not be an increase.",
                         topic.name
                     );
                     return Err(JavaError::kafka("InvalidPartitionsException", text));
                 }
-                let more = match self.parsed.value("replica-assignment")? {
-                    Some(text) => parse_assignment(text)?.into_iter().filter(|(id, _)| *id >= before).collect(),
+                let new_partitions = match self.parsed.value("replica-assignment")? {
+                    Some(text) => parse_assignment(text)?.into_iter().filter(|(id, _)| *id >= old_count).collect(),
                     None => {
                         let first = topic.partitions.get(&0).cloned().unwrap_or_default();
                         let start = self.brokers.iter().position(|id| Some(id) == first.first()).unwrap_or(0);
-                        placement::replicas(&self.brokers, before..total, first.len().max(1), (start, start))
+                        placement::replicas(&self.brokers, old_count..total, first.len().max(1), (start, start))
                     }
                 };
-                topic.partitions.extend(more);
+                topic.partitions.extend(new_partitions);
                 let data = topic_json(&topic.partitions, &topic.id);
                 requests.push(Request::set(format!("/brokers/topics/{}", topic.name), data, -1));
                 lines.push("Adding partitions succeeded!".to_owned());
             }
         }
         self.state = State::Writing(lines);
-        if requests.is_empty() { Ok(Round::Exit(0)) } else { Ok(Round::Ask(requests)) }
+        if requests.is_empty() { Ok(Round::Exit(0)) } else { Ok(Round::Send(requests)) }
     }
 }
 

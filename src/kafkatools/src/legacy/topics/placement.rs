@@ -30,18 +30,18 @@ pub(super) fn replicas(
     (start, mut shift): (usize, usize),
 ) -> BTreeMap<i32, Vec<i32>> {
     let count = brokers.len().max(1);
-    let mut placed = BTreeMap::new();
+    let mut assignment = BTreeMap::new();
     for partition in partitions {
         let number = partition as usize;
         if number > 0 && number.is_multiple_of(count) {
             shift += 1;
         }
         let first = (number + start) % count;
-        let other = |j: usize| (first + 1 + (shift + j) % (count - 1).max(1)) % count;
-        let places = std::iter::once(first).chain((0..factor - 1).map(other));
-        placed.insert(partition, places.filter_map(|at| brokers.get(at).copied()).collect());
+        let follower = |j: usize| (first + 1 + (shift + j) % (count - 1).max(1)) % count;
+        let indexes = std::iter::once(first).chain((0..factor - 1).map(follower));
+        assignment.insert(partition, indexes.filter_map(|at| brokers.get(at).copied()).collect());
     }
-    placed
+    assignment
 }
 
 #[cfg(test)]
@@ -50,7 +50,7 @@ mod tests {
 
     #[test]
     fn assigns_round_robin() {
-        let placed = replicas(&[1, 2, 3], 0..4, 2, (0, 0));
-        assert_eq!(placed.into_values().collect::<Vec<_>>(), [[1, 2], [2, 3], [3, 1], [1, 3]]);
+        let assignment = replicas(&[1, 2, 3], 0..4, 2, (0, 0));
+        assert_eq!(assignment.into_values().collect::<Vec<_>>(), [[1, 2], [2, 3], [3, 1], [1, 3]]);
     }
 }

@@ -1,7 +1,7 @@
 //! Handles responses in the ZooKeeper shell: prints results and sends follow-up requests.
 
 use super::ZooKeeperShell;
-use super::command::{Failure, Next, PERMS, Step, acl_of};
+use super::command::{Failure, Next, PERMS, Step, parse_acl};
 use super::table::Parsed;
 use crate::tools::Tool;
 use ottla_wire::KafkaVersion;
@@ -9,23 +9,23 @@ use ottla_zookeeper::{Answer, Request, Stat, ZkError, child_of, java_date};
 
 impl ZooKeeperShell {
     /// Handles the response to a command's current step.
-    pub(super) fn answered(
+    pub(super) fn handle_response(
         &mut self,
         tool: &mut Tool<'_, '_>,
         step: Step,
-        answer: Result<Answer, ZkError>,
+        response: Result<Answer, ZkError>,
     ) -> Result<Next, Failure> {
         match step {
             Step::Show(command) => {
                 let path = command.args.first().cloned().unwrap_or_default();
-                let answer = answer.map_err(|error| self.failure(&command, error, &path))?;
-                self.show(tool, &command, answer);
+                let response = response.map_err(|error| self.failure(&command, error, &path))?;
+                self.show(tool, &command, response);
                 Ok(Next::Done)
             }
             Step::Walk { command, mut stack, mut found } => {
                 let path = stack.pop().unwrap_or_default();
                 // A descendant may have been deleted during the traversal.
-                let names = match answer {
+                let names = match response {
                     Ok(Answer::Children { mut names, .. }) => {
                         names.sort();
                         names
@@ -42,16 +42,16 @@ impl ZooKeeperShell {
                 match stack.last() {
                     Some(next) => {
                         let request = Request::children(next.clone(), command.has('w'));
-                        Ok(Next::Ask(request, Step::Walk { command, stack, found }))
+                        Ok(Next::Send(request, Step::Walk { command, stack, found }))
                     }
-                    None => self.walked(tool, command, found),
+                    None => self.finish_walk(tool, command, found),
                 }
             }
-            Step::Each { command, mut requests } => {
+            Step::SendAll { command, mut requests } => {
                 let path = command.args.first().cloned().unwrap_or_default();
-                answer.map_err(|error| self.failure(&command, error, &path))?;
+                response.map_err(|error| self.failure(&command, error, &path))?;
                 Ok(match requests.pop() {
-                    Some(next) => Next::Ask(next, Step::Each { command, requests }),
+                    Some(next) => Next::Send(next, Step::SendAll { command, requests }),
                     None => Next::Done,
                 })
             }
@@ -60,14 +60,14 @@ impl ZooKeeperShell {
     }
 
     /// Continues after the traversal. `found` lists parents before their children.
-    fn walked(&self, tool: &mut Tool<'_, '_>, command: Parsed, found: Vec<String>) -> Result<Next, Failure> {
+    fn finish_walk(&self, tool: &mut Tool<'_, '_>, command: Parsed, found: Vec<String>) -> Result<Next, Failure> {
         if command.name == "ls" {
             found.iter().for_each(|path| tool.println(path));
             return Ok(Next::Done);
         }
         let mut requests: Vec<Request> = match command.name.as_str() {
             "setAcl" => {
-                let acl = acl_of(tool, command.args.get(1).map_or("", String::as_str));
+                let acl = parse_acl(tool, command.args.get(1).map_or("", String::as_str));
                 let set = |path| Request::SetAcl { path, acl: acl.clone(), version: -1 };
                 found.into_iter().rev().map(set).collect()
             }
@@ -75,14 +75,14 @@ impl ZooKeeperShell {
             _ => found.into_iter().map(|path| Request::delete(path, -1)).collect(),
         };
         match requests.pop() {
-            Some(first) => Ok(Next::Ask(first, Step::Each { command, requests })),
+            Some(first) => Ok(Next::Send(first, Step::SendAll { command, requests })),
             None => Ok(Next::Done),
         }
     }
 
-    fn show(&self, tool: &mut Tool<'_, '_>, command: &Parsed, answer: Answer) {
+    fn show(&self, tool: &mut Tool<'_, '_>, command: &Parsed, response: Answer) {
         let wants_stat = command.has('s');
-        match answer {
+        match response {
             Answer::Created { path, .. } => tool.eprintln(format!("Created {path}")),
             Answer::Children { mut names, stat } => {
                 names.sort();
@@ -132,7 +132,7 @@ impl ZooKeeperShell {
     /// Converts an error to the shell's message.
     fn failure(&self, command: &Parsed, error: ZkError, path: &str) -> Failure {
         let is_old = self.version == KafkaVersion::V2_8;
-        let words = match error {
+        let message = match error {
             // In 2.8, `get` prints the raw exception.
             _ if is_old && command.name == "get" => {
                 return Failure::new(format!(
@@ -152,7 +152,7 @@ impl ZooKeeperShell {
             _ if path.is_empty() => return Failure::new(error.to_string()),
             _ => return Failure::new(format!("{error} for {path}")),
         };
-        Failure::new(format!("{words} {path}"))
+        Failure::new(format!("{message} {path}"))
     }
 }
 

@@ -22,7 +22,7 @@ pub(super) enum Step {
     /// Traversing a subtree.
     Walk { command: Parsed, stack: Vec<String>, found: Vec<String> },
     /// Sending these requests one at a time, last first.
-    Each { command: Parsed, requests: Vec<Request> },
+    SendAll { command: Parsed, requests: Vec<Request> },
     /// Closing the session, then exiting.
     Quit,
     /// Closing the session.
@@ -32,7 +32,7 @@ pub(super) enum Step {
 /// A command's next action.
 #[derive(Clone, Debug)]
 pub(super) enum Next {
-    Ask(Request, Step),
+    Send(Request, Step),
     /// Wait for the session to close.
     Wait(Step),
     Done,
@@ -51,8 +51,8 @@ impl Failure {
     }
 }
 
-/// Splits a line into words. Quoted text is one word, with the quotes removed.
-pub(super) fn words_of(line: &str) -> Vec<String> {
+/// Splits a line into words. A word that starts with a quote runs to the matching quote, and the quotes are removed.
+pub(super) fn split_words(line: &str) -> Vec<String> {
     let mut words = Vec::new();
     let mut rest = line.trim_start();
     while let Some(first) = rest.chars().next() {
@@ -80,18 +80,18 @@ impl ZooKeeperShell {
             return Err(Failure { code: 127, text });
         }
         let command = Parsed::read(words, self.version)?;
-        if let Some(next) = self.own_command(tool, &command) {
+        if let Some(next) = self.run_local_command(tool, &command) {
             return next;
         }
         if self.session.as_ref().is_none_or(|session| session.is_over()) {
             tool.println("Not connected");
             return Ok(Next::Done);
         }
-        let Some(path) = command.args.first().cloned() else { return self.without_path(tool, command) };
+        let Some(path) = command.args.first().cloned() else { return self.start_without_path(tool, command) };
         if !matches!(name, "addauth") {
             // The server appends a number to a sequential znode's name.
-            let whole = if name == "create" && command.has('s') { format!("{path}1") } else { path.clone() };
-            check_path(&whole).map_err(|error| Failure::new(error.to_string()))?;
+            let full_path = if name == "create" && command.has('s') { format!("{path}1") } else { path.clone() };
+            check_path(&full_path).map_err(|error| Failure::new(error.to_string()))?;
         }
         let request = match name {
             "deleteall" | "rmr" => return Ok(self.walk(tool, command, path)),
@@ -100,11 +100,11 @@ impl ZooKeeperShell {
             "create" | "set" | "delete" | "setAcl" => self.write_request(tool, &command, path)?,
             _ => self.read_request(tool, &command, path)?,
         };
-        Ok(Next::Ask(request, Step::Show(command)))
+        Ok(Next::Send(request, Step::Show(command)))
     }
 
     /// Runs a local command. Returns `None` for any other command.
-    fn own_command(&mut self, tool: &mut Tool<'_, '_>, command: &Parsed) -> Option<Result<Next, Failure>> {
+    fn run_local_command(&mut self, tool: &mut Tool<'_, '_>, command: &Parsed) -> Option<Result<Next, Failure>> {
         let argument = command.args.first().map(String::as_str);
         let is_alive = self.session.as_ref().is_some_and(|session| !session.is_over());
         match (command.name.as_str(), argument) {
@@ -118,11 +118,11 @@ impl ZooKeeperShell {
                 let last = self.history.len().saturating_sub(1);
                 let old = number.parse().ok().filter(|at: &usize| *at < last).map(|at| self.history[at].clone());
                 let Some(old) = old else { return Some(Err(Failure::new("Command index out of range"))) };
-                if words_of(&old).first().is_some_and(|name| name == "redo") {
+                if split_words(&old).first().is_some_and(|name| name == "redo") {
                     return Some(Err(Failure::new("No redoing redos")));
                 }
                 self.history[last].clone_from(&old);
-                return Some(self.start_command(tool, &words_of(&old)));
+                return Some(self.start_command(tool, &split_words(&old)));
             }
             ("history", _) => {
                 let first = self.history.len().saturating_sub(11);
@@ -132,13 +132,13 @@ impl ZooKeeperShell {
                     tool.println("0 - null");
                 }
             }
-            ("printwatches", Some(wanted)) => self.prints_watches = wanted == "on",
+            ("printwatches", Some(setting)) => self.prints_watches = setting == "on",
             ("printwatches", None) => {
                 tool.println(format!("printwatches is {}", if self.prints_watches { "on" } else { "off" }));
             }
             ("connect", server) => {
                 if is_alive {
-                    self.watched(tool, "Closed", "None", "null");
+                    self.print_watch_event(tool, "Closed", "None", "null");
                 }
                 let server = server.map_or_else(|| self.server.clone(), str::to_owned);
                 self.connect(tool, &server);
@@ -152,7 +152,7 @@ impl ZooKeeperShell {
         Some(Ok(Next::Done))
     }
 
-    fn without_path(&mut self, tool: &mut Tool<'_, '_>, command: Parsed) -> Result<Next, Failure> {
+    fn start_without_path(&mut self, tool: &mut Tool<'_, '_>, command: Parsed) -> Result<Next, Failure> {
         let request = match command.name.as_str() {
             "close" => {
                 self.close(tool);
@@ -165,7 +165,7 @@ impl ZooKeeperShell {
             "reconfig" => Request::Reconfig { joining: None, leaving: None, members: None, version: -1 },
             name => return Err(table::usage(name, self.version)),
         };
-        Ok(Next::Ask(request, Step::Show(command)))
+        Ok(Next::Send(request, Step::Show(command)))
     }
 
     fn walk(&self, tool: &mut Tool<'_, '_>, command: Parsed, path: String) -> Next {
@@ -173,20 +173,20 @@ impl ZooKeeperShell {
             tool.eprintln("The command 'rmr' has been deprecated. Please use 'deleteall' instead.");
         }
         let request = Request::children(path.clone(), command.has('w'));
-        Next::Ask(request, Step::Walk { command, stack: vec![path], found: Vec::new() })
+        Next::Send(request, Step::Walk { command, stack: vec![path], found: Vec::new() })
     }
 
     fn read_request(&self, tool: &mut Tool<'_, '_>, command: &Parsed, path: String) -> Result<Request, Failure> {
         let second = command.args.get(1);
         let mut watch = command.has('w');
-        let old_way = match command.name.as_str() {
+        let deprecated_form = match command.name.as_str() {
             "ls" => Some(("ls", "ls [-w] path")),
             "get" => Some(("get", "get [-s] [-w] path")),
             "stat" => Some(("stat", "stat [-w] path")),
             _ => None,
         };
-        if let Some((name, today)) = old_way.filter(|_| second.is_some()) {
-            tool.eprintln(format!("'{name} path [watch]' has been deprecated. Please use '{today}' instead."));
+        if let Some((name, current)) = deprecated_form.filter(|_| second.is_some()) {
+            tool.eprintln(format!("'{name} path [watch]' has been deprecated. Please use '{current}' instead."));
             watch = true;
         }
         Ok(match command.name.as_str() {
@@ -232,8 +232,8 @@ impl ZooKeeperShell {
         };
         Ok(match command.name.as_str() {
             "create" => {
-                let acl = command.args.get(2).map_or_else(Acl::open, |text| acl_of(tool, text));
-                let (data, mode) = (second.map(Bytes::from), mode_of(command)?);
+                let acl = command.args.get(2).map_or_else(Acl::open, |text| parse_acl(tool, text));
+                let (data, mode) = (second.map(Bytes::from), create_mode(command)?);
                 match command.value('t') {
                     None => Request::Create { path, data, acl, mode, with_stat: true },
                     Some(ttl) => {
@@ -244,12 +244,12 @@ impl ZooKeeperShell {
             }
             "set" => Request::set(path, second.ok_or_else(usage)?, version),
             "delete" => Request::delete(path, version),
-            _ => Request::SetAcl { path, acl: acl_of(tool, &second.ok_or_else(usage)?), version },
+            _ => Request::SetAcl { path, acl: parse_acl(tool, &second.ok_or_else(usage)?), version },
         })
     }
 }
 
-fn mode_of(command: &Parsed) -> Result<CreateMode, Failure> {
+fn create_mode(command: &Parsed) -> Result<CreateMode, Failure> {
     Ok(match (command.has('e'), command.has('s'), command.has('c'), command.has('t')) {
         (true, _, true, _) | (_, true, true, _) => {
             let text = "-c cannot be combined with -s or -e. Containers cannot be ephemeral or sequential.";
@@ -268,7 +268,7 @@ fn mode_of(command: &Parsed) -> Result<CreateMode, Failure> {
 }
 
 /// Parses ACLs such as `world:anyone:cdrwa`.
-pub(super) fn acl_of(tool: &mut Tool<'_, '_>, text: &str) -> Vec<Acl> {
+pub(super) fn parse_acl(tool: &mut Tool<'_, '_>, text: &str) -> Vec<Acl> {
     let mut acl = Vec::new();
     for entry in text.split(',') {
         let parts = entry.split_once(':').and_then(|(scheme, rest)| Some((scheme, rest.rsplit_once(':')?)));
@@ -294,11 +294,11 @@ pub(super) const PERMS: [(char, i32); 5] =
 
 #[cfg(test)]
 mod tests {
-    use super::words_of;
+    use super::split_words;
 
     #[test]
     fn quotes_hold_words_together() {
-        assert_eq!(words_of(" create /a \"two words\" 'x y'"), ["create", "/a", "two words", "x y"]);
-        assert_eq!(words_of("set /a {\"a\":1}"), ["set", "/a", "{\"a\":1}"]);
+        assert_eq!(split_words(" create /a \"two words\" 'x y'"), ["create", "/a", "two words", "x y"]);
+        assert_eq!(split_words("set /a {\"a\":1}"), ["set", "/a", "{\"a\":1}"]);
     }
 }

@@ -24,10 +24,10 @@ pub struct ZooKeeperShell {
     server: String,
     session: Option<Session>,
     /// Whether the shell exits after the command in its arguments.
-    is_single: bool,
+    is_one_shot: bool,
     /// Complete input lines that have not run yet.
     lines: VecDeque<String>,
-    unfinished: String,
+    partial_line: String,
     stdin_closed: bool,
     history: Vec<String>,
     prints_watches: bool,
@@ -42,9 +42,9 @@ impl ZooKeeperShell {
             version,
             server: String::new(),
             session: None,
-            is_single: false,
+            is_one_shot: false,
             lines: VecDeque::new(),
-            unfinished: String::new(),
+            partial_line: String::new(),
             stdin_closed: false,
             history: Vec::new(),
             prints_watches: true,
@@ -65,8 +65,8 @@ impl ZooKeeperShell {
         let server = args.remove(0);
         tool.println(format!("Connecting to {server}"));
         self.connect(tool, &server);
-        self.is_single = !args.is_empty();
-        if self.is_single {
+        self.is_one_shot = !args.is_empty();
+        if self.is_one_shot {
             self.begin(tool, args);
         } else {
             tool.println("Welcome to ZooKeeper!");
@@ -94,12 +94,12 @@ impl ZooKeeperShell {
     }
 
     /// Runs one input line.
-    fn line(&mut self, tool: &mut Tool<'_, '_>, line: &str) {
+    fn run_line(&mut self, tool: &mut Tool<'_, '_>, line: &str) {
         if line.is_empty() {
             return;
         }
         self.history.push(line.to_owned());
-        self.begin(tool, command::words_of(line));
+        self.begin(tool, command::split_words(line));
     }
 
     fn begin(&mut self, tool: &mut Tool<'_, '_>, words: Vec<String>) {
@@ -110,7 +110,7 @@ impl ZooKeeperShell {
     /// Sends the command's next request, or finishes the command.
     fn advance(&mut self, tool: &mut Tool<'_, '_>, next: Result<Next, Failure>) {
         match next {
-            Ok(Next::Ask(request, step)) => {
+            Ok(Next::Send(request, step)) => {
                 let id = self.session.as_mut().map(|session| session.send(request));
                 self.pending = Some(PendingCommand { id, step });
                 return;
@@ -125,7 +125,7 @@ impl ZooKeeperShell {
                 tool.eprintln(text);
             }
         }
-        if self.is_single {
+        if self.is_one_shot {
             self.exit(tool);
         }
     }
@@ -137,19 +137,19 @@ impl ZooKeeperShell {
         tool.exit(self.code);
     }
 
-    fn event(&mut self, tool: &mut Tool<'_, '_>, event: SessionEvent) {
+    fn handle_event(&mut self, tool: &mut Tool<'_, '_>, event: SessionEvent) {
         match event {
-            SessionEvent::Answered(id, answer) => {
+            SessionEvent::Answered(id, response) => {
                 if let Some(pending) = self.pending.take_if(|pending| pending.id == Some(id)) {
-                    let next = self.answered(tool, pending.step, answer);
+                    let next = self.handle_response(tool, pending.step, response);
                     self.advance(tool, next);
                 }
             }
-            SessionEvent::Connected => self.watched(tool, "SyncConnected", "None", "null"),
-            SessionEvent::Disconnected => self.watched(tool, "Disconnected", "None", "null"),
-            SessionEvent::Expired => self.watched(tool, "Expired", "None", "null"),
+            SessionEvent::Connected => self.print_watch_event(tool, "SyncConnected", "None", "null"),
+            SessionEvent::Disconnected => self.print_watch_event(tool, "Disconnected", "None", "null"),
+            SessionEvent::Expired => self.print_watch_event(tool, "Expired", "None", "null"),
             SessionEvent::Closed => {
-                self.watched(tool, "Closed", "None", "null");
+                self.print_watch_event(tool, "Closed", "None", "null");
                 // `quit` and `close` wait for this.
                 if let Some(pending) = self.pending.take() {
                     match pending.step {
@@ -165,32 +165,32 @@ impl ZooKeeperShell {
                     EventKind::NodeDataChanged => "NodeDataChanged",
                     EventKind::NodeChildrenChanged => "NodeChildrenChanged",
                 };
-                self.watched(tool, "SyncConnected", kind, &event.path);
+                self.print_watch_event(tool, "SyncConnected", kind, &event.path);
             }
         }
     }
 
-    fn watched(&self, tool: &mut Tool<'_, '_>, state: &str, kind: &str, path: &str) {
+    fn print_watch_event(&self, tool: &mut Tool<'_, '_>, state: &str, kind: &str, path: &str) {
         if self.prints_watches {
             tool.println(format!("\nWATCHER::\n\nWatchedEvent state:{state} type:{kind} path:{path}"));
         }
     }
 
     /// Polls the session and runs queued commands until it must wait.
-    fn work(&mut self, tool: &mut Tool<'_, '_>) {
+    fn run_until_blocked(&mut self, tool: &mut Tool<'_, '_>) {
         while !tool.has_exited() {
             let events = self.session.as_mut().map(|session| session.poll(tool.cx)).unwrap_or_default();
-            let is_quiet = events.is_empty();
-            events.into_iter().for_each(|event| self.event(tool, event));
+            let is_idle = events.is_empty();
+            events.into_iter().for_each(|event| self.handle_event(tool, event));
             if self.pending.is_some() || tool.has_exited() {
-                if is_quiet {
+                if is_idle {
                     return;
                 }
             } else if let Some(line) = self.lines.pop_front() {
-                self.line(tool, &line);
-            } else if self.stdin_closed && !self.is_single {
+                self.run_line(tool, &line);
+            } else if self.stdin_closed && !self.is_one_shot {
                 self.exit(tool);
-            } else if is_quiet {
+            } else if is_idle {
                 return;
             }
         }
@@ -205,23 +205,23 @@ impl Main for ZooKeeperShell {
             Input::Start => self.start(tool),
             Input::Signal(signal) => return tool.exit(128 + signal.number()),
             Input::Stdin(data) => {
-                self.unfinished.push_str(&String::from_utf8_lossy(data));
-                while let Some((line, rest)) = self.unfinished.split_once('\n') {
+                self.partial_line.push_str(&String::from_utf8_lossy(data));
+                while let Some((line, rest)) = self.partial_line.split_once('\n') {
                     self.lines.push_back(line.trim_end_matches('\r').to_owned());
-                    self.unfinished = rest.to_owned();
+                    self.partial_line = rest.to_owned();
                 }
             }
             Input::StdinClosed => {
-                let last = std::mem::take(&mut self.unfinished);
+                let last = std::mem::take(&mut self.partial_line);
                 self.lines.extend(Some(last).filter(|last| !last.is_empty()));
                 self.stdin_closed = true;
             }
             input => {
                 let events = self.session.as_mut().and_then(|session| session.handle(tool.cx, input));
-                events.into_iter().flatten().for_each(|event| self.event(tool, event));
+                events.into_iter().flatten().for_each(|event| self.handle_event(tool, event));
             }
         }
-        self.work(tool);
+        self.run_until_blocked(tool);
     }
 
     fn next_wakeup(&self) -> Option<Time> {

@@ -12,61 +12,66 @@ struct Command {
     values: &'static str,
 }
 
-const fn same(name: &'static str, usage: &'static str, flags: &'static str, values: &'static str) -> Command {
+const fn in_all_versions(
+    name: &'static str,
+    usage: &'static str,
+    flags: &'static str,
+    values: &'static str,
+) -> Command {
     Command { name, usages: [Some(usage), Some(usage)], flags, values }
 }
 
-const fn later(name: &'static str, usage: &'static str, flags: &'static str, values: &'static str) -> Command {
+const fn since_3_9(name: &'static str, usage: &'static str, flags: &'static str, values: &'static str) -> Command {
     Command { name, usages: [None, Some(usage)], flags, values }
 }
 
 /// Sorted like Java strings, with upper case first.
 const COMMANDS: &[Command] = &[
-    later(
+    since_3_9(
         "addWatch",
         "[-m mode] path # optional mode is one of [PERSISTENT, PERSISTENT_RECURSIVE] - default is PERSISTENT_RECURSIVE",
         "",
         "m",
     ),
-    same("addauth", "scheme auth", "", ""),
-    same("close", "", "", ""),
-    same("config", "[-c] [-w] [-s]", "cws", ""),
-    same("connect", "host:port", "", ""),
-    same("create", "[-s] [-e] [-c] [-t ttl] path [data] [acl]", "sec", "t"),
-    same("delete", "[-v version] path", "", "v"),
+    in_all_versions("addauth", "scheme auth", "", ""),
+    in_all_versions("close", "", "", ""),
+    in_all_versions("config", "[-c] [-w] [-s]", "cws", ""),
+    in_all_versions("connect", "host:port", "", ""),
+    in_all_versions("create", "[-s] [-e] [-c] [-t ttl] path [data] [acl]", "sec", "t"),
+    in_all_versions("delete", "[-v version] path", "", "v"),
     Command { name: "deleteall", usages: [Some("path"), Some("path [-b batch size]")], flags: "", values: "b" },
     Command { name: "delquota", usages: [Some("[-n|-b] path"), Some("[-n|-b|-N|-B] path")], flags: "nbNB", values: "" },
-    same("get", "[-s] [-w] path", "sw", ""),
-    same("getAcl", "[-s] path", "s", ""),
-    later("getAllChildrenNumber", "path", "", ""),
-    later("getEphemerals", "path", "", ""),
-    same("history", "", "", ""),
-    same("listquota", "path", "", ""),
-    same("ls", "[-s] [-w] [-R] path", "swR", ""),
+    in_all_versions("get", "[-s] [-w] path", "sw", ""),
+    in_all_versions("getAcl", "[-s] path", "s", ""),
+    since_3_9("getAllChildrenNumber", "path", "", ""),
+    since_3_9("getEphemerals", "path", "", ""),
+    in_all_versions("history", "", "", ""),
+    in_all_versions("listquota", "path", "", ""),
+    in_all_versions("ls", "[-s] [-w] [-R] path", "swR", ""),
     Command { name: "ls2", usages: [Some("path [watch]"), None], flags: "", values: "" },
-    same("printwatches", "on|off", "", ""),
-    same("quit", "", "", ""),
-    same(
+    in_all_versions("printwatches", "on|off", "", ""),
+    in_all_versions("quit", "", "", ""),
+    in_all_versions(
         "reconfig",
         "[-s] [-v version] [[-file path] | [-members serverID=host:port1:port2;port3[,...]*]] | [-add serverId=host:port1:port2;port3[,...]]* [-remove serverId[,...]*]",
         "s",
         "v",
     ),
-    same("redo", "cmdno", "", ""),
-    same("removewatches", "path [-c|-d|-a] [-l]", "cdal", ""),
+    in_all_versions("redo", "cmdno", "", ""),
+    in_all_versions("removewatches", "path [-c|-d|-a] [-l]", "cdal", ""),
     Command { name: "rmr", usages: [Some("path"), None], flags: "", values: "" },
-    same("set", "[-s] [-v version] path data", "s", "v"),
-    same("setAcl", "[-s] [-v version] [-R] path acl", "sR", "v"),
+    in_all_versions("set", "[-s] [-v version] path data", "s", "v"),
+    in_all_versions("setAcl", "[-s] [-v version] [-R] path acl", "sR", "v"),
     Command {
         name: "setquota",
         usages: [Some("-n|-b val path"), Some("-n|-b|-N|-B val path")],
         flags: "",
         values: "nbNB",
     },
-    same("stat", "[-w] path", "w", ""),
-    same("sync", "path", "", ""),
-    later("version", "", "", ""),
-    later("whoami", "", "", ""),
+    in_all_versions("stat", "[-w] path", "w", ""),
+    in_all_versions("sync", "path", "", ""),
+    since_3_9("version", "", "", ""),
+    since_3_9("whoami", "", "", ""),
 ];
 
 fn usage_in(command: &Command, version: KafkaVersion) -> Option<&'static str> {

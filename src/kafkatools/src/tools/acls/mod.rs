@@ -2,7 +2,7 @@
 
 mod options;
 
-use super::admin::{AdminCommand, AdminTool, Answer, Step};
+use super::admin::{AdminCommand, AdminResult, AdminTool, Step};
 use crate::java::Parsed;
 pub use options::TABLE;
 use options::{check, check_change};
@@ -87,17 +87,17 @@ enum CommandError {
     /// A usage error, printed with the help.
     Usage(String),
     /// An exception.
-    Thrown(JavaError),
+    Exception(JavaError),
 }
 
 impl From<JavaError> for CommandError {
     fn from(error: JavaError) -> CommandError {
-        CommandError::Thrown(error)
+        CommandError::Exception(error)
     }
 }
 
 /// The selected resource names of one type. The cluster's name is fixed.
-fn named(parsed: &Parsed, resource: &Resource) -> Vec<String> {
+fn resource_names(parsed: &Parsed, resource: &Resource) -> Vec<String> {
     match resource.option {
         "cluster" if parsed.has("cluster") || parsed.has("idempotent") => vec!["kafka-cluster".to_owned()],
         option => parsed.values(option).iter().map(|name| name.trim().to_owned()).collect(),
@@ -106,9 +106,9 @@ fn named(parsed: &Parsed, resource: &Resource) -> Vec<String> {
 
 /// The operations implied by `--producer` and `--consumer`, or given with `--operation`.
 fn operations(parsed: &Parsed, resource: &Resource) -> Vec<String> {
-    let mut wanted: Vec<&str> = Vec::new();
+    let mut implied: Vec<&str> = Vec::new();
     if parsed.has("producer") {
-        wanted.extend(match resource.option {
+        implied.extend(match resource.option {
             "topic" => &["Write", "Describe", "Create"][..],
             "transactional-id" => &["Write", "Describe"],
             "cluster" => &["IdempotentWrite"],
@@ -116,16 +116,16 @@ fn operations(parsed: &Parsed, resource: &Resource) -> Vec<String> {
         });
     }
     if parsed.has("consumer") {
-        wanted.extend(match resource.option {
+        implied.extend(match resource.option {
             "topic" => &["Read", "Describe"][..],
             "group" => &["Read"],
             _ => &[],
         });
     }
     if parsed.has("producer") || parsed.has("consumer") {
-        wanted.sort_unstable();
-        wanted.dedup();
-        return wanted.into_iter().map(str::to_owned).collect();
+        implied.sort_unstable();
+        implied.dedup();
+        return implied.into_iter().map(str::to_owned).collect();
     }
     match parsed.values("operation") {
         [] => vec!["All".to_owned()],
@@ -152,12 +152,12 @@ fn bindings(parsed: &Parsed, pattern_type: i8) -> Result<Vec<AclBinding>, Comman
     let permissions = [("allow-principal", "allow-host", ALLOW), ("deny-principal", "deny-host", DENY)];
     let mut bindings = Vec::new();
     for resource in &RESOURCES {
-        for resource_name in named(parsed, resource) {
+        for resource_name in resource_names(parsed, resource) {
             for name in operations(parsed, resource) {
                 let operation = operation(resource, &name)?;
-                for (principal_option, from, permission_type) in permissions {
+                for (principal_option, host_option, permission_type) in permissions {
                     for principal in parsed.values(principal_option) {
-                        let of_host = |host| AclBinding {
+                        let binding_for_host = |host| AclBinding {
                             resource_type: resource.code,
                             resource_name: resource_name.clone(),
                             pattern_type,
@@ -166,7 +166,7 @@ fn bindings(parsed: &Parsed, pattern_type: i8) -> Result<Vec<AclBinding>, Comman
                             operation,
                             permission_type,
                         };
-                        bindings.extend(hosts(from).into_iter().map(of_host));
+                        bindings.extend(hosts(host_option).into_iter().map(binding_for_host));
                     }
                 }
             }
@@ -176,7 +176,7 @@ fn bindings(parsed: &Parsed, pattern_type: i8) -> Result<Vec<AclBinding>, Comman
 }
 
 /// The confirmation prompt for removing ACLs.
-fn question(bindings: &[AclBinding]) -> String {
+fn confirmation_prompt(bindings: &[AclBinding]) -> String {
     let entry = |binding: &AclBinding| {
         let operation = usize::try_from(binding.operation - 2).ok().and_then(|at| OPERATIONS.get(at));
         let permission = if binding.permission_type == ALLOW { "ALLOW" } else { "DENY" };
@@ -219,19 +219,19 @@ impl Acls {
         io.open(&config)?;
         let pattern = parsed.one_of("resource-pattern-type", &PATTERNS)?.unwrap_or("LITERAL");
         if parsed.has("list") {
-            return Ok(Step::Ask(AdminRequest::DescribeAcls));
+            return Ok(Step::Send(AdminRequest::DescribeAcls));
         }
         check_change(parsed, pattern).map_err(CommandError::Usage)?;
         let code = PATTERNS.iter().position(|known| *known == pattern).and_then(|at| i8::try_from(at + 1).ok());
         let bindings = bindings(parsed, code.unwrap_or(3))?;
         if parsed.has("add") {
             self.next = Some(AdminRequest::CreateAcls { bindings });
-            return Ok(Step::Ask(AdminRequest::DescribeAcls));
+            return Ok(Step::Send(AdminRequest::DescribeAcls));
         }
         if parsed.has("force") {
-            return Ok(Step::Ask(AdminRequest::DeleteAcls { bindings }));
+            return Ok(Step::Send(AdminRequest::DeleteAcls { bindings }));
         }
-        io.tool.println(question(&bindings));
+        io.tool.println(confirmation_prompt(&bindings));
         if !io.tool.has_console() {
             let text = "Cannot invoke \"java.io.Console.readLine()\" because the return value of \
                         \"java.lang.System.console()\" is null";
@@ -263,20 +263,20 @@ impl AdminCommand for Acls {
         match self.begin(io, &parsed) {
             Ok(step) => step,
             Err(CommandError::Usage(message)) => usage(io, &message),
-            Err(CommandError::Thrown(error)) => fail(io, &error),
+            Err(CommandError::Exception(error)) => fail(io, &error),
         }
     }
 
-    fn typed(&mut self, _io: &mut AdminTool<'_, '_, '_>, line: &str) -> Step {
+    fn handle_line(&mut self, _io: &mut AdminTool<'_, '_, '_>, line: &str) -> Step {
         match self.next.take().filter(|_| line.eq_ignore_ascii_case("y")) {
-            Some(request) => Step::Ask(request),
+            Some(request) => Step::Send(request),
             None => Step::Exit(0),
         }
     }
 
-    fn answer(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step {
-        match answer {
-            Ok(_) => self.next.take().map_or(Step::Exit(0), Step::Ask),
+    fn handle_response(&mut self, io: &mut AdminTool<'_, '_, '_>, result: AdminResult) -> Step {
+        match result {
+            Ok(_) => self.next.take().map_or(Step::Exit(0), Step::Send),
             Err(error) => {
                 let outer = JavaError::new("java.util.concurrent.ExecutionException", error.to_string());
                 fail(io, &outer.caused_by(error))

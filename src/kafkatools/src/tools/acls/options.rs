@@ -44,21 +44,21 @@ const RESOURCES: [&str; 7] =
 /// The message of the usage error.
 pub fn check(parsed: &Parsed) -> Result<(), String> {
     let has = |name: &str| parsed.has(name);
-    let refuse = |broken: bool, text: &str| if broken { Err(text.to_owned()) } else { Ok(()) };
+    let fail_if = |condition: bool, text: &str| if condition { Err(text.to_owned()) } else { Ok(()) };
     let (server, controller) = (has("bootstrap-server"), has("bootstrap-controller"));
-    refuse(server && controller, "Only one of --bootstrap-server or --bootstrap-controller must be specified")?;
-    refuse(!server && !controller, "One of --bootstrap-server or --bootstrap-controller must be specified")?;
+    fail_if(server && controller, "Only one of --bootstrap-server or --bootstrap-controller must be specified")?;
+    fail_if(!server && !controller, "One of --bootstrap-server or --bootstrap-controller must be specified")?;
     let actions = ["add", "remove", "list"].iter().filter(|action| has(action)).count();
-    refuse(actions != 1, "Command must include exactly one action: --list, --add, --remove. ")?;
+    fail_if(actions != 1, "Command must include exactly one action: --list, --add, --remove. ")?;
     let acl_options = ["producer", "consumer", "allow-host", "allow-principal", "deny-host", "deny-principal"];
     invalid_with(parsed, "list", &acl_options)?;
     invalid_with(parsed, "producer", &["operation", "deny-principal", "deny-host"])?;
     invalid_with(parsed, "consumer", &["operation", "deny-principal", "deny-host"])?;
-    refuse(has("principal") && !has("list"), "The --principal option is only available if --list is set")?;
-    refuse(has("producer") && !has("topic"), "With --producer you must specify a --topic")?;
-    refuse(has("idempotent") && !has("producer"), "The --idempotent option is only available if --producer is set")?;
+    fail_if(has("principal") && !has("list"), "The --principal option is only available if --list is set")?;
+    fail_if(has("producer") && !has("topic"), "With --producer you must specify a --topic")?;
+    fail_if(has("idempotent") && !has("producer"), "The --idempotent option is only available if --producer is set")?;
     let others = !has("producer") && (has("cluster") || has("transactional-id"));
-    refuse(
+    fail_if(
         has("consumer") && (!has("topic") || !has("group") || others),
         "With --consumer you must specify a --topic and a --group and no --cluster or --transactional-id option should \
          be specified.",

@@ -103,11 +103,11 @@ impl Entities {
         let (flags, defaults) = (given(&FLAGS), given(&DEFAULT_FLAGS));
         let mut kinds = parsed.values("entity-type").to_vec();
         kinds.extend(flags.iter().chain(&defaults).map(|(_, kind)| kind.clone()));
-        let mut written = parsed.values("entity-name").iter().cloned();
+        let mut entity_names = parsed.values("entity-name").iter().cloned();
         let mut names: Vec<String> = Vec::new();
         for option in &parsed.order {
             match *option {
-                "entity-name" => names.extend(written.next()),
+                "entity-name" => names.extend(entity_names.next()),
                 "entity-default" => names.push(String::new()),
                 _ => {}
             }
@@ -123,7 +123,7 @@ impl Entities {
         self.names.iter().any(|name| !name.is_empty())
     }
 
-    fn any_of(&self, kinds: &[&str]) -> bool {
+    fn has_any_type(&self, kinds: &[&str]) -> bool {
         self.kinds.iter().any(|kind| kinds.contains(&kind.as_str()))
     }
 }
@@ -168,11 +168,11 @@ pub fn check(parsed: &Parsed) -> Result<Entities, CommandError> {
         return line("Only one of --bootstrap-server or --bootstrap-controller can be specified");
     }
     let bad_id = entities.names.iter().find(|name| !name.is_empty() && name.parse::<i32>().is_err());
-    if let Some(name) = bad_id.filter(|_| entities.any_of(&["brokers", "broker-loggers"])) {
+    if let Some(name) = bad_id.filter(|_| entities.has_any_type(&["brokers", "broker-loggers"])) {
         let kind = entities.kind();
         return line(format!("The entity name for {kind} must be a valid integer broker id, but it is: {name}"));
     }
-    if entities.any_of(&["ips"])
+    if entities.has_any_type(&["ips"])
         && let Some(name) = entities.names.iter().find(|name| !name.is_empty() && !is_address(name))
     {
         return line(format!("The entity name for ips must be a valid IP or resolvable host, but it is: {name}"));
@@ -190,18 +190,18 @@ fn check_action(parsed: &Parsed, entities: &Entities) -> Result<(), CommandError
     let kinds = entities.kinds.join(",");
     if parsed.has("describe") {
         let topic = entities.name().filter(|name| entities.kind() == "topics" && !name.is_empty());
-        if let Some(fault) = topic.and_then(topic_name_fault) {
-            return line(fault);
+        if let Some(error) = topic.and_then(topic_name_fault) {
+            return line(error);
         }
-        if parsed.has("entity-default") && !entities.any_of(&WITH_DEFAULTS) {
+        if parsed.has("entity-default") && !entities.has_any_type(&WITH_DEFAULTS) {
             return line(format!("--entity-default must not be specified with --describe of {kinds}"));
         }
-        if entities.any_of(&["broker-loggers"]) && !entities.has_name() {
+        if entities.has_any_type(&["broker-loggers"]) && !entities.has_name() {
             return line(format!("An entity name must be specified with --describe of {kinds}"));
         }
         return Ok(());
     }
-    if entities.any_of(&WITH_DEFAULTS) {
+    if entities.has_any_type(&WITH_DEFAULTS) {
         if entities.names.is_empty() {
             return line(
                 "An entity-name or default entity must be specified with --alter of users, clients, brokers or ips",

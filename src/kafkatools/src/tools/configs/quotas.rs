@@ -39,15 +39,15 @@ impl QuotaCommand {
     /// Builds the DescribeClientQuotas request.
     pub fn describe(&self) -> Step {
         let component = |(kind, name): &(String, Option<String>)| {
-            let wanted = match name.as_deref() {
+            let filter_match = match name.as_deref() {
                 Some("") => QuotaMatch::Default,
                 Some(name) => QuotaMatch::Exact(name.to_owned()),
                 None => QuotaMatch::Any,
             };
-            (entity_type(kind).to_owned(), wanted)
+            (entity_type(kind).to_owned(), filter_match)
         };
         let components = self.parts.iter().map(component).collect();
-        Step::Ask(AdminRequest::DescribeClientQuotas { components, strict: true })
+        Step::Send(AdminRequest::DescribeClientQuotas { components, strict: true })
     }
 
     /// Checks the names of settings.
@@ -92,11 +92,11 @@ impl QuotaCommand {
         let part = |(kind, name): &(String, Option<String>)| {
             (entity_type(kind).to_owned(), name.clone().filter(|name| !name.is_empty()))
         };
-        Ok(Step::Ask(AdminRequest::AlterClientQuotas { entity: self.parts.iter().map(part).collect(), ops }))
+        Ok(Step::Send(AdminRequest::AlterClientQuotas { entity: self.parts.iter().map(part).collect(), ops }))
     }
 
     /// The success message for `--alter`.
-    pub fn done(&self) -> String {
+    pub fn success_message(&self) -> String {
         match self.parts.first() {
             Some((kind, Some(name))) if !name.is_empty() => {
                 format!("Completed updating config for {} {name}.", kind.trim_end_matches('s'))
@@ -122,7 +122,7 @@ fn check_names(
         names.filter(|name| !known.contains(&name.as_str())).cloned().collect()
     };
     let (mut add, mut delete) = (unknown(&mut added.keys()), unknown(&mut deleted.iter()));
-    let (which, kind) = match kind {
+    let (category, kind) = match kind {
         "ips" => ("connection quota", "ips"),
         "users" if parts == 1 => {
             add.retain(|name| ScramMechanism::from_name(name).is_none());
@@ -140,7 +140,7 @@ fn check_names(
             };
             let verb = if kind == "ips" { "added" } else { verb };
             return line(format!(
-                "Only {which} configs can be {verb} for '{kind}' using --bootstrap-server. Unexpected config names: {names}"
+                "Only {category} configs can be {verb} for '{kind}' using --bootstrap-server. Unexpected config names: {names}"
             ));
         }
     }

@@ -9,7 +9,7 @@ use super::{
 use crate::{
     java::Parsed,
     messages::msg,
-    tools::admin::{AdminCommand, AdminTool, Answer, Step},
+    tools::admin::{AdminCommand, AdminResult, AdminTool, Step},
 };
 use ottla_client::{
     AdminRequest, AdminResponse, AlterConfigOp, ConfigEntry, ConfigResource, ConfigResourceType, ConfigSource,
@@ -62,8 +62,8 @@ impl AdminCommand for Configs {
         }
     }
 
-    fn answer(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step {
-        match answer.and_then(|response| self.advance(io, response)) {
+    fn handle_response(&mut self, io: &mut AdminTool<'_, '_, '_>, result: AdminResult) -> Step {
+        match result.and_then(|response| self.advance(io, response)) {
             Ok(step) => step,
             Err(error) => {
                 let wrapped = JavaError::new("java.util.concurrent.ExecutionException", error.to_string());
@@ -74,7 +74,7 @@ impl AdminCommand for Configs {
 }
 
 /// Prints a message and exits with code 1.
-fn refuse(io: &mut AdminTool<'_, '_, '_>, message: &str) -> Step {
+fn exit_with_message(io: &mut AdminTool<'_, '_, '_>, message: &str) -> Step {
     io.tool.eprintln(message);
     Step::Exit(1)
 }
@@ -104,7 +104,7 @@ impl Configs {
         }
         self.entities = match check(&self.parsed) {
             Ok(entities) => entities,
-            Err(refusal) => return Ok(Err(refusal)),
+            Err(failure) => return Ok(Err(failure)),
         };
         if self.entities.kind() == "broker-loggers" {
             return Ok(Err(CommandError::Line(msg!(configs_log_levels_fixed).to_owned())));
@@ -139,26 +139,26 @@ impl Configs {
     fn alter(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Result<Result<Step, CommandError>, JavaError> {
         let (added, deleted) = match added(&self.parsed).and_then(|a| deleted(&self.parsed).map(|d| (a, d))) {
             Ok(changes) => changes,
-            Err(refusal) => return Ok(Err(refusal)),
+            Err(failure) => return Ok(Err(failure)),
         };
         let mut sets = added;
         if let Some(path) = self.parsed.value("add-config-file")? {
             sets.extend(io.tool.load_properties(path)?);
         }
         if let Some(quota) = &self.quota {
-            if let Err(refusal) = quota.check(&sets, &deleted) {
-                return Ok(Err(refusal));
+            if let Err(failure) = quota.check(&sets, &deleted) {
+                return Ok(Err(failure));
             }
             if let Some(user) = quota.user()
-                && let Some(change) = passwords::change(user, &sets, &deleted, io.tool.cx.rng())?
+                && let Some(change) = passwords::alter_request(user, &sets, &deleted, io.tool.cx.rng())?
             {
-                return Ok(change.map(Step::Ask));
+                return Ok(change.map(Step::Send));
             }
             let step = quota.describe();
             self.state = State::CheckingQuotas(sets, deleted);
             return Ok(Ok(step));
         }
-        io.tool.warn_of(&sets);
+        io.tool.print_config_warnings(&sets);
         let mut ops: Vec<AlterConfigOp> =
             sets.into_iter().map(|(name, value)| AlterConfigOp::Set(name, value)).collect();
         ops.extend(deleted.into_iter().map(AlterConfigOp::Delete));
@@ -166,20 +166,20 @@ impl Configs {
             let resources = vec![self.resource(self.entities.name().unwrap_or_default().to_owned())];
             self.state = State::CheckingConfigs(ops);
             let (include_synonyms, include_documentation) = (true, false);
-            return Ok(Ok(Step::Ask(AdminRequest::DescribeConfigs {
+            return Ok(Ok(Step::Send(AdminRequest::DescribeConfigs {
                 resources,
                 include_synonyms,
                 include_documentation,
             })));
         }
-        Ok(Ok(self.change(ops)))
+        Ok(Ok(self.send_alter(ops)))
     }
 
-    fn change(&mut self, ops: Vec<AlterConfigOp>) -> Step {
+    fn send_alter(&mut self, ops: Vec<AlterConfigOp>) -> Step {
         let resource = self.resource(self.entities.name().unwrap_or_default().to_owned());
         self.state = State::Altering;
         let changes = vec![(resource, ops)];
-        Step::Ask(AdminRequest::IncrementalAlterConfigs { changes, validate_only: false })
+        Step::Send(AdminRequest::IncrementalAlterConfigs { changes, validate_only: false })
     }
 
     fn resource(&self, name: String) -> ConfigResource {
@@ -199,7 +199,7 @@ impl Configs {
             return self.describe(vec![name]);
         }
         self.state = State::FindingNames;
-        Step::Ask(match self.entities.kind() {
+        Step::Send(match self.entities.kind() {
             "topics" => AdminRequest::ListTopics { list_internal: true },
             "brokers" => AdminRequest::DescribeCluster { include_fenced_brokers: false },
             "client-metrics" => {
@@ -213,24 +213,24 @@ impl Configs {
     fn describe(&mut self, names: Vec<String>) -> Step {
         let resources = names.iter().map(|name| self.resource(name.clone())).collect();
         self.state = State::Describing(names);
-        Step::Ask(AdminRequest::DescribeConfigs { resources, include_synonyms: true, include_documentation: false })
+        Step::Send(AdminRequest::DescribeConfigs { resources, include_synonyms: true, include_documentation: false })
     }
 
     /// Describes the requested entity, or all of the existing `names`.
-    fn found(&mut self, io: &mut AdminTool<'_, '_, '_>, mut names: Vec<String>) -> Step {
-        let one = self.entities.kind().trim_end_matches('s').to_owned();
+    fn on_names(&mut self, io: &mut AdminTool<'_, '_, '_>, mut names: Vec<String>) -> Step {
+        let entity_type = self.entities.kind().trim_end_matches('s').to_owned();
         match self.entities.name().map(str::to_owned) {
             Some(name) if name.is_empty() || names.contains(&name) => self.describe(vec![name]),
             Some(name) => {
-                io.tool.println(format!("The {one} '{name}' doesn't exist and doesn't have dynamic config."));
+                io.tool.println(format!("The {entity_type} '{name}' doesn't exist and doesn't have dynamic config."));
                 Step::Exit(0)
             }
             None if names.is_empty() => Step::Exit(0),
             None => {
-                if one == "topic" {
+                if entity_type == "topic" {
                     let hashed = unsized_hash_map_order(names.iter().map(String::as_str));
                     names = hashed.into_iter().map(str::to_owned).collect();
-                } else if one != "broker" {
+                } else if entity_type != "broker" {
                     names.sort();
                 }
                 self.describe(names)
@@ -240,31 +240,31 @@ impl Configs {
 
     fn advance(&mut self, io: &mut AdminTool<'_, '_, '_>, response: AdminResponse) -> Result<Step, JavaError> {
         match (std::mem::take(&mut self.state), response) {
-            (State::Altering, AdminResponse::ConfigsAltered(each)) => {
-                each.into_values().collect::<Result<Vec<()>, JavaError>>()?;
-                let one = self.entities.kind().trim_end_matches('s');
+            (State::Altering, AdminResponse::ConfigsAltered(results)) => {
+                results.into_values().collect::<Result<Vec<()>, JavaError>>()?;
+                let entity_type = self.entities.kind().trim_end_matches('s');
                 io.tool.println(match self.entities.name() {
                     None | Some("") => {
                         format!("Completed updating default config for {} in the cluster.", self.entities.kind())
                     }
-                    Some(name) => format!("Completed updating config for {one} {name}."),
+                    Some(name) => format!("Completed updating config for {entity_type} {name}."),
                 });
                 Ok(Step::Exit(0))
             }
-            (State::CheckingConfigs(ops), AdminResponse::Configs(each)) => {
-                let entries = each.into_values().next().unwrap_or_else(|| Ok(Vec::new()))?;
-                Ok(self.change_known(io, ops, &entries))
+            (State::CheckingConfigs(ops), AdminResponse::Configs(results)) => {
+                let entries = results.into_values().next().unwrap_or_else(|| Ok(Vec::new()))?;
+                Ok(self.check_and_alter(io, ops, &entries))
             }
-            (State::FindingNames, AdminResponse::Topics(topics)) => Ok(self.found(io, topics.into_keys().collect())),
+            (State::FindingNames, AdminResponse::Topics(topics)) => Ok(self.on_names(io, topics.into_keys().collect())),
             (State::FindingNames, AdminResponse::Groups { groups, .. }) => {
                 self.state = State::FindingConfigured(groups.into_iter().map(|g| g.group_id).collect());
-                Ok(Step::Ask(AdminRequest::ListConfigResources { types: vec![ConfigResourceType::Group] }))
+                Ok(Step::Send(AdminRequest::ListConfigResources { types: vec![ConfigResourceType::Group] }))
             }
             (State::FindingConfigured(mut names), AdminResponse::ConfigResources(found)) => {
-                let more: Vec<String> =
+                let new_names: Vec<String> =
                     found.into_iter().map(|r| r.name).filter(|name| !names.contains(name)).collect();
-                names.extend(more);
-                Ok(self.found(io, names))
+                names.extend(new_names);
+                Ok(self.on_names(io, names))
             }
             (State::CheckingQuotas(sets, deleted), AdminResponse::ClientQuotas(entries)) => {
                 let known = |name: &&String| entries.first().is_some_and(|entry| entry.values.contains_key(*name));
@@ -272,14 +272,14 @@ impl Configs {
                 let quota = self.quota.clone().unwrap_or_default();
                 match quota.alter(&sets, &deleted) {
                     Ok(step) if invalid.is_empty() => Ok(step),
-                    Ok(_) => Ok(refuse(io, &format!("Invalid config(s): {}", invalid.join(",")))),
-                    Err(message) => Ok(refuse(io, &message)),
+                    Ok(_) => Ok(exit_with_message(io, &format!("Invalid config(s): {}", invalid.join(",")))),
+                    Err(message) => Ok(exit_with_message(io, &message)),
                 }
             }
             (_, AdminResponse::ClientQuotas(entries)) => {
                 quotas::rows(&entries).into_iter().for_each(|row| io.tool.println(row));
                 Ok(match self.quota.as_ref().and_then(QuotaCommand::users) {
-                    Some(users) => Step::Ask(AdminRequest::DescribeUserScramCredentials { users }),
+                    Some(users) => Step::Send(AdminRequest::DescribeUserScramCredentials { users }),
                     None => Step::Exit(0),
                 })
             }
@@ -288,17 +288,17 @@ impl Configs {
                 Ok(Step::Exit(0))
             }
             (_, AdminResponse::Done) => {
-                io.tool.println(self.quota.iter().map(QuotaCommand::done).collect::<String>());
+                io.tool.println(self.quota.iter().map(QuotaCommand::success_message).collect::<String>());
                 Ok(Step::Exit(0))
             }
             (State::FindingNames, AdminResponse::Cluster(cluster)) => {
                 let names = self.brokers(cluster.nodes.iter().map(|node| node.id).collect());
-                Ok(self.found(io, names))
+                Ok(self.on_names(io, names))
             }
-            (State::Describing(names), AdminResponse::Configs(mut each)) => {
+            (State::Describing(names), AdminResponse::Configs(mut results)) => {
                 for name in names {
                     io.tool.println(self.heading(&name));
-                    let entries = each.remove(&self.resource(name.clone())).unwrap_or_else(|| Ok(Vec::new()))?;
+                    let entries = results.remove(&self.resource(name.clone())).unwrap_or_else(|| Ok(Vec::new()))?;
                     self.rows(&name, entries, io.tool.version()).into_iter().for_each(|row| io.tool.println(row));
                 }
                 Ok(Step::Exit(0))
@@ -310,15 +310,21 @@ impl Configs {
     }
 
     /// Alters the configs, unless one to be deleted is not set.
-    fn change_known(&mut self, io: &mut AdminTool<'_, '_, '_>, ops: Vec<AlterConfigOp>, now: &[ConfigEntry]) -> Step {
-        let is_set = |name: &str| now.iter().any(|entry| entry.name == name && entry.source != ConfigSource::Default);
+    fn check_and_alter(
+        &mut self,
+        io: &mut AdminTool<'_, '_, '_>,
+        ops: Vec<AlterConfigOp>,
+        current: &[ConfigEntry],
+    ) -> Step {
+        let is_set =
+            |name: &str| current.iter().any(|entry| entry.name == name && entry.source != ConfigSource::Default);
         let invalid = ops.iter().filter_map(|op| match op {
             AlterConfigOp::Delete(name) if !is_set(name) => Some(name.as_str()),
             _ => None,
         });
         match invalid.collect::<Vec<_>>().join(",") {
-            invalid if invalid.is_empty() => self.change(ops),
-            invalid => refuse(io, &format!("Invalid config(s): {invalid}")),
+            invalid if invalid.is_empty() => self.send_alter(ops),
+            invalid => exit_with_message(io, &format!("Invalid config(s): {invalid}")),
         }
     }
 
@@ -331,15 +337,15 @@ impl Configs {
 
     fn rows(&self, name: &str, mut entries: Vec<ConfigEntry>, version: KafkaVersion) -> Vec<String> {
         let all = self.parsed.has("all");
-        let one = self.entities.kind().trim_end_matches('s');
-        let own = match (one, name) {
+        let entity_type = self.entities.kind().trim_end_matches('s');
+        let dynamic_source = match (entity_type, name) {
             ("topic", _) => ConfigSource::DynamicTopic,
             ("broker", "") => ConfigSource::DynamicDefaultBroker,
             ("broker", _) => ConfigSource::DynamicBroker,
             ("client-metric", _) => ConfigSource::ClientMetrics,
             _ => ConfigSource::Group,
         };
-        entries.retain(|entry| all || entry.source == own);
+        entries.retain(|entry| all || entry.source == dynamic_source);
         entries.sort_by(|a, b| a.name.cmp(&b.name));
         if version == KafkaVersion::V2_8 {
             // Kafka 2.8 prints configs in the broker's order.
@@ -349,10 +355,10 @@ impl Configs {
     }
 
     fn heading(&self, name: &str) -> String {
-        let which = if self.parsed.has("all") { "All" } else { "Dynamic" };
+        let scope = if self.parsed.has("all") { "All" } else { "Dynamic" };
         match name {
             "" => format!("Default configs for {} in the cluster are:", self.entities.kind()),
-            name => format!("{which} configs for {} {name} are:", self.entities.kind().trim_end_matches('s')),
+            name => format!("{scope} configs for {} {name} are:", self.entities.kind().trim_end_matches('s')),
         }
     }
 }

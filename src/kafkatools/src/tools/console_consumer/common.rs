@@ -2,7 +2,7 @@
 
 use super::formatter::Formatter;
 use crate::{
-    java::{OptionSpec, Parsed, at_most_one_way, hash_set_order, parse_key_values},
+    java::{OptionSpec, Parsed, hash_set_order, not_both, parse_key_values},
     tools::tool::Tool,
 };
 use ottla_client::JavaError;
@@ -17,14 +17,14 @@ pub enum EarlyExit {
     /// One line on standard error.
     Line(String),
     /// An uncaught exception.
-    Thrown(JavaError),
+    Exception(JavaError),
     /// The version has been printed.
     Done,
 }
 
 impl From<JavaError> for EarlyExit {
     fn from(error: JavaError) -> Self {
-        EarlyExit::Thrown(error)
+        EarlyExit::Exception(error)
     }
 }
 
@@ -33,7 +33,7 @@ impl EarlyExit {
     pub fn report(self, tool: &mut Tool<'_, '_>, table: &'static [OptionSpec]) {
         match self {
             EarlyExit::Usage(message) => tool.usage(&message, table),
-            EarlyExit::Thrown(error) => tool.uncaught(&error),
+            EarlyExit::Exception(error) => tool.uncaught(&error),
             EarlyExit::Done => tool.exit(0),
             EarlyExit::Line(message) => {
                 tool.eprintln(message);
@@ -57,13 +57,13 @@ pub fn parse(tool: &mut Tool<'_, '_>, table: &'static [OptionSpec], about: &str)
 }
 
 /// Returns the name used for each renamed option. Warns about an old name, and fails if both are given.
-fn renamed(
+fn resolve_renamed(
     tool: &mut Tool<'_, '_>,
     parsed: &Parsed,
     pairs: &[(&'static str, &'static str)],
 ) -> Result<Vec<&'static str>, EarlyExit> {
     for (old, new) in pairs {
-        at_most_one_way(parsed, old, new).map_err(EarlyExit::Usage)?;
+        not_both(parsed, old, new).map_err(EarlyExit::Usage)?;
     }
     let used = pairs.iter().map(|(old, new)| {
         if !parsed.has(old) {
@@ -85,7 +85,7 @@ pub fn settings(
     old_file: &'static str,
 ) -> Result<(BTreeMap<String, String>, Option<String>), EarlyExit> {
     let pairs = [("consumer-property", "command-property"), (old_file, "command-config")];
-    let used = renamed(tool, parsed, &pairs)?;
+    let used = resolve_renamed(tool, parsed, &pairs)?;
     let mut settings = match parsed.value(used[1])? {
         Some(path) => tool.load_properties(path)?,
         None => BTreeMap::new(),
@@ -112,7 +112,7 @@ pub fn settings(
 
 /// Creates the message formatter.
 pub fn formatter(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<Formatter, EarlyExit> {
-    let used = renamed(tool, parsed, &[("property", "formatter-property")])?;
+    let used = resolve_renamed(tool, parsed, &[("property", "formatter-property")])?;
     let class = parsed.value("formatter")?.unwrap_or_default();
     let mut properties = match parsed.value("formatter-config")? {
         Some(path) => tool.load_properties(path).map_err(|_| EarlyExit::Usage(path.to_owned()))?,
@@ -127,7 +127,7 @@ pub fn formatter(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<Formatter, 
     crate::legacy::remove_unsupported_properties(tool.version(), &mut properties);
     Formatter::new(tool, class, &properties).map_err(|error| match tool.version() {
         _ if error.is("UnsupportedOperationException") => EarlyExit::Line(error.text().to_owned()),
-        KafkaVersion::V2_8 => EarlyExit::Thrown(error),
+        KafkaVersion::V2_8 => EarlyExit::Exception(error),
         _ => EarlyExit::Usage(error.text().to_owned()),
     })
 }

@@ -20,27 +20,27 @@ pub enum Deserializer {
     /// `VoidDeserializer`. It always fails, because the formatter replaces nulls with `null.literal` first.
     Void,
     /// An integer, with the class name and size in bytes.
-    Number(&'static str, usize),
+    Integer(&'static str, usize),
     /// A floating-point number, with the class name and size in bytes.
-    Floating(&'static str, usize),
+    Float(&'static str, usize),
     /// One byte: true or false.
     Boolean,
 }
 
 impl Deserializer {
     /// The deserializer of a class; `None` if there is no such class.
-    pub fn of_class(class: &str) -> Option<Deserializer> {
+    pub fn from_class(class: &str) -> Option<Deserializer> {
         Some(match class.strip_prefix(PACKAGE)? {
             "StringDeserializer" => Deserializer::Text,
             "ByteArrayDeserializer" => Deserializer::Array,
             "BytesDeserializer" => Deserializer::Bytes,
             "ByteBufferDeserializer" => Deserializer::Buffer,
             "UUIDDeserializer" => Deserializer::Uuid,
-            "LongDeserializer" => Deserializer::Number("LongDeserializer", 8),
-            "IntegerDeserializer" => Deserializer::Number("IntegerDeserializer", 4),
-            "ShortDeserializer" => Deserializer::Number("ShortDeserializer", 2),
-            "DoubleDeserializer" => Deserializer::Floating("DoubleDeserializer", 8),
-            "FloatDeserializer" => Deserializer::Floating("FloatDeserializer", 4),
+            "LongDeserializer" => Deserializer::Integer("LongDeserializer", 8),
+            "IntegerDeserializer" => Deserializer::Integer("IntegerDeserializer", 4),
+            "ShortDeserializer" => Deserializer::Integer("ShortDeserializer", 2),
+            "DoubleDeserializer" => Deserializer::Float("DoubleDeserializer", 8),
+            "FloatDeserializer" => Deserializer::Float("FloatDeserializer", 4),
             "BooleanDeserializer" => Deserializer::Boolean,
             "VoidDeserializer" => Deserializer::Void,
             _ => return None,
@@ -49,7 +49,7 @@ impl Deserializer {
 
     /// Deserializes bytes to text. Fixed-size types reject any other length.
     pub fn text(self, bytes: &[u8]) -> Result<String, JavaError> {
-        let wrong = |message: String| Err(JavaError::kafka("SerializationException", message));
+        let serialization_error = |message: String| Err(JavaError::kafka("SerializationException", message));
         match self {
             Deserializer::Text => Ok(String::from_utf8_lossy(bytes).into_owned()),
             Deserializer::Array => {
@@ -68,23 +68,27 @@ impl Deserializer {
                 let text = "Data should be null for a VoidDeserializer.";
                 Err(JavaError::new("java.lang.IllegalArgumentException", text))
             }
-            Deserializer::Number(class, size) | Deserializer::Floating(class, size) if bytes.len() != size => {
+            Deserializer::Integer(class, size) | Deserializer::Float(class, size) if bytes.len() != size => {
                 match self {
-                    Deserializer::Floating(..) => wrong(format!("Size of data received by Deserializer is not {size}")),
-                    _ => wrong(format!("Size of data received by {class} is not {size}")),
+                    Deserializer::Float(..) => {
+                        serialization_error(format!("Size of data received by Deserializer is not {size}"))
+                    }
+                    _ => serialization_error(format!("Size of data received by {class} is not {size}")),
                 }
             }
-            Deserializer::Number(_, _) => {
+            Deserializer::Integer(_, _) => {
                 let negative = bytes.first().is_some_and(|b| *b >= 0x80);
                 let start = if negative { -1i64 } else { 0 };
                 Ok(bytes.iter().fold(start, |n, b| (n << 8) | i64::from(*b)).to_string())
             }
-            Deserializer::Floating(_, _) => Ok(floating(bytes)),
+            Deserializer::Float(_, _) => Ok(format_float(bytes)),
             Deserializer::Boolean => match bytes {
                 [0] => Ok("false".to_owned()),
                 [1] => Ok("true".to_owned()),
-                [other] => wrong(format!("Unexpected byte received by BooleanDeserializer: {}", *other as i8)),
-                _ => wrong("Size of data received by BooleanDeserializer is not 1".to_owned()),
+                [other] => {
+                    serialization_error(format!("Unexpected byte received by BooleanDeserializer: {}", *other as i8))
+                }
+                _ => serialization_error("Size of data received by BooleanDeserializer is not 1".to_owned()),
             },
         }
     }
@@ -102,20 +106,20 @@ fn uuid(text: &str) -> Result<String, JavaError> {
     match found.filter(|_| groups.len() == 5 && text.len() <= 36) {
         Some(groups) => Ok(groups.join("-")),
         None => {
-            let why = match text.len() {
+            let reason = match text.len() {
                 37.. => "UUID string too large".to_owned(),
                 _ => format!("Invalid UUID string: {text}"),
             };
-            let cause = JavaError::new("java.lang.IllegalArgumentException", why);
+            let cause = JavaError::new("java.lang.IllegalArgumentException", reason);
             Err(JavaError::kafka("SerializationException", "Error parsing data into UUID").caused_by(cause))
         }
     }
 }
 
-fn floating(bytes: &[u8]) -> String {
+fn format_float(bytes: &[u8]) -> String {
     let text = match bytes.try_into() {
-        Ok(eight) => format!("{:?}", f64::from_be_bytes(eight)),
-        Err(_) => bytes.try_into().map(|four| format!("{:?}", f32::from_be_bytes(four))).unwrap_or_default(),
+        Ok(double) => format!("{:?}", f64::from_be_bytes(double)),
+        Err(_) => bytes.try_into().map(|float| format!("{:?}", f32::from_be_bytes(float))).unwrap_or_default(),
     };
     match text.as_str() {
         "inf" => "Infinity".to_owned(),
@@ -130,16 +134,19 @@ mod tests {
 
     #[test]
     fn numbers() {
-        let of = |name: &str| Deserializer::of_class(&format!("{PACKAGE}{name}")).unwrap();
-        assert_eq!(of("LongDeserializer").text(&[255; 8]).unwrap(), "-1");
-        assert_eq!(of("IntegerDeserializer").text(&[0, 0, 0, 21]).unwrap(), "21");
-        let error = of("LongDeserializer").text(b"three").unwrap_err();
+        let by_name = |name: &str| Deserializer::from_class(&format!("{PACKAGE}{name}")).unwrap();
+        assert_eq!(by_name("LongDeserializer").text(&[255; 8]).unwrap(), "-1");
+        assert_eq!(by_name("IntegerDeserializer").text(&[0, 0, 0, 21]).unwrap(), "21");
+        let error = by_name("LongDeserializer").text(b"three").unwrap_err();
         assert_eq!(error.text(), "Size of data received by LongDeserializer is not 8");
-        assert_eq!(of("DoubleDeserializer").text(&1.5f64.to_be_bytes()).unwrap(), "1.5");
-        assert_eq!(Deserializer::of_class("LongDeserializer"), None);
-        assert_eq!(of("BytesDeserializer").text(b"a\\\n").unwrap(), "a\\x5C\\x0A");
-        assert_eq!(of("ByteBufferDeserializer").text(b"v1").unwrap(), "java.nio.HeapByteBuffer[pos=0 lim=2 cap=2]");
-        assert_eq!(of("UUIDDeserializer").text(b"1-2-3-4-5").unwrap(), "00000001-0002-0003-0004-000000000005");
-        assert!(of("UUIDDeserializer").text(b"v1").is_err());
+        assert_eq!(by_name("DoubleDeserializer").text(&1.5f64.to_be_bytes()).unwrap(), "1.5");
+        assert_eq!(Deserializer::from_class("LongDeserializer"), None);
+        assert_eq!(by_name("BytesDeserializer").text(b"a\\\n").unwrap(), "a\\x5C\\x0A");
+        assert_eq!(
+            by_name("ByteBufferDeserializer").text(b"v1").unwrap(),
+            "java.nio.HeapByteBuffer[pos=0 lim=2 cap=2]"
+        );
+        assert_eq!(by_name("UUIDDeserializer").text(b"1-2-3-4-5").unwrap(), "00000001-0002-0003-0004-000000000005");
+        assert!(by_name("UUIDDeserializer").text(b"v1").is_err());
     }
 }

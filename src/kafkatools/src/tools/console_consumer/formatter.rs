@@ -11,7 +11,7 @@ use ottla_wire::{
 use std::collections::BTreeMap;
 
 const LOGGER: &str = "org.apache.kafka.tools.consumer.DefaultMessageFormatter";
-const COMMITS: &str = "kafka.coordinator.group.GroupMetadataManager$OffsetsMessageFormatter";
+const LEGACY_OFFSETS_FORMATTER: &str = "kafka.coordinator.group.GroupMetadataManager$OffsetsMessageFormatter";
 /// Formatters of 2.8 and 3.9 that are not implemented.
 const UNSUPPORTED: &[&str] = &[
     "kafka.coordinator.group.GroupMetadataManager$GroupMetadataMessageFormatter",
@@ -26,9 +26,9 @@ pub enum Formatter {
     /// Coordinator records with these key types, as JSON.
     Coordinator(CoordinatorLog, &'static [i16]),
     /// One line per offset commit, as before Kafka 4.
-    Commits,
+    LegacyOffsets,
     /// `NoOpMessageFormatter`.
-    Nothing,
+    NoOp,
 }
 
 /// The settings of the default formatter.
@@ -60,7 +60,8 @@ impl Formatter {
         let is_missing = match tool.version() {
             KafkaVersion::V2_8 => {
                 let classes = ["DefaultMessageFormatter", "LoggingMessageFormatter", "NoOpMessageFormatter"];
-                class != COMMITS && !class.strip_prefix("kafka.tools.").is_some_and(|name| classes.contains(&name))
+                class != LEGACY_OFFSETS_FORMATTER
+                    && !class.strip_prefix("kafka.tools.").is_some_and(|name| classes.contains(&name))
             }
             KafkaVersion::V3_9 => class.contains(".ShareGroup"),
             KafkaVersion::V4_3 => false,
@@ -71,8 +72,8 @@ impl Formatter {
         if is_missing {
             return Err(JavaError::new("java.lang.ClassNotFoundException", class));
         }
-        match today(tool, class).as_str() {
-            COMMITS if tool.version().has_zookeeper() => Ok(Formatter::Commits),
+        match current_class_name(tool, class).as_str() {
+            LEGACY_OFFSETS_FORMATTER if tool.version().has_zookeeper() => Ok(Formatter::LegacyOffsets),
             "org.apache.kafka.tools.consumer.DefaultMessageFormatter"
             | "org.apache.kafka.tools.consumer.LoggingMessageFormatter" => {
                 Ok(Formatter::Fields(Box::new(Fields::new(tool, properties))))
@@ -92,7 +93,7 @@ impl Formatter {
             "org.apache.kafka.tools.consumer.TransactionLogMessageFormatter" => {
                 Ok(Formatter::Coordinator(CoordinatorLog::Transactions, &[0]))
             }
-            "org.apache.kafka.tools.consumer.NoOpMessageFormatter" => Ok(Formatter::Nothing),
+            "org.apache.kafka.tools.consumer.NoOpMessageFormatter" => Ok(Formatter::NoOp),
             _ => Err(JavaError::new("java.lang.ClassNotFoundException", class)),
         }
     }
@@ -107,25 +108,25 @@ impl Formatter {
             Formatter::Coordinator(log, kinds) => {
                 out.extend(coordinator_text(*log, kinds, record).unwrap_or_default().into_bytes());
             }
-            Formatter::Commits => out.extend(commit_line(record).unwrap_or_default().into_bytes()),
-            Formatter::Nothing => {}
+            Formatter::LegacyOffsets => out.extend(commit_line(record).unwrap_or_default().into_bytes()),
+            Formatter::NoOp => {}
         }
         Ok(())
     }
 }
 
 /// Maps a class in the old `kafka.tools` package to its current name.
-fn today(tool: &mut Tool<'_, '_>, class: &str) -> String {
+fn current_class_name(tool: &mut Tool<'_, '_>, class: &str) -> String {
     let Some(name) = class.strip_prefix("kafka.tools.").filter(|_| tool.version().has_zookeeper()) else {
         return class.to_owned();
     };
-    let today = format!("org.apache.kafka.tools.consumer.{name}");
+    let current = format!("org.apache.kafka.tools.consumer.{name}");
     if tool.version() == KafkaVersion::V3_9 {
         tool.eprintln(format!(
-            "WARNING: {class} is deprecated and will be removed in the next major release. Please use {today} instead"
+            "WARNING: {class} is deprecated and will be removed in the next major release. Please use {current} instead"
         ));
     }
-    today
+    current
 }
 
 /// A commit as `GroupMetadataManager.OffsetsMessageFormatter` prints it; nothing for other records.
@@ -133,17 +134,17 @@ fn commit_line(record: &ConsumerRecord) -> Option<String> {
     let json = |text: &str| serde_json::from_str::<serde_json::Value>(text).ok();
     let (kind, key) = coordinator_key(CoordinatorLog::OpaqueGroups, record.key.as_deref()?).ok()?;
     let key = json(&key.filter(|_| kind <= 1)?)?;
-    let place = format!("[{},{},{}]", key["group"].as_str()?, key["topic"].as_str()?, key["partition"]);
-    let Some(value) = &record.value else { return Some(format!("{place}::NULL\n")) };
+    let prefix = format!("[{},{},{}]", key["group"].as_str()?, key["topic"].as_str()?, key["partition"]);
+    let Some(value) = &record.value else { return Some(format!("{prefix}::NULL\n")) };
     let value = json(&coordinator_value(CoordinatorLog::OpaqueGroups, kind, value).ok()?.1)?;
-    let known = |name: &str| value[name].as_i64().filter(|number| *number >= 0);
+    let non_negative = |name: &str| value[name].as_i64().filter(|number| *number >= 0);
     Some(format!(
-        "{place}::OffsetAndMetadata(offset={}, leaderEpoch={}, metadata={}, commitTimestamp={}, expireTimestamp={})\n",
+        "{prefix}::OffsetAndMetadata(offset={}, leaderEpoch={}, metadata={}, commitTimestamp={}, expireTimestamp={})\n",
         value["offset"],
-        known("leaderEpoch").map_or("Optional.empty".to_owned(), |epoch| format!("Optional[{epoch}]")),
+        non_negative("leaderEpoch").map_or("Optional.empty".to_owned(), |epoch| format!("Optional[{epoch}]")),
         value["metadata"].as_str()?,
         value["commitTimestamp"],
-        known("expireTimestamp").map_or("None".to_owned(), |ms| format!("Some({ms})")),
+        non_negative("expireTimestamp").map_or("None".to_owned(), |ms| format!("Some({ms})")),
     ))
 }
 
@@ -169,7 +170,7 @@ impl Fields {
         let text = |name: &str, default: &str| properties.get(name).cloned().unwrap_or_else(|| default.to_owned());
         let mut deserializer = |name: &str| {
             let class = properties.get(name)?;
-            let found = Deserializer::of_class(class);
+            let found = Deserializer::from_class(class);
             if found.is_none() {
                 let missing = JavaError::new("java.lang.ClassNotFoundException", class);
                 tool.log_exception(&format!("Unable to instantiate a deserializer from {class}"), &missing, LOGGER);
@@ -194,9 +195,9 @@ impl Fields {
     }
 
     /// Writes one field. A null is replaced with `null.literal` before deserialization.
-    fn write_bytes(&self, bytes: Option<&Bytes>, which: usize, out: &mut Vec<u8>) -> Result<(), JavaError> {
+    fn write_bytes(&self, bytes: Option<&Bytes>, slot: usize, out: &mut Vec<u8>) -> Result<(), JavaError> {
         let bytes = bytes.map_or(self.null_literal.as_bytes(), |bytes| bytes);
-        match self.deserializers[which] {
+        match self.deserializers[slot] {
             Some(deserializer) => out.extend(deserializer.text(bytes)?.into_bytes()),
             None => out.extend(bytes),
         }
@@ -212,14 +213,14 @@ impl Fields {
             RecordTimestampType::LogAppendTime => format!("LogAppendTime:{ms}"),
         };
         let delivery = record.delivery_count.map_or("NOT_PRESENT".to_owned(), |count| count.to_string());
-        let all = [
+        let candidates = [
             (self.timestamp, time),
             (self.partition, format!("Partition:{}", record.partition)),
             (self.offset, format!("Offset:{}", record.offset)),
             (self.delivery, format!("Delivery:{delivery}")),
             (self.epoch, "Epoch:NOT_PRESENT".to_owned()),
         ];
-        all.into_iter().filter_map(|(wanted, text)| wanted.then_some(text)).collect()
+        candidates.into_iter().filter_map(|(enabled, text)| enabled.then_some(text)).collect()
     }
 
     fn write_headers(&self, record: &ConsumerRecord, out: &mut Vec<u8>) -> Result<(), JavaError> {
@@ -238,11 +239,11 @@ impl Fields {
 
     fn write(&self, record: &ConsumerRecord, out: &mut Vec<u8>) -> Result<(), JavaError> {
         let metadata_fields = self.metadata_fields(record);
-        let mut open =
-            metadata_fields.len() + [self.headers, self.key, self.value].iter().filter(|wanted| **wanted).count();
+        let mut remaining =
+            metadata_fields.len() + [self.headers, self.key, self.value].iter().filter(|enabled| **enabled).count();
         let mut end_field = |out: &mut Vec<u8>| {
-            open -= 1;
-            out.extend(if open > 0 { self.key_separator.as_bytes() } else { self.line_separator.as_bytes() });
+            remaining -= 1;
+            out.extend(if remaining > 0 { self.key_separator.as_bytes() } else { self.line_separator.as_bytes() });
         };
         for field in metadata_fields {
             out.extend(field.into_bytes());
@@ -252,9 +253,9 @@ impl Fields {
             self.write_headers(record, out)?;
             end_field(out);
         }
-        for (wanted, bytes, which) in [(self.key, &record.key, 0), (self.value, &record.value, 1)] {
-            if wanted {
-                self.write_bytes(bytes.as_ref(), which, out)?;
+        for (enabled, bytes, slot) in [(self.key, &record.key, 0), (self.value, &record.value, 1)] {
+            if enabled {
+                self.write_bytes(bytes.as_ref(), slot, out)?;
                 end_field(out);
             }
         }

@@ -28,7 +28,7 @@ pub trait Source: Clone + Debug + 'static {
     /// Handles a process input.
     fn handle(&mut self, cx: &mut Context<'_>, input: &Input);
     /// Polls the client.
-    fn work(&mut self, cx: &mut Context<'_>);
+    fn drive(&mut self, cx: &mut Context<'_>);
     /// Returns the fetched records.
     ///
     /// # Errors
@@ -38,7 +38,7 @@ pub trait Source: Clone + Debug + 'static {
     ///
     /// # Errors
     /// A fatal consumer error.
-    fn settle(&mut self, record: &ConsumerRecord, printed: bool) -> Result<(), JavaError>;
+    fn acknowledge_record(&mut self, record: &ConsumerRecord, printed: bool) -> Result<(), JavaError>;
     /// Returns polled but unprocessed records, so that they are delivered again.
     fn return_unprocessed(&mut self, records: &[ConsumerRecord]);
     /// Drains the client's log lines.
@@ -87,12 +87,12 @@ pub struct PollLoop<S> {
     resume_at: Option<Time>,
     /// The `--timeout-ms` deadline.
     deadline: Option<Time>,
-    closing: Option<Ending>,
+    closing: Option<ExitStatus>,
 }
 
 /// The exit status, applied once the source is closed.
 #[derive(Clone, Debug)]
-struct Ending {
+struct ExitStatus {
     code: u8,
     /// An exception to log after the message count.
     error: Option<JavaError>,
@@ -113,7 +113,7 @@ impl<S: Source> PollLoop<S> {
         formatter: Formatter,
         timeout_ms: Option<u64>,
     ) -> Self {
-        let mut reading = PollLoop {
+        let mut poll_loop = PollLoop {
             source,
             formatter,
             continues_on_error: ["skip-message-on-error", "reject-message-on-error"]
@@ -128,23 +128,23 @@ impl<S: Source> PollLoop<S> {
             deadline: None,
             closing: None,
         };
-        reading.wait_for_next(tool);
+        poll_loop.reset_deadline(tool);
         match parsed.integer("max-messages") {
-            Ok(Some(0)) => reading.close(tool, 0, None),
-            Ok(max) => reading.max_messages = max.and_then(|count| u64::try_from(count).ok()),
-            Err(error) => reading.close(tool, 1, Some(error)),
+            Ok(Some(0)) => poll_loop.close(tool, 0, None),
+            Ok(max) => poll_loop.max_messages = max.and_then(|count| u64::try_from(count).ok()),
+            Err(error) => poll_loop.close(tool, 1, Some(error)),
         }
-        reading
+        poll_loop
     }
 
     /// Restarts the `--timeout-ms` timer.
-    fn wait_for_next(&mut self, tool: &Tool<'_, '_>) {
+    fn reset_deadline(&mut self, tool: &Tool<'_, '_>) {
         // Java times out only once the elapsed time exceeds the timeout.
         self.deadline = self.timeout_ms.map(|ms| tool.cx.now().plus_millis(ms.saturating_add(1)));
     }
 
     fn close(&mut self, tool: &mut Tool<'_, '_>, code: u8, error: Option<JavaError>) {
-        self.closing = Some(Ending { code, error });
+        self.closing = Some(ExitStatus { code, error });
         self.resume_at = None;
         self.source.return_unprocessed(&Vec::from(std::mem::take(&mut self.pending)));
         self.source.close(tool.cx);
@@ -156,14 +156,14 @@ impl<S: Source> PollLoop<S> {
         self.close(tool, 0, None);
     }
 
-    fn work(&mut self, tool: &mut Tool<'_, '_>) {
+    fn drive(&mut self, tool: &mut Tool<'_, '_>) {
         if self.resume_at.is_some_and(|at| at > tool.cx.now()) {
             return;
         }
         self.resume_at = None;
         // Like Java, it does not poll, and so does not commit, while records of the last poll are pending.
         match self.pending.is_empty() {
-            true => self.source.work(tool.cx),
+            true => self.source.drive(tool.cx),
             false => self.print(tool),
         }
         while self.closing.is_none() && self.resume_at.is_none() {
@@ -183,7 +183,7 @@ impl<S: Source> PollLoop<S> {
         if self.closing.is_none() && self.deadline.is_some_and(|deadline| tool.cx.now() >= deadline) {
             self.terminate(tool, &JavaError { message: None, ..JavaError::timeout("") });
         }
-        self.end(tool);
+        self.exit_if_closed(tool);
     }
 
     /// Prints pending records. Into a pipe it prints only a few and then pauses, so that it notices when the reader has exited.
@@ -195,7 +195,7 @@ impl<S: Source> PollLoop<S> {
             self.print_record(tool, &record);
         }
         self.resume_at = (is_piped && self.closing.is_none()).then(|| tool.cx.now() + PIPE_WRITE_US);
-        self.wait_for_next(tool);
+        self.reset_deadline(tool);
     }
 
     fn print_record(&mut self, tool: &mut Tool<'_, '_>, record: &ConsumerRecord) {
@@ -212,7 +212,7 @@ impl<S: Source> PollLoop<S> {
             }
             Err(error) => return self.close(tool, 1, Some(error)),
         };
-        if let Err(error) = self.source.settle(record, printed) {
+        if let Err(error) = self.source.acknowledge_record(record, printed) {
             self.close(tool, 1, Some(error));
         } else if !text.is_empty() && tool.cx.is_stdout_broken() {
             tool.eprintln("Unable to write to standard out, closing consumer.");
@@ -223,12 +223,12 @@ impl<S: Source> PollLoop<S> {
     }
 
     /// Ends the tool once the source is closed.
-    fn end(&mut self, tool: &mut Tool<'_, '_>) {
+    fn exit_if_closed(&mut self, tool: &mut Tool<'_, '_>) {
         if self.closing.is_none() || !self.source.is_closed() {
             return;
         }
         self.source.take_log().iter().for_each(|line| tool.log(line));
-        let Some(Ending { code, error }) = self.closing.clone() else { return };
+        let Some(ExitStatus { code, error }) = self.closing.clone() else { return };
         tool.eprintln(format!("Processed a total of {} messages", self.count));
         if self.systest_events {
             tool.println("shutdown_complete");
@@ -242,7 +242,7 @@ impl<S: Source> PollLoop<S> {
     fn signal(&mut self, tool: &mut Tool<'_, '_>, code: u8) {
         match self.closing {
             None => self.close(tool, code, None),
-            Some(_) => self.closing = Some(Ending { code, error: None }),
+            Some(_) => self.closing = Some(ExitStatus { code, error: None }),
         }
     }
 }
@@ -264,7 +264,7 @@ impl<S: Source> Main for ConsoleReader<S> {
             _ => {}
         }
         if let Some(running) = &mut self.running {
-            running.work(tool);
+            running.drive(tool);
         }
     }
 

@@ -48,8 +48,8 @@ impl Source for Consumer {
     fn start(tool: &mut Tool<'_, '_>) -> Option<PollLoop<Consumer>> {
         let settings = match read(tool) {
             Ok(settings) => settings,
-            Err(refusal) => {
-                refusal.report(tool, TABLE);
+            Err(early_exit) => {
+                early_exit.report(tool, TABLE);
                 return None;
             }
         };
@@ -59,7 +59,7 @@ impl Source for Consumer {
                 Some(PollLoop::new(tool, consumer, &parsed, formatter, timeout_ms))
             }
             Err(error) => {
-                tool.log_of(&error);
+                tool.print_attached_logs(&error);
                 unknown_error(tool, &error, Self::LOGGER);
                 None
             }
@@ -70,7 +70,7 @@ impl Source for Consumer {
         Consumer::handle(self, cx, input);
     }
 
-    fn work(&mut self, cx: &mut Context<'_>) {
+    fn drive(&mut self, cx: &mut Context<'_>) {
         self.poll(cx);
     }
 
@@ -78,7 +78,7 @@ impl Source for Consumer {
         Ok(self.poll_records(cx))
     }
 
-    fn settle(&mut self, _record: &ConsumerRecord, _printed: bool) -> Result<(), JavaError> {
+    fn acknowledge_record(&mut self, _record: &ConsumerRecord, _printed: bool) -> Result<(), JavaError> {
         Ok(())
     }
 

@@ -2,7 +2,7 @@
 //! the option's default.
 
 use crate::{
-    java::{Kind, OptionSpec, Parsed, at_most_one_way, flag, optional, parse_key_values, required, required_arg},
+    java::{Kind, OptionSpec, Parsed, flag, not_both, optional, parse_key_values, required, required_arg},
     messages::msg,
     tools::tool::Tool,
 };
@@ -62,7 +62,7 @@ const RENAMED: &[(&str, &str)] = &[
 ];
 
 /// Which option controls which setting.
-const MERGED: &[(&str, &str, Kind)] = &[
+const OPTION_CONFIGS: &[(&str, &str, Kind)] = &[
     ("linger.ms", "timeout", Kind::Long),
     ("acks", "request-required-acks", Kind::String),
     ("request.timeout.ms", "request-timeout-ms", Kind::Integer),
@@ -81,12 +81,12 @@ pub enum CommandError {
     /// A usage error, printed with the help.
     Usage(String),
     /// An exception.
-    Thrown(JavaError),
+    Exception(JavaError),
 }
 
 impl From<JavaError> for CommandError {
     fn from(error: JavaError) -> Self {
-        CommandError::Thrown(error)
+        CommandError::Exception(error)
     }
 }
 
@@ -94,7 +94,7 @@ impl From<JavaError> for CommandError {
 pub fn check(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<(), CommandError> {
     required(parsed, &["topic"]).map_err(CommandError::Usage)?;
     for (new, old) in RENAMED {
-        at_most_one_way(parsed, new, old).map_err(CommandError::Usage)?;
+        not_both(parsed, new, old).map_err(CommandError::Usage)?;
         if parsed.has(old) {
             tool.println(format!(
                 "Warning: --{old} is deprecated and will be removed in a future version. Use --{new} instead."
@@ -123,7 +123,7 @@ pub fn validate_bootstrap(servers: Option<&str>) -> Result<(), String> {
 }
 
 /// The old option name if it was used, otherwise the new one.
-fn either<'a>(parsed: &Parsed, new: &'a str, old: &'a str) -> &'a str {
+fn used_name<'a>(parsed: &Parsed, new: &'a str, old: &'a str) -> &'a str {
     if parsed.has(old) { old } else { new }
 }
 
@@ -134,7 +134,7 @@ pub fn reader_properties(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<BTr
         properties.extend(tool.load_properties(path)?);
     }
     properties.insert("topic".to_owned(), parsed.value("topic")?.unwrap_or_default().to_owned());
-    properties.extend(parse_key_values(parsed.values(either(parsed, "reader-property", "property"))));
+    properties.extend(parse_key_values(parsed.values(used_name(parsed, "reader-property", "property"))));
     crate::legacy::remove_unsupported_properties(tool.version(), &mut properties);
     Ok(properties)
 }
@@ -142,10 +142,10 @@ pub fn reader_properties(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<BTr
 /// The settings of the producer.
 pub fn producer_properties(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<BTreeMap<String, String>, JavaError> {
     let mut properties = BTreeMap::new();
-    if let Some(path) = parsed.value(either(parsed, "command-config", "producer.config"))? {
+    if let Some(path) = parsed.value(used_name(parsed, "command-config", "producer.config"))? {
         properties.extend(tool.load_properties(path)?);
     }
-    properties.extend(parse_key_values(parsed.values(either(parsed, "command-property", "producer-property"))));
+    properties.extend(parse_key_values(parsed.values(used_name(parsed, "command-property", "producer-property"))));
     let servers = parsed.value("bootstrap-server")?.unwrap_or_default();
     properties.insert("bootstrap.servers".to_owned(), servers.to_owned());
     let codec = match parsed.has("compression-codec") {
@@ -154,7 +154,7 @@ pub fn producer_properties(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<B
     };
     properties.insert("compression.type".to_owned(), codec.to_owned());
     properties.entry("client.id".to_owned()).or_insert_with(|| "console-producer".to_owned());
-    for (setting, option, kind) in MERGED {
+    for (setting, option, kind) in OPTION_CONFIGS {
         let option = match *option {
             "batch-size" if parsed.has("max-partition-memory-bytes") => "max-partition-memory-bytes",
             option => option,

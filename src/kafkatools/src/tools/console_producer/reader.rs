@@ -49,11 +49,11 @@ impl LineReader {
             }
         }
         let key_separator = text("key.separator", "\t");
-        let marked = [("key.separator", &key_separator), ("headers.separator", &separators[1].1)]
+        let conflict = [("key.separator", &key_separator), ("headers.separator", &separators[1].1)]
             .into_iter()
             .chain([("headers.delimiter", &separators[0].1), ("headers.key.separator", &separators[2].1)])
             .find(|(_, value)| null_marker.as_ref() == Some(*value));
-        if let Some((name, _)) = marked {
+        if let Some((name, _)) = conflict {
             return Err(kafka_exception(format!("null.marker and {name} may not be equal")));
         }
         let [(_, headers_delimiter), (_, separator), (_, headers_key_separator)] = separators;
@@ -139,8 +139,8 @@ impl LineReader {
             match pair.split_once(self.headers_key_separator.as_str()) {
                 None if self.ignore_error => headers.push((pair.to_owned(), None)),
                 None => {
-                    let place = format!("in pair '{pair}' on line number {}", self.line_number);
-                    return Err(kafka_exception(format!("No header key separator found {place}")));
+                    let location = format!("in pair '{pair}' on line number {}", self.line_number);
+                    return Err(kafka_exception(format!("No header key separator found {location}")));
                 }
                 Some((key, _)) if self.null_marker.as_deref() == Some(key) => {
                     let message =

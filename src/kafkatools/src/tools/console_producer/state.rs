@@ -16,7 +16,7 @@ const CALLBACK: &str = "org.apache.kafka.clients.producer.internals.ErrorLogging
 #[derive(Clone, Debug, Default)]
 pub struct ConsoleProducer {
     running: Option<Running>,
-    typed: Vec<u8>,
+    stdin_buffer: Vec<u8>,
     end_of_input: bool,
 }
 
@@ -40,7 +40,7 @@ impl Main for ConsoleProducer {
     fn input(&mut self, tool: &mut Tool<'_, '_>, input: &Input) {
         match input {
             Input::Start => self.start(tool),
-            Input::Stdin(data) => self.typed.extend_from_slice(data),
+            Input::Stdin(data) => self.stdin_buffer.extend_from_slice(data),
             Input::StdinClosed => self.end_of_input = true,
             Input::Signal(Signal::Interrupt) => self.interrupt(tool, 130),
             Input::Signal(signal) => self.interrupt(tool, 128 + signal.number()),
@@ -50,7 +50,7 @@ impl Main for ConsoleProducer {
                 }
             }
         }
-        self.work(tool);
+        self.drive(tool);
     }
 
     fn next_wakeup(&self) -> Option<Time> {
@@ -68,8 +68,8 @@ impl ConsoleProducer {
         match self.open(tool) {
             Ok(()) => {}
             Err(CommandError::Usage(message)) => tool.usage(&message, TABLE),
-            Err(CommandError::Thrown(error)) => {
-                tool.log_of(&error);
+            Err(CommandError::Exception(error)) => {
+                tool.print_attached_logs(&error);
                 match error.class.starts_with("joptsimple.") {
                     true => tool.eprintln(error.text()),
                     false => tool.eprint_trace(&error),
@@ -99,7 +99,7 @@ impl ConsoleProducer {
         let class = parsed.value("line-reader")?.unwrap_or_default();
         let is_old = tool.version().has_zookeeper() && class == "kafka.tools.ConsoleProducer$LineMessageReader";
         if class != "org.apache.kafka.tools.LineMessageReader" && !is_old {
-            return Err(CommandError::Thrown(JavaError::new("java.lang.ClassNotFoundException", class)));
+            return Err(CommandError::Exception(JavaError::new("java.lang.ClassNotFoundException", class)));
         }
         let reader = LineReader::new(&reader_properties(tool, &parsed)?)?.with_version(tool.version());
         let properties = producer_properties(tool, &parsed)?;
@@ -119,17 +119,17 @@ impl ConsoleProducer {
 
     /// The next line, if there is a whole one or the input has ended.
     fn next_line(&mut self) -> Option<String> {
-        let end = self.typed.iter().position(|b| *b == b'\n');
+        let end = self.stdin_buffer.iter().position(|b| *b == b'\n');
         let line: Vec<u8> = match end {
-            Some(end) => self.typed.drain(..=end).take(end).collect(),
-            None if self.end_of_input && !self.typed.is_empty() => std::mem::take(&mut self.typed),
+            Some(end) => self.stdin_buffer.drain(..=end).take(end).collect(),
+            None if self.end_of_input && !self.stdin_buffer.is_empty() => std::mem::take(&mut self.stdin_buffer),
             None => return None,
         };
         let line = line.strip_suffix(b"\r").unwrap_or(&line);
         Some(String::from_utf8_lossy(line).into_owned())
     }
 
-    fn work(&mut self, tool: &mut Tool<'_, '_>) {
+    fn drive(&mut self, tool: &mut Tool<'_, '_>) {
         loop {
             let Some(running) = &mut self.running else { return };
             running.poll(tool);

@@ -12,30 +12,30 @@ use ottla_client::{AcknowledgeType, ConsumerRecord, JavaError, LogLine, ShareCon
 use ottla_world::{Context, Input, Time};
 
 /// kafka-console-share-consumer.
-pub type ConsoleShareConsumer = ConsoleReader<Acknowledging>;
+pub type ConsoleShareConsumer = ConsoleReader<ShareSource>;
 
 /// A share consumer and the acknowledgement type for printed records.
 #[derive(Clone, Debug)]
-pub struct Acknowledging {
+pub struct ShareSource {
     consumer: ShareConsumer,
     acknowledge_type: AcknowledgeType,
 }
 
-impl Source for Acknowledging {
+impl Source for ShareSource {
     const CLASS: &'static str = "ConsoleShareConsumer";
     const LOGGER: &'static str = "org.apache.kafka.tools.consumer.ConsoleShareConsumer";
     const ERROR_ACTION: &'static str = "rejecting";
 
-    fn start(tool: &mut Tool<'_, '_>) -> Option<PollLoop<Acknowledging>> {
+    fn start(tool: &mut Tool<'_, '_>) -> Option<PollLoop<ShareSource>> {
         let settings = match read(tool) {
             Ok(settings) => settings,
             // Kafka converts numeric options after startup, so these errors are logged like consumer errors.
-            Err(EarlyExit::Thrown(error)) if error.class.starts_with("joptsimple.") => {
+            Err(EarlyExit::Exception(error)) if error.class.starts_with("joptsimple.") => {
                 unknown_error(tool, &error, Self::LOGGER);
                 return None;
             }
-            Err(refusal) => {
-                refusal.report(tool, TABLE);
+            Err(early_exit) => {
+                early_exit.report(tool, TABLE);
                 return None;
             }
         };
@@ -44,11 +44,11 @@ impl Source for Acknowledging {
             Ok(mut consumer) => {
                 let topic = parsed.value("topic").ok().flatten().unwrap_or_default().to_owned();
                 consumer.subscribe(&[topic]);
-                let source = Acknowledging { consumer, acknowledge_type: acknowledge };
+                let source = ShareSource { consumer, acknowledge_type: acknowledge };
                 Some(PollLoop::new(tool, source, &parsed, formatter, timeout_ms))
             }
             Err(error) => {
-                tool.log_of(&error);
+                tool.print_attached_logs(&error);
                 unknown_error(tool, &error, Self::LOGGER);
                 None
             }
@@ -59,7 +59,7 @@ impl Source for Acknowledging {
         self.consumer.handle(cx, input);
     }
 
-    fn work(&mut self, cx: &mut Context<'_>) {
+    fn drive(&mut self, cx: &mut Context<'_>) {
         self.consumer.poll(cx);
     }
 
@@ -67,7 +67,7 @@ impl Source for Acknowledging {
         self.consumer.poll_records(cx)
     }
 
-    fn settle(&mut self, record: &ConsumerRecord, printed: bool) -> Result<(), JavaError> {
+    fn acknowledge_record(&mut self, record: &ConsumerRecord, printed: bool) -> Result<(), JavaError> {
         self.consumer.acknowledge(record, if printed { self.acknowledge_type } else { AcknowledgeType::Reject })
     }
 

@@ -3,7 +3,7 @@
 use super::{
     describe::{by_topic, member_table},
     plan::OffsetsByPartition,
-    reset::in_order,
+    reset::ordered_offsets,
     table::{fixed, growing, lines},
 };
 use ottla_client::GroupDescription;
@@ -15,8 +15,9 @@ const NO_EXECUTE: &str = "WARN: No action will be performed as the --execute opt
 
 /// A warning in the wording of `version`.
 pub fn notice(version: KafkaVersion, notice: &'static str) -> &'static str {
-    let is_it = notice.starts_with("WARN: No action will be performed as the --execute option is missing.");
-    if is_it && version < KafkaVersion::V4_3 { NO_EXECUTE } else { notice }
+    let is_execute_warning =
+        notice.starts_with("WARN: No action will be performed as the --execute option is missing.");
+    if is_execute_warning && version < KafkaVersion::V4_3 { NO_EXECUTE } else { notice }
 }
 
 /// The logger name for out-of-range offset warnings.
@@ -29,12 +30,12 @@ pub const fn reset_logger(version: KafkaVersion) -> &'static str {
 }
 
 /// The `--reset-offsets` table. Kafka 3.9 omits the newlines between rows.
-pub fn new_offsets(version: KafkaVersion, done: &BTreeMap<String, OffsetsByPartition>) -> String {
+pub fn new_offsets(version: KafkaVersion, offsets: &BTreeMap<String, OffsetsByPartition>) -> String {
     let end = if version == KafkaVersion::V3_9 { "" } else { "\n" };
     let row = |group: &str, topic: &str, partition: &str, offset: &str| {
         format!("{group:<30} {topic:<30} {partition:<10} {offset:<15}{end}")
     };
-    let rows = in_order(done)
+    let rows = ordered_offsets(offsets)
         .into_iter()
         .map(|(group, p, offset)| row(&group, &p.topic, &p.partition.to_string(), &offset.to_string()));
     format!("\n{}{}", row("GROUP", "TOPIC", "PARTITION", "NEW-OFFSET"), rows.collect::<String>())

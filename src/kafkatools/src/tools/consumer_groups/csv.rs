@@ -33,15 +33,15 @@ struct Row {
 /// Splits a line into cells, each with its 1-based start column. Jackson ends a line at a lone CR, although the tool does not.
 fn cells(line: &str) -> Vec<(usize, String)> {
     let (mut cells, mut text, mut start, mut quoted) = (Vec::new(), String::new(), 1, false);
-    for (at, letter) in line.chars().enumerate() {
-        match letter {
+    for (at, ch) in line.chars().enumerate() {
+        match ch {
             '"' => quoted = !quoted,
             '\r' if !quoted => break,
             ',' if !quoted => {
                 cells.push((start, std::mem::take(&mut text)));
                 start = at + 2;
             }
-            letter => text.push(letter),
+            ch => text.push(ch),
         }
     }
     cells.push((start, text));
@@ -60,9 +60,9 @@ fn digits(text: &str) -> String {
 
 impl Schema {
     fn error(self, class: &str, text: &str, column: usize, name: &str) -> JavaError {
-        let place = format!(" at [Source: (StringReader); line: 1, column: {column}]");
+        let location = format!(" at [Source: (StringReader); line: 1, column: {column}]");
         let chain = format!("(through reference chain: {PACKAGE}{}[\"{name}\"])", self.class);
-        JavaError::new(class, format!("{text}\n{place} {chain}"))
+        JavaError::new(class, format!("{text}\n{location} {chain}"))
     }
 
     fn number<T: std::str::FromStr + Default>(
@@ -75,9 +75,9 @@ impl Schema {
             return Ok(T::default());
         }
         digits(text).parse().map_err(|_| {
-            let why =
+            let reason =
                 format!("Cannot deserialize value of type `{kind}` from String \"{text}\": not a valid `{kind}` value");
-            self.error("com.fasterxml.jackson.databind.exc.InvalidFormatException", &why, *column, name)
+            self.error("com.fasterxml.jackson.databind.exc.InvalidFormatException", &reason, *column, name)
         })
     }
 
@@ -101,11 +101,11 @@ impl Schema {
                     let (column, text) = cell;
                     let (max, size) = (self.names.len(), text.chars().count());
                     let class = "com.fasterxml.jackson.dataformat.csv.CsvReadException";
-                    let why = format!(
+                    let reason = format!(
                         "Too many entries: expected at most {max} (value #{max} ({size} chars) \"{text}\")\n at \
                          [Source: (StringReader); line: 1, column: {column}]"
                     );
-                    return Err(JavaError::new(class, why));
+                    return Err(JavaError::new(class, reason));
                 }
             }
         }
@@ -126,15 +126,16 @@ pub struct ParsedCsv {
 pub fn read(text: &str, parsed: &Parsed) -> ParsedCsv {
     let lines: Vec<&str> = text.trim_end_matches('\n').split('\n').collect();
     let format_error = lines.first().and_then(|line| WITHOUT_GROUP.read(line).err());
-    let only = parsed.values("group").first().filter(|_| parsed.values("group").len() == 1 && format_error.is_none());
+    let single_group =
+        parsed.values("group").first().filter(|_| parsed.values("group").len() == 1 && format_error.is_none());
     let mut groups: BTreeMap<String, OffsetsByPartition> = BTreeMap::new();
-    let mut take = |line: &&str| {
-        let row = if only.is_some() { WITHOUT_GROUP.read(line)? } else { WITH_GROUP.read(line)? };
-        let group = only.map_or(row.group, ToString::to_string);
+    let mut add_row = |line: &&str| {
+        let row = if single_group.is_some() { WITHOUT_GROUP.read(line)? } else { WITH_GROUP.read(line)? };
+        let group = single_group.map_or(row.group, ToString::to_string);
         groups.entry(group).or_default().insert(TopicPartition::new(row.topic, row.partition), row.offset);
         Ok(())
     };
-    let read = lines.iter().try_for_each(&mut take).map_err(runtime);
+    let read = lines.iter().try_for_each(&mut add_row).map_err(runtime);
     // Kafka's tool parses a valid file twice, so it prints the exception twice.
     let times = if read.is_ok() { 2 } else { 1 };
     ParsedCsv {

@@ -11,33 +11,33 @@ use ottla_wire::{ErrorCode, java::unsized_hash_map_order};
 use std::collections::BTreeMap;
 
 /// Prints the result for each group.
-pub fn groups_deleted(io: &mut AdminTool<'_, '_, '_>, each: &BTreeMap<String, Result<(), JavaError>>) {
-    let order = unsized_hash_map_order(each.keys().map(String::as_str));
-    let deleted = order.iter().filter(|group| each[**group].is_ok()).map(|group| format!("'{group}'"));
+pub fn print_deleted_groups(io: &mut AdminTool<'_, '_, '_>, results: &BTreeMap<String, Result<(), JavaError>>) {
+    let order = unsized_hash_map_order(results.keys().map(String::as_str));
+    let deleted = order.iter().filter(|group| results[**group].is_ok()).map(|group| format!("'{group}'"));
     let deleted = deleted.collect::<Vec<_>>().join(", ");
-    if each.values().all(Result::is_ok) {
+    if results.values().all(Result::is_ok) {
         return io.tool.println(format!("Deletion of requested consumer groups ({deleted}) was successful."));
     }
     print_error(io, "Deletion of some consumer groups failed:");
     for group in order {
-        if let Err(error) = &each[group] {
+        if let Err(error) = &results[group] {
             io.tool.println(format!("* Group '{group}' could not be deleted due to: {error}"));
         }
     }
-    if each.values().any(Result::is_ok) {
+    if results.values().any(Result::is_ok) {
         io.tool.println(format!("\nThese consumer groups were deleted successfully: {deleted}"));
     }
 }
 
 /// Prints the result for each partition. Partition -1 marks a topic that could not be described.
-pub fn offsets_deleted(
+pub fn print_deleted_offsets(
     io: &mut AdminTool<'_, '_, '_>,
     (group, topics): (&str, &[String]),
-    refused: Option<&JavaError>,
-    each: &BTreeMap<TopicPartition, Result<(), JavaError>>,
+    top_level_error: Option<&JavaError>,
+    results: &BTreeMap<TopicPartition, Result<(), JavaError>>,
 ) {
     let version = io.tool.version();
-    match refused {
+    match top_level_error {
         None if version.has_zookeeper() => {
             io.tool.println(format!(
                 "Request succeed for deleting offsets with topic {} group {group}",
@@ -65,7 +65,7 @@ pub fn offsets_deleted(
     }
     let unknown = if version.has_zookeeper() { "Not Provided" } else { "-" };
     let mut rows: Vec<(String, Vec<String>)> = Vec::new();
-    for (partition, result) in each {
+    for (partition, result) in results {
         let number = if partition.partition < 0 { unknown.to_owned() } else { partition.partition.to_string() };
         let status = result.as_ref().map_or_else(|error| format!("Error: {error}"), |()| "Successful".to_owned());
         let key = format!("{}{}", partition.topic, partition.partition);

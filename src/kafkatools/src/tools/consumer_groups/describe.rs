@@ -12,14 +12,14 @@ pub enum Notice {
     /// A warning on standard error.
     Warning(String),
     /// An error for a dead group, which has no offsets table.
-    Gone(String),
+    Dead(String),
 }
 
 /// The message for a group's state, if any.
 pub fn notice(group: &GroupDescription) -> Option<Notice> {
     let id = &group.group_id;
     match group.state.as_str() {
-        "Dead" => Some(Notice::Gone(format!("Consumer group '{id}' does not exist."))),
+        "Dead" => Some(Notice::Dead(format!("Consumer group '{id}' does not exist."))),
         "Empty" => Some(Notice::Warning(format!("\nConsumer group '{id}' has no active members."))),
         "Stable" => None,
         _ => Some(Notice::Warning(format!("\nWarning: Consumer group '{id}' is rebalancing."))),
@@ -36,7 +36,7 @@ pub struct Offsets {
     /// Committed offsets by partition.
     pub committed: BTreeMap<TopicPartition, OffsetAndMetadata>,
     /// Log end offsets by partition.
-    pub ends: BTreeMap<TopicPartition, ListedOffset>,
+    pub end_offsets: BTreeMap<TopicPartition, ListedOffset>,
 }
 
 /// All partitions the offsets view shows.
@@ -49,7 +49,7 @@ pub fn partitions(group: &GroupDescription, offsets: &Offsets) -> BTreeSet<Topic
 pub fn offsets(group: &GroupDescription, offsets: &Offsets, verbose: bool) -> Vec<String> {
     let row = |partition: &TopicPartition, member: Option<&MemberDescription>| {
         let committed = offsets.committed.get(partition);
-        let end = offsets.ends.get(partition).map(|end| end.offset);
+        let end = offsets.end_offsets.get(partition).map(|end| end.offset);
         let lag = committed.zip(end).map(|(committed, end)| end.saturating_sub(committed.offset));
         let mut cells = vec![group.group_id.clone(), partition.topic.clone(), partition.partition.to_string()];
         if verbose {
@@ -89,7 +89,7 @@ fn assignment_text(partitions: &BTreeSet<TopicPartition>) -> String {
 }
 
 /// Formats partitions grouped by topic. `text` receives the topic name and its partition list.
-pub fn by_topic(partitions: &BTreeSet<TopicPartition>, text: &dyn Fn(&str, &str) -> String, between: &str) -> String {
+pub fn by_topic(partitions: &BTreeSet<TopicPartition>, text: &dyn Fn(&str, &str) -> String, separator: &str) -> String {
     if partitions.is_empty() {
         return NONE.to_owned();
     }
@@ -97,7 +97,7 @@ pub fn by_topic(partitions: &BTreeSet<TopicPartition>, text: &dyn Fn(&str, &str)
     for partition in partitions {
         topics.entry(&partition.topic).or_default().push(partition.partition.to_string());
     }
-    topics.into_iter().map(|(topic, list)| text(topic, &list.join(","))).collect::<Vec<_>>().join(between)
+    topics.into_iter().map(|(topic, list)| text(topic, &list.join(","))).collect::<Vec<_>>().join(separator)
 }
 
 /// The columns that the members view always has, and the cells of each member.

@@ -14,12 +14,12 @@ pub enum Failure {
     /// Wrong arguments (`IllegalArgumentException`): the message and the help.
     Usage(String),
     /// Anything else that was thrown.
-    Thrown(JavaError),
+    Exception(JavaError),
 }
 
 impl From<JavaError> for Failure {
     fn from(error: JavaError) -> Failure {
-        Failure::Thrown(error)
+        Failure::Exception(error)
     }
 }
 
@@ -36,7 +36,7 @@ impl Failure {
                 io.tool.usage(message, table);
                 Step::Exit(1)
             }
-            Failure::Thrown(error) => {
+            Failure::Exception(error) => {
                 print_exception(io, kind, error);
                 Step::Exit(0)
             }

@@ -11,21 +11,21 @@ const STATES: [&str; 7] =
 const TYPES: [&str; 2] = ["Consumer", "Classic"];
 
 /// The request that lists all consumer groups.
-pub fn all(version: KafkaVersion) -> AdminRequest {
-    AdminRequest::ListGroups { states: vec![], types: types(version), protocol_types: texts(&["", "consumer"]) }
+pub fn list_all_request(version: KafkaVersion) -> AdminRequest {
+    AdminRequest::ListGroups { states: vec![], types: types(version), protocol_types: to_strings(&["", "consumer"]) }
 }
 
 /// The default type filter. Kafka 2.8 has no group types.
 fn types(version: KafkaVersion) -> Vec<String> {
-    if version == KafkaVersion::V2_8 { vec![] } else { texts(&TYPES) }
+    if version == KafkaVersion::V2_8 { vec![] } else { to_strings(&TYPES) }
 }
 
-fn texts(words: &[&str]) -> Vec<String> {
+fn to_strings(words: &[&str]) -> Vec<String> {
     words.iter().map(|word| (*word).to_owned()).collect()
 }
 
 /// Parses a comma-separated list of states or types into their canonical names.
-fn words(list: &str, known: &[&'static str], what: &str) -> Result<Vec<String>, Failure> {
+fn parse_names(list: &str, known: &[&'static str], what: &str) -> Result<Vec<String>, Failure> {
     let find = |word: &str| known.iter().find(|k| k.eq_ignore_ascii_case(word.trim()));
     let found: Option<Vec<String>> = list.split(',').map(|word| find(word).map(|k| (*k).to_owned())).collect();
     let (kind, plural) = (what, if what == "state" { "states" } else { "types" });
@@ -40,14 +40,14 @@ fn words(list: &str, known: &[&'static str], what: &str) -> Result<Vec<String>, 
 /// A state or type is unknown.
 pub fn request(parsed: &Parsed, version: KafkaVersion) -> Result<AdminRequest, Failure> {
     let types = match parsed.value("type")? {
-        Some(list) if !list.is_empty() => words(list, &TYPES, "types")?,
+        Some(list) if !list.is_empty() => parse_names(list, &TYPES, "types")?,
         _ => types(version),
     };
     let states = match parsed.value("state")? {
-        Some(list) if !list.is_empty() => words(list, &STATES, "state")?,
+        Some(list) if !list.is_empty() => parse_names(list, &STATES, "state")?,
         _ => vec![],
     };
-    Ok(AdminRequest::ListGroups { states, types, protocol_types: texts(&["", "consumer"]) })
+    Ok(AdminRequest::ListGroups { states, types, protocol_types: to_strings(&["", "consumer"]) })
 }
 
 /// The lines to print.

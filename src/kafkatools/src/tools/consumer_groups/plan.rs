@@ -22,9 +22,9 @@ pub struct ResetInputs {
     /// Descriptions of the selected topics.
     pub topics: Option<BTreeMap<String, TopicDescription>>,
     /// Log start offsets.
-    pub starts: Option<OffsetsByPartition>,
+    pub start_offsets: Option<OffsetsByPartition>,
     /// Log end offsets.
-    pub ends: Option<OffsetsByPartition>,
+    pub end_offsets: Option<OffsetsByPartition>,
     /// The first offset at or after the target timestamp; -1 if there is none.
     pub at_time: Option<OffsetsByPartition>,
 }
@@ -36,12 +36,12 @@ pub enum Lookup {
     Committed,
     /// [`ResetInputs::topics`].
     Topics(Vec<String>),
-    /// [`ResetInputs::starts`].
-    Starts(Vec<TopicPartition>),
-    /// [`ResetInputs::ends`].
-    Ends(Vec<TopicPartition>),
+    /// [`ResetInputs::start_offsets`].
+    StartOffsets(Vec<TopicPartition>),
+    /// [`ResetInputs::end_offsets`].
+    EndOffsets(Vec<TopicPartition>),
     /// [`ResetInputs::at_time`].
-    AtTime(Vec<TopicPartition>, i64),
+    OffsetsForTime(Vec<TopicPartition>, i64),
 }
 
 impl Lookup {
@@ -54,9 +54,9 @@ impl Lookup {
         match self {
             Lookup::Committed => committed_request(group),
             Lookup::Topics(topics) => AdminRequest::DescribeTopics { topics: topics.clone() },
-            Lookup::Starts(partitions) => offsets(partitions, OffsetSpec::Earliest),
-            Lookup::Ends(partitions) => offsets(partitions, OffsetSpec::Latest),
-            Lookup::AtTime(partitions, ms) => offsets(partitions, OffsetSpec::Timestamp(*ms)),
+            Lookup::StartOffsets(partitions) => offsets(partitions, OffsetSpec::Earliest),
+            Lookup::EndOffsets(partitions) => offsets(partitions, OffsetSpec::Latest),
+            Lookup::OffsetsForTime(partitions, ms) => offsets(partitions, OffsetSpec::Timestamp(*ms)),
         }
     }
 }
@@ -81,7 +81,7 @@ pub struct Plan {
 #[derive(Clone, Debug)]
 pub enum Decision {
     /// More data is needed.
-    Ask(Lookup),
+    Fetch(Lookup),
     /// The plan is complete.
     Plan(Plan),
 }
@@ -116,8 +116,8 @@ pub fn parse_topic(word: &str) -> Result<(&str, Option<Vec<i32>>), Failure> {
         return Err(Failure::Usage(format!("Invalid topic arg '{word}', expected topic name and partitions")));
     };
     let number = |text: &str| {
-        let refused = |_| Failure::Usage(format!("Invalid partition '{text}' specified in topic arg '{word}''"));
-        text.parse::<i32>().map_err(refused)
+        let usage_error = |_| Failure::Usage(format!("Invalid partition '{text}' specified in topic arg '{word}''"));
+        text.parse::<i32>().map_err(usage_error)
     };
     Ok((topic, Some(list.split(',').map(number).collect::<Result<_, _>>()?)))
 }
@@ -130,52 +130,53 @@ impl Reset<'_> {
     pub fn decide(&self, inputs: &ResetInputs) -> Result<Decision, Failure> {
         let partitions = match self.partitions(inputs)? {
             Ok(partitions) => partitions,
-            Err(lookup) => return Ok(Decision::Ask(lookup)),
+            Err(lookup) => return Ok(Decision::Fetch(lookup)),
         };
         match self.scenario(inputs, partitions)? {
             Ok(plan) => Ok(Decision::Plan(plan)),
-            Err(lookup) => Ok(Decision::Ask(lookup)),
+            Err(lookup) => Ok(Decision::Fetch(lookup)),
         }
     }
 
     /// Resolves the selected partitions and checks that each exists and has a leader.
     fn partitions(&self, inputs: &ResetInputs) -> Result<Result<Vec<TopicPartition>, Lookup>, Failure> {
-        let mut named: Vec<TopicPartition> = Vec::new();
-        let mut whole: Vec<String> = Vec::new();
+        let mut selected: Vec<TopicPartition> = Vec::new();
+        let mut entire_topics: Vec<String> = Vec::new();
         if self.parsed.has("all-topics") {
             match &inputs.committed {
-                Some(committed) => named.extend(committed.keys().cloned()),
+                Some(committed) => selected.extend(committed.keys().cloned()),
                 None => return Ok(Err(Lookup::Committed)),
             }
         } else if self.parsed.has("topic") {
             for word in self.parsed.values("topic") {
                 match parse_topic(word)? {
-                    (topic, None) => whole.push(topic.to_owned()),
-                    (topic, Some(list)) => named.extend(list.into_iter().map(|p| TopicPartition::new(topic, p))),
+                    (topic, None) => entire_topics.push(topic.to_owned()),
+                    (topic, Some(list)) => selected.extend(list.into_iter().map(|p| TopicPartition::new(topic, p))),
                 }
             }
         } else if !self.parsed.has("from-file") {
             let text = "One of the reset scopes should be defined: --all-topics, --topic.";
             return Err(Failure::Usage(text.to_owned()));
         }
-        let topics: BTreeSet<String> = named.iter().map(|p| p.topic.clone()).chain(whole.iter().cloned()).collect();
+        let topics: BTreeSet<String> =
+            selected.iter().map(|p| p.topic.clone()).chain(entire_topics.iter().cloned()).collect();
         if topics.is_empty() {
-            return Ok(Ok(named));
+            return Ok(Ok(selected));
         }
-        let Some(known) = &inputs.topics else {
+        let Some(descriptions) = &inputs.topics else {
             return Ok(Err(Lookup::Topics(topics.into_iter().collect())));
         };
-        for topic in &whole {
-            let all = known.get(topic).map(|topic| topic.partitions.as_slice()).unwrap_or_default();
-            named.extend(all.iter().map(|p| TopicPartition::new(topic.clone(), p.partition)));
+        for topic in &entire_topics {
+            let described = descriptions.get(topic).map(|topic| topic.partitions.as_slice()).unwrap_or_default();
+            selected.extend(described.iter().map(|p| TopicPartition::new(topic.clone(), p.partition)));
         }
-        check_valid(&named, known)?;
-        Ok(Ok(named))
+        check_valid(&selected, descriptions)?;
+        Ok(Ok(selected))
     }
 
     fn scenario(&self, inputs: &ResetInputs, partitions: Vec<TopicPartition>) -> Result<Result<Plan, Lookup>, Failure> {
-        let all = |offset: i64| partitions.iter().map(|p| (p.clone(), offset)).collect::<OffsetsByPartition>();
-        let plain = |offsets: &OffsetsByPartition| Plan { offsets: offsets.clone(), ..Plan::default() };
+        let same_offset = |offset: i64| partitions.iter().map(|p| (p.clone(), offset)).collect::<OffsetsByPartition>();
+        let to_plan = |offsets: &OffsetsByPartition| Plan { offsets: offsets.clone(), ..Plan::default() };
         let Some(scenario) = SCENARIOS.into_iter().find(|scenario| self.parsed.has(scenario)) else {
             let list: Vec<String> = SCENARIOS.iter().map(|scenario| format!("[{scenario}]")).collect();
             return Err(Failure::Usage(format!(
@@ -184,9 +185,9 @@ impl Reset<'_> {
             )));
         };
         match scenario {
-            "to-offset" => Ok(in_range(inputs, all(self.parsed.long("to-offset")?.unwrap_or(0)))),
-            "to-earliest" => Ok(inputs.starts.as_ref().map(plain).ok_or(Lookup::Starts(partitions))),
-            "to-latest" => Ok(inputs.ends.as_ref().map(plain).ok_or(Lookup::Ends(partitions))),
+            "to-offset" => Ok(clamp_to_log(inputs, same_offset(self.parsed.long("to-offset")?.unwrap_or(0)))),
+            "to-earliest" => Ok(inputs.start_offsets.as_ref().map(to_plan).ok_or(Lookup::StartOffsets(partitions))),
+            "to-latest" => Ok(inputs.end_offsets.as_ref().map(to_plan).ok_or(Lookup::EndOffsets(partitions))),
             "shift-by" => self.shift(inputs, &partitions),
             "to-datetime" => {
                 let ms = parse_datetime(self.parsed.value("to-datetime")?.unwrap_or_default())?;
@@ -200,7 +201,7 @@ impl Reset<'_> {
             _ => {
                 let FilePlan(mut groups) = self.read_file()?;
                 match groups.remove(self.group) {
-                    Some(offsets) => Ok(in_range(inputs, offsets)),
+                    Some(offsets) => Ok(clamp_to_log(inputs, offsets)),
                     None => {
                         let notice = format!("\nError: No reset plan for group {} found", self.group);
                         Ok(Ok(Plan { notices: vec![notice], ..Plan::default() }))
@@ -212,7 +213,7 @@ impl Reset<'_> {
 
     fn shift(&self, inputs: &ResetInputs, partitions: &[TopicPartition]) -> Result<Result<Plan, Lookup>, Failure> {
         let Some(committed) = &inputs.committed else { return Ok(Err(Lookup::Committed)) };
-        let mut wanted = OffsetsByPartition::new();
+        let mut requested = OffsetsByPartition::new();
         for partition in partitions {
             let by = self.parsed.long("shift-by")?.unwrap_or(0);
             let offset = committed.get(partition).ok_or_else(|| {
@@ -220,9 +221,9 @@ impl Reset<'_> {
                     "Cannot shift offset for partition {partition} since there is no current committed offset"
                 ))
             })?;
-            wanted.insert(partition.clone(), offset.offset.saturating_add(by));
+            requested.insert(partition.clone(), offset.offset.saturating_add(by));
         }
-        Ok(in_range(inputs, wanted))
+        Ok(clamp_to_log(inputs, requested))
     }
 
     fn read_file(&self) -> Result<FilePlan, Failure> {
@@ -255,19 +256,21 @@ fn check_valid(partitions: &[TopicPartition], topics: &BTreeMap<String, TopicDes
 }
 
 /// Clamps offsets to each log's start and end.
-fn in_range(inputs: &ResetInputs, wanted: OffsetsByPartition) -> Result<Plan, Lookup> {
-    let partitions = || wanted.keys().cloned().collect::<Vec<_>>();
-    let starts = inputs.starts.as_ref().ok_or_else(|| Lookup::Starts(partitions()))?;
-    let ends = inputs.ends.as_ref().ok_or_else(|| Lookup::Ends(partitions()))?;
+fn clamp_to_log(inputs: &ResetInputs, requested: OffsetsByPartition) -> Result<Plan, Lookup> {
+    let partitions = || requested.keys().cloned().collect::<Vec<_>>();
+    let start_offsets = inputs.start_offsets.as_ref().ok_or_else(|| Lookup::StartOffsets(partitions()))?;
+    let end_offsets = inputs.end_offsets.as_ref().ok_or_else(|| Lookup::EndOffsets(partitions()))?;
     let mut plan = Plan::default();
-    for (partition, offset) in hash_set_order(wanted.into_iter().collect(), |(partition, _)| partition_hash(partition))
+    for (partition, offset) in
+        hash_set_order(requested.into_iter().collect(), |(partition, _)| partition_hash(partition))
     {
-        let beyond = ends.get(&partition).filter(|end| offset > **end).map(|end| ("higher than latest", *end));
-        let before = starts.get(&partition).filter(|start| offset < **start).map(|s| ("lower than earliest", *s));
-        let offset = match beyond.or(before) {
-            Some((how, limit)) => {
+        let too_high = end_offsets.get(&partition).filter(|end| offset > **end).map(|end| ("higher than latest", *end));
+        let too_low =
+            start_offsets.get(&partition).filter(|start| offset < **start).map(|s| ("lower than earliest", *s));
+        let offset = match too_high.or(too_low) {
+            Some((relation, limit)) => {
                 plan.warnings.push(format!(
-                    "New offset ({offset}) is {how} offset for topic partition {partition}. Value will be set to {limit}"
+                    "New offset ({offset}) is {relation} offset for topic partition {partition}. Value will be set to {limit}"
                 ));
                 limit
             }
@@ -279,20 +282,20 @@ fn in_range(inputs: &ResetInputs, wanted: OffsetsByPartition) -> Result<Plan, Lo
 }
 
 fn at_time(inputs: &ResetInputs, partitions: Vec<TopicPartition>, ms: i64) -> Result<Plan, Lookup> {
-    let found = inputs.at_time.as_ref().ok_or(Lookup::AtTime(partitions, ms))?;
-    let nothing: Vec<TopicPartition> =
+    let found = inputs.at_time.as_ref().ok_or(Lookup::OffsetsForTime(partitions, ms))?;
+    let unresolved: Vec<TopicPartition> =
         found.iter().filter(|(_, offset)| **offset < 0).map(|(p, _)| p.clone()).collect();
     let mut plan = Plan { offsets: found.clone(), ..Plan::default() };
-    if nothing.is_empty() {
+    if unresolved.is_empty() {
         return Ok(plan);
     }
-    let Some(ends) = &inputs.ends else { return Err(Lookup::Ends(nothing)) };
-    for partition in hash_set_order(nothing, partition_hash) {
+    let Some(end_offsets) = &inputs.end_offsets else { return Err(Lookup::EndOffsets(unresolved)) };
+    for partition in hash_set_order(unresolved, partition_hash) {
         plan.notices.push(format!(
             "\nWarn: Partition {} from topic {} is empty. Falling back to latest known offset.",
             partition.partition, partition.topic
         ));
-        let end = ends.get(&partition).copied().unwrap_or(0);
+        let end = end_offsets.get(&partition).copied().unwrap_or(0);
         plan.offsets.insert(partition, end);
     }
     Ok(plan)
@@ -300,13 +303,13 @@ fn at_time(inputs: &ResetInputs, partitions: Vec<TopicPartition>, ms: i64) -> Re
 
 fn current(inputs: &ResetInputs, partitions: Vec<TopicPartition>) -> Result<Plan, Lookup> {
     let committed = inputs.committed.as_ref().ok_or(Lookup::Committed)?;
-    let without: Vec<TopicPartition> = partitions.iter().filter(|p| !committed.contains_key(p)).cloned().collect();
-    let ends = match (&inputs.ends, without.is_empty()) {
-        (Some(ends), _) => ends.clone(),
+    let uncommitted: Vec<TopicPartition> = partitions.iter().filter(|p| !committed.contains_key(p)).cloned().collect();
+    let end_offsets = match (&inputs.end_offsets, uncommitted.is_empty()) {
+        (Some(end_offsets), _) => end_offsets.clone(),
         (None, true) => OffsetsByPartition::new(),
-        (None, false) => return Err(Lookup::Ends(without)),
+        (None, false) => return Err(Lookup::EndOffsets(uncommitted)),
     };
-    let offset = |p: &TopicPartition| committed.get(p).map(|c| c.offset).or(ends.get(p).copied());
+    let offset = |p: &TopicPartition| committed.get(p).map(|c| c.offset).or(end_offsets.get(p).copied());
     let offsets = partitions.iter().filter_map(|p| Some((p.clone(), offset(p)?))).collect();
     Ok(Plan { offsets, ..Plan::default() })
 }

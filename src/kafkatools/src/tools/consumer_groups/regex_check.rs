@@ -4,7 +4,7 @@ use ottla_wire::java;
 use regex::Regex;
 
 /// Maps the broker's error messages to those of the tool's different RE2/J version.
-const WORDS: &[(&str, &str)] =
+const MESSAGE_OVERRIDES: &[(&str, &str)] =
     &[("unexpected )", "regexp/syntax: internal error"), ("invalid repetition count", "invalid repeat count")];
 /// The maximum count in `{n}`.
 const MAX_REPEATS: u32 = 1000;
@@ -15,25 +15,30 @@ pub fn validate(expression: &str) -> String {
         Ok(_) => repetition_error(expression),
         Err(error) if error.to_string().contains("unrecognized flag") => Some("invalid or unsupported Perl syntax"),
         Err(error) => {
-            let words = java::regex_complaint(&error.to_string());
-            Some(WORDS.iter().find(|(known, _)| *known == words).map_or(words, |(_, ours)| ours))
+            let message = java::regex_complaint(&error.to_string());
+            Some(
+                MESSAGE_OVERRIDES
+                    .iter()
+                    .find(|(known, _)| *known == message)
+                    .map_or(message, |(_, replacement)| replacement),
+            )
         }
     };
     match problem {
         None => format!("The regular expression `{expression}` is valid."),
-        Some(words) => format!("The regular expression `{expression}` is invalid: {words}."),
+        Some(message) => format!("The regular expression `{expression}` is invalid: {message}."),
     }
 }
 
 /// Finds nested or oversized repetitions, which RE2/J rejects but the `regex` crate accepts.
 fn repetition_error(expression: &str) -> Option<&'static str> {
     let (mut rest, mut in_class, mut repeated) = (expression, false, false);
-    while let Some(letter) = rest.chars().next() {
-        rest = &rest[letter.len_utf8()..];
-        let counts = rest.split_once('}').map(|(counts, _)| counts).filter(|_| letter == '{');
+    while let Some(c) = rest.chars().next() {
+        rest = &rest[c.len_utf8()..];
+        let counts = rest.split_once('}').map(|(counts, _)| counts).filter(|_| c == '{');
         let is_count = counts
             .is_some_and(|counts| counts.split(',').all(|count| count.parse::<u32>().is_ok() || count.is_empty()));
-        let repeats = !in_class && (matches!(letter, '*' | '+' | '?') || is_count);
+        let repeats = !in_class && (matches!(c, '*' | '+' | '?') || is_count);
         if repeats && repeated {
             return Some("invalid nested repetition operator");
         }
@@ -44,7 +49,7 @@ fn repetition_error(expression: &str) -> Option<&'static str> {
             rest = &rest[counts.len() + 1..];
         }
         repeated = repeats;
-        match letter {
+        match c {
             '\\' => rest = rest.get(rest.chars().next().map_or(0, char::len_utf8)..).unwrap_or_default(),
             '[' => in_class = true,
             ']' => in_class = false,

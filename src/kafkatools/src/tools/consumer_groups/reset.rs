@@ -27,7 +27,7 @@ enum Kind {
 
 /// A reset in progress.
 #[derive(Clone, Debug, Default)]
-pub struct Resetting {
+pub struct OffsetReset {
     kind: Kind,
     /// The remaining groups and their states, in reverse order.
     groups: Vec<(String, String)>,
@@ -35,47 +35,47 @@ pub struct Resetting {
     inputs: ResetInputs,
     lookup: Option<Lookup>,
     plan: OffsetsByPartition,
-    done: BTreeMap<String, OffsetsByPartition>,
+    completed: BTreeMap<String, OffsetsByPartition>,
 }
 
 /// What a reset does next.
 #[derive(Clone, Debug)]
 pub enum Next {
     /// Send this request.
-    Ask(AdminRequest),
+    Send(AdminRequest),
     /// The reset is complete.
     Done,
 }
 
 /// Passes Kafka exceptions through and wraps others in a `RuntimeException`.
-fn unwrapped(error: JavaError) -> Failure {
-    let known = error.class.starts_with("org.apache.kafka.");
-    Failure::Thrown(if known { error } else { runtime(error) })
+fn to_failure(error: JavaError) -> Failure {
+    let is_kafka_exception = error.class.starts_with("org.apache.kafka.");
+    Failure::Exception(if is_kafka_exception { error } else { runtime(error) })
 }
 
-impl Resetting {
+impl OffsetReset {
     /// Starts a reset of the described groups. A missing group is treated as `Dead`.
     ///
     /// # Errors
     /// A group could not be described.
-    pub fn new(each: BTreeMap<String, Result<GroupDescription, JavaError>>) -> Result<Resetting, Failure> {
-        let order = hash_set_order(each.keys().cloned().collect(), |group: &String| string_hash(group));
+    pub fn new(results: BTreeMap<String, Result<GroupDescription, JavaError>>) -> Result<OffsetReset, Failure> {
+        let order = hash_set_order(results.keys().cloned().collect(), |group: &String| string_hash(group));
         let mut groups = Vec::new();
         for id in order.into_iter().rev() {
-            let state = match &each[&id] {
+            let state = match &results[&id] {
                 Ok(group) => group.state.clone(),
                 Err(error) if error.is("GroupIdNotFoundException") => "Dead".to_owned(),
-                Err(error) => return Err(unwrapped(error.clone())),
+                Err(error) => return Err(to_failure(error.clone())),
             };
             groups.push((id, state));
         }
-        Ok(Resetting { groups, ..Resetting::default() })
+        Ok(OffsetReset { groups, ..OffsetReset::default() })
     }
 
     /// Starts a reset of an empty share group, which need not exist yet.
-    pub fn of_share_group(group: &str) -> Resetting {
+    pub fn for_share_group(group: &str) -> OffsetReset {
         let groups = vec![(group.to_owned(), "Empty".to_owned())];
-        Resetting { kind: Kind::Share, groups, ..Resetting::default() }
+        OffsetReset { kind: Kind::Share, groups, ..OffsetReset::default() }
     }
 
     /// Moves on to the next group.
@@ -94,7 +94,7 @@ impl Resetting {
                     "Assignments can only be reset if the group '{group}' is inactive, but the current state is {state}."
                 ),
             );
-            self.done.insert(group, OffsetsByPartition::new());
+            self.completed.insert(group, OffsetsByPartition::new());
         }
         self.print(io, parsed);
         Ok(Next::Done)
@@ -103,20 +103,20 @@ impl Resetting {
     fn advance(&mut self, io: &mut AdminTool<'_, '_, '_>, parsed: &Parsed) -> Result<Next, Failure> {
         let path = parsed.value("from-file")?;
         let file = path.and_then(|path| io.tool.read_file(path));
-        if let Some(text) = file.as_deref().filter(|_| self.inputs.starts.is_none()) {
+        if let Some(text) = file.as_deref().filter(|_| self.inputs.start_offsets.is_none()) {
             csv::read(text, parsed).logged_errors.iter().for_each(|error| io.tool.eprint_trace(error));
         }
         let group = self.group.clone();
         let reset = Reset { parsed, group: &group, now_ms: io.tool.cx.wall_ms(), file: file.as_deref() };
         let mut decision = reset.decide(&self.inputs)?;
-        while let Decision::Ask(lookup) = decision {
+        while let Decision::Fetch(lookup) = decision {
             if !is_empty(&lookup) {
                 let request = match (&lookup, self.kind) {
                     (Lookup::Committed, Kind::Share) => AdminRequest::ListShareGroupOffsets { group },
                     _ => lookup.request(&group),
                 };
                 self.lookup = Some(lookup);
-                return Ok(Next::Ask(request));
+                return Ok(Next::Send(request));
             }
             // There are no partitions to look up.
             self.store_offsets(&lookup, OffsetsByPartition::new());
@@ -135,22 +135,22 @@ impl Resetting {
         self.lookup = None;
         let group = self.group.clone();
         if self.kind == Kind::Share {
-            return Ok(Next::Ask(AdminRequest::AlterShareGroupOffsets { group, offsets: self.plan.clone() }));
+            return Ok(Next::Send(AdminRequest::AlterShareGroupOffsets { group, offsets: self.plan.clone() }));
         }
         let offsets = self.plan.iter().map(|(p, offset)| (p.clone(), OffsetAndMetadata::new(*offset))).collect();
-        Ok(Next::Ask(AdminRequest::AlterConsumerGroupOffsets { group, offsets }))
+        Ok(Next::Send(AdminRequest::AlterConsumerGroupOffsets { group, offsets }))
     }
 
     fn finish_group(&mut self, io: &mut AdminTool<'_, '_, '_>, parsed: &Parsed) -> Result<Next, Failure> {
-        self.done.insert(std::mem::take(&mut self.group), std::mem::take(&mut self.plan));
+        self.completed.insert(std::mem::take(&mut self.group), std::mem::take(&mut self.plan));
         self.next_group(io, parsed)
     }
 
     fn store_offsets(&mut self, lookup: &Lookup, offsets: OffsetsByPartition) {
         match lookup {
-            Lookup::Starts(_) => self.inputs.starts = Some(offsets),
-            Lookup::Ends(_) => self.inputs.ends = Some(offsets),
-            Lookup::AtTime(..) => self.inputs.at_time = Some(offsets),
+            Lookup::StartOffsets(_) => self.inputs.start_offsets = Some(offsets),
+            Lookup::EndOffsets(_) => self.inputs.end_offsets = Some(offsets),
+            Lookup::OffsetsForTime(..) => self.inputs.at_time = Some(offsets),
             Lookup::Committed | Lookup::Topics(_) => {}
         }
     }
@@ -159,21 +159,21 @@ impl Resetting {
     ///
     /// # Errors
     /// The call failed, or the reset cannot be planned.
-    pub fn answer(
+    pub fn handle_response(
         &mut self,
         io: &mut AdminTool<'_, '_, '_>,
         parsed: &Parsed,
-        answer: Result<AdminResponse, JavaError>,
+        response: Result<AdminResponse, JavaError>,
     ) -> Result<Next, Failure> {
         // Kafka unwraps exceptions only when describing topics and altering offsets.
         let is_caught = matches!(self.lookup, None | Some(Lookup::Topics(_)));
         let version = io.tool.version();
-        let thrown = |error| match version {
+        let wrap_error = |error| match version {
             KafkaVersion::V2_8 => execution(error).into(),
-            KafkaVersion::V4_3 if is_caught => unwrapped(error),
+            KafkaVersion::V4_3 if is_caught => to_failure(error),
             _ => runtime(execution(error)).into(),
         };
-        match answer.map_err(thrown)? {
+        match response.map_err(wrap_error)? {
             AdminResponse::GroupOffsets(offsets) => {
                 self.inputs.committed =
                     Some(offsets.into_iter().filter_map(|(p, offset)| Some((p, offset?))).collect());
@@ -183,20 +183,20 @@ impl Resetting {
                 let offsets = positions.into_iter().map(|(p, known)| (p, OffsetAndMetadata::new(position(known))));
                 self.inputs.committed = Some(offsets.collect());
             }
-            AdminResponse::TopicDescriptions(each) => {
+            AdminResponse::TopicDescriptions(results) => {
                 let topics: Result<BTreeMap<_, _>, Failure> =
-                    each.into_iter().map(|(name, topic)| Ok((name, topic.map_err(thrown)?))).collect();
+                    results.into_iter().map(|(name, topic)| Ok((name, topic.map_err(wrap_error)?))).collect();
                 self.inputs.topics = Some(topics?);
             }
-            AdminResponse::Offsets(each) => {
+            AdminResponse::Offsets(results) => {
                 let offsets: Result<OffsetsByPartition, Failure> =
-                    each.into_iter().map(|(p, found)| Ok((p, found.map_err(thrown)?.offset))).collect();
+                    results.into_iter().map(|(p, found)| Ok((p, found.map_err(wrap_error)?.offset))).collect();
                 if let Some(lookup) = self.lookup.take() {
                     self.store_offsets(&lookup, offsets?);
                 }
             }
-            AdminResponse::GroupOffsetsAltered(each) => {
-                altered(each)?;
+            AdminResponse::GroupOffsetsAltered(results) => {
+                check_alter_results(results)?;
                 return self.finish_group(io, parsed);
             }
             _ => {}
@@ -207,7 +207,7 @@ impl Resetting {
     fn print(&self, io: &mut AdminTool<'_, '_, '_>, parsed: &Parsed) {
         if parsed.has("export") {
             let single = parsed.values("group").len() == 1;
-            for (group, p, offset) in in_order(&self.done) {
+            for (group, p, offset) in ordered_offsets(&self.completed) {
                 let group = if single { String::new() } else { format!("{group},") };
                 io.tool.println(format!("{group}{},{},{offset}", p.topic, p.partition));
             }
@@ -215,17 +215,17 @@ impl Resetting {
         }
         let version = io.tool.version();
         if version < KafkaVersion::V4_3 {
-            return io.tool.print(by_version::new_offsets(version, &self.done).as_bytes());
+            return io.tool.print(by_version::new_offsets(version, &self.completed).as_bytes());
         }
-        new_offsets(&self.done).iter().for_each(|line| io.tool.println(line));
+        new_offsets(&self.completed).iter().for_each(|line| io.tool.println(line));
     }
 }
 
 /// The new offsets of all groups, in Java's hash map order.
-pub(super) fn in_order(done: &BTreeMap<String, OffsetsByPartition>) -> Vec<(String, TopicPartition, i64)> {
+pub(super) fn ordered_offsets(completed: &BTreeMap<String, OffsetsByPartition>) -> Vec<(String, TopicPartition, i64)> {
     let mut rows = Vec::new();
-    for group in hash_set_order(done.keys().collect(), |group: &&String| string_hash(group)) {
-        let offsets: Vec<(&TopicPartition, &i64)> = done[group].iter().collect();
+    for group in hash_set_order(completed.keys().collect(), |group: &&String| string_hash(group)) {
+        let offsets: Vec<(&TopicPartition, &i64)> = completed[group].iter().collect();
         let ordered = hash_set_order(offsets, |(partition, _)| partition_hash(partition));
         rows.extend(ordered.into_iter().map(|(p, offset)| (group.to_owned(), p.clone(), *offset)));
     }
@@ -233,33 +233,33 @@ pub(super) fn in_order(done: &BTreeMap<String, OffsetsByPartition>) -> Vec<(Stri
 }
 
 /// The table of new offsets (`OffsetsUtils.printOffsetsToReset`).
-pub fn new_offsets(done: &BTreeMap<String, OffsetsByPartition>) -> Vec<String> {
-    if done.is_empty() {
+pub fn new_offsets(completed: &BTreeMap<String, OffsetsByPartition>) -> Vec<String> {
+    if completed.is_empty() {
         return vec![String::new()];
     }
     // A group without rows makes its column wider too.
-    let widest = done.keys().map(|group| group.chars().count()).max().unwrap_or(0).max(15);
+    let widest = completed.keys().map(|group| group.chars().count()).max().unwrap_or(0).max(15);
     let columns = [growing("GROUP", widest), growing("TOPIC", 15), fixed("PARTITION", 10), fixed("NEW-OFFSET", 0)];
     let cells = |(group, p, offset): (String, TopicPartition, i64)| {
         vec![group, p.topic, p.partition.to_string(), offset.to_string()]
     };
-    let rows: Vec<Vec<String>> = in_order(done).into_iter().map(cells).collect();
+    let rows: Vec<Vec<String>> = ordered_offsets(completed).into_iter().map(cells).collect();
     lines(&columns, &rows, "")
 }
 
 /// Whether an offset lookup has no partitions.
 fn is_empty(lookup: &Lookup) -> bool {
     match lookup {
-        Lookup::Starts(list) | Lookup::Ends(list) | Lookup::AtTime(list, _) => list.is_empty(),
+        Lookup::StartOffsets(list) | Lookup::EndOffsets(list) | Lookup::OffsetsForTime(list, _) => list.is_empty(),
         Lookup::Committed | Lookup::Topics(_) => false,
     }
 }
 
-fn altered(each: BTreeMap<TopicPartition, Result<(), JavaError>>) -> Result<(), Failure> {
+fn check_alter_results(results: BTreeMap<TopicPartition, Result<(), JavaError>>) -> Result<(), Failure> {
     let failed: Vec<(TopicPartition, JavaError)> =
-        each.into_iter().filter_map(|(partition, result)| Some((partition, result.err()?))).collect();
+        results.into_iter().filter_map(|(partition, result)| Some((partition, result.err()?))).collect();
     let Some((_, first)) = failed.first() else { return Ok(()) };
     let names: Vec<String> = failed.iter().map(|(partition, _)| partition.to_string()).collect();
     let text = format!("Failed altering group offsets for the following partitions: [{}]", names.join(", "));
-    Err(unwrapped(JavaError::new(first.class.clone(), text)))
+    Err(to_failure(JavaError::new(first.class.clone(), text)))
 }

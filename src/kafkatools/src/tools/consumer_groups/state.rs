@@ -3,18 +3,18 @@
 use super::{
     by_version,
     connect::{DEFAULT_TIMEOUT_MS, connect},
-    delete::{groups_deleted, offsets_deleted},
+    delete::{print_deleted_groups, print_deleted_offsets},
     describe::{self, Notice, Offsets},
     failure::{Failure, execution, print_error, runtime, unexpected},
     list,
     options::{TABLE, check},
     plan::{committed_request, parse_topic},
     regex_check::validate,
-    reset::{Next, Resetting},
+    reset::{Next, OffsetReset},
 };
 use crate::{
     java::Parsed,
-    tools::admin::{AdminCommand, AdminTool, Answer, Step},
+    tools::admin::{AdminCommand, AdminResult, AdminTool, Step},
 };
 use ottla_client::{AdminRequest, AdminResponse, GroupDescription, JavaError, OffsetSpec, TopicPartition};
 use ottla_wire::{KafkaVersion, java::unsized_hash_map_order};
@@ -48,7 +48,7 @@ enum State {
         unknown: BTreeMap<TopicPartition, Result<(), JavaError>>,
     },
     DescribingForReset,
-    Resetting(Box<Resetting>),
+    OffsetReset(Box<OffsetReset>),
 }
 
 /// Data for the offsets view, which is printed once all groups have been read.
@@ -96,8 +96,8 @@ impl AdminCommand for ConsumerGroups {
         }
     }
 
-    fn answer(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step {
-        match self.advance(io, answer) {
+    fn handle_response(&mut self, io: &mut AdminTool<'_, '_, '_>, response: AdminResult) -> Step {
+        match self.advance(io, response) {
             Ok(step) => step,
             Err(failure) => failure.report(io),
         }
@@ -119,7 +119,7 @@ impl ConsumerGroups {
             return self.find_topics();
         }
         match self.parsed.has("all-groups") {
-            true => Ok(self.send(State::FindingGroups, list::all(io.tool.version()))),
+            true => Ok(self.send(State::FindingGroups, list::list_all_request(io.tool.version()))),
             false => {
                 let mut groups: Vec<String> = Vec::new();
                 for group in self.parsed.values("group") {
@@ -127,20 +127,20 @@ impl ConsumerGroups {
                         groups.push(group.clone());
                     }
                 }
-                self.act_on(io, groups)
+                self.run_action(io, groups)
             }
         }
     }
 
     fn send(&mut self, state: State, request: AdminRequest) -> Step {
         self.state = state;
-        Step::AskWithin(request, self.timeout_ms)
+        Step::SendWithTimeout(request, self.timeout_ms)
     }
 
-    fn act_on(&mut self, io: &mut AdminTool<'_, '_, '_>, groups: Vec<String>) -> Result<Step, Failure> {
+    fn run_action(&mut self, io: &mut AdminTool<'_, '_, '_>, groups: Vec<String>) -> Result<Step, Failure> {
         if self.parsed.has("delete") {
             if groups.is_empty() {
-                groups_deleted(io, &BTreeMap::new());
+                print_deleted_groups(io, &BTreeMap::new());
                 return Ok(Step::Exit(0));
             }
             return Ok(self.send(State::Deleting, AdminRequest::DeleteConsumerGroups { groups }));
@@ -148,7 +148,7 @@ impl ConsumerGroups {
         let resets = self.parsed.has("reset-offsets");
         if groups.is_empty() {
             return match resets {
-                true => self.reset(io, Resetting::default()),
+                true => self.reset(io, OffsetReset::default()),
                 false => Ok(Step::Exit(0)),
             };
         }
@@ -156,56 +156,56 @@ impl ConsumerGroups {
         Ok(self.send(state, AdminRequest::DescribeConsumerGroups { groups }))
     }
 
-    fn advance(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Result<Step, Failure> {
-        match (std::mem::take(&mut self.state), answer) {
-            (State::Listing, answer) => {
-                let bare = !self.parsed.has("state") && !self.parsed.has("type");
-                let groups = groups_of(answer)
-                    .map_err(|error| if bare { runtime(execution(error)) } else { execution(error) })?;
+    fn advance(&mut self, io: &mut AdminTool<'_, '_, '_>, response: AdminResult) -> Result<Step, Failure> {
+        match (std::mem::take(&mut self.state), response) {
+            (State::Listing, response) => {
+                let names_only = !self.parsed.has("state") && !self.parsed.has("type");
+                let groups = group_listings(response)
+                    .map_err(|error| if names_only { runtime(execution(error)) } else { execution(error) })?;
                 list::rows(&self.parsed, &groups, io.tool.version()).iter().for_each(|row| io.tool.println(row));
                 Ok(Step::Exit(0))
             }
-            (State::FindingGroups, answer) => {
-                let groups = groups_of(answer).map_err(|error| runtime(execution(error)))?;
-                self.act_on(io, groups.into_iter().map(|group| group.group_id).collect())
+            (State::FindingGroups, response) => {
+                let groups = group_listings(response).map_err(|error| runtime(execution(error)))?;
+                self.run_action(io, groups.into_iter().map(|group| group.group_id).collect())
             }
-            (State::Describing, Ok(AdminResponse::GroupDescriptions(each))) => self.describe(io, each),
+            (State::Describing, Ok(AdminResponse::GroupDescriptions(results))) => self.describe(io, results),
             (State::Describing, Err(error)) => Err(execution(error).into()),
-            (State::ReadingOffsets(reading), answer) => self.on_offsets_response(io, *reading, answer),
-            (State::Deleting, Ok(AdminResponse::GroupsDeleted(each))) => {
-                groups_deleted(io, &each);
+            (State::ReadingOffsets(view), response) => self.on_offsets_response(io, *view, response),
+            (State::Deleting, Ok(AdminResponse::GroupsDeleted(results))) => {
+                print_deleted_groups(io, &results);
                 Ok(Step::Exit(0))
             }
             (State::Deleting, Err(error)) => {
-                let each =
+                let results =
                     self.parsed.values("group").iter().map(|group| (group.clone(), Err(error.clone()))).collect();
-                groups_deleted(io, &each);
+                print_deleted_groups(io, &results);
                 Ok(Step::Exit(0))
             }
-            (State::FindingTopics { partitions }, answer) => self.found_topics(partitions, answer),
-            (State::DeletingOffsets { partitions, unknown }, answer) => {
-                self.deleted_offsets(io, &partitions, unknown, answer)
+            (State::FindingTopics { partitions }, response) => self.on_describe_topics_response(partitions, response),
+            (State::DeletingOffsets { partitions, unknown }, response) => {
+                self.on_delete_offsets_response(io, &partitions, unknown, response)
             }
-            (State::DescribingForReset, Ok(AdminResponse::GroupDescriptions(each))) => {
-                self.reset(io, Resetting::new(each)?)
+            (State::DescribingForReset, Ok(AdminResponse::GroupDescriptions(results))) => {
+                self.reset(io, OffsetReset::new(results)?)
             }
             (State::DescribingForReset, Err(error)) => Err(error.into()),
-            (State::Resetting(mut resetting), answer) => {
-                let next = resetting.answer(io, &self.parsed, answer)?;
-                Ok(self.after_reset(*resetting, next))
+            (State::OffsetReset(mut offset_reset), response) => {
+                let next = offset_reset.handle_response(io, &self.parsed, response)?;
+                Ok(self.after_reset(*offset_reset, next))
             }
             _ => Err(unexpected()),
         }
     }
 
-    fn reset(&mut self, io: &mut AdminTool<'_, '_, '_>, mut resetting: Resetting) -> Result<Step, Failure> {
-        let next = resetting.next_group(io, &self.parsed)?;
-        Ok(self.after_reset(resetting, next))
+    fn reset(&mut self, io: &mut AdminTool<'_, '_, '_>, mut offset_reset: OffsetReset) -> Result<Step, Failure> {
+        let next = offset_reset.next_group(io, &self.parsed)?;
+        Ok(self.after_reset(offset_reset, next))
     }
 
-    fn after_reset(&mut self, resetting: Resetting, next: Next) -> Step {
+    fn after_reset(&mut self, offset_reset: OffsetReset, next: Next) -> Step {
         match next {
-            Next::Ask(request) => self.send(State::Resetting(Box::new(resetting)), request),
+            Next::Send(request) => self.send(State::OffsetReset(Box::new(offset_reset)), request),
             Next::Done => Step::Exit(0),
         }
     }
@@ -213,28 +213,28 @@ impl ConsumerGroups {
     fn describe(
         &mut self,
         io: &mut AdminTool<'_, '_, '_>,
-        mut each: BTreeMap<String, Result<GroupDescription, JavaError>>,
+        mut results: BTreeMap<String, Result<GroupDescription, JavaError>>,
     ) -> Result<Step, Failure> {
         let order: Vec<String> =
-            unsized_hash_map_order(each.keys().map(String::as_str)).into_iter().map(str::to_owned).collect();
+            unsized_hash_map_order(results.keys().map(String::as_str)).into_iter().map(str::to_owned).collect();
         let mut groups: BTreeMap<String, GroupDescription> = BTreeMap::new();
         for id in order {
-            if let Some(group) = each.remove(&id) {
+            if let Some(group) = results.remove(&id) {
                 groups.insert(id, group.map_err(execution)?);
             }
         }
         let (verbose, version) = (self.parsed.has("verbose"), io.tool.version());
         if !self.parsed.has("members") && !self.parsed.has("state") {
             let groups = groups.into_values().rev().collect();
-            return self.read(io, OffsetsView { groups, ..OffsetsView::default() });
+            return self.fetch_next_offsets(io, OffsetsView { groups, ..OffsetsView::default() });
         }
         for group in groups.values() {
-            let shown = print_notice(io, group);
+            let has_table = print_notice(io, group);
             let lines = match self.parsed.has("members") {
                 true if version.has_zookeeper() => by_version::members(version, group, verbose),
                 true => describe::members(group, verbose),
-                false if shown && version.has_zookeeper() => by_version::state(version, group),
-                false if shown => describe::state(group, verbose),
+                false if has_table && version.has_zookeeper() => by_version::state(version, group),
+                false if has_table => describe::state(group, verbose),
                 false => vec![],
             };
             lines.iter().for_each(|line| io.tool.println(line));
@@ -243,16 +243,16 @@ impl ConsumerGroups {
     }
 
     /// Requests the next group's offsets, or prints the view if no groups remain.
-    fn read(&mut self, io: &mut AdminTool<'_, '_, '_>, mut reading: OffsetsView) -> Result<Step, Failure> {
-        if let Some(group) = reading.group.take() {
-            reading.done.push((group, std::mem::take(&mut reading.offsets)));
+    fn fetch_next_offsets(&mut self, io: &mut AdminTool<'_, '_, '_>, mut view: OffsetsView) -> Result<Step, Failure> {
+        if let Some(group) = view.group.take() {
+            view.done.push((group, std::mem::take(&mut view.offsets)));
         }
-        if let Some(group) = reading.groups.pop() {
+        if let Some(group) = view.groups.pop() {
             let request = committed_request(&group.group_id);
-            reading.group = Some(group);
-            return Ok(self.send(State::ReadingOffsets(Box::new(reading)), request));
+            view.group = Some(group);
+            return Ok(self.send(State::ReadingOffsets(Box::new(view)), request));
         }
-        for (group, offsets) in &reading.done {
+        for (group, offsets) in &view.done {
             if print_notice(io, group) {
                 let lines =
                     describe::offsets(group, offsets, self.parsed.has("verbose") && !io.tool.version().has_zookeeper());
@@ -269,44 +269,44 @@ impl ConsumerGroups {
     fn on_offsets_response(
         &mut self,
         io: &mut AdminTool<'_, '_, '_>,
-        mut reading: OffsetsView,
-        answer: Answer,
+        mut view: OffsetsView,
+        response: AdminResult,
     ) -> Result<Step, Failure> {
-        match answer.map_err(|error| runtime(execution(error)))? {
+        match response.map_err(|error| runtime(execution(error)))? {
             AdminResponse::GroupOffsets(offsets) => {
                 let committed = offsets.into_iter().filter_map(|(partition, offset)| Some((partition, offset?)));
-                reading.offsets.committed = committed.collect();
-                let group = reading.group.as_ref().ok_or_else(unexpected)?;
-                let partitions = describe::partitions(group, &reading.offsets);
+                view.offsets.committed = committed.collect();
+                let group = view.group.as_ref().ok_or_else(unexpected)?;
+                let partitions = describe::partitions(group, &view.offsets);
                 if partitions.is_empty() {
-                    return self.read(io, reading);
+                    return self.fetch_next_offsets(io, view);
                 }
                 let topics: BTreeSet<String> = partitions.into_iter().map(|partition| partition.topic).collect();
                 let request = AdminRequest::DescribeTopics { topics: topics.into_iter().collect() };
-                Ok(self.send(State::ReadingOffsets(Box::new(reading)), request))
+                Ok(self.send(State::ReadingOffsets(Box::new(view)), request))
             }
-            AdminResponse::TopicDescriptions(each) => {
-                let group = reading.group.as_ref().ok_or_else(unexpected)?;
-                let mut partitions = describe::partitions(group, &reading.offsets);
-                for (name, topic) in each {
+            AdminResponse::TopicDescriptions(results) => {
+                let group = view.group.as_ref().ok_or_else(unexpected)?;
+                let mut partitions = describe::partitions(group, &view.offsets);
+                for (name, topic) in results {
                     // The log end offset of a leaderless partition cannot be fetched.
                     let topic = topic.map_err(|error| runtime(execution(error)))?;
                     let leaderless = topic.partitions.iter().filter(|known| known.leader.is_none());
                     leaderless.for_each(|p| _ = partitions.remove(&TopicPartition::new(name.as_str(), p.partition)));
                 }
                 if partitions.is_empty() {
-                    return self.read(io, reading);
+                    return self.fetch_next_offsets(io, view);
                 }
                 let partitions = partitions.into_iter().map(|partition| (partition, OffsetSpec::Latest)).collect();
                 let request = AdminRequest::ListOffsets { partitions, read_committed: false };
-                Ok(self.send(State::ReadingOffsets(Box::new(reading)), request))
+                Ok(self.send(State::ReadingOffsets(Box::new(view)), request))
             }
-            AdminResponse::Offsets(each) => {
-                for (partition, end) in each {
+            AdminResponse::Offsets(results) => {
+                for (partition, end) in results {
                     let end = end.map_err(|error| runtime(execution(error)))?;
-                    reading.offsets.ends.insert(partition, end);
+                    view.offsets.end_offsets.insert(partition, end);
                 }
-                self.read(io, reading)
+                self.fetch_next_offsets(io, view)
             }
             _ => Err(unexpected()),
         }
@@ -328,15 +328,19 @@ impl ConsumerGroups {
         }
     }
 
-    fn found_topics(&mut self, mut partitions: Vec<TopicPartition>, answer: Answer) -> Result<Step, Failure> {
+    fn on_describe_topics_response(
+        &mut self,
+        mut partitions: Vec<TopicPartition>,
+        response: AdminResult,
+    ) -> Result<Step, Failure> {
         let mut unknown = BTreeMap::new();
-        match answer.map_err(|error| runtime(execution(error)))? {
-            AdminResponse::TopicDescriptions(each) => {
-                for (name, topic) in each {
+        match response.map_err(|error| runtime(execution(error)))? {
+            AdminResponse::TopicDescriptions(results) => {
+                for (name, topic) in results {
                     match topic {
                         Ok(topic) => {
-                            let all = topic.partitions.iter();
-                            partitions.extend(all.map(|p| TopicPartition::new(name.clone(), p.partition)));
+                            let described = topic.partitions.iter();
+                            partitions.extend(described.map(|p| TopicPartition::new(name.clone(), p.partition)));
                         }
                         Err(error) => {
                             unknown.insert(TopicPartition::new(name, -1), Err(error));
@@ -361,33 +365,33 @@ impl ConsumerGroups {
         self.send(State::DeletingOffsets { partitions, unknown }, request)
     }
 
-    fn deleted_offsets(
+    fn on_delete_offsets_response(
         &mut self,
         io: &mut AdminTool<'_, '_, '_>,
         partitions: &[TopicPartition],
-        mut each: BTreeMap<TopicPartition, Result<(), JavaError>>,
-        answer: Answer,
+        mut results: BTreeMap<TopicPartition, Result<(), JavaError>>,
+        response: AdminResult,
     ) -> Result<Step, Failure> {
-        let refused = match answer {
+        let top_level_error = match response {
             Ok(AdminResponse::GroupOffsetsDeleted(deleted)) => {
                 let first = deleted.values().find_map(|result| result.as_ref().err().cloned());
-                each.extend(deleted);
+                results.extend(deleted);
                 first
             }
             Ok(_) => return Err(unexpected()),
             Err(error) => {
-                each.extend(partitions.iter().map(|partition| (partition.clone(), Err(error.clone()))));
+                results.extend(partitions.iter().map(|partition| (partition.clone(), Err(error.clone()))));
                 Some(error)
             }
         };
         let group = self.parsed.value("group")?.unwrap_or_default();
-        offsets_deleted(io, (group, self.parsed.values("topic")), refused.as_ref(), &each);
+        print_deleted_offsets(io, (group, self.parsed.values("topic")), top_level_error.as_ref(), &results);
         Ok(Step::Exit(0))
     }
 }
 
-fn groups_of(answer: Answer) -> Result<Vec<ottla_client::GroupListing>, JavaError> {
-    match answer? {
+fn group_listings(response: AdminResult) -> Result<Vec<ottla_client::GroupListing>, JavaError> {
+    match response? {
         AdminResponse::Groups { groups, errors } => match errors.into_iter().next() {
             Some(error) => Err(error),
             None => Ok(groups),
@@ -399,7 +403,7 @@ fn groups_of(answer: Answer) -> Result<Vec<ottla_client::GroupListing>, JavaErro
 /// Prints any message about the group's state. Returns whether to print its table.
 fn print_notice(io: &mut AdminTool<'_, '_, '_>, group: &GroupDescription) -> bool {
     match describe::notice(group) {
-        Some(Notice::Gone(text)) => {
+        Some(Notice::Dead(text)) => {
             print_error(io, &text);
             false
         }

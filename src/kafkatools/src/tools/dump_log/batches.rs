@@ -8,17 +8,17 @@ use ottla_wire::KafkaVersion;
 use ottla_wire::schema::{Cursor, SNAPSHOT_FOOTER, SNAPSHOT_HEADER, Schema, to_json};
 
 impl Dump {
-    pub(super) fn log(&mut self, tool: &mut Tool<'_, '_>, named: FileName<'_>) -> Result<(), JavaError> {
-        if named.last.ends_with(".log") {
-            let words = if tool.version() == KafkaVersion::V2_8 { "Starting" } else { "Log starting" };
-            tool.println(format!("{words} offset: {}", named.base_offset()?));
-        } else if named.last == "bootstrap.checkpoint" {
+    pub(super) fn log(&mut self, tool: &mut Tool<'_, '_>, file_name: FileName<'_>) -> Result<(), JavaError> {
+        if file_name.base_name.ends_with(".log") {
+            let label = if tool.version() == KafkaVersion::V2_8 { "Starting" } else { "Log starting" };
+            tool.println(format!("{label} offset: {}", file_name.base_offset()?));
+        } else if file_name.base_name == "bootstrap.checkpoint" {
             tool.println("KRaft bootstrap snapshot");
         } else {
-            let (offset, epoch) = snapshot_id(named.last).ok_or_else(no_value)?;
+            let (offset, epoch) = snapshot_id(file_name.base_name).ok_or_else(no_such_element)?;
             tool.println(format!("Snapshot end offset: {offset}, epoch: {epoch}"));
         }
-        let file = read(tool, named.typed)?;
+        let file = read(tool, file_name.argument)?;
         let length = (file.len() as u64).min(self.max_bytes);
         let mut batches = Batches::new(file.slice(..length as usize));
         let mut last = None;
@@ -27,12 +27,12 @@ impl Dump {
             let Some(Ok(batch)) = batches.next() else { break };
             batch_line(tool, &batch, position);
             if self.deep {
-                self.records(tool, named, (&batch, position), &mut last)?;
+                self.records(tool, file_name, (&batch, position), &mut last)?;
             }
         }
         let rest = length - batches.position().min(length);
         if rest > 0 && self.max_bytes == i32::MAX as u64 {
-            tool.println(format!("Found {rest} invalid bytes at the end of {}", named.last));
+            tool.println(format!("Found {rest} invalid bytes at the end of {}", file_name.base_name));
         }
         Ok(())
     }
@@ -40,7 +40,7 @@ impl Dump {
     fn records(
         &mut self,
         tool: &mut Tool<'_, '_>,
-        named: FileName<'_>,
+        file_name: FileName<'_>,
         (batch, position): (&Batch, u64),
         last: &mut Option<i64>,
     ) -> Result<(), JavaError> {
@@ -49,10 +49,10 @@ impl Dump {
             JavaError::new("org.apache.kafka.common.record.InvalidRecordException", error.to_string())
         })?;
         for record in records {
-            if let Some(before) = last.replace(record.offset)
-                && record.offset != before + 1
+            if let Some(previous) = last.replace(record.offset)
+                && record.offset != previous + 1
             {
-                self.gaps.entry(named.absolute(tool)).or_default().push((before, record.offset));
+                self.gaps.entry(file_name.absolute(tool)).or_default().push((previous, record.offset));
             }
             let mut parts = Vec::new();
             if !self.skip_metadata {
@@ -77,7 +77,7 @@ fn line(parts: &[String]) -> String {
     if parts.is_empty() { String::new() } else { format!("| {}", parts.join(" ")) }
 }
 
-fn no_value() -> JavaError {
+fn no_such_element() -> JavaError {
     JavaError::new("java.util.NoSuchElementException", "No value present")
 }
 

@@ -44,7 +44,7 @@ const FLAGS: [&str; 5] = [
 ];
 
 /// The error message for an unknown decoder class.
-pub const NO_CLASS: &str = "Failed to load decoder class";
+pub const UNKNOWN_CLASS_MESSAGE: &str = "Failed to load decoder class";
 
 impl Class {
     fn from_name(name: &str) -> Result<Class, JavaError> {
@@ -52,17 +52,17 @@ impl Class {
             Some("StringDecoder") => Ok(Class::Text),
             Some("IntegerDecoder") => Ok(Class::Integer),
             Some("LongDecoder") => Ok(Class::Long),
-            _ => Err(JavaError::new("java.lang.RuntimeException", NO_CLASS)
+            _ => Err(JavaError::new("java.lang.RuntimeException", UNKNOWN_CLASS_MESSAGE)
                 .caused_by(JavaError::new("java.lang.ClassNotFoundException", name))),
         }
     }
 
     fn text(self, bytes: &[u8]) -> Result<String, JavaError> {
-        let short = || JavaError { message: None, ..JavaError::new("java.nio.BufferUnderflowException", "") };
+        let underflow = || JavaError { message: None, ..JavaError::new("java.nio.BufferUnderflowException", "") };
         match self {
             Class::Text => Ok(String::from_utf8_lossy(bytes).into_owned()),
-            Class::Integer => bytes.first_chunk().map(|b| i32::from_be_bytes(*b).to_string()).ok_or_else(short),
-            Class::Long => bytes.first_chunk().map(|b| i64::from_be_bytes(*b).to_string()).ok_or_else(short),
+            Class::Integer => bytes.first_chunk().map(|b| i32::from_be_bytes(*b).to_string()).ok_or_else(underflow),
+            Class::Long => bytes.first_chunk().map(|b| i64::from_be_bytes(*b).to_string()).ok_or_else(underflow),
         }
     }
 }
@@ -87,7 +87,7 @@ impl Decoder {
     }
 
     /// Whether a decoder was requested explicitly.
-    pub fn is_chosen(self, parsed: &Parsed) -> bool {
+    pub fn is_explicit(self, parsed: &Parsed) -> bool {
         let classes = ["key-decoder-class", "value-decoder-class"];
         !matches!(self, Decoder::Plain { .. }) || classes.iter().any(|name| parsed.has(name))
     }
@@ -123,19 +123,19 @@ impl Decoder {
 }
 
 fn decode_coordinator_record(log: CoordinatorLog, record: &Record, key: &[u8]) -> (Option<String>, Option<String>) {
-    let wrong = |error| (Some(format!("Error at offset {}, skipping. {error}", record.offset)), None);
+    let decode_error = |error| (Some(format!("Error at offset {}, skipping. {error}", record.offset)), None);
     let (kind, json) = match coordinator_key(log, key) {
         Ok((kind, Some(json))) => (kind, json),
         Ok((kind, None)) => {
             return (Some(format!("Unknown record type {kind} at offset {}, skipping.", record.offset)), None);
         }
-        Err(error) => return wrong(error),
+        Err(error) => return decode_error(error),
     };
     let value = match &record.value {
         None => "<DELETE>".to_owned(),
         Some(value) => match coordinator_value(log, kind, value) {
             Ok((version, json)) => format!("{{\"version\":\"{version}\",\"data\":{json}}}"),
-            Err(error) => return wrong(error),
+            Err(error) => return decode_error(error),
         },
     };
     (Some(format!("{{\"type\":\"{kind}\",\"data\":{json}}}")), Some(value))

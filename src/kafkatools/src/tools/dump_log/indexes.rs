@@ -30,8 +30,8 @@ impl TimeErrors {
         }
         for (file, pairs) in &self.out_of_order {
             tool.eprintln(format!("Found out of order timestamp in :{file}"));
-            for (index, before) in pairs {
-                tool.eprintln(format!("  Index timestamp: {index}, Previously indexed timestamp: {before}"));
+            for (index, previous) in pairs {
+                tool.eprintln(format!("  Index timestamp: {index}, Previously indexed timestamp: {previous}"));
             }
         }
         for pairs in self.not_found.values() {
@@ -45,21 +45,21 @@ impl TimeErrors {
 
 /// Reads an index file. Kafka preallocates the active segment's indexes with zeros. Simulated disks do not, so an empty active
 /// index is read as one zeroed entry.
-fn index(tool: &Tool<'_, '_>, named: FileName<'_>, entry: usize) -> Result<Bytes, JavaError> {
-    let bytes = read(tool, named.typed)?;
-    match bytes.is_empty() && is_active(tool, named) {
+fn index(tool: &Tool<'_, '_>, file_name: FileName<'_>, entry: usize) -> Result<Bytes, JavaError> {
+    let bytes = read(tool, file_name.argument)?;
+    match bytes.is_empty() && is_active(tool, file_name) {
         true => Ok(vec![0; entry].into()),
         false => Ok(bytes),
     }
 }
 
 /// Whether this is the active segment of an open log.
-fn is_active(tool: &Tool<'_, '_>, named: FileName<'_>) -> bool {
-    let path = resolve(&tool.invocation.cwd, named.typed);
+fn is_active(tool: &Tool<'_, '_>, file_name: FileName<'_>) -> bool {
+    let path = resolve(&tool.invocation.cwd, file_name.argument);
     let files = Files::new(tool.cx);
     let Some((directory, _)) = path.rsplit_once('/') else { return false };
     let log_dir = directory.rsplit_once('/').map_or("", |(parent, _)| parent);
-    let stem = named.last.split('.').next().unwrap_or_default();
+    let stem = file_name.base_name.split('.').next().unwrap_or_default();
     let newer = |(name, _): &(String, bool)| name.strip_suffix(".log").is_some_and(|other| other > stem);
     !files.exists(&format!("{log_dir}/.kafka_cleanshutdown")) && !files.entries(directory).iter().any(newer)
 }
@@ -70,16 +70,16 @@ fn batches(log: &Bytes, position: i32) -> Batches {
 }
 
 impl Dump {
-    pub(super) fn offset_index(&mut self, tool: &mut Tool<'_, '_>, named: FileName<'_>) -> Result<(), JavaError> {
-        let base = named.base_offset()?;
-        let log = read(tool, &named.with_extension(".log"))?;
-        let mut rest = index(tool, named, OFFSET_ENTRY)?;
+    pub(super) fn offset_index(&mut self, tool: &mut Tool<'_, '_>, file_name: FileName<'_>) -> Result<(), JavaError> {
+        let base = file_name.base_offset()?;
+        let log = read(tool, &file_name.with_extension(".log"))?;
+        let mut rest = index(tool, file_name, OFFSET_ENTRY)?;
         if rest.len() < OFFSET_ENTRY {
-            tool.println(format!("{} is empty.", named.typed));
+            tool.println(format!("{} is empty.", file_name.argument));
             return Ok(());
         }
         if self.sanity_only {
-            return self.sanity(tool, named, rest.len(), OFFSET_ENTRY, "Index");
+            return self.sanity_check(tool, file_name, rest.len(), OFFSET_ENTRY, "Index");
         }
         let mut first = true;
         while rest.len() >= OFFSET_ENTRY {
@@ -92,7 +92,7 @@ impl Dump {
             let batch = batches(&log, position).next().and_then(Result::ok).ok_or_else(missing)?;
             if batch.header.last_offset() != offset {
                 let pair = (offset, batch.header.last_offset());
-                self.mismatches.entry(named.absolute(tool)).or_default().push(pair);
+                self.mismatches.entry(file_name.absolute(tool)).or_default().push(pair);
             }
             if !self.verify_only {
                 tool.println(format!("offset: {offset} position: {position}"));
@@ -101,10 +101,10 @@ impl Dump {
         Ok(())
     }
 
-    fn sanity(
+    fn sanity_check(
         &self,
         tool: &mut Tool<'_, '_>,
-        named: FileName<'_>,
+        file_name: FileName<'_>,
         length: usize,
         entry: usize,
         kind: &str,
@@ -112,23 +112,23 @@ impl Dump {
         if !length.is_multiple_of(entry) {
             let text = format!(
                 "{kind} file {} is corrupt, found {length} bytes which is neither positive nor a multiple of {entry}.",
-                named.absolute(tool)
+                file_name.absolute(tool)
             );
             return Err(JavaError::new("org.apache.kafka.storage.internals.log.CorruptIndexException", text));
         }
-        tool.println(format!("{} passed sanity check.", named.typed));
+        tool.println(format!("{} passed sanity check.", file_name.argument));
         Ok(())
     }
 
-    pub(super) fn time_index(&mut self, tool: &mut Tool<'_, '_>, named: FileName<'_>) -> Result<(), JavaError> {
-        let base = named.base_offset()?;
-        let log = read(tool, &named.with_extension(".log"))?;
-        let offsets = read(tool, &named.with_extension(".index"))?;
-        let mut rest = index(tool, named, TIME_ENTRY)?;
+    pub(super) fn time_index(&mut self, tool: &mut Tool<'_, '_>, file_name: FileName<'_>) -> Result<(), JavaError> {
+        let base = file_name.base_offset()?;
+        let log = read(tool, &file_name.with_extension(".log"))?;
+        let offsets = read(tool, &file_name.with_extension(".index"))?;
+        let mut rest = index(tool, file_name, TIME_ENTRY)?;
         if self.sanity_only {
-            return self.sanity(tool, named, rest.len(), TIME_ENTRY, "Time index");
+            return self.sanity_check(tool, file_name, rest.len(), TIME_ENTRY, "Time index");
         }
-        let mut before = NO_TIMESTAMP;
+        let mut previous = NO_TIMESTAMP;
         let mut first = true;
         while rest.len() >= TIME_ENTRY {
             let (timestamp, offset) = (rest.get_i64(), base + i64::from(rest.get_i32()));
@@ -138,30 +138,32 @@ impl Dump {
             first = false;
             let from = batches(&log, position_of(&offsets, base, offset)).filter_map(Result::ok);
             let found = { from }.find(|batch| batch.header.last_offset() >= offset);
-            self.compare_times(&named.absolute(tool), (timestamp, offset), before, found.as_ref());
+            self.compare_times(&file_name.absolute(tool), (timestamp, offset), previous, found.as_ref());
             if !self.verify_only {
                 tool.println(format!("timestamp: {timestamp} offset: {offset}"));
             }
-            before = timestamp;
+            previous = timestamp;
         }
         Ok(())
     }
 
-    fn compare_times(&mut self, file: &str, (timestamp, offset): (i64, i64), before: i64, found: Option<&Batch>) {
+    fn compare_times(&mut self, file: &str, (timestamp, offset): (i64, i64), previous: i64, found: Option<&Batch>) {
         let add =
             |list: &mut BTreeMap<String, Vec<(i64, i64)>>, pair| list.entry(file.to_owned()).or_default().push(pair);
         match found {
             Some(batch) if batch.header.last_offset() == offset => {
                 let records = batch.records(&Limits::default()).unwrap_or_default();
-                let greatest = records.iter().map(|record| record.timestamp).max().unwrap_or(NO_TIMESTAMP);
-                if greatest != timestamp {
-                    add(&mut self.times.mismatches, (timestamp, greatest));
+                let max_timestamp = records.iter().map(|record| record.timestamp).max().unwrap_or(NO_TIMESTAMP);
+                if max_timestamp != timestamp {
+                    add(&mut self.time_errors.mismatches, (timestamp, max_timestamp));
                 }
-                if before >= timestamp {
-                    add(&mut self.times.out_of_order, (timestamp, before));
+                if previous >= timestamp {
+                    add(&mut self.time_errors.out_of_order, (timestamp, previous));
                 }
             }
-            other => add(&mut self.times.not_found, (offset, other.map_or(-1, |batch| batch.header.last_offset()))),
+            other => {
+                add(&mut self.time_errors.not_found, (offset, other.map_or(-1, |batch| batch.header.last_offset())))
+            }
         }
     }
 }
@@ -181,9 +183,9 @@ fn position_of(offsets: &Bytes, base: i64, offset: i64) -> i32 {
 }
 
 /// A `.snapshot` file: the producers of a partition (Kafka: `ProducerStateManager.readSnapshot`).
-pub fn producer_snapshot(tool: &mut Tool<'_, '_>, named: FileName<'_>) -> Result<(), JavaError> {
+pub fn producer_snapshot(tool: &mut Tool<'_, '_>, file_name: FileName<'_>) -> Result<(), JavaError> {
     const ENTRY: usize = 8 + 2 + 4 + 8 + 4 + 8 + 4 + 8;
-    let mut rest = read(tool, named.typed)?;
+    let mut rest = read(tool, file_name.argument)?;
     if rest.len() < 10 || rest.get_i16() != 1 {
         tool.eprintln("Snapshot contained an unknown file version");
         return Ok(());
@@ -201,7 +203,7 @@ pub fn producer_snapshot(tool: &mut Tool<'_, '_>, named: FileName<'_>) -> Result
         let (producer_id, epoch, last_sequence) = (rest.get_i64(), rest.get_i16(), rest.get_i32());
         let (last_offset, delta, timestamp) = (rest.get_i64(), rest.get_i32(), rest.get_i64());
         let (coordinator_epoch, first_offset) = (rest.get_i32(), rest.get_i64());
-        let open =
+        let txn_first_offset =
             if first_offset < 0 { "OptionalLong.empty".to_owned() } else { format!("OptionalLong[{first_offset}]") };
         let batch = match last_offset {
             -1 => String::new(),
@@ -212,16 +214,16 @@ pub fn producer_snapshot(tool: &mut Tool<'_, '_>, named: FileName<'_>) -> Result
         };
         tool.println(format!(
             "producerId: {producer_id} producerEpoch: {epoch} coordinatorEpoch: {coordinator_epoch} \
-             currentTxnFirstOffset: {open} lastTimestamp: {timestamp} {batch}"
+             currentTxnFirstOffset: {txn_first_offset} lastTimestamp: {timestamp} {batch}"
         ));
     }
     Ok(())
 }
 
 /// A `.txnindex` file: the aborted transactions of a segment.
-pub fn transaction_index(tool: &mut Tool<'_, '_>, named: FileName<'_>) -> Result<(), JavaError> {
+pub fn transaction_index(tool: &mut Tool<'_, '_>, file_name: FileName<'_>) -> Result<(), JavaError> {
     const ENTRY: usize = 2 + 4 * 8;
-    let mut rest = read(tool, named.typed)?;
+    let mut rest = read(tool, file_name.argument)?;
     while rest.len() >= ENTRY {
         let version = rest.get_i16();
         let [producer, first, last, stable] = [(); 4].map(|()| rest.get_i64());

@@ -52,7 +52,7 @@ struct Dump {
     max_bytes: u64,
     decoder: Decoder,
     mismatches: BTreeMap<String, Vec<(i64, i64)>>,
-    times: indexes::TimeErrors,
+    time_errors: indexes::TimeErrors,
     gaps: BTreeMap<String, Vec<(i64, i64)>>,
 }
 
@@ -69,7 +69,7 @@ fn run(tool: &mut Tool<'_, '_>) -> Result<(), JavaError> {
     let files = parsed.value("files")?.unwrap_or_default();
     let mut dump = options::dump(&parsed).inspect_err(|error| {
         // Kafka loads decoders only after announcing the first file.
-        if error.text() == decoder::NO_CLASS {
+        if error.text() == decoder::UNKNOWN_CLASS_MESSAGE {
             tool.println(format!("Dumping {}", files.split(',').next().unwrap_or_default()));
         }
     })?;
@@ -83,31 +83,31 @@ fn run(tool: &mut Tool<'_, '_>) -> Result<(), JavaError> {
 /// A path as typed, and its last component.
 #[derive(Clone, Copy, Debug)]
 struct FileName<'a> {
-    typed: &'a str,
-    last: &'a str,
+    argument: &'a str,
+    base_name: &'a str,
 }
 
 impl FileName<'_> {
     /// The absolute path. As in Java, it is not normalised.
     fn absolute(self, tool: &Tool<'_, '_>) -> String {
-        match (self.typed.starts_with('/'), tool.invocation.cwd.is_empty()) {
-            (true, _) => self.typed.to_owned(),
-            (false, true) => format!("/{}", self.typed),
-            (false, false) => format!("/{}/{}", tool.invocation.cwd, self.typed),
+        match (self.argument.starts_with('/'), tool.invocation.cwd.is_empty()) {
+            (true, _) => self.argument.to_owned(),
+            (false, true) => format!("/{}", self.argument),
+            (false, false) => format!("/{}/{}", tool.invocation.cwd, self.argument),
         }
     }
 
     /// The base offset in the file name.
     fn base_offset(self) -> Result<i64, JavaError> {
-        let digits = self.last.split('.').next().unwrap_or_default();
+        let digits = self.base_name.split('.').next().unwrap_or_default();
         let number = format!("For input string: \"{digits}\"");
         digits.parse().map_err(|_| JavaError::new("java.lang.NumberFormatException", number))
     }
 
     /// The path of the same segment's file with another extension.
-    fn with_extension(self, ending: &str) -> String {
-        let directory = &self.typed[..self.typed.len() - self.last.len()];
-        format!("{directory}{}{ending}", self.last.split('.').next().unwrap_or_default())
+    fn with_extension(self, extension: &str) -> String {
+        let directory = &self.argument[..self.argument.len() - self.base_name.len()];
+        format!("{directory}{}{extension}", self.base_name.split('.').next().unwrap_or_default())
     }
 }
 
@@ -117,17 +117,17 @@ fn read(tool: &Tool<'_, '_>, name: &str) -> Result<Bytes, JavaError> {
 }
 
 impl Dump {
-    fn file(&mut self, tool: &mut Tool<'_, '_>, typed: &str) -> Result<(), JavaError> {
-        let named = FileName { typed, last: typed.rsplit('/').next().unwrap_or(typed) };
-        tool.println(format!("Dumping {typed}"));
-        match named.last.rfind('.').map(|at| &named.last[at..]) {
-            Some(".log" | ".checkpoint") => self.log(tool, named),
-            Some(".index") => self.offset_index(tool, named),
-            Some(".timeindex") => self.time_index(tool, named),
-            Some(".snapshot") => indexes::producer_snapshot(tool, named),
-            Some(".txnindex") => indexes::transaction_index(tool, named),
+    fn file(&mut self, tool: &mut Tool<'_, '_>, argument: &str) -> Result<(), JavaError> {
+        let file_name = FileName { argument, base_name: argument.rsplit('/').next().unwrap_or(argument) };
+        tool.println(format!("Dumping {argument}"));
+        match file_name.base_name.rfind('.').map(|at| &file_name.base_name[at..]) {
+            Some(".log" | ".checkpoint") => self.log(tool, file_name),
+            Some(".index") => self.offset_index(tool, file_name),
+            Some(".timeindex") => self.time_index(tool, file_name),
+            Some(".snapshot") => indexes::producer_snapshot(tool, file_name),
+            Some(".txnindex") => indexes::transaction_index(tool, file_name),
             _ => {
-                tool.eprintln(format!("Ignoring unknown file {typed}"));
+                tool.eprintln(format!("Ignoring unknown file {argument}"));
                 Ok(())
             }
         }
@@ -140,7 +140,7 @@ impl Dump {
                 tool.eprintln(format!("  Index offset: {index}, log offset: {log}"));
             }
         }
-        self.times.report(tool);
+        self.time_errors.report(tool);
         for (file, pairs) in &self.gaps {
             tool.eprintln(format!("Non-consecutive offsets in {file}"));
             for (first, second) in pairs.iter().rev() {

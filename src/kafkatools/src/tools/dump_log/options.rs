@@ -48,7 +48,7 @@ pub fn usage_error(parsed: &Parsed) -> Option<&'static str> {
 /// An option is repeated, a number is invalid, or a decoder is unknown.
 pub fn dump(parsed: &Parsed) -> Result<Dump, JavaError> {
     let decoder = Decoder::from_options(parsed)?;
-    let print_data = parsed.has("print-data-log") || decoder.is_chosen(parsed);
+    let print_data = parsed.has("print-data-log") || decoder.is_explicit(parsed);
     Ok(Dump {
         print_data,
         deep: print_data || parsed.has("deep-iteration"),
@@ -58,7 +58,7 @@ pub fn dump(parsed: &Parsed) -> Result<Dump, JavaError> {
         max_bytes: u64::try_from(parsed.integer("max-bytes")?.unwrap_or(i32::MAX)).unwrap_or(0),
         decoder,
         mismatches: BTreeMap::new(),
-        times: super::indexes::TimeErrors::default(),
+        time_errors: super::indexes::TimeErrors::default(),
         gaps: BTreeMap::new(),
     })
 }

@@ -27,7 +27,7 @@ pub const TABLE: &[OptionSpec] = &[
     flag("version", msg!(option_version)),
 ];
 
-const NEEDED: [&str; 5] = ["bootstrap-server", "topic", "num-records", "producer-acks", "record-size"];
+const REQUIRED: [&str; 5] = ["bootstrap-server", "topic", "num-records", "producer-acks", "record-size"];
 /// Sizes and counts are clamped to this value.
 const MAX_SIZE: i32 = 100_000_000;
 
@@ -56,8 +56,8 @@ pub struct Options {
 ///
 /// # Errors
 /// The number of positional arguments is wrong.
-pub fn with_names(args: &[String]) -> Result<(Vec<String>, bool), String> {
-    let named = |arg: &String| arg.strip_prefix("--").is_some_and(|name| NEEDED.contains(&name));
+pub fn to_named_args(args: &[String]) -> Result<(Vec<String>, bool), String> {
+    let named = |arg: &String| arg.strip_prefix("--").is_some_and(|name| REQUIRED.contains(&name));
     if args.is_empty() || args.iter().any(named) {
         return Ok((args.to_vec(), false));
     }
@@ -68,7 +68,7 @@ pub fn with_names(args: &[String]) -> Result<(Vec<String>, bool), String> {
             args.len()
         ));
     }
-    let names = NEEDED.iter().chain(&["command-config"]);
+    let names = REQUIRED.iter().chain(&["command-config"]);
     Ok((names.zip(args).flat_map(|(name, value)| [format!("--{name}"), value.clone()]).collect(), true))
 }
 
@@ -77,7 +77,7 @@ pub fn with_names(args: &[String]) -> Result<(Vec<String>, bool), String> {
 /// # Errors
 /// The message of the usage error.
 pub fn options(parsed: &Parsed) -> Result<Options, String> {
-    required(parsed, &NEEDED)?;
+    required(parsed, &REQUIRED)?;
     let text =
         |name: &str| parsed.value(name).map(|v| v.unwrap_or_default().to_owned()).map_err(|e| e.text().to_owned());
     let number = |name: &str, min: i32, wanted: &str| match parsed.integer(name) {
@@ -114,7 +114,7 @@ mod tests {
 
     fn read(line: &str) -> Result<Options, String> {
         let words: Vec<String> = line.split(' ').map(str::to_owned).collect();
-        options(&Parsed::parse(TABLE, &with_names(&words)?.0).map_err(|e| e.text().to_owned())?)
+        options(&Parsed::parse(TABLE, &to_named_args(&words)?.0).map_err(|e| e.text().to_owned())?)
     }
 
     #[test]

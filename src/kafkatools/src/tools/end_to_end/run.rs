@@ -1,6 +1,6 @@
 //! The measurement loop (`EndToEndLatency`). Each record is sent after the previous one is consumed.
 
-use super::options::{Options, TABLE, options, with_names};
+use super::options::{Options, TABLE, options, to_named_args};
 use crate::{
     java::{Parsed, Random, throwable},
     tools::tool::{Clients, Main, Tool},
@@ -39,9 +39,9 @@ struct Running {
 #[derive(Clone, Debug)]
 enum Stage {
     /// Finding or creating the topic.
-    Topic,
+    PreparingTopic,
     /// Seeking to the end of these partitions.
-    Ends(Vec<TopicPartition>),
+    SeekingToEnd(Vec<TopicPartition>),
     /// A record has been sent but not yet consumed.
     InFlight { since: Time, value: Bytes, acknowledged: bool },
     /// Committing the final position before exiting with this result.
@@ -64,7 +64,7 @@ impl Main for EndToEnd {
             _ => {}
         }
         if let Some(running) = &mut self.running
-            && let Err(error) = running.work(tool)
+            && let Err(error) = running.drive(tool)
         {
             tool.die(&error);
         }
@@ -72,12 +72,12 @@ impl Main for EndToEnd {
 
     fn next_wakeup(&self) -> Option<Time> {
         let running = self.running.as_ref()?;
-        let late = match running.stage {
+        let deadline = match running.stage {
             Stage::InFlight { since, .. } => Some(since.plus_millis(TIMEOUT_MS)),
             _ => None,
         };
         let clients = [running.admin.next_wakeup(), running.producer.next_wakeup(), running.consumer.next_wakeup()];
-        clients.into_iter().chain([late]).flatten().min()
+        clients.into_iter().chain([deadline]).flatten().min()
     }
 
     fn clients(&self) -> Clients<'_> {
@@ -89,14 +89,14 @@ impl Main for EndToEnd {
 
 impl EndToEnd {
     fn start(&mut self, tool: &mut Tool<'_, '_>) {
-        let (args, old) = match with_names(&tool.invocation.args) {
+        let (args, is_positional) = match to_named_args(&tool.invocation.args) {
             Ok(args) => args,
             Err(message) => {
                 tool.eprintln(message);
                 return tool.exit(1);
             }
         };
-        if old {
+        if is_positional {
             tool.println(
                 "WARNING: Positional argument usage is deprecated and will be removed in Apache Kafka 5.0. Please use \
                  named arguments instead: --bootstrap-server, --topic, --num-records, --producer-acks, --record-size, \
@@ -127,14 +127,14 @@ impl Running {
             None => BTreeMap::new(),
         };
         config.insert("bootstrap.servers".to_owned(), options.servers.clone());
-        let with = |more: &[(&str, &str)]| {
-            let mut all = config.clone();
-            all.extend(more.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())));
-            all
+        let config_with = |overrides: &[(&str, &str)]| {
+            let mut merged = config.clone();
+            merged.extend(overrides.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())));
+            merged
         };
         let group = format!("test-group-{}", tool.cx.wall_ms());
         let consumer = Consumer::with_resolver(
-            &with(&[
+            &config_with(&[
                 ("group.id", &group),
                 ("enable.auto.commit", "false"),
                 ("auto.offset.reset", "latest"),
@@ -143,23 +143,23 @@ impl Running {
             tool.cx.resolver(),
         )?;
         let producer = Producer::with_resolver(
-            &with(&[("linger.ms", "0"), ("max.block.ms", "9223372036854775807"), ("acks", &options.acks)]),
+            &config_with(&[("linger.ms", "0"), ("max.block.ms", "9223372036854775807"), ("acks", &options.acks)]),
             tool.cx.resolver(),
         )?;
         let mut admin = Admin::with_resolver(&config, tool.cx.resolver())?;
         admin.call(tool.cx, AdminRequest::ListTopics { list_internal: true });
-        let (stage, random) = (Stage::Topic, Random::new(0));
+        let (stage, random) = (Stage::PreparingTopic, Random::new(0));
         Ok(Running { options, admin, producer, consumer, stage, latencies_us: Vec::new(), random })
     }
 
-    fn work(&mut self, tool: &mut Tool<'_, '_>) -> Result<(), JavaError> {
+    fn drive(&mut self, tool: &mut Tool<'_, '_>) -> Result<(), JavaError> {
         self.admin.poll(tool.cx);
         for event in self.admin.take_events() {
             self.on_admin_response(tool, event.result?)?;
         }
         self.producer.poll(tool.cx);
         self.consumer.poll(tool.cx);
-        if let Stage::Ends(partitions) = &self.stage
+        if let Stage::SeekingToEnd(partitions) = &self.stage
             && partitions.iter().all(|partition| self.consumer.position(partition).is_some())
         {
             self.send(tool);
@@ -197,7 +197,7 @@ impl Running {
         let name = self.options.topic.clone();
         let describe = || AdminRequest::DescribeTopics { topics: vec![name.clone()] };
         match response {
-            AdminResponse::Topics(all) if all.contains_key(&name) => {
+            AdminResponse::Topics(listed) if listed.contains_key(&name) => {
                 self.admin.call(tool.cx, describe());
             }
             AdminResponse::Topics(_) => {
@@ -207,8 +207,8 @@ impl Running {
                 let topic = NewTopic { name, partitions: Some(1), replication_factor: Some(1), ..NewTopic::default() };
                 self.admin.call(tool.cx, AdminRequest::CreateTopics { topics: vec![topic], validate_only: false });
             }
-            AdminResponse::TopicsCreated(each) => {
-                if let Some(error) = each.into_values().find_map(Result::err) {
+            AdminResponse::TopicsCreated(results) => {
+                if let Some(error) = results.into_values().find_map(Result::err) {
                     tool.println(format!("Creation of topic {name} failed"));
                     let cause = JavaError::new("java.util.concurrent.ExecutionException", error.to_string());
                     let text = cause.to_string();
@@ -216,14 +216,14 @@ impl Running {
                 }
                 self.admin.call(tool.cx, describe());
             }
-            AdminResponse::TopicDescriptions(mut each) => {
-                let Some(topic) = each.remove(&name).transpose()? else { return Ok(()) };
-                let place = |index: usize| TopicPartition::new(name.as_str(), index as i32);
-                let partitions: Vec<TopicPartition> = (0..topic.partitions.len()).map(place).collect();
+            AdminResponse::TopicDescriptions(mut results) => {
+                let Some(topic) = results.remove(&name).transpose()? else { return Ok(()) };
+                let topic_partition = |index: usize| TopicPartition::new(name.as_str(), index as i32);
+                let partitions: Vec<TopicPartition> = (0..topic.partitions.len()).map(topic_partition).collect();
                 self.consumer.assign(&partitions);
                 self.consumer.seek_to_end(&partitions);
                 self.consumer.poll(tool.cx);
-                self.stage = Stage::Ends(partitions);
+                self.stage = Stage::SeekingToEnd(partitions);
             }
             _ => {}
         }
@@ -251,7 +251,7 @@ impl Running {
         let (since, value, now) = (*since, value.clone(), tool.cx.now());
         let records = self.consumer.poll_records(tool.cx);
         let text = |bytes: &Bytes| String::from_utf8_lossy(bytes).into_owned();
-        let wrong = match records.as_slice() {
+        let problem = match records.as_slice() {
             [] if now < since.plus_millis(TIMEOUT_MS) => return Ok(()),
             [] => format!("poll() timed out before finding a result (timeout:[{TIMEOUT_MS}ms])"),
             [record, ..] if record.value.as_ref() != Some(&value) => format!(
@@ -260,16 +260,16 @@ impl Running {
                 text(&value)
             ),
             [_] => {
-                self.measured(tool, now.since(since));
+                self.record_latency(tool, now.since(since));
                 return Ok(());
             }
-            more => format!("Only one result was expected during this test. We found [{}]", more.len()),
+            multiple => format!("Only one result was expected during this test. We found [{}]", multiple.len()),
         };
-        self.end(tool, Err(throwable("java.lang.RuntimeException", wrong)));
+        self.commit_and_exit(tool, Err(throwable("java.lang.RuntimeException", problem)));
         Ok(())
     }
 
-    fn measured(&mut self, tool: &mut Tool<'_, '_>, latency_us: u64) {
+    fn record_latency(&mut self, tool: &mut Tool<'_, '_>, latency_us: u64) {
         let number = self.latencies_us.len() as u64;
         if number.is_multiple_of(REPORT_INTERVAL) {
             tool.println(format!("{number}\t{:?}", latency_us as f64 / 1000.0));
@@ -283,10 +283,10 @@ impl Running {
         self.latencies_us.sort_unstable();
         let at = |permille: usize| self.latencies_us[self.latencies_us.len() * permille / 1000] / 1000;
         tool.println(format!("Percentiles: 50th = {}, 99th = {}, 99.9th = {}", at(500), at(990), at(999)));
-        self.end(tool, Ok(()));
+        self.commit_and_exit(tool, Ok(()));
     }
 
-    fn end(&mut self, tool: &mut Tool<'_, '_>, result: Result<(), JavaError>) {
+    fn commit_and_exit(&mut self, tool: &mut Tool<'_, '_>, result: Result<(), JavaError>) {
         self.stage = Stage::Committing(result);
         self.consumer.commit(tool.cx, None);
     }

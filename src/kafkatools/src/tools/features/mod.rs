@@ -5,8 +5,8 @@ pub mod versions;
 mod options;
 
 use super::{
-    admin::{AdminCommand, AdminTool, Answer, Step},
-    sub_commands::{admin_config, refuse},
+    admin::{AdminCommand, AdminResult, AdminTool, Step},
+    sub_commands::{admin_config, report_early_exit},
 };
 use crate::java::argparse::{Arguments, EarlyExit, parse};
 pub use options::TOOL;
@@ -32,14 +32,14 @@ impl AdminCommand for Features {
         self.arguments = match parse(&TOOL, &io.tool.invocation.args) {
             Ok(arguments) => arguments,
             Err(EarlyExit::Error { message, .. }) => return usage_error(io, &message),
-            Err(early_exit) => return Step::Exit(refuse(io.tool, early_exit, 0)),
+            Err(early_exit) => return Step::Exit(report_early_exit(io.tool, early_exit, 0)),
         };
-        let without_cluster = match self.arguments.command {
-            "version-mapping" => Some(mapping(&self.arguments)),
-            "feature-dependencies" => Some(needs(&self.arguments)),
+        let offline_output = match self.arguments.command {
+            "version-mapping" => Some(version_mapping(&self.arguments)),
+            "feature-dependencies" => Some(feature_dependencies(&self.arguments)),
             _ => None,
         };
-        if let Some(rows) = without_cluster {
+        if let Some(rows) = offline_output {
             return match rows {
                 Ok(rows) => {
                     rows.into_iter().for_each(|row| io.tool.println(row));
@@ -62,13 +62,13 @@ impl AdminCommand for Features {
         self.first_request(io).unwrap_or_else(|message| fail(io, &message))
     }
 
-    fn answer(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step {
-        match answer {
+    fn handle_response(&mut self, io: &mut AdminTool<'_, '_, '_>, result: AdminResult) -> Step {
+        match result {
             Ok(AdminResponse::Features(features)) => {
                 rows(&features).into_iter().for_each(|row| io.tool.println(row));
                 Step::Exit(0)
             }
-            Ok(AdminResponse::FeaturesUpdated(each)) => self.updated(io, &each),
+            Ok(AdminResponse::FeaturesUpdated(results)) => self.print_update_results(io, &results),
             Ok(_) => Step::Exit(1),
             Err(error) => fail(io, &error.to_string()),
         }
@@ -94,7 +94,7 @@ impl Features {
         if command == "describe" {
             return match arguments.number::<i32>("node-id") {
                 Some(id @ ..0) => Err(format!("Invalid node id {id}: must be non-negative.")),
-                node => Ok(Step::Ask(AdminRequest::DescribeFeatures { node })),
+                node => Ok(Step::Send(AdminRequest::DescribeFeatures { node })),
             };
         }
         if arguments.has("metadata") && !arguments.has("release-version") {
@@ -116,17 +116,21 @@ impl Features {
             ));
         }
         let updates = self.updates.iter().map(|(name, level)| (name.clone(), *level, kind)).collect();
-        Ok(Step::Ask(AdminRequest::UpdateFeatures { updates, validate_only: arguments.has("dry-run") }))
+        Ok(Step::Send(AdminRequest::UpdateFeatures { updates, validate_only: arguments.has("dry-run") }))
     }
 
-    fn updated(&self, io: &mut AdminTool<'_, '_, '_>, each: &BTreeMap<String, Result<(), JavaError>>) -> Step {
+    fn print_update_results(
+        &self,
+        io: &mut AdminTool<'_, '_, '_>,
+        results: &BTreeMap<String, Result<(), JavaError>>,
+    ) -> Step {
         let (command, dry_run) = (self.arguments.command, self.arguments.has("dry-run"));
         let disable = command == "disable";
         let past = format!("{command}d");
         let mut failed = 0u32;
         for (name, level) in &self.updates {
             let to = if disable { String::new() } else { format!(" to {level}") };
-            let line = match each.get(name) {
+            let line = match results.get(name) {
                 Some(Err(error)) => {
                     failed += 1;
                     let verb = if dry_run { "Can not" } else { "Could not" };
@@ -157,11 +161,11 @@ fn name_and_level(text: &str) -> Result<(String, i16), String> {
 fn updates(arguments: &Arguments) -> Result<BTreeMap<String, i16>, String> {
     let features = arguments.all("feature");
     let mut updates = BTreeMap::new();
-    let once = |name: &str| Err(format!("Feature {name} was specified more than once."));
+    let duplicate_error = |name: &str| Err(format!("Feature {name} was specified more than once."));
     if arguments.command == "disable" {
         for name in features {
             if updates.insert(name.clone(), 0).is_some() {
-                return once(name);
+                return duplicate_error(name);
             }
         }
         return Ok(updates);
@@ -181,13 +185,13 @@ fn updates(arguments: &Arguments) -> Result<BTreeMap<String, i16>, String> {
     for feature in features {
         let (name, level) = name_and_level(feature)?;
         if updates.insert(name.clone(), level).is_some() {
-            return once(&name);
+            return duplicate_error(&name);
         }
     }
     Ok(updates)
 }
 
-pub(super) fn mapping(arguments: &Arguments) -> Result<Vec<String>, String> {
+pub(super) fn version_mapping(arguments: &Arguments) -> Result<Vec<String>, String> {
     let (level, name) = match arguments.text("release-version") {
         Some(release) => (metadata_level(release, NEWEST + 1)?, release.to_owned()),
         None => (NEWEST, metadata_name(NEWEST).unwrap_or_default().to_owned()),
@@ -197,7 +201,7 @@ pub(super) fn mapping(arguments: &Arguments) -> Result<Vec<String>, String> {
     Ok(rows)
 }
 
-pub(super) fn needs(arguments: &Arguments) -> Result<Vec<String>, String> {
+pub(super) fn feature_dependencies(arguments: &Arguments) -> Result<Vec<String>, String> {
     let shown = |name: &str, level: i16| match metadata_name(level).filter(|_| name == METADATA_VERSION) {
         Some(version) => format!("{name}={level} ({version})"),
         None => format!("{name}={level}"),
@@ -231,9 +235,9 @@ fn rows(features: &FeatureMetadata) -> Vec<String> {
     let epoch = features.finalized_epoch.map_or("-".to_owned(), |epoch| epoch.to_string());
     let row = |(name, (lowest, highest)): (&String, &(i16, i16))| {
         let (lowest, highest) = (level(name, *lowest), level(name, *highest));
-        let now = level(name, features.finalized.get(name).map_or(0, |(_, max)| *max));
+        let finalized = level(name, features.finalized.get(name).map_or(0, |(_, max)| *max));
         format!(
-            "Feature: {name:<40}  SupportedMinVersion: {lowest:<15}  SupportedMaxVersion: {highest:<15}  FinalizedVersionLevel: {now:<15}  Epoch: {epoch}"
+            "Feature: {name:<40}  SupportedMinVersion: {lowest:<15}  SupportedMaxVersion: {highest:<15}  FinalizedVersionLevel: {finalized:<15}  Epoch: {epoch}"
         )
     };
     features.supported.iter().map(row).collect()

@@ -42,5 +42,5 @@ pub const TOOL: CommandSpec = command(
         &[HELP, required_arg("feature", Kind::String, "", msg!(features_feature_2)), UNSAFE, DRY_RUN],
     ),
     command("version-mapping", MAPPING, &[HELP, RELEASE]),
-    command("feature-dependencies", msg!(option_feature_dependencies), &[HELP, FEATURE.needed()]),
+    command("feature-dependencies", msg!(option_feature_dependencies), &[HELP, FEATURE.required()]),
 ]);

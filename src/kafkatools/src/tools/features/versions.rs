@@ -31,18 +31,19 @@ pub fn metadata_name(level: i16) -> Option<&'static str> {
     METADATA_VERSIONS.get(usize::try_from(level.checked_sub(1)?).ok()?).copied()
 }
 
-/// The level of a release (`4.0`) or version (`4.0-IV2`). The error message lists levels up to `shown`.
+/// The level of a release (`4.0`) or version (`4.0-IV2`). The error message lists levels up to `max_listed`.
 ///
 /// # Errors
 /// The version is unknown or unreleased.
-pub fn metadata_level(name: &str, shown: i16) -> Result<i16, String> {
-    let known = |level: &i16| metadata_name(*level);
-    let fits = |level: &i16| {
-        known(level).is_some_and(|other| other == name || other.split_once('-').is_some_and(|(short, _)| short == name))
+pub fn metadata_level(name: &str, max_listed: i16) -> Result<i16, String> {
+    let name_of = |level: &i16| metadata_name(*level);
+    let matches_name = |level: &i16| {
+        name_of(level)
+            .is_some_and(|other| other == name || other.split_once('-').is_some_and(|(short, _)| short == name))
     };
-    (OLDEST..=NEWEST).rev().find(fits).ok_or_else(|| {
-        let all: Vec<&str> = (OLDEST..=shown).filter_map(metadata_name).collect();
-        format!("Unknown metadata.version '{name}'. Supported metadata.version are: {}", all.join(", "))
+    (OLDEST..=NEWEST).rev().find(matches_name).ok_or_else(|| {
+        let supported: Vec<&str> = (OLDEST..=max_listed).filter_map(metadata_name).collect();
+        format!("Unknown metadata.version '{name}'. Supported metadata.version are: {}", supported.join(", "))
     })
 }
 

@@ -32,12 +32,12 @@ pub enum FilterError {
     /// Printed without a stack trace.
     Terse(String),
     /// Printed with a stack trace.
-    Thrown(JavaError),
+    Exception(JavaError),
 }
 
 impl From<JavaError> for FilterError {
     fn from(error: JavaError) -> FilterError {
-        FilterError::Thrown(error)
+        FilterError::Exception(error)
     }
 }
 
@@ -46,7 +46,7 @@ impl Filter {
     ///
     /// # Errors
     /// A partition number or the regular expression is invalid.
-    pub fn of_topic(topic: Option<&str>, partitions: Option<&str>) -> Result<Filter, FilterError> {
+    pub fn from_topic(topic: Option<&str>, partitions: Option<&str>) -> Result<Filter, FilterError> {
         let partitions = match partitions.filter(|text| !text.is_empty()) {
             None => Partitions::All,
             Some(text) => {
@@ -64,7 +64,7 @@ impl Filter {
     ///
     /// # Errors
     /// A rule or its regular expression is invalid.
-    pub fn of_rules(text: &str) -> Result<Filter, FilterError> {
+    pub fn from_rules(text: &str) -> Result<Filter, FilterError> {
         let rules: Result<Vec<_>, JavaError> = text.split(',').map(rule).collect();
         Ok(Filter(rules?))
     }
@@ -87,8 +87,8 @@ fn rule(text: &str) -> Result<(IncludeList, Partitions), JavaError> {
         JavaError::new("java.lang.RuntimeException", terse.to_string()).caused_by(terse)
     };
     let (topic, partitions) = text.split_once(':').unwrap_or((text, ""));
-    let number = |text: &str, without: i32| match text {
-        "" => Ok(without),
+    let number = |text: &str, default_value: i32| match text {
+        "" => Ok(default_value),
         text if text.bytes().all(|b| b.is_ascii_digit()) => text.parse().map_err(|_| invalid()),
         _ => Err(invalid()),
     };
@@ -107,7 +107,7 @@ mod tests {
     #[test]
     fn rules() {
         let allowed = |rules: &str| {
-            let filter = Filter::of_rules(rules).unwrap();
+            let filter = Filter::from_rules(rules).unwrap();
             let names = ["orders", "payments"].into_iter().flat_map(|t| (0..3).map(move |p| (t, p)));
             names.filter(|(t, p)| filter.allows(t, *p)).map(|(t, p)| format!("{}{p}", &t[..1])).collect::<Vec<_>>()
         };
@@ -115,7 +115,7 @@ mod tests {
         assert_eq!(allowed("orders:0-2"), ["o0", "o1"]);
         assert_eq!(allowed(":2-"), ["o2", "p2"]);
         assert_eq!(allowed("p.*:-1"), ["p0"]);
-        assert!(matches!(Filter::of_rules("orders:x"), Err(FilterError::Thrown(_))));
-        assert!(matches!(Filter::of_topic(None, Some("one")), Err(FilterError::Terse(_))));
+        assert!(matches!(Filter::from_rules("orders:x"), Err(FilterError::Exception(_))));
+        assert!(matches!(Filter::from_topic(None, Some("one")), Err(FilterError::Terse(_))));
     }
 }

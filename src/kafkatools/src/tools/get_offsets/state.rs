@@ -7,7 +7,7 @@ use super::{
 };
 use crate::{
     java::{Parsed, required},
-    tools::admin::{AdminCommand, AdminTool, Answer, Step},
+    tools::admin::{AdminCommand, AdminResult, AdminTool, Step},
 };
 use ottla_client::{AdminRequest, AdminResponse, JavaError, OffsetSpec, TopicPartition};
 use ottla_wire::{KafkaVersion, java::hash_map_order};
@@ -26,12 +26,12 @@ pub struct GetOffsets {
     topic: String,
 }
 
-fn terse(io: &mut AdminTool<'_, '_, '_>, message: &str) -> Step {
+fn fail_with_message(io: &mut AdminTool<'_, '_, '_>, message: &str) -> Step {
     io.tool.error_line(format!("Error occurred: {message}"));
     Step::Exit(1)
 }
 
-fn thrown(io: &mut AdminTool<'_, '_, '_>, error: &JavaError) -> Step {
+fn fail_with_trace(io: &mut AdminTool<'_, '_, '_>, error: &JavaError) -> Step {
     io.tool.error_line(format!("Error occurred: {}", error.message.as_deref().unwrap_or("null")));
     io.tool.eprintln_trace(error);
     Step::Exit(1)
@@ -48,46 +48,46 @@ impl AdminCommand for GetOffsets {
     fn start(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Step {
         let parsed = match io.tool.parse(TABLE) {
             Ok(parsed) => parsed,
-            Err(error) => return terse(io, error.text()),
+            Err(error) => return fail_with_message(io, error.text()),
         };
-        let refusal = match () {
+        let validation = match () {
             () if parsed.is_empty || parsed.has("help") => Err(USAGE.to_owned()),
             () if parsed.has("version") => {
                 io.tool.print_version();
                 return Step::Exit(0);
             }
             () if io.tool.version() == KafkaVersion::V3_9 && !parsed.has("bootstrap-server") => {
-                return terse(io, "Missing required option(s) [bootstrap-server]");
+                return fail_with_message(io, "Missing required option(s) [bootstrap-server]");
             }
             () => required(&parsed, &["bootstrap-server"]),
         };
-        if let Err(message) = refusal {
+        if let Err(message) = validation {
             io.tool.usage(&message, TABLE);
             return Step::Exit(1);
         }
         match self.begin(io, &parsed) {
             Ok(step) => step,
-            Err(FilterError::Terse(message)) => terse(io, &message),
-            Err(FilterError::Thrown(error)) => thrown(io, &error),
+            Err(FilterError::Terse(message)) => fail_with_message(io, &message),
+            Err(FilterError::Exception(error)) => fail_with_trace(io, &error),
         }
     }
 
-    fn answer(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step {
-        match answer {
+    fn handle_response(&mut self, io: &mut AdminTool<'_, '_, '_>, result: AdminResult) -> Step {
+        match result {
             Ok(AdminResponse::Topics(topics)) => {
                 let topics: Vec<String> = topics.into_keys().filter(|topic| self.filter.allows_topic(topic)).collect();
                 match topics.is_empty() {
                     true => self.list_offsets(io),
-                    false => Step::Ask(AdminRequest::DescribeTopics { topics }),
+                    false => Step::Send(AdminRequest::DescribeTopics { topics }),
                 }
             }
-            Ok(AdminResponse::TopicDescriptions(each)) => {
+            Ok(AdminResponse::TopicDescriptions(results)) => {
                 let order: Vec<String> =
-                    hash_map_order(each.keys().map(String::as_str)).into_iter().map(str::to_owned).collect();
+                    hash_map_order(results.keys().map(String::as_str)).into_iter().map(str::to_owned).collect();
                 for topic in order {
-                    let description = match &each[&topic] {
+                    let description = match &results[&topic] {
                         Ok(description) => description,
-                        Err(error) => return thrown(io, &execution(error.clone())),
+                        Err(error) => return fail_with_trace(io, &execution(error.clone())),
                     };
                     let numbers = description.partitions.iter().map(|p| p.partition);
                     let selected = numbers.filter(|p| self.filter.allows(&topic, *p));
@@ -95,10 +95,10 @@ impl AdminCommand for GetOffsets {
                 }
                 self.list_offsets(io)
             }
-            Ok(AdminResponse::Offsets(mut each)) => {
+            Ok(AdminResponse::Offsets(mut results)) => {
                 let mut rows = BTreeMap::new();
                 for partition in &self.partitions {
-                    match each.remove(partition) {
+                    match results.remove(partition) {
                         Some(Ok(found)) if found.offset >= 0 => {
                             let row = format!("{}:{}:{}", partition.topic, partition.partition, found.offset);
                             rows.insert(partition.to_string(), row);
@@ -113,7 +113,7 @@ impl AdminCommand for GetOffsets {
                 Step::Exit(0)
             }
             Ok(_) => Step::Exit(1),
-            Err(error) => thrown(io, &execution(error)),
+            Err(error) => fail_with_trace(io, &execution(error)),
         }
     }
 }
@@ -136,8 +136,8 @@ impl GetOffsets {
         self.topic = parsed.value("topic")?.unwrap_or_default().to_owned();
         self.spec = Some(offset_spec(time, io.tool.version()).map_err(FilterError::Terse)?);
         self.filter = match rules {
-            Some(rules) => Filter::of_rules(rules)?,
-            None => Filter::of_topic(parsed.value("topic")?, parsed.value("partitions")?)?,
+            Some(rules) => Filter::from_rules(rules)?,
+            None => Filter::from_topic(parsed.value("topic")?, parsed.value("partitions")?)?,
         };
         let mut config = match parsed.value("command-config")? {
             Some(path) => io.tool.load_properties(path)?,
@@ -146,7 +146,7 @@ impl GetOffsets {
         config.insert("bootstrap.servers".to_owned(), servers.to_owned());
         config.insert("client.id".to_owned(), "GetOffsetShell".to_owned());
         io.open(&config)?;
-        Ok(Step::Ask(AdminRequest::ListTopics { list_internal: !parsed.has("exclude-internal-topics") }))
+        Ok(Step::Send(AdminRequest::ListTopics { list_internal: !parsed.has("exclude-internal-topics") }))
     }
 
     fn list_offsets(&self, io: &mut AdminTool<'_, '_, '_>) -> Step {
@@ -155,10 +155,10 @@ impl GetOffsets {
             return Step::Exit(1);
         }
         if self.partitions.is_empty() {
-            return terse(io, "Could not match any topic-partitions with the specified filters");
+            return fail_with_message(io, "Could not match any topic-partitions with the specified filters");
         }
         let spec = self.spec.unwrap_or(OffsetSpec::Latest);
         let partitions = self.partitions.iter().map(|p| (p.clone(), spec)).collect();
-        Step::Ask(AdminRequest::ListOffsets { partitions, read_committed: false })
+        Step::Send(AdminRequest::ListOffsets { partitions, read_committed: false })
     }
 }

@@ -46,16 +46,16 @@ impl Servers {
         let mut servers = Servers { is_given: !list.is_empty(), ..Servers::default() };
         let mut rest = list.trim_start_matches([',', ' ']);
         while !rest.is_empty() {
-            let (name, more) = rest.split_once(',').unwrap_or((rest, ""));
+            let (name, tail) = rest.split_once(',').unwrap_or((rest, ""));
             match server(name, protocol) {
                 Ok(server) if servers.all.contains(&server) => {}
                 Ok(server) => servers.all.push(server),
-                Err(why) => {
-                    servers.complaint = Some(format!("Broker name \"{rest}\" parse error: {why}"));
+                Err(reason) => {
+                    servers.complaint = Some(format!("Broker name \"{rest}\" parse error: {reason}"));
                     break;
                 }
             }
-            rest = more.trim_start_matches([',', ' ']);
+            rest = tail.trim_start_matches([',', ' ']);
         }
         servers
     }
@@ -78,14 +78,14 @@ fn server(name: &str, protocol: &str) -> Result<Server, String> {
     };
     // Several colons indicate an IPv6 address, whose port follows a closing bracket.
     let (host, port) = match address.rsplit_once(':') {
-        Some((host, port)) if !host.contains(':') || host.ends_with(']') => (host, leading(port) as u16),
+        Some((host, port)) if !host.contains(':') || host.ends_with(']') => (host, atoi(port) as u16),
         _ => (address, PORT),
     };
     Ok(Server { host: if host.is_empty() { "localhost" } else { host }.to_owned(), port })
 }
 
 /// Parses a leading integer like C's `atoi`, returning 0 if there is none.
-pub fn leading(text: &str) -> i64 {
+pub fn atoi(text: &str) -> i64 {
     let text = text.trim_start();
     let (sign, digits) = match text.strip_prefix('-') {
         Some(rest) => (-1, rest),
@@ -123,7 +123,7 @@ mod tests {
 
     #[test]
     fn parsing_stops_at_an_invalid_address() {
-        for (list, read, why) in [
+        for (list, read, reason) in [
             ("a:1,http://b:2,c:3", "a:1", "\"http://b:2,c:3\" parse error: unsupported protocol \"HTTP\""),
             ("://a:1", "", "\"://a:1\" parse error: empty protocol name"),
             (
@@ -133,12 +133,15 @@ mod tests {
             ),
         ] {
             let servers = Servers::read(list, "plaintext");
-            assert_eq!((servers.to_string().as_str(), servers.complaint), (read, Some(format!("Broker name {why}"))));
+            assert_eq!(
+                (servers.to_string().as_str(), servers.complaint),
+                (read, Some(format!("Broker name {reason}")))
+            );
         }
     }
 
     #[test]
     fn numbers_end_where_digits_end() {
-        [("12x", 12), (" -3", -3), ("x", 0), ("", 0), ("+4", 4)].iter().for_each(|(t, n)| assert_eq!(leading(t), *n));
+        [("12x", 12), (" -3", -3), ("x", 0), ("", 0), ("+4", 4)].iter().for_each(|(t, n)| assert_eq!(atoi(t), *n));
     }
 }

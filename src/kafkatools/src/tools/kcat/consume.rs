@@ -11,7 +11,7 @@ use ottla_client::{Consumer, ConsumerEvent, ConsumerRecord, JavaError, OffsetAnd
 use ottla_world::{Input, Sink, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How often a group's offsets are committed, in milliseconds (`auto.commit.interval.ms`).
+/// The interval between a group's offset commits: the default of `auto.commit.interval.ms`.
 const COMMIT_MS: u64 = 5000;
 
 /// A partition's start and end offsets, and the offset for `-o s@…`.
@@ -27,7 +27,7 @@ pub struct Bounds {
 
 /// A running consumer.
 #[derive(Clone, Debug)]
-pub struct Consuming {
+pub struct KcatConsumer {
     consumer: Consumer,
     group: Option<String>,
     /// Leaders, for `-J`.
@@ -49,20 +49,20 @@ pub struct Consuming {
 
 /// Combines topic names and `^` patterns into one regular expression.
 fn pattern(topics: &[String]) -> String {
-    let one = |topic: &String| match topic.strip_prefix('^') {
+    let to_regex = |topic: &String| match topic.strip_prefix('^') {
         Some(pattern) => match pattern.strip_suffix('$') {
-            Some(whole) => format!("(?:{whole})"),
+            Some(anchored) => format!("(?:{anchored})"),
             // librdkafka does not anchor patterns at the end.
             None => format!("(?:{pattern}).*"),
         },
         None => regex::escape(topic),
     };
-    topics.iter().map(one).collect::<Vec<_>>().join("|")
+    topics.iter().map(to_regex).collect::<Vec<_>>().join("|")
 }
 
-impl Consuming {
-    fn with(consumer: Consumer, group: Option<String>) -> Consuming {
-        Consuming {
+impl KcatConsumer {
+    fn from_consumer(consumer: Consumer, group: Option<String>) -> KcatConsumer {
+        KcatConsumer {
             consumer,
             group,
             leaders: BTreeMap::new(),
@@ -86,7 +86,7 @@ impl Consuming {
         tool: &mut Tool<'_, '_>,
         options: &Options,
         partitions: &BTreeMap<TopicPartition, (i32, Bounds)>,
-    ) -> Result<Consuming, JavaError> {
+    ) -> Result<KcatConsumer, JavaError> {
         let defaults =
             [("auto.offset.reset", "latest"), ("enable.auto.commit", "false"), ("isolation.level", "read_committed")];
         let settings = options.settings.client(&options.servers.to_string(), &defaults);
@@ -94,40 +94,41 @@ impl Consuming {
         let names: Vec<TopicPartition> = partitions.keys().cloned().collect();
         consumer.assign(&names);
         for (partition, (leader, bounds)) in partitions {
-            let wanted = match options.from {
+            let requested = match options.from {
                 StartOffset::Beginning => bounds.start,
                 StartOffset::End | StartOffset::Stored => bounds.end,
                 StartOffset::At(offset) => offset,
-                StartOffset::Back(count) => bounds.end.saturating_sub(count).max(bounds.start),
+                StartOffset::FromEnd(count) => bounds.end.saturating_sub(count).max(bounds.start),
                 StartOffset::Time(_) if bounds.at_time < 0 => bounds.end,
                 StartOffset::Time(_) => bounds.at_time,
             };
-            let is_in_range = (bounds.start..=bounds.end).contains(&wanted);
+            let is_in_range = (bounds.start..=bounds.end).contains(&requested);
             let reset = options.settings.offset_reset();
             if !is_in_range {
-                let place = format!("{} [{}]", partition.topic, partition.partition);
-                let why =
+                let location = format!("{} [{}]", partition.topic, partition.partition);
+                let reason =
                     "fetch failed due to requested offset not available on the broker: Broker: Offset out of range";
                 if reset == Some("error") {
-                    return Err(JavaError::new("", format!("Topic {place} error: {why} (broker {leader})")));
+                    return Err(JavaError::new("", format!("Topic {location} error: {reason} (broker {leader})")));
                 }
                 let to = if reset == Some("smallest") { "BEGINNING" } else { "END" };
-                let text =
-                    format!("[thrd:main]: {place}: offset reset (at offset {wanted}, broker {leader}) to {to}: {why}");
+                let text = format!(
+                    "[thrd:main]: {location}: offset reset (at offset {requested}, broker {leader}) to {to}: {reason}"
+                );
                 log(tool, 4, "OFFSET", "consumer", &text);
             }
-            let instead = if reset == Some("smallest") { bounds.start } else { bounds.end };
-            consumer.seek(partition, if is_in_range { wanted } else { instead })?;
+            let reset_offset = if reset == Some("smallest") { bounds.start } else { bounds.end };
+            consumer.seek(partition, if is_in_range { requested } else { reset_offset })?;
         }
         let leaders = partitions.iter().map(|(partition, (leader, _))| (partition.clone(), *leader)).collect();
-        Ok(Consuming { leaders, ..Consuming::with(consumer, None) })
+        Ok(KcatConsumer { leaders, ..KcatConsumer::from_consumer(consumer, None) })
     }
 
     /// Reads topics as a member of a group.
     ///
     /// # Errors
     /// The configuration or subscription is invalid.
-    pub fn group(tool: &Tool<'_, '_>, options: &Options, group: &str) -> Result<Consuming, JavaError> {
+    pub fn group(tool: &Tool<'_, '_>, options: &Options, group: &str) -> Result<KcatConsumer, JavaError> {
         let defaults = [
             ("auto.offset.reset", "latest"),
             ("enable.auto.commit", "false"),
@@ -141,7 +142,7 @@ impl Consuming {
             true => consumer.subscribe_pattern(&pattern(&options.operands))?,
             false => consumer.subscribe(&options.operands)?,
         }
-        Ok(Consuming { quiet: options.quiet, ..Consuming::with(consumer, Some(group.to_owned())) })
+        Ok(KcatConsumer { quiet: options.quiet, ..KcatConsumer::from_consumer(consumer, Some(group.to_owned())) })
     }
 
     /// The underlying consumer.
@@ -263,10 +264,10 @@ impl Consuming {
             if self.stdout.write(tool, &text, options.unbuffered).is_err() {
                 return self.abort_on_broken_pipe(tool, options, &record);
             }
-            if let Err(why) = written {
-                let place = format!("{} [{}] at offset {}", record.topic, record.partition, record.offset);
+            if let Err(reason) = written {
+                let location = format!("{} [{}] at offset {}", record.topic, record.partition, record.offset);
                 let end = if options.continues_on_error { "" } else { ": terminating" };
-                tool.error_line(format!("% ERROR: Failed to format message in {place}: {why}{end}"));
+                tool.error_line(format!("% ERROR: Failed to format message in {location}: {reason}{end}"));
                 if !options.continues_on_error {
                     return self.close(tool, 1);
                 }

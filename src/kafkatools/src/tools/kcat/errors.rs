@@ -84,16 +84,16 @@ mod tests {
 
     #[test]
     fn messages_match_error_codes() {
-        for (code, words) in [
+        for (code, expected) in [
             (ErrorCode::UnknownTopicOrPartition, "Broker: Unknown topic or partition"),
             (ErrorCode::InvalidTopicException, "Broker: Invalid topic"),
             (ErrorCode::TopicAlreadyExists, "Broker: Topic already exists"),
             (ErrorCode::SecurityDisabled, "Broker: Security features are disabled"),
             (ErrorCode::InvalidRecord, "Broker: INVALID_RECORD"),
         ] {
-            assert_eq!(broker_error(code.code()), words);
+            assert_eq!(broker_error(code.code()), expected);
         }
-        let refused = JavaError::new("org.apache.kafka.common.errors.NotEnoughReplicasException", "…");
-        assert_eq!(delivery_error(&refused), "Broker: Not enough in-sync replicas");
+        let failure = JavaError::new("org.apache.kafka.common.errors.NotEnoughReplicasException", "…");
+        assert_eq!(delivery_error(&failure), "Broker: Not enough in-sync replicas");
     }
 }

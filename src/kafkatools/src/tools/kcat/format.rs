@@ -30,10 +30,10 @@ fn write_bytes(
 }
 
 /// Expands one `%` token.
-fn write_token(letter: char, record: &ConsumerRecord, options: &Options, out: &mut Vec<u8>) -> Result<(), String> {
+fn write_token(token: char, record: &ConsumerRecord, options: &Options, out: &mut Vec<u8>) -> Result<(), String> {
     let (key, value) = (record.key.as_ref(), record.value.as_ref());
-    let packs = &options.unpacking;
-    let text = match letter {
+    let packs = &options.pack_formats;
+    let text = match token {
         's' => return write_bytes(value, "value", packs.value.as_ref(), options.nulls, out),
         'k' => return write_bytes(key, "key", packs.key.as_ref(), options.nulls, out),
         'R' => {
@@ -50,7 +50,7 @@ fn write_token(letter: char, record: &ConsumerRecord, options: &Options, out: &m
         't' => record.topic.clone(),
         'p' => record.partition.to_string(),
         'o' => record.offset.to_string(),
-        letter => letter.to_string(),
+        token => token.to_string(),
     };
     out.extend(text.into_bytes());
     Ok(())
@@ -64,8 +64,8 @@ pub fn check(format: &str) -> Result<(), String> {
     let mut rest = format;
     while let Some((_, after)) = rest.split_once('%') {
         match after.chars().next() {
-            Some(letter) if TOKENS.contains(letter) => rest = &after[letter.len_utf8()..],
-            Some(letter) => return Err(format!("% ERROR: Unsupported formatter: %{letter}")),
+            Some(token) if TOKENS.contains(token) => rest = &after[token.len_utf8()..],
+            Some(token) => return Err(format!("% ERROR: Unsupported formatter: %{token}")),
             None => return Err("% ERROR: Empty formatter".to_owned()),
         }
     }
@@ -77,12 +77,12 @@ fn literal(text: &str) -> Vec<u8> {
     let mut bytes = Vec::new();
     let mut rest = text.as_bytes();
     while let Some((&first, after)) = rest.split_first() {
-        let (byte, left) = match (first, after) {
-            (b'\\', [b't', left @ ..]) => (b'\t', left),
-            (b'\\', [b'n', left @ ..]) => (b'\n', left),
-            (b'\\', [b'r', left @ ..]) => (b'\r', left),
-            (b'\\', [b'x', left @ ..]) => number(left, 16),
-            (b'\\', [b'0', b'x', left @ ..]) => number(left, 16),
+        let (byte, tail) = match (first, after) {
+            (b'\\', [b't', tail @ ..]) => (b'\t', tail),
+            (b'\\', [b'n', tail @ ..]) => (b'\n', tail),
+            (b'\\', [b'r', tail @ ..]) => (b'\r', tail),
+            (b'\\', [b'x', tail @ ..]) => number(tail, 16),
+            (b'\\', [b'0', b'x', tail @ ..]) => number(tail, 16),
             (b'\\', [b'0', ..]) => number(after, 8),
             (b'\\', [_, ..]) => number(after, 10),
             _ => (first, after),
@@ -91,7 +91,7 @@ fn literal(text: &str) -> Vec<u8> {
             break;
         }
         bytes.push(byte);
-        rest = left;
+        rest = tail;
     }
     bytes
 }
@@ -104,7 +104,7 @@ fn number(text: &[u8], radix: u32) -> (u8, &[u8]) {
             let (count, sum) = digits.fold((0, 0_u32), |(n, sum), digit| (n + 1, sum.wrapping_mul(radix) + digit));
             (sum as u8, &text[count..])
         }
-        [first, left @ ..] => (*first, left),
+        [first, tail @ ..] => (*first, tail),
         [] => (0, text),
     }
 }
@@ -138,9 +138,9 @@ pub fn write(record: &ConsumerRecord, options: &Options, broker: i32, out: &mut 
     let mut rest = format.as_str();
     while let Some((before, after)) = rest.split_once('%') {
         out.extend(literal(before));
-        let letter = after.chars().next().unwrap_or('%');
-        write_token(letter, record, options, out)?;
-        rest = after.strip_prefix(letter).unwrap_or_default();
+        let token = after.chars().next().unwrap_or('%');
+        write_token(token, record, options, out)?;
+        rest = after.strip_prefix(token).unwrap_or_default();
     }
     out.extend(literal(rest));
     Ok(())
@@ -158,8 +158,8 @@ fn json(record: &ConsumerRecord, broker: i32) -> String {
         true => String::new(),
         false => {
             let pair = |(name, value): &(String, Option<bytes::Bytes>)| [quoted(name), text(value.as_ref())];
-            let all: Vec<String> = record.headers.iter().flat_map(pair).collect();
-            format!(",\"headers\":[{}]", all.join(","))
+            let fields: Vec<String> = record.headers.iter().flat_map(pair).collect();
+            format!(",\"headers\":[{}]", fields.join(","))
         }
     };
     format!(

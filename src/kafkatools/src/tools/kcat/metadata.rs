@@ -1,6 +1,6 @@
 //! `kcat -L`: lists brokers, topics and partitions in the order of the Metadata response.
 
-use super::{errors::broker_error, metadata_request::Answer};
+use super::{errors::broker_error, metadata_request::MetadataReply};
 use ottla_wire::{
     messages::{MetadataResponse, metadata_response::MetadataResponsePartition},
     schema::quoted,
@@ -13,11 +13,11 @@ fn partition_error(code: i16) -> String {
 }
 
 /// The ID and name of the responding server. It has a broker ID only if a broker advertises the same address.
-fn origin(answer: &Answer) -> (i32, String) {
-    let mut brokers = answer.metadata.brokers.iter();
-    match brokers.find(|broker| format!("{}:{}", &*broker.host, broker.port) == answer.server) {
-        Some(broker) => (broker.node_id.0, format!("{}/{}", answer.server, broker.node_id.0)),
-        None => (-1, format!("{}/bootstrap", answer.server)),
+fn origin(reply: &MetadataReply) -> (i32, String) {
+    let mut brokers = reply.metadata.brokers.iter();
+    match brokers.find(|broker| format!("{}:{}", &*broker.host, broker.port) == reply.server) {
+        Some(broker) => (broker.node_id.0, format!("{}/{}", reply.server, broker.node_id.0)),
+        None => (-1, format!("{}/bootstrap", reply.server)),
     }
 }
 
@@ -37,9 +37,9 @@ fn partition_line(p: &MetadataResponsePartition) -> String {
 }
 
 /// The lines of `-L`.
-pub fn lines(answer: &Answer, topic: Option<&str>) -> Vec<String> {
-    let metadata = &answer.metadata;
-    let (id, name) = origin(answer);
+pub fn lines(reply: &MetadataReply, topic: Option<&str>) -> Vec<String> {
+    let metadata = &reply.metadata;
+    let (id, name) = origin(reply);
     let mut lines = vec![format!("Metadata for {} (from broker {id}: {name}):", topic.unwrap_or("all topics"))];
     lines.push(format!(" {} brokers:", metadata.brokers.len()));
     for broker in &metadata.brokers {
@@ -50,18 +50,18 @@ pub fn lines(answer: &Answer, topic: Option<&str>) -> Vec<String> {
     for topic in &metadata.topics {
         let name = topic.name.as_ref().map_or("", |name| &***name);
         let error = if topic.error_code == 0 { String::new() } else { format!(" {}", broker_error(topic.error_code)) };
-        let again =
+        let retry_hint =
             if topic.error_code == ottla_wire::ErrorCode::LeaderNotAvailable.code() { " (try again)" } else { "" };
-        lines.push(format!("  topic \"{name}\" with {} partitions:{error}{again}", topic.partitions.len()));
+        lines.push(format!("  topic \"{name}\" with {} partitions:{error}{retry_hint}", topic.partitions.len()));
         lines.extend(topic.partitions.iter().map(partition_line));
     }
     lines
 }
 
 /// The output of `-L -J`, without a trailing newline.
-pub fn json(answer: &Answer, topic: Option<&str>) -> String {
-    let metadata = &answer.metadata;
-    let (id, name) = origin(answer);
+pub fn json(reply: &MetadataReply, topic: Option<&str>) -> String {
+    let metadata = &reply.metadata;
+    let (id, name) = origin(reply);
     let list = |ids: &[ottla_wire::BrokerId]| {
         ids.iter().map(|id| format!("{{\"id\":{}}}", id.0)).collect::<Vec<_>>().join(",")
     };
@@ -103,8 +103,8 @@ pub fn json(answer: &Answer, topic: Option<&str>) -> String {
 
 /// A topic's error code.
 pub fn error(metadata: &MetadataResponse, topic: &str) -> i16 {
-    let named = |name: Option<&ottla_wire::TopicName>| name.is_some_and(|name| ***name == *topic);
-    let found = metadata.topics.iter().find(|found| named(found.name.as_ref()));
+    let is_topic = |name: Option<&ottla_wire::TopicName>| name.is_some_and(|name| ***name == *topic);
+    let found = metadata.topics.iter().find(|found| is_topic(found.name.as_ref()));
     found.map_or(ottla_wire::ErrorCode::UnknownTopicOrPartition.code(), |found| found.error_code)
 }
 
@@ -113,8 +113,8 @@ pub fn error(metadata: &MetadataResponse, topic: &str) -> i16 {
 /// # Errors
 /// librdkafka's message for the topic's error.
 pub fn partitions(metadata: &MetadataResponse, topic: &str) -> Result<Vec<(i32, i32)>, String> {
-    let named = |name: Option<&ottla_wire::TopicName>| name.is_some_and(|name| ***name == *topic);
-    let found = metadata.topics.iter().find(|found| named(found.name.as_ref()));
+    let is_topic = |name: Option<&ottla_wire::TopicName>| name.is_some_and(|name| ***name == *topic);
+    let found = metadata.topics.iter().find(|found| is_topic(found.name.as_ref()));
     let Some(found) = found else { return Err(broker_error(3)) };
     if found.error_code != 0 {
         return Err(broker_error(found.error_code));

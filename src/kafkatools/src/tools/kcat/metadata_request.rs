@@ -21,7 +21,7 @@ pub struct MetadataLookup {
     /// The bootstrap servers and their failure counts.
     servers: Vec<(Server, u32)>,
     topic: Option<String>,
-    creates: bool,
+    auto_create: bool,
     /// The client type in log lines: `producer` or `consumer`.
     role: &'static str,
     current: usize,
@@ -34,7 +34,7 @@ pub struct MetadataLookup {
 
 /// A Metadata response and the server that sent it.
 #[derive(Clone, Debug)]
-pub struct Answer {
+pub struct MetadataReply {
     /// The metadata.
     pub metadata: MetadataResponse,
     /// The server as given: `localhost:9092`.
@@ -47,24 +47,24 @@ pub enum Outcome {
     /// No response yet.
     Waiting,
     /// A server responded.
-    Answered(Box<Answer>),
+    Received(Box<MetadataReply>),
     /// No server answered in time.
     TimedOut,
 }
 
 impl MetadataLookup {
-    /// Looks up one topic or all topics. `creates` allows automatic topic creation.
+    /// Looks up one topic or all topics. `auto_create` allows automatic topic creation.
     pub fn new(
         tool: &Tool<'_, '_>,
         options: &Options,
         topic: Option<&str>,
-        creates: bool,
+        auto_create: bool,
         timeout_ms: u64,
     ) -> MetadataLookup {
         MetadataLookup {
             servers: options.servers.all.iter().map(|server| (server.clone(), 0)).collect(),
             topic: topic.map(str::to_owned),
-            creates,
+            auto_create,
             role: options.role(),
             current: 0,
             connection: None,
@@ -80,16 +80,16 @@ impl MetadataLookup {
         match input {
             Input::Connected { connection } if self.connection == Some(*connection) => self.send(tool, *connection),
             Input::ConnectFailed { connection, error } if self.connection == Some(*connection) => {
-                self.failed(tool, *error);
+                self.on_connect_failed(tool, *error);
             }
-            Input::Closed { connection } if self.connection == Some(*connection) => self.disconnected(tool),
+            Input::Closed { connection } if self.connection == Some(*connection) => self.on_disconnected(tool),
             Input::Frame { connection, frame } if self.connection == Some(*connection) => {
                 tool.cx.close(*connection);
-                let answer = ottla_wire::decode_response(ApiKey::Metadata, VERSION, frame);
-                if let Ok((_, ResponseKind::Metadata(metadata))) = answer {
+                let reply = ottla_wire::decode_response(ApiKey::Metadata, VERSION, frame);
+                if let Ok((_, ResponseKind::Metadata(metadata))) = reply {
                     self.connection = None;
                     let server = self.servers[self.current].0.to_string();
-                    return Outcome::Answered(Box::new(Answer { metadata, server }));
+                    return Outcome::Received(Box::new(MetadataReply { metadata, server }));
                 }
                 self.schedule_retry(tool);
             }
@@ -117,7 +117,7 @@ impl MetadataLookup {
     fn send(&self, tool: &mut Tool<'_, '_>, connection: ConnectionId) {
         let topic = |name: &String| MetadataRequestTopic::default().with_name(Some(topic_name(name)));
         let topics = self.topic.as_ref().map(|name| vec![topic(name)]);
-        let request = MetadataRequest::default().with_topics(topics).with_allow_auto_topic_creation(self.creates);
+        let request = MetadataRequest::default().with_topics(topics).with_allow_auto_topic_creation(self.auto_create);
         let frame = ottla_wire::encode_request(VERSION, 1, Some("rdkafka"), &RequestKind::Metadata(request));
         if let Ok(frame) = frame {
             tool.cx.send(connection, frame);
@@ -130,32 +130,32 @@ impl MetadataLookup {
         self.retry_at = Some(tool.cx.now().plus_millis(RETRY_MS));
     }
 
-    fn failed(&mut self, tool: &mut Tool<'_, '_>, error: ConnectError) {
+    fn on_connect_failed(&mut self, tool: &mut Tool<'_, '_>, error: ConnectError) {
         let Some((server, _)) = self.servers.get(self.current) else { return };
-        let (kind, why) = connect_failure(server, error);
-        self.report_failure(tool, 3, kind, &why, "CONNECT");
+        let (kind, reason) = connect_failure(server, error);
+        self.report_failure(tool, 3, kind, &reason, "CONNECT");
     }
 
     /// The server closed the connection without a response, as ZooKeeper does.
-    fn disconnected(&mut self, tool: &mut Tool<'_, '_>) {
-        let why = "Disconnected while requesting ApiVersion: might be caused by incorrect security.protocol configuration \
+    fn on_disconnected(&mut self, tool: &mut Tool<'_, '_>) {
+        let reason = "Disconnected while requesting ApiVersion: might be caused by incorrect security.protocol configuration \
                    (connecting to a SSL listener?) or broker version is < 0.10 (see api.version.request)";
-        self.report_failure(tool, 6, "Broker transport failure", why, "APIVERSION_QUERY");
+        self.report_failure(tool, 6, "Broker transport failure", reason, "APIVERSION_QUERY");
     }
 
-    fn report_failure(&mut self, tool: &mut Tool<'_, '_>, level: u8, kind: &str, why: &str, state: &str) {
+    fn report_failure(&mut self, tool: &mut Tool<'_, '_>, level: u8, kind: &str, reason: &str, state: &str) {
         let Some((server, failures)) = self.servers.get_mut(self.current) else { return };
-        let again = match *failures {
+        let suppressed = match *failures {
             0 => String::new(),
             count => format!(", {count} identical error(s) suppressed"),
         };
         *failures += 1;
-        let text = format!("{server}/bootstrap: {why} (after 0ms in state {state}{again})");
+        let text = format!("{server}/bootstrap: {reason} (after 0ms in state {state}{suppressed})");
         let line = format!("[thrd:{server}/bootstrap]: {text}");
         if !self.quiet {
             log(tool, level, "FAIL", self.role, &line);
         }
-        if again.is_empty() {
+        if suppressed.is_empty() {
             self.errors.push(format!("Local: {kind}: {text}"));
         }
         self.schedule_retry(tool);
@@ -167,7 +167,7 @@ impl MetadataLookup {
     }
 
     /// Whether every server has failed at least once.
-    pub fn is_cut_off(&self) -> bool {
+    pub fn all_brokers_down(&self) -> bool {
         self.servers.iter().all(|(_, failures)| *failures > 0)
     }
 }
@@ -176,23 +176,23 @@ impl MetadataLookup {
 pub fn connect_failure(server: &Server, error: ConnectError) -> (&'static str, String) {
     let Server { host, port } = server;
     let connect =
-        |ip: &str, why: &str| ("Broker transport failure", format!("Connect to ipv4#{ip}:{port} failed: {why}"));
+        |ip: &str, reason: &str| ("Broker transport failure", format!("Connect to ipv4#{ip}:{port} failed: {reason}"));
     match (error, host.parse::<IpAddr>()) {
         (ConnectError::Refused, _) => connect("127.0.0.1", "Connection refused"),
         (ConnectError::UnknownHost, Ok(ip)) => connect(&ip.to_string(), "Network is unreachable"),
         (ConnectError::UnknownHost, Err(_)) => {
             // An invalid host name fails without a DNS lookup.
             let may_exist = host.chars().all(|c| c.is_ascii_alphanumeric() || "-._".contains(c));
-            let why = if may_exist { "Temporary failure in name resolution" } else { "Name or service not known" };
-            ("Host resolution failure", format!("Failed to resolve '{server}': {why}"))
+            let reason = if may_exist { "Temporary failure in name resolution" } else { "Name or service not known" };
+            ("Host resolution failure", format!("Failed to resolve '{server}': {reason}"))
         }
     }
 }
 
 /// Prints a librdkafka log line.
-pub fn log(tool: &mut Tool<'_, '_>, level: u8, fact: &str, role: &str, text: &str) {
+pub fn log(tool: &mut Tool<'_, '_>, level: u8, facility: &str, role: &str, text: &str) {
     let ms = tool.cx.wall_ms();
-    let line = format!("%{level}|{}.{:03}|{fact}|rdkafka#{role}-1| {text}", ms / 1000, ms % 1000);
+    let line = format!("%{level}|{}.{:03}|{facility}|rdkafka#{role}-1| {text}", ms / 1000, ms % 1000);
     // Syslog levels: 4 is a warning, and lower ones are errors.
     if level <= 4 { tool.error_line(line) } else { tool.eprintln(line) }
 }

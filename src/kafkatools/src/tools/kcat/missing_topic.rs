@@ -17,7 +17,7 @@ pub struct MissingTopic {
     /// The expiry time, while it is in the future.
     pub wakes_at: Option<Time>,
     /// How much of the input came before the topic was known to be missing.
-    held_bytes: usize,
+    buffered_bytes: usize,
 }
 
 impl MissingTopic {
@@ -28,7 +28,7 @@ impl MissingTopic {
 
     /// Fails expired records. Returns the exit code if kcat is finished.
     pub fn fail_expired(&mut self, tool: &mut Tool<'_, '_>, options: &Options, input: &mut InputBuffer) -> Option<u8> {
-        if !input.has_begun() {
+        if !input.has_data_or_eof() {
             (self.expires_at, self.wakes_at) = (None, None);
             return None;
         }
@@ -42,9 +42,9 @@ impl MissingTopic {
         };
         let is_missing = self.error != 0 && now >= self.started.plus_millis(timeout_ms);
         if !is_missing {
-            self.held_bytes = input.held_bytes();
-        } else if let Some(piece) = input.piece_behind(self.held_bytes, &options.delimiter) {
-            let bytes = piece.bytes.len();
+            self.buffered_bytes = input.buffered_bytes();
+        } else if let Some(raw) = input.next_record_after(self.buffered_bytes, &options.delimiter) {
+            let bytes = raw.bytes.len();
             tool.error_line(format!("% ERROR: Failed to produce message ({bytes} bytes): Local: Unknown topic"));
             return Some(1);
         }
@@ -55,12 +55,12 @@ impl MissingTopic {
         let mut sent = 0;
         while (is_missing || now >= expires_at)
             && options.count.is_none_or(|count| sent < count)
-            && input.piece(&options.delimiter).is_some()
+            && input.next_record(&options.delimiter).is_some()
         {
             sent += 1;
             if !options.quiet {
-                let why = if is_missing { broker_error(self.error) } else { "Local: Message timed out".to_owned() };
-                tool.error_line(format!("% Delivery failed for message: {why}"));
+                let reason = if is_missing { broker_error(self.error) } else { "Local: Message timed out".to_owned() };
+                tool.error_line(format!("% Delivery failed for message: {reason}"));
             }
         }
         // A transaction is started and committed even if it is empty.

@@ -1,12 +1,12 @@
 //! kcat's command line. Options are applied left to right and validated in the same order as in kcat.
 
 use super::{
-    addresses::{Servers, leading},
+    addresses::{Servers, atoi},
     format::check,
-    properties::long,
+    properties::strtol,
     settings::Settings,
     table::letters,
-    unpack::Unpacking,
+    unpack::PackFormats,
 };
 use ottla_client::TopicPartition;
 use ottla_command::getopt::Args;
@@ -39,7 +39,7 @@ pub enum StartOffset {
     /// At this offset.
     At(i64),
     /// This many records before the end.
-    Back(i64),
+    FromEnd(i64),
     /// At the first record at or after this time, in milliseconds since 1970.
     Time(i64),
 }
@@ -94,7 +94,7 @@ pub struct Options {
     /// The properties from `-X` and `-F`.
     pub settings: Settings,
     /// `-s`.
-    pub unpacking: Unpacking,
+    pub pack_formats: PackFormats,
     /// `-E`.
     pub continues_on_error: bool,
     /// Starts at 1. `-q` sets it to 0, and each `-v` adds 1.
@@ -115,9 +115,9 @@ pub enum EarlyExit {
     /// `-h`.
     Help,
     /// The output of `-X list` or `-X dump`.
-    Shown(String),
+    Output(String),
     /// `-U`: kcat's unit tests, which always pass here.
-    Tested,
+    UnitTests,
 }
 
 const TIMEOUT_S: u64 = 5;
@@ -180,7 +180,7 @@ fn header(text: &str) -> Result<(String, Option<Vec<u8>>), EarlyExit> {
 /// Parses `topic:partition:timestamp`.
 fn query(text: &str) -> Result<(TopicPartition, i64), EarlyExit> {
     let mut parts = text.splitn(3, ':');
-    let (topic, partition, time) = (parts.next(), parts.next().and_then(long), parts.next().and_then(long));
+    let (topic, partition, time) = (parts.next(), parts.next().and_then(strtol), parts.next().and_then(strtol));
     let found = topic.zip(partition).zip(time);
     let expected = || EarlyExit::Line("% ERROR: -t: expected \"topic:partition:offset_or_timestamp\"".to_owned());
     let ((topic, partition), time) = found.ok_or_else(expected)?;
@@ -210,7 +210,7 @@ struct PartialOptions {
     until_ms: Option<i64>,
     headers: Vec<(String, Option<Vec<u8>>)>,
     settings: Settings,
-    unpacking: Unpacking,
+    pack_formats: PackFormats,
     verbosity: u32,
     dumps: bool,
     /// Whether `-F` was given, which disables the default config files.
@@ -228,7 +228,7 @@ impl PartialOptions {
             until_ms: None,
             headers: Vec::new(),
             settings: Settings::default(),
-            unpacking: Unpacking::default(),
+            pack_formats: PackFormats::default(),
             verbosity: 1,
             dumps: false,
             has_config_option: false,
@@ -236,7 +236,7 @@ impl PartialOptions {
     }
 
     /// Applies one option. Simple options whose last value wins are handled in [`Options::read`].
-    fn take(&mut self, letter: char, value: &str, startup: &mut StartupContext<'_>) -> Result<(), EarlyExit> {
+    fn apply(&mut self, letter: char, value: &str, startup: &mut StartupContext<'_>) -> Result<(), EarlyExit> {
         match letter {
             'P' => self.mode = Some(Mode::Produce),
             'C' => self.mode = Some(Mode::Consume),
@@ -252,7 +252,7 @@ impl PartialOptions {
             'q' => self.verbosity = 0,
             'v' => self.verbosity += 1,
             'H' => self.headers.push(header(value)?),
-            's' => self.unpacking.add(value).map_err(EarlyExit::Line)?,
+            's' => self.pack_formats.add(value).map_err(EarlyExit::Line)?,
             'z' => self.settings.set("compression.codec", value).map_err(EarlyExit::Line)?,
             'd' => self.settings.set("debug", value).map_err(EarlyExit::Line)?,
             'F' => {
@@ -261,12 +261,12 @@ impl PartialOptions {
                     self.read_file(value, startup)?;
                 }
             }
-            'X' if ["list", "help"].contains(&value) => return Err(EarlyExit::Shown(Settings::names())),
+            'X' if ["list", "help"].contains(&value) => return Err(EarlyExit::Output(Settings::names())),
             'X' if value == "dump" => self.dumps = true,
             'X' => self.settings.read(value).map_err(EarlyExit::Line)?,
             'V' => return Err(EarlyExit::Version),
             'h' => return Err(EarlyExit::Help),
-            'U' => return Err(EarlyExit::Tested),
+            'U' => return Err(EarlyExit::UnitTests),
             'r' => {
                 let text = "% ERROR: This build of kcat lacks Avro/Schema-Registry support";
                 return Err(EarlyExit::Line(text.to_owned()));
@@ -278,7 +278,7 @@ impl PartialOptions {
 
     /// Parses `-o`: a start position or a stop timestamp.
     fn parse_offset(&mut self, text: &str) {
-        let time = |text: &str| Some(leading(text)).filter(|ms| *ms != 0);
+        let time = |text: &str| Some(atoi(text)).filter(|ms| *ms != 0);
         match text {
             "beginning" => self.from = StartOffset::Beginning,
             "end" => self.from = StartOffset::End,
@@ -286,8 +286,8 @@ impl PartialOptions {
             _ if text.starts_with("s@") => self.start_ms = time(&text[2..]),
             _ if text.starts_with("e@") => self.until_ms = time(&text[2..]),
             _ => {
-                self.from = match leading(text) {
-                    back if back < 0 => StartOffset::Back(back.saturating_neg()),
+                self.from = match atoi(text) {
+                    back if back < 0 => StartOffset::FromEnd(back.saturating_neg()),
                     offset => StartOffset::At(offset),
                 }
             }
@@ -306,9 +306,9 @@ impl PartialOptions {
 
     fn read_lines(&mut self, path: &str, text: &str) -> Result<(), EarlyExit> {
         for (number, line) in text.split('\n').map(str::trim).enumerate() {
-            let refused = |why: &str| {
-                let why = why.trim_start_matches("% ERROR: ").trim_end();
-                EarlyExit::Line(format!("% ERROR: {path}:{}: {why}\n", number + 1))
+            let parse_error = |reason: &str| {
+                let reason = reason.trim_start_matches("% ERROR: ").trim_end();
+                EarlyExit::Line(format!("% ERROR: {path}:{}: {reason}\n", number + 1))
             };
             if line.is_empty() || line.starts_with('#') {
                 continue;
@@ -316,10 +316,10 @@ impl PartialOptions {
             // Java properties files escape `:` and `=`.
             let line = line.replace("\\:", ":").replace("\\=", "=");
             if line.find('=').is_none_or(|at| at == 0) {
-                return Err(refused("expected property=value"));
+                return Err(parse_error("expected property=value"));
             }
             if !line.starts_with("ssl.endpoint.identification.algorithm=") {
-                self.settings.read(&line).map_err(|why| refused(&why))?;
+                self.settings.read(&line).map_err(|reason| parse_error(&reason))?;
             }
         }
         Ok(())
@@ -327,14 +327,14 @@ impl PartialOptions {
 
     /// Reads `$KCAT_CONFIG` or `~/.config/kcat.conf`, unless `-F` was given.
     fn read_default_config(&mut self, startup: &mut StartupContext<'_>) -> Result<(), EarlyExit> {
-        let named = |name: &str| startup.variables.get(name).filter(|path| !path.is_empty()).cloned();
+        let env_var = |name: &str| startup.variables.get(name).filter(|path| !path.is_empty()).cloned();
         if self.has_config_option {
             return Ok(());
         }
-        if let Some(path) = named("KCAT_CONFIG") {
+        if let Some(path) = env_var("KCAT_CONFIG") {
             return self.read_file(&path, startup);
         }
-        let Some(home) = named("HOME") else { return Ok(()) };
+        let Some(home) = env_var("HOME") else { return Ok(()) };
         let path = format!("{home}/.config/kcat.conf");
         (startup.file)(&path).map_or(Ok(()), |text| self.read_lines(&path, &text))
     }
@@ -366,7 +366,7 @@ impl PartialOptions {
             }
             _ => {}
         }
-        if self.unpacking != Unpacking::default() && !consumes {
+        if self.pack_formats != PackFormats::default() && !consumes {
             return line("-s serdes only available in the consumer");
         }
         if let Some(format) = args.value('f').filter(|_| consumes) {
@@ -409,29 +409,29 @@ impl Options {
         };
         let args = Args::by_letters("kcat", args, &letters(false), &letters(true))
             .map_err(|_| EarlyExit::Usage("unknown argument"))?;
-        let mut given = PartialOptions::new();
-        args.given().try_for_each(|(letter, value)| given.take(letter, value, startup))?;
-        given.read_default_config(startup)?;
-        if given.dumps {
-            return Err(EarlyExit::Shown(given.settings.dump()));
+        let mut partial = PartialOptions::new();
+        args.given().try_for_each(|(letter, value)| partial.apply(letter, value, startup))?;
+        partial.read_default_config(startup)?;
+        if partial.dumps {
+            return Err(EarlyExit::Output(partial.settings.dump()));
         }
-        let brokers = args.value('b').map(str::to_owned).or_else(|| given.settings.brokers());
+        let brokers = args.value('b').map(str::to_owned).or_else(|| partial.settings.brokers());
         let brokers = brokers.ok_or(EarlyExit::Usage("-b <broker,..> missing"))?;
-        let mode = given.mode(startup);
-        given.check(&mode, &args)?;
-        let number = |flag| args.value(flag).map(leading).and_then(|number| u64::try_from(number).ok());
+        let mode = partial.mode(startup);
+        partial.check(&mode, &args)?;
+        let number = |flag| args.value(flag).map(atoi).and_then(|number| u64::try_from(number).ok());
         let bytes = |flag| args.value(flag).map(unescape).transpose().map_err(EarlyExit::Line);
         Ok(Options {
             mode,
-            servers: Servers::read(&brokers, given.settings.protocol()),
-            topic: given.topic,
-            queries: given.queries,
-            partition: args.value('p').map(|text| leading(text) as i32).filter(|partition| *partition >= 0),
-            from: given.start_ms.map_or(given.from, StartOffset::Time),
-            until_ms: given.until_ms,
+            servers: Servers::read(&brokers, partial.settings.protocol()),
+            topic: partial.topic,
+            queries: partial.queries,
+            partition: args.value('p').map(|text| atoi(text) as i32).filter(|partition| *partition >= 0),
+            from: partial.start_ms.map_or(partial.from, StartOffset::Time),
+            until_ms: partial.until_ms,
             count: number('c').filter(|count| *count > 0),
             exits_at_end: args.has('e'),
-            quiet: given.verbosity == 0,
+            quiet: partial.verbosity == 0,
             json: args.has('J'),
             has_offset: args.has('o'),
             unbuffered: args.has('u'),
@@ -439,15 +439,15 @@ impl Options {
             key_delimiter: bytes('K')?,
             delimiter: bytes('D')?.unwrap_or_else(|| vec![b'\n']),
             key: args.value('k').map(|key| key.as_bytes().to_vec()),
-            headers: given.headers,
+            headers: partial.headers,
             nulls: args.has('Z'),
             tee: args.has('T'),
             by_lines: args.has('l'),
             timeout_ms: number('m').unwrap_or(TIMEOUT_S).saturating_mul(1000),
-            settings: given.settings,
-            unpacking: given.unpacking,
+            settings: partial.settings,
+            pack_formats: partial.pack_formats,
             continues_on_error: args.has('E'),
-            verbosity: given.verbosity,
+            verbosity: partial.verbosity,
             operands: args.operands,
         })
     }
@@ -472,12 +472,12 @@ mod tests {
 
     #[test]
     fn missing_options_are_reported() {
-        let refused = |line: &str| read(line).map(|_| ()).unwrap_err();
-        assert_eq!(refused("-C -t x"), EarlyExit::Usage("-b <broker,..> missing"));
-        assert_eq!(refused("-b h:1"), EarlyExit::Usage("-t <topic> missing"));
-        assert_eq!(refused("-b h:1 -Y"), EarlyExit::Usage("unknown argument"));
+        let parse_error = |line: &str| read(line).map(|_| ()).unwrap_err();
+        assert_eq!(parse_error("-C -t x"), EarlyExit::Usage("-b <broker,..> missing"));
+        assert_eq!(parse_error("-b h:1"), EarlyExit::Usage("-t <topic> missing"));
+        assert_eq!(parse_error("-b h:1 -Y"), EarlyExit::Usage("unknown argument"));
         assert_eq!(
-            refused("-b h:1 -X nosuch=1"),
+            parse_error("-b h:1 -X nosuch=1"),
             EarlyExit::Line("% ERROR: No such configuration property: \"nosuch\"".into())
         );
     }
@@ -488,7 +488,7 @@ mod tests {
         let rows = [
             ("end", StartOffset::End),
             ("7", StartOffset::At(7)),
-            ("-2", StartOffset::Back(2)),
+            ("-2", StartOffset::FromEnd(2)),
             ("s@5", StartOffset::Time(5)),
             ("s@0", StartOffset::Beginning),
             ("2x", StartOffset::At(2)),
@@ -503,17 +503,17 @@ mod tests {
     fn options_apply_in_order() {
         let query = read("kcat -b h:1 -Q -t x:0x1:-1 -t x:2:7z").unwrap();
         assert_eq!(query.queries, [(TopicPartition::new("x", 1), -1), (TopicPartition::new("x", 2), 7)]);
-        let refused = |line: &str| read(line).map(|_| ()).unwrap_err();
+        let parse_error = |line: &str| read(line).map(|_| ()).unwrap_err();
         assert_eq!(
-            refused("-b h:1 -t x:0:1 -Q"),
+            parse_error("-b h:1 -t x:0:1 -Q"),
             EarlyExit::Usage("-t <topic>:<partition>:<offset_or_timestamp> missing")
         );
         let expected = "% ERROR: -t: expected \"topic:partition:offset_or_timestamp\"";
-        assert_eq!(refused("-Q -t x -V"), EarlyExit::Line(expected.into()));
-        assert_eq!(refused("-V -Q -t x"), EarlyExit::Version);
+        assert_eq!(parse_error("-Q -t x -V"), EarlyExit::Line(expected.into()));
+        assert_eq!(parse_error("-V -Q -t x"), EarlyExit::Version);
         assert!(read("-b h:1 -L").unwrap().settings.dump().contains("client.id = mine\n"), "the file at home");
         assert!(read("-b h:1 -L -F none").unwrap().settings.dump().contains("client.id = rdkafka\n"));
         let unknown = "% ERROR: bad:3: No such configuration property: \"group.id \"\n";
-        assert_eq!(refused("-b h:1 -L -F bad"), EarlyExit::Line(unknown.into()));
+        assert_eq!(parse_error("-b h:1 -L -F bad"), EarlyExit::Line(unknown.into()));
     }
 }

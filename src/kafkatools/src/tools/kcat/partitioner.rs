@@ -45,7 +45,7 @@ impl Partitioner {
         })
     }
 
-    /// The key's partition, or `None` if the caller should choose one at random.
+    /// The key's partition, or `None` if the caller should choose one at random or there are no partitions.
     pub fn partition(self, key: Option<&[u8]>, partitions: u32) -> Option<u32> {
         let bytes = key.unwrap_or_default();
         let hash = match self {

@@ -2,7 +2,7 @@
 
 use super::{
     errors::delivery_error,
-    input::{InputBuffer, PIECE_BYTES, Piece},
+    input::{InputBuffer, READ_BYTES, RawRecord},
     options::Options,
 };
 use crate::tools::tool::Tool;
@@ -10,12 +10,12 @@ use bytes::Bytes;
 use ottla_client::{JavaError, Producer, ProducerEvent, ProducerRecord, TransactionCall};
 use ottla_world::{Input, Time};
 
-/// How long keyless records stick to one partition (`sticky.partitioning.linger.ms`).
+/// How long keyless records stick to one partition: the default of `sticky.partitioning.linger.ms`.
 const STICKY_MS: u64 = 10;
 
 /// A running producer.
 #[derive(Clone, Debug)]
-pub struct Producing {
+pub struct KcatProducer {
     producer: Producer,
     /// Pairs of partition and leader ID.
     leaders: Vec<(i32, i32)>,
@@ -30,8 +30,8 @@ pub struct Producing {
 }
 
 /// Splits input into key and value.
-fn split(piece: Piece, options: &Options) -> (Option<Vec<u8>>, Option<Vec<u8>>) {
-    let Piece { bytes, is_file } = piece;
+fn split(raw: RawRecord, options: &Options) -> (Option<Vec<u8>>, Option<Vec<u8>>) {
+    let RawRecord { bytes, is_file } = raw;
     let delimiter = options.key_delimiter.as_deref().filter(|delimiter| !delimiter.is_empty() && !is_file);
     let at = delimiter.and_then(|d| Some((d, bytes.windows(d.len()).position(|window| window == d)?)));
     let Some((delimiter, at)) = at else { return (options.key.clone(), Some(bytes)) };
@@ -40,12 +40,16 @@ fn split(piece: Piece, options: &Options) -> (Option<Vec<u8>>, Option<Vec<u8>>) 
     (Some(key).filter(is_non_null).or_else(|| options.key.clone()), Some(value).filter(is_non_null))
 }
 
-impl Producing {
+impl KcatProducer {
     /// A producer for a topic with these partitions, each with its leader.
     ///
     /// # Errors
     /// The configuration is invalid.
-    pub fn new(tool: &mut Tool<'_, '_>, options: &Options, leaders: Vec<(i32, i32)>) -> Result<Producing, JavaError> {
+    pub fn new(
+        tool: &mut Tool<'_, '_>,
+        options: &Options,
+        leaders: Vec<(i32, i32)>,
+    ) -> Result<KcatProducer, JavaError> {
         let defaults = [("acks", "all"), ("enable.idempotence", "false"), ("linger.ms", "5")];
         let mut settings = options.settings.client(&options.servers.to_string(), &defaults);
         let transactional = settings.contains_key("transactional.id");
@@ -63,7 +67,7 @@ impl Producing {
             tool.eprintln(format!("% Setting producer input buffer max size to message.max.bytes value {max}"));
         }
         let partitions = u32::try_from(leaders.len()).unwrap_or(u32::MAX);
-        Ok(Producing {
+        Ok(KcatProducer {
             producer,
             leaders,
             partitions,
@@ -90,40 +94,40 @@ impl Producing {
         is_interrupted: bool,
     ) {
         while !self.ending
-            && !self.is_full(options)
-            && let Some(piece) = input.piece(&options.delimiter)
+            && !self.reached_count(options)
+            && let Some(raw) = input.next_record(&options.delimiter)
         {
             let max = options.settings.message_max_bytes();
-            let is_over = |bytes: usize| i64::try_from(bytes).is_ok_and(|bytes| bytes > max);
+            let is_too_large = |bytes: usize| i64::try_from(bytes).is_ok_and(|bytes| bytes > max);
             // kcat's buffer must hold the line plus one more read.
-            if !piece.is_file && is_over(piece.bytes.len() + PIECE_BYTES) {
+            if !raw.is_file && is_too_large(raw.bytes.len() + READ_BYTES) {
                 return self.fail(tool, &format!("Input is too large, maximum size is {}", max + 1));
             }
-            let (shown, (key, value)) = (piece.bytes.clone(), split(piece.clone(), options));
+            let (echo, (key, value)) = (raw.bytes.clone(), split(raw.clone(), options));
             let bytes = value.as_ref().map_or(0, Vec::len);
             if is_interrupted {
                 return self.fail(tool, &format!("Program terminated while producing message of {bytes} bytes"));
             }
-            if is_over(bytes + key.as_ref().map_or(0, Vec::len)) {
-                let why = "Broker: Message size too large";
-                return self.fail(tool, &format!("Failed to produce message ({bytes} bytes): {why}"));
+            if is_too_large(bytes + key.as_ref().map_or(0, Vec::len)) {
+                let reason = "Broker: Message size too large";
+                return self.fail(tool, &format!("Failed to produce message ({bytes} bytes): {reason}"));
             }
             self.send(tool, options, key, value);
-            if options.tee && !piece.is_file {
-                tool.print(&shown);
+            if options.tee && !raw.is_file {
+                tool.print(&echo);
             }
         }
     }
 
     /// Prints a fatal error and closes the producer.
-    fn fail(&mut self, tool: &mut Tool<'_, '_>, why: &str) {
-        tool.error_line(format!("% ERROR: {why}"));
+    fn fail(&mut self, tool: &mut Tool<'_, '_>, reason: &str) {
+        tool.error_line(format!("% ERROR: {reason}"));
         (self.failed, self.ending, self.closing) = (true, true, true);
         self.producer.close(tool.cx);
     }
 
     /// Whether `-c` is reached.
-    pub fn is_full(&self, options: &Options) -> bool {
+    pub fn reached_count(&self, options: &Options) -> bool {
         options.count.is_some_and(|count| self.sent >= count)
     }
 
@@ -131,13 +135,13 @@ impl Producing {
         let chosen = match options.partition {
             Some(partition) => u32::try_from(partition).unwrap_or(0),
             None => {
-                let placed = options.settings.partitioner.partition(key.as_deref(), self.partitions);
-                placed.unwrap_or_else(|| self.any_partition(tool))
+                let keyed = options.settings.partitioner.partition(key.as_deref(), self.partitions);
+                keyed.unwrap_or_else(|| self.sticky_partition(tool))
             }
         };
         self.sent += 1;
         if chosen >= self.partitions {
-            return self.undelivered(tool, options, "Local: Unknown partition");
+            return self.report_delivery_failure(tool, options, "Local: Unknown partition");
         }
         let header = |(name, value): &(String, Option<Vec<u8>>)| (name.clone(), value.clone().map(Bytes::from));
         let record = ProducerRecord {
@@ -151,14 +155,14 @@ impl Producing {
         self.producer.send(tool.cx, record);
     }
 
-    fn undelivered(&mut self, tool: &mut Tool<'_, '_>, options: &Options, why: &str) {
+    fn report_delivery_failure(&mut self, tool: &mut Tool<'_, '_>, options: &Options, reason: &str) {
         if !options.quiet {
-            tool.error_line(format!("% Delivery failed for message: {why}"));
+            tool.error_line(format!("% Delivery failed for message: {reason}"));
         }
         self.failed = true;
     }
 
-    fn any_partition(&mut self, tool: &mut Tool<'_, '_>) -> u32 {
+    fn sticky_partition(&mut self, tool: &mut Tool<'_, '_>) -> u32 {
         let now = tool.cx.now();
         match self.sticky {
             Some((partition, until)) if now < until => partition,
@@ -201,12 +205,12 @@ impl Producing {
         for event in self.producer.take_events() {
             match event {
                 ProducerEvent::Failed { error, .. } => {
-                    self.undelivered(tool, options, &delivery_error(&error));
+                    self.report_delivery_failure(tool, options, &delivery_error(&error));
                 }
                 ProducerEvent::Delivered { partition, offset, .. } if options.verbosity > 2 => {
-                    let place = format!("partition {partition} (offset {offset})");
+                    let location = format!("partition {partition} (offset {offset})");
                     let leader = self.leaders.iter().find(|(known, _)| *known == partition).map_or(-1, |(_, id)| *id);
-                    tool.eprintln(format!("% Message delivered to {place} on broker {leader}"));
+                    tool.eprintln(format!("% Message delivered to {location} on broker {leader}"));
                 }
                 ProducerEvent::Delivered { .. } => {}
             }

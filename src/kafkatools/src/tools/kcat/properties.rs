@@ -22,13 +22,13 @@ enum Kind {
     Number(i64, i64),
     /// A float in an inclusive range.
     Float(i64, i64),
-    Truth,
-    Word(&'static [&'static str]),
+    Bool,
+    Enum(&'static [&'static str]),
     /// A comma-separated list of flags.
     Flags(&'static [&'static str]),
     Text,
     /// Settable only through a dedicated C function.
-    Call,
+    Pointer,
     /// Not settable.
     Internal,
 }
@@ -49,8 +49,8 @@ const fn property(name: &'static str, side: Side, kind: Kind, default: Option<&'
     Property { name, side, kind, default }
 }
 
-const fn alias(name: &'static str, of: &'static str) -> Property {
-    property(name, Both, Kind::Alias(of), None)
+const fn alias(name: &'static str, target: &'static str) -> Property {
+    property(name, Both, Kind::Alias(target), None)
 }
 
 const fn number(name: &'static str, side: Side, from: i64, to: i64, default: &'static str) -> Property {
@@ -62,15 +62,15 @@ const fn float(name: &'static str, side: Side, from: i64, to: i64, default: &'st
 }
 
 const fn boolean(name: &'static str, side: Side, default: &'static str) -> Property {
-    property(name, side, Kind::Truth, Some(default))
+    property(name, side, Kind::Bool, Some(default))
 }
 
-const fn word(name: &'static str, side: Side, words: &'static [&'static str], default: &'static str) -> Property {
-    property(name, side, Kind::Word(words), Some(default))
+const fn choice(name: &'static str, side: Side, choices: &'static [&'static str], default: &'static str) -> Property {
+    property(name, side, Kind::Enum(choices), Some(default))
 }
 
-const fn flags(name: &'static str, words: &'static [&'static str], default: &'static str) -> Property {
-    property(name, Both, Kind::Flags(words), Some(default))
+const fn flags(name: &'static str, choices: &'static [&'static str], default: &'static str) -> Property {
+    property(name, Both, Kind::Flags(choices), Some(default))
 }
 
 const fn text(name: &'static str, side: Side, default: &'static str) -> Property {
@@ -81,8 +81,8 @@ const fn unset(name: &'static str, side: Side) -> Property {
     property(name, side, Kind::Text, None)
 }
 
-const fn call(name: &'static str, side: Side) -> Property {
-    property(name, side, Kind::Call, None)
+const fn pointer(name: &'static str, side: Side) -> Property {
+    property(name, side, Kind::Pointer, None)
 }
 
 const fn internal(name: &'static str) -> Property {
@@ -162,7 +162,7 @@ pub const GLOBAL: &[Property] = &[
     boolean("socket.nagle.disable", Both, "false"),
     number("socket.max.fails", Both, 0, 1_000_000, "1"),
     number("broker.address.ttl", Both, 0, 86_400_000, "1000"),
-    word("broker.address.family", Both, &["any", "v4", "v6"], "any"),
+    choice("broker.address.family", Both, &["any", "v4", "v6"], "any"),
     number("socket.connection.setup.timeout.ms", Both, 1000, 2_147_483_647, "30000"),
     number("connections.max.idle.ms", Both, 0, 2_147_483_647, "0"),
     boolean("enable.sparse.connections", Both, "true"),
@@ -171,30 +171,30 @@ pub const GLOBAL: &[Property] = &[
     number("reconnect.backoff.max.ms", Both, 0, 3_600_000, "10000"),
     number("statistics.interval.ms", Both, 0, 86_400_000, "0"),
     number("enabled_events", Both, 0, 2_147_483_647, "0"),
-    call("error_cb", Both),
-    call("throttle_cb", Both),
-    call("stats_cb", Both),
-    call("log_cb", Both),
+    pointer("error_cb", Both),
+    pointer("throttle_cb", Both),
+    pointer("stats_cb", Both),
+    pointer("log_cb", Both),
     number("log_level", Both, 0, 7, "6"),
     boolean("log.queue", Both, "false"),
     boolean("log.thread.name", Both, "true"),
     boolean("enable.random.seed", Both, "true"),
     boolean("log.connection.close", Both, "true"),
-    call("background_event_cb", Both),
-    call("socket_cb", Both),
-    call("connect_cb", Both),
-    call("closesocket_cb", Both),
-    call("open_cb", Both),
-    call("resolve_cb", Both),
-    call("opaque", Both),
-    call("default_topic_conf", Both),
+    pointer("background_event_cb", Both),
+    pointer("socket_cb", Both),
+    pointer("connect_cb", Both),
+    pointer("closesocket_cb", Both),
+    pointer("open_cb", Both),
+    pointer("resolve_cb", Both),
+    pointer("opaque", Both),
+    pointer("default_topic_conf", Both),
     number("internal.termination.signal", Both, 0, 128, "0"),
     boolean("api.version.request", Both, "true"),
     number("api.version.request.timeout.ms", Both, 1, 300_000, "10000"),
     number("api.version.fallback.ms", Both, 0, 604_800_000, "0"),
     text("broker.version.fallback", Both, "0.10.0"),
     boolean("allow.auto.create.topics", Both, "false"),
-    word("security.protocol", Both, &["plaintext", "ssl", "sasl_plaintext", "sasl_ssl"], "plaintext"),
+    choice("security.protocol", Both, &["plaintext", "ssl", "sasl_plaintext", "sasl_ssl"], "plaintext"),
     unset("ssl.cipher.suites", Both),
     unset("ssl.curves.list", Both),
     unset("ssl.sigalgs.list", Both),
@@ -215,10 +215,10 @@ pub const GLOBAL: &[Property] = &[
     unset("ssl.providers", Both),
     unset("ssl.engine.location", Both),
     text("ssl.engine.id", Both, "dynamic"),
-    call("ssl_engine_callback_data", Both),
+    pointer("ssl_engine_callback_data", Both),
     boolean("enable.ssl.certificate.verification", Both, "true"),
-    word("ssl.endpoint.identification.algorithm", Both, &["none", "https"], "https"),
-    call("ssl.certificate.verify_cb", Both),
+    choice("ssl.endpoint.identification.algorithm", Both, &["none", "https"], "https"),
+    pointer("ssl.certificate.verify_cb", Both),
     text("sasl.mechanisms", Both, "GSSAPI"),
     alias("sasl.mechanism", "sasl.mechanisms"),
     text("sasl.kerberos.service.name", Both, "kafka"),
@@ -234,9 +234,9 @@ pub const GLOBAL: &[Property] = &[
     unset("sasl.password", Both),
     unset("sasl.oauthbearer.config", Both),
     boolean("enable.sasl.oauthbearer.unsecure.jwt", Both, "false"),
-    call("oauthbearer_token_refresh_cb", Both),
+    pointer("oauthbearer_token_refresh_cb", Both),
     boolean("enable_sasl_queue", Both, "false"),
-    word("sasl.oauthbearer.method", Both, &["default", "oidc"], "default"),
+    choice("sasl.oauthbearer.method", Both, &["default", "oidc"], "default"),
     unset("sasl.oauthbearer.client.id", Both),
     unset("sasl.oauthbearer.client.secret", Both),
     unset("sasl.oauthbearer.scope", Both),
@@ -265,11 +265,11 @@ pub const GLOBAL: &[Property] = &[
     number("fetch.max.bytes", Consumer, 0, 2_147_483_135, "52428800"),
     number("fetch.min.bytes", Consumer, 1, 100_000_000, "1"),
     number("fetch.error.backoff.ms", Consumer, 0, 300_000, "500"),
-    word("offset.store.method", Consumer, &["none", "file", "broker"], "broker"),
-    word("isolation.level", Consumer, &["read_uncommitted", "read_committed"], "read_committed"),
-    call("consume_cb", Consumer),
-    call("rebalance_cb", Consumer),
-    call("offset_commit_cb", Consumer),
+    choice("offset.store.method", Consumer, &["none", "file", "broker"], "broker"),
+    choice("isolation.level", Consumer, &["read_uncommitted", "read_committed"], "read_committed"),
+    pointer("consume_cb", Consumer),
+    pointer("rebalance_cb", Consumer),
+    pointer("offset_commit_cb", Consumer),
     boolean("enable.partition.eof", Consumer, "false"),
     boolean("check.crcs", Consumer, "false"),
     text("client.rack", Both, ""),
@@ -285,13 +285,13 @@ pub const GLOBAL: &[Property] = &[
     alias("retries", "message.send.max.retries"),
     number("retry.backoff.ms", Producer, 1, 300_000, "100"),
     number("queue.buffering.backpressure.threshold", Producer, 1, 1_000_000, "1"),
-    word("compression.codec", Producer, &["none", "gzip", "snappy", "lz4", "zstd"], "none"),
+    choice("compression.codec", Producer, &["none", "gzip", "snappy", "lz4", "zstd"], "none"),
     alias("compression.type", "compression.codec"),
     number("batch.num.messages", Producer, 1, 1_000_000, "10000"),
     number("batch.size", Producer, 1, 2_147_483_647, "1000000"),
     boolean("delivery.report.only.error", Producer, "false"),
-    call("dr_cb", Producer),
-    call("dr_msg_cb", Producer),
+    pointer("dr_cb", Producer),
+    pointer("dr_msg_cb", Producer),
     number("sticky.partitioning.linger.ms", Producer, 0, 900_000, "10"),
 ];
 
@@ -302,19 +302,19 @@ pub const TOPIC: &[Property] = &[
     number("request.timeout.ms", Producer, 1, 900_000, "30000"),
     number("message.timeout.ms", Producer, 0, 2_147_483_647, "300000"),
     alias("delivery.timeout.ms", "message.timeout.ms"),
-    word("queuing.strategy", Producer, &["fifo", "lifo"], "fifo"),
+    choice("queuing.strategy", Producer, &["fifo", "lifo"], "fifo"),
     boolean("produce.offset.report", Producer, "false"),
     text("partitioner", Producer, "consistent_random"),
-    call("partitioner_cb", Producer),
-    call("msg_order_cmp", Producer),
-    call("opaque", Both),
-    word("compression.codec", Producer, &["none", "gzip", "snappy", "lz4", "zstd", "inherit"], "inherit"),
+    pointer("partitioner_cb", Producer),
+    pointer("msg_order_cmp", Producer),
+    pointer("opaque", Both),
+    choice("compression.codec", Producer, &["none", "gzip", "snappy", "lz4", "zstd", "inherit"], "inherit"),
     alias("compression.type", "compression.codec"),
     number("compression.level", Producer, -1, 12, "-1"),
     boolean("auto.commit.enable", Consumer, "true"),
     alias("enable.auto.commit", "auto.commit.enable"),
     number("auto.commit.interval.ms", Consumer, 10, 86_400_000, "60000"),
-    word(
+    choice(
         "auto.offset.reset",
         Consumer,
         &["smallest", "earliest", "beginning", "largest", "latest", "end", "error"],
@@ -322,21 +322,21 @@ pub const TOPIC: &[Property] = &[
     ),
     text("offset.store.path", Consumer, "."),
     number("offset.store.sync.interval.ms", Consumer, -1, 86_400_000, "-1"),
-    word("offset.store.method", Consumer, &["file", "broker"], "broker"),
+    choice("offset.store.method", Consumer, &["file", "broker"], "broker"),
     number("consume.callback.max.messages", Consumer, 0, 1_000_000, "0"),
 ];
 
 /// Client properties that were added or changed between kcat's librdkafka and version 2.16.
 pub const NEWER: &[Property] = &[
-    word("metadata.recovery.strategy", Both, &["none", "rebootstrap"], "rebootstrap"),
+    choice("metadata.recovery.strategy", Both, &["none", "rebootstrap"], "rebootstrap"),
     number("metadata.recovery.rebootstrap.trigger.ms", Both, 0, 2_147_483_647, "300000"),
-    word("group.protocol", Consumer, &["classic", "consumer"], "classic"),
+    choice("group.protocol", Consumer, &["classic", "consumer"], "classic"),
     unset("group.remote.assignor", Consumer),
     number("fetch.queue.backoff.ms", Consumer, 0, 300_000, "1000"),
     number("max.poll.records", Consumer, 1, 2_147_483_647, "500"),
     number("retry.backoff.ms", Both, 1, 300_000, "100"),
     number("retry.backoff.max.ms", Both, 1, 300_000, "1000"),
-    word(
+    choice(
         "client.dns.lookup",
         Both,
         &["use_all_dns_ips", "resolve_canonical_bootstrap_servers_only"],
@@ -349,13 +349,13 @@ pub const NEWER: &[Property] = &[
     unset("sasl.oauthbearer.client.credentials.client.id", Both),
     unset("sasl.oauthbearer.client.credentials.client.secret", Both),
     text("sasl.oauthbearer.sub.claim.name", Both, "sub"),
-    word(
+    choice(
         "sasl.oauthbearer.grant.type",
         Both,
         &["client_credentials", "urn:ietf:params:oauth:grant-type:jwt-bearer"],
         "client_credentials",
     ),
-    word("sasl.oauthbearer.assertion.algorithm", Both, &["RS256", "ES256"], "RS256"),
+    choice("sasl.oauthbearer.assertion.algorithm", Both, &["RS256", "ES256"], "RS256"),
     unset("sasl.oauthbearer.assertion.private.key.file", Both),
     unset("sasl.oauthbearer.assertion.private.key.passphrase", Both),
     unset("sasl.oauthbearer.assertion.private.key.pem", Both),
@@ -367,7 +367,7 @@ pub const NEWER: &[Property] = &[
     number("sasl.oauthbearer.assertion.claim.nbf.seconds", Both, 0, 2_147_483_647, "60"),
     unset("sasl.oauthbearer.assertion.claim.sub", Both),
     unset("sasl.oauthbearer.assertion.jwt.template.file", Both),
-    word("sasl.oauthbearer.metadata.authentication.type", Both, &["none", "azure_imds", "aws_iam"], "none"),
+    choice("sasl.oauthbearer.metadata.authentication.type", Both, &["none", "azure_imds", "aws_iam"], "none"),
     text("share.acknowledgement.mode", Consumer, "implicit"),
 ];
 
@@ -375,18 +375,18 @@ pub const NEWER: &[Property] = &[
 pub fn find(table: &'static [Property], name: &str) -> Option<&'static Property> {
     let found = table.iter().find(|property| property.name == name)?;
     match found.kind {
-        Kind::Alias(of) => find(table, of),
+        Kind::Alias(target) => find(table, target),
         _ => Some(found),
     }
 }
 
 /// Parses an integer and truncates it to 32 bits, as C does.
 fn parse_int(text: &str) -> Option<i32> {
-    long(text).map(|number| number as i32)
+    strtol(text).map(|number| number as i32)
 }
 
 /// Parses like `strtol` with base 0: accepts whitespace, a sign and a `0x` or `0` prefix, and ignores trailing text.
-pub fn long(text: &str) -> Option<i64> {
+pub fn strtol(text: &str) -> Option<i64> {
     let text = text.trim_start();
     let (is_negative, text) = match text.strip_prefix('-') {
         Some(rest) => (true, rest),
@@ -424,15 +424,15 @@ fn format_float(number: f64) -> String {
     }
 }
 
-/// Finds `text` in `words`, ignoring case.
-fn find_ignoring_case(words: &[&'static str], text: &str) -> Option<&'static str> {
-    words.iter().copied().find(|word| word.eq_ignore_ascii_case(text))
+/// Finds `text` in `choices`, ignoring case.
+fn find_ignoring_case(choices: &[&'static str], text: &str) -> Option<&'static str> {
+    choices.iter().copied().find(|word| word.eq_ignore_ascii_case(text))
 }
 
 impl Property {
     /// Whether it stores a value. Aliases, callbacks and internal properties do not.
     pub fn has_value(&self) -> bool {
-        !matches!(self.kind, Kind::Alias(_) | Kind::Call | Kind::Internal)
+        !matches!(self.kind, Kind::Alias(_) | Kind::Pointer | Kind::Internal)
     }
 
     /// Validates a value and returns its canonical form.
@@ -451,8 +451,8 @@ impl Property {
         match self.kind {
             Kind::Number(..) if value.is_empty() => empty("Integer configuration"),
             Kind::Float(..) if value.is_empty() => empty("Float configuration"),
-            Kind::Truth if value.is_empty() => empty("Bool configuration"),
-            Kind::Word(_) | Kind::Flags(_) if value.is_empty() => empty("Configuration"),
+            Kind::Bool if value.is_empty() => empty("Bool configuration"),
+            Kind::Enum(_) | Kind::Flags(_) if value.is_empty() => empty("Configuration"),
             Kind::Number(..) if name == "request.required.acks" && value.eq_ignore_ascii_case("all") => {
                 Ok("-1".to_owned())
             }
@@ -464,21 +464,21 @@ impl Property {
                 number if (from as f64..=to as f64).contains(&number) => Ok(number.to_string()),
                 number => out_of_range(format_float(number), from, to),
             },
-            Kind::Truth => match value.to_ascii_lowercase().as_str() {
+            Kind::Bool => match value.to_ascii_lowercase().as_str() {
                 "true" | "t" | "1" => Ok("true".to_owned()),
                 "false" | "f" | "0" => Ok("false".to_owned()),
                 _ => Err(format!("Expected bool value for \"{name}\": true or false")),
             },
-            Kind::Word(words) => find_ignoring_case(words, value).map(str::to_owned).ok_or_else(|| unknown(value)),
-            Kind::Flags(words) => {
+            Kind::Enum(choices) => find_ignoring_case(choices, value).map(str::to_owned).ok_or_else(|| unknown(value)),
+            Kind::Flags(choices) => {
                 let parts = value.split(',').map(str::trim).filter(|part| !part.is_empty());
-                let given = parts.map(|part| find_ignoring_case(words, part).ok_or_else(|| unknown(part)));
+                let given = parts.map(|part| find_ignoring_case(choices, part).ok_or_else(|| unknown(part)));
                 let given: Vec<&str> = given.collect::<Result<_, _>>()?;
                 let is_on = |word: &&&str| given.contains(*word) || given.contains(&"all");
-                Ok(words.iter().filter(is_on).copied().collect::<Vec<_>>().join(","))
+                Ok(choices.iter().filter(is_on).copied().collect::<Vec<_>>().join(","))
             }
             Kind::Text | Kind::Alias(_) => Ok(value.to_owned()),
-            Kind::Call => Err(format!("Property \"{name}\" must be set through dedicated .._set_..() function")),
+            Kind::Pointer => Err(format!("Property \"{name}\" must be set through dedicated .._set_..() function")),
             Kind::Internal => Err(format!("Internal property \"{name}\" not settable")),
         }
     }
@@ -499,8 +499,8 @@ mod tests {
             ("security.protocol", "SSL", "ssl"),
             ("debug", "topic, broker", "broker,topic"),
         ];
-        rows.into_iter().for_each(|(name, value, kept)| assert_eq!(take(name, value).unwrap(), kept, "{name}"));
-        let refused = [
+        rows.into_iter().for_each(|(name, value, expected)| assert_eq!(take(name, value).unwrap(), expected, "{name}"));
+        let rejected = [
             ("acks", "two", "Invalid value for configuration property \"request.required.acks\""),
             (
                 "max.in.flight",
@@ -521,6 +521,6 @@ mod tests {
             ("fetch.min.bytes", "", "Integer configuration property \"fetch.min.bytes\" cannot be set to empty value"),
             ("log_cb", "x", "Property \"log_cb\" must be set through dedicated .._set_..() function"),
         ];
-        refused.into_iter().for_each(|(name, value, why)| assert_eq!(take(name, value).unwrap_err(), why));
+        rejected.into_iter().for_each(|(name, value, reason)| assert_eq!(take(name, value).unwrap_err(), reason));
     }
 }

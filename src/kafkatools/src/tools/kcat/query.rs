@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 /// An unanswered request is repeated after this time. Java's admin client keeps waiting for a leader that has died, while
 /// librdkafka looks the leader up again.
-const REPEAT_MS: u64 = 2_000;
+const RETRY_MS: u64 = 2_000;
 
 /// Offsets by partition.
 type Offsets = BTreeMap<TopicPartition, i64>;
@@ -20,9 +20,9 @@ type Offsets = BTreeMap<TopicPartition, i64>;
 #[derive(Clone, Debug)]
 pub struct Query {
     admin: Admin,
-    open: VecDeque<BTreeMap<TopicPartition, OffsetSpec>>,
-    answers: Vec<Offsets>,
-    /// The first call for the request at the front of `open`, and the time of the latest.
+    queue: VecDeque<BTreeMap<TopicPartition, OffsetSpec>>,
+    responses: Vec<Offsets>,
+    /// The first call for the request at the front of `queue`, and the time of the latest call.
     pending: Option<(CallId, Time)>,
     /// Whether the latest offset is the last stable offset.
     read_committed: bool,
@@ -45,11 +45,11 @@ impl Query {
     pub fn new(
         tool: &Tool<'_, '_>,
         options: &Options,
-        open: Vec<BTreeMap<TopicPartition, OffsetSpec>>,
+        queue: Vec<BTreeMap<TopicPartition, OffsetSpec>>,
     ) -> Result<Query, JavaError> {
         let admin =
             Admin::with_resolver(&options.settings.client(&options.servers.to_string(), &[]), tool.cx.resolver())?;
-        Ok(Query { admin, open: open.into(), answers: Vec::new(), pending: None, read_committed: false })
+        Ok(Query { admin, queue: queue.into(), responses: Vec::new(), pending: None, read_committed: false })
     }
 
     /// Looks up the start and end offsets, and the offsets for `-o s@…`.
@@ -57,13 +57,14 @@ impl Query {
     /// # Errors
     /// The configuration is invalid.
     pub fn bounds(tool: &Tool<'_, '_>, options: &Options, partitions: &[TopicPartition]) -> Result<Query, JavaError> {
-        let all = |spec: OffsetSpec| partitions.iter().map(|partition| (partition.clone(), spec)).collect();
-        let mut open = vec![all(OffsetSpec::Earliest), all(OffsetSpec::Latest)];
+        let for_all_partitions =
+            |spec: OffsetSpec| partitions.iter().map(|partition| (partition.clone(), spec)).collect();
+        let mut queue = vec![for_all_partitions(OffsetSpec::Earliest), for_all_partitions(OffsetSpec::Latest)];
         if let StartOffset::Time(ms) = options.from {
-            open.push(all(OffsetSpec::Timestamp(ms)));
+            queue.push(for_all_partitions(OffsetSpec::Timestamp(ms)));
         }
         let read_committed = options.settings.reads_committed();
-        Query::new(tool, options, open).map(|query| Query { read_committed, ..query })
+        Query::new(tool, options, queue).map(|query| Query { read_committed, ..query })
     }
 
     /// Handles an input. Returns the results once all lookups are complete.
@@ -73,12 +74,12 @@ impl Query {
     pub fn advance(&mut self, tool: &mut Tool<'_, '_>, input: &Input) -> Option<Result<Vec<Offsets>, JavaError>> {
         self.admin.handle(tool.cx, input);
         loop {
-            let Some(partitions) = self.open.front() else {
+            let Some(partitions) = self.queue.front() else {
                 self.admin.close(tool.cx);
-                return Some(Ok(std::mem::take(&mut self.answers)));
+                return Some(Ok(std::mem::take(&mut self.responses)));
             };
             let now = tool.cx.now();
-            if self.pending.is_none_or(|(_, called)| now.millis_since(called) >= REPEAT_MS) {
+            if self.pending.is_none_or(|(_, sent_at)| now.millis_since(sent_at) >= RETRY_MS) {
                 let (partitions, read_committed) = (partitions.clone(), self.read_committed);
                 let call = self.admin.call(tool.cx, AdminRequest::ListOffsets { partitions, read_committed });
                 self.pending.get_or_insert((call, now)).1 = now;
@@ -88,9 +89,9 @@ impl Query {
             let (first_call, _) = self.pending?;
             let event = self.admin.take_events().into_iter().find(|event| event.call >= first_call)?;
             self.pending = None;
-            self.open.pop_front();
+            self.queue.pop_front();
             match offsets(event.result) {
-                Ok(offsets) => self.answers.push(offsets),
+                Ok(offsets) => self.responses.push(offsets),
                 Err(error) => return Some(Err(error)),
             }
         }
@@ -102,19 +103,20 @@ impl Query {
     }
 }
 
-fn offsets(answer: Result<AdminResponse, JavaError>) -> Result<Offsets, JavaError> {
-    let AdminResponse::Offsets(each) = answer? else { return Ok(Offsets::new()) };
-    each.into_iter().map(|(partition, found)| Ok((partition, found?.offset))).collect()
+fn offsets(reply: Result<AdminResponse, JavaError>) -> Result<Offsets, JavaError> {
+    let AdminResponse::Offsets(results) = reply? else { return Ok(Offsets::new()) };
+    results.into_iter().map(|(partition, found)| Ok((partition, found?.offset))).collect()
 }
 
 /// Groups the results of [`Query::bounds`] by partition.
-pub fn bounds_of(answers: &[Offsets]) -> BTreeMap<TopicPartition, Bounds> {
-    let of = |index: usize, partition: &TopicPartition, default: i64| {
-        answers.get(index).and_then(|offsets| offsets.get(partition)).copied().unwrap_or(default)
+pub fn bounds_by_partition(responses: &[Offsets]) -> BTreeMap<TopicPartition, Bounds> {
+    let offset_or = |index: usize, partition: &TopicPartition, default: i64| {
+        responses.get(index).and_then(|offsets| offsets.get(partition)).copied().unwrap_or(default)
     };
-    let partitions = answers.first().into_iter().flat_map(BTreeMap::keys);
+    let partitions = responses.first().into_iter().flat_map(BTreeMap::keys);
     let bounds = |partition: &TopicPartition| {
-        let (start, end, at_time) = (of(0, partition, 0), of(1, partition, 0), of(2, partition, -1));
+        let (start, end, at_time) =
+            (offset_or(0, partition, 0), offset_or(1, partition, 0), offset_or(2, partition, -1));
         (partition.clone(), Bounds { start, end, at_time })
     };
     partitions.map(bounds).collect()

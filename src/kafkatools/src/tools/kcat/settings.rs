@@ -66,7 +66,7 @@ impl Settings {
     pub fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
         let unknown = || format!("% ERROR: No such configuration property: \"{name}\"");
         let property = find(GLOBAL, name).ok_or_else(unknown)?;
-        let canonical = property.take(value).map_err(|why| format!("% ERROR: {why}"))?;
+        let canonical = property.take(value).map_err(|reason| format!("% ERROR: {reason}"))?;
         self.global.insert(property.name, canonical);
         Ok(())
     }
@@ -90,7 +90,7 @@ impl Settings {
                 None => Err(format!("% ERROR: No such configuration property: \"{bare}\"")),
             };
         };
-        let mut canonical = property.take(value).map_err(|why| format!("% ERROR: {why}"))?;
+        let mut canonical = property.take(value).map_err(|reason| format!("% ERROR: {reason}"))?;
         if property.name == "partitioner" {
             let shown = if value.is_empty() { "(null)" } else { value };
             let invalid = || format!("% ERROR: Invalid value for configuration property \"partitioner\": {shown}");
@@ -127,7 +127,7 @@ impl Settings {
         format!("# Global config\n{}\n# Topic config\n{}\n", lines(GLOBAL, &self.global), lines(TOPIC, &self.topic))
     }
 
-    /// An explicitly set value, by canonical name.
+    /// An explicitly set, non-empty value, by canonical name.
     pub fn value(&self, name: &str) -> Option<&str> {
         let canonical = self.topic.get(name).filter(|value| *value != "inherit").or_else(|| self.global.get(name))?;
         Some(canonical).filter(|value| !value.is_empty()).map(String::as_str)
@@ -186,19 +186,21 @@ impl Settings {
 
     /// Warnings for properties that apply only to the other client type.
     pub fn ignored(&self, is_consumer: bool, with_topics: bool) -> Vec<String> {
-        let (other, theirs, ours) = match is_consumer {
+        let (other, other_role, role) = match is_consumer {
             true => (Side::Producer, "producer", "consumer"),
             false => (Side::Consumer, "consumer", "producer"),
         };
-        let of = |table: &'static [Property], set: &BTreeMap<&'static str, String>| {
+        let ignored_in = |table: &'static [Property], set: &BTreeMap<&'static str, String>| {
             let is_ignored = |property: &&Property| property.side == other && set.contains_key(property.name);
             table.iter().filter(is_ignored).map(|property| property.name).collect::<Vec<_>>()
         };
-        let of_topics = if with_topics { of(TOPIC, &self.topic) } else { Vec::new() };
+        let topic_properties = if with_topics { ignored_in(TOPIC, &self.topic) } else { Vec::new() };
         let text = |name| {
-            format!("Configuration property {name} is a {theirs} property and will be ignored by this {ours} instance")
+            format!(
+                "Configuration property {name} is a {other_role} property and will be ignored by this {role} instance"
+            )
         };
-        of(GLOBAL, &self.global).into_iter().chain(of_topics).map(text).collect()
+        ignored_in(GLOBAL, &self.global).into_iter().chain(topic_properties).map(text).collect()
     }
 
     /// The error that prevents creating a client with this configuration, if any.
@@ -209,9 +211,9 @@ impl Settings {
             return Some(format!("Unsupported partition.assignment.strategy: {unknown}"));
         }
         if self.value("security.protocol").is_some_and(|protocol| protocol.starts_with("sasl_"))
-            && let Some(why) = self.sasl_error()
+            && let Some(reason) = self.sasl_error()
         {
-            return Some(why);
+            return Some(reason);
         }
         let number = |name: &str, default: i64| self.number(name).unwrap_or(default);
         let (fetch, session_ms) = (self.number("fetch.max.bytes"), number("session.timeout.ms", 45_000));
@@ -242,7 +244,7 @@ impl Settings {
                 ),
             ],
         };
-        rules.iter().find(|(applies, _)| *applies).map(|(_, why)| (*why).to_owned())
+        rules.iter().find(|(applies, _)| *applies).map(|(_, reason)| (*reason).to_owned())
     }
 
     fn sasl_error(&self) -> Option<String> {
@@ -250,8 +252,8 @@ impl Settings {
         match self.value("sasl.mechanisms").unwrap_or("GSSAPI") {
             "GSSAPI" if has("sasl.kerberos.keytab") => None,
             "GSSAPI" => {
-                let why = "Property not available: \"sasl.kerberos.keytab\"";
-                Some(format!("Invalid sasl.kerberos.kinit.cmd value: {why}"))
+                let reason = "Property not available: \"sasl.kerberos.keytab\"";
+                Some(format!("Invalid sasl.kerberos.kinit.cmd value: {reason}"))
             }
             "OAUTHBEARER" => None,
             "PLAIN" | "SCRAM-SHA-256" | "SCRAM-SHA-512" if has("sasl.username") && has("sasl.password") => None,
@@ -279,34 +281,35 @@ impl Settings {
     /// Builds the Java-style client config. Explicit properties override `defaults`.
     pub fn client(&self, brokers: &str, defaults: &[(&str, &str)]) -> BTreeMap<String, String> {
         let pair = |(name, value): &(&str, &str)| ((*name).to_owned(), (*value).to_owned());
-        let mut all: BTreeMap<String, String> = defaults.iter().map(pair).collect();
-        all.insert("client.id".to_owned(), "rdkafka".to_owned());
-        let set =
-            JAVA_NAMES.iter().filter_map(|(name, own)| Some(((*own).to_owned(), translated(own, self.value(name)?))));
-        all.extend(set);
-        all.insert("bootstrap.servers".to_owned(), brokers.to_owned());
-        self.reconcile(&mut all);
-        all
+        let mut config: BTreeMap<String, String> = defaults.iter().map(pair).collect();
+        config.insert("client.id".to_owned(), "rdkafka".to_owned());
+        let set = JAVA_NAMES.iter().filter_map(|(name, java_name)| {
+            Some(((*java_name).to_owned(), to_java_value(java_name, self.value(name)?)))
+        });
+        config.extend(set);
+        config.insert("bootstrap.servers".to_owned(), brokers.to_owned());
+        self.reconcile(&mut config);
+        config
     }
 
     /// Adjusts timeouts to satisfy constraints that Java's clients enforce and librdkafka does not.
-    fn reconcile(&self, all: &mut BTreeMap<String, String>) {
+    fn reconcile(&self, config: &mut BTreeMap<String, String>) {
         if let Some(session_ms) = self.number("session.timeout.ms") {
-            let beat_ms = self.number("heartbeat.interval.ms").unwrap_or(3000);
-            all.insert("heartbeat.interval.ms".to_owned(), beat_ms.min((session_ms / 3).max(1)).to_string());
+            let heartbeat_ms = self.number("heartbeat.interval.ms").unwrap_or(3000);
+            config.insert("heartbeat.interval.ms".to_owned(), heartbeat_ms.min((session_ms / 3).max(1)).to_string());
         }
         if let Some(timeout_ms) = self.number("message.timeout.ms") {
             let timeout_ms = if timeout_ms == 0 { i64::from(i32::MAX) } else { timeout_ms };
             let request_ms = self.number("request.timeout.ms").unwrap_or(30_000);
             let left_ms = timeout_ms - self.number("queue.buffering.max.ms").unwrap_or(5);
-            all.insert("delivery.timeout.ms".to_owned(), timeout_ms.to_string());
-            all.insert("request.timeout.ms".to_owned(), request_ms.min(left_ms).max(0).to_string());
+            config.insert("delivery.timeout.ms".to_owned(), timeout_ms.to_string());
+            config.insert("request.timeout.ms".to_owned(), request_ms.min(left_ms).max(0).to_string());
         }
     }
 }
 
 /// Translates a value to its Java equivalent.
-fn translated(name: &str, value: &str) -> String {
+fn to_java_value(name: &str, value: &str) -> String {
     match (name, value) {
         ("acks", "-1") => "all".to_owned(),
         ("acks", "0") => "0".to_owned(),
@@ -340,10 +343,10 @@ mod tests {
         ["auto.offset.reset = smallest\n", "queue.buffering.max.ms = 2.5\n", "request.required.acks = -1\n"]
             .iter()
             .for_each(|line| assert!(dump.contains(line), "{line}"));
-        let all = both.client("h:1", &[("linger.ms", "5")]);
-        assert_eq!((all["linger.ms"].as_str(), all["auto.offset.reset"].as_str()), ("2", "earliest"));
-        let refused = settings(&["topic.fetch.min.bytes=1"]).unwrap_err();
-        assert_eq!(refused, "% ERROR: No such configuration property: \"fetch.min.bytes\"");
+        let config = both.client("h:1", &[("linger.ms", "5")]);
+        assert_eq!((config["linger.ms"].as_str(), config["auto.offset.reset"].as_str()), ("2", "earliest"));
+        let error = settings(&["topic.fetch.min.bytes=1"]).unwrap_err();
+        assert_eq!(error, "% ERROR: No such configuration property: \"fetch.min.bytes\"");
     }
 
     #[test]
@@ -356,7 +359,7 @@ mod tests {
         let ignored = settings(&["group.id=g"]).unwrap().ignored(false, false);
         assert_eq!(ignored.len(), 1);
         // Java's client would refuse these.
-        let all = settings(&["message.timeout.ms=2000", "session.timeout.ms=1000"]).unwrap().client("h:1", &[]);
-        assert_eq!((all["request.timeout.ms"].as_str(), all["heartbeat.interval.ms"].as_str()), ("1995", "333"));
+        let config = settings(&["message.timeout.ms=2000", "session.timeout.ms=1000"]).unwrap().client("h:1", &[]);
+        assert_eq!((config["request.timeout.ms"].as_str(), config["heartbeat.interval.ms"].as_str()), ("1995", "333"));
     }
 }

@@ -1,14 +1,14 @@
 //! kcat's top-level state machine. Every mode starts by fetching metadata.
 
 use super::{
-    consume::Consuming,
+    consume::KcatConsumer,
     input::InputBuffer,
     metadata,
-    metadata_request::{Answer, MetadataLookup, Outcome, log},
+    metadata_request::{MetadataLookup, MetadataReply, Outcome, log},
     missing_topic::MissingTopic,
     options::{EarlyExit, Mode, Options, StartOffset, StartupContext, VERSION, usage},
-    produce::Producing,
-    query::{Query, bounds_of, spec},
+    produce::KcatProducer,
+    query::{Query, bounds_by_partition, spec},
 };
 use crate::tools::tool::{Clients, Main, Tool};
 use ottla_client::{JavaError, TopicPartition};
@@ -17,7 +17,7 @@ use ottla_world::{Input, Signal, Source, Time};
 use std::collections::BTreeMap;
 
 /// The delay between metadata requests while a topic is being auto-created.
-const CREATING_MS: u64 = 100;
+const METADATA_RETRY_MS: u64 = 100;
 /// The metadata timeout for `-P` and `-G`, which ignore `-m`.
 const UNLIMITED_TIMEOUT_MS: u64 = 86_400_000;
 
@@ -31,7 +31,7 @@ pub struct Kcat {
     interrupted: bool,
     absent_topic: MissingTopic,
     /// Whether "All broker connections are down" has been reported.
-    is_cut_off: bool,
+    all_brokers_down: bool,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -40,13 +40,13 @@ enum Phase {
     Starting,
     FetchingMetadata(MetadataLookup),
     /// Waiting for topic auto-creation. Metadata is requested again at this time.
-    Creating(Time),
+    AwaitingTopic(Time),
     /// `-Q`, with the partitions in output order.
     Querying(Box<Query>, Vec<TopicPartition>),
     /// `-C`: leaders of the partitions to read.
-    Locating(Box<Query>, BTreeMap<TopicPartition, i32>),
-    Producing(Box<Producing>),
-    Consuming(Box<Consuming>),
+    ListingOffsets(Box<Query>, BTreeMap<TopicPartition, i32>),
+    Produce(Box<KcatProducer>),
+    Consume(Box<KcatConsumer>),
     Done,
 }
 
@@ -56,13 +56,13 @@ impl Main for Kcat {
     fn input(&mut self, tool: &mut Tool<'_, '_>, input: &Input) {
         match input {
             Input::Start => self.start(tool),
-            Input::Stdin(data) => self.input.take(data),
+            Input::Stdin(data) => self.input.push(data),
             Input::StdinClosed => self.input.end(),
             Input::Signal(signal) => self.signal(tool, *signal),
             _ => {}
         }
         if let Some(options) = self.options.take() {
-            self.work(tool, &options, input);
+            self.drive(tool, &options, input);
             self.options = Some(options);
         }
     }
@@ -72,25 +72,25 @@ impl Main for Kcat {
             Phase::FetchingMetadata(lookup) => {
                 [lookup.next_wakeup(), self.absent_topic.wakes_at].into_iter().flatten().min()
             }
-            Phase::Creating(at) => Some(*at),
-            Phase::Querying(query, _) | Phase::Locating(query, _) => query.next_wakeup(),
-            Phase::Producing(producing) => producing.next_wakeup(),
-            Phase::Consuming(consuming) => consuming.next_wakeup(),
+            Phase::AwaitingTopic(at) => Some(*at),
+            Phase::Querying(query, _) | Phase::ListingOffsets(query, _) => query.next_wakeup(),
+            Phase::Produce(producing) => producing.next_wakeup(),
+            Phase::Consume(consuming) => consuming.next_wakeup(),
             Phase::Starting | Phase::Done => None,
         }
     }
 
     fn clients(&self) -> Clients<'_> {
         let topic = self.options.as_ref().and_then(|options| Some((&options.mode, options.topic.as_deref()?)));
-        let shown = match topic {
+        let base = match topic {
             Some((Mode::Produce, topic)) => Clients { target: Some(topic), ..Clients::default() },
             Some((Mode::Consume, topic)) => Clients { source: Some(topic), ..Clients::default() },
             _ => Clients::default(),
         };
         match &self.phase {
-            Phase::Producing(producing) => Clients { producer: Some(producing.producer()), ..shown },
-            Phase::Consuming(consuming) => Clients { consumer: Some(consuming.consumer()), ..shown },
-            _ => shown,
+            Phase::Produce(producing) => Clients { producer: Some(producing.producer()), ..base },
+            Phase::Consume(consuming) => Clients { consumer: Some(consuming.consumer()), ..base },
+            _ => base,
         }
     }
 }
@@ -100,12 +100,12 @@ fn print_offsets(
     tool: &mut Tool<'_, '_>,
     json: bool,
     partitions: &[TopicPartition],
-    answers: &[BTreeMap<TopicPartition, i64>],
+    responses: &[BTreeMap<TopicPartition, i64>],
 ) {
     let mut topics: Vec<(&str, String)> = Vec::new();
     for TopicPartition { topic, partition } in partitions {
-        let of = TopicPartition::new(topic.as_str(), *partition);
-        let offset = answers.iter().find_map(|offsets| offsets.get(&of)).copied().unwrap_or(-1);
+        let key = TopicPartition::new(topic.as_str(), *partition);
+        let offset = responses.iter().find_map(|offsets| offsets.get(&key)).copied().unwrap_or(-1);
         if !json {
             tool.println(format!("{topic} [{partition}] offset {offset}"));
             continue;
@@ -160,11 +160,11 @@ impl Kcat {
                 tool.println(VERSION);
                 tool.exit(0);
             }
-            Err(EarlyExit::Shown(text)) => {
+            Err(EarlyExit::Output(text)) => {
                 tool.print(text.as_bytes());
                 tool.exit(0);
             }
-            Err(EarlyExit::Tested) => tool.exit(0),
+            Err(EarlyExit::UnitTests) => tool.exit(0),
             Err(EarlyExit::Help) => {
                 tool.println(usage());
                 tool.exit(0);
@@ -175,10 +175,10 @@ impl Kcat {
     fn signal(&mut self, tool: &mut Tool<'_, '_>, signal: Signal) {
         let produces = self.options.as_ref().is_some_and(|options| options.mode == Mode::Produce);
         match &mut self.phase {
-            Phase::Consuming(consuming) => consuming.close(tool, 0),
+            Phase::Consume(consuming) => consuming.close(tool, 0),
             // A signal does not interrupt the read, and kcat checks for it only afterwards.
             _ if produces && !self.input.has_ended => self.interrupted = true,
-            Phase::Producing(producing) => {
+            Phase::Produce(producing) => {
                 let code = producing.code();
                 self.stop(tool, code);
             }
@@ -198,13 +198,14 @@ impl Kcat {
     }
 
     /// Validates the configuration, warns about ignored properties and opens input files. Returns true if kcat has exited.
-    fn is_refused(&mut self, tool: &mut Tool<'_, '_>, options: &Options) -> bool {
+    fn initialize_or_exit(&mut self, tool: &mut Tool<'_, '_>, options: &Options) -> bool {
         let role = options.role();
-        if let Some(why) = options.settings.refusal(options.consumes()) {
-            self.fail(tool, &format!("Failed to create {role}: {why}"));
+        if let Some(reason) = options.settings.refusal(options.consumes()) {
+            self.fail(tool, &format!("Failed to create {role}: {reason}"));
             return true;
         }
-        let mut warn = |level: u8, fact: &str, text: &str| log(tool, level, fact, role, &format!("[thrd:app]: {text}"));
+        let mut warn =
+            |level: u8, facility: &str, text: &str| log(tool, level, facility, role, &format!("[thrd:app]: {text}"));
         if let Some(complaint) = &options.servers.complaint {
             warn(4, "BROKER", complaint);
         }
@@ -219,9 +220,9 @@ impl Kcat {
         if options.mode != Mode::Produce {
             return false;
         }
-        if let Some(why) = options.settings.topic_refusal() {
+        if let Some(reason) = options.settings.topic_refusal() {
             let topic = options.topic.as_deref().unwrap_or_default();
-            let text = format!("[thrd:app]: Incompatible configuration settings for topic \"{topic}\": {why}");
+            let text = format!("[thrd:app]: Incompatible configuration settings for topic \"{topic}\": {reason}");
             log(tool, 3, "TOPICCONF", role, &text);
             self.fail(tool, &format!("Failed to create topic {topic}: Local: Invalid argument or configuration"));
             return true;
@@ -239,7 +240,7 @@ impl Kcat {
             };
             match read {
                 Ok(text) => self.input = InputBuffer::lines(text.into_bytes()),
-                Err(why) => self.fail(tool, &why),
+                Err(reason) => self.fail(tool, &reason),
             }
             return !matches!(self.phase, Phase::Done);
         }
@@ -264,16 +265,16 @@ impl Kcat {
 
     fn lookup(tool: &Tool<'_, '_>, options: &Options) -> Phase {
         let topic = options.topic.as_deref().filter(|_| !matches!(options.mode, Mode::Query | Mode::Group(_)));
-        let creates = matches!(options.mode, Mode::Produce | Mode::List);
+        let auto_create = matches!(options.mode, Mode::Produce | Mode::List);
         let waits_forever = matches!(options.mode, Mode::Produce | Mode::Group(_));
         let timeout_ms = if waits_forever { UNLIMITED_TIMEOUT_MS } else { options.timeout_ms };
-        Phase::FetchingMetadata(MetadataLookup::new(tool, options, topic, creates, timeout_ms))
+        Phase::FetchingMetadata(MetadataLookup::new(tool, options, topic, auto_create, timeout_ms))
     }
 
     /// Expires queued records while the producer waits for metadata. Returns true if kcat has exited.
-    fn is_over(&mut self, tool: &mut Tool<'_, '_>, options: &Options) -> bool {
+    fn expire_queued_records(&mut self, tool: &mut Tool<'_, '_>, options: &Options) -> bool {
         let waits =
-            options.mode == Mode::Produce && matches!(self.phase, Phase::FetchingMetadata(_) | Phase::Creating(_));
+            options.mode == Mode::Produce && matches!(self.phase, Phase::FetchingMetadata(_) | Phase::AwaitingTopic(_));
         let code = if waits { self.absent_topic.fail_expired(tool, options, &mut self.input) } else { None };
         code.is_some_and(|code| {
             self.stop(tool, code);
@@ -281,12 +282,12 @@ impl Kcat {
         })
     }
 
-    fn work(&mut self, tool: &mut Tool<'_, '_>, options: &Options, input: &Input) {
-        if self.is_over(tool, options) {
+    fn drive(&mut self, tool: &mut Tool<'_, '_>, options: &Options, input: &Input) {
+        if self.expire_queued_records(tool, options) {
             return;
         }
         match std::mem::take(&mut self.phase) {
-            Phase::Starting if self.is_refused(tool, options) => {}
+            Phase::Starting if self.initialize_or_exit(tool, options) => {}
             Phase::Starting => match &options.mode {
                 Mode::Group(_) if options.operands.is_empty() => {
                     self.fail(tool, "Failed to subscribe to 0 topics: Local: Invalid argument or configuration\n");
@@ -296,67 +297,67 @@ impl Kcat {
                         tool.eprintln("% Waiting for group rebalance");
                     }
                     self.phase = Kcat::lookup(tool, options);
-                    self.work(tool, options, &Input::Wake);
+                    self.drive(tool, options, &Input::Wake);
                 }
             },
             Phase::FetchingMetadata(mut lookup) => match lookup.advance(tool, input) {
                 Outcome::Waiting => self.await_metadata(tool, options, lookup),
-                Outcome::Answered(answer) => {
+                Outcome::Received(reply) => {
                     if !matches!(options.mode, Mode::List | Mode::Query) {
                         print_errors(tool, options, &lookup.take_errors());
                     }
-                    self.on_metadata(tool, options, &answer);
+                    self.on_metadata(tool, options, &reply);
                 }
-                Outcome::TimedOut => self.no_metadata(tool, options),
+                Outcome::TimedOut => self.on_metadata_timeout(tool, options),
             },
-            Phase::Creating(at) if at <= tool.cx.now() => {
+            Phase::AwaitingTopic(at) if at <= tool.cx.now() => {
                 self.phase = Kcat::lookup(tool, options);
-                self.work(tool, options, &Input::Wake);
+                self.drive(tool, options, &Input::Wake);
             }
             Phase::Querying(mut query, partitions) => match query.advance(tool, input) {
                 None => self.phase = Phase::Querying(query, partitions),
                 Some(Err(error)) => self.fail(tool, &format!("offsets_for_times failed: {}", error.text())),
-                Some(Ok(answers)) => {
-                    print_offsets(tool, options.json, &partitions, &answers);
+                Some(Ok(responses)) => {
+                    print_offsets(tool, options.json, &partitions, &responses);
                     self.stop(tool, 0);
                 }
             },
-            Phase::Locating(mut query, leaders) => match query.advance(tool, input) {
-                None => self.phase = Phase::Locating(query, leaders),
+            Phase::ListingOffsets(mut query, leaders) => match query.advance(tool, input) {
+                None => self.phase = Phase::ListingOffsets(query, leaders),
                 Some(Err(error)) => self.fail(tool, error.text()),
-                Some(Ok(answers)) => self.located(tool, options, &answers, &leaders),
+                Some(Ok(responses)) => self.start_consuming(tool, options, &responses, &leaders),
             },
-            Phase::Producing(mut producing) => {
+            Phase::Produce(mut producing) => {
                 self.feed(tool, options, &mut producing);
                 match producing.advance(tool, options, input) {
                     Some(code) => self.stop(tool, code),
-                    None => self.phase = Phase::Producing(producing),
+                    None => self.phase = Phase::Produce(producing),
                 }
             }
-            Phase::Consuming(mut consuming) => match consuming.advance(tool, options, input) {
+            Phase::Consume(mut consuming) => match consuming.advance(tool, options, input) {
                 Some(code) => self.stop(tool, code),
-                None => self.phase = Phase::Consuming(consuming),
+                None => self.phase = Phase::Consume(consuming),
             },
-            phase @ (Phase::Creating(_) | Phase::Done) => self.phase = phase,
+            phase @ (Phase::AwaitingTopic(_) | Phase::Done) => self.phase = phase,
         }
     }
 
     /// Starts consuming once the partitions' offsets are known.
-    fn located(
+    fn start_consuming(
         &mut self,
         tool: &mut Tool<'_, '_>,
         options: &Options,
-        answers: &[BTreeMap<TopicPartition, i64>],
+        responses: &[BTreeMap<TopicPartition, i64>],
         leaders: &BTreeMap<TopicPartition, i32>,
     ) {
-        let partitions = bounds_of(answers).into_iter().map(|(partition, bounds)| {
+        let partitions = bounds_by_partition(responses).into_iter().map(|(partition, bounds)| {
             let leader = leaders.get(&partition).copied().unwrap_or(-1);
             (partition, (leader, bounds))
         });
-        match Consuming::partitions(tool, options, &partitions.collect()) {
+        match KcatConsumer::partitions(tool, options, &partitions.collect()) {
             Ok(consuming) => {
-                self.phase = Phase::Consuming(Box::new(consuming));
-                self.work(tool, options, &Input::Wake);
+                self.phase = Phase::Consume(Box::new(consuming));
+                self.drive(tool, options, &Input::Wake);
             }
             Err(error) => self.fail(tool, error.text()),
         }
@@ -365,15 +366,16 @@ impl Kcat {
     /// Keeps waiting for metadata, but a producer or group member exits when all brokers are down, unless `-E` is set.
     /// librdkafka reports errors only when polled, which a producer first does with its first record.
     fn await_metadata(&mut self, tool: &mut Tool<'_, '_>, options: &Options, mut lookup: MetadataLookup) {
-        let listens = match options.mode {
-            Mode::Produce => self.input.has_begun(),
+        let reports_errors = match options.mode {
+            Mode::Produce => self.input.has_data_or_eof(),
             Mode::Group(_) => true,
             _ => false,
         };
-        let is_new =
-            !self.is_cut_off && lookup.is_cut_off() && (options.servers.is_given || !options.servers.all.is_empty());
-        if listens && is_new {
-            self.is_cut_off = true;
+        let is_new = !self.all_brokers_down
+            && lookup.all_brokers_down()
+            && (options.servers.is_given || !options.servers.all.is_empty());
+        if reports_errors && is_new {
+            self.all_brokers_down = true;
             print_errors(tool, options, &lookup.take_errors());
             let text = match options.servers.all.len() {
                 0 => "No brokers configured".to_owned(),
@@ -384,13 +386,13 @@ impl Kcat {
                 return self.fail(tool, &format!("{text}: terminating"));
             }
             tool.error_line(format!("% ERROR: {text}"));
-        } else if listens {
+        } else if reports_errors {
             print_errors(tool, options, &lookup.take_errors());
         }
         self.phase = Phase::FetchingMetadata(lookup);
     }
 
-    fn no_metadata(&mut self, tool: &mut Tool<'_, '_>, options: &Options) {
+    fn on_metadata_timeout(&mut self, tool: &mut Tool<'_, '_>, options: &Options) {
         let hint = "(Are the brokers reachable? Also try increasing the metadata timeout with -m <timeout>?)";
         let text = match (&options.mode, &options.topic) {
             (Mode::Consume, Some(topic)) => {
@@ -401,100 +403,105 @@ impl Kcat {
         self.fail(tool, &text);
     }
 
-    fn on_metadata(&mut self, tool: &mut Tool<'_, '_>, options: &Options, answer: &Answer) {
+    fn on_metadata(&mut self, tool: &mut Tool<'_, '_>, options: &Options, reply: &MetadataReply) {
         let topic = options.topic.as_deref();
-        let begun = match options.mode {
+        let started = match options.mode {
             Mode::List => {
                 match options.json {
-                    true => tool.print(metadata::json(answer, topic).as_bytes()),
-                    false => metadata::lines(answer, topic).iter().for_each(|line| tool.println(line)),
+                    true => tool.print(metadata::json(reply, topic).as_bytes()),
+                    false => metadata::lines(reply, topic).iter().for_each(|line| tool.println(line)),
                 }
                 return self.stop(tool, 0);
             }
-            Mode::Query => self.query(tool, options, answer),
-            Mode::Produce => match metadata::partitions(&answer.metadata, topic.unwrap_or_default()) {
-                Ok(partitions) if !partitions.is_empty() => Producing::new(tool, options, partitions)
-                    .map(|producing| self.phase = Phase::Producing(Box::new(producing))),
+            Mode::Query => self.query(tool, options, reply),
+            Mode::Produce => match metadata::partitions(&reply.metadata, topic.unwrap_or_default()) {
+                Ok(partitions) if !partitions.is_empty() => KcatProducer::new(tool, options, partitions)
+                    .map(|producing| self.phase = Phase::Produce(Box::new(producing))),
                 // The Metadata request itself triggers auto-creation, if enabled.
                 _ => {
-                    self.absent_topic.error = metadata::error(&answer.metadata, topic.unwrap_or_default());
-                    self.phase = Phase::Creating(tool.cx.now().plus_millis(CREATING_MS));
+                    self.absent_topic.error = metadata::error(&reply.metadata, topic.unwrap_or_default());
+                    self.phase = Phase::AwaitingTopic(tool.cx.now().plus_millis(METADATA_RETRY_MS));
                     return;
                 }
             },
-            Mode::Consume => self.locate(tool, options, answer),
+            Mode::Consume => self.list_offsets(tool, options, reply),
             Mode::Group(ref group) => {
-                let exists = |topic: &String| metadata::partitions(&answer.metadata, topic).is_ok();
+                let exists = |topic: &String| metadata::partitions(&reply.metadata, topic).is_ok();
                 let named = options.operands.iter().filter(|topic| !topic.starts_with('^'));
                 if let Some(missing) = named.into_iter().find(|topic| !exists(topic)) {
-                    let why = "Broker: Unknown topic or partition";
-                    let text = format!("Subscribed topic not available: {missing}: {why}");
+                    let reason = "Broker: Unknown topic or partition";
+                    let text = format!("Subscribed topic not available: {missing}: {reason}");
                     return self.fail(tool, &format!("Topic {missing} [0] error: {text}"));
                 }
-                Consuming::group(tool, options, group)
-                    .map(|consuming| self.phase = Phase::Consuming(Box::new(consuming)))
+                KcatConsumer::group(tool, options, group)
+                    .map(|consuming| self.phase = Phase::Consume(Box::new(consuming)))
             }
         };
-        match begun {
+        match started {
             Ok(()) if matches!(self.phase, Phase::Done) => {}
-            Ok(()) => self.work(tool, options, &Input::Wake),
+            Ok(()) => self.drive(tool, options, &Input::Wake),
             Err(error) => self.fail(tool, error.text()),
         }
     }
 
     /// `-Q`: looks up offsets by timestamp.
-    fn query(&mut self, tool: &mut Tool<'_, '_>, options: &Options, answer: &Answer) -> Result<(), JavaError> {
-        let exists = |place: &TopicPartition| {
-            let known = metadata::partitions(&answer.metadata, &place.topic).unwrap_or_default();
-            known.iter().any(|(number, _)| *number == place.partition)
+    fn query(&mut self, tool: &mut Tool<'_, '_>, options: &Options, reply: &MetadataReply) -> Result<(), JavaError> {
+        let exists = |tp: &TopicPartition| {
+            let known = metadata::partitions(&reply.metadata, &tp.topic).unwrap_or_default();
+            known.iter().any(|(number, _)| *number == tp.partition)
         };
-        if !options.queries.iter().all(|(place, _)| exists(place)) {
+        if !options.queries.iter().all(|(tp, _)| exists(tp)) {
             self.fail(tool, "offsets_for_times failed: Local: Unknown partition");
             return Ok(());
         }
-        let wanted = options.queries.iter().map(|(place, time)| (place.clone(), spec(*time))).collect();
-        let mut order: Vec<TopicPartition> = options.queries.iter().map(|(place, _)| place.clone()).collect();
+        let requested = options.queries.iter().map(|(tp, time)| (tp.clone(), spec(*time))).collect();
+        let mut order: Vec<TopicPartition> = options.queries.iter().map(|(tp, _)| tp.clone()).collect();
         order.sort();
-        self.phase = Phase::Querying(Box::new(Query::new(tool, options, vec![wanted])?), order);
+        self.phase = Phase::Querying(Box::new(Query::new(tool, options, vec![requested])?), order);
         Ok(())
     }
 
     /// `-C`: looks up the starting offsets.
-    fn locate(&mut self, tool: &mut Tool<'_, '_>, options: &Options, answer: &Answer) -> Result<(), JavaError> {
+    fn list_offsets(
+        &mut self,
+        tool: &mut Tool<'_, '_>,
+        options: &Options,
+        reply: &MetadataReply,
+    ) -> Result<(), JavaError> {
         let topic = options.topic.clone().unwrap_or_default();
-        let mut partitions = match metadata::partitions(&answer.metadata, &topic) {
+        let mut partitions = match metadata::partitions(&reply.metadata, &topic) {
             Ok(partitions) => partitions,
             Err(error) => {
                 self.fail(tool, &format!("Topic {topic} error: {error}"));
                 return Ok(());
             }
         };
-        if let Some(wanted) = options.partition {
+        if let Some(requested) = options.partition {
             let last = partitions.len().saturating_sub(1);
-            partitions.retain(|(partition, _)| *partition == wanted);
+            partitions.retain(|(partition, _)| *partition == requested);
             if partitions.is_empty() {
-                let text = format!("Topic {topic} (with partitions 0..{last}): partition {wanted} does not exist");
+                let text = format!("Topic {topic} (with partitions 0..{last}): partition {requested} does not exist");
                 self.fail(tool, &text);
                 return Ok(());
             }
         }
         if options.from == StartOffset::Stored && options.settings.group().is_none() {
             let first = partitions.first().map_or(0, |(partition, _)| *partition);
-            let why = "Local: Invalid argument or configuration";
-            self.fail(tool, &format!("Failed to start consuming topic {topic} [{first}]: {why}"));
+            let reason = "Local: Invalid argument or configuration";
+            self.fail(tool, &format!("Failed to start consuming topic {topic} [{first}]: {reason}"));
             return Ok(());
         }
         let leaders: BTreeMap<TopicPartition, i32> =
             partitions.into_iter().map(|(p, leader)| (TopicPartition::new(topic.as_str(), p), leader)).collect();
         let names: Vec<TopicPartition> = leaders.keys().cloned().collect();
-        self.phase = Phase::Locating(Box::new(Query::bounds(tool, options, &names)?), leaders);
+        self.phase = Phase::ListingOffsets(Box::new(Query::bounds(tool, options, &names)?), leaders);
         Ok(())
     }
 
     /// Gives a producer its input.
-    fn feed(&mut self, tool: &mut Tool<'_, '_>, options: &Options, producing: &mut Producing) {
+    fn feed(&mut self, tool: &mut Tool<'_, '_>, options: &Options, producing: &mut KcatProducer) {
         producing.take_input(tool, options, &mut self.input, self.interrupted);
-        if self.input.has_ended || producing.is_full(options) {
+        if self.input.has_ended || producing.reached_count(options) {
             producing.end(tool, self.interrupted);
         }
     }

@@ -2,16 +2,16 @@
 
 /// The pack strings for keys and values.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Unpacking {
+pub struct PackFormats {
     /// The key's pack string.
     pub key: Option<String>,
     /// The value's pack string.
     pub value: Option<String>,
 }
 
-const LETTERS: &str = " <>bBhHiIqQcs$";
+const TOKENS: &str = " <>bBhHiIqQcs$";
 
-impl Unpacking {
+impl PackFormats {
     /// Parses one `-s` argument.
     ///
     /// # Errors
@@ -29,7 +29,7 @@ impl Unpacking {
             if pack.is_empty() {
                 return Err(format!("% ERROR: {field} pack-format must not be empty"));
             }
-            if let Some(unknown) = pack.chars().find(|letter| !LETTERS.contains(*letter)) {
+            if let Some(unknown) = pack.chars().find(|token| !TOKENS.contains(*token)) {
                 return Err(format!("% ERROR: Invalid token '{unknown}' in {field} pack-format, see -s usage."));
             }
             match *field {
@@ -47,8 +47,8 @@ impl Unpacking {
 /// Too few bytes, or too many before `$`.
 pub fn unpack(pack: &str, bytes: &[u8], field: &str, out: &mut Vec<u8>) -> Result<(), String> {
     let (mut rest, mut big_endian) = (bytes, true);
-    for letter in pack.chars() {
-        let size = match letter {
+    for token in pack.chars() {
+        let size = match token {
             'b' | 'B' | 'c' => 1,
             'h' | 'H' => 2,
             'i' | 'I' => 4,
@@ -58,13 +58,13 @@ pub fn unpack(pack: &str, bytes: &[u8], field: &str, out: &mut Vec<u8>) -> Resul
         let Some((taken, after)) = rest.split_at_checked(size) else {
             let left = rest.len();
             return Err(format!(
-                "{field} truncated, expected {size} bytes to unpack {letter} but only {left} bytes remaining"
+                "{field} truncated, expected {size} bytes to unpack {token} but only {left} bytes remaining"
             ));
         };
         rest = after;
-        let raw = |whole: u64, byte: &u8| whole << 8 | u64::from(*byte);
-        let number = if big_endian { taken.iter().fold(0, raw) } else { taken.iter().rev().fold(0, raw) };
-        match letter {
+        let shift_in = |acc: u64, byte: &u8| acc << 8 | u64::from(*byte);
+        let number = if big_endian { taken.iter().fold(0, shift_in) } else { taken.iter().rev().fold(0, shift_in) };
+        match token {
             '<' => big_endian = false,
             '>' => big_endian = true,
             'b' => out.extend((number as i8).to_string().into_bytes()),
@@ -102,9 +102,9 @@ mod tests {
         assert!(
             read("qq").1.unwrap_err().starts_with("value truncated, expected 8 bytes to unpack q but only 0 bytes")
         );
-        let mut both = Unpacking::default();
+        let mut both = PackFormats::default();
         both.add("key=i").unwrap();
         assert_eq!((both.key.as_deref(), both.value), (Some("i"), None));
-        assert!(Unpacking::default().add("x").is_err());
+        assert!(PackFormats::default().add("x").is_err());
     }
 }

@@ -21,11 +21,11 @@ pub const TABLE: &[OptionSpec] = &[
     flag("version", msg!(option_version)),
 ];
 
-fn failed(message: impl Into<String>) -> JavaError {
+fn command_failed(message: impl Into<String>) -> JavaError {
     JavaError::new("org.apache.kafka.tools.AdminCommandFailedException", message)
 }
 
-fn operation(message: impl Into<String>) -> JavaError {
+fn operation_exception(message: impl Into<String>) -> JavaError {
     JavaError::new("org.apache.kafka.tools.AdminOperationException", message)
 }
 
@@ -36,16 +36,16 @@ fn operation(message: impl Into<String>) -> JavaError {
 pub fn check(parsed: &Parsed) -> Result<(), JavaError> {
     let missing: Vec<&str> = ["bootstrap-server", "election-type"].into_iter().filter(|o| !parsed.has(o)).collect();
     if !missing.is_empty() {
-        return Err(failed(format!("Missing required option(s): {}", missing.join(", "))));
+        return Err(command_failed(format!("Missing required option(s): {}", missing.join(", "))));
     }
     let scopes = ["topic", "all-topic-partitions", "path-to-json-file"];
     if scopes.iter().filter(|scope| parsed.has(scope)).count() != 1 {
         let list = scopes.join(", ");
-        return Err(failed(format!("One and only one of the following options is required: {list}")));
+        return Err(command_failed(format!("One and only one of the following options is required: {list}")));
     }
     match (parsed.has("topic"), parsed.has("partition")) {
-        (true, false) => Err(failed("Missing required option(s): partition")),
-        (false, true) => Err(failed("Option partition is only allowed if topic is used")),
+        (true, false) => Err(command_failed("Missing required option(s): partition")),
+        (false, true) => Err(command_failed("Option partition is only allowed if topic is used")),
         _ => Ok(()),
     }
 }
@@ -60,24 +60,24 @@ pub fn runtime(error: JavaError) -> JavaError {
 /// # Errors
 /// `AdminOperationException`, or a wrapped `JsonMappingException`.
 pub fn parse_partitions(text: &str) -> Result<Vec<TopicPartition>, JavaError> {
-    let value: Value = json::parse(text).ok_or_else(|| operation("Replica election data is empty"))?;
-    let missing = || operation("Replica election data is missing \"partitions\" field");
+    let value: Value = json::parse(text).ok_or_else(|| operation_exception("Replica election data is empty"))?;
+    let missing = || operation_exception("Replica election data is missing \"partitions\" field");
     let list = json::optional_field(&value, "partitions").map_err(runtime)?.ok_or_else(missing)?;
     let mut partitions: Vec<TopicPartition> = Vec::new();
-    let mut twice: Vec<TopicPartition> = Vec::new();
+    let mut duplicates: Vec<TopicPartition> = Vec::new();
     for item in json::array(list).map_err(runtime)? {
         let topic = json::field(item, "topic").and_then(json::text).map_err(runtime)?;
         let number = json::field(item, "partition").and_then(json::int).map_err(runtime)?;
         let partition = TopicPartition::new(topic, number);
         match partitions.contains(&partition) {
-            true if twice.contains(&partition) => {}
-            true => twice.push(partition),
+            true if duplicates.contains(&partition) => {}
+            true => duplicates.push(partition),
             false => partitions.push(partition),
         }
     }
-    if twice.is_empty() {
+    if duplicates.is_empty() {
         return Ok(partitions);
     }
-    let names: Vec<String> = hash_set_order(twice, partition_hash).iter().map(ToString::to_string).collect();
-    Err(operation(format!("Replica election data contains duplicate partitions: [{}]", names.join(", "))))
+    let names: Vec<String> = hash_set_order(duplicates, partition_hash).iter().map(ToString::to_string).collect();
+    Err(operation_exception(format!("Replica election data contains duplicate partitions: [{}]", names.join(", "))))
 }

@@ -4,7 +4,7 @@ use super::options::{TABLE, check, parse_partitions, runtime};
 use crate::{
     java::{hash_set_order, partition_hash, stack_trace},
     messages::msg,
-    tools::admin::{AdminCommand, AdminTool, Answer, Step},
+    tools::admin::{AdminCommand, AdminResult, AdminTool, Step},
 };
 use ottla_client::{AdminRequest, AdminResponse, ElectionType, JavaError, TopicPartition};
 use std::collections::BTreeMap;
@@ -39,9 +39,9 @@ impl AdminCommand for LeaderElection {
         }
     }
 
-    fn answer(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step {
-        match answer {
-            Ok(AdminResponse::LeadersElected(each)) => self.report(io, each),
+    fn handle_response(&mut self, io: &mut AdminTool<'_, '_, '_>, response: AdminResult) -> Step {
+        match response {
+            Ok(AdminResponse::LeadersElected(results)) => self.report(io, results),
             Ok(_) => Step::Exit(1),
             Err(error) => {
                 let shown = match error.simple_name() {
@@ -109,12 +109,12 @@ impl LeaderElection {
             "UNCLEAN" => ElectionType::Unclean,
             _ => ElectionType::Preferred,
         };
-        Ok(Step::Ask(AdminRequest::ElectLeaders { election_type, partitions: from_file.or(single) }))
+        Ok(Step::Send(AdminRequest::ElectLeaders { election_type, partitions: from_file.or(single) }))
     }
 
-    fn report(&self, io: &mut AdminTool<'_, '_, '_>, each: BTreeMap<TopicPartition, Result<(), JavaError>>) -> Step {
+    fn report(&self, io: &mut AdminTool<'_, '_, '_>, results: BTreeMap<TopicPartition, Result<(), JavaError>>) -> Step {
         let (mut elected, mut not_needed, mut failed) = (vec![], vec![], vec![]);
-        for (partition, result) in each {
+        for (partition, result) in results {
             match result {
                 Ok(()) => elected.push(partition),
                 Err(error) if error.is("ElectionNotNeededException") => not_needed.push(partition),

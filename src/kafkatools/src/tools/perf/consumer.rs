@@ -55,7 +55,7 @@ pub struct ConsumerPerf {
 #[derive(Clone, Debug)]
 struct Running {
     consumer: Consumer,
-    wanted: u64,
+    num_records: u64,
     timeout_ms: u64,
     /// The reporting interval, with `--show-detailed-stats`.
     detailed_ms: Option<u64>,
@@ -90,7 +90,7 @@ impl Main for ConsumerPerf {
             }
         }
         if let Some(running) = &mut self.running {
-            running.work(tool);
+            running.drive(tool);
         }
     }
 
@@ -116,7 +116,7 @@ fn check(parsed: &Parsed) -> Result<(), String> {
 }
 
 /// Validates the reporting interval and date format before the header is printed.
-fn check_rows(parsed: &Parsed) -> Result<(), JavaError> {
+fn check_report_options(parsed: &Parsed) -> Result<(), JavaError> {
     if parsed.long("reporting-interval")?.is_some_and(|interval| interval <= 0) {
         let text = "Reporting interval must be greater than 0.";
         return Err(JavaError::new("java.lang.IllegalArgumentException", text));
@@ -142,7 +142,7 @@ impl ConsumerPerf {
                 tool.println(format!("Warning: --{old} is deprecated. Use --{new} instead."));
             }
         }
-        if let Err(error) = check_rows(&parsed) {
+        if let Err(error) = check_report_options(&parsed) {
             return tool.die(&error);
         }
         if !parsed.has("hide-header") {
@@ -151,7 +151,7 @@ impl ConsumerPerf {
         match Running::new(tool, &parsed) {
             Ok(running) => self.running = Some(Box::new(running)),
             Err(error) => {
-                tool.log_of(&error);
+                tool.print_attached_logs(&error);
                 tool.die(&error);
             }
         }
@@ -197,7 +197,7 @@ impl Running {
         let number = |name: &str| -> Result<Option<u64>, JavaError> {
             Ok(parsed.long(name)?.map(|number| u64::try_from(number).unwrap_or(0)))
         };
-        let wanted = if parsed.has("messages") { number("messages")? } else { number("num-records")? };
+        let num_records = if parsed.has("messages") { number("messages")? } else { number("num-records")? };
         let interval = number("reporting-interval")?.unwrap_or(5000);
         let date_format = parsed.value("date-format")?.unwrap_or_default().to_owned();
         let now = tool.cx.now();
@@ -205,7 +205,7 @@ impl Running {
         let metrics = parsed.has("print-metrics").then(|| Report::start(tool, client_id, consumer.sensors_mut()));
         Ok(Running {
             consumer,
-            wanted: wanted.unwrap_or(0),
+            num_records: num_records.unwrap_or(0),
             timeout_ms: number("timeout")?.unwrap_or(10_000),
             detailed_ms: parsed.has("show-detailed-stats").then_some(interval),
             started: now,
@@ -227,10 +227,10 @@ impl Running {
         self.last.plus_millis(self.timeout_ms.saturating_add(1))
     }
 
-    fn work(&mut self, tool: &mut Tool<'_, '_>) {
+    fn drive(&mut self, tool: &mut Tool<'_, '_>) {
         self.consumer.poll(tool.cx);
         let now = tool.cx.now();
-        while !self.closing && self.records < self.wanted {
+        while !self.closing && self.records < self.num_records {
             self.record_poll(now);
             let records = self.consumer.poll_records(tool.cx);
             if records.is_empty() {
@@ -254,7 +254,7 @@ impl Running {
                 _ => {}
             }
         }
-        if !self.closing && (self.records >= self.wanted || now >= self.deadline()) {
+        if !self.closing && (self.records >= self.num_records || now >= self.deadline()) {
             self.finish(tool);
         }
         if self.closing && self.consumer.is_closed() {
@@ -305,7 +305,7 @@ impl Running {
     }
 
     fn finish(&mut self, tool: &mut Tool<'_, '_>) {
-        if self.records < self.wanted {
+        if self.records < self.num_records {
             tool.println(format!(
                 "WARNING: Exiting before consuming the expected number of records: timeout ({} ms) exceeded. You can \
                  use the --timeout option to increase the timeout.",

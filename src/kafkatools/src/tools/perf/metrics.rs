@@ -157,7 +157,7 @@ pub enum Client {
 
 fn groups(client: Client, scope: &Scope) -> &'static [(&'static str, &'static [&'static [Metric]])] {
     const FETCH: &str = "consumer-fetch-manager-metrics";
-    const OF_CONSUMER: &[(&str, &[&[Metric]])] = &[
+    const CONSUMER_GROUPS: &[(&str, &[&[Metric]])] = &[
         ("consumer-metrics", &[TRAFFIC, SELECTOR, CONSUMER]),
         ("consumer-coordinator-metrics", &[COORDINATOR]),
         (FETCH, &[FETCHED, FETCHES, EXTREMES]),
@@ -166,9 +166,9 @@ fn groups(client: Client, scope: &Scope) -> &'static [(&'static str, &'static [&
         (Client::Producer, Scope::Client) => &[("producer-metrics", &[TRAFFIC, LATENCY, SELECTOR, SENDS, PRODUCER])],
         (Client::Producer, Scope::Node(_)) => &[("producer-node-metrics", &[TRAFFIC, LATENCY])],
         (Client::Producer, _) => &[("producer-topic-metrics", &[SENDS, PRODUCER_TOPIC])],
-        (Client::Consumer, Scope::Client) => OF_CONSUMER,
+        (Client::Consumer, Scope::Client) => CONSUMER_GROUPS,
         (Client::Consumer, Scope::Node(_)) => &[("consumer-node-metrics", &[TRAFFIC, LATENCY])],
-        (Client::ClosedConsumer, Scope::Client) => &OF_CONSUMER[1..],
+        (Client::ClosedConsumer, Scope::Client) => &CONSUMER_GROUPS[1..],
         (Client::ClosedConsumer, Scope::Node(_)) => &[],
         (_, Scope::Topic(_)) => &[(FETCH, &[FETCHED])],
         (_, Scope::Partition(_)) => &[(FETCH, &[EXTREMES, PARTITION])],
@@ -229,13 +229,13 @@ pub struct Measurement<'a> {
 
 /// Computes all metrics of a client.
 pub fn measure(client: Client, version: KafkaVersion, sensors: &Sensors, now: Time) -> Vec<Measurement<'_>> {
-    let mut all = Vec::new();
+    let mut measurements = Vec::new();
     for scope in sensors.scopes() {
         for (group, tables) in groups(client, scope) {
             for (name, sensor, stat) in tables.iter().copied().flatten().filter(|row| exists_in(version, row.0)) {
                 let series = sensor.map_or_else(|| Series::new(now), |sensor| sensors.series(scope, sensor));
                 let is_integer = matches!(stat, LastId);
-                all.extend(values(*stat, &series, now).into_iter().map(|(suffix, value)| Measurement {
+                measurements.extend(values(*stat, &series, now).into_iter().map(|(suffix, value)| Measurement {
                     group,
                     name: format!("{name}{suffix}"),
                     scope,
@@ -245,7 +245,7 @@ pub fn measure(client: Client, version: KafkaVersion, sensors: &Sensors, now: Ti
             }
         }
     }
-    all
+    measurements
 }
 
 /// A client whose metrics are to be printed.
@@ -266,9 +266,9 @@ impl Report {
     pub fn print(&self, tool: &mut Tool<'_, '_>, client: Client, sensors: &Sensors) {
         let (version, now) = (tool.version(), tool.cx.now());
         let key = |name: &str, scope: &Scope| format!("{name}:{{client-id={}{}}}", self.client_id, tags(scope));
-        let row = |one: &Measurement<'_>| {
-            let decimals = if one.is_integer { 0 } else { 3 };
-            (key(&format!("{}:{}", one.group, one.name), one.scope), format!("{:.decimals$}", one.value))
+        let row = |metric: &Measurement<'_>| {
+            let decimals = if metric.is_integer { 0 } else { 3 };
+            (key(&format!("{}:{}", metric.group, metric.name), metric.scope), format!("{:.decimals$}", metric.value))
         };
         let mut rows: Vec<_> = measure(client, version, sensors, now).iter().map(row).collect();
         if client != Client::ClosedConsumer {

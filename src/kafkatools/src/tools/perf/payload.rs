@@ -19,10 +19,10 @@ pub enum Payload {
     /// The record's number.
     Monotonic,
     /// A random choice among these values.
-    Of(Vec<Bytes>),
+    FromFile(Vec<Bytes>),
 }
 
-fn illegal(text: &str) -> JavaError {
+fn illegal_argument(text: &str) -> JavaError {
     throwable("java.lang.IllegalArgumentException", text)
 }
 
@@ -42,13 +42,13 @@ impl Payload {
         let absolute = if path.starts_with('/') { path.to_owned() } else { format!("{folder}/{path}") };
         tool.println(format!("Reading payloads from: {absolute}"));
         let text = tool.read_file(path).filter(|text| !text.is_empty());
-        let text = text.ok_or_else(|| illegal("File does not exist or empty file provided."))?;
+        let text = text.ok_or_else(|| illegal_argument("File does not exist or empty file provided."))?;
         let delimiter = arguments.text("payload-delimiter").filter(|delimiter| *delimiter != "\\n").unwrap_or("\n");
         let parts = tokens(&text, delimiter);
         tool.println(format!("Number of records read: {}", parts.len()));
         match parts.is_empty() {
-            true => Err(illegal("No payload file, record size or payload-monotonic option provided.")),
-            false => Ok(Payload::Of(parts)),
+            true => Err(illegal_argument("No payload file, record size or payload-monotonic option provided.")),
+            false => Ok(Payload::FromFile(parts)),
         }
     }
 
@@ -56,7 +56,7 @@ impl Payload {
     pub fn next(&self, random: &mut SplittableRandom, number: u64) -> Bytes {
         match self {
             Payload::Monotonic => Bytes::from(number.to_string()),
-            Payload::Of(parts) => {
+            Payload::FromFile(parts) => {
                 let at = random.below(i32::try_from(parts.len()).unwrap_or(i32::MAX));
                 parts.get(at as usize).cloned().unwrap_or_default()
             }

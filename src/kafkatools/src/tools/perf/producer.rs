@@ -14,7 +14,7 @@ use crate::{
         parse_key_values,
     },
     tools::{
-        sub_commands::{read, refuse},
+        sub_commands::{read, report_early_exit},
         tool::{Clients, Main, Tool},
     },
 };
@@ -40,7 +40,7 @@ struct Running {
     topic: String,
     payload: Payload,
     random: SplittableRandom,
-    wanted: u64,
+    num_records: u64,
     /// The number of warm-up records, which the steady-state summary excludes.
     warmup: u64,
     interval_ms: u64,
@@ -49,7 +49,7 @@ struct Running {
     /// The earliest time for the next send or the final flush.
     next: Time,
     /// Whether the final flush has started.
-    ending: bool,
+    flushing: bool,
     /// The transaction state, if transactions are enabled.
     transactions: Option<Transactions>,
     /// In-flight records.
@@ -96,14 +96,14 @@ impl Main for ProducerPerf {
             }
         }
         if let Some(running) = &mut self.running {
-            running.work(tool);
+            running.drive(tool);
         }
     }
 
     fn next_wakeup(&self) -> Option<Time> {
         let running = self.running.as_ref()?;
-        let more = !running.ending && !running.producer.is_blocked();
-        [running.producer.next_wakeup(), more.then_some(running.next)].into_iter().flatten().min()
+        let can_send = !running.flushing && !running.producer.is_blocked();
+        [running.producer.next_wakeup(), can_send.then_some(running.next)].into_iter().flatten().min()
     }
 
     fn clients(&self) -> Clients<'_> {
@@ -123,7 +123,7 @@ impl ProducerPerf {
             Err(code) => return tool.exit(code),
         };
         if let Err(message) = check(&arguments) {
-            let code = refuse(tool, usage_error(&TOOL, None, message), 1);
+            let code = report_early_exit(tool, usage_error(&TOOL, None, message), 1);
             return tool.exit(code);
         }
         match Running::new(tool, &arguments) {
@@ -190,7 +190,7 @@ impl Running {
         }
         // Negative values are treated as 0.
         let number = |name: &str| arguments.number::<u64>(name).unwrap_or(0);
-        let (wanted, warmup) = (number("num-records"), number("warmup-records"));
+        let (num_records, warmup) = (number("num-records"), number("warmup-records"));
         if warmup > 0 {
             tool.println(format!(
                 "Warmup first {warmup} records. Steady state results will print after the complete test summary."
@@ -204,16 +204,16 @@ impl Running {
             topic: arguments.text("topic").unwrap_or_default().to_owned(),
             payload,
             random: SplittableRandom::new(0),
-            wanted,
+            num_records,
             warmup,
             interval_ms,
             throttler: Throttler::new(throughput, now),
             sent: 0,
             next: now,
-            ending: false,
+            flushing: false,
             transactions,
             in_flight: BTreeMap::new(),
-            stats: Stats::new(wanted, interval_ms, false, now.as_millis()),
+            stats: Stats::new(num_records, interval_ms, false, now.as_millis()),
             steady: None,
             report,
             blocked_since: now,
@@ -221,14 +221,14 @@ impl Running {
         })
     }
 
-    fn work(&mut self, tool: &mut Tool<'_, '_>) {
+    fn drive(&mut self, tool: &mut Tool<'_, '_>) {
         self.producer.poll(tool.cx);
         self.transaction_results(tool);
         self.send_due(tool);
-        self.end_when_due(tool);
+        self.flush_when_due(tool);
         self.producer.poll(tool.cx);
         self.handle_send_results(tool);
-        if self.ending && self.in_flight.is_empty() && self.code.is_none() && !self.producer.is_blocked() {
+        if self.flushing && self.in_flight.is_empty() && self.code.is_none() && !self.producer.is_blocked() {
             let now_ms = tool.cx.now().as_millis();
             [Some(&self.stats), self.steady.as_ref()].into_iter().flatten().for_each(|s| tool.println(s.total(now_ms)));
             self.record_blocked_time(Sensor::FlushNs, tool.cx.now());
@@ -248,13 +248,13 @@ impl Running {
 
     fn send_due(&mut self, tool: &mut Tool<'_, '_>) {
         let now = tool.cx.now();
-        let end = self.wanted.min(self.sent + BURST);
+        let end = self.num_records.min(self.sent + BURST);
         while self.sent < end && now >= self.next && !self.producer.is_blocked() {
             self.send(tool);
-            self.next = self.throttler.after(self.sent, now);
+            self.next = self.throttler.next_send_time(self.sent, now);
             self.sent += 1;
         }
-        if self.sent < self.wanted && self.sent == end && self.next <= now {
+        if self.sent < self.num_records && self.sent == end && self.next <= now {
             self.next = now.plus_millis(BURST_MS);
         }
     }
@@ -268,7 +268,7 @@ impl Running {
             self.producer.begin_transaction(tool.cx);
         }
         if self.warmup > 0 && self.sent == self.warmup {
-            self.steady = Some(Stats::new(self.wanted - self.warmup, self.interval_ms, true, now.as_millis()));
+            self.steady = Some(Stats::new(self.num_records - self.warmup, self.interval_ms, true, now.as_millis()));
             self.stats.silent = true;
         }
         let record = ProducerRecord { topic: self.topic.clone(), value: Some(value), ..ProducerRecord::default() };
@@ -278,9 +278,10 @@ impl Running {
     }
 
     /// After the last record and its throttle delay, commits any open transaction and flushes.
-    fn end_when_due(&mut self, tool: &mut Tool<'_, '_>) {
-        if !self.ending && self.sent >= self.wanted && tool.cx.now() >= self.next && !self.producer.is_blocked() {
-            self.ending = true;
+    fn flush_when_due(&mut self, tool: &mut Tool<'_, '_>) {
+        if !self.flushing && self.sent >= self.num_records && tool.cx.now() >= self.next && !self.producer.is_blocked()
+        {
+            self.flushing = true;
             self.blocked_since = tool.cx.now();
             self.commit(tool, |_, _| true);
             self.producer.flush(tool.cx);

@@ -17,7 +17,7 @@ pub struct Stats {
     /// Suppresses the per-window reports.
     pub silent: bool,
     latencies_ms: Vec<u64>,
-    whole: Counts,
+    overall: Counts,
     window: Counts,
     window_start_ms: u64,
 }
@@ -57,7 +57,7 @@ impl Stats {
             steady,
             silent: false,
             latencies_ms: Vec::new(),
-            whole: Counts::default(),
+            overall: Counts::default(),
             window: Counts::default(),
             window_start_ms: now_ms,
         }
@@ -65,10 +65,10 @@ impl Stats {
 
     /// Counts an acknowledged record. Returns the report if a window has ended.
     pub fn record(&mut self, latency_ms: u64, bytes: u64, now_ms: u64) -> Option<String> {
-        if self.whole.records.is_multiple_of(self.sampling) {
+        if self.overall.records.is_multiple_of(self.sampling) {
             self.latencies_ms.push(latency_ms);
         }
-        self.whole.add(latency_ms, bytes);
+        self.overall.add(latency_ms, bytes);
         self.window.add(latency_ms, bytes);
         let elapsed_ms = now_ms.saturating_sub(self.window_start_ms);
         if elapsed_ms < self.interval_ms {
@@ -76,7 +76,7 @@ impl Stats {
         }
         let window = std::mem::take(&mut self.window);
         self.window_start_ms = now_ms;
-        let first = self.steady && window.records == self.whole.records;
+        let first = self.steady && window.records == self.overall.records;
         let mut text = if first { "In steady state.\n".to_owned() } else { String::new() };
         if !self.silent {
             let (rate, mib, average) = window.rates(elapsed_ms);
@@ -93,13 +93,13 @@ impl Stats {
         let mut sorted = self.latencies_ms.clone();
         sorted.sort_unstable();
         let at = |permille: u64| sorted.get((sorted.len() as u64 * permille / 1000) as usize).copied().unwrap_or(0);
-        let (rate, mib, average) = self.whole.rates(now_ms.saturating_sub(self.start_ms).max(1));
+        let (rate, mib, average) = self.overall.rates(now_ms.saturating_sub(self.start_ms).max(1));
         format!(
             "{}{} records sent, {rate:.6} records/sec ({mib:.2} MB/sec), {average:.2} ms avg latency, {:.2} ms max \
              latency, {} ms 50th, {} ms 95th, {} ms 99th, {} ms 99.9th.",
-            self.whole.records,
+            self.overall.records,
             if self.steady { " steady state" } else { "" },
-            self.whole.max_ms as f64,
+            self.overall.max_ms as f64,
             at(500),
             at(950),
             at(990),

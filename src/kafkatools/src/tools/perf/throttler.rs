@@ -1,16 +1,16 @@
-//! Limits the average send rate (`ThroughputThrottler`). It runs after each send, so the first two records go out together.
+//! Limits the average send rate (`ThroughputThrottler`). It runs after each send, so the first two records are sent together.
 
 use ottla_world::Time;
 
 /// Shorter delays are accumulated until they reach this length.
 const MIN_WAIT_US: u64 = 2000;
 /// Delays are capped at a year to avoid overflow.
-const LONGEST_WAIT_US: f64 = 365.0 * 86_400.0 * 1e6;
+const MAX_WAIT_US: f64 = 365.0 * 86_400.0 * 1e6;
 
 /// The throttler.
 #[derive(Clone, Debug)]
 pub struct Throttler {
-    /// Records per second. A negative rate is unlimited, and zero blocks after the first two records.
+    /// Records per second. A negative rate is unlimited. With zero, each send after the first two waits for a year.
     rate: f64,
     started: Time,
     /// The accumulated delay.
@@ -24,13 +24,13 @@ impl Throttler {
     }
 
     /// The earliest time for the next send, after sending record `number`.
-    pub fn after(&mut self, number: u64, now: Time) -> Time {
+    pub fn next_send_time(&mut self, number: u64, now: Time) -> Time {
         // Sending takes no virtual time, so assume that at least a millisecond has passed.
         let elapsed_ms = now.millis_since(self.started).max(1);
         if self.rate < 0.0 || number as f64 * 1000.0 / elapsed_ms as f64 <= self.rate {
             return now;
         }
-        self.deficit_us += (1e6 / self.rate).min(LONGEST_WAIT_US) as u64;
+        self.deficit_us += (1e6 / self.rate).min(MAX_WAIT_US) as u64;
         if self.deficit_us < MIN_WAIT_US {
             return now;
         }
@@ -48,7 +48,7 @@ mod tests {
         let mut now = Time::ZERO;
         let send = |number| {
             let sent = now.as_millis();
-            now = throttler.after(number, now);
+            now = throttler.next_send_time(number, now);
             sent
         };
         (0..count).map(send).collect()

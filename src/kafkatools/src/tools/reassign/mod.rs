@@ -1,4 +1,5 @@
-//! `kafka-reassign-partitions` (`ReassignPartitionsCommand`). A plan is validated in full before it is executed.
+//! `kafka-reassign-partitions` (`ReassignPartitionsCommand`). A plan's partitions and brokers are validated before it is
+//! executed.
 
 mod moves;
 mod options;

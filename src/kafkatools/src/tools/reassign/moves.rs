@@ -1,6 +1,6 @@
 //! Moves replicas to the log directories in a plan. Each round sends AlterReplicaLogDirs to every broker with pending moves.
 
-use super::plan::{execution, failed};
+use super::plan::{command_failed, execution};
 use ottla_client::{AdminRequest, JavaError, ResultMap, TopicPartition};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,10 +13,10 @@ pub type Dirs = BTreeMap<Replica, String>;
 #[derive(Clone, Debug, Default)]
 pub struct Moves {
     /// The target directory of each replica.
-    pub wanted: Dirs,
+    pub requested: Dirs,
     /// The brokers still to ask in this round.
     round: BTreeSet<i32>,
-    begun: BTreeSet<Replica>,
+    started: BTreeSet<Replica>,
     current_broker: i32,
 }
 
@@ -24,28 +24,28 @@ impl Moves {
     /// The next request, or `None` at the end of a round.
     pub fn next_request(&mut self) -> Option<AdminRequest> {
         self.current_broker = self.round.pop_first()?;
-        let of_broker = self.wanted.iter().filter(|((broker, _), _)| *broker == self.current_broker);
-        let dirs = of_broker.map(|((_, partition), dir)| (partition.clone(), dir.clone())).collect();
+        let for_broker = self.requested.iter().filter(|((broker, _), _)| *broker == self.current_broker);
+        let dirs = for_broker.map(|((_, partition), dir)| (partition.clone(), dir.clone())).collect();
         Some(AdminRequest::AlterReplicaLogDirs { broker: self.current_broker, dirs })
     }
 
     /// Starts a round with the remaining moves.
     pub fn begin_round(&mut self) {
-        self.round = self.wanted.keys().map(|(broker, _)| *broker).collect();
+        self.round = self.requested.keys().map(|(broker, _)| *broker).collect();
     }
 
     /// Handles a broker's response. Replicas that do not exist yet are retried in the next round.
     ///
     /// # Errors
     /// Any error other than `ReplicaNotAvailableException`.
-    pub fn on_response(&mut self, each: ResultMap<TopicPartition, ()>) -> Result<(), JavaError> {
-        for (partition, result) in each {
+    pub fn on_response(&mut self, results: ResultMap<TopicPartition, ()>) -> Result<(), JavaError> {
+        for (partition, result) in results {
             match result {
-                Ok(()) => drop(self.begun.insert((self.current_broker, partition))),
+                Ok(()) => drop(self.started.insert((self.current_broker, partition))),
                 Err(error) if error.is("ReplicaNotAvailableException") => {}
                 Err(error) => {
                     let message = format!("Failed to alter dir for {partition}-{}", self.current_broker);
-                    return Err(failed(message).caused_by(execution(error)));
+                    return Err(command_failed(message).caused_by(execution(error)));
                 }
             }
         }
@@ -54,28 +54,28 @@ impl Moves {
 
     /// Removes the moves that this round started, and returns a line for each.
     pub fn end_round(&mut self) -> Vec<String> {
-        let begun = std::mem::take(&mut self.begun);
+        let started = std::mem::take(&mut self.started);
         let row = |replica: Replica| {
-            let dir = self.wanted.remove(&replica)?;
+            let dir = self.requested.remove(&replica)?;
             let (broker, partition) = replica;
             Some(format!(
                 "Successfully started moving log directory to {dir} for replica {partition} with broker {broker} "
             ))
         };
-        begun.into_iter().filter_map(row).collect()
+        started.into_iter().filter_map(row).collect()
     }
 
     /// The error message for moves that did not start in time.
     pub fn timeout_message(&self) -> String {
-        let plural = if self.wanted.len() == 1 { "" } else { "s" };
+        let plural = if self.requested.len() == 1 { "" } else { "s" };
         let names: Vec<String> =
-            self.wanted.keys().map(|(broker, partition)| format!("{partition}-{broker}")).collect();
+            self.requested.keys().map(|(broker, partition)| format!("{partition}-{broker}")).collect();
         format!("Timed out before log directory move{plural} could be started for: {}", names.join(","))
     }
 }
 
 /// The `--verify` status of each move, given the current directories.
-pub fn states(wanted: &Dirs, found: &Dirs) -> Vec<String> {
+pub fn states(requested: &Dirs, found: &Dirs) -> Vec<String> {
     let row = |(replica, target): (&Replica, &String)| {
         let (broker, partition) = replica;
         match found.get(replica) {
@@ -91,5 +91,5 @@ pub fn states(wanted: &Dirs, found: &Dirs) -> Vec<String> {
             }
         }
     };
-    wanted.iter().map(row).collect()
+    requested.iter().map(row).collect()
 }

@@ -73,12 +73,12 @@ const ACTIONS: [(&str, Action, &[&str], &[&str]); 5] = [
     ("cancel", Action::Cancel, &["reassignment-json-file"], &["preserve-throttles", "timeout"]),
     ("list", Action::List, &[], &[]),
 ];
-const ALWAYS: [&str; 3] = ["bootstrap-server", "bootstrap-controller", "command-config"];
+const COMMON_OPTIONS: [&str; 3] = ["bootstrap-server", "bootstrap-controller", "command-config"];
 
 /// Determines the action and validates its options.
 pub fn action(parsed: &Parsed) -> Result<Action, String> {
-    let mut asked = ACTIONS.into_iter().filter(|(name, ..)| parsed.has(name));
-    let (Some((name, action, needed, allowed)), None) = (asked.next(), asked.next()) else {
+    let mut actions = ACTIONS.into_iter().filter(|(name, ..)| parsed.has(name));
+    let (Some((name, action, needed, allowed)), None) = (actions.next(), actions.next()) else {
         return Err("Command must include exactly one action: --generate, --execute, --verify, --cancel, --list".into());
     };
     if parsed.has("bootstrap-server") == parsed.has("bootstrap-controller") {
@@ -87,7 +87,7 @@ pub fn action(parsed: &Parsed) -> Result<Action, String> {
     crate::java::required(parsed, needed)?;
     let known = |option: &&OptionSpec| {
         option.name == name
-            || ALWAYS.contains(&option.name)
+            || COMMON_OPTIONS.contains(&option.name)
             || needed.contains(&option.name)
             || allowed.contains(&option.name)
     };

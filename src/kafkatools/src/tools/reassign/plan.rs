@@ -18,11 +18,11 @@ pub fn execution(error: JavaError) -> JavaError {
 }
 
 /// Creates an `AdminCommandFailedException`.
-pub fn failed(message: impl Into<String>) -> JavaError {
+pub fn command_failed(message: impl Into<String>) -> JavaError {
     JavaError::new("org.apache.kafka.tools.AdminCommandFailedException", message)
 }
 
-fn repeated<T: PartialEq + Clone>(list: &[T]) -> Vec<T> {
+fn find_duplicates<T: PartialEq + Clone>(list: &[T]) -> Vec<T> {
     let mut found: Vec<T> = Vec::new();
     for (at, item) in list.iter().enumerate() {
         if list[..at].contains(item) && !found.contains(item) {
@@ -38,7 +38,7 @@ pub fn read(version: KafkaVersion, text: &str) -> Result<(Rows, Dirs), JavaError
         JavaError::new("org.apache.kafka.tools.AdminOperationException", cause.text().to_owned()).caused_by(cause)
     })?;
     check_version(&value)?;
-    let (mut rows, mut wanted) = (Rows::new(), Dirs::new());
+    let (mut rows, mut requested) = (Rows::new(), Dirs::new());
     let partitions = optional_field(&value, "partitions")?.map(array).transpose()?;
     for item in partitions.unwrap_or_default() {
         let partition = TopicPartition::new(string(field(item, "topic")?)?, int(field(item, "partition")?)?);
@@ -47,41 +47,45 @@ pub fn read(version: KafkaVersion, text: &str) -> Result<(Rows, Dirs), JavaError
             let dirs = array(dirs)?.iter().map(string).collect::<Result<Vec<&str>, JavaError>>()?;
             if dirs.len() != replicas.len() {
                 let (dirs, ids) = (dirs.join(", "), replicas.iter().map(i32::to_string).collect::<Vec<_>>().join(", "));
-                return Err(failed(format!(
+                return Err(command_failed(format!(
                     "Size of replicas list [{ids}] is different from size of log dirs list [{dirs}] for partition {partition}"
                 )));
             }
             let named = replicas.iter().zip(dirs).filter(|(_, dir)| *dir != "any");
-            wanted.extend(named.map(|(id, dir)| ((*id, partition.clone()), dir.to_owned())));
+            requested.extend(named.map(|(id, dir)| ((*id, partition.clone()), dir.to_owned())));
         }
         rows.push((partition, replicas));
     }
-    Ok((rows, wanted))
+    Ok((rows, requested))
 }
 
 /// Validates a plan for execution: no empty lists, duplicate partitions or duplicate replicas.
 pub fn check(list: &Rows) -> Result<(), JavaError> {
     if list.is_empty() {
-        return Err(failed("Partition reassignment list cannot be empty"));
+        return Err(command_failed("Partition reassignment list cannot be empty"));
     }
     if list.iter().any(|(_, replicas)| replicas.is_empty()) {
-        return Err(failed("Partition replica list cannot be empty"));
+        return Err(command_failed("Partition replica list cannot be empty"));
     }
     let names: Vec<String> = list.iter().map(|(partition, _)| partition.to_string()).collect();
-    let twice = repeated(&names);
-    if !twice.is_empty() {
-        return Err(failed(format!("Partition reassignment contains duplicate topic partitions: {}", twice.join(","))));
+    let duplicates = find_duplicates(&names);
+    if !duplicates.is_empty() {
+        return Err(command_failed(format!(
+            "Partition reassignment contains duplicate topic partitions: {}",
+            duplicates.join(",")
+        )));
     }
     let entries: Vec<String> = list
         .iter()
         .filter_map(|(partition, replicas)| {
-            let twice: Vec<String> = repeated(replicas).iter().map(i32::to_string).collect();
-            (!twice.is_empty()).then(|| format!("{partition} contains multiple entries for {}", twice.join(",")))
+            let duplicates: Vec<String> = find_duplicates(replicas).iter().map(i32::to_string).collect();
+            (!duplicates.is_empty())
+                .then(|| format!("{partition} contains multiple entries for {}", duplicates.join(",")))
         })
         .collect();
     if !entries.is_empty() {
         let message = format!("Partition replica lists may not contain duplicate entries: {}", entries.join(". "));
-        return Err(failed(message));
+        return Err(command_failed(message));
     }
     Ok(())
 }
@@ -95,10 +99,13 @@ pub fn topics(text: &str) -> Result<Vec<String>, JavaError> {
     let list = optional_field(&value, "topics")?.map(array).transpose()?.unwrap_or_default();
     let name = |topic| Ok(string(field(topic, "topic")?)?.to_owned());
     let names = list.iter().map(name).collect::<Result<Vec<String>, JavaError>>()?;
-    let twice = repeated(&names);
-    match twice.is_empty() {
+    let duplicates = find_duplicates(&names);
+    match duplicates.is_empty() {
         true => Ok(names),
-        false => Err(failed(format!("List of topics to reassign contains duplicate entries: [{}]", twice.join(", ")))),
+        false => Err(command_failed(format!(
+            "List of topics to reassign contains duplicate entries: [{}]",
+            duplicates.join(", ")
+        ))),
     }
 }
 
@@ -109,10 +116,10 @@ pub fn brokers(text: &str) -> Result<Vec<i32>, JavaError> {
         let number = |_| JavaError::new("java.lang.NumberFormatException", format!("For input string: \"{word}\""));
         ids.push(word.trim().parse::<i32>().map_err(number)?);
     }
-    let twice: Vec<String> = repeated(&ids).iter().map(i32::to_string).collect();
-    match twice.is_empty() {
+    let duplicates: Vec<String> = find_duplicates(&ids).iter().map(i32::to_string).collect();
+    match duplicates.is_empty() {
         true => Ok(ids),
-        false => Err(failed(format!("Broker list contains duplicate entries: [{}]", twice.join(", ")))),
+        false => Err(command_failed(format!("Broker list contains duplicate entries: [{}]", duplicates.join(", ")))),
     }
 }
 

@@ -15,12 +15,14 @@ pub fn propose(
     rng: &mut Rng,
 ) -> Result<(), JavaError> {
     let count = brokers.len();
-    let refuse = |message: String| Err(JavaError::kafka("InvalidReplicationFactorException", message));
+    let invalid_factor = |message: String| Err(JavaError::kafka("InvalidReplicationFactorException", message));
     if count == 0 {
-        return refuse("All brokers are currently fenced, or have all their log directories cordoned.".to_owned());
+        return invalid_factor(
+            "All brokers are currently fenced, or have all their log directories cordoned.".to_owned(),
+        );
     }
     if factor > count {
-        return refuse(format!(
+        return invalid_factor(format!(
             "The target replication factor of {factor} cannot be reached because only {count} broker(s) are registered or \
              some brokers have all their log directories cordoned."
         ));

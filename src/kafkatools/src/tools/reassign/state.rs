@@ -4,13 +4,13 @@
 use super::{
     moves::{Dirs, Moves, states},
     options::{Action, TABLE, action},
-    plan::{Plan, brokers, check, execution, failed, read, topics, write},
+    plan::{Plan, brokers, check, command_failed, execution, read, topics, write},
     propose::propose,
     throttle,
 };
 use crate::{
     java::Parsed,
-    tools::admin::{AdminCommand, AdminTool, Answer, Step},
+    tools::admin::{AdminCommand, AdminResult, AdminTool, Step},
 };
 use ottla_client::{AdminRequest, AdminResponse, JavaError, PartitionReassignment, TopicDescription, TopicPartition};
 use ottla_wire::KafkaVersion;
@@ -27,7 +27,7 @@ pub struct Reassign {
     plan: Plan,
     topics: Vec<String>,
     targets: Vec<i32>,
-    moving: BTreeMap<TopicPartition, PartitionReassignment>,
+    ongoing: BTreeMap<TopicPartition, PartitionReassignment>,
     brokers: Vec<i32>,
     current: Plan,
     dirs: Dirs,
@@ -83,8 +83,8 @@ impl AdminCommand for Reassign {
         }
     }
 
-    fn answer(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step {
-        match answer.map_err(execution).and_then(|response| self.advance(io, response)) {
+    fn handle_response(&mut self, io: &mut AdminTool<'_, '_, '_>, outcome: AdminResult) -> Step {
+        match outcome.map_err(execution).and_then(|response| self.advance(io, response)) {
             Ok(step) => step,
             Err(error) => fail(io, &error),
         }
@@ -118,7 +118,7 @@ impl Reassign {
             Action::Generate => {
                 self.targets = brokers(self.parsed.value("broker-list")?.unwrap_or_default())?;
                 self.topics = topics(&text)?;
-                return Ok(Step::Ask(AdminRequest::DescribeCluster { include_fenced_brokers: false }));
+                return Ok(Step::Send(AdminRequest::DescribeCluster { include_fenced_brokers: false }));
             }
             Action::Execute | Action::Verify | Action::Cancel => self.read_plan(io, &text)?,
         }
@@ -126,7 +126,7 @@ impl Reassign {
             Action::Verify | Action::Cancel => Some(self.plan.keys().cloned().collect()),
             _ => None,
         };
-        Ok(Step::Ask(AdminRequest::ListPartitionReassignments { partitions }))
+        Ok(Step::Send(AdminRequest::ListPartitionReassignments { partitions }))
     }
 
     fn read_plan(&mut self, io: &mut AdminTool<'_, '_, '_>, text: &str) -> Result<(), JavaError> {
@@ -140,36 +140,36 @@ impl Reassign {
         if self.action == Action::Execute {
             check(&rows)?;
         }
-        (self.plan, self.moves.wanted) = (rows.into_iter().collect(), dirs);
+        (self.plan, self.moves.requested) = (rows.into_iter().collect(), dirs);
         Ok(())
     }
 
     fn advance(&mut self, io: &mut AdminTool<'_, '_, '_>, response: AdminResponse) -> Result<Step, JavaError> {
         match response {
-            AdminResponse::Reassignments(moving) => {
-                self.moving = moving;
-                self.with_moves(io)
+            AdminResponse::Reassignments(ongoing) => {
+                self.ongoing = ongoing;
+                self.on_reassignments(io)
             }
             AdminResponse::Cluster(cluster) => {
                 self.brokers = cluster.nodes.iter().map(|node| node.id).collect();
                 self.brokers.sort_unstable();
-                self.with_brokers()
+                self.on_brokers()
             }
-            AdminResponse::TopicDescriptions(each) => {
-                self.take_topics(each)?;
-                self.with_topics(io)
+            AdminResponse::TopicDescriptions(results) => {
+                self.store_assignments(results)?;
+                self.on_topics(io)
             }
-            AdminResponse::LogDirs(each) => {
-                for (broker, dirs) in each {
+            AdminResponse::LogDirs(results) => {
+                for (broker, dirs) in results {
                     for (path, dir) in dirs? {
                         let found = dir.replicas.into_keys().map(|partition| ((broker, partition), path.clone()));
                         self.dirs.extend(found);
                     }
                 }
-                self.with_dirs(io)
+                self.on_log_dirs(io)
             }
-            AdminResponse::ConfigsAltered(each) => {
-                each.into_values().collect::<Result<Vec<()>, JavaError>>().map_err(execution)?;
+            AdminResponse::ConfigsAltered(results) => {
+                results.into_values().collect::<Result<Vec<()>, JavaError>>().map_err(execution)?;
                 match self.action {
                     Action::Execute => {
                         let rate = self.parsed.long("throttle")?.unwrap_or(-1);
@@ -180,25 +180,25 @@ impl Reassign {
                     _ => Ok(Step::Exit(0)),
                 }
             }
-            AdminResponse::ReassignmentsAltered(each) => self.altered(io, each),
-            AdminResponse::ReplicaLogDirsAltered(each) => {
-                self.moves.on_response(each)?;
+            AdminResponse::ReassignmentsAltered(results) => self.on_reassignments_altered(io, results),
+            AdminResponse::ReplicaLogDirsAltered(results) => {
+                self.moves.on_response(results)?;
                 Ok(self.move_dirs(io))
             }
             _ => Err(JavaError::new("java.lang.IllegalStateException", "unexpected answer")),
         }
     }
 
-    fn with_moves(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Result<Step, JavaError> {
+    fn on_reassignments(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Result<Step, JavaError> {
         match self.action {
             Action::List => {
-                let rows = self.moving.iter().map(|(partition, moving)| {
+                let rows = self.ongoing.iter().map(|(partition, ongoing)| {
                     let part = |name: &str, list: &[i32]| match list {
                         [] => String::new(),
                         list => format!(" {name}: {}.", ids(list)),
                     };
-                    let replicas = ids(&moving.replicas);
-                    let (adding, removing) = (part("adding", &moving.adding), part("removing", &moving.removing));
+                    let replicas = ids(&ongoing.replicas);
+                    let (adding, removing) = (part("adding", &ongoing.adding), part("removing", &ongoing.removing));
                     format!("{partition}: replicas: {replicas}.{adding}{removing}")
                 });
                 let rows: Vec<String> = rows.collect();
@@ -208,25 +208,25 @@ impl Reassign {
                 }
                 Ok(Step::Exit(0))
             }
-            Action::Execute if !self.parsed.has("additional") && !self.moving.is_empty() => {
+            Action::Execute if !self.parsed.has("additional") && !self.ongoing.is_empty() => {
                 io.tool.println(EXISTING);
                 Ok(Step::Exit(1))
             }
             Action::Cancel => {
-                let mine: Vec<TopicPartition> =
-                    self.moving.keys().filter(|partition| self.plan.contains_key(partition)).cloned().collect();
-                if mine.is_empty() {
+                let to_cancel: Vec<TopicPartition> =
+                    self.ongoing.keys().filter(|partition| self.plan.contains_key(partition)).cloned().collect();
+                if to_cancel.is_empty() {
                     io.tool.println("None of the specified partition reassignments are active.");
-                    return Ok(self.end_of_cancel(io));
+                    return Ok(self.finish_cancel(io));
                 }
-                let reassignments = mine.into_iter().map(|partition| (partition, None)).collect();
-                Ok(Step::Ask(AdminRequest::AlterPartitionReassignments { reassignments }))
+                let reassignments = to_cancel.into_iter().map(|partition| (partition, None)).collect();
+                Ok(Step::Send(AdminRequest::AlterPartitionReassignments { reassignments }))
             }
-            _ => Ok(Step::Ask(AdminRequest::DescribeCluster { include_fenced_brokers: false })),
+            _ => Ok(Step::Send(AdminRequest::DescribeCluster { include_fenced_brokers: false })),
         }
     }
 
-    fn end_of_cancel(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Step {
+    fn finish_cancel(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Step {
         io.tool.print(b"None of the specified partition moves are active.");
         // Only Kafka 2.8 prints a newline here.
         if io.tool.version() == KafkaVersion::V2_8 {
@@ -234,26 +234,29 @@ impl Reassign {
         }
         match self.parsed.has("preserve-throttles") {
             true => Step::Exit(0),
-            false => Step::Ask(AdminRequest::DescribeCluster { include_fenced_brokers: false }),
+            false => Step::Send(AdminRequest::DescribeCluster { include_fenced_brokers: false }),
         }
     }
 
-    fn with_brokers(&mut self) -> Result<Step, JavaError> {
+    fn on_brokers(&mut self) -> Result<Step, JavaError> {
         if self.action == Action::Generate {
             self.targets.retain(|id| self.brokers.contains(id));
-            return Ok(Step::Ask(AdminRequest::DescribeTopics { topics: self.topics.clone() }));
+            return Ok(Step::Send(AdminRequest::DescribeTopics { topics: self.topics.clone() }));
         }
         if self.action == Action::Execute
             && let Some(unknown) = self.plan.values().flatten().find(|id| !self.brokers.contains(id))
         {
-            return Err(failed(format!("Unknown broker id {unknown}")));
+            return Err(command_failed(format!("Unknown broker id {unknown}")));
         }
         let topics: BTreeSet<String> = self.plan.keys().map(|partition| partition.topic.clone()).collect();
-        Ok(Step::Ask(AdminRequest::DescribeTopics { topics: topics.into_iter().collect() }))
+        Ok(Step::Send(AdminRequest::DescribeTopics { topics: topics.into_iter().collect() }))
     }
 
-    fn take_topics(&mut self, each: BTreeMap<String, Result<TopicDescription, JavaError>>) -> Result<(), JavaError> {
-        for (name, topic) in each {
+    fn store_assignments(
+        &mut self,
+        results: BTreeMap<String, Result<TopicDescription, JavaError>>,
+    ) -> Result<(), JavaError> {
+        for (name, topic) in results {
             let topic = match topic {
                 Ok(topic) => topic,
                 Err(error) if error.is("UnknownTopicOrPartitionException") => {
@@ -282,19 +285,19 @@ impl Reassign {
         }
     }
 
-    fn with_topics(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Result<Step, JavaError> {
+    fn on_topics(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Result<Step, JavaError> {
         match self.action {
-            Action::Verify if self.moves.wanted.is_empty() => Ok(self.verify(io)),
+            Action::Verify if self.moves.requested.is_empty() => Ok(self.verify(io)),
             Action::Verify => {
-                let brokers: BTreeSet<i32> = self.moves.wanted.keys().map(|(broker, _)| *broker).collect();
-                Ok(Step::Ask(AdminRequest::DescribeLogDirs { brokers: brokers.into_iter().collect() }))
+                let brokers: BTreeSet<i32> = self.moves.requested.keys().map(|(broker, _)| *broker).collect();
+                Ok(Step::Send(AdminRequest::DescribeLogDirs { brokers: brokers.into_iter().collect() }))
             }
             Action::Cancel => Ok(self.clear_throttles(io)),
             _ => {
                 // Skip brokers that are down.
                 let is_up = |id: &i32| self.brokers.is_empty() || self.brokers.contains(id);
                 let brokers: BTreeSet<i32> = self.current.values().flatten().copied().filter(is_up).collect();
-                Ok(Step::Ask(AdminRequest::DescribeLogDirs { brokers: brokers.into_iter().collect() }))
+                Ok(Step::Send(AdminRequest::DescribeLogDirs { brokers: brokers.into_iter().collect() }))
             }
         }
     }
@@ -303,21 +306,21 @@ impl Reassign {
         io.tool.println("Status of partition reassignment:");
         for (partition, target) in &self.plan {
             let empty = Vec::new();
-            let now = self.current.get(partition).unwrap_or(&empty);
+            let replicas = self.current.get(partition).unwrap_or(&empty);
             io.tool.println(match () {
-                () if self.moving.contains_key(partition) => {
+                () if self.ongoing.contains_key(partition) => {
                     format!("Reassignment of partition {partition} is still in progress.")
                 }
-                () if now == target => format!("Reassignment of partition {partition} is completed."),
+                () if replicas == target => format!("Reassignment of partition {partition} is completed."),
                 () => format!(
                     "There is no active reassignment of partition {partition}, but replica set is {} rather than {}.",
-                    ids(now),
+                    ids(replicas),
                     ids(target)
                 ),
             });
         }
-        io.tool.println(states(&self.moves.wanted, &self.dirs).join("\n"));
-        match self.moving.is_empty() && !self.parsed.has("preserve-throttles") {
+        io.tool.println(states(&self.moves.requested, &self.dirs).join("\n"));
+        match self.ongoing.is_empty() && !self.parsed.has("preserve-throttles") {
             true => self.clear_throttles(io),
             false => Step::Exit(0),
         }
@@ -331,10 +334,10 @@ impl Reassign {
         let list: Vec<&str> = topics.iter().copied().collect();
         io.tool.println(format!("Clearing topic-level throttles on topic{} {}", plural(list.len()), list.join(",")));
         let changes = throttle::clear(&self.brokers, &topics);
-        Step::Ask(AdminRequest::IncrementalAlterConfigs { changes, validate_only: false })
+        Step::Send(AdminRequest::IncrementalAlterConfigs { changes, validate_only: false })
     }
 
-    fn with_dirs(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Result<Step, JavaError> {
+    fn on_log_dirs(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Result<Step, JavaError> {
         if self.action == Action::Verify {
             return Ok(self.verify(io));
         }
@@ -349,8 +352,8 @@ impl Reassign {
         }
         io.tool.println(format!("Current partition replica assignment\n\n{current}\n"));
         io.tool.println("Save this to use as the --reassignment-json-file option during rollback");
-        let changed = self.plan.iter().filter_map(|(partition, wanted)| {
-            let (old, new) = (self.current.get(partition).map_or(0, Vec::len), wanted.len());
+        let changed = self.plan.iter().filter_map(|(partition, requested)| {
+            let (old, new) = (self.current.get(partition).map_or(0, Vec::len), requested.len());
             (old != new).then(|| format!("{partition}: The replication factor is changed from {old} to {new}"))
         });
         let changed: Vec<String> = changed.collect();
@@ -367,9 +370,10 @@ impl Reassign {
             self.print_dirs_throttle(io)?;
             return Ok(self.execute());
         }
-        let adding = self.moving.iter().map(|(partition, moving)| (partition.clone(), moving.adding.clone())).collect();
+        let adding =
+            self.ongoing.iter().map(|(partition, ongoing)| (partition.clone(), ongoing.adding.clone())).collect();
         let changes = throttle::set(&self.plan, &self.current, &adding, rate);
-        Ok(Step::Ask(AdminRequest::IncrementalAlterConfigs { changes, validate_only: false }))
+        Ok(Step::Send(AdminRequest::IncrementalAlterConfigs { changes, validate_only: false }))
     }
 
     /// Prints the current and a proposed assignment.
@@ -390,15 +394,15 @@ impl Reassign {
     /// Sends the next AlterReplicaLogDirs request. Replicas that do not exist yet are retried until the deadline.
     fn move_dirs(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Step {
         if let Some(request) = self.moves.next_request() {
-            return Step::Ask(request);
+            return Step::Send(request);
         }
         self.moves.end_round().into_iter().for_each(|row| io.tool.println(row));
-        if !self.moves.wanted.is_empty() && io.tool.cx.now() >= self.deadline {
+        if !self.moves.requested.is_empty() && io.tool.cx.now() >= self.deadline {
             io.tool.println(self.moves.timeout_message());
             return Step::Exit(1);
         }
         self.moves.begin_round();
-        self.moves.next_request().map_or(Step::Exit(0), Step::Ask)
+        self.moves.next_request().map_or(Step::Exit(0), Step::Send)
     }
 
     /// Prints the log directory throttle. It is not configured on the brokers.
@@ -411,33 +415,36 @@ impl Reassign {
     }
 
     fn execute(&mut self) -> Step {
-        let wanted = |(partition, replicas): (&TopicPartition, &Vec<i32>)| (partition.clone(), Some(replicas.clone()));
-        Step::Ask(AdminRequest::AlterPartitionReassignments { reassignments: self.plan.iter().map(wanted).collect() })
+        let requested =
+            |(partition, replicas): (&TopicPartition, &Vec<i32>)| (partition.clone(), Some(replicas.clone()));
+        Step::Send(AdminRequest::AlterPartitionReassignments {
+            reassignments: self.plan.iter().map(requested).collect(),
+        })
     }
 
-    fn altered(
+    fn on_reassignments_altered(
         &mut self,
         io: &mut AdminTool<'_, '_, '_>,
-        each: BTreeMap<TopicPartition, Result<(), JavaError>>,
+        results: BTreeMap<TopicPartition, Result<(), JavaError>>,
     ) -> Result<Step, JavaError> {
         let (verb, done) = match self.action {
             Action::Cancel => ("cancelling", "cancelled"),
             _ => ("reassigning", "started"),
         };
-        let refused: Vec<String> = each
+        let errors: Vec<String> = results
             .iter()
             .filter_map(|(partition, result)| Some(format!("{partition}: {}", result.as_ref().err()?.text())))
             .collect();
-        if !refused.is_empty() {
-            io.tool.println(format!("Error {verb} partition(s):\n{}", refused.join("\n")));
+        if !errors.is_empty() {
+            io.tool.println(format!("Error {verb} partition(s):\n{}", errors.join("\n")));
             return Ok(Step::Exit(1));
         }
-        let plural = if each.len() == 1 { "" } else { "s" };
-        let partitions = names(each.keys());
+        let plural = if results.len() == 1 { "" } else { "s" };
+        let partitions = names(results.keys());
         let colon = if self.action == Action::Cancel { ":" } else { "" };
         io.tool.println(format!("Successfully {done} partition reassignment{plural} for{colon} {partitions}"));
         Ok(match self.action {
-            Action::Cancel => self.end_of_cancel(io),
+            Action::Cancel => self.finish_cancel(io),
             _ => self.move_dirs(io),
         })
     }

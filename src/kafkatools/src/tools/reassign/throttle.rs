@@ -17,8 +17,8 @@ pub fn set(plan: &Plan, current: &Plan, adding: &BTreeMap<TopicPartition, Vec<i3
     let mut brokers = BTreeSet::new();
     for (partition, target) in plan {
         let new = adding.get(partition).map(Vec::as_slice).unwrap_or_default();
-        let all = current.get(partition).map(Vec::as_slice).unwrap_or_default();
-        let sources: Vec<i32> = all.iter().filter(|id| !new.contains(id)).copied().collect();
+        let replicas = current.get(partition).map(Vec::as_slice).unwrap_or_default();
+        let sources: Vec<i32> = replicas.iter().filter(|id| !new.contains(id)).copied().collect();
         let targets: Vec<i32> = target.iter().filter(|id| !sources.contains(id)).copied().collect();
         let lists = topics.entry(&partition.topic).or_default();
         for (list, ids) in lists.iter_mut().zip([&sources, &targets]) {
@@ -26,21 +26,21 @@ pub fn set(plan: &Plan, current: &Plan, adding: &BTreeMap<TopicPartition, Vec<i3
         }
         brokers.extend(sources.into_iter().chain(targets));
     }
-    let of_topic = |(topic, lists): (&str, [Vec<String>; 2])| {
+    let for_topic = |(topic, lists): (&str, [Vec<String>; 2])| {
         let ops = REPLICAS.iter().zip(lists).map(|(name, list)| AlterConfigOp::Set((*name).to_owned(), list.join(",")));
         (ConfigResource::topic(topic), ops.collect())
     };
-    let of_broker = |id: i32| {
+    let for_broker = |id: i32| {
         let ops = RATES.iter().map(|name| AlterConfigOp::Set((*name).to_owned(), rate.to_string()));
         (ConfigResource::broker(id.to_string()), ops.collect())
     };
-    topics.into_iter().map(of_topic).chain(brokers.into_iter().map(of_broker)).collect()
+    topics.into_iter().map(for_topic).chain(brokers.into_iter().map(for_broker)).collect()
 }
 
 /// The changes that remove the throttles from these brokers and topics.
 pub fn clear(brokers: &[i32], topics: &BTreeSet<&str>) -> Changes {
     let delete = |names: &[&str]| names.iter().map(|name| AlterConfigOp::Delete((*name).to_owned())).collect();
-    let of_broker = |id: &i32| (ConfigResource::broker(id.to_string()), delete(&[RATES[0], RATES[1], DIRS_RATE]));
-    let of_topic = |topic: &&str| (ConfigResource::topic(*topic), delete(&REPLICAS));
-    brokers.iter().map(of_broker).chain(topics.iter().map(of_topic)).collect()
+    let for_broker = |id: &i32| (ConfigResource::broker(id.to_string()), delete(&[RATES[0], RATES[1], DIRS_RATE]));
+    let for_topic = |topic: &&str| (ConfigResource::topic(*topic), delete(&REPLICAS));
+    brokers.iter().map(for_broker).chain(topics.iter().map(for_topic)).collect()
 }

@@ -20,18 +20,18 @@ struct Endpoint<'a> {
 }
 
 pub(super) fn check(config: &Config<'_>) -> Result<(), JavaError> {
-    let names = items(config.given("controller.listener.names").unwrap_or_default());
+    let names = items(config.value("controller.listener.names").unwrap_or_default());
     let controllers: Vec<String> = names.map(str::to_uppercase).collect();
-    if config.version == V4_3 && !(config.is_kraft() && config.given("controller.listener.names").is_some()) {
+    if config.version == V4_3 && !(config.is_kraft() && config.value("controller.listener.names").is_some()) {
         let name = if config.is_kraft() { "controller.listener.names" } else { "process.roles" };
         return Err(JavaError::config(format!(
             "Missing required configuration \"{name}\" which has no default value."
         )));
     }
-    let listeners = config.given("listeners").unwrap_or("PLAINTEXT://:9092");
+    let listeners = config.value("listeners").unwrap_or("PLAINTEXT://:9092");
     let protocols = protocols(config, listeners, &controllers)?;
     let listeners = endpoints(config, listeners, &protocols, true)?;
-    let advertised = config.given("advertised.listeners").map(|list| endpoints(config, list, &protocols, false));
+    let advertised = config.value("advertised.listeners").map(|list| endpoints(config, list, &protocols, false));
     let mut advertised = advertised.transpose()?.unwrap_or_else(|| listeners.clone());
     if config.is_kraft() {
         advertised.retain(|endpoint| !controllers.contains(&endpoint.name));
@@ -49,7 +49,7 @@ pub(super) fn check(config: &Config<'_>) -> Result<(), JavaError> {
         );
         require(controllers.is_empty(), &message)?;
     }
-    if !config.is_kraft() || config.given("process.roles").is_some_and(|roles| roles.contains("broker")) {
+    if !config.is_kraft() || config.value("process.roles").is_some_and(|roles| roles.contains("broker")) {
         check_advertised(config, &listeners, &advertised, &protocols)?;
     }
     let mut used = listeners.iter().filter_map(|endpoint| protocols.get_key_value(&endpoint.name));
@@ -60,7 +60,7 @@ pub(super) fn check(config: &Config<'_>) -> Result<(), JavaError> {
 }
 
 fn protocols(config: &Config<'_>, listeners: &str, controllers: &[String]) -> Result<Protocols, JavaError> {
-    let Some(map) = config.given(MAP) else {
+    let Some(map) = config.value(MAP) else {
         let mut protocols: Protocols = PROTOCOLS.iter().map(|name| ((*name).to_owned(), (*name).to_owned())).collect();
         if config.is_kraft() {
             if let Some(listener) = items(listeners).find(|listener| !listener.contains(':')) {
@@ -149,12 +149,12 @@ fn check_advertised(
     protocols: &Protocols,
 ) -> Result<(), JavaError> {
     let names =
-        |endpoints: &[Endpoint<'_>]| endpoints.iter().map(|one| one.name.as_str()).collect::<Vec<_>>().join(",");
+        |endpoints: &[Endpoint<'_>]| endpoints.iter().map(|listed| listed.name.as_str()).collect::<Vec<_>>().join(",");
     let advice = if config.is_kraft() { " Perhaps all listeners appear in controller.listener.names?" } else { "" };
     let message = format!("There must be at least one broker advertised listener.{advice}");
     require(config.version == V2_8 || !advertised.is_empty(), &message)?;
     let inter_broker =
-        match (config.given("inter.broker.listener.name"), config.given("security.inter.broker.protocol")) {
+        match (config.value("inter.broker.listener.name"), config.value("security.inter.broker.protocol")) {
             (Some(_), Some(_)) => {
                 let message =
                     "Only one of inter.broker.listener.name and security.inter.broker.protocol should be set.";
@@ -179,7 +179,7 @@ fn check_advertised(
         names(advertised),
         names(listeners)
     );
-    require(advertised.iter().all(|one| listeners.iter().any(|other| other.name == one.name)), &message)?;
+    require(advertised.iter().all(|listed| listeners.iter().any(|other| other.name == listed.name)), &message)?;
     require(
         advertised.iter().all(|endpoint| endpoint.host != "0.0.0.0"),
         "advertised.listeners cannot use the nonroutable meta-address 0.0.0.0. Use a routable IP address.",

@@ -49,17 +49,17 @@ fn items(list: &str) -> impl Iterator<Item = &str> {
 }
 
 impl Config<'_> {
-    fn given(&self, name: &str) -> Option<&str> {
+    fn value(&self, name: &str) -> Option<&str> {
         self.properties.get(name).map(|value| value.trim())
     }
 
     /// The given value or the default.
     fn number(&self, name: &str) -> Option<i64> {
-        self.given(name).or_else(|| config_key_in(self.version, ConfigKind::Broker, name)?.default)?.parse().ok()
+        self.value(name).or_else(|| config_key_in(self.version, ConfigKind::Broker, name)?.default)?.parse().ok()
     }
 
     fn is_kraft(&self) -> bool {
-        self.given("process.roles").is_some_and(|roles| !roles.is_empty())
+        self.value("process.roles").is_some_and(|roles| !roles.is_empty())
     }
 
     fn check_values(&self) -> Result<(), JavaError> {
@@ -85,20 +85,20 @@ impl Config<'_> {
     }
 
     fn check_ids(&self) -> Result<(), JavaError> {
-        let (broker_id, node_id) = (self.given("broker.id"), self.given("node.id"));
+        let (broker_id, node_id) = (self.value("broker.id"), self.value("node.id"));
         if self.version > KafkaVersion::V2_8 && broker_id.zip(node_id).is_some_and(|(broker, node)| broker != node) {
             return Err(JavaError::config("You must set `node.id` to the same value as `broker.id`."));
         }
         if self.is_kraft() || !self.version.has_zookeeper() {
             return Ok(());
         }
-        if self.given("zookeeper.connect").is_none() {
+        if self.value("zookeeper.connect").is_none() {
             return Err(JavaError::config(
                 "Missing required configuration `zookeeper.connect` which has no default value.",
             ));
         }
         let id = self.number("broker.id").unwrap_or(-1);
-        if self.given("broker.id.generation.enable").is_some_and(|value| value.eq_ignore_ascii_case("false")) {
+        if self.value("broker.id.generation.enable").is_some_and(|value| value.eq_ignore_ascii_case("false")) {
             return require(id >= 0, "broker.id must be greater than or equal to 0");
         }
         require(
@@ -109,7 +109,7 @@ impl Config<'_> {
 
     fn check_voters(&self) -> Result<(), JavaError> {
         const FORM: &str = "controller.quorum.voters. Each entry should be in the form `{id}@{host}:{port}`.";
-        for voter in items(self.given("controller.quorum.voters").unwrap_or_default()) {
+        for voter in items(self.value("controller.quorum.voters").unwrap_or_default()) {
             let has_port =
                 |address: &str| address.rsplit_once(':').is_some_and(|(_, port)| port.parse::<u32>().is_ok());
             return Err(JavaError::config(match voter.split_once('@') {
@@ -132,7 +132,7 @@ impl Config<'_> {
         let retention =
             number("log.retention.ms").or(number("log.retention.minutes")).or(number("log.retention.hours"));
         require(retention != Some(0), "log.retention.ms must be unlimited (-1) or, greater than or equal to 1")?;
-        let has_directory = self.given("log.dirs").is_none_or(|list| items(list).next().is_some());
+        let has_directory = self.value("log.dirs").is_none_or(|list| items(list).next().is_some());
         require(has_directory, "At least one log directory must be defined via log.dirs or log.dir.")?;
         let threads = number("log.cleaner.threads").unwrap_or(1).max(1);
         require(

@@ -86,20 +86,20 @@ pub fn check(parsed: &Parsed) -> Result<(), String> {
 }
 
 fn check_reset(parsed: &Parsed) -> Result<(), String> {
-    let refuse = |text: &str| Err(format!("Option [reset-offsets] {text}"));
+    let usage_error = |text: &str| Err(format!("Option [reset-offsets] {text}"));
     match (parsed.has("dry-run"), parsed.has("execute")) {
-        (true, true) => return refuse("only accepts one of [execute] and [dry-run]"),
-        (false, false) => return refuse("takes the option: [execute] or [dry-run]"),
+        (true, true) => return usage_error("only accepts one of [execute] and [dry-run]"),
+        (false, false) => return usage_error("takes the option: [execute] or [dry-run]"),
         _ => {}
     }
     if !parsed.has("group") {
-        return refuse("takes the option: [group]");
+        return usage_error("takes the option: [group]");
     }
     if !parsed.has("topic") && !parsed.has("all-topics") {
-        return refuse("takes one of these options: [all-topics], [topic]");
+        return usage_error("takes one of these options: [all-topics], [topic]");
     }
     if !SCENARIOS.iter().any(|scenario| parsed.has(scenario)) {
-        return refuse("takes one of these options: [to-datetime], [to-earliest], [to-latest]");
+        return usage_error("takes one of these options: [to-datetime], [to-earliest], [to-latest]");
     }
     for scenario in SCENARIOS {
         let others: Vec<&str> = SCENARIOS.into_iter().filter(|other| *other != scenario).collect();

@@ -7,11 +7,11 @@ use super::{
 use crate::{
     java::Parsed,
     tools::{
-        admin::{AdminCommand, AdminTool, Answer, Step},
+        admin::{AdminCommand, AdminResult, AdminTool, Step},
         consumer_groups::{
             connect::{DEFAULT_TIMEOUT_MS, connect},
             failure::{Failure, execution, print_error, runtime, unexpected},
-            reset::{Next, Resetting},
+            reset::{Next, OffsetReset},
         },
     },
 };
@@ -49,7 +49,7 @@ enum State {
     Deleting(GroupResults),
     DeletingOffsets,
     DescribingForReset,
-    Resetting(Box<Resetting>),
+    OffsetReset(Box<OffsetReset>),
 }
 
 /// Data for the offsets view, which is printed once all groups have been read.
@@ -83,8 +83,8 @@ impl AdminCommand for ShareGroups {
         started.unwrap_or_else(|failure| failure.report_for(io, "share", TABLE))
     }
 
-    fn answer(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step {
-        self.advance(io, answer).unwrap_or_else(|failure| failure.report_for(io, "share", TABLE))
+    fn handle_response(&mut self, io: &mut AdminTool<'_, '_, '_>, result: AdminResult) -> Step {
+        self.advance(io, result).unwrap_or_else(|failure| failure.report_for(io, "share", TABLE))
     }
 }
 
@@ -96,8 +96,8 @@ fn list(states: Vec<String>) -> AdminRequest {
 fn states(list: &str) -> Result<Vec<String>, Failure> {
     let find = |word: &str| STATES.iter().find(|state| state.eq_ignore_ascii_case(word.trim()));
     let found: Option<Vec<String>> = list.split(',').map(|word| find(word).map(|state| (*state).to_owned())).collect();
-    let refused = || format!("Invalid state list '{list}'. Valid states are: {}", STATES.join(", "));
-    found.ok_or_else(|| Failure::Usage(refused()))
+    let message = || format!("Invalid state list '{list}'. Valid states are: {}", STATES.join(", "));
+    found.ok_or_else(|| Failure::Usage(message()))
 }
 
 impl ShareGroups {
@@ -129,7 +129,7 @@ impl ShareGroups {
 
     fn send(&mut self, state: State, request: AdminRequest) -> Step {
         self.state = state;
-        Step::AskWithin(request, self.timeout_ms)
+        Step::SendWithTimeout(request, self.timeout_ms)
     }
 
     fn describe_groups(&mut self, mut groups: Vec<String>) -> Step {
@@ -141,11 +141,11 @@ impl ShareGroups {
         }
     }
 
-    fn advance(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Result<Step, Failure> {
-        match (std::mem::take(&mut self.state), answer) {
-            (State::Listing, answer) => {
+    fn advance(&mut self, io: &mut AdminTool<'_, '_, '_>, result: AdminResult) -> Result<Step, Failure> {
+        match (std::mem::take(&mut self.state), result) {
+            (State::Listing, result) => {
                 let with_state = self.parsed.has("state");
-                let groups = groups_of(answer).map_err(execution);
+                let groups = group_listings(result).map_err(execution);
                 let groups = groups.map_err(|error| if with_state { error } else { runtime(error) })?;
                 let rows = match with_state {
                     true => describe::states(&groups),
@@ -154,31 +154,31 @@ impl ShareGroups {
                 rows.iter().for_each(|row| io.tool.println(row));
                 Ok(Step::Exit(0))
             }
-            (State::FindingGroups, answer) => {
-                let groups = groups_of(answer).map_err(|error| runtime(execution(error)))?;
+            (State::FindingGroups, result) => {
+                let groups = group_listings(result).map_err(|error| runtime(execution(error)))?;
                 Ok(self.describe_groups(groups.into_iter().map(|group| group.group_id).collect()))
             }
-            (State::Describing, Ok(AdminResponse::GroupDescriptions(each))) => self.describe(io, each),
+            (State::Describing, Ok(AdminResponse::GroupDescriptions(results))) => self.describe(io, results),
             (State::Describing, Err(error)) => Err(execution(error).into()),
-            (State::ReadingOffsets(mut reading), Ok(AdminResponse::SharePositions(positions))) => {
-                reading.done.insert(std::mem::take(&mut reading.group), positions);
-                Ok(self.read(io, reading))
+            (State::ReadingOffsets(mut view), Ok(AdminResponse::SharePositions(positions))) => {
+                view.done.insert(std::mem::take(&mut view.group), positions);
+                Ok(self.fetch_next_offsets(io, view))
             }
             (State::ReadingOffsets(_), Err(error)) => Err(runtime(execution(error)).into()),
-            (State::CheckingStates, answer) => {
-                let groups = groups_of(answer).map_err(|error| runtime(execution(error)))?;
+            (State::CheckingStates, result) => {
+                let groups = group_listings(result).map_err(|error| runtime(execution(error)))?;
                 Ok(self.delete(io, &groups))
             }
-            (State::Deleting(mut each), answer) => {
-                self.deleted(&mut each, answer);
-                print_deleted(io, &each);
+            (State::Deleting(mut results), result) => {
+                self.merge_delete_results(&mut results, result);
+                print_deleted(io, &results);
                 Ok(Step::Exit(0))
             }
-            (State::DeletingOffsets, answer) => self.deleted_offsets(io, answer),
-            (State::DescribingForReset, answer) => self.reset(io, answer),
-            (State::Resetting(mut resetting), answer) => {
-                let next = resetting.answer(io, &self.parsed, answer)?;
-                Ok(self.after_reset(*resetting, next))
+            (State::DeletingOffsets, result) => self.on_delete_offsets_response(io, result),
+            (State::DescribingForReset, result) => self.reset(io, result),
+            (State::OffsetReset(mut offset_reset), result) => {
+                let next = offset_reset.handle_response(io, &self.parsed, result)?;
+                Ok(self.after_reset(*offset_reset, next))
             }
             _ => Err(unexpected()),
         }
@@ -187,20 +187,20 @@ impl ShareGroups {
     fn describe(
         &mut self,
         io: &mut AdminTool<'_, '_, '_>,
-        mut each: BTreeMap<String, Result<GroupDescription, JavaError>>,
+        mut results: BTreeMap<String, Result<GroupDescription, JavaError>>,
     ) -> Result<Step, Failure> {
         let order: Vec<String> =
-            unsized_hash_map_order(each.keys().map(String::as_str)).into_iter().map(str::to_owned).collect();
+            unsized_hash_map_order(results.keys().map(String::as_str)).into_iter().map(str::to_owned).collect();
         let mut groups: BTreeMap<String, GroupDescription> = BTreeMap::new();
         for id in &order {
-            if let Some(group) = each.remove(id) {
+            if let Some(group) = results.remove(id) {
                 groups.insert(id.clone(), group.map_err(execution)?);
             }
         }
         let verbose = self.parsed.has("verbose");
         if !self.parsed.has("members") && !self.parsed.has("state") {
             let groups = order.into_iter().rev().collect();
-            return Ok(self.read(io, OffsetsView { groups, ..OffsetsView::default() }));
+            return Ok(self.fetch_next_offsets(io, OffsetsView { groups, ..OffsetsView::default() }));
         }
         for group in groups.values() {
             match group.state.as_str() {
@@ -218,12 +218,12 @@ impl ShareGroups {
     }
 
     /// Requests the next group's offsets, or prints the view if no groups remain.
-    fn read(&mut self, io: &mut AdminTool<'_, '_, '_>, mut reading: OffsetsView) -> Step {
-        if let Some(group) = reading.groups.pop() {
-            reading.group.clone_from(&group);
-            return self.send(State::ReadingOffsets(reading), AdminRequest::ListShareGroupOffsets { group });
+    fn fetch_next_offsets(&mut self, io: &mut AdminTool<'_, '_, '_>, mut view: OffsetsView) -> Step {
+        if let Some(group) = view.groups.pop() {
+            view.group.clone_from(&group);
+            return self.send(State::ReadingOffsets(view), AdminRequest::ListShareGroupOffsets { group });
         }
-        for (group, positions) in &reading.done {
+        for (group, positions) in &view.done {
             let lines = describe::offsets(group, positions, self.parsed.has("verbose"));
             lines.iter().for_each(|line| io.tool.println(line));
         }
@@ -231,14 +231,14 @@ impl ShareGroups {
     }
 
     /// Deletes the selected groups that are empty, and rejects the others locally.
-    fn delete(&mut self, io: &mut AdminTool<'_, '_, '_>, known: &[GroupListing]) -> Step {
-        let wanted: Vec<String> = match self.parsed.has("all-groups") {
-            true => known.iter().map(|group| group.group_id.clone()).collect(),
+    fn delete(&mut self, io: &mut AdminTool<'_, '_, '_>, listings: &[GroupListing]) -> Step {
+        let selected: Vec<String> = match self.parsed.has("all-groups") {
+            true => listings.iter().map(|group| group.group_id.clone()).collect(),
             false => self.parsed.values("group").to_vec(),
         };
-        let (mut refused, mut groups) = (GroupResults::new(), Vec::new());
-        for id in wanted {
-            let error = match known.iter().find(|group| group.group_id == id).map(|group| group.state.as_str()) {
+        let (mut rejected, mut groups) = (GroupResults::new(), Vec::new());
+        for id in selected {
+            let error = match listings.iter().find(|group| group.group_id == id).map(|group| group.state.as_str()) {
                 None => {
                     let text = format!("Group '{id}' is not a share group.");
                     JavaError::new("java.lang.IllegalArgumentException", text)
@@ -254,29 +254,29 @@ impl ShareGroups {
                 }
                 Some(_) => JavaError::kafka("GroupNotEmptyException", format!("Share group '{id}' is not EMPTY.")),
             };
-            refused.insert(id, Err(error));
+            rejected.insert(id, Err(error));
         }
         if groups.is_empty() {
-            print_deleted(io, &refused);
+            print_deleted(io, &rejected);
             return Step::Exit(0);
         }
-        self.send(State::Deleting(refused), AdminRequest::DeleteShareGroups { groups })
+        self.send(State::Deleting(rejected), AdminRequest::DeleteShareGroups { groups })
     }
 
-    fn deleted(&self, each: &mut GroupResults, answer: Answer) {
-        match answer {
-            Ok(AdminResponse::GroupsDeleted(deleted)) => each.extend(deleted),
+    fn merge_delete_results(&self, results: &mut GroupResults, result: AdminResult) {
+        match result {
+            Ok(AdminResponse::GroupsDeleted(deleted)) => results.extend(deleted),
             Ok(_) => {}
             Err(error) => {
                 for group in self.parsed.values("group") {
-                    each.entry(group.clone()).or_insert_with(|| Err(error.clone()));
+                    results.entry(group.clone()).or_insert_with(|| Err(error.clone()));
                 }
             }
         }
     }
 
-    fn deleted_offsets(&self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Result<Step, Failure> {
-        let topics = match answer {
+    fn on_delete_offsets_response(&self, io: &mut AdminTool<'_, '_, '_>, result: AdminResult) -> Result<Step, Failure> {
+        let topics = match result {
             Ok(AdminResponse::ShareGroupOffsetsDeleted(topics)) => topics,
             Ok(_) => return Err(unexpected()),
             Err(error) => {
@@ -293,55 +293,55 @@ impl ShareGroups {
     }
 
     /// Starts a reset. The group need not exist yet, which allows setting its initial offsets.
-    fn reset(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Result<Step, Failure> {
+    fn reset(&mut self, io: &mut AdminTool<'_, '_, '_>, result: AdminResult) -> Result<Step, Failure> {
         let group = self.parsed.value("group")?.unwrap_or_default().to_owned();
-        let described = match answer {
-            Ok(AdminResponse::GroupDescriptions(mut each)) => each.remove(&group).ok_or_else(unexpected)?,
+        let described = match result {
+            Ok(AdminResponse::GroupDescriptions(mut results)) => results.remove(&group).ok_or_else(unexpected)?,
             Ok(_) => return Err(unexpected()),
             Err(error) => Err(error),
         };
-        let refused = match described {
-            Ok(known) if known.state != "Empty" && known.state != "Dead" => {
+        let problem = match described {
+            Ok(description) if description.state != "Empty" && description.state != "Dead" => {
                 Some(format!("Share group '{group}' is not empty."))
             }
             Err(error) if !error.is("GroupIdNotFoundException") => Some(error.text().to_owned()),
             _ => None,
         };
-        if let Some(text) = refused {
+        if let Some(text) = problem {
             io.tool.eprintln(text);
             return Ok(Step::Exit(1));
         }
-        let mut resetting = Resetting::of_share_group(&group);
-        let next = resetting.next_group(io, &self.parsed)?;
-        Ok(self.after_reset(resetting, next))
+        let mut offset_reset = OffsetReset::for_share_group(&group);
+        let next = offset_reset.next_group(io, &self.parsed)?;
+        Ok(self.after_reset(offset_reset, next))
     }
 
-    fn after_reset(&mut self, resetting: Resetting, next: Next) -> Step {
+    fn after_reset(&mut self, offset_reset: OffsetReset, next: Next) -> Step {
         match next {
-            Next::Ask(request) => self.send(State::Resetting(Box::new(resetting)), request),
+            Next::Send(request) => self.send(State::OffsetReset(Box::new(offset_reset)), request),
             Next::Done => Step::Exit(0),
         }
     }
 }
 
-fn groups_of(answer: Answer) -> Result<Vec<GroupListing>, JavaError> {
-    match answer? {
+fn group_listings(result: AdminResult) -> Result<Vec<GroupListing>, JavaError> {
+    match result? {
         AdminResponse::Groups { groups, errors } => errors.into_iter().next().map_or(Ok(groups), Err),
         _ => Err(JavaError::new("java.lang.IllegalStateException", "unexpected answer")),
     }
 }
 
-fn print_deleted(io: &mut AdminTool<'_, '_, '_>, each: &GroupResults) {
-    let order = unsized_hash_map_order(each.keys().map(String::as_str));
-    let deleted: Vec<&str> = order.iter().copied().filter(|group| each[*group].is_ok()).collect();
+fn print_deleted(io: &mut AdminTool<'_, '_, '_>, results: &GroupResults) {
+    let order = unsized_hash_map_order(results.keys().map(String::as_str));
+    let deleted: Vec<&str> = order.iter().copied().filter(|group| results[*group].is_ok()).collect();
     let names = format!("'{}'", deleted.join("', '"));
-    if deleted.len() == each.len() {
+    if deleted.len() == results.len() {
         let names = if deleted.is_empty() { "" } else { &names };
         return io.tool.println(format!("Deletion of requested share groups ({names}) was successful."));
     }
     print_error(io, "Deletion of some share groups failed:");
     for group in order {
-        if let Err(error) = &each[group] {
+        if let Err(error) = &results[group] {
             io.tool.println(format!("* Group '{group}' could not be deleted due to: {error}"));
         }
     }

@@ -60,7 +60,7 @@ impl BootstrapRecords {
 /// Frame version 1, FeatureLevelRecord (12) in version 0.
 fn level_record((name, level): (&str, i16)) -> Vec<u8> {
     let mut record = vec![1, 12, 0];
-    compact(&mut record, name.as_bytes());
+    put_compact_bytes(&mut record, name.as_bytes());
     record.extend_from_slice(&level.to_be_bytes());
     record.push(0);
     record
@@ -71,21 +71,21 @@ fn user_record(user: &BootstrapUser) -> Vec<u8> {
     let credential = &user.credential;
     let ScramKeys { stored, server } = credential.mechanism.keys(&credential.salted_password);
     let mut record = vec![1, 11, 0];
-    compact(&mut record, user.name.as_bytes());
+    put_compact_bytes(&mut record, user.name.as_bytes());
     record.extend_from_slice(&credential.mechanism.code().to_be_bytes());
-    [&credential.salt, &stored, &server].into_iter().for_each(|bytes| compact(&mut record, bytes));
+    [&credential.salt, &stored, &server].into_iter().for_each(|bytes| put_compact_bytes(&mut record, bytes));
     record.extend_from_slice(&credential.iterations.to_be_bytes());
     record.push(0);
     record
 }
 
 /// Writes a compact string or byte array.
-fn compact(out: &mut Vec<u8>, bytes: &[u8]) {
+fn put_compact_bytes(out: &mut Vec<u8>, bytes: &[u8]) {
     put_unsigned_varint(out, bytes.len() as u32 + 1);
     out.extend_from_slice(bytes);
 }
 
-fn control(timestamp: i64, offset: i64, kind: ControlType, value: &[u8]) -> Bytes {
+fn control_batch(timestamp: i64, offset: i64, kind: ControlType, value: &[u8]) -> Bytes {
     let mut batch = BatchBuilder::new(Compression::None, None, TimestampType::CreateTime);
     batch.set_control(true);
     batch.append(timestamp, Some(&kind.key()), Some(value), &[]);
@@ -93,29 +93,29 @@ fn control(timestamp: i64, offset: i64, kind: ControlType, value: &[u8]) -> Byte
 }
 
 /// Wraps batches in a snapshot header and footer.
-fn snapshot(timestamp: i64, inside: Vec<Bytes>, records: i64) -> Bytes {
+fn snapshot(timestamp: i64, batches: Vec<Bytes>, records: i64) -> Bytes {
     // Version 0, a zero `lastContainedLogTimestamp` and no tagged fields.
-    let mut all = control(timestamp, 0, ControlType::SnapshotHeader, &[0; 11]).to_vec();
-    inside.iter().for_each(|batch| all.extend_from_slice(batch));
-    all.extend_from_slice(&control(timestamp, records + 1, ControlType::SnapshotFooter, &[0, 0, 0]));
-    all.into()
+    let mut file = control_batch(timestamp, 0, ControlType::SnapshotHeader, &[0; 11]).to_vec();
+    batches.iter().for_each(|batch| file.extend_from_slice(batch));
+    file.extend_from_slice(&control_batch(timestamp, records + 1, ControlType::SnapshotFooter, &[0, 0, 0]));
+    file.into()
 }
 
 /// The snapshot with the initial voter set (KIP-853).
-pub(super) fn quorum(timestamp: i64, voters: &[Voter]) -> Bytes {
-    let version = control(timestamp, 1, ControlType::KRaftVersion, &[0, 0, 0, 1, 0]);
+pub(super) fn voters_snapshot(timestamp: i64, voters: &[Voter]) -> Bytes {
+    let version = control_batch(timestamp, 1, ControlType::KRaftVersion, &[0, 0, 0, 1, 0]);
     let mut value = vec![0, 0, u8::try_from(voters.len() + 1).unwrap_or(u8::MAX)];
     for voter in voters {
         value.extend_from_slice(&voter.id.to_be_bytes());
         value.extend_from_slice(voter.directory.as_bytes());
         value.push(2);
-        compact(&mut value, b"CONTROLLER");
-        compact(&mut value, voter.host.as_bytes());
+        put_compact_bytes(&mut value, b"CONTROLLER");
+        put_compact_bytes(&mut value, voter.host.as_bytes());
         value.extend_from_slice(&voter.port.to_be_bytes());
         // The endpoint's empty tagged fields, the `kraft.version` range 0 to 1, then empty tagged fields for the range and the
         // voter.
         value.extend_from_slice(&[0, 0, 0, 0, 1, 0, 0]);
     }
     value.push(0);
-    snapshot(timestamp, vec![version, control(timestamp, 2, ControlType::KRaftVoters, &value)], 2)
+    snapshot(timestamp, vec![version, control_batch(timestamp, 2, ControlType::KRaftVoters, &value)], 2)
 }

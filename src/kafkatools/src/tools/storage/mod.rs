@@ -3,7 +3,7 @@
 mod bootstrap;
 
 use super::{
-    features::{mapping, needs, versions},
+    features::{feature_dependencies, version_mapping, versions},
     scram::parse_bootstrap_user,
     sub_commands::read,
     tool::{Main, Tool},
@@ -16,7 +16,7 @@ use crate::{
     },
     messages::msg,
 };
-use bootstrap::{BootstrapRecords, meta_text, quorum};
+use bootstrap::{BootstrapRecords, meta_text, voters_snapshot};
 use ottla_client::JavaError;
 use ottla_command::files::{Files, resolve};
 use ottla_wire::{
@@ -26,7 +26,7 @@ use ottla_wire::{
 use ottla_world::{Input, Signal, Sink, Time};
 use std::collections::BTreeMap;
 
-const CONFIG: OptionSpec = required_arg("config", Kind::String, "", msg!(storage_config)).letter("c").needed();
+const CONFIG: OptionSpec = required_arg("config", Kind::String, "", msg!(storage_config)).letter("c").required();
 const RELEASE: OptionSpec =
     required_arg("release-version", Kind::String, "", msg!(storage_release_version)).letter("r");
 const FEATURE: OptionSpec = required_arg("feature", Kind::String, "", msg!(storage_feature)).letter("f");
@@ -36,7 +36,7 @@ pub const TOOL: CommandSpec = command("kafka-storage", "The Kafka storage tool."
     command("info", msg!(storage_info), &[HELP, CONFIG]),
     FORMAT,
     command("version-mapping", msg!(storage_version_mapping), &[HELP, RELEASE]),
-    command("feature-dependencies", msg!(option_feature_dependencies), &[HELP, FEATURE.needed()]),
+    command("feature-dependencies", msg!(option_feature_dependencies), &[HELP, FEATURE.required()]),
     command("random-uuid", msg!(storage_random_uuid), &[HELP]),
 ]);
 
@@ -46,7 +46,7 @@ const FORMAT: CommandSpec = command(
     &[
         HELP,
         CONFIG,
-        required_arg("cluster-id", Kind::String, "", msg!(storage_cluster_id)).letter("t").needed(),
+        required_arg("cluster-id", Kind::String, "", msg!(storage_cluster_id)).letter("t").required(),
         required_arg("add-scram", Kind::String, "", msg!(storage_add_scram)).letter("S"),
         flag("ignore-formatted", msg!(storage_ignore_formatted)).letter("g"),
         RELEASE,
@@ -67,7 +67,7 @@ enum CommandError {
     /// A message on standard error.
     Line(String),
     /// An uncaught exception.
-    Thrown(JavaError),
+    Exception(JavaError),
 }
 
 impl From<String> for CommandError {
@@ -88,7 +88,7 @@ impl Main for Storage {
         }
         match run(tool) {
             Ok(code) => tool.exit(code),
-            Err(CommandError::Thrown(error)) => tool.uncaught(&error),
+            Err(CommandError::Exception(error)) => tool.uncaught(&error),
             Err(CommandError::Line(message)) => {
                 tool.eprint(message);
                 tool.exit(1);
@@ -112,9 +112,9 @@ fn run(tool: &mut Tool<'_, '_>) -> Result<u8, CommandError> {
     };
     match arguments.command {
         "info" => info(tool, &arguments),
-        "format" => format(tool, &arguments).map_err(|refusal| with_hint(tool, &arguments, refusal)),
-        "version-mapping" => rows(tool, mapping(&arguments)),
-        "feature-dependencies" => rows(tool, needs(&arguments)),
+        "format" => format(tool, &arguments).map_err(|failure| with_hint(tool, &arguments, failure)),
+        "version-mapping" => rows(tool, version_mapping(&arguments)),
+        "feature-dependencies" => rows(tool, feature_dependencies(&arguments)),
         _ => {
             let uuid = random_uuid(|| tool.cx.rng().uuid_bytes());
             tool.println(uuid_text(uuid));
@@ -124,15 +124,15 @@ fn run(tool: &mut Tool<'_, '_>) -> Result<u8, CommandError> {
 }
 
 /// Tutorials begin by formatting storage. At a terminal, explains why that fails for a node of a running cluster.
-fn with_hint(tool: &mut Tool<'_, '_>, arguments: &Arguments, refusal: CommandError) -> CommandError {
-    let Ok(properties) = server_properties(tool, arguments.text("config").unwrap_or_default()) else { return refusal };
+fn with_hint(tool: &mut Tool<'_, '_>, arguments: &Arguments, failure: CommandError) -> CommandError {
+    let Ok(properties) = server_properties(tool, arguments.text("config").unwrap_or_default()) else { return failure };
     let directory = resolve(&tool.invocation.cwd, &Directories::from_properties(&properties).metadata);
     if !matches!(tool.cx.stdio().stderr, Sink::Terminal(_)) || !Files::new(tool.cx).is_foreign(&directory) {
-        return refusal;
+        return failure;
     }
-    match refusal {
+    match failure {
         CommandError::Line(message) => tool.eprint(message),
-        CommandError::Thrown(error) => tool.uncaught(&error),
+        CommandError::Exception(error) => tool.uncaught(&error),
     }
     CommandError::Line(format!("{}\n", msg!(hint_already_formatted)))
 }
@@ -149,13 +149,13 @@ fn rows(tool: &mut Tool<'_, '_>, rows: Result<Vec<String>, String>) -> Result<u8
 
 /// Loads and validates a server's properties, which must include `process.roles`.
 fn server_properties(tool: &mut Tool<'_, '_>, file: &str) -> Result<BTreeMap<String, String>, CommandError> {
-    let properties = tool.load_properties(file).map_err(CommandError::Thrown)?;
+    let properties = tool.load_properties(file).map_err(CommandError::Exception)?;
     if properties.contains_key("process.roles") {
-        super::server_config::validate_server(tool.version(), &properties).map_err(CommandError::Thrown)?;
+        super::server_config::validate_server(tool.version(), &properties).map_err(CommandError::Exception)?;
         return Ok(properties);
     }
     let text = "Missing required configuration \"process.roles\" which has no default value.";
-    Err(CommandError::Thrown(JavaError::config(text)))
+    Err(CommandError::Exception(JavaError::config(text)))
 }
 
 /// A server's log directories and its metadata directory.
@@ -166,9 +166,9 @@ struct Directories {
 
 impl Directories {
     fn from_properties(properties: &BTreeMap<String, String>) -> Directories {
-        let named = properties.get("log.dirs").or_else(|| properties.get("log.dir"));
-        let named = named.map_or("/tmp/kafka-logs", String::as_str);
-        let mut all: Vec<String> = named.split(',').map(|name| name.trim().to_owned()).collect();
+        let configured = properties.get("log.dirs").or_else(|| properties.get("log.dir"));
+        let configured = configured.map_or("/tmp/kafka-logs", String::as_str);
+        let mut all: Vec<String> = configured.split(',').map(|name| name.trim().to_owned()).collect();
         let first = all.first().cloned().unwrap_or_default();
         let metadata = properties.get("metadata.log.dir").cloned().unwrap_or(first);
         if !all.contains(&metadata) {
@@ -186,9 +186,9 @@ fn meta(tool: &Tool<'_, '_>, directory: &str) -> Option<BTreeMap<String, String>
     Some(parse_properties(&String::from_utf8_lossy(&text)))
 }
 
-fn list(tool: &mut Tool<'_, '_>, one: &str, many: &str, items: &[String]) {
+fn list(tool: &mut Tool<'_, '_>, singular: &str, plural: &str, items: &[String]) {
     if !items.is_empty() {
-        tool.println(if items.len() == 1 { one } else { many });
+        tool.println(if items.len() == 1 { singular } else { plural });
         items.iter().for_each(|item| tool.println(format!("  {item}")));
         tool.println("");
     }
@@ -233,7 +233,7 @@ fn levels(arguments: &Arguments) -> Result<(i16, BTreeMap<String, i16>), Command
         let parsed = feature.split_once('=').and_then(|(name, level)| Some((name, level.parse::<i16>().ok()?)));
         let (name, level) = parsed.ok_or_else(|| {
             let text = format!("Can't parse feature=level string {feature}: equals sign not found.");
-            CommandError::Thrown(JavaError::new("java.lang.RuntimeException", text))
+            CommandError::Exception(JavaError::new("java.lang.RuntimeException", text))
         })?;
         let mut known: Vec<&str> = versions::default_levels(metadata).map(|(known, _)| known).collect();
         known.sort_unstable();
@@ -260,7 +260,7 @@ fn unformatted(
                 let text = format!(
                     "Invalid cluster.id in: {directory}/meta.properties. Expected {cluster_id}, but read {other}"
                 );
-                return Err(CommandError::Thrown(JavaError::new("java.lang.RuntimeException", text)));
+                return Err(CommandError::Exception(JavaError::new("java.lang.RuntimeException", text)));
             }
             Some(_) if arguments.has("ignore-formatted") => {}
             Some(_) => {
@@ -276,7 +276,7 @@ fn unformatted(
 
 const VOTERS_MISSING: &str = "Because controller.quorum.voters is not set on this controller, you must specify one of the \
      following: --standalone, --initial-controllers, or --no-initial-controllers.";
-const VOTERS_TWICE: &str = "You cannot specify controller.quorum.voters and format the node with --initial-controllers or \
+const VOTERS_CONFLICT: &str = "You cannot specify controller.quorum.voters and format the node with --initial-controllers or \
      --standalone. If you want to use dynamic quorum, please remove controller.quorum.voters and specify \
      controller.quorum.bootstrap.servers instead.";
 
@@ -294,7 +294,7 @@ fn format(tool: &mut Tool<'_, '_>, arguments: &Arguments) -> Result<u8, CommandE
         return line(VOTERS_MISSING);
     }
     if has_voters && sets_voters {
-        return line(VOTERS_TWICE);
+        return line(VOTERS_CONFLICT);
     }
     let (metadata_level, levels) = levels(arguments)?;
     let mut users = Vec::new();
@@ -316,20 +316,20 @@ fn format(tool: &mut Tool<'_, '_>, arguments: &Arguments) -> Result<u8, CommandE
     let node_id: i32 = get("node.id").parse().unwrap_or(-1);
     let voters = match arguments.text("initial-controllers") {
         Some(text) => text.split(',').map(|voter| Voter::parse(voter.trim())).collect::<Result<Vec<_>, _>>()?,
-        None if standalone => vec![Voter::alone(tool, node_id, get("listeners"))],
+        None if standalone => vec![Voter::for_standalone(tool, node_id, get("listeners"))],
         None => Vec::new(),
     };
-    let own = voters.iter().find(|voter| voter.id == node_id);
+    let local_voter = voters.iter().find(|voter| voter.id == node_id);
     let name = versions::metadata_name(metadata_level).unwrap_or_default();
     for directory in unsized_hash_map_order(empty.iter().map(String::as_str)) {
         let is_metadata = directory == directories.metadata;
-        let kind = match (is_metadata, own) {
+        let kind = match (is_metadata, local_voter) {
             (true, Some(_)) => "dynamic metadata voter directory",
             (true, None) => "metadata directory",
             (false, _) => "data directory",
         };
         tool.println(format!("Formatting {kind} {directory} with metadata.version {name}."));
-        let directory_id = match own.filter(|_| is_metadata) {
+        let directory_id = match local_voter.filter(|_| is_metadata) {
             Some(voter) => voter.directory,
             None => Uuid::from_bytes(tool.cx.rng().uuid_bytes()),
         };
@@ -337,14 +337,15 @@ fn format(tool: &mut Tool<'_, '_>, arguments: &Arguments) -> Result<u8, CommandE
             ("meta.properties", meta_text(cluster_id, directory_id, get("node.id"))),
             ("bootstrap.checkpoint", bootstrap_records.snapshot(tool.cx.wall_ms())),
         ];
-        if is_metadata && own.is_some() {
-            let snapshot = quorum(tool.cx.wall_ms(), &voters);
+        if is_metadata && local_voter.is_some() {
+            let snapshot = voters_snapshot(tool.cx.wall_ms(), &voters);
             files.push(("__cluster_metadata-0/00000000000000000000-0000000000.checkpoint", snapshot));
         }
         for (name, content) in files {
             let path = resolve(&tool.invocation.cwd, &format!("{directory}/{name}"));
-            let written = tool.cx.disk().replace(&path, &content);
-            written.map_err(|error| CommandError::Thrown(JavaError::new("java.io.IOException", error.to_string())))?;
+            let result = tool.cx.disk().replace(&path, &content);
+            result
+                .map_err(|error| CommandError::Exception(JavaError::new("java.io.IOException", error.to_string())))?;
         }
     }
     Ok(0)
@@ -360,7 +361,7 @@ struct Voter {
 
 impl Voter {
     /// The single voter for `--standalone`, at its `CONTROLLER` listener.
-    fn alone(tool: &mut Tool<'_, '_>, id: i32, listeners: &str) -> Voter {
+    fn for_standalone(tool: &mut Tool<'_, '_>, id: i32, listeners: &str) -> Voter {
         let address = listeners.split(',').find_map(|listener| listener.trim().strip_prefix("CONTROLLER://"));
         let (host, port) = address.and_then(|address| address.rsplit_once(':')).unwrap_or(("localhost", "9093"));
         let host = if host.is_empty() { "localhost" } else { host };
@@ -370,16 +371,18 @@ impl Voter {
 
     /// Reads `id@host:port:directory` (`DynamicVoter.parse`).
     fn parse(text: &str) -> Result<Voter, CommandError> {
-        let refused = |text: &str| CommandError::Thrown(JavaError::new("java.lang.IllegalArgumentException", text));
-        let (id, place) = text.split_once('@').ok_or_else(|| refused("No @ found in dynamic voter string."))?;
-        let id = id.parse().map_err(|_| refused("Failed to parse node id in dynamic voter string."))?;
+        let illegal_argument =
+            |text: &str| CommandError::Exception(JavaError::new("java.lang.IllegalArgumentException", text));
+        let (id, endpoint) =
+            text.split_once('@').ok_or_else(|| illegal_argument("No @ found in dynamic voter string."))?;
+        let id = id.parse().map_err(|_| illegal_argument("Failed to parse node id in dynamic voter string."))?;
         let (host, rest) =
-            place.split_once(':').ok_or_else(|| refused("No colon following hostname could be found."))?;
+            endpoint.split_once(':').ok_or_else(|| illegal_argument("No colon following hostname could be found."))?;
         let (port, directory) =
-            rest.split_once(':').ok_or_else(|| refused("No colon following port could be found."))?;
-        let port = port.parse().map_err(|_| refused("Failed to parse port in dynamic voter string."))?;
-        let directory =
-            uuid_from_text(directory).map_err(|_| refused("Failed to parse directory ID in dynamic voter string."))?;
+            rest.split_once(':').ok_or_else(|| illegal_argument("No colon following port could be found."))?;
+        let port = port.parse().map_err(|_| illegal_argument("Failed to parse port in dynamic voter string."))?;
+        let directory = uuid_from_text(directory)
+            .map_err(|_| illegal_argument("Failed to parse directory ID in dynamic voter string."))?;
         Ok(Voter { id, host: host.to_owned(), port, directory })
     }
 }

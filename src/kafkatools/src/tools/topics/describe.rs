@@ -17,26 +17,26 @@ pub struct DescribeData {
     /// The IDs of live brokers.
     pub live: BTreeSet<i32>,
     /// Active reassignments.
-    pub moving: BTreeMap<TopicPartition, PartitionReassignment>,
+    pub reassignments: BTreeMap<TopicPartition, PartitionReassignment>,
 }
 
 fn join(ids: &[i32]) -> String {
     ids.iter().map(i32::to_string).collect::<Vec<_>>().join(",")
 }
 
-fn replication_factor(partition: &PartitionDescription, moving: Option<&PartitionReassignment>) -> usize {
+fn replication_factor(partition: &PartitionDescription, reassignment: Option<&PartitionReassignment>) -> usize {
     let in_progress = |m: &&PartitionReassignment| {
         partition.replicas.iter().any(|id| m.adding.contains(id) || m.removing.contains(id))
     };
-    match moving.filter(in_progress) {
-        Some(moving) => moving.replicas.len().saturating_sub(moving.adding.len()),
+    match reassignment.filter(in_progress) {
+        Some(reassignment) => reassignment.replicas.len().saturating_sub(reassignment.adding.len()),
         None => partition.replicas.len(),
     }
 }
 
 impl DescribeData {
-    fn moving(&self, topic: &str, partition: i32) -> Option<&PartitionReassignment> {
-        self.moving.get(&TopicPartition::new(topic, partition))
+    fn reassignment(&self, topic: &str, partition: i32) -> Option<&PartitionReassignment> {
+        self.reassignments.get(&TopicPartition::new(topic, partition))
     }
 
     /// All rows the options ask for.
@@ -47,17 +47,18 @@ impl DescribeData {
             "under-min-isr-partitions",
             "at-min-isr-partitions",
         ];
-        let whole = !reports.iter().any(|report| parsed.has(report));
+        let is_unfiltered = !reports.iter().any(|report| parsed.has(report));
         let overridden = parsed.has("topics-with-overrides");
         let mut rows = Vec::new();
         for topic in &self.topics {
             let empty = Vec::new();
             let configs = self.configs.get(&topic.name).unwrap_or(&empty);
-            let mut changed: Vec<&ConfigEntry> = configs.iter().filter(|c| c.source != ConfigSource::Default).collect();
+            let mut overrides: Vec<&ConfigEntry> =
+                configs.iter().filter(|c| c.source != ConfigSource::Default).collect();
             // Match Java's hash map order.
-            changed.sort_by_key(|c| described_place(version, &c.name));
-            if whole && (!overridden || !changed.is_empty()) {
-                rows.push(self.header(topic, &changed));
+            overrides.sort_by_key(|c| described_place(version, &c.name));
+            if is_unfiltered && (!overridden || !overrides.is_empty()) {
+                rows.push(self.header(topic, &overrides));
             }
             if overridden {
                 continue;
@@ -65,7 +66,7 @@ impl DescribeData {
             let min_isr =
                 configs.iter().find(|c| c.name == "min.insync.replicas").and_then(|c| c.value.as_ref()?.parse().ok());
             for partition in &topic.partitions {
-                if whole || self.is_reported(parsed, &topic.name, partition, min_isr.unwrap_or(1)) {
+                if is_unfiltered || self.is_reported(parsed, &topic.name, partition, min_isr.unwrap_or(1)) {
                     rows.push(self.row(&topic.name, partition, version));
                 }
             }
@@ -73,11 +74,11 @@ impl DescribeData {
         rows
     }
 
-    fn header(&self, topic: &TopicDescription, changed: &[&ConfigEntry]) -> String {
+    fn header(&self, topic: &TopicDescription, overrides: &[&ConfigEntry]) -> String {
         let factor =
-            topic.partitions.first().map_or(0, |p| replication_factor(p, self.moving(&topic.name, p.partition)));
+            topic.partitions.first().map_or(0, |p| replication_factor(p, self.reassignment(&topic.name, p.partition)));
         let configs: Vec<String> =
-            changed.iter().map(|c| format!("{}={}", c.name, c.value.as_deref().unwrap_or("null"))).collect();
+            overrides.iter().map(|c| format!("{}={}", c.name, c.value.as_deref().unwrap_or("null"))).collect();
         let id = if topic.id.is_nil() { String::new() } else { format!("\tTopicId: {}", uuid_text(topic.id)) };
         format!(
             "Topic: {}{id}\tPartitionCount: {}\tReplicationFactor: {factor}\tConfigs: {}",
@@ -88,7 +89,7 @@ impl DescribeData {
     }
 
     fn is_reported(&self, parsed: &Parsed, topic: &str, partition: &PartitionDescription, min_isr: usize) -> bool {
-        let factor = replication_factor(partition, self.moving(topic, partition.partition));
+        let factor = replication_factor(partition, self.reassignment(topic, partition.partition));
         let isr = partition.isr.len();
         (parsed.has("under-replicated-partitions") && factor > isr)
             || (parsed.has("unavailable-partitions") && partition.leader.is_none_or(|l| !self.live.contains(&l)))
@@ -97,14 +98,14 @@ impl DescribeData {
     }
 
     fn row(&self, topic: &str, partition: &PartitionDescription, version: KafkaVersion) -> String {
-        let moving = self
-            .moving(topic, partition.partition)
+        let reassignment = self
+            .reassignment(topic, partition.partition)
             .map(|m| format!("\tAdding Replicas: {}\tRemoving Replicas: {}", join(&m.adding), join(&m.removing)));
-        let known = |ids: &Option<Vec<i32>>| ids.as_deref().map_or("N/A".to_owned(), join);
+        let format_ids = |ids: &Option<Vec<i32>>| ids.as_deref().map_or("N/A".to_owned(), join);
         let eligible = match version {
             KafkaVersion::V2_8 => String::new(),
             _ => {
-                let (elr, last) = (known(&partition.elr), known(&partition.last_known_elr));
+                let (elr, last) = (format_ids(&partition.elr), format_ids(&partition.last_known_elr));
                 format!("\tElr: {elr}\tLastKnownElr: {last}")
             }
         };
@@ -114,7 +115,7 @@ impl DescribeData {
             partition.leader.map_or("none".to_owned(), |id| id.to_string()),
             join(&partition.replicas),
             join(&partition.isr),
-            moving.unwrap_or_default(),
+            reassignment.unwrap_or_default(),
         )
     }
 }

@@ -6,7 +6,7 @@ use crate::{
 };
 use ottla_wire::KafkaVersion;
 
-const TO_CONFIGS: &str = " (To alter topic configurations, the kafka-configs tool can be used.)";
+const USE_KAFKA_CONFIGS: &str = " (To alter topic configurations, the kafka-configs tool can be used.)";
 const ACTIONS: [&str; 5] = ["create", "list", "alter", "describe", "delete"];
 
 /// The options.
@@ -62,36 +62,36 @@ pub fn check(parsed: &Parsed, version: KafkaVersion) -> Result<(), String> {
     if parsed.has("alter") {
         if parsed.has("bootstrap-server") && parsed.has("config") {
             let pair = "Option combination \"[[config], [bootstrap-server]]\" can't be used with option \"[alter]\"";
-            return Err(format!("{pair}{TO_CONFIGS}"));
+            return Err(format!("{pair}{USE_KAFKA_CONFIGS}"));
         }
         required(parsed, &["partitions"])?;
     }
-    let without = |allowed: &[&str]| ACTIONS.into_iter().filter(|a| !allowed.contains(a)).collect::<Vec<_>>();
-    invalid_with(parsed, "config", &without(&["alter", "create"]))?;
+    let actions_except = |allowed: &[&str]| ACTIONS.into_iter().filter(|a| !allowed.contains(a)).collect::<Vec<_>>();
+    invalid_with(parsed, "config", &actions_except(&["alter", "create"]))?;
     if version.has_zookeeper() {
-        let mut others = without(&["alter"]);
+        let mut others = actions_except(&["alter"]);
         others.push("bootstrap-server");
         invalid_with(parsed, "delete-config", &others)?;
     }
-    invalid_with(parsed, "partitions", &without(&["alter", "create"]))?;
-    invalid_with(parsed, "replication-factor", &without(&["create"]))?;
-    invalid_with(parsed, "replica-assignment", &without(&["alter", "create"]))?;
+    invalid_with(parsed, "partitions", &actions_except(&["alter", "create"]))?;
+    invalid_with(parsed, "replication-factor", &actions_except(&["create"]))?;
+    invalid_with(parsed, "replica-assignment", &actions_except(&["alter", "create"]))?;
     if parsed.has("create") {
         invalid_with(parsed, "replica-assignment", &["partitions", "replication-factor"])?;
     }
     let reports =
         ["under-replicated-partitions", "under-min-isr-partitions", "at-min-isr-partitions", "unavailable-partitions"];
     for report in reports {
-        let mut others = without(&["describe"]);
+        let mut others = actions_except(&["describe"]);
         others.push("topics-with-overrides");
         invalid_with(parsed, report, &others)?;
     }
-    let mut others = without(&["describe"]);
+    let mut others = actions_except(&["describe"]);
     others.extend(reports);
     invalid_with(parsed, "topics-with-overrides", &others)?;
-    invalid_with(parsed, "if-exists", &without(&["alter", "delete", "describe"]))?;
-    invalid_with(parsed, "if-not-exists", &without(&["create"]))?;
-    invalid_with(parsed, "exclude-internal", &without(&["list", "describe"]))
+    invalid_with(parsed, "if-exists", &actions_except(&["alter", "delete", "describe"]))?;
+    invalid_with(parsed, "if-not-exists", &actions_except(&["create"]))?;
+    invalid_with(parsed, "exclude-internal", &actions_except(&["list", "describe"]))
 }
 
 /// How many actions were asked for.

@@ -7,7 +7,7 @@ use super::{
 };
 use crate::{
     java::Parsed,
-    tools::admin::{AdminCommand, AdminTool, Answer, Step},
+    tools::admin::{AdminCommand, AdminResult, AdminTool, Step},
 };
 use ottla_client::{AdminRequest, AdminResponse, ConfigResource, JavaError, NewPartitions, NewTopic, TopicPartition};
 use ottla_wire::{
@@ -59,7 +59,7 @@ enum Action {
     DescribeId(Uuid),
 }
 
-fn illegal(message: impl Into<String>) -> JavaError {
+fn illegal_argument(message: impl Into<String>) -> JavaError {
     JavaError::new(ILLEGAL_ARGUMENT, message)
 }
 
@@ -71,8 +71,8 @@ fn config_error(error: &ConfigError) -> JavaError {
 }
 
 /// Collects the results, or returns the first error in key order.
-fn first_error<K: Ord, V>(each: BTreeMap<K, Result<V, JavaError>>) -> Result<Vec<V>, JavaError> {
-    each.into_values().collect()
+fn collect_results<K: Ord, V>(results: BTreeMap<K, Result<V, JavaError>>) -> Result<Vec<V>, JavaError> {
+    results.into_values().collect()
 }
 
 impl AdminCommand for Topics {
@@ -95,12 +95,12 @@ impl AdminCommand for Topics {
         }
     }
 
-    fn answer(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step {
-        let answer = match (&self.state, answer) {
+    fn handle_response(&mut self, io: &mut AdminTool<'_, '_, '_>, result: AdminResult) -> Step {
+        let result = match (&self.state, result) {
             (State::FindingMoves, Err(error)) => Err(wrapped(error)),
-            (_, answer) => answer,
+            (_, result) => result,
         };
-        match answer.and_then(|response| self.advance(io, response)) {
+        match result.and_then(|response| self.advance(io, response)) {
             Ok(step) => step,
             Err(error) => fail(io, &error),
         }
@@ -151,11 +151,11 @@ impl Topics {
             io.tool.eprintln("delete-config option is no longer supported and deprecated since version 4.0. The config will be fully removed in future releases.");
         }
         if !parsed.has("bootstrap-server") && version == KafkaVersion::V2_8 {
-            io.tool.uncaught(&illegal("Only one of --bootstrap-server or --zookeeper must be specified"));
+            io.tool.uncaught(&illegal_argument("Only one of --bootstrap-server or --zookeeper must be specified"));
             return Some(Step::Exit(1));
         }
         if !parsed.has("bootstrap-server") {
-            return Some(die(io, &illegal("--bootstrap-server must be specified")));
+            return Some(die(io, &illegal_argument("--bootstrap-server must be specified")));
         }
         if let Err(message) = check(parsed, version) {
             io.tool.usage(&message, TABLE);
@@ -190,7 +190,7 @@ impl Topics {
                 Action::Alter { total: spec.partitions.unwrap_or(0), assignment: spec.assignments }
             }
             () => match self.parsed.value("topic-id")? {
-                Some(text) => match uuid_from_text(text).map_err(|e| illegal(e.to_string()))? {
+                Some(text) => match uuid_from_text(text).map_err(|e| illegal_argument(e.to_string()))? {
                     id if id.is_nil() => Action::Describe,
                     id => Action::DescribeId(id),
                 },
@@ -200,7 +200,7 @@ impl Topics {
         // A repeated `--topic` must fail before any request is sent.
         self.parsed.value("topic")?;
         self.state = State::Listing(action);
-        Ok(Step::Ask(AdminRequest::ListTopics { list_internal: !self.parsed.has("exclude-internal") }))
+        Ok(Step::Send(AdminRequest::ListTopics { list_internal: !self.parsed.has("exclude-internal") }))
     }
 
     /// The topic specification from the options (`CommandTopicPartition`).
@@ -226,15 +226,15 @@ impl Topics {
 
     fn create(&mut self, io: &mut AdminTool<'_, '_, '_>) -> Result<Step, JavaError> {
         let topic = self.topic_spec(io.tool.version())?;
-        io.tool.warn_of(&topic.configs);
+        io.tool.print_config_warnings(&topic.configs);
         if topic.name.contains(['.', '_']) {
             io.tool.println("WARNING: Due to limitations in metric names, topics with a period ('.') or underscore ('_') could collide. To avoid issues it is best to use either, but not both.");
         }
         if topic.replication_factor.is_some_and(|factor| factor < 1) {
-            return Err(illegal("The replication factor must be between 1 and 32767 inclusive"));
+            return Err(illegal_argument("The replication factor must be between 1 and 32767 inclusive"));
         }
         if topic.partitions.is_some_and(|partitions| partitions < 1) {
-            return Err(illegal("The partitions must be greater than 0"));
+            return Err(illegal_argument("The partitions must be greater than 0"));
         }
         if topic.name.is_empty() {
             // Java's admin client rejects this without sending a request.
@@ -242,12 +242,12 @@ impl Topics {
             return Err(JavaError::kafka("InvalidTopicException", message));
         }
         self.state = State::Creating { name: topic.name.clone() };
-        Ok(Step::Ask(AdminRequest::CreateTopics { topics: vec![topic], validate_only: false }))
+        Ok(Step::Send(AdminRequest::CreateTopics { topics: vec![topic], validate_only: false }))
     }
 
     fn advance(&mut self, io: &mut AdminTool<'_, '_, '_>, response: AdminResponse) -> Result<Step, JavaError> {
         match (std::mem::take(&mut self.state), response) {
-            (State::Creating { name }, AdminResponse::TopicsCreated(each)) => match first_error(each) {
+            (State::Creating { name }, AdminResponse::TopicsCreated(results)) => match collect_results(results) {
                 Ok(_) => {
                     io.tool.println(format!("Created topic {name}."));
                     Ok(Step::Exit(0))
@@ -259,30 +259,32 @@ impl Topics {
                 let found = topics.values().any(|topic| topic.id == id);
                 if !found && !self.parsed.has("if-exists") {
                     let text = ottla_wire::java::uuid_text(id);
-                    return Err(illegal(format!("TopicId '{text}' does not exist as expected")));
+                    return Err(illegal_argument(format!("TopicId '{text}' does not exist as expected")));
                 }
                 self.state = State::Describing;
                 match found {
-                    true => Ok(Step::Ask(AdminRequest::DescribeTopicIds { ids: vec![id] })),
+                    true => Ok(Step::Send(AdminRequest::DescribeTopicIds { ids: vec![id] })),
                     false => self.read_configs(),
                 }
             }
             (State::Listing(action), AdminResponse::Topics(topics)) => {
                 let topics = self.selected(topics.into_keys().collect())?;
-                self.act(io, action, topics)
+                self.run_action(io, action, topics)
             }
-            (State::CountingPartitions { topics, total, assignment }, AdminResponse::TopicDescriptions(each)) => {
+            (State::CountingPartitions { topics, total, assignment }, AdminResponse::TopicDescriptions(results)) => {
                 let counts: BTreeMap<String, usize> =
-                    first_error(each)?.into_iter().map(|t| (t.name, t.partitions.len())).collect();
-                let of = |topic: &String| {
+                    collect_results(results)?.into_iter().map(|t| (t.name, t.partitions.len())).collect();
+                let new_replicas = |topic: &String| {
                     let old = counts.get(topic).copied().unwrap_or(0);
                     assignment.values().skip(old).cloned().collect::<Vec<_>>()
                 };
-                let assigned = topics.iter().map(|topic| (topic.clone(), Some(of(topic)))).collect();
-                Ok(self.more_partitions(assigned, total))
+                let assigned = topics.iter().map(|topic| (topic.clone(), Some(new_replicas(topic)))).collect();
+                Ok(self.create_partitions(assigned, total))
             }
-            (State::Altering, AdminResponse::PartitionsCreated(each)) => first_error(each).map(|_| Step::Exit(0)),
-            (State::Deleting, AdminResponse::TopicsDeleted(each)) => first_error(each).map(|_| Step::Exit(0)),
+            (State::Altering, AdminResponse::PartitionsCreated(results)) => {
+                collect_results(results).map(|_| Step::Exit(0))
+            }
+            (State::Deleting, AdminResponse::TopicsDeleted(results)) => collect_results(results).map(|_| Step::Exit(0)),
             (state, response) => self.continue_describe(io, state, response),
         }
     }
@@ -295,9 +297,9 @@ impl Topics {
         response: AdminResponse,
     ) -> Result<Step, JavaError> {
         match (state, response) {
-            (State::Describing, AdminResponse::TopicDescriptions(each)) => {
+            (State::Describing, AdminResponse::TopicDescriptions(results)) => {
                 let mut found: BTreeMap<String, _> = BTreeMap::new();
-                for topic in first_error(each)? {
+                for topic in collect_results(results)? {
                     found.insert(topic.name.clone(), topic);
                 }
                 let names: Vec<String> =
@@ -305,28 +307,28 @@ impl Topics {
                 self.described.topics = names.iter().filter_map(|name| found.remove(name)).collect();
                 self.read_configs()
             }
-            (State::Describing, AdminResponse::TopicDescriptionsById(each)) => {
-                self.described.topics = first_error(each)?;
+            (State::Describing, AdminResponse::TopicDescriptionsById(results)) => {
+                self.described.topics = collect_results(results)?;
                 self.read_configs()
             }
-            (State::ReadingConfigs, AdminResponse::Configs(each)) => {
-                for (resource, entries) in each {
+            (State::ReadingConfigs, AdminResponse::Configs(results)) => {
+                for (resource, entries) in results {
                     self.described.configs.insert(resource.name, entries?);
                 }
                 self.state = State::FindingBrokers;
-                Ok(Step::Ask(AdminRequest::DescribeCluster { include_fenced_brokers: false }))
+                Ok(Step::Send(AdminRequest::DescribeCluster { include_fenced_brokers: false }))
             }
             (State::FindingBrokers, AdminResponse::Cluster(cluster)) => {
                 self.described.live = cluster.nodes.iter().map(|node| node.id).collect();
-                let all = self.described.topics.iter().flat_map(|topic| {
+                let existing = self.described.topics.iter().flat_map(|topic| {
                     topic.partitions.iter().map(|p| TopicPartition::new(topic.name.clone(), p.partition))
                 });
-                let partitions = Some(all.collect());
+                let partitions = Some(existing.collect());
                 self.state = State::FindingMoves;
-                Ok(Step::Ask(AdminRequest::ListPartitionReassignments { partitions }))
+                Ok(Step::Send(AdminRequest::ListPartitionReassignments { partitions }))
             }
-            (State::FindingMoves, AdminResponse::Reassignments(moving)) => {
-                self.described.moving = moving;
+            (State::FindingMoves, AdminResponse::Reassignments(reassignments)) => {
+                self.described.reassignments = reassignments;
                 self.described.rows(&self.parsed, io.tool.version()).into_iter().for_each(|row| io.tool.println(row));
                 Ok(Step::Exit(0))
             }
@@ -337,57 +339,62 @@ impl Topics {
     }
 
     /// The selected topics, sorted.
-    fn selected(&self, all: Vec<String>) -> Result<Vec<String>, JavaError> {
+    fn selected(&self, existing: Vec<String>) -> Result<Vec<String>, JavaError> {
         let exclude_internal = self.parsed.has("exclude-internal");
         match self.parsed.value("topic")? {
             Some(text) => {
                 let filter = IncludeList::new(text)?;
-                Ok(all.into_iter().filter(|topic| filter.allows(topic, exclude_internal)).collect())
+                Ok(existing.into_iter().filter(|topic| filter.allows(topic, exclude_internal)).collect())
             }
-            None => Ok(all.into_iter().filter(|topic| !(exclude_internal && is_internal(topic))).collect()),
+            None => Ok(existing.into_iter().filter(|topic| !(exclude_internal && is_internal(topic))).collect()),
         }
     }
 
-    fn act(&mut self, io: &mut AdminTool<'_, '_, '_>, action: Action, topics: Vec<String>) -> Result<Step, JavaError> {
+    fn run_action(
+        &mut self,
+        io: &mut AdminTool<'_, '_, '_>,
+        action: Action,
+        topics: Vec<String>,
+    ) -> Result<Step, JavaError> {
         if let Action::List = action {
             io.tool.println(topics.join("\n"));
             return Ok(Step::Exit(0));
         }
-        let wanted = self.parsed.value("topic")?.unwrap_or_default();
-        if topics.is_empty() && !wanted.is_empty() && !self.parsed.has("if-exists") {
-            let wanted = match io.tool.version() {
-                KafkaVersion::V3_9 => format!("Optional[{wanted}]"),
-                _ => wanted.to_owned(),
+        let pattern = self.parsed.value("topic")?.unwrap_or_default();
+        if topics.is_empty() && !pattern.is_empty() && !self.parsed.has("if-exists") {
+            let pattern = match io.tool.version() {
+                KafkaVersion::V3_9 => format!("Optional[{pattern}]"),
+                _ => pattern.to_owned(),
             };
-            return Err(illegal(format!("Topic '{wanted}' does not exist as expected")));
+            return Err(illegal_argument(format!("Topic '{pattern}' does not exist as expected")));
         }
         match action {
             Action::Delete if topics.is_empty() => Ok(Step::Exit(0)),
             Action::Delete => {
                 self.state = State::Deleting;
-                Ok(Step::Ask(AdminRequest::DeleteTopics { topics }))
+                Ok(Step::Send(AdminRequest::DeleteTopics { topics }))
             }
             Action::Alter { .. } if topics.is_empty() => Ok(Step::Exit(0)),
             Action::Alter { total, assignment } if assignment.is_empty() => {
-                Ok(self.more_partitions(topics.into_iter().map(|topic| (topic, None)).collect(), total))
+                Ok(self.create_partitions(topics.into_iter().map(|topic| (topic, None)).collect(), total))
             }
             Action::Alter { total, assignment } => {
                 self.state = State::CountingPartitions { topics: topics.clone(), total, assignment };
-                Ok(Step::Ask(AdminRequest::DescribeTopics { topics }))
+                Ok(Step::Send(AdminRequest::DescribeTopics { topics }))
             }
             _ if topics.is_empty() => self.read_configs(),
             _ => {
                 self.state = State::Describing;
-                Ok(Step::Ask(AdminRequest::DescribeTopics { topics }))
+                Ok(Step::Send(AdminRequest::DescribeTopics { topics }))
             }
         }
     }
 
-    fn more_partitions(&mut self, topics: Vec<(String, Option<Vec<Vec<i32>>>)>, total_count: i32) -> Step {
+    fn create_partitions(&mut self, topics: Vec<(String, Option<Vec<Vec<i32>>>)>, total_count: i32) -> Step {
         self.state = State::Altering;
-        let more = |(topic, assignments)| (topic, NewPartitions { total_count, assignments });
-        let topics = topics.into_iter().map(more).collect();
-        Step::Ask(AdminRequest::CreatePartitions { topics, validate_only: false })
+        let to_request = |(topic, assignments)| (topic, NewPartitions { total_count, assignments });
+        let topics = topics.into_iter().map(to_request).collect();
+        Step::Send(AdminRequest::CreatePartitions { topics, validate_only: false })
     }
 
     fn read_configs(&mut self) -> Result<Step, JavaError> {
@@ -396,7 +403,7 @@ impl Topics {
         }
         self.state = State::ReadingConfigs;
         let resources = self.described.topics.iter().map(|topic| ConfigResource::topic(topic.name.clone())).collect();
-        Ok(Step::Ask(AdminRequest::DescribeConfigs {
+        Ok(Step::Send(AdminRequest::DescribeConfigs {
             resources,
             include_synonyms: false,
             include_documentation: false,
@@ -446,7 +453,7 @@ pub fn parse_configs(version: KafkaVersion, words: &[String]) -> Result<BTreeMap
         let parts: Vec<&str> = word.split('=').map(str::trim).collect();
         let filled = parts.iter().rposition(|part| !part.is_empty()).map_or(0, |at| at + 1);
         let [name, value] = parts[..filled] else {
-            return Err(illegal(
+            return Err(illegal_argument(
                 "requirement failed: Invalid topic config: all configs to be added must be in the format \"key=val\".",
             ));
         };

@@ -1,7 +1,7 @@
 //! `kafka-transactions.sh find-hanging` (`FindHangingTransactionsCommand`): finds transactions that are open on a partition,
 //! idle for longer than the maximum timeout, and unknown to their coordinator.
 
-use super::{Failure, failure, texts};
+use super::{Failure, failure, to_strings};
 use crate::java::argparse::Arguments;
 use ottla_client::{AdminRequest, AdminResponse, JavaError, ProducerState, TopicPartition};
 use std::collections::BTreeMap;
@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Search {
     broker: Option<i32>,
-    longest_ms: i64,
+    max_timeout_ms: i64,
     /// Producers whose open transaction has been idle for too long.
     candidates: Vec<(TopicPartition, ProducerState)>,
     /// Transactional ids by producer id.
@@ -19,7 +19,7 @@ pub(super) struct Search {
 
 /// The search's next step.
 pub(super) enum Next {
-    Ask(AdminRequest),
+    Send(AdminRequest),
     Print(Vec<Vec<String>>),
 }
 
@@ -34,7 +34,7 @@ impl Search {
             return Err(text.to_owned());
         }
         self.broker = broker;
-        self.longest_ms = arguments.number("max-transaction-timeout").unwrap_or(15i64).saturating_mul(60_000);
+        self.max_timeout_ms = arguments.number("max-transaction-timeout").unwrap_or(15i64).saturating_mul(60_000);
         match (topic, partition) {
             (None, Some(_)) => Err("The --partition argument requires --topic to be provided".to_owned()),
             (None, None) => Ok(AdminRequest::ListTopics { list_internal: true }),
@@ -48,77 +48,82 @@ impl Search {
     pub(super) fn on_response(
         &mut self,
         now_ms: i64,
-        answer: Result<AdminResponse, JavaError>,
+        result: Result<AdminResponse, JavaError>,
     ) -> Result<Next, Failure> {
-        match answer.map_err(|error| failure("Failed to search", &error))? {
+        match result.map_err(|error| failure("Failed to search", &error))? {
             AdminResponse::Topics(topics) => {
-                Ok(Next::Ask(AdminRequest::DescribeTopics { topics: topics.into_keys().collect() }))
+                Ok(Next::Send(AdminRequest::DescribeTopics { topics: topics.into_keys().collect() }))
             }
-            AdminResponse::TopicDescriptions(each) => {
-                let (count, mut partitions) = (each.len(), Vec::new());
-                for (name, topic) in each {
+            AdminResponse::TopicDescriptions(results) => {
+                let (count, mut partitions) = (results.len(), Vec::new());
+                for (name, topic) in results {
                     let topic =
                         topic.map_err(|error| failure(&format!("Failed to describe {count} topics"), &error))?;
-                    let here =
+                    let on_broker =
                         topic.partitions.iter().filter(|p| self.broker.is_none_or(|id| p.replicas.contains(&id)));
-                    partitions.extend(here.map(|p| TopicPartition::new(name.clone(), p.partition)));
+                    partitions.extend(on_broker.map(|p| TopicPartition::new(name.clone(), p.partition)));
                 }
                 match partitions.is_empty() {
-                    true => Ok(self.found(&BTreeMap::new(), now_ms)),
-                    false => Ok(Next::Ask(AdminRequest::DescribeProducers { partitions, broker: self.broker })),
+                    true => Ok(self.report_hanging(&BTreeMap::new(), now_ms)),
+                    false => Ok(Next::Send(AdminRequest::DescribeProducers { partitions, broker: self.broker })),
                 }
             }
-            AdminResponse::Producers(each) => {
+            AdminResponse::Producers(results) => {
                 // As Java prints an `Optional`.
                 let broker = self.broker.map_or("Optional.empty".to_owned(), |id| format!("Optional[{id}]"));
-                let what = format!("Failed to describe producers for {} partitions on broker {broker}", each.len());
-                for (partition, producers) in each {
-                    let producers = producers.map_err(|error| failure(&what, &error))?;
+                let context =
+                    format!("Failed to describe producers for {} partitions on broker {broker}", results.len());
+                for (partition, producers) in results {
+                    let producers = producers.map_err(|error| failure(&context, &error))?;
                     let is_old = |producer: &ProducerState| {
                         producer.transaction_start_offset.is_some()
-                            && now_ms - producer.last_timestamp_ms > self.longest_ms
+                            && now_ms - producer.last_timestamp_ms > self.max_timeout_ms
                     };
                     let old = producers.into_iter().filter(is_old);
                     self.candidates.extend(old.map(|producer| (partition.clone(), producer)));
                 }
                 let producer_ids: Vec<i64> = self.candidates.iter().map(|(_, producer)| producer.producer_id).collect();
                 match producer_ids.is_empty() {
-                    true => Ok(self.found(&BTreeMap::new(), now_ms)),
-                    false => Ok(Next::Ask(AdminRequest::ListTransactions {
+                    true => Ok(self.report_hanging(&BTreeMap::new(), now_ms)),
+                    false => Ok(Next::Send(AdminRequest::ListTransactions {
                         running_longer_than_ms: None,
                         producer_ids,
                         pattern: None,
                     })),
                 }
             }
-            AdminResponse::Transactions(each) => {
-                for listings in each.into_values() {
+            AdminResponse::Transactions(results) => {
+                for listings in results.into_values() {
                     let listings = listings.map_err(|error| failure("Failed to list transactions", &error))?;
                     self.ids
                         .extend(listings.into_iter().map(|listing| (listing.producer_id, listing.transactional_id)));
                 }
                 match self.ids.is_empty() {
-                    true => Ok(self.found(&BTreeMap::new(), now_ms)),
+                    true => Ok(self.report_hanging(&BTreeMap::new(), now_ms)),
                     false => {
-                        Ok(Next::Ask(AdminRequest::DescribeTransactions { ids: self.ids.values().cloned().collect() }))
+                        Ok(Next::Send(AdminRequest::DescribeTransactions { ids: self.ids.values().cloned().collect() }))
                     }
                 }
             }
-            AdminResponse::TransactionDescriptions(each) => {
-                let known = each.into_iter().filter_map(|(id, found)| Some((id, found.ok()?.partitions)));
-                Ok(self.found(&known.collect(), now_ms))
+            AdminResponse::TransactionDescriptions(results) => {
+                let known = results.into_iter().filter_map(|(id, found)| Some((id, found.ok()?.partitions)));
+                Ok(self.report_hanging(&known.collect(), now_ms))
             }
-            _ => Ok(self.found(&BTreeMap::new(), now_ms)),
+            _ => Ok(self.report_hanging(&BTreeMap::new(), now_ms)),
         }
     }
 
     /// Lists the candidates that no coordinator tracks. `known` maps transactional IDs to their partitions.
-    fn found(&self, known: &BTreeMap<String, std::collections::BTreeSet<TopicPartition>>, now_ms: i64) -> Next {
+    fn report_hanging(
+        &self,
+        known: &BTreeMap<String, std::collections::BTreeSet<TopicPartition>>,
+        now_ms: i64,
+    ) -> Next {
         let is_known = |partition: &TopicPartition, producer: &ProducerState| {
             let id = self.ids.get(&producer.producer_id);
             id.and_then(|id| known.get(id)).is_some_and(|partitions| partitions.contains(partition))
         };
-        let mut rows = vec![texts(&[
+        let mut rows = vec![to_strings(&[
             "Topic",
             "Partition",
             "ProducerId",

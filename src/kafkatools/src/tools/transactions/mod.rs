@@ -5,7 +5,7 @@ mod hanging;
 mod options;
 
 use super::{
-    admin::{AdminCommand, AdminTool, Answer, Step},
+    admin::{AdminCommand, AdminResult, AdminTool, Step},
     sub_commands::{admin_config, read},
     table::table,
 };
@@ -31,8 +31,8 @@ pub struct Transactions {
 type Failure = String;
 
 /// Formats a failed operation and its cause, as Kafka does.
-fn failure(what: &str, error: &JavaError) -> Failure {
-    format!("{what}: {}. Enable debug logging for additional detail.", error.text())
+fn failure(context: &str, error: &JavaError) -> Failure {
+    format!("{context}: {}. Enable debug logging for additional detail.", error.text())
 }
 
 impl AdminCommand for Transactions {
@@ -53,12 +53,12 @@ impl AdminCommand for Transactions {
             io.tool.uncaught(&error);
             return Step::Exit(1);
         }
-        let first = self.first();
+        let first = self.first_request();
         self.exit_on_error(io, first)
     }
 
-    fn answer(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Step {
-        let next = self.next(io, answer);
+    fn handle_response(&mut self, io: &mut AdminTool<'_, '_, '_>, response: AdminResult) -> Step {
+        let next = self.advance(io, response);
         self.exit_on_error(io, next)
     }
 }
@@ -81,7 +81,7 @@ impl Transactions {
     }
 
     /// Builds the subcommand's first request.
-    fn first(&mut self) -> Result<Step, Failure> {
+    fn first_request(&mut self) -> Result<Step, Failure> {
         let arguments = &self.arguments;
         let request = match arguments.command {
             "list" => AdminRequest::ListTransactions {
@@ -96,20 +96,20 @@ impl Transactions {
                 AdminRequest::DescribeProducers { partitions: vec![self.partition()], broker: self.broker() }
             }
             "abort" => return self.abort(),
-            "find-hanging" => return self.search.start(arguments, self.broker()).map(Step::Ask),
+            "find-hanging" => return self.search.start(arguments, self.broker()).map(Step::Send),
             _ => AdminRequest::FenceProducers {
                 ids: arguments.text("transactionalId").map(str::to_owned).into_iter().collect(),
                 // The default request timeout (`FenceProducersHandler`).
                 timeout_ms: 30_000,
             },
         };
-        Ok(Step::Ask(request))
+        Ok(Step::Send(request))
     }
 
     fn abort(&mut self) -> Result<Step, Failure> {
         let (arguments, partition) = (&self.arguments, self.partition());
         if arguments.text("start-offset").is_some() {
-            return Ok(Step::Ask(AdminRequest::DescribeProducers { partitions: vec![partition], broker: None }));
+            return Ok(Step::Send(AdminRequest::DescribeProducers { partitions: vec![partition], broker: None }));
         }
         let Some(producer_id) = arguments.number("producer-id") else { return Err(MISSING_START.to_owned()) };
         let needed = |name: &str| {
@@ -125,7 +125,7 @@ impl Transactions {
             "AbortTransactionSpec(topicPartition={partition}, producerId={producer_id}, producerEpoch={epoch}, \
              coordinatorEpoch={coordinator})"
         );
-        Step::Ask(AdminRequest::AbortTransaction {
+        Step::Send(AdminRequest::AbortTransaction {
             partition,
             producer_id,
             producer_epoch: i16::try_from(epoch).unwrap_or(-1),
@@ -133,19 +133,19 @@ impl Transactions {
         })
     }
 
-    fn next(&mut self, io: &mut AdminTool<'_, '_, '_>, answer: Answer) -> Result<Step, Failure> {
+    fn advance(&mut self, io: &mut AdminTool<'_, '_, '_>, response: AdminResult) -> Result<Step, Failure> {
         let now_ms = io.tool.cx.wall_ms();
         if self.arguments.command == "find-hanging" {
-            return match self.search.on_response(now_ms, answer)? {
-                hanging::Next::Ask(request) => Ok(Step::Ask(request)),
+            return match self.search.on_response(now_ms, response)? {
+                hanging::Next::Send(request) => Ok(Step::Send(request)),
                 hanging::Next::Print(rows) => Ok(print(io, &rows)),
             };
         }
-        let answer = answer.map_err(|error| failure("Failed to ask the cluster", &error))?;
-        match answer {
-            AdminResponse::Transactions(each) => {
-                let mut rows = vec![texts(&["TransactionalId", "Coordinator", "ProducerId", "TransactionState"])];
-                for (broker, listings) in each {
+        let response = response.map_err(|error| failure("Failed to ask the cluster", &error))?;
+        match response {
+            AdminResponse::Transactions(results) => {
+                let mut rows = vec![to_strings(&["TransactionalId", "Coordinator", "ProducerId", "TransactionState"])];
+                for (broker, listings) in results {
                     let listings = listings.map_err(|error| failure("Failed to list transactions", &error))?;
                     rows.extend(listings.into_iter().map(|listing| {
                         vec![
@@ -158,20 +158,20 @@ impl Transactions {
                 }
                 Ok(print(io, &rows))
             }
-            AdminResponse::TransactionDescriptions(each) => {
-                let Some((id, found)) = each.into_iter().next() else { return Ok(Step::Exit(0)) };
-                let what = format!("Failed to describe transaction state of transactional-id `{id}`");
-                let found = found.map_err(|error| failure(&what, &error))?;
-                Ok(print(io, &described(&id, &found, now_ms)))
+            AdminResponse::TransactionDescriptions(results) => {
+                let Some((id, found)) = results.into_iter().next() else { return Ok(Step::Exit(0)) };
+                let context = format!("Failed to describe transaction state of transactional-id `{id}`");
+                let found = found.map_err(|error| failure(&context, &error))?;
+                Ok(print(io, &description_rows(&id, &found, now_ms)))
             }
-            AdminResponse::Producers(each) => self.producers(io, each),
-            AdminResponse::TransactionAborted(each) => {
-                let failed = each.into_values().find_map(Result::err);
-                let what = format!("Failed to abort transaction {}", self.marker);
-                failed.map_or(Ok(Step::Exit(0)), |error| Err(failure(&what, &error)))
+            AdminResponse::Producers(results) => self.producers(io, results),
+            AdminResponse::TransactionAborted(results) => {
+                let failed = results.into_values().find_map(Result::err);
+                let context = format!("Failed to abort transaction {}", self.marker);
+                failed.map_or(Ok(Step::Exit(0)), |error| Err(failure(&context, &error)))
             }
-            AdminResponse::ProducersFenced(each) => {
-                let failed = each.into_iter().find_map(|(id, result)| result.err().map(|error| (id, error)));
+            AdminResponse::ProducersFenced(results) => {
+                let failed = results.into_iter().find_map(|(id, result)| result.err().map(|error| (id, error)));
                 failed.map_or(Ok(Step::Exit(0)), |(id, error)| {
                     Err(failure(&format!("Failed to force terminate transactionalId `{id}`"), &error))
                 })
@@ -184,13 +184,13 @@ impl Transactions {
     fn producers(
         &mut self,
         io: &mut AdminTool<'_, '_, '_>,
-        mut each: BTreeMap<TopicPartition, Result<Vec<ProducerState>, JavaError>>,
+        mut results: BTreeMap<TopicPartition, Result<Vec<ProducerState>, JavaError>>,
     ) -> Result<Step, Failure> {
         let partition = self.partition();
-        let found = each.remove(&partition).unwrap_or_else(|| Ok(Vec::new()));
+        let found = results.remove(&partition).unwrap_or_else(|| Ok(Vec::new()));
         if self.arguments.command == "abort" {
-            let what = format!("Failed to validate producer state for partition {partition}");
-            let found = found.map_err(|error| failure(&what, &error))?;
+            let context = format!("Failed to validate producer state for partition {partition}");
+            let found = found.map_err(|error| failure(&context, &error))?;
             let start = self.arguments.number("start-offset");
             let Some(producer) = found.into_iter().find(|producer| producer.transaction_start_offset == start) else {
                 let start = start.unwrap_or(-1);
@@ -207,9 +207,9 @@ impl Transactions {
             ));
         }
         let at = self.broker().map_or_else(|| "leader".to_owned(), |broker| format!("broker {broker}"));
-        let what = format!("Failed to describe producers for partition {partition} on {at}");
-        let found = found.map_err(|error| failure(&what, &error))?;
-        let mut rows = vec![texts(&[
+        let context = format!("Failed to describe producers for partition {partition} on {at}");
+        let found = found.map_err(|error| failure(&context, &error))?;
+        let mut rows = vec![to_strings(&[
             "ProducerId",
             "ProducerEpoch",
             "LatestCoordinatorEpoch",
@@ -231,8 +231,8 @@ impl Transactions {
     }
 }
 
-fn texts(all: &[&str]) -> Vec<String> {
-    all.iter().map(|text| (*text).to_owned()).collect()
+fn to_strings(cells: &[&str]) -> Vec<String> {
+    cells.iter().map(|text| (*text).to_owned()).collect()
 }
 
 fn or_none(number: Option<i64>) -> String {
@@ -244,8 +244,8 @@ fn print(io: &mut AdminTool<'_, '_, '_>, rows: &[Vec<String>]) -> Step {
     Step::Exit(0)
 }
 
-fn described(id: &str, found: &TransactionDescription, now_ms: i64) -> Vec<Vec<String>> {
-    let header = texts(&[
+fn description_rows(id: &str, found: &TransactionDescription, now_ms: i64) -> Vec<Vec<String>> {
+    let header = to_strings(&[
         "CoordinatorId",
         "TransactionalId",
         "ProducerId",

@@ -25,7 +25,7 @@ pub const TOOL: CommandSpec = CommandSpec {
             HELP,
             flag("version", msg!(transactions_version)).letter("v"),
             required_arg("command-config", Kind::String, "FILE", msg!(option_admin_config)),
-            required_arg("bootstrap-server", Kind::String, "host:port", msg!(option_bootstrap)).needed(),
+            required_arg("bootstrap-server", Kind::String, "host:port", msg!(option_bootstrap)).required(),
         ],
     )
     .commands(&[
@@ -41,12 +41,12 @@ pub const TOOL: CommandSpec = CommandSpec {
         command(
             "describe",
             msg!(transactions_describe),
-            &[HELP, required_arg("transactional-id", Kind::String, "", msg!(option_transactional_id)).needed()],
+            &[HELP, required_arg("transactional-id", Kind::String, "", msg!(option_transactional_id)).required()],
         ),
         command(
             "describe-producers",
             msg!(transactions_describe_producers),
-            &[HELP, BROKER, TOPIC.needed(), PARTITION.needed()],
+            &[HELP, BROKER, TOPIC.required(), PARTITION.required()],
         ),
         ABORT,
         command(
@@ -64,7 +64,7 @@ pub const TOOL: CommandSpec = CommandSpec {
         command(
             "forceTerminateTransaction",
             msg!(transactions_force_terminate_transaction),
-            &[HELP, required_arg("transactionalId", Kind::String, "", msg!(option_transactional_id)).needed()],
+            &[HELP, required_arg("transactionalId", Kind::String, "", msg!(option_transactional_id)).required()],
         ),
     ])
 };
@@ -74,8 +74,8 @@ const ABORT: CommandSpec = command(
     msg!(transactions_abort),
     &[
         HELP,
-        TOPIC.needed(),
-        PARTITION.needed(),
+        TOPIC.required(),
+        PARTITION.required(),
         required_arg("start-offset", Kind::Long, "", msg!(transactions_start_offset)),
         required_arg("producer-id", Kind::Long, "", msg!(transactions_producer_id)),
         required_arg("producer-epoch", Kind::Short, "", msg!(transactions_producer_epoch)),

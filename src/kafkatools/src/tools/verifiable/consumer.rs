@@ -1,7 +1,7 @@
 //! `kafka-verifiable-consumer` (`VerifiableConsumer`): reports consumed records and commits as JSON. It takes no records while
 //! a manual commit is in flight.
 
-use super::{CommandError, end, event, read, settings, text};
+use super::{CommandError, fail_startup, print_event, read, settings, text};
 use crate::{
     java::{
         Kind,
@@ -22,7 +22,7 @@ pub const TOOL: CommandSpec = command(
     msg!(verifiable_consumer_about),
     &[
         HELP,
-        required_arg("topic", Kind::String, "TOPIC", msg!(option_topic)).needed(),
+        required_arg("topic", Kind::String, "TOPIC", msg!(option_topic)).required(),
         required_arg("group-protocol", Kind::String, "GROUP-PROTOCOL", msg!(verifiable_consumer_group_protocol))
             .or("classic"),
         required_arg(
@@ -31,7 +31,7 @@ pub const TOOL: CommandSpec = command(
             "GROUP-REMOTE-ASSIGNOR",
             msg!(verifiable_consumer_group_remote_assignor),
         ),
-        required_arg("group-id", Kind::String, "GROUP-ID", msg!(option_group)).needed(),
+        required_arg("group-id", Kind::String, "GROUP-ID", msg!(option_group)).required(),
         required_arg(
             "group-instance-id",
             Kind::String,
@@ -59,7 +59,7 @@ pub const TOOL: CommandSpec = command(
             "HOST1:PORT1[,HOST2:PORT2[...]]",
             msg!(option_bootstrap_required),
         )
-        .needed(),
+        .required(),
     ],
 )
 .groups(&[GroupSpec { title: "Connection Group", options: &["bootstrap-server"], rule: Rule::Any }]);
@@ -76,7 +76,7 @@ struct Running {
     verbose: bool,
     auto_commit: bool,
     /// The number of records left to consume; `None` if unlimited.
-    left: Option<u64>,
+    remaining: Option<u64>,
     committing: bool,
     /// While closing, the exit code and whether a signal caused the shutdown.
     closing: Option<(u8, bool)>,
@@ -89,13 +89,13 @@ impl Main for VerifiableConsumer {
         match (input, &mut self.running) {
             (Input::Start, _) => match start(tool) {
                 Ok(running) => self.running = running.map(Box::new),
-                Err(refusal) => return end(tool, &TOOL, refusal),
+                Err(failure) => return fail_startup(tool, &TOOL, failure),
             },
             (Input::Signal(signal), running) => {
                 let code = if *signal == Signal::Interrupt { 130 } else { 128 + signal.number() };
                 match running {
                     Some(running) if running.closing.is_none() => {
-                        event(tool, "shutdown_requested", "");
+                        print_event(tool, "shutdown_requested", "");
                         running.close(tool, code, true);
                     }
                     Some(_) => {}
@@ -106,7 +106,7 @@ impl Main for VerifiableConsumer {
             _ => {}
         }
         if let Some(running) = &mut self.running {
-            running.work(tool);
+            running.drive(tool);
         }
     }
 
@@ -128,8 +128,8 @@ fn start(tool: &mut Tool<'_, '_>) -> Result<Option<Running>, CommandError> {
             return Ok(None);
         }
     };
-    let both = "Options --consumer.config and --command-config are mutually exclusive.";
-    let mut config = settings(tool, &arguments, "consumer.config", both)?;
+    let conflict_message = "Options --consumer.config and --command-config are mutually exclusive.";
+    let mut config = settings(tool, &arguments, "consumer.config", conflict_message)?;
     let auto_commit = arguments.has("enable-autocommit");
     config.insert("enable.auto.commit".to_owned(), auto_commit.to_string());
     if let Some(unknown) = arguments.text("group-protocol").map(str::to_uppercase)
@@ -163,15 +163,15 @@ fn start(tool: &mut Tool<'_, '_>) -> Result<Option<Running>, CommandError> {
     }
     let mut consumer = tool.consumer(&config)?;
     consumer.subscribe(&[arguments.text("topic").unwrap_or_default().to_owned()])?;
-    event(tool, "startup_complete", "");
-    let left = arguments.number("max-messages");
+    print_event(tool, "startup_complete", "");
+    let remaining = arguments.number("max-messages");
     let verbose = arguments.has("verbose");
-    Ok(Some(Running { consumer, verbose, auto_commit, left, committing: false, closing: None }))
+    Ok(Some(Running { consumer, verbose, auto_commit, remaining, committing: false, closing: None }))
 }
 
 fn partitions(partitions: &[TopicPartition]) -> String {
-    let one = |p: &TopicPartition| format!("{{\"topic\":{},\"partition\":{}}}", quoted(&p.topic), p.partition);
-    format!("\"partitions\":[{}]", partitions.iter().map(one).collect::<Vec<_>>().join(","))
+    let to_json = |p: &TopicPartition| format!("{{\"topic\":{},\"partition\":{}}}", quoted(&p.topic), p.partition);
+    format!("\"partitions\":[{}]", partitions.iter().map(to_json).collect::<Vec<_>>().join(","))
 }
 
 impl Running {
@@ -180,42 +180,42 @@ impl Running {
         self.consumer.close(tool.cx);
     }
 
-    fn work(&mut self, tool: &mut Tool<'_, '_>) {
+    fn drive(&mut self, tool: &mut Tool<'_, '_>) {
         self.consumer.poll(tool.cx);
-        self.events(tool);
-        while self.closing.is_none() && !self.committing && self.left != Some(0) {
+        self.handle_events(tool);
+        while self.closing.is_none() && !self.committing && self.remaining != Some(0) {
             let records = self.consumer.poll_records(tool.cx);
             if records.is_empty() {
                 break;
             }
-            self.take(tool, records);
+            self.handle_records(tool, records);
         }
         self.consumer.poll(tool.cx);
-        self.events(tool);
-        if self.closing.is_none() && self.left == Some(0) && !self.committing {
+        self.handle_events(tool);
+        if self.closing.is_none() && self.remaining == Some(0) && !self.committing {
             self.close(tool, 0, false);
-            self.events(tool);
+            self.handle_events(tool);
         }
         self.consumer.take_log().iter().for_each(|line| tool.log(line));
         if let Some((code, requested)) = self.closing
             && self.consumer.is_closed()
         {
-            self.events(tool);
-            event(tool, "shutdown_complete", "");
+            self.handle_events(tool);
+            print_event(tool, "shutdown_complete", "");
             if !requested {
                 // Java's shutdown hook prints this on a normal exit too.
-                event(tool, "shutdown_requested", "");
+                print_event(tool, "shutdown_requested", "");
             }
             tool.exit(code);
         }
     }
 
-    fn take(&mut self, tool: &mut Tool<'_, '_>, mut records: Vec<ConsumerRecord>) {
+    fn handle_records(&mut self, tool: &mut Tool<'_, '_>, mut records: Vec<ConsumerRecord>) {
         // The reported count includes records beyond `--max-messages`.
         let count = records.len();
-        if let Some(left) = &mut self.left {
-            records.truncate(usize::try_from(*left).unwrap_or(usize::MAX));
-            *left -= records.len() as u64;
+        if let Some(remaining) = &mut self.remaining {
+            records.truncate(usize::try_from(*remaining).unwrap_or(usize::MAX));
+            *remaining -= records.len() as u64;
         }
         let mut counts: BTreeMap<TopicPartition, (u64, i64, i64)> = BTreeMap::new();
         for record in &records {
@@ -224,7 +224,7 @@ impl Running {
             *count += 1;
             *last = record.offset;
             if self.verbose {
-                let more = format!(
+                let fields = format!(
                     "\"key\":{},\"value\":{},\"topic\":{},\"partition\":{},\"offset\":{}",
                     text(record.key.as_ref()),
                     text(record.value.as_ref()),
@@ -232,7 +232,7 @@ impl Running {
                     record.partition,
                     record.offset
                 );
-                event(tool, "record_data", &more);
+                print_event(tool, "record_data", &fields);
             }
         }
         let row = |(p, (count, first, last)): (&TopicPartition, &(u64, i64, i64))| {
@@ -243,7 +243,7 @@ impl Running {
             )
         };
         let rows: Vec<String> = counts.iter().map(row).collect();
-        event(tool, "records_consumed", &format!("\"count\":{count},\"partitions\":[{}]", rows.join(",")));
+        print_event(tool, "records_consumed", &format!("\"count\":{count},\"partitions\":[{}]", rows.join(",")));
         if !self.auto_commit {
             let next = |(partition, (_, _, last)): (TopicPartition, (u64, i64, i64))| {
                 (partition, OffsetAndMetadata::new(last + 1))
@@ -253,14 +253,14 @@ impl Running {
         }
     }
 
-    fn events(&mut self, tool: &mut Tool<'_, '_>) {
-        for happened in self.consumer.take_events() {
-            match happened {
+    fn handle_events(&mut self, tool: &mut Tool<'_, '_>) {
+        for consumer_event in self.consumer.take_events() {
+            match consumer_event {
                 ConsumerEvent::Assigned { partitions: list } => {
-                    event(tool, "partitions_assigned", &partitions(&list));
+                    print_event(tool, "partitions_assigned", &partitions(&list));
                 }
                 ConsumerEvent::Revoked { partitions: list } | ConsumerEvent::Lost { partitions: list } => {
-                    event(tool, "partitions_revoked", &partitions(&list));
+                    print_event(tool, "partitions_revoked", &partitions(&list));
                 }
                 ConsumerEvent::Committed { offsets, error } => {
                     self.committing = false;
@@ -273,7 +273,7 @@ impl Running {
                         None => "\"success\":true".to_owned(),
                         Some(error) => format!("\"error\":{},\"success\":false", quoted(error.text())),
                     };
-                    event(tool, "offsets_committed", &format!("\"offsets\":[{}],{outcome}", rows.join(",")));
+                    print_event(tool, "offsets_committed", &format!("\"offsets\":[{}],{outcome}", rows.join(",")));
                 }
                 ConsumerEvent::Failed { error } if self.closing.is_none() => return tool.uncaught(&error),
                 ConsumerEvent::Failed { .. } | ConsumerEvent::OutOfRange { .. } => {}

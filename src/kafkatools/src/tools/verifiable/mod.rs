@@ -8,7 +8,7 @@ pub use consumer::{TOOL as CONSUMER, VerifiableConsumer};
 pub use producer::{TOOL as PRODUCER, VerifiableProducer};
 
 use super::{
-    sub_commands::{self, refuse},
+    sub_commands::{self, report_early_exit},
     tool::Tool,
 };
 use crate::java::argparse::{Arguments, CommandSpec, help, usage_error};
@@ -18,14 +18,14 @@ use std::collections::BTreeMap;
 /// A startup error.
 enum CommandError {
     /// The arguments are invalid.
-    Command(String),
+    Usage(String),
     /// An uncaught exception.
-    Thrown(JavaError),
+    Exception(JavaError),
 }
 
 impl From<JavaError> for CommandError {
     fn from(error: JavaError) -> CommandError {
-        CommandError::Thrown(error)
+        CommandError::Exception(error)
     }
 }
 
@@ -42,11 +42,11 @@ fn read(tool: &mut Tool<'_, '_>, spec: &'static CommandSpec) -> Result<Arguments
 }
 
 /// Prints a startup error and exits.
-fn end(tool: &mut Tool<'_, '_>, spec: &'static CommandSpec, refusal: CommandError) {
-    match refusal {
-        CommandError::Thrown(error) => tool.uncaught(&error),
-        CommandError::Command(message) => {
-            let code = refuse(tool, usage_error(spec, None, &message), 1);
+fn fail_startup(tool: &mut Tool<'_, '_>, spec: &'static CommandSpec, failure: CommandError) {
+    match failure {
+        CommandError::Exception(error) => tool.uncaught(&error),
+        CommandError::Usage(message) => {
+            let code = report_early_exit(tool, usage_error(spec, None, &message), 1);
             tool.exit(code);
         }
     }
@@ -57,10 +57,10 @@ fn settings(
     tool: &mut Tool<'_, '_>,
     arguments: &Arguments,
     old: &str,
-    both: &'static str,
+    conflict_message: &'static str,
 ) -> Result<BTreeMap<String, String>, CommandError> {
     if arguments.has(old) && arguments.has("command-config") {
-        return Err(CommandError::Command(both.to_owned()));
+        return Err(CommandError::Usage(conflict_message.to_owned()));
     }
     if arguments.has(old) {
         tool.println(format!(
@@ -68,16 +68,16 @@ fn settings(
         ));
     }
     match arguments.text(old).or(arguments.text("command-config")) {
-        Some(path) => tool.load_properties(path).map_err(|_| CommandError::Command(path.to_owned())),
+        Some(path) => tool.load_properties(path).map_err(|_| CommandError::Usage(path.to_owned())),
         None => Ok(BTreeMap::new()),
     }
 }
 
-/// Prints an event. `more` holds additional JSON fields, without braces.
-fn event(tool: &mut Tool<'_, '_>, name: &str, more: &str) {
-    let comma = if more.is_empty() { "" } else { "," };
+/// Prints an event. `fields` holds additional JSON fields, without braces.
+fn print_event(tool: &mut Tool<'_, '_>, name: &str, fields: &str) {
+    let comma = if fields.is_empty() { "" } else { "," };
     let now = tool.cx.wall_ms();
-    tool.println(format!("{{\"timestamp\":{now},\"name\":\"{name}\"{comma}{more}}}"));
+    tool.println(format!("{{\"timestamp\":{now},\"name\":\"{name}\"{comma}{fields}}}"));
 }
 
 /// A key or value as a JSON string or null.

@@ -1,6 +1,6 @@
 //! `kafka-verifiable-producer` (`VerifiableProducer`): produces increasing integers and prints one JSON line per result.
 
-use super::{CommandError, end, event, read, settings, text};
+use super::{CommandError, fail_startup, print_event, read, settings, text};
 use crate::{
     java::{
         Kind,
@@ -22,7 +22,7 @@ pub const TOOL: CommandSpec = command(
     msg!(verifiable_producer_about),
     &[
         HELP,
-        required_arg("topic", Kind::String, "TOPIC", msg!(option_topic)).needed(),
+        required_arg("topic", Kind::String, "TOPIC", msg!(option_topic)).required(),
         required_arg("max-messages", Kind::Integer, "MAX-MESSAGES", msg!(option_record_limit)).or("-1"),
         required_arg("throughput", Kind::Integer, "THROUGHPUT", msg!(option_throughput)).or("-1"),
         required_arg("acks", Kind::Integer, "ACKS", msg!(option_acks)).one_of(&["0", "1", "-1"]).or("-1"),
@@ -55,7 +55,7 @@ struct Running {
     producer: Producer,
     arguments: Arguments,
     /// The number of records to send; negative if unlimited.
-    wanted: i64,
+    max_messages: i64,
     /// Records per second; zero or negative if unlimited.
     throughput: i64,
     started: Time,
@@ -73,7 +73,7 @@ impl Main for VerifiableProducer {
         match (input, &mut self.running) {
             (Input::Start, _) => match start(tool) {
                 Ok(running) => self.running = running.map(Box::new),
-                Err(refusal) => return end(tool, &TOOL, refusal),
+                Err(failure) => return fail_startup(tool, &TOOL, failure),
             },
             (Input::Signal(signal), running) => {
                 let code = if *signal == Signal::Interrupt { 130 } else { 128 + signal.number() };
@@ -86,14 +86,14 @@ impl Main for VerifiableProducer {
             _ => {}
         }
         if let Some(running) = &mut self.running {
-            running.work(tool);
+            running.drive(tool);
         }
     }
 
     fn next_wakeup(&self) -> Option<Time> {
         let running = self.running.as_ref()?;
-        let more = running.wants_more() && !running.producer.is_blocked();
-        [running.producer.next_wakeup(), more.then_some(running.next)].into_iter().flatten().min()
+        let can_send = running.has_more_to_send() && !running.producer.is_blocked();
+        [running.producer.next_wakeup(), can_send.then_some(running.next)].into_iter().flatten().min()
     }
 
     fn clients(&self) -> Clients<'_> {
@@ -110,8 +110,8 @@ fn start(tool: &mut Tool<'_, '_>) -> Result<Option<Running>, CommandError> {
             return Ok(None);
         }
     };
-    let both = "Options --producer.config and --command-config are mutually exclusive.";
-    let from_file = settings(tool, &arguments, "producer.config", both)?;
+    let conflict_message = "Options --producer.config and --command-config are mutually exclusive.";
+    let from_file = settings(tool, &arguments, "producer.config", conflict_message)?;
     let text = |name: &str| arguments.text(name).unwrap_or_default().to_owned();
     let mut config = BTreeMap::from([
         ("bootstrap.servers".to_owned(), text("bootstrap-server")),
@@ -122,14 +122,14 @@ fn start(tool: &mut Tool<'_, '_>) -> Result<Option<Running>, CommandError> {
     config.extend(from_file);
     let producer = tool.producer(&config)?;
     let number = |name: &str| arguments.number(name).unwrap_or(-1i64);
-    let (wanted, throughput) = (number("max-messages"), number("throughput"));
-    event(tool, "startup_complete", "");
+    let (max_messages, throughput) = (number("max-messages"), number("throughput"));
+    print_event(tool, "startup_complete", "");
     let now = tool.cx.now();
     let (in_flight, code) = (BTreeMap::new(), None);
     Ok(Some(Running {
         producer,
         arguments,
-        wanted,
+        max_messages,
         throughput,
         started: now,
         next: now,
@@ -145,8 +145,8 @@ impl Running {
         self.arguments.text("topic").unwrap_or_default()
     }
 
-    fn wants_more(&self) -> bool {
-        self.code.is_none() && (self.wanted < 0 || self.sent < self.wanted)
+    fn has_more_to_send(&self) -> bool {
+        self.code.is_none() && (self.max_messages < 0 || self.sent < self.max_messages)
     }
 
     /// The record timestamp: `--message-create-time` plus the elapsed time.
@@ -165,16 +165,16 @@ impl Running {
         (key, Bytes::from(value))
     }
 
-    fn work(&mut self, tool: &mut Tool<'_, '_>) {
+    fn drive(&mut self, tool: &mut Tool<'_, '_>) {
         self.producer.poll(tool.cx);
         let now = tool.cx.now();
-        if self.wants_more() && now >= self.next {
+        if self.has_more_to_send() && now >= self.next {
             let allowed = match self.throughput {
                 1.. => self.throughput.saturating_mul(now.millis_since(self.started) as i64) / 1000 + 1,
                 _ => i64::MAX,
             };
             let end = allowed.min(self.sent.saturating_add(BURST.0));
-            while self.wants_more() && self.sent < end && !self.producer.is_blocked() {
+            while self.has_more_to_send() && self.sent < end && !self.producer.is_blocked() {
                 let (key, value) = self.record();
                 let topic = self.topic().to_owned();
                 let timestamp_ms = self.create_time_ms(now);
@@ -189,7 +189,7 @@ impl Running {
             self.producer.poll(tool.cx);
         }
         self.handle_send_results(tool);
-        if !self.wants_more() && !self.producer.is_blocked() {
+        if !self.has_more_to_send() && !self.producer.is_blocked() {
             self.close(tool, 0);
         }
         self.producer.take_log().iter().for_each(|line| tool.log(line));
@@ -210,43 +210,43 @@ impl Running {
     }
 
     fn handle_send_results(&mut self, tool: &mut Tool<'_, '_>) {
-        for answer in self.producer.take_events() {
-            let Some((key, value)) = self.in_flight.remove(&answer.send()) else { continue };
+        for result in self.producer.take_events() {
+            let Some((key, value)) = self.in_flight.remove(&result.send()) else { continue };
             let pair = format!("\"key\":{},\"value\":{}", text(key.as_ref()), text(Some(&value)));
-            match answer {
+            match result {
                 ProducerEvent::Delivered { topic, partition, offset, .. } => {
                     self.acked += 1;
                     let topic = quoted(&topic);
-                    let mut place = [format!("\"topic\":{topic}"), format!("\"partition\":{partition}")];
+                    let mut location = [format!("\"topic\":{topic}"), format!("\"partition\":{partition}")];
                     if tool.version() == ottla_wire::KafkaVersion::V3_9 {
-                        place.reverse();
+                        location.reverse();
                     }
-                    let more = format!("{pair},\"offset\":{offset},{}", place.join(","));
-                    event(tool, "producer_send_success", &more);
+                    let fields = format!("{pair},\"offset\":{offset},{}", location.join(","));
+                    print_event(tool, "producer_send_success", &fields);
                 }
                 ProducerEvent::Failed { topic, error, .. } => {
-                    let more = format!(
+                    let fields = format!(
                         "\"topic\":{},{pair},\"exception\":{},\"message\":{}",
                         quoted(&topic),
                         quoted(&format!("class {}", error.class)),
                         error.message.as_deref().map_or_else(|| "null".to_owned(), quoted)
                     );
-                    event(tool, "producer_send_error", &more);
+                    print_event(tool, "producer_send_error", &fields);
                 }
             }
         }
     }
 
     fn summary(&self, tool: &mut Tool<'_, '_>) {
-        event(tool, "shutdown_complete", "");
+        print_event(tool, "shutdown_complete", "");
         let seconds = tool.cx.now().millis_since(self.started).max(1) as f64 / 1000.0;
-        let more = format!(
+        let fields = format!(
             "\"sent\":{},\"acked\":{},\"target_throughput\":{},\"avg_throughput\":{:?}",
             self.sent,
             self.acked,
             self.throughput,
             self.acked as f64 / seconds
         );
-        event(tool, "tool_data", &more);
+        print_event(tool, "tool_data", &fields);
     }
 }
