@@ -26,9 +26,9 @@ fn main() -> Result<(), Box<dyn Error>> {
         println!("cargo::rerun-if-changed={}", folder.display());
         for file in files(&folder)? {
             let name = file.strip_prefix(&folder)?.to_string_lossy().replace('\\', "/");
-            let packed = PathBuf::from(format!("{}.gz", file.display()));
-            let (is_packed, source) = if packed.exists() { (true, packed) } else { (false, file) };
-            writeln!(list, "({name:?}, {is_packed}, include_bytes!({:?}).as_slice()),", source.display().to_string())?;
+            let gzipped = PathBuf::from(format!("{}.gz", file.display()));
+            let (is_gzipped, source) = if gzipped.exists() { (true, gzipped) } else { (false, file) };
+            writeln!(list, "({name:?}, {is_gzipped}, include_bytes!({:?}).as_slice()),", source.display().to_string())?;
         }
     }
     fs::write(Path::new(&env::var("OUT_DIR")?).join("site.rs"), format!("&[\n{list}]\n"))?;
@@ -67,7 +67,8 @@ fn files(folder: &Path) -> Result<Vec<PathBuf>, Box<dyn Error>> {
         let path = entry?.path();
         if path.is_dir() {
             found.extend(files(&path)?);
-        } else if !path.extension().is_some_and(|ending| ending == "gz" || ending == "br" || ending == "ts") {
+        } else if !path.extension().is_some_and(|extension| extension == "gz" || extension == "br" || extension == "ts")
+        {
             found.push(path);
         }
     }

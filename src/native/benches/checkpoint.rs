@@ -15,8 +15,8 @@ const CLONES: usize = 31;
 fn main() {
     for records in [10_000, 100_000, 1_000_000] {
         let lab = lab_with_records(records);
-        let (world, whole) = (median(|| lab.world().clone()), median(|| lab.clone()));
-        println!("{records} records, three replicas: world cloned in {world} us, lab in {whole} us");
+        let (world_us, lab_us) = (median(|| lab.world().clone()), median(|| lab.clone()));
+        println!("{records} records, three replicas: world cloned in {world_us} us, lab in {lab_us} us");
     }
 }
 

@@ -29,8 +29,8 @@ pub fn find(paths: &[PathBuf], extension: &str) -> io::Result<Vec<PathBuf>> {
     let mut found = Vec::new();
     for path in paths {
         if path.is_dir() {
-            let below: Vec<PathBuf> = fs::read_dir(path)?.map(|e| e.map(|e| e.path())).collect::<Result<_, _>>()?;
-            found.extend(find(&below, extension)?);
+            let children: Vec<PathBuf> = fs::read_dir(path)?.map(|e| e.map(|e| e.path())).collect::<Result<_, _>>()?;
+            found.extend(find(&children, extension)?);
         } else if path.extension().is_some_and(|e| e.eq_ignore_ascii_case(extension)) {
             found.push(path.clone());
         }
@@ -52,25 +52,25 @@ pub fn each<T: Send>(
     mut report: impl FnMut(&Path, T),
 ) {
     let next = AtomicUsize::new(0);
-    let (done, results) = mpsc::channel();
+    let (sender, results) = mpsc::channel();
     thread::scope(|scope| {
         for _ in 0..threads.min(files.len()) {
-            let (done, next, work) = (done.clone(), &next, &work);
+            let (sender, next, work) = (sender.clone(), &next, &work);
             scope.spawn(move || {
-                let take = || {
-                    let at = next.fetch_add(1, Ordering::Relaxed);
-                    Some((at, files.get(at)?))
+                let next_file = || {
+                    let index = next.fetch_add(1, Ordering::Relaxed);
+                    Some((index, files.get(index)?))
                 };
-                while let Some((at, file)) = take() {
-                    done.send((at, work(file))).expect("results are received until all threads have ended");
+                while let Some((index, file)) = next_file() {
+                    sender.send((index, work(file))).expect("results are received until all threads have ended");
                 }
             });
         }
-        drop(done);
-        let (mut early, mut reported) = (BTreeMap::new(), 0);
-        for (at, result) in results {
-            early.insert(at, result);
-            while let Some(result) = early.remove(&reported) {
+        drop(sender);
+        let (mut buffered, mut reported) = (BTreeMap::new(), 0);
+        for (index, result) in results {
+            buffered.insert(index, result);
+            while let Some(result) = buffered.remove(&reported) {
                 report(&files[reported], result);
                 reported += 1;
             }
@@ -87,10 +87,10 @@ mod tests {
     #[test]
     fn results_are_reported_in_file_order() {
         let files: Vec<PathBuf> = ["first", "second", "last"].map(PathBuf::from).into();
-        let last_begun = Barrier::new(2);
+        let last_started = Barrier::new(2);
         let work = |file: &Path| {
             if file != Path::new("second") {
-                last_begun.wait();
+                last_started.wait();
             }
             file.to_owned()
         };

@@ -70,9 +70,9 @@ fn read_error_index(path: &Path) -> Result<ErrorIndex, String> {
 
 fn findings(path: &Path, options: CheckOptions<'_>) -> Vec<String> {
     // An author's glossary applies without a rebuild.
-    let beside = path.with_file_name("glossary.toml");
-    let terms = if beside.is_file() {
-        files::read(&beside).map_err(|error| error.to_string()).and_then(|text| parse_glossary(&text))
+    let glossary_path = path.with_file_name("glossary.toml");
+    let terms = if glossary_path.is_file() {
+        files::read(&glossary_path).map_err(|error| error.to_string()).and_then(|text| parse_glossary(&text))
     } else {
         glossary()
     };

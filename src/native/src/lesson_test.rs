@@ -41,15 +41,15 @@ pub fn main(options: &Options) -> ExitCode {
 }
 
 fn test(options: &Options) -> Result<TestReport, String> {
-    let in_lesson = |error: &dyn std::fmt::Display| format!("{}: {error}", options.lesson.display());
-    let lesson = crate::lesson::load(&options.lesson).map_err(|error| in_lesson(&error))?;
+    let lesson_error = |error: &dyn std::fmt::Display| format!("{}: {error}", options.lesson.display());
+    let lesson = crate::lesson::load(&options.lesson).map_err(|error| lesson_error(&error))?;
     let mut plan =
-        lesson.test_plan(code(&lesson, &options.code)?).ok_or_else(|| in_lesson(&msg!(cli_lesson_test_none)))?;
+        lesson.test_plan(code(&lesson, &options.code)?).ok_or_else(|| lesson_error(&msg!(cli_lesson_test_none)))?;
     plan.spec.runs = options.runs.unwrap_or(plan.spec.runs);
-    plan.spec.check(&plan.config).map_err(|error| in_lesson(&error))?;
+    plan.spec.check(&plan.config).map_err(|error| lesson_error(&error))?;
     let report = match options.seed {
         Some(seed) => FaultTest::new(plan).only(seed).finish(),
-        None => on_all_processors(&plan),
+        None => run_in_parallel(&plan),
     };
     // A closed pipe, as with `| head`, must not keep the journal from being written.
     _ = writeln!(io::stdout(), "{}", render(&report));
@@ -61,41 +61,41 @@ fn test(options: &Options) -> Result<TestReport, String> {
 
 /// The solution, with each argument applied in turn: a version replaces all files, and a file replaces the one of its name.
 fn code(lesson: &Lesson, arguments: &[PathBuf]) -> Result<BTreeMap<String, String>, String> {
-    let mut all = lesson.code.version("solution");
+    let mut sources = lesson.code.version("solution");
     let imported: Vec<_> = arguments.iter().flat_map(|path| imported_by(path)).collect();
     for path in arguments {
         let version = path.to_string_lossy();
         if !path.is_file() && !lesson.code.folder(&version).is_empty() {
-            all = lesson.code.version(&version);
+            sources = lesson.code.version(&version);
             continue;
         }
         let text = files::read(path).map_err(|error| format!("{}: {error}", path.display()))?;
         let names: Vec<&str> = lesson.files.iter().map(|file| file.name.as_str()).collect();
-        let same = names.iter().find(|name| Path::new(name).file_name() == path.file_name());
-        if same.is_none() && imported.iter().any(|(name, _)| path.ends_with(name)) {
+        let matching_name = names.iter().find(|name| Path::new(name).file_name() == path.file_name());
+        if matching_name.is_none() && imported.iter().any(|(name, _)| path.ends_with(name)) {
             continue;
         }
-        let name = same.or(names.first().filter(|_| names.len() == 1));
+        let name = matching_name.or(names.first().filter(|_| names.len() == 1));
         let name =
             name.ok_or_else(|| msg!(cli_lesson_test_which_file, path = path.display(), names = names.join(", ")))?;
-        all.insert((*name).to_owned(), text);
+        sources.insert((*name).to_owned(), text);
     }
-    all.retain(|name, _| lesson.files.iter().any(|file| file.name == *name));
-    Ok(imported.into_iter().chain(all).collect())
+    sources.retain(|name, _| lesson.files.iter().any(|file| file.name == *name));
+    Ok(imported.into_iter().chain(sources).collect())
 }
 
 /// The files beside a program that it needs.
 fn imported_by(path: &Path) -> BTreeMap<String, String> {
     let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
     let read = |path: &Path| path.is_file().then(|| files::read(path).ok()).flatten();
-    let mut all = BTreeMap::from([(name.clone(), read(path).unwrap_or_default())]);
-    add_imported_files(&mut all, |other| read(&path.with_file_name(other)));
-    all.remove(&name);
-    all
+    let mut sources = BTreeMap::from([(name.clone(), read(path).unwrap_or_default())]);
+    add_imported_files(&mut sources, |other| read(&path.with_file_name(other)));
+    sources.remove(&name);
+    sources
 }
 
 /// Shards the seeds. The report does not depend on the number of processors.
-fn on_all_processors(plan: &TestPlan) -> TestReport {
+fn run_in_parallel(plan: &TestPlan) -> TestReport {
     let count = (files::processors() as u32).min(plan.spec.runs);
     let mut test = FaultTest::new(plan.clone());
     thread::scope(|scope| {

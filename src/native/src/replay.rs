@@ -59,7 +59,7 @@ fn run(path: &Path) -> Result<bool, String> {
     println!("{:016x}", lab.state_hash());
     let found = simulate::check(&journal)?;
     if let Some(found) = &found {
-        println!("{}", msg!(cli_replay_violation, ms = found.at.as_millis(), violation = found.broken));
+        println!("{}", msg!(cli_replay_violation, ms = found.at.as_millis(), violation = found.violation));
     }
     Ok(found.is_none())
 }

@@ -52,8 +52,8 @@ fn run(options: &Options) -> Result<(), String> {
     lab.settle();
     let mut terminals = 0;
     let mut state = OutputState::default();
-    open(&mut lab, &mut terminals, 1);
-    wait(&mut lab, &mut state)?;
+    open_terminals(&mut lab, &mut terminals, 1);
+    run_until_quiet(&mut lab, &mut state)?;
     for line in io::stdin().lock().lines() {
         let line = line.map_err(|e| e.to_string())?;
         let digit = |rest: &str| rest.starts_with(|c: char| c.is_ascii_digit());
@@ -63,15 +63,15 @@ fn run(options: &Options) -> Result<(), String> {
             Step::Type(0, line)
         };
         if let Step::Type(n, _) | Step::Interrupt(n) | Step::Suspend(n) | Step::EndOfInput(n) = &step {
-            open(&mut lab, &mut terminals, n + 1);
+            open_terminals(&mut lab, &mut terminals, n + 1);
         }
         step.take(&mut lab);
-        wait(&mut lab, &mut state)?;
+        run_until_quiet(&mut lab, &mut state)?;
     }
     Ok(())
 }
 
-fn open(lab: &mut Lab, terminals: &mut u32, wanted: u32) {
+fn open_terminals(lab: &mut Lab, terminals: &mut u32, wanted: u32) {
     while *terminals < wanted.min(16) {
         lab.apply(&LabInput::OpenTerminal);
         *terminals += 1;
@@ -84,11 +84,11 @@ struct OutputState {
     line_open: bool,
 }
 
-fn wait(lab: &mut Lab, state: &mut OutputState) -> Result<(), String> {
+fn run_until_quiet(lab: &mut Lab, state: &mut OutputState) -> Result<(), String> {
     let limit = lab.now().plus_millis(LIMIT_MS);
     let mut silent_until = lab.now().plus_millis(QUIET_MS);
     loop {
-        let more = lab.step(silent_until.min(limit));
+        let has_stepped = lab.step(silent_until.min(limit));
         for editing in lab.take_editing() {
             eprintln!("{}", msg!(cli_sh_no_editor, file = editing.file));
             lab.apply(&LabInput::Edited { pid: editing.pid, text: None });
@@ -100,7 +100,7 @@ fn wait(lab: &mut Lab, state: &mut OutputState) -> Result<(), String> {
         if !chunks.is_empty() {
             silent_until = lab.now().plus_millis(QUIET_MS);
         }
-        if !more {
+        if !has_stepped {
             lab.run_until(silent_until.min(limit));
             return Ok(());
         }

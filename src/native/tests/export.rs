@@ -96,20 +96,20 @@ fn export_matches_the_golden_file() {
         "kafka-console-consumer.sh @B --topic x --group g --from-beginning --max-messages 1",
         "kafka-configs.sh @B --alter --entity-type brokers --entity-name 2 --add-config log.cleaner.threads=2",
     ]);
-    let mut all = String::new();
+    let mut actual = String::new();
     for file in lab.export().unwrap().iter().filter(|file| !file.name.starts_with("Load.")) {
         let text = std::str::from_utf8(&file.data).unwrap();
         // Skip the script's functions, which come from a static file.
         let text = text.find("\nmeet 1").map_or(text, |at| &text[at + 1..]);
-        all.push_str(&format!("==> {} <==\n{text}\n", file.name));
+        actual.push_str(&format!("==> {} <==\n{text}\n", file.name));
     }
     let golden = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/export.txt");
     if std::env::var_os("OTTLA_BLESS").is_some() {
-        fs::write(&golden, &all).unwrap();
+        fs::write(&golden, &actual).unwrap();
     }
-    assert_eq!(all, fs::read_to_string(golden).unwrap(), "with OTTLA_BLESS=1 this test writes the file anew");
-    let again = Lab::replay(&LabJournal::parse(&lab.journal().to_text()).unwrap()).unwrap();
-    assert!(again.export() == lab.export(), "the same run gives another folder");
+    assert_eq!(actual, fs::read_to_string(golden).unwrap(), "with OTTLA_BLESS=1 this test writes the file anew");
+    let replayed = Lab::replay(&LabJournal::parse(&lab.journal().to_text()).unwrap()).unwrap();
+    assert!(replayed.export() == lab.export(), "the same run gives another folder");
 }
 
 #[test]
@@ -149,8 +149,8 @@ fn names_and_values_are_not_executed() {
     assert!(calls.contains("kafka-run-class <Load> <server:1> <0> <records.tsv>\n"), "{calls}");
     // By default the timestamps are shifted, because retention would delete such old records immediately.
     let (calls, _) = folder.load_with_times("", "1 2", "another");
-    let later = calls.split("<Load> <server:1> <").nth(1).and_then(|rest| rest.split('>').next()).unwrap();
-    assert!(later.parse::<u64>().unwrap() > 7 * 86_400_000, "{calls}");
+    let shift_ms = calls.split("<Load> <server:1> <").nth(1).and_then(|rest| rest.split('>').next()).unwrap();
+    assert!(shift_ms.parse::<u64>().unwrap() > 7 * 86_400_000, "{calls}");
 }
 
 #[test]

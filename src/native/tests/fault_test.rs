@@ -28,14 +28,14 @@ fn ottla(folder: &Path, arguments: &str) -> (i32, String) {
 }
 
 /// Tests a program, which must fail with a report that has these parts in this order.
-fn fails(folder: &Path, source: &str, parts: &[&str]) {
+fn assert_fails(folder: &Path, source: &str, parts: &[&str]) {
     fs::write(folder.join("mine.py"), source).unwrap();
     let (code, report) = ottla(folder, "lesson test charges.md mine.py");
     assert_eq!(code, 1, "{report}");
-    has_in_order(&report, parts);
+    assert_in_order(&report, parts);
 }
 
-fn has_in_order(report: &str, parts: &[&str]) {
+fn assert_in_order(report: &str, parts: &[&str]) {
     let mut rest = report;
     for part in parts {
         rest = rest.split_once(part).unwrap_or_else(|| panic!("no {part:?} in its place in:\n{report}")).1;
@@ -47,7 +47,7 @@ fn a_loss_is_shrunk_to_one_fault_and_explained() {
     let folder = lesson("loss", &[]);
     let (code, report) = ottla(&folder, "lesson test charges.md starter --journal failing.journal");
     assert_eq!(code, 1, "{report}");
-    let story = [
+    let expected_parts = [
         "of 12 runs lost records",
         "1 fault · 1 record lost",
         "app.py receives record",
@@ -58,7 +58,7 @@ fn a_loss_is_shrunk_to_one_fault_and_explained() {
         "is missing from the ledger",
         "See app.py, line 14",
     ];
-    has_in_order(&report, &story);
+    assert_in_order(&report, &expected_parts);
     let journal = fs::read_to_string(folder.join("failing.journal")).unwrap();
     assert_eq!(journal.matches("kill_client").count(), 1);
     assert_eq!(ottla(&folder, "replay failing.journal").0, 0);
@@ -69,16 +69,20 @@ fn a_program_that_cannot_work_gets_its_own_reason() {
     let folder = lesson("broken", &[]);
     let consumer = "from confluent_kafka import Consumer\n\
                     c = Consumer({'bootstrap.servers': 'localhost:9092', 'group.id': 'billing'})\nc.subscribe(['orders'])\n";
-    fails(&folder, "", &["fails even without faults", "exits with status 0", "must keep running"]);
-    fails(&folder, "x = 1\nx['a']\n", &["fails even without faults", "ends on line 2 with TypeError", "Traceback"]);
-    fails(&folder, "import time\ntime.sleep(9999)\n", &["gets stuck", "still in sleep() on line 2", "4 of 4"]);
-    fails(
+    assert_fails(&folder, "", &["fails even without faults", "exits with status 0", "must keep running"]);
+    assert_fails(
+        &folder,
+        "x = 1\nx['a']\n",
+        &["fails even without faults", "ends on line 2 with TypeError", "Traceback"],
+    );
+    assert_fails(&folder, "import time\ntime.sleep(9999)\n", &["gets stuck", "still in sleep() on line 2", "4 of 4"]);
+    assert_fails(
         &folder,
         &format!("{consumer}while True:\n    c.poll(1)\n"),
         &["has no effect", "No record of orders was received"],
     );
     let folder = lesson("setup", &[("--topic orders\"", "--topic orders --replication-factor 3\"")]);
-    fails(&folder, "", &["could not be set up", "--replication-factor 3", "InvalidReplicationFactorException"]);
+    assert_fails(&folder, "", &["could not be set up", "--replication-factor 3", "InvalidReplicationFactorException"]);
 }
 
 #[test]
@@ -96,20 +100,25 @@ fn a_producer_must_flush_and_may_only_lose_what_it_reports() {
                     p = Producer({'bootstrap.servers': 'localhost:9092', 'message.timeout.ms': 1000})\n\
                     for line in open('orders.jsonl').read().splitlines():\n    p.produce('orders', line, on_delivery=report)\n";
     let flushing = |reports| format!("{}p.flush()\nfailed.close()\n", producer.replace("REPORTS", reports));
-    fails(
+    assert_fails(
         &folder,
         producer,
         &["10 of 10 runs lost", "0 faults", "queues record 1", "exits while 4 records are still waiting"],
     );
-    fails(&folder, &flushing("False"), &["No broker can be reached for 3 seconds", "not reported in failed"]);
+    assert_fails(&folder, &flushing("False"), &["No broker can be reached for 3 seconds", "not reported in failed"]);
     fs::write(folder.join("mine.py"), flushing("True")).unwrap();
-    has_in_order(&ottla(&folder, "lesson test charges.md mine.py").1, &["All 10 runs passed"]);
+    assert_in_order(&ottla(&folder, "lesson test charges.md mine.py").1, &["All 10 runs passed"]);
 
     // The broker has written these records, so reporting them as failed is allowed, and sending them again is a duplicate.
-    let held = [("[\"outage\"]", "[\"lost_response\"]"), ("no_loss", "no_duplicates"), ("runs = 10", "runs = 2")];
-    let folder = lesson("lost-response", &[&changes[..], &held].concat());
+    let lost_response =
+        [("[\"outage\"]", "[\"lost_response\"]"), ("no_loss", "no_duplicates"), ("runs = 10", "runs = 2")];
+    let folder = lesson("lost-response", &[&changes[..], &lost_response].concat());
     let retrying = flushing("p.produce('orders', msg.value())").replace("p.flush()", "p.flush()\np.flush()");
-    fails(&folder, &retrying, &["processed records twice", "its responses are lost", "in the topic orders 2 times"]);
+    assert_fails(
+        &folder,
+        &retrying,
+        &["processed records twice", "its responses are lost", "in the topic orders 2 times"],
+    );
 }
 
 #[test]
@@ -125,11 +134,11 @@ fn the_check_runs_every_version() {
         "never commits",
         "the test does not give the expected result",
     ];
-    has_in_order(&findings("check-weak", &changes), &parts);
+    assert_in_order(&findings("check-weak", &changes), &parts);
 
     let (status, quick) = ottla(&lesson("check-quick", &changes), "lesson check --quick --runs 3 charges.md");
     assert_eq!(status, 1);
-    has_in_order(&quick, &["the starter passes", "the test does not give the expected result"]);
+    assert_in_order(&quick, &["the starter passes", "the test does not give the expected result"]);
     assert!(!quick.contains("wrong/no-commit"), "{quick}");
 }
 
@@ -167,7 +176,7 @@ fn a_program_may_use_kafka_python() {
 
 #[test]
 fn each_scenario_finds_its_mistake() {
-    for (lesson, code, seed, story) in [
+    for (lesson, code, seed, expected_parts) in [
         ("commit", "fail-default-auto-commit", 2, ["1 record lost", "offset moves to 1", "before the slow charge()"]),
         ("payments", "fail-no-key", 2, ["2 of 2 runs", "0 faults", "in different partitions"]),
         ("payments", "fail-min-isr-1", 3, ["9 records lost", "an acknowledgement", "only one left in the ISR"]),
@@ -184,7 +193,7 @@ fn each_scenario_finds_its_mistake() {
     ] {
         let (status, report) = course_run(lesson, code, seed);
         assert_eq!(status, 1, "{report}");
-        has_in_order(&report, &story);
+        assert_in_order(&report, &expected_parts);
     }
 }
 
@@ -194,6 +203,6 @@ fn a_consumer_that_stops_making_progress_is_stuck_and_loses_nothing() {
     fs::write(folder.join("settings.py"), "LAST_OFFSET = 1\n").unwrap();
     let solution = LESSON.split(":::file solution/app.py\n").nth(1).unwrap().split(":::").next().unwrap();
     let pause = "    if msg.offset() == settings.LAST_OFFSET:\n        consumer.pause(consumer.assignment())\n";
-    let story = ["gets stuck", "still in poll() on line 10", "2 of 4", "Record 3 is not lost"];
-    fails(&folder, &format!("import settings\n{solution}{pause}"), &story);
+    let expected_parts = ["gets stuck", "still in poll() on line 10", "2 of 4", "Record 3 is not lost"];
+    assert_fails(&folder, &format!("import settings\n{solution}{pause}"), &expected_parts);
 }

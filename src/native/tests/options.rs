@@ -13,7 +13,7 @@ const LIMIT_MS: u64 = 60_000;
 
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Sheet {
+struct ToolCases {
     options: BTreeMap<String, Case>,
     #[serde(default)]
     refused: Vec<Refused>,
@@ -56,7 +56,7 @@ impl Default for Texts {
 }
 
 impl Texts {
-    fn all(&self) -> &[String] {
+    fn as_slice(&self) -> &[String] {
         match self {
             Texts::One(text) => std::slice::from_ref(text),
             Texts::Many(texts) => texts,
@@ -70,14 +70,14 @@ fn read(name: &str) -> String {
 }
 
 /// The `$WORD` abbreviations and their expansions, longest name first.
-struct Words(Vec<(String, String)>);
+struct Abbreviations(Vec<(String, String)>);
 
-impl Words {
-    fn new() -> Words {
+impl Abbreviations {
+    fn new() -> Abbreviations {
         let words: BTreeMap<String, String> = toml::from_str(&read("words.toml")).unwrap();
         let mut words: Vec<(String, String)> = words.into_iter().collect();
         words.sort_by_key(|(word, _)| std::cmp::Reverse(word.len()));
-        Words(words)
+        Abbreviations(words)
     }
 
     /// Expands the abbreviations in a command line.
@@ -85,8 +85,8 @@ impl Words {
         let mut line = text.to_owned();
         // An expansion may contain further abbreviations.
         for _ in 0..4 {
-            for (word, meaning) in &self.0 {
-                line = line.replace(&format!("${word}"), meaning);
+            for (word, expansion) in &self.0 {
+                line = line.replace(&format!("${word}"), expansion);
             }
             line = line.replace("$T", &format!("{tool}.sh $B"));
         }
@@ -115,7 +115,7 @@ fn finish(lab: &mut Lab, line: &str) -> Outcome {
 }
 
 /// Prepares the lab that is cloned for each command line.
-fn prepared(words: &Words) -> Lab {
+fn prepare_lab(words: &Abbreviations) -> Lab {
     let settings = [("offsets.topic.num.partitions", "3"), ("transaction.state.log.num.partitions", "3")];
     let settings = settings.iter().chain(&[("share.coordinator.state.topic.num.partitions", "3")]);
     let settings = settings.map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect();
@@ -135,8 +135,8 @@ fn mismatch(case: &Case, outcome: &Outcome) -> Option<String> {
     if outcome.code != Some(case.code) {
         return Some(format!("exit code {:?}, not {}", outcome.code, case.code));
     }
-    let missing = case.shows.all().iter().find(|wanted| !text.contains(wanted.as_str()));
-    let hidden = case.hides.all().iter().find(|unwanted| text.contains(unwanted.as_str()));
+    let missing = case.shows.as_slice().iter().find(|wanted| !text.contains(wanted.as_str()));
+    let hidden = case.hides.as_slice().iter().find(|unwanted| text.contains(unwanted.as_str()));
     missing.map(|wanted| format!("does not show {wanted:?}")).or(hidden.map(|text| format!("shows {text:?}")))
 }
 
@@ -166,18 +166,25 @@ fn without(line: &str, flag: &str, has_value: bool) -> String {
     out + rest
 }
 
-fn tail(outcome: &Outcome) -> String {
+fn output_excerpt(outcome: &Outcome) -> String {
     let text = format!("{}{}", outcome.stdout, outcome.stderr);
     let lines: Vec<&str> = text.lines().filter(|line| !line.starts_with("\tat ")).take(12).collect();
     lines.join("\n      ")
 }
 
 /// Runs a line with its option, and without.
-fn check_case(lab: &Lab, words: &Words, tool: &str, name: &str, case: &Case, has_value: bool) -> Result<(), String> {
+fn check_case(
+    lab: &Lab,
+    words: &Abbreviations,
+    tool: &str,
+    name: &str,
+    case: &Case,
+    has_value: bool,
+) -> Result<(), String> {
     let line = words.line(tool, &case.run);
     let outcome = run(lab, &line);
     if let Some(why) = mismatch(case, &outcome) {
-        return Err(format!("{why}\n      {}\n      {}", case.run, tail(&outcome)));
+        return Err(format!("{why}\n      {}\n      {}", case.run, output_excerpt(&outcome)));
     }
     if case.quiet.is_some() {
         return Ok(());
@@ -190,8 +197,8 @@ fn check_case(lab: &Lab, words: &Words, tool: &str, name: &str, case: &Case, has
     }
 }
 
-fn check_tool(lab: &Lab, words: &Words, page: &manual::Page) -> Vec<String> {
-    let sheet: Sheet =
+fn check_tool(lab: &Lab, words: &Abbreviations, page: &manual::Page) -> Vec<String> {
+    let cases: ToolCases =
         toml::from_str(&read(&format!("{}.toml", page.name))).unwrap_or_else(|e| panic!("{}: {e}", page.name));
     let mut failures = Vec::new();
     let mut known: BTreeMap<String, bool> = BTreeMap::new();
@@ -202,9 +209,9 @@ fn check_tool(lab: &Lab, words: &Words, page: &manual::Page) -> Vec<String> {
         }
     }
     failures.extend(
-        known.keys().filter(|name| !sheet.options.contains_key(*name)).map(|name| format!("{name}: not in the file")),
+        known.keys().filter(|name| !cases.options.contains_key(*name)).map(|name| format!("{name}: not in the file")),
     );
-    for (name, case) in &sheet.options {
+    for (name, case) in &cases.options {
         let Some(has_value) = known.get(name) else {
             failures.push(format!("{name}: the tool does not know it"));
             continue;
@@ -215,11 +222,11 @@ fn check_tool(lab: &Lab, words: &Words, page: &manual::Page) -> Vec<String> {
             (Err(why), None) => failures.push(format!("{name}: {why}")),
         }
     }
-    for Refused { run: text, says } in &sheet.refused {
+    for Refused { run: text, says } in &cases.refused {
         let outcome = run(lab, &words.line(page.name, text));
         let first = outcome.stderr.lines().next().unwrap_or_default();
         if outcome.code != Some(1) || first != says {
-            failures.push(format!("{text}: not refused as {says:?}\n      {}", tail(&outcome)));
+            failures.push(format!("{text}: not refused as {says:?}\n      {}", output_excerpt(&outcome)));
         }
     }
     failures
@@ -227,8 +234,8 @@ fn check_tool(lab: &Lab, words: &Words, page: &manual::Page) -> Vec<String> {
 
 #[test]
 fn every_option_has_an_effect() {
-    let words = Words::new();
-    let lab = prepared(&words);
+    let words = Abbreviations::new();
+    let lab = prepare_lab(&words);
     let wanted = std::env::var("TOOL").ok();
     let mut report = String::new();
     let is_wanted = |page: &manual::Page| wanted.as_deref().is_none_or(|name| name == page.name);
@@ -243,13 +250,13 @@ fn every_option_has_an_effect() {
 
 #[test]
 fn examples_of_the_reference_run() {
-    let lab = prepared(&Words::new());
+    let lab = prepare_lab(&Abbreviations::new());
     for page in manual::pages() {
         for example in page.examples {
             let outcome = run(&lab, example.line);
             // The lab's brokers have no authorizer.
             let refused = page.name == "kafka-acls";
-            assert!(outcome.code == Some(0) || refused, "{}\n{}", example.line, tail(&outcome));
+            assert!(outcome.code == Some(0) || refused, "{}\n{}", example.line, output_excerpt(&outcome));
         }
     }
 }

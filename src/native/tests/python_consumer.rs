@@ -92,8 +92,8 @@ fn a_crash_loses_the_record_in_progress_unless_its_offset_is_stored_afterwards()
         &output,
         &["received b'a'", "assigned 1 after 40\nreceived b'b'\nreceived b'c'", "revoked 1", "closed"],
     );
-    let careful = consumer_loop("'enable.auto.offset.store': False", &format!("{work}; c.store_offsets(m)"));
-    assert_in_order(&run(1, &careful, &lines), &["received b'a'", "assigned 1 after 40\nreceived b'a'"]);
+    let manual_store = consumer_loop("'enable.auto.offset.store': False", &format!("{work}; c.store_offsets(m)"));
+    assert_in_order(&run(1, &manual_store, &lines), &["received b'a'", "assigned 1 after 40\nreceived b'a'"]);
 }
 
 #[test]

@@ -68,7 +68,8 @@ fn outcome(name: &str, case: &Case) -> Value {
              --replication-factor 3"
         )
     };
-    let input = case.input.iter().flat_map(|(topic, all)| all.iter().map(move |(key, value)| (topic, key, value)));
+    let input =
+        case.input.iter().flat_map(|(topic, records)| records.iter().map(move |(key, value)| (topic, key, value)));
     let scenario = json!({
         "lab": { "brokers": 3, "controllers": 1 },
         "files": { (format!("{name}.py")): read(&format!("programs/{name}.py")), "stdin.txt": case.stdin },

@@ -52,10 +52,10 @@ fn free_port() -> u16 {
 
 impl Server {
     fn start(dir: Option<&Path>) -> Server {
-        Server::start_as(&[], dir)
+        Server::start_with_args(&[], dir)
     }
 
-    fn start_as(args: &[&str], dir: Option<&Path>) -> Server {
+    fn start_with_args(args: &[&str], dir: Option<&Path>) -> Server {
         let port = free_port();
         let mut child = command(port, dir).args(args).spawn().unwrap();
         let stdout = BufReader::new(child.stdout.take().unwrap());
@@ -187,11 +187,11 @@ fn restart_restores_topics_from_the_data_directory() {
     assert!(String::from_utf8_lossy(&second.stderr).contains("in use by another server"), "{second:?}");
     assert!(server.stop());
     let server = Server::start(Some(&folder.0));
-    let ResponseKind::Metadata(found) = server.request(4, MetadataRequest::default().with_topics(None)) else {
+    let ResponseKind::Metadata(metadata) = server.request(4, MetadataRequest::default().with_topics(None)) else {
         panic!("another answer")
     };
     let topics: Vec<_> =
-        found.topics.iter().map(|t| (t.name.as_ref().unwrap().to_string(), t.partitions.len())).collect();
+        metadata.topics.iter().map(|t| (t.name.as_ref().unwrap().to_string(), t.partitions.len())).collect();
     assert_eq!(topics, [("orders".to_owned(), 2)]);
     assert!(server.stop());
 }
@@ -208,35 +208,35 @@ fn query_zookeeper(server: &Server, bytes: &[u8]) -> String {
 #[test]
 fn zookeeper_answers_four_letter_words_and_survives_a_restart() {
     let folder = Folder::new("zookeeper");
-    let server = Server::start_as(&["--version", "2.8"], Some(&folder.0));
+    let server = Server::start_with_args(&["--version", "2.8"], Some(&folder.0));
     assert_eq!(query_zookeeper(&server, b"ruok"), "imok");
     assert!(query_zookeeper(&server, b"srvr\n").contains("\nMode: standalone\n"));
-    for strange in [&b"okru"[..], b"GET / HTTP/1.1\r\n\r\n", &[0, 0, 0, 3, 1, 2, 3], &[0xff; 9]] {
-        assert_eq!(query_zookeeper(&server, strange), "", "{strange:?}");
+    for invalid in [&b"okru"[..], b"GET / HTTP/1.1\r\n\r\n", &[0, 0, 0, 3, 1, 2, 3], &[0xff; 9]] {
+        assert_eq!(query_zookeeper(&server, invalid), "", "{invalid:?}");
     }
     let topic =
         CreatableTopic::default().with_name(topic_name("orders")).with_num_partitions(2).with_replication_factor(1);
     server.request(7, CreateTopicsRequest::default().with_topics(vec![topic]).with_timeout_ms(60_000));
     assert!(server.stop());
-    let server = Server::start_as(&["--version", "2.8"], Some(&folder.0));
-    let ResponseKind::Metadata(found) = server.request(4, MetadataRequest::default().with_topics(None)) else {
+    let server = Server::start_with_args(&["--version", "2.8"], Some(&folder.0));
+    let ResponseKind::Metadata(metadata) = server.request(4, MetadataRequest::default().with_topics(None)) else {
         panic!("another answer")
     };
-    assert_eq!(found.topics.len(), 1);
+    assert_eq!(metadata.topics.len(), 1);
     assert!(server.stop());
 }
 
 #[test]
 fn each_listener_answers_with_its_own_advertised_address() {
     let external = free_port();
-    let mut server = Server::start_as(&["--external-listener", &format!("kafka.example:{external}")], None);
+    let mut server = Server::start_with_args(&["--external-listener", &format!("kafka.example:{external}")], None);
     let main = server.port;
     for (port, host) in [(main, "localhost"), (external, "kafka.example")] {
         server.port = port;
-        let ResponseKind::Metadata(found) = server.request(4, MetadataRequest::default()) else {
+        let ResponseKind::Metadata(metadata) = server.request(4, MetadataRequest::default()) else {
             panic!("another answer")
         };
-        let addresses: Vec<_> = found.brokers.iter().map(|broker| (broker.host.as_str(), broker.port)).collect();
+        let addresses: Vec<_> = metadata.brokers.iter().map(|broker| (broker.host.as_str(), broker.port)).collect();
         assert_eq!(addresses, [(host, i32::from(port))]);
     }
     assert!(server.stop());
@@ -245,20 +245,20 @@ fn each_listener_answers_with_its_own_advertised_address() {
 #[test]
 fn invalid_data_directories_are_rejected_and_unchanged() {
     let folder = Folder::new("strange");
-    let refusal = |args: &[&str]| {
+    let startup_error = |args: &[&str]| {
         let out = command(free_port(), Some(&folder.0)).args(args).output().unwrap();
         assert_eq!(out.status.code(), Some(2));
         String::from_utf8(out.stderr).unwrap()
     };
     fs::write(folder.0.join("letter.txt"), "dear").unwrap();
-    assert!(refusal(&[]).contains("is not an Ottla data directory"));
+    assert!(startup_error(&[]).contains("is not an Ottla data directory"));
     assert_eq!(fs::read_dir(&folder.0).unwrap().count(), 1);
     fs::write(folder.0.join("ottla-cluster.json"), "{\"format\":1").unwrap();
-    assert!(refusal(&[]).contains("is damaged"));
+    assert!(startup_error(&[]).contains("is damaged"));
     for newer in ["{\"format\":2,\"cluster\":{}}", "{\"format\":1,\"cluster\":{\"zones\":3}}"] {
         fs::write(folder.0.join("ottla-cluster.json"), newer).unwrap();
-        assert!(refusal(&[]).contains("was written by another version of Ottla"));
+        assert!(startup_error(&[]).contains("was written by another version of Ottla"));
     }
     fs::write(folder.0.join("ottla-cluster.json"), "{\"format\":1,\"cluster\":{\"brokers\":3}}").unwrap();
-    assert!(refusal(&[]).contains("a cluster of 3 brokers and 3 controllers"));
+    assert!(startup_error(&[]).contains("a cluster of 3 brokers and 3 controllers"));
 }

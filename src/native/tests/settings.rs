@@ -38,7 +38,7 @@ type Names = Vec<String>;
 /// One table of `tests/settings`.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Sheet {
+struct SettingsTable {
     /// Effective settings, keyed by the test that covers them: `path::name`, or a recording.
     #[serde(default)]
     acts: BTreeMap<String, Names>,
@@ -60,8 +60,8 @@ fn root() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../..")
 }
 
-impl Sheet {
-    fn read(name: &str) -> Sheet {
+impl SettingsTable {
+    fn read(name: &str) -> SettingsTable {
         let path = root().join("tests/settings").join(name).with_extension("toml");
         let text = fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
         toml::from_str(&text).unwrap_or_else(|error| panic!("{name}: {error}"))
@@ -76,13 +76,13 @@ impl Sheet {
     /// Reports missing, unknown and duplicate settings, and references to tests that do not exist.
     fn problems(&self, known: &BTreeSet<String>) -> Vec<String> {
         let mut seen = BTreeSet::new();
-        let twice =
+        let duplicates =
             self.names().filter(|name| !seen.insert(name.to_string())).map(|name| format!("{name}: there twice"));
-        let mut all: Vec<String> = twice.collect();
-        all.extend(known.difference(&seen).map(|name| format!("{name}: not in the table")));
-        all.extend(seen.difference(known).map(|name| format!("{name}: nobody knows it")));
-        all.extend(self.acts.keys().filter(|test| !is_test(test)).map(|test| format!("{test}: no such test")));
-        all
+        let mut errors: Vec<String> = duplicates.collect();
+        errors.extend(known.difference(&seen).map(|name| format!("{name}: not in the table")));
+        errors.extend(seen.difference(known).map(|name| format!("{name}: nobody knows it")));
+        errors.extend(self.acts.keys().filter(|test| !is_test(test)).map(|test| format!("{test}: no such test")));
+        errors
     }
 }
 
@@ -137,14 +137,14 @@ fn client_error(kind: ConfigKind, name: &str, value: &str) -> Option<String> {
 fn every_setting_of_clients_is_in_the_table() {
     let mut report = Vec::new();
     for (file, kind) in CLIENTS {
-        let sheet = Sheet::read(file);
+        let table = SettingsTable::read(file);
         let known = config_keys(kind).iter().map(|key| key.name.to_owned()).collect();
-        report.extend(sheet.problems(&known));
-        for (sentence, names) in &sheet.refused {
+        report.extend(table.problems(&known));
+        for (reason, names) in &table.refused {
             for key in config_keys(kind).iter().filter(|key| names.iter().any(|name| name == key.name)) {
                 let message = client_error(kind, key.name, &non_default_value(key)).unwrap_or_default();
-                if !message.contains(sentence) {
-                    report.push(format!("{file} {}: {message:?}, not {sentence:?}", key.name));
+                if !message.contains(reason) {
+                    report.push(format!("{file} {}: {message:?}, not {reason:?}", key.name));
                 }
             }
         }
@@ -167,29 +167,30 @@ fn controller_error(resource_type: i8, name: &str, value: &str) -> String {
 
 #[test]
 fn every_setting_of_servers_topics_and_groups_is_in_the_table() {
-    let (servers, topics, groups) = (Sheet::read("server"), Sheet::read("topic"), Sheet::read("group"));
+    let (servers, topics, groups) =
+        (SettingsTable::read("server"), SettingsTable::read("topic"), SettingsTable::read("group"));
     let names = |kind| config_keys(kind).iter().map(|key| key.name.to_owned()).collect();
     let mut report = servers.problems(&names(ConfigKind::Broker));
     report.extend(topics.problems(&names(ConfigKind::Topic)));
     report.extend(groups.problems(&group_configs().iter().map(|config| config.key.name.to_owned()).collect()));
-    let refused = |sheet: &Sheet, name: &str| {
-        sheet.refused.iter().find(|(_, names)| names.iter().any(|other| other == name)).map(|(why, _)| why.clone())
+    let refused = |table: &SettingsTable, name: &str| {
+        table.refused.iter().find(|(_, names)| names.iter().any(|other| other == name)).map(|(why, _)| why.clone())
     };
     for key in config_keys(ConfigKind::Broker) {
         let (value, message) = (non_default_value(key), refused(&servers, key.name));
         let expected = message.map(|why| format!("[ottla] {}: {why}", key.name));
         // Check both dynamic and static configuration.
-        let changed = controller_error(4, key.name, &value);
+        let dynamic_error = controller_error(4, key.name, &value);
         let reported = absence(ConfigKind::Broker, key.name, &value);
-        if reported != expected || expected.as_ref().is_some_and(|expected| changed != *expected) {
-            report.push(format!("{}={value}: {reported:?} and {changed:?}, not {expected:?}", key.name));
+        if reported != expected || expected.as_ref().is_some_and(|expected| dynamic_error != *expected) {
+            report.push(format!("{}={value}: {reported:?} and {dynamic_error:?}, not {expected:?}", key.name));
         }
     }
-    for (sentence, names) in &topics.refused {
+    for (reason, names) in &topics.refused {
         let message = names.iter().map(|name| (name, controller_error(2, name, "true")));
         report.extend(
             message
-                .filter(|(_, message)| !message.contains(sentence))
+                .filter(|(_, message)| !message.contains(reason))
                 .map(|(name, message)| format!("{name}: {message}")),
         );
     }
@@ -208,7 +209,7 @@ fn every_setting_of_servers_topics_and_groups_is_in_the_table() {
 
 #[test]
 fn serve_rejects_unsupported_settings() {
-    for (sentence, names) in Sheet::read("server").refused {
+    for (reason, names) in SettingsTable::read("server").refused {
         // One setting per message is enough, because the previous test covers the rest.
         let key = config_keys(ConfigKind::Broker).iter().find(|key| names.iter().any(|name| name == key.name)).unwrap();
         let setting = format!("{}={}", key.name, non_default_value(key));
@@ -217,7 +218,7 @@ fn serve_rejects_unsupported_settings() {
         let output = Command::new(env!("CARGO_BIN_EXE_ottla")).args(line).output().unwrap();
         let message = String::from_utf8_lossy(&output.stderr);
         assert!(
-            !output.status.success() && message.contains(&format!("[ottla] {}: {sentence}", key.name)),
+            !output.status.success() && message.contains(&format!("[ottla] {}: {reason}", key.name)),
             "{setting}: {message}"
         );
     }
@@ -227,7 +228,7 @@ fn serve_rejects_unsupported_settings() {
 fn every_request_is_in_the_table() {
     for (file, role) in [("requests-broker", Role::Broker), ("requests-controller", Role::Controller)] {
         let row = |(key, min, max): (i16, i16, i16)| format!("{} {min}-{max}", api_name(key));
-        let report = Sheet::read(file).problems(&advertised(role).map(row).collect());
+        let report = SettingsTable::read(file).problems(&advertised(role).map(row).collect());
         assert!(report.is_empty(), "{file}\n{}", report.join("\n"));
     }
 }
@@ -238,28 +239,28 @@ fn effective_settings_change_the_trace() {
     let mut cases: Vec<(Option<ConfigKind>, &Scenario, String, String)> = Vec::new();
     let files = CLIENTS.iter().map(|(file, kind)| (*file, Some(*kind)));
     for (file, kind) in files.chain([("server", None)]) {
-        let sheet = Sheet::read(file);
-        for (scenario, changes) in [(&NO_FAULTS, sheet.changes), (&WITH_FAULTS, sheet.troubles)] {
+        let table = SettingsTable::read(file);
+        for (scenario, changes) in [(&NO_FAULTS, table.changes), (&WITH_FAULTS, table.troubles)] {
             cases.extend(changes.into_iter().map(|(name, value)| (kind, scenario, name, value)));
         }
     }
     cases.retain(|(_, _, name, _)| wanted.as_ref().is_none_or(|wanted| wanted == name));
     let baseline = [&NO_FAULTS, &WITH_FAULTS].map(|scenario| scenario.trace_hash(None, None));
     assert_eq!(baseline[0], NO_FAULTS.trace_hash(None, None), "the same twice");
-    let (open, idle) = (Mutex::new(cases), Mutex::new(Vec::new()));
+    let (queue, ineffective) = (Mutex::new(cases), Mutex::new(Vec::new()));
     let work = || {
-        while let Some((kind, scenario, name, value)) = { open.lock().unwrap().pop() } {
-            let other = match kind {
+        while let Some((kind, scenario, name, value)) = { queue.lock().unwrap().pop() } {
+            let hash = match kind {
                 None => scenario.trace_hash(Some((&name, &value)), None),
                 Some(kind) => scenario.trace_hash(None, Some((kind, &name, &value))),
             };
-            if baseline.contains(&other) {
-                idle.lock().unwrap().push(format!("{kind:?} {name}={value}"));
+            if baseline.contains(&hash) {
+                ineffective.lock().unwrap().push(format!("{kind:?} {name}={value}"));
             }
         }
     };
     thread::scope(|scope| (0..4).for_each(|_| drop(scope.spawn(work))));
-    let mut idle = idle.into_inner().unwrap();
-    idle.sort();
-    assert!(idle.is_empty(), "nothing changes with\n{}", idle.join("\n"));
+    let mut ineffective = ineffective.into_inner().unwrap();
+    ineffective.sort();
+    assert!(ineffective.is_empty(), "nothing changes with\n{}", ineffective.join("\n"));
 }

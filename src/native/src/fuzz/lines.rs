@@ -74,16 +74,16 @@ impl Generator {
     fn mutated_line(&mut self) -> String {
         let mut line = if self.one_in(12) { self.noise() } else { self.list() };
         while self.one_in(4) {
-            let cuts: Vec<usize> = line.char_indices().map(|(at, _)| at).chain([line.len()]).collect();
-            let (a, b) = (self.pick(&cuts), self.pick(&cuts));
+            let boundaries: Vec<usize> = line.char_indices().map(|(at, _)| at).chain([line.len()]).collect();
+            let (a, b) = (self.pick(&boundaries), self.pick(&boundaries));
             let (from, to) = (a.min(b), a.max(b).min(a.min(b) + 12));
-            let to = cuts.iter().copied().find(|at| *at >= to).unwrap_or(line.len());
-            let piece = match self.rng.below(3) {
+            let to = boundaries.iter().copied().find(|at| *at >= to).unwrap_or(line.len());
+            let replacement = match self.rng.below(3) {
                 0 => String::new(),
                 1 => line[from..to].repeat(3),
                 _ => self.pick(SHELL_TOKENS).to_owned(),
             };
-            line.replace_range(from..to, &piece);
+            line.replace_range(from..to, &replacement);
         }
         line
     }
@@ -137,10 +137,10 @@ impl Generator {
             line += &format!("x={} ", self.word());
         }
         let names: Vec<&str> = ottla_shell::commands().map(|info| info.name).collect();
-        let (name, pieces) = match self.one_in(2) {
+        let (name, fragments) = match self.one_in(2) {
             true => {
-                let (name, pieces) = LANGUAGES[self.rng.below(LANGUAGES.len() as u64) as usize];
-                (name, Some(pieces))
+                let (name, fragments) = LANGUAGES[self.rng.below(LANGUAGES.len() as u64) as usize];
+                (name, Some(fragments))
             }
             false => (self.pick(&names), None),
         };
@@ -149,8 +149,8 @@ impl Generator {
             line += ".sh";
         }
         line.push(' ');
-        match pieces {
-            Some(pieces) => line += &self.program(name, pieces),
+        match fragments {
+            Some(fragments) => line += &self.program(name, fragments),
             None => line += &self.arguments(name),
         }
         if self.one_in(6) {
@@ -164,13 +164,13 @@ impl Generator {
     }
 
     /// Generates a program or arguments for a command with its own syntax, such as awk or sed.
-    fn program(&mut self, name: &str, pieces: &[&str]) -> String {
+    fn program(&mut self, name: &str, fragments: &[&str]) -> String {
         let count = self.rng.between(0, 12);
-        let text: String = (0..count).map(|_| self.pick(pieces)).collect();
-        let plain = !matches!(name, "awk" | "sed" | "jq" | "grep" | "printf");
-        let text = if plain { text } else { format!("'{}'", text.replace('\'', "")) };
+        let text: String = (0..count).map(|_| self.pick(fragments)).collect();
+        let is_unquoted = !matches!(name, "awk" | "sed" | "jq" | "grep" | "printf");
+        let text = if is_unquoted { text } else { format!("'{}'", text.replace('\'', "")) };
         let flag = self.pick(&["", "", "", "-n ", "-r ", "-c ", "-E ", "-s ", "-F: ", "-i "]);
-        let flag = if plain { "" } else { flag };
+        let flag = if is_unquoted { "" } else { flag };
         format!("{flag}{text}{}", self.pick(&["", "", " f", " d", " nofile", " t.json"]))
     }
 
@@ -208,7 +208,7 @@ impl Generator {
 
     fn arithmetic(&mut self) -> String {
         let count = self.rng.between(1, 8);
-        let pieces = [
+        let fragments = [
             "1",
             "x",
             "x++",
@@ -237,7 +237,7 @@ impl Generator {
             "$x",
             "08",
         ];
-        (0..count).map(|_| self.pick(&pieces)).collect()
+        (0..count).map(|_| self.pick(&fragments)).collect()
     }
 
     fn word(&mut self) -> String {

@@ -7,7 +7,7 @@ mod run;
 mod words;
 
 use crate::messages::msg;
-use run::Bench;
+use run::Fixture;
 use std::{
     panic::{AssertUnwindSafe, catch_unwind},
     process::ExitCode,
@@ -56,13 +56,13 @@ pub fn main(options: Options) -> ExitCode {
 
 /// Runs the lines and returns how many failed.
 fn run_with_watchdog(options: Options) -> u64 {
-    let at = Arc::new(AtomicU64::new(options.from));
-    let seen = at.clone();
+    let current_line = Arc::new(AtomicU64::new(options.from));
+    let watched_line = current_line.clone();
     #[allow(clippy::disallowed_methods, reason = "somebody must notice a line that never ends")]
     std::thread::spawn(move || {
         loop {
-            let (before, cpu_time) = (seen.load(Ordering::Relaxed), cpu_time());
-            let is_same = || seen.load(Ordering::Relaxed) == before;
+            let (before, cpu_time) = (watched_line.load(Ordering::Relaxed), cpu_time());
+            let is_same = || watched_line.load(Ordering::Relaxed) == before;
             std::thread::sleep(MAX_CPU_TIME);
             while is_same()
                 && self::cpu_time().is_some_and(|now| now.saturating_sub(cpu_time.unwrap_or_default()) < MAX_CPU_TIME)
@@ -78,7 +78,7 @@ fn run_with_watchdog(options: Options) -> u64 {
             }
         }
     });
-    let worker = std::thread::Builder::new().stack_size(STACK_BYTES).spawn(move || run(options, &at));
+    let worker = std::thread::Builder::new().stack_size(STACK_BYTES).spawn(move || run(options, &current_line));
     worker.ok().and_then(|worker| worker.join().ok()).unwrap_or(u64::MAX)
 }
 
@@ -90,16 +90,16 @@ fn cpu_time() -> Option<Duration> {
     Some(Duration::from_millis(hundredths * 10))
 }
 
-fn run(options: Options, at: &AtomicU64) -> u64 {
-    let mut bench = Bench::new();
+fn run(options: Options, current_line: &AtomicU64) -> u64 {
+    let mut fixture = Fixture::new();
     let mut failures = 0;
     for number in options.from..options.from.saturating_add(options.runs) {
-        at.store(number, Ordering::Relaxed);
+        current_line.store(number, Ordering::Relaxed);
         let case = lines::case(options.seed, number, number % options.lab_every.max(1) == 0);
         if options.verbose {
             eprintln!("line {number}: {case:?}");
         }
-        let outcome = catch_unwind(AssertUnwindSafe(|| bench.run(&case, options.verbose)));
+        let outcome = catch_unwind(AssertUnwindSafe(|| fixture.run(&case, options.verbose)));
         let problem = match outcome {
             Ok(Ok(())) => None,
             Ok(Err(problem)) => Some(problem),
@@ -109,7 +109,7 @@ fn run(options: Options, at: &AtomicU64) -> u64 {
             failures += 1;
             let text: String = format!("{case:?}").chars().take(MAX_SHOWN_CHARS).collect();
             eprintln!("line {number}: {problem}\n  {text}");
-            bench = Bench::new();
+            fixture = Fixture::new();
         }
         if (number + 1) % PROGRESS_INTERVAL == 0 {
             eprintln!("{} lines", number + 1);

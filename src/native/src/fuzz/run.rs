@@ -11,11 +11,11 @@ use ottla_world::{HostId, ProcessState, Sink, Source, SpawnSpec, Stdio, Time, Wo
 
 /// How long a script may run, in virtual time.
 const SCRIPT_MS: u64 = 100_000;
-/// A script is stopped after this many events. An endless loop is not a failure as long as virtual time advances.
+/// A script is stopped after this many events. An endless loop is not a failure.
 const MAX_EVENTS: u64 = 1500;
 /// A script is stopped after about this many bytes of output. Endless output is not a failure either.
 const MAX_PRINTED: usize = 8 << 20;
-/// More events than this at one instant mean that virtual time is stuck.
+/// Virtual time counts as stuck after this many events at one instant in a script, or ten times as many in a lab.
 const MAX_EVENTS_PER_INSTANT: u64 = 10_000;
 /// The text that is echoed after a case, to check that the shell still responds.
 const MARKER: &str = "still-here";
@@ -23,15 +23,15 @@ const MARKER: &str = "still-here";
 const MAX_NESTED_SHELLS: usize = 4;
 
 /// The worlds that cases start from.
-pub struct Bench {
+pub struct Fixture {
     world: World,
     laptop: HostId,
     lab: Option<Lab>,
 }
 
-impl Bench {
+impl Fixture {
     /// Creates a laptop with sample files. The lab is created lazily.
-    pub fn new() -> Bench {
+    pub fn new() -> Fixture {
         let mut world = World::new(WorldConfig::default());
         let laptop = world.add_host("laptop");
         let disk = world.disk_mut(laptop);
@@ -43,7 +43,7 @@ impl Bench {
         for (name, text) in files {
             disk.restore(name, text.as_bytes());
         }
-        Bench { world, laptop, lab: None }
+        Fixture { world, laptop, lab: None }
     }
 
     /// Runs a case.
@@ -71,7 +71,7 @@ impl Bench {
         let command = "bash".to_owned();
         let pid = world.spawn(SpawnSpec { process, host: self.laptop, stdio, command, reads_stdin: true, delay_us: 0 });
         let limit = Time::from_millis(SCRIPT_MS);
-        let (mut at, mut at_once, mut printed) = (world.now(), 0, 0);
+        let (mut instant, mut events_at_instant, mut printed) = (world.now(), 0, 0);
         for _ in 0..MAX_EVENTS {
             if !world.is_alive(pid) || printed > MAX_PRINTED || !world.step(limit) {
                 break;
@@ -83,9 +83,9 @@ impl Bench {
                     eprint!("{}", String::from_utf8_lossy(&text).chars().take(2000).collect::<String>());
                 }
             }
-            at_once = if world.now() == at { at_once + 1 } else { 0 };
-            at = world.now();
-            if at_once > MAX_EVENTS_PER_INSTANT {
+            events_at_instant = if world.now() == instant { events_at_instant + 1 } else { 0 };
+            instant = world.now();
+            if events_at_instant > MAX_EVENTS_PER_INSTANT {
                 return Err("virtual time does not advance".to_owned());
             }
         }
@@ -107,25 +107,25 @@ impl Bench {
             lab.apply(&LabInput::Interrupt { terminal: 0 });
             advance(&mut lab, 50)?;
         }
-        let mut shown = probe_shell(&mut lab)?;
+        let mut output = probe_shell(&mut lab)?;
         // A nested shell's output may be redirected. Ctrl-D exits that shell.
         for _ in 0..MAX_NESTED_SHELLS {
-            if !shown.contains(MARKER) {
+            if !output.contains(MARKER) {
                 lab.apply(&LabInput::EndOfInput { terminal: 0 });
                 advance(&mut lab, 50)?;
-                shown = probe_shell(&mut lab)?;
+                output = probe_shell(&mut lab)?;
             }
         }
         if verbose {
-            eprintln!("{shown}");
+            eprintln!("{output}");
         }
         let text = format!("{keys:?}");
         // A case may legitimately silence the shell by redirecting its output, stopping it, or redefining `echo`.
-        let on_purpose = ["exec", "$$", "STOP", "TSTP", "-19", "-20", "echo()"].iter().any(|word| text.contains(word));
+        let is_silenced = ["exec", "$$", "STOP", "TSTP", "-19", "-20", "echo()"].iter().any(|word| text.contains(word));
         let stopped = lab.world().processes().any(|info| info.name == "bash" && info.state == ProcessState::Stopped);
-        match shown.contains(MARKER) || on_purpose || stopped {
+        match output.contains(MARKER) || is_silenced || stopped {
             true => Ok(()),
-            false => Err(format!("the terminal is dead; it shows {shown:?}; {}", running(&lab))),
+            false => Err(format!("the terminal is dead; it shows {output:?}; {}", running(&lab))),
         }
     }
 }
@@ -150,11 +150,11 @@ fn running(lab: &Lab) -> String {
 
 fn advance(lab: &mut Lab, ms: u64) -> Result<(), String> {
     let end = lab.now().plus_millis(ms);
-    let (mut at, mut at_once) = (lab.now(), 0);
+    let (mut instant, mut events_at_instant) = (lab.now(), 0);
     while lab.step(end) {
-        at_once = if lab.now() == at { at_once + 1 } else { 0 };
-        at = lab.now();
-        if at_once > 10 * MAX_EVENTS_PER_INSTANT {
+        events_at_instant = if lab.now() == instant { events_at_instant + 1 } else { 0 };
+        instant = lab.now();
+        if events_at_instant > 10 * MAX_EVENTS_PER_INSTANT {
             return Err(format!("virtual time does not advance; {}", running(lab)));
         }
     }

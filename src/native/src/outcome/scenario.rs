@@ -1,4 +1,4 @@
-//! What to run: a lab, its files and input records, and the programs.
+//! A test scenario: the lab configuration, files, input records and programs.
 
 use super::OutcomeError;
 use ottla_lab::LabConfig;
@@ -14,14 +14,14 @@ pub struct Scenario {
     pub files: BTreeMap<String, String>,
     /// Scripts that run first.
     pub setup: Vec<String>,
-    /// The records that are produced next: topic, key, value. They contain no tab or newline.
+    /// The records to produce after the setup, as topic, key and value. They contain no tab or newline.
     pub input: Vec<(String, Option<String>, String)>,
-    /// Command lines, which start together.
+    /// The programs' command lines. All programs start at the same time.
     pub programs: Vec<String>,
 }
 
 impl Scenario {
-    /// A lesson's test with its solution, one instance of each program, and all input there from the start.
+    /// Builds the scenario for a lesson's solution. It runs one instance of each program, after all input is produced.
     pub fn from_lesson(path: &Path) -> Result<Scenario, OutcomeError> {
         let lesson = Lesson::load(path)?;
         let test = lesson.test.as_ref().ok_or(OutcomeError::NoTest)?;

@@ -56,9 +56,9 @@ mod tests {
     #[test]
     fn gzip_is_sent_only_if_accepted() {
         let line = "GET /styles/all-0123456789abcdef.css HTTP/1.1";
-        for taken in ["Accept-Encoding: gzip, deflate, br", "accept-encoding:br,gzip;q=0.5"] {
-            let (_, headers, body) = send(&[line, taken]);
-            assert!(headers.contains("Content-Encoding: gzip") && body == GZIPPED, "{taken}");
+        for accepted in ["Accept-Encoding: gzip, deflate, br", "accept-encoding:br,gzip;q=0.5"] {
+            let (_, headers, body) = send(&[line, accepted]);
+            assert!(headers.contains("Content-Encoding: gzip") && body == GZIPPED, "{accepted}");
         }
         for refused in ["Accept-Encoding: gzip;q=0, br", "Accept: gzip"] {
             let (_, headers, body) = send(&[line, refused]);

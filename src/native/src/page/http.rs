@@ -62,8 +62,8 @@ impl Request {
     /// A header's comma-separated values.
     pub fn items(&self, name: &str) -> impl Iterator<Item = &str> {
         let headers = self.0.iter().filter_map(|line| line.split_once(':'));
-        let of_name = headers.filter(move |(other, _)| other.eq_ignore_ascii_case(name));
-        of_name.flat_map(|(_, value)| value.split(',')).map(str::trim)
+        let matching = headers.filter(move |(other, _)| other.eq_ignore_ascii_case(name));
+        matching.flat_map(|(_, value)| value.split(',')).map(str::trim)
     }
 }
 
@@ -88,9 +88,9 @@ impl Response {
             return Response { status: "200 OK", headers, body };
         }
         let tag = etag(&body);
-        let is_known = request.items("if-none-match").any(|known| known.trim_start_matches("W/") == tag);
+        let is_cached = request.items("if-none-match").any(|known| known.trim_start_matches("W/") == tag);
         headers.extend([("Cache-Control", "no-cache".into()), ("ETag", tag.into())]);
-        match is_known {
+        match is_cached {
             true => Response { status: "304 Not Modified", headers, body: Cow::default() },
             false => Response { status: "200 OK", headers, body },
         }
@@ -170,8 +170,8 @@ mod tests {
 
     #[test]
     fn parses_accept_encoding() {
-        for taken in ["Accept-Encoding: gzip, deflate, br", "accept-encoding:br,gzip;q=0.5"] {
-            assert!(request(&format!("GET / HTTP/1.1\r\n{taken}\r\n\r\n")).accepts("gzip"), "{taken}");
+        for accepted in ["Accept-Encoding: gzip, deflate, br", "accept-encoding:br,gzip;q=0.5"] {
+            assert!(request(&format!("GET / HTTP/1.1\r\n{accepted}\r\n\r\n")).accepts("gzip"), "{accepted}");
         }
         for refused in ["Accept-Encoding: gzip; q=0, br", "Accept: gzip"] {
             assert!(!request(&format!("GET / HTTP/1.1\r\n{refused}\r\n\r\n")).accepts("gzip"), "{refused}");

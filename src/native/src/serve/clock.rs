@@ -15,8 +15,8 @@ pub fn wall_ms() -> i64 {
 }
 
 /// The time elapsed since a wall-clock timestamp, or zero if it is in the future.
-pub fn since_ms(moment_ms: i64) -> Time {
-    Time::from_millis(u64::try_from(wall_ms().saturating_sub(moment_ms)).unwrap_or(0))
+pub fn since_ms(timestamp_ms: i64) -> Time {
+    Time::from_millis(u64::try_from(wall_ms().saturating_sub(timestamp_ms)).unwrap_or(0))
 }
 
 /// Returns a seed that differs in each run.
@@ -33,29 +33,29 @@ const MAX_CLOCK_SKEW_MS: u64 = 1_000;
 /// Maps the monotonic clock to virtual time.
 #[derive(Clone, Copy, Debug)]
 pub struct Clock {
-    began: Instant,
-    at: Time,
+    start_instant: Instant,
+    start_time: Time,
 }
 
 impl Clock {
-    /// Creates a clock that starts at virtual time `at`.
-    pub fn new(at: Time) -> Clock {
-        Clock { began: Instant::now(), at }
+    /// Creates a clock that starts at the given virtual time.
+    pub fn new(start_time: Time) -> Clock {
+        Clock { start_instant: Instant::now(), start_time }
     }
 
     /// The current virtual time.
     pub fn now(&self) -> Time {
-        self.at + u64::try_from(self.began.elapsed().as_micros()).unwrap_or(u64::MAX)
+        self.start_time + u64::try_from(self.start_instant.elapsed().as_micros()).unwrap_or(u64::MAX)
     }
 
     /// Converts a virtual time to an `Instant`.
     pub fn instant(&self, time: Time) -> Instant {
-        self.began + Duration::from_micros(time.since(self.at))
+        self.start_instant + Duration::from_micros(time.since(self.start_time))
     }
 
     /// Advances the clock to `time`, unless that has already passed.
     pub fn skip_to(&mut self, time: Time) {
-        self.at = self.at + time.since(self.now());
+        self.start_time = self.start_time + time.since(self.now());
     }
 
     /// Returns how far the lab's wall clocks must jump to match the system clock, given the lab's virtual and wall time.
@@ -65,16 +65,16 @@ impl Clock {
     pub fn jump_ms(&mut self, lab: Time, lab_wall_ms: i64) -> Option<i64> {
         let lag_us = self.now().since(lab);
         let (skipped_us, jump_ms) = correction(lag_us, wall_ms().saturating_sub(lab_wall_ms));
-        self.began += Duration::from_micros(skipped_us);
+        self.start_instant += Duration::from_micros(skipped_us);
         jump_ms
     }
 }
 
 /// Returns the virtual time to skip and the wall-clock jump, given how far the lab's virtual time and wall clocks lag.
-fn correction(lag_us: u64, behind_ms: i64) -> (u64, Option<i64>) {
+fn correction(lag_us: u64, wall_lag_ms: i64) -> (u64, Option<i64>) {
     let skipped_us = if lag_us > MAX_LAG_US { lag_us } else { 0 };
     // Lag that is not skipped is simulated, which also advances the wall clocks.
-    let jump_ms = behind_ms.saturating_sub_unsigned((lag_us - skipped_us) / 1000);
+    let jump_ms = wall_lag_ms.saturating_sub_unsigned((lag_us - skipped_us) / 1000);
     (skipped_us, (jump_ms.unsigned_abs() >= MAX_CLOCK_SKEW_MS).then_some(jump_ms))
 }
 
@@ -85,7 +85,7 @@ mod tests {
     #[test]
     fn wall_clocks_jump_after_a_suspend_or_clock_change() {
         const HOUR_MS: i64 = 3_600_000;
-        for (what, lag_us, behind_ms, expected) in [
+        for (what, lag_us, wall_lag_ms, expected) in [
             ("on time", 300, 0, (0, None)),
             ("busy for a moment", 2_000_000, 2_001, (0, None)),
             ("asleep, the steady clock too", 300, HOUR_MS, (0, Some(HOUR_MS))),
@@ -93,7 +93,7 @@ mod tests {
             ("the clock was set back", 300, -HOUR_MS, (0, Some(-HOUR_MS))),
             ("set back while busy", 2_000_000, 2_000 - HOUR_MS, (0, Some(-HOUR_MS))),
         ] {
-            assert_eq!(correction(lag_us, behind_ms), expected, "{what}");
+            assert_eq!(correction(lag_us, wall_lag_ms), expected, "{what}");
         }
     }
 }

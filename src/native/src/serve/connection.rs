@@ -69,19 +69,19 @@ impl ClientConnection {
         // Disable Nagle's algorithm: frames are small, and the client waits for them.
         stream.set_nodelay(true).ok();
         let (input, output) = stream.into_split();
-        let (responses, waiting) = unbounded_channel();
+        let (responses, response_queue) = unbounded_channel();
         let (permits, unsent_bytes) = (Arc::new(Semaphore::new(MAX_UNREAD_FRAMES)), Arc::<AtomicUsize>::default());
         let (unsent, to_server) = (unsent_bytes.clone(), events.clone());
-        let is_plain = Arc::<AtomicBool>::default();
-        let writer_is_plain = is_plain.clone();
+        let is_unframed = Arc::<AtomicBool>::default();
+        let writer_is_unframed = is_unframed.clone();
         tokio::spawn(async move {
-            let drained = || to_server.send(wrap_event(connection, ConnectionEvent::Drained)).is_ok();
+            let on_drained = || to_server.send(wrap_event(connection, ConnectionEvent::Drained)).is_ok();
             // Write errors are ignored, because the reader task detects the disconnect.
-            write(output, waiting, &unsent, &writer_is_plain, drained).await.ok();
+            write(output, response_queue, &unsent, &writer_is_unframed, on_drained).await.ok();
         });
         let reader_permits = permits.clone();
         let reader = tokio::spawn(async move {
-            read(input, port, &is_plain, &reader_permits, |frame| {
+            read(input, port, &is_unframed, &reader_permits, |frame| {
                 drop(events.send(wrap_event(connection, ConnectionEvent::Frame(frame))))
             })
             .await;
@@ -123,11 +123,11 @@ impl Drop for ClientConnection {
     }
 }
 
-/// Reads frames until the connection ends. Sets `is_plain` before it forwards a four-letter command.
+/// Reads frames until the connection ends. Sets `is_unframed` before it forwards a four-letter command.
 async fn read(
     mut input: OwnedReadHalf,
     port: Port,
-    is_plain: &AtomicBool,
+    is_unframed: &AtomicBool,
     permits: &Semaphore,
     mut on_frame: impl FnMut(Bytes),
 ) {
@@ -139,7 +139,7 @@ async fn read(
         permit.forget();
         let frame = loop {
             if allows_four_letter_words && let Some(word) = splitter.take_word() {
-                is_plain.store(true, Ordering::Relaxed);
+                is_unframed.store(true, Ordering::Relaxed);
                 break word;
             }
             match splitter.next() {
@@ -161,18 +161,18 @@ async fn read(
 /// Writes frames until the server drops its end.
 async fn write(
     mut output: OwnedWriteHalf,
-    mut waiting: UnboundedReceiver<Bytes>,
+    mut response_queue: UnboundedReceiver<Bytes>,
     unsent_bytes: &AtomicUsize,
-    is_plain: &AtomicBool,
-    drained: impl Fn() -> bool,
+    is_unframed: &AtomicBool,
+    on_drained: impl Fn() -> bool,
 ) -> std::io::Result<()> {
-    while let Some(frame) = waiting.recv().await {
-        match is_plain.load(Ordering::Relaxed) {
+    while let Some(frame) = response_queue.recv().await {
+        match is_unframed.load(Ordering::Relaxed) {
             true => output.write_all(&frame).await?,
             false => output.write_all(&length_prefixed(&frame)).await?,
         }
         let before = unsent_bytes.fetch_sub(frame.len(), Ordering::Relaxed);
-        if before >= MAX_UNSENT_BYTES && before - frame.len() < MAX_UNSENT_BYTES && !drained() {
+        if before >= MAX_UNSENT_BYTES && before - frame.len() < MAX_UNSENT_BYTES && !on_drained() {
             break;
         }
     }

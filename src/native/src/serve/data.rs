@@ -17,7 +17,7 @@ use thiserror::Error;
 /// The file that marks a data directory and holds the cluster's configuration.
 const CLUSTER_FILE: &str = "ottla-cluster.json";
 /// The suffix of temporary files. Kafka uses it for none of its own.
-const UNFINISHED: &str = ".ottla-unfinished";
+const TEMP_SUFFIX: &str = ".ottla-unfinished";
 /// The stored name of the file `.`, with which the shell marks a directory.
 pub(super) const DIRECTORY_MARKER: &str = ".ottla-directory";
 
@@ -34,10 +34,10 @@ pub enum DataError {
     #[error(
         "{}", msg!(cli_data_foreign, directory = _0.display(), file = CLUSTER_FILE)
     )]
-    Foreign(PathBuf),
+    NotDataDir(PathBuf),
     /// The cluster file is corrupt.
     #[error("{}", msg!(cli_data_damaged, file = _0.display(), reason = _1))]
-    Damaged(PathBuf, String),
+    Corrupt(PathBuf, String),
     /// The cluster file is valid JSON in an unsupported format.
     #[error("{}", msg!(cli_data_other_version, file = _0.display(), reason = _1))]
     OtherVersion(PathBuf, String),
@@ -129,10 +129,10 @@ impl DataDir {
 /// Writes the cluster file into an empty directory, and returns it locked.
 fn create(dir: &Path, config: &LabConfig) -> Result<File, DataError> {
     let file = dir.join(CLUSTER_FILE);
-    let temporary = unfinished(&file);
+    let temporary = temp_path(&file);
     with_path(dir, fs::create_dir_all(dir))?;
     if with_path(dir, fs::read_dir(dir))?.flatten().any(|entry| entry.path() != temporary) && !file.exists() {
-        return Err(DataError::Foreign(dir.to_owned()));
+        return Err(DataError::NotDataDir(dir.to_owned()));
     }
     // The lock follows the file to its final name, so only one of two servers that start together gets past this.
     let new = lock(dir, &temporary)?;
@@ -171,16 +171,16 @@ fn warning(dir: &Path, locked: Result<(), TryLockError>) -> Result<Option<String
 }
 
 fn parse_cluster_file(file: &Path, text: &str) -> Result<LabConfig, DataError> {
-    let damaged = |reason: String| DataError::Damaged(file.to_owned(), reason);
+    let corrupt = |reason: String| DataError::Corrupt(file.to_owned(), reason);
     let stored: StoredCluster = serde_json::from_str(text).map_err(|e| match e.is_data() {
         // Valid JSON with a different schema.
         true => DataError::OtherVersion(file.to_owned(), e.to_string()),
-        false => damaged(e.to_string()),
+        false => corrupt(e.to_string()),
     })?;
     if stored.format != 1 {
         return Err(DataError::OtherVersion(file.to_owned(), msg!(cli_data_format, format = stored.format)));
     }
-    stored.cluster.check().map_err(|e| damaged(e.to_string()))?;
+    stored.cluster.check().map_err(|e| corrupt(e.to_string()))?;
     Ok(stored.cluster)
 }
 
@@ -190,7 +190,7 @@ fn read_tree(dir: &Path, prefix: &str, files: &mut BTreeMap<Arc<str>, Content>) 
         let Some(name) = path.file_name().and_then(|name| name.to_str()) else { continue };
         if path.is_dir() {
             read_tree(&path, &format!("{prefix}{name}/"), files)?;
-        } else if !name.ends_with(UNFINISHED) {
+        } else if !name.ends_with(TEMP_SUFFIX) {
             let name = if name == DIRECTORY_MARKER { "." } else { name };
             files.insert(format!("{prefix}{name}").into(), with_path(&path, read_content(&path))?);
         }
@@ -198,7 +198,7 @@ fn read_tree(dir: &Path, prefix: &str, files: &mut BTreeMap<Arc<str>, Content>) 
     Ok(())
 }
 
-/// Reads a file in pieces, so that replicas share their memory from the start.
+/// Reads a file one extent at a time, so that replicas share their memory from the start.
 fn read_content(path: &Path) -> io::Result<Content> {
     let (mut reader, mut content) =
         (BufReader::with_capacity(EXTENT_BYTES as usize, File::open(path)?), Content::default());
@@ -209,23 +209,23 @@ fn read_content(path: &Path) -> io::Result<Content> {
     Ok(content)
 }
 
-/// Fills `new`, the open unfinished file, and renames it to `file`. A power failure leaves the old or the new content.
+/// Fills `new`, the open temporary file, and renames it to `file`. A power failure leaves the old or the new content.
 fn replace_durably(mut new: &File, file: &Path, data: &[u8], sync: impl Fn(&File) -> io::Result<()>) -> io::Result<()> {
     new.set_len(0)?;
     new.write_all(data)?;
     // Otherwise the name could refer to a file that is still empty.
     sync(new)?;
-    fs::rename(unfinished(file), file)?;
+    fs::rename(temp_path(file), file)?;
     // Some systems can't open a folder, or sync one.
     file.parent().and_then(|dir| File::open(dir).ok()).map(|dir| sync(&dir)).transpose().ok();
     Ok(())
 }
 
 /// The name under which a file is written before it replaces `file`.
-pub(super) fn unfinished(file: &Path) -> PathBuf {
-    let mut unfinished = file.as_os_str().to_owned();
-    unfinished.push(UNFINISHED);
-    unfinished.into()
+pub(super) fn temp_path(file: &Path) -> PathBuf {
+    let mut temp_path = file.as_os_str().to_owned();
+    temp_path.push(TEMP_SUFFIX);
+    temp_path.into()
 }
 
 #[cfg(test)]
@@ -272,7 +272,7 @@ mod tests {
             seen.borrow_mut().push((synced.metadata()?.len(), synced.metadata()?.is_dir(), fs::read_to_string(&file)?));
             Ok(())
         };
-        replace_durably(&File::create(unfinished(&file)).unwrap(), &file, b"newer", sync).unwrap();
+        replace_durably(&File::create(temp_path(&file)).unwrap(), &file, b"newer", sync).unwrap();
         let seen = seen.into_inner();
         assert_eq!(seen[0], (5, false, "old".to_owned()));
         assert!(cfg!(windows) || seen[1].1 && seen[1].2 == "newer");

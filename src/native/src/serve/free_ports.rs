@@ -1,11 +1,11 @@
-//! Finds the ports for `--base-port 0`. The nodes' ports have fixed distances, so the system cannot choose them.
+//! Finds the ports for `--base-port 0`. The nodes' ports are at fixed offsets from the base port, so the OS cannot choose them.
 
 use super::{clock, listener::on_localhost};
 use ottla_lab::LabConfig;
 use std::{io, net::SocketAddr, ops::Range};
 use tokio::net::TcpSocket;
 
-/// Below the ports that systems give to outgoing connections.
+/// The candidate base ports, which are below the ephemeral port range.
 const CANDIDATES: Range<u16> = 10_000..32_000;
 const MAX_ATTEMPTS: usize = 200;
 
@@ -42,24 +42,24 @@ impl Reservation {
     }
 
     /// Prepares a socket to bind a port, which it shares with the reservation if there is one.
-    pub(super) fn admit(&self, socket: &TcpSocket, port: u16) -> io::Result<()> {
-        if self.0.iter().any(|(reserved, _)| *reserved == port) { share(socket) } else { Ok(()) }
+    pub(super) fn share_if_reserved(&self, socket: &TcpSocket, port: u16) -> io::Result<()> {
+        if self.0.iter().any(|(reserved, _)| *reserved == port) { enable_reuseport(socket) } else { Ok(()) }
     }
 }
 
 fn reserve(socket: TcpSocket, address: SocketAddr) -> io::Result<TcpSocket> {
     // Binding first makes this fail for a port that another server has reserved.
     socket.bind(address)?;
-    share(&socket)?;
+    enable_reuseport(&socket)?;
     Ok(socket)
 }
 
 #[cfg(target_os = "linux")]
-fn share(socket: &TcpSocket) -> io::Result<()> {
+fn enable_reuseport(socket: &TcpSocket) -> io::Result<()> {
     socket.set_reuseport(true)
 }
 
 #[cfg(not(target_os = "linux"))]
-fn share(_: &TcpSocket) -> io::Result<()> {
+fn enable_reuseport(_: &TcpSocket) -> io::Result<()> {
     Ok(())
 }

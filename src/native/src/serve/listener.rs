@@ -27,7 +27,7 @@ impl Listener {
         let sockets = on_localhost(port, |socket, address| {
             // Closed connections must not block a restart. On Windows, this option would take over a port that is in use.
             socket.set_reuseaddr(cfg!(unix))?;
-            reservation.admit(&socket, port)?;
+            reservation.share_if_reserved(&socket, port)?;
             socket.bind(address)?;
             socket.listen(BACKLOG)
         })?;

@@ -3,7 +3,7 @@
 //! Writes are repeated in their original order across all nodes. Wherever the process ends, the files are therefore those of a
 //! cluster whose nodes were all killed at one instant, which Kafka's recovery handles.
 
-use super::data::{DIRECTORY_MARKER, DataError, unfinished};
+use super::data::{DIRECTORY_MARKER, DataError, temp_path};
 use ottla_world::{DiskChange, Extent};
 use std::{
     collections::HashMap,
@@ -72,8 +72,8 @@ impl Mirror {
     }
 
     fn reopen(&mut self, key: &FileKey) -> io::Result<&mut OpenFile> {
-        if let Some(any) = self.open.keys().next().filter(|_| self.open.len() >= MAX_OPEN_FILES).cloned() {
-            self.open.remove(&any);
+        if let Some(evicted) = self.open.keys().next().filter(|_| self.open.len() >= MAX_OPEN_FILES).cloned() {
+            self.open.remove(&evicted);
         }
         let mut file = File::options().write(true).open(self.path(key))?;
         let len = file.seek(SeekFrom::End(0))?;
@@ -103,10 +103,10 @@ fn parts<'a>(extents: &'a [Extent], tail: &'a [u8]) -> impl Iterator<Item = &'a 
 /// Replaces a file atomically.
 fn replace<'a>(path: &Path, mut parts: impl Iterator<Item = &'a [u8]>) -> io::Result<()> {
     path.parent().map_or(Ok(()), fs::create_dir_all)?;
-    let unfinished = unfinished(path);
-    let mut file = File::create(&unfinished)?;
+    let temp_path = temp_path(path);
+    let mut file = File::create(&temp_path)?;
     parts.try_for_each(|part| file.write_all(part))?;
-    fs::rename(&unfinished, path)
+    fs::rename(&temp_path, path)
 }
 
 fn rename(from: &Path, to: &Path) -> io::Result<()> {
@@ -124,7 +124,8 @@ fn remove(path: &Path) -> io::Result<()> {
     Ok(())
 }
 
-/// A simulated disk has no directories, so one ends with its last file. The cluster file keeps the data directory itself.
+/// Removes empty parent directories, which a simulated disk does not have. The data directory is never empty, because it holds
+/// the cluster file.
 fn remove_empty_parents(path: &Path) {
     path.ancestors().skip(1).try_for_each(fs::remove_dir).ok();
 }

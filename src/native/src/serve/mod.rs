@@ -67,7 +67,7 @@ pub fn main(options: &Options) -> ExitCode {
 /// # Errors
 /// The directory holds no valid cluster, or a server has locked it.
 pub fn reopen(dir: &Path) -> Result<Lab, String> {
-    let (_in_use, config, disks) = DataDir::open_existing(dir).map_err(|e| e.to_string())?;
+    let (_lock, config, disks) = DataDir::open_existing(dir).map_err(|e| e.to_string())?;
     let start = clock::since_ms(config.start_ms);
     let mut lab = Lab::reopen(config, disks, start).map_err(|e| e.to_string())?;
     lab.set_disk_budget(None);
@@ -76,7 +76,7 @@ pub fn reopen(dir: &Path) -> Result<Lab, String> {
 }
 
 fn run(options: &Options) -> Result<(), ServeError> {
-    // Loading the data can take longer than the parent lives.
+    // Identify the parent first, because it may exit while the data is loading.
     let parent = options.exit_with_parent.then(Parent::current);
     let mut reservation = Reservation::default();
     let mut configure = |stored| {

@@ -8,16 +8,16 @@ use std::{
 
 /// How often the server checks whether its parent has ended, or whether it may read the terminal again.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
-/// The rest of a longer line is ignored. No valid line comes near it.
+/// The maximum length of a line of standard input. Longer lines are truncated; valid ones are much shorter.
 const MAX_LINE_BYTES: u64 = 4096;
 
-/// Something that happened to the process.
+/// An input line, a signal, or the parent's exit.
 #[derive(Debug)]
 pub(super) enum ProcessEvent {
     Line(String),
     /// Ctrl-C or SIGTERM.
     Interrupt,
-    /// The terminal or the parent is gone. Closing a terminal can send SIGHUP twice, so a second one means nothing.
+    /// The terminal closed or the parent exited. Closing a terminal can send SIGHUP twice, so the server ignores a repeat.
     HangUp,
 }
 
@@ -70,7 +70,7 @@ mod system {
     }
 
     pub fn watch(parent: Option<Parent>, report: impl Fn(ProcessEvent) + Clone + Send + 'static) -> io::Result<()> {
-        // Reading the terminal in the background then fails, instead of stopping the process.
+        // With SIGTTIN ignored, reading the terminal in the background fails instead of stopping the process.
         ignore(libc::SIGTTIN);
         let forward = |kind, event: fn() -> ProcessEvent| {
             let (mut signals, report) = (signal(kind)?, report.clone());
@@ -111,7 +111,7 @@ mod system {
 mod system {
     use super::ProcessEvent;
 
-    /// The process that started the server. Its end is seen as the end of standard input.
+    /// The process that started the server. The end of standard input counts as its exit.
     #[derive(Clone, Copy)]
     pub struct Parent;
 

@@ -51,7 +51,7 @@ enum Event {
     Process(ProcessEvent),
 }
 
-/// A lab that is served.
+/// The event loop's state: the lab, its listeners and its client connections.
 pub(super) struct Server {
     lab: Lab,
     data: Option<DataDir>,
@@ -125,7 +125,7 @@ impl Server {
             reply.into_iter().for_each(|reply| self.output.reply(reply));
             port_changes.iter().for_each(|line| self.output.status(line));
             self.announce_ready(console_port);
-            if self.has_ended() {
+            if self.poll_shutdown() {
                 self.control.cancel().for_each(|reply| self.output.reply(reply));
                 return Ok(());
             }
@@ -188,12 +188,12 @@ impl Server {
 
     fn log_events(&mut self) {
         for event in self.lab.take_events().into_iter().filter(|_| self.is_verbose) {
-            let place = match event.node {
+            let source = match event.node {
                 Some(LAPTOP) => "laptop: ".to_owned(),
                 Some(node) => format!("node {node}: "),
                 None => String::new(),
             };
-            output::log(format_args!("{:>9} ms  {place}{}", event.at_us / 1000, event.text));
+            output::log(format_args!("{:>9} ms  {source}{}", event.at_us / 1000, event.text));
         }
     }
 
@@ -205,11 +205,11 @@ impl Server {
             self.lab.apply(&LabInput::Slept { ms });
         }
         let now = self.clock.now();
-        let free = self.lab.next_event_at().map_or(now, |at| Time::from_micros(at.as_micros().saturating_sub(1)));
-        self.lab.run_until(now.min(free));
+        let idle_until = self.lab.next_event_at().map_or(now, |at| Time::from_micros(at.as_micros().saturating_sub(1)));
+        self.lab.run_until(now.min(idle_until));
     }
 
-    /// Sleeps until something is due in the lab or something happens outside.
+    /// Waits for the lab's next event or for an external event, and handles all queued external events.
     async fn wait(&mut self) {
         // The socket tasks must run even when the lab is behind.
         tokio::task::yield_now().await;
@@ -321,7 +321,7 @@ impl Server {
         self.stopping = Some(Stopping { kind, since: Instant::now() });
     }
 
-    fn has_ended(&mut self) -> bool {
+    fn poll_shutdown(&mut self) -> bool {
         let Some(Stopping { kind, since }) = self.stopping else { return false };
         if !self.lab.all_down(kind) && since.elapsed() < SHUTDOWN_TIMEOUT {
             return false;

@@ -18,7 +18,7 @@ use std::str::FromStr;
 const PHASE_TIMEOUT_MS: u16 = 60_000;
 const MAX_SESSION_TIMEOUT_MS: u64 = 3_600_000;
 const CHECK_INTERVAL_MS: u64 = 20;
-/// The most that a KRaft controller creates in one request.
+/// The maximum number of partitions that a KRaft controller creates in one request.
 const MAX_PARTITIONS: i16 = 10_000;
 /// Kafka 2.8 and later support it.
 const CREATE_TOPICS_VERSION: i16 = 7;

@@ -2,7 +2,7 @@
 //! metadata.
 
 use super::{
-    inspect::{self, COPIES, TOPIC},
+    inspect::{self, OUTPUT_TOPIC, TOPIC},
     kinds::{self, ActionKind},
     knobs::Knobs,
 };
@@ -48,9 +48,9 @@ impl Actions {
     }
 
     fn command(&mut self, lab: &Lab, kind: ActionKind) -> Option<String> {
-        let (which, other) = (self.rng.next_u64(), self.rng.next_u64());
+        let (random_target, random_bits) = (self.rng.next_u64(), self.rng.next_u64());
         let partitions = inspect::partitions(lab).max(1);
-        let partition = (which % partitions as u64) as i32;
+        let partition = (random_target % partitions as u64) as i32;
         Some(match kind {
             ActionKind::CreateTopic => {
                 if self.created >= MAX_TOPICS {
@@ -60,11 +60,14 @@ impl Actions {
                 let n = self.created;
                 tool(
                     "topics",
-                    &format!("--create --topic spare-{n} --partitions {} --replication-factor 3", 1 + which % 3),
+                    &format!(
+                        "--create --topic spare-{n} --partitions {} --replication-factor 3",
+                        1 + random_target % 3
+                    ),
                 )
             }
             ActionKind::DeleteTopic => {
-                tool("topics", &format!("--delete --topic spare-{}", 1 + which % self.created.max(1)))
+                tool("topics", &format!("--delete --topic spare-{}", 1 + random_target % self.created.max(1)))
             }
             ActionKind::AddPartition => {
                 if partitions >= MAX_PARTITIONS {
@@ -74,9 +77,9 @@ impl Actions {
             }
             ActionKind::Reassign => {
                 let mut ids: Vec<i32> = lab.cluster().ids(NodeKind::Broker).collect();
-                let by = (which % ids.len() as u64) as usize;
-                ids.rotate_left(by);
-                if other & 1 == 0 {
+                let rotation = (random_target % ids.len() as u64) as usize;
+                ids.rotate_left(rotation);
+                if random_bits & 1 == 0 {
                     ids.reverse();
                 }
                 ids.truncate(3);
@@ -92,12 +95,12 @@ impl Actions {
             ActionKind::TopicConfig => {
                 let settings =
                     ["retention.bytes=-1", "segment.ms=500", "max.message.bytes=100000", "index.interval.bytes=1"];
-                let setting = settings[(which % settings.len() as u64) as usize];
+                let setting = settings[(random_target % settings.len() as u64) as usize];
                 tool("configs", &format!("--alter --entity-type topics --entity-name {TOPIC} --add-config {setting}"))
             }
             ActionKind::BrokerConfig => {
                 let settings = ["log.retention.ms=86400000", "message.max.bytes=500000", "num.replica.fetchers=2"];
-                let setting = settings[(which % settings.len() as u64) as usize];
+                let setting = settings[(random_target % settings.len() as u64) as usize];
                 tool("configs", &format!("--alter --entity-type brokers --entity-default --add-config {setting}"))
             }
             ActionKind::Describe => tool("topics", "--describe"),
@@ -127,8 +130,8 @@ pub(super) fn create_topic(knobs: &Knobs) -> LabInput {
 }
 
 /// Creates the copiers' output topic.
-pub(super) fn create_copies(knobs: &Knobs) -> LabInput {
+pub(super) fn create_output_topic(knobs: &Knobs) -> LabInput {
     let min_isr = format!("min.insync.replicas={}", knobs.min_isr().min(2));
-    let arguments = format!("--create --topic {COPIES} --partitions 2 --replication-factor 3 --config {min_isr}");
+    let arguments = format!("--create --topic {OUTPUT_TOPIC} --partitions 2 --replication-factor 3 --config {min_isr}");
     run(tool("topics", &arguments))
 }

@@ -2,7 +2,7 @@
 
 use super::{
     class,
-    harness::Tail,
+    harness::EventLogTail,
     knobs::Knobs,
     run::{Run, RunStats},
     transactions,
@@ -47,7 +47,7 @@ pub(super) struct Summary {
     pub(super) unjudged: Vec<u64>,
     /// The failed seeds and their violations.
     pub(super) failed: Vec<(u64, Violation)>,
-    pub(super) all: RunStats,
+    pub(super) totals: RunStats,
     pub(super) slowest_heal: (u64, u64),
     pub(super) millis: u64,
 }
@@ -90,11 +90,11 @@ impl Batch {
 
     fn work(self, clock: Clock, next: &AtomicU64, stop: &AtomicBool, summary: &Mutex<Summary>) {
         mutation::set(self.mutation);
-        class::forget();
+        class::clear_cache();
         loop {
-            let late = self.minutes.is_some_and(|minutes| clock.millis() >= minutes * 60_000);
+            let is_timed_out = self.minutes.is_some_and(|minutes| clock.millis() >= minutes * 60_000);
             let n = next.fetch_add(1, Ordering::Relaxed);
-            if n >= self.runs || late || stop.load(Ordering::Relaxed) {
+            if n >= self.runs || is_timed_out || stop.load(Ordering::Relaxed) {
                 return;
             }
             let seed = self.first.wrapping_add(n);
@@ -102,13 +102,13 @@ impl Batch {
             let Ok(mut summary) = summary.lock() else { return };
             match outcome {
                 Ok(stats) => summary.add(seed, &stats),
-                Err(broken) => {
+                Err(violation) => {
                     if self.mutation.is_some() {
                         stop.store(true, Ordering::Relaxed);
                     } else {
-                        print_failure(seed, &broken, "");
+                        print_failure(seed, &violation, "");
                     }
-                    summary.failed.push((seed, broken));
+                    summary.failed.push((seed, violation));
                 }
             }
             let done = summary.runs();
@@ -136,7 +136,7 @@ pub(super) fn capture_panics() {
 
 /// Runs one seed. Also returns the journal if a check fails.
 pub(super) fn run_seed(seed: u64, verbose: bool) -> (Result<RunStats, Violation>, Option<LabJournal>) {
-    let tail = RefCell::new(Tail { verbose: true, ..Tail::default() });
+    let tail = RefCell::new(EventLogTail { verbose: true, ..EventLogTail::default() });
     catch_panic(|| Run::execute(Knobs::draw(seed), verbose.then_some(&tail)))
 }
 
@@ -148,11 +148,11 @@ fn catch_panic(
 }
 
 /// Prints a violation and the events that led to it. `options` are the extra flags needed to reproduce it.
-fn print_failure(seed: u64, broken: &Violation, options: &str) {
+fn print_failure(seed: u64, violation: &Violation, options: &str) {
     // Rerun the seed with the event log enabled.
-    let tail = RefCell::new(Tail::default());
-    let again = catch_panic(|| Run::execute(Knobs::draw(seed), Some(&tail))).0;
-    println!("seed {seed}: {broken}\n{}\n  the last lines of the event log:", Knobs::draw(seed));
+    let tail = RefCell::new(EventLogTail::default());
+    let rerun = catch_panic(|| Run::execute(Knobs::draw(seed), Some(&tail))).0;
+    println!("seed {seed}: {violation}\n{}\n  the last lines of the event log:", Knobs::draw(seed));
     for line in &tail.borrow().lines {
         println!("    {line}");
     }
@@ -160,7 +160,7 @@ fn print_failure(seed: u64, broken: &Violation, options: &str) {
         println!("  why, newest first:");
         tail.borrow().causes.iter().for_each(|line| println!("    {line}"));
     }
-    if again.err().as_ref() != Some(broken) {
+    if rerun.err().as_ref() != Some(violation) {
         println!("  (with an event log it came out differently: looking at a run must not change it)");
     }
     let plain = if transactions::are_disabled() { " --plain" } else { "" };
@@ -173,10 +173,10 @@ fn print_failure(seed: u64, broken: &Violation, options: &str) {
 }
 
 /// Prints a failure that occurred with a mutation enabled.
-pub(super) fn explain(seed: u64, broken: &Violation, (name, mutation): (&str, Mutation)) {
+pub(super) fn explain(seed: u64, violation: &Violation, (name, mutation): (&str, Mutation)) {
     mutation::set(Some(mutation));
-    class::forget();
-    print_failure(seed, broken, &format!(" --mutation {name}"));
+    class::clear_cache();
+    print_failure(seed, violation, &format!(" --mutation {name}"));
     mutation::set(None);
 }
 
@@ -197,15 +197,15 @@ impl Summary {
         } else {
             self.passed += 1;
         }
-        let all = &mut self.all;
-        all.virtual_ms += stats.virtual_ms;
-        all.events += stats.events;
-        all.faults += stats.faults;
-        all.sent += stats.sent;
-        all.acknowledged += stats.acknowledged;
-        all.written += stats.written;
-        all.delivered += stats.delivered;
-        all.hash ^= stats.hash;
+        let totals = &mut self.totals;
+        totals.virtual_ms += stats.virtual_ms;
+        totals.events += stats.events;
+        totals.faults += stats.faults;
+        totals.sent += stats.sent;
+        totals.acknowledged += stats.acknowledged;
+        totals.written += stats.written;
+        totals.delivered += stats.delivered;
+        totals.hash ^= stats.hash;
         self.slowest_heal = self.slowest_heal.max((stats.healed_ms, seed));
     }
 }

@@ -8,13 +8,13 @@ use ottla_lab::{
 use ottla_world::Time;
 
 /// The timeout for reaching quiescence after the journal's last input.
-const REST_LIMIT_MS: u64 = 20_000;
+const QUIESCENCE_TIMEOUT_MS: u64 = 20_000;
 
 /// A violation and the time at which it was detected.
 #[derive(Debug)]
-pub(crate) struct Found {
+pub(crate) struct Detection {
     pub(crate) at: Time,
-    pub(crate) broken: Violation,
+    pub(crate) violation: Violation,
 }
 
 /// Replays a journal. If it has clients and all faults are healed at its end, also waits for quiescence and runs the final
@@ -22,13 +22,13 @@ pub(crate) struct Found {
 ///
 /// # Errors
 /// The journal cannot be replayed.
-pub(crate) fn check(journal: &LabJournal) -> Result<Option<Found>, String> {
+pub(crate) fn check(journal: &LabJournal) -> Result<Option<Detection>, String> {
     let start = LabJournal { header: journal.header.clone(), entries: Vec::new() };
     let mut lab = Lab::replay(&start).map_err(|error| error.to_string())?;
     lab.be_quiet();
     let mut harness = Harness::new(lab, None);
     let outcome = run(&mut harness, journal);
-    Ok(outcome.err().map(|broken| Found { at: harness.lab.now(), broken }))
+    Ok(outcome.err().map(|violation| Detection { at: harness.lab.now(), violation }))
 }
 
 fn run(harness: &mut Harness<'_>, journal: &LabJournal) -> Result<(), Violation> {
@@ -37,23 +37,24 @@ fn run(harness: &mut Harness<'_>, journal: &LabJournal) -> Result<(), Violation>
         harness.advance(entry.at)?;
         harness.apply(entry.input.clone())?;
     }
-    let loaded = !harness.watch.clients().producers.is_empty() || !harness.watch.clients().consumers.is_empty();
-    if !loaded || !is_healed(&harness.lab) {
+    let has_clients = !harness.watch.clients().producers.is_empty() || !harness.watch.clients().consumers.is_empty();
+    if !has_clients || !is_healed(&harness.lab) {
         return Ok(());
     }
-    quiescence::wait_for_quiescence(harness, REST_LIMIT_MS)?;
-    verdict::judge(harness).map(|_| ())
+    quiescence::wait_for_quiescence(harness, QUIESCENCE_TIMEOUT_MS)?;
+    verdict::run_final_checks(harness).map(|_| ())
 }
 
 /// Whether all nodes are running, no disk is full or failing, and no link is cut.
 fn is_healed(lab: &Lab) -> bool {
     let world = lab.world();
-    let runs = |id: &i32| lab.cluster().state(world, *id) == NodeState::Running;
+    let is_running = |id: &i32| lab.cluster().state(world, *id) == NodeState::Running;
     let has_healthy_disk = |id: &i32| {
         lab.cluster().host(*id).is_some_and(|host| {
             let disk = world.disk(host);
             !disk.is_failing() && disk.capacity().is_none()
         })
     };
-    inspect::nodes(lab).iter().all(|id| runs(id) && has_healthy_disk(id)) && world.links().all(|(.., link)| !link.cut)
+    inspect::nodes(lab).iter().all(|id| is_running(id) && has_healthy_disk(id))
+        && world.links().all(|(.., link)| !link.cut)
 }

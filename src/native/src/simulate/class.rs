@@ -90,7 +90,7 @@ pub(super) fn pick<'a, T>(rng: &mut Rng, choices: &'a [T]) -> &'a T {
 
 /// Returns a clone of the class's cluster, which is booted on first use.
 pub(super) fn booted(class: u64) -> Result<Lab, Violation> {
-    if let Some(lab) = BOOTED.with_borrow(|all| all.get(&class).cloned()) {
+    if let Some(lab) = BOOTED.with_borrow(|cache| cache.get(&class).cloned()) {
         return Ok(lab);
     }
     let mut lab = Lab::new(config(class)).map_err(|error| Violation::Liveness(error.to_string()))?;
@@ -101,11 +101,11 @@ pub(super) fn booted(class: u64) -> Result<Lab, Violation> {
         }
         lab.run_for_ms(20);
     }
-    BOOTED.with_borrow_mut(|all| all.insert(class, lab.clone()));
+    BOOTED.with_borrow_mut(|cache| cache.insert(class, lab.clone()));
     Ok(lab)
 }
 
 /// Clears this thread's booted clusters. Needed when the mutation changes.
-pub(super) fn forget() {
+pub(super) fn clear_cache() {
     BOOTED.with_borrow_mut(BTreeMap::clear);
 }

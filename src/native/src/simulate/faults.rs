@@ -1,6 +1,6 @@
 //! Injects random faults and heals them later. The schedule is determined by the seed.
 //!
-//! Unless the run is `reckless`, faults that Kafka's guarantees do not cover are skipped (see `risk.rs`).
+//! Unless `allows_risky_faults` is set, faults that Kafka's guarantees do not cover are skipped (see `risk.rs`).
 
 use super::{
     inspect,
@@ -38,7 +38,7 @@ pub(super) struct Faults {
     next_at: Time,
     recoveries: BTreeMap<(Time, u64), Recovery>,
     /// Nodes with an active fault.
-    busy: BTreeSet<i32>,
+    faulty_nodes: BTreeSet<i32>,
     /// Links with an active fault.
     links: BTreeSet<(i32, i32)>,
     /// Clients that were replaced while still alive.
@@ -56,8 +56,8 @@ impl Faults {
     pub(super) fn new(knobs: &Knobs, now: Time) -> Faults {
         let mut rng = Rng::stream(knobs.seed, "simulate-faults", 0);
         let next_at = now.plus_millis(rng.between(knobs.gap_ms.0, knobs.gap_ms.1));
-        let (recoveries, busy, links) = (BTreeMap::new(), BTreeSet::new(), BTreeSet::new());
-        Faults { rng, next_at, recoveries, busy, links, replaced: BTreeSet::new(), count: 0 }
+        let (recoveries, faulty_nodes, links) = (BTreeMap::new(), BTreeSet::new(), BTreeSet::new());
+        Faults { rng, next_at, recoveries, faulty_nodes, links, replaced: BTreeSet::new(), count: 0 }
     }
 
     /// The time of the next fault or recovery.
@@ -73,7 +73,7 @@ impl Faults {
             && at <= now
         {
             let recovery = self.recoveries.remove(&(at, n)).expect("the key was just read");
-            self.end(lab, knobs, recovery, &mut inputs);
+            self.recover(lab, knobs, recovery, &mut inputs);
         }
         if self.next_at <= now {
             self.next_at = now.plus_millis(self.rng.between(knobs.gap_ms.0, knobs.gap_ms.1));
@@ -98,26 +98,26 @@ impl Faults {
         recoveries.filter_map(resume).collect()
     }
 
-    fn end(&mut self, lab: &Lab, knobs: &Knobs, recovery: Recovery, inputs: &mut Vec<LabInput>) {
+    fn recover(&mut self, lab: &Lab, knobs: &Knobs, recovery: Recovery, inputs: &mut Vec<LabInput>) {
         match recovery {
             Recovery::Start(id) => {
                 if lab.cluster().state(lab.world(), id) == NodeState::Stopping {
                     return self.schedule(lab, SHUTDOWN_POLL_MS, recovery);
                 }
                 inputs.push(node(id, NodeAction::Start));
-                self.busy.remove(&id);
+                self.faulty_nodes.remove(&id);
             }
             Recovery::Resume(id) => {
                 inputs.push(node(id, NodeAction::Resume));
-                self.busy.remove(&id);
+                self.faulty_nodes.remove(&id);
             }
             Recovery::Disk(id) => {
                 inputs.extend([node(id, NodeAction::HealDisk), node(id, NodeAction::Start)]);
-                self.busy.remove(&id);
+                self.faulty_nodes.remove(&id);
             }
             Recovery::Clock(id) => {
                 inputs.push(node(id, NodeAction::SkewClock(0)));
-                self.busy.remove(&id);
+                self.faulty_nodes.remove(&id);
             }
             Recovery::Client(pid) => inputs.push(signal_client("CONT", pid)),
             Recovery::RestartClient(load) => inputs.push(LabInput::Load(*load)),
@@ -141,7 +141,7 @@ impl Faults {
         use FaultKind as K;
         let span = span_ms(knobs, kind);
         let ms = self.rng.between(span.0, span.1);
-        let (which, other) = (self.rng.next_u64(), self.rng.next_u64());
+        let (random_target, random_bits) = (self.rng.next_u64(), self.rng.next_u64());
         let extra_ms = self.rng.between(knobs.slow_ms.0, knobs.slow_ms.1);
         let (broker, controller) = (Some(NodeKind::Broker), Some(inspect::metadata_node_kind(lab)));
         let (node_kind, action) = match kind {
@@ -157,15 +157,17 @@ impl Faults {
             K::FullDisk => (None, NodeAction::FullDisk),
             K::FailDisk => (None, NodeAction::FailDisk),
             K::SkewClock => {
-                let skew = i64::try_from(extra_ms).unwrap_or(0) * if other & 1 == 0 { 10 } else { -10 };
+                let skew = i64::try_from(extra_ms).unwrap_or(0) * if random_bits & 1 == 0 { 10 } else { -10 };
                 (None, NodeAction::SkewClock(skew))
             }
-            K::KillClient | K::PauseClient => return self.inject_client_fault(lab, kind, ms, (which, other)),
+            K::KillClient | K::PauseClient => {
+                return self.inject_client_fault(lab, kind, ms, (random_target, random_bits));
+            }
             K::CutOneWay | K::CutBothWays | K::Isolate | K::SlowLink | K::LossyLink => {
-                let links = self.choose_links(lab, kind, which, other);
+                let links = self.choose_links(lab, kind, random_target, random_bits);
                 let action = match kind {
                     K::SlowLink => LinkAction::Slow(knobs.latency_ms + extra_ms),
-                    K::LossyLink => LinkAction::Lossy(5 + (other % 60) as u8),
+                    K::LossyLink => LinkAction::Lossy(5 + (random_bits % 60) as u8),
                     _ => LinkAction::Cut,
                 };
                 let inputs: Vec<LabInput> = links.iter().map(|(from, to)| link(*from, *to, action)).collect();
@@ -177,7 +179,7 @@ impl Faults {
                 return inputs;
             }
         };
-        self.inject_node_fault(lab, knobs, power_losses, (node_kind, which), action, ms)
+        self.inject_node_fault(lab, knobs, power_losses, (node_kind, random_target), action, ms)
     }
 
     /// Kills or pauses a client. Transactional clients are usually restarted after a kill.
@@ -186,20 +188,20 @@ impl Faults {
         lab: &Lab,
         kind: FaultKind,
         ms: u64,
-        (which, other): (u64, u64),
+        (random_target, random_bits): (u64, u64),
     ) -> Vec<LabInput> {
-        let Some(pid) = client(lab, which) else { return Vec::new() };
+        let Some(pid) = client(lab, random_target) else { return Vec::new() };
         let restart = self.restart_load(lab, pid).map(Box::new);
         if kind == FaultKind::KillClient {
             // Sometimes a producer is not restarted, which leaves its transaction open.
-            let skips_restart = other & 3 == 0 && lab.world().process::<LoadTransactor>(Pid(pid)).is_some();
+            let skips_restart = random_bits & 3 == 0 && lab.world().process::<LoadTransactor>(Pid(pid)).is_some();
             if let Some(load) = restart.filter(|_| !skips_restart) {
                 self.schedule(lab, ms, Recovery::RestartClient(load));
             }
             return vec![LabInput::KillClient { pid }];
         }
         self.schedule(lab, ms, Recovery::Client(pid));
-        if let Some(load) = restart.filter(|_| other & 1 == 0) {
+        if let Some(load) = restart.filter(|_| random_bits & 1 == 0) {
             // Start a replacement. When the paused client resumes, it runs as a zombie for a while.
             self.replaced.insert(pid);
             self.schedule(lab, ms / 2, Recovery::RestartClient(load));
@@ -223,19 +225,20 @@ impl Faults {
         lab: &Lab,
         knobs: &Knobs,
         power_losses: &PowerLosses,
-        (node_kind, which): (Option<NodeKind>, u64),
+        (node_kind, random_target): (Option<NodeKind>, u64),
         action: NodeAction,
         ms: u64,
     ) -> Vec<LabInput> {
-        let all = node_kind.map_or_else(|| inspect::nodes(lab), |kind| lab.cluster().ids(kind).collect());
-        let idle = |id: &i32| lab.cluster().state(lab.world(), *id) == NodeState::Running;
-        let ids: Vec<i32> = all.into_iter().filter(|id| !self.busy.contains(id)).filter(idle).collect();
-        let Some(id) = ids.get((which % ids.len().max(1) as u64) as usize).copied() else { return Vec::new() };
+        let candidates = node_kind.map_or_else(|| inspect::nodes(lab), |kind| lab.cluster().ids(kind).collect());
+        let is_running = |id: &i32| lab.cluster().state(lab.world(), *id) == NodeState::Running;
+        let ids: Vec<i32> =
+            candidates.into_iter().filter(|id| !self.faulty_nodes.contains(id)).filter(is_running).collect();
+        let Some(id) = ids.get((random_target % ids.len().max(1) as u64) as usize).copied() else { return Vec::new() };
         let inputs = vec![node(id, action)];
         if !allowed(lab, knobs, power_losses, &inputs) {
             return Vec::new();
         }
-        self.busy.insert(id);
+        self.faulty_nodes.insert(id);
         let recovery = match action {
             NodeAction::Pause => Recovery::Resume(id),
             NodeAction::SlowDisk(_) | NodeAction::FullDisk | NodeAction::FailDisk => Recovery::Disk(id),
@@ -247,24 +250,24 @@ impl Faults {
     }
 
     /// Picks the links that a fault affects. Node 0 is the laptop.
-    fn choose_links(&self, lab: &Lab, kind: FaultKind, which: u64, other: u64) -> Vec<(i32, i32)> {
+    fn choose_links(&self, lab: &Lab, kind: FaultKind, random_target: u64, random_bits: u64) -> Vec<(i32, i32)> {
         let mut ids = inspect::nodes(lab);
-        let one = ids.remove((which % ids.len() as u64) as usize);
+        let target = ids.remove((random_target % ids.len() as u64) as usize);
         ids.insert(0, 0);
-        let two = ids[(other % ids.len() as u64) as usize];
-        let (from, to) = if other & (1 << 40) == 0 { (one, two) } else { (two, one) };
-        let all = match kind {
-            FaultKind::Isolate => ids.iter().flat_map(|id| [(one, *id), (*id, one)]).collect(),
+        let peer = ids[(random_bits % ids.len() as u64) as usize];
+        let (from, to) = if random_bits & (1 << 40) == 0 { (target, peer) } else { (peer, target) };
+        let candidates = match kind {
+            FaultKind::Isolate => ids.iter().flat_map(|id| [(target, *id), (*id, target)]).collect(),
             FaultKind::CutOneWay => vec![(from, to)],
             _ => vec![(from, to), (to, from)],
         };
-        all.into_iter().filter(|link| !self.links.contains(link)).collect()
+        candidates.into_iter().filter(|link| !self.links.contains(link)).collect()
     }
 }
 
 /// Whether this run may inject these faults.
 fn allowed(lab: &Lab, knobs: &Knobs, power_losses: &PowerLosses, inputs: &[LabInput]) -> bool {
-    knobs.reckless || !inputs.iter().any(|input| power_losses.is_risky(lab, input))
+    knobs.allows_risky_faults || !inputs.iter().any(|input| power_losses.is_risky(lab, input))
 }
 
 /// The range of a fault's duration.
@@ -278,10 +281,10 @@ fn span_ms(knobs: &Knobs, kind: FaultKind) -> SpanMs {
     }
 }
 
-fn client(lab: &Lab, which: u64) -> Option<u32> {
+fn client(lab: &Lab, random_target: u64) -> Option<u32> {
     let clients = lab.world().processes().filter(|info| info.name.starts_with("Load"));
     let pids: Vec<u32> = clients.map(|info| info.pid.0).collect();
-    pids.get((which % pids.len().max(1) as u64) as usize).copied()
+    pids.get((random_target % pids.len().max(1) as u64) as usize).copied()
 }
 
 pub(super) fn signal_client(signal: &str, pid: u32) -> LabInput {
@@ -289,7 +292,7 @@ pub(super) fn signal_client(signal: &str, pid: u32) -> LabInput {
 }
 
 /// Adds the run's base latency to every link.
-pub(super) fn slow_all(lab: &Lab, knobs: &Knobs) -> Vec<LabInput> {
+pub(super) fn base_latency_inputs(lab: &Lab, knobs: &Knobs) -> Vec<LabInput> {
     if knobs.latency_ms == 0 {
         return Vec::new();
     }

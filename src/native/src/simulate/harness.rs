@@ -10,7 +10,7 @@ use std::{cell::RefCell, collections::VecDeque};
 
 /// The last lines of the event log. In verbose mode, every line is also printed to standard error.
 #[derive(Debug, Default)]
-pub(super) struct Tail {
+pub(super) struct EventLogTail {
     pub(super) lines: VecDeque<String>,
     /// The causal chains that explain problems with records and partitions.
     pub(super) causes: Vec<String>,
@@ -31,12 +31,12 @@ pub(super) struct Harness<'a> {
     pub(super) lab: Lab,
     pub(super) watch: Watch,
     pub(super) events: u64,
-    tail: Option<&'a RefCell<Tail>>,
+    tail: Option<&'a RefCell<EventLogTail>>,
 }
 
 impl<'a> Harness<'a> {
     /// Creates a harness. A `tail` enables the event log, which slows the run.
-    pub(super) fn new(mut lab: Lab, tail: Option<&'a RefCell<Tail>>) -> Harness<'a> {
+    pub(super) fn new(mut lab: Lab, tail: Option<&'a RefCell<EventLogTail>>) -> Harness<'a> {
         if tail.is_some() {
             lab.be_loud();
         }
@@ -128,7 +128,7 @@ fn line(event: &EventLine) -> String {
     format!("{:>11.6} {node}{}", event.at_us as f64 / 1e6, event.text)
 }
 
-impl Tail {
+impl EventLogTail {
     fn push(&mut self, line: String) {
         if self.verbose {
             eprintln!("{line}");

@@ -13,7 +13,7 @@ pub(super) type Partitions = BTreeSet<(Uuid, i32)>;
 pub(super) const TOPIC: &str = "orders";
 
 /// The output topic of the copiers, which are consume-transform-produce clients.
-pub(super) const COPIES: &str = "copies";
+pub(super) const OUTPUT_TOPIC: &str = "copies";
 /// The topic of the transaction coordinators.
 pub(super) const TRANSACTIONS: &str = "__transaction_state";
 /// The topic of the group coordinators.
@@ -74,19 +74,21 @@ pub(super) fn why_not_in_sync_except(lab: &Lab, exempt: &Partitions) -> Option<S
 /// Returns why the running nodes cannot serve requests, if they cannot. As in Kafka, a partition may stay offline if its only
 /// eligible leader is the broker `down`. The `exempt` partitions only need a leader.
 pub(super) fn why_not_serving(lab: &Lab, min_isr: usize, down: Option<i32>, exempt: &Partitions) -> Option<String> {
-    let waits = |state: &PartitionState| {
+    let awaits_down_broker = |state: &PartitionState| {
         let eligible = if state.isr.is_empty() && state.elr.is_empty() { &state.last_known_elr } else { &state.elr };
         let mut eligible = state.isr.iter().chain(eligible).peekable();
         !state.has_leader() && eligible.peek().is_some() && eligible.all(|id| Some(*id) == down)
     };
-    let up = |id: &i32| lab.cluster().state(lab.world(), *id) == NodeState::Running;
-    nodes(lab).into_iter().filter(up).find_map(|id| why_not_running(lab, id)).or_else(|| {
+    let is_running = |id: &i32| lab.cluster().state(lab.world(), *id) == NodeState::Running;
+    nodes(lab).into_iter().filter(is_running).find_map(|id| why_not_running(lab, id)).or_else(|| {
         let image = metadata(lab).filter(|_| has_active_controller(lab));
         let Some(image) = image else { return Some("there is no active controller".to_owned()) };
         // Skip topics that are pending deletion: they stay offline until all their replicas are back.
         let brokers = || lab.cluster().ids(NodeKind::Broker).filter_map(|id| lab.cluster().broker(lab.world(), id));
         let is_deleting = |topic: &Uuid| brokers().any(|broker| broker.is_pending_deletion(topic));
-        why_not(image, exempt, is_deleting, |state| (state.has_leader() && state.isr.len() >= min_isr) || waits(state))
+        why_not(image, exempt, is_deleting, |state| {
+            (state.has_leader() && state.isr.len() >= min_isr) || awaits_down_broker(state)
+        })
     })
 }
 
@@ -120,8 +122,8 @@ fn why_not(
     is_healthy: impl Fn(&PartitionState) -> bool,
 ) -> Option<String> {
     let topics = image.topics_by_name().filter(|topic| !is_deleting(&topic.id));
-    let all = topics.flat_map(|topic| topic.partitions.iter().map(move |(n, state)| (topic, n, state)));
-    let mut checked = all.filter(|(topic, n, state)| !(state.has_leader() && exempt.contains(&(topic.id, **n))));
+    let states = topics.flat_map(|topic| topic.partitions.iter().map(move |(n, state)| (topic, n, state)));
+    let mut checked = states.filter(|(topic, n, state)| !(state.has_leader() && exempt.contains(&(topic.id, **n))));
     let (topic, n, state) = checked.find(|(.., state)| !is_healthy(state))?;
     Some(format!("{}-{n}: leader {}, ISR {:?}", topic.name, state.leader, state.isr))
 }
@@ -132,7 +134,7 @@ pub(super) fn partitions(lab: &Lab) -> i32 {
 }
 
 /// The leader, high watermark and log end offset of each partition of the test topic. `None` if any has no leader.
-pub(super) fn ends(lab: &Lab) -> Option<Vec<(i32, i64, i64)>> {
+pub(super) fn end_offsets(lab: &Lab) -> Option<Vec<(i32, i64, i64)>> {
     let topic = metadata(lab)?.topic(TOPIC)?;
     let leader_offsets = |(partition, state): (&i32, &PartitionState)| {
         let broker = lab.cluster().broker(lab.world(), state.leader)?;

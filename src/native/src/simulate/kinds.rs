@@ -107,25 +107,25 @@ impl ActionKind {
 
 /// Enables each kind with a probability of one half, and gives it a random weight.
 pub(super) fn weights<K: Copy>(rng: &mut Rng, kinds: &[K]) -> Vec<(K, u64)> {
-    let mut all = Vec::new();
+    let mut enabled = Vec::new();
     for kind in kinds {
         let weight = rng.between(1, 8);
         if rng.chance(1, 2) {
-            all.push((*kind, weight));
+            enabled.push((*kind, weight));
         }
     }
-    all
+    enabled
 }
 
 /// Picks a kind in proportion to its weight. Returns `None` if no kind is enabled.
 pub(super) fn draw<K: Copy>(rng: &mut Rng, weights: &[(K, u64)]) -> Option<K> {
     let sum: u64 = weights.iter().map(|(_, weight)| weight).sum();
-    let mut at = rng.below(sum);
+    let mut remaining = rng.below(sum);
     for (kind, weight) in weights {
-        if at < *weight {
+        if remaining < *weight {
             return Some(*kind);
         }
-        at -= weight;
+        remaining -= weight;
     }
     None
 }

@@ -60,9 +60,9 @@ pub(super) struct Knobs {
     /// The latency that is added to every link.
     pub(super) latency_ms: u64,
     /// Allows faults that may lose acknowledged records, such as overlapping power cuts. The other guarantees must still hold.
-    pub(super) reckless: bool,
+    pub(super) allows_risky_faults: bool,
     /// Heals only a majority of the nodes at first, which must then serve requests alone.
-    pub(super) core: bool,
+    pub(super) heals_majority_first: bool,
 }
 
 impl Knobs {
@@ -91,8 +91,8 @@ impl Knobs {
             degraded_ms: *pick(rng, &[(10, 300), (100, 2000), (1000, 6000)]),
             slow_ms: *pick(rng, &[(1, 20), (20, 200), (200, 1500)]),
             latency_ms: *pick(rng, &[0, 0, 0, 1, 5]),
-            reckless: rng.chance(1, 12),
-            core: rng.chance(1, 4),
+            allows_risky_faults: rng.chance(1, 12),
+            heals_majority_first: rng.chance(1, 4),
             transactions,
             work: Work::default(),
         }
@@ -103,20 +103,20 @@ impl Knobs {
     /// knobs unchanged.
     fn with_protocols(mut self) -> Knobs {
         let rng = &mut Rng::stream(self.seed, "simulate-protocols", 0);
-        let is_new = rng.chance(1, 2) && !class::version().has_zookeeper();
+        let uses_consumer_protocol = rng.chance(1, 2) && !class::version().has_zookeeper();
         self.work = work::draw(self.seed, self.consumers.len());
-        for all in &mut self.consumers {
+        for config_map in &mut self.consumers {
             if self.transactions.committed {
-                all.insert("isolation.level".to_owned(), "read_committed".to_owned());
+                config_map.insert("isolation.level".to_owned(), "read_committed".to_owned());
             }
-            if is_new && all.contains_key("group.id") {
+            if uses_consumer_protocol && config_map.contains_key("group.id") {
                 // With the consumer protocol (KIP-848), the broker controls these settings.
-                all.retain(|name, _| !["session.timeout.ms", "heartbeat.interval.ms"].contains(&name.as_str()));
-                all.insert("group.protocol".to_owned(), "consumer".to_owned());
+                config_map.retain(|name, _| !["session.timeout.ms", "heartbeat.interval.ms"].contains(&name.as_str()));
+                config_map.insert("group.protocol".to_owned(), "consumer".to_owned());
             }
         }
         if class::version().has_zookeeper() {
-            let copiers = self.transactions.copiers.iter_mut().map(|(reading, _)| reading);
+            let copiers = self.transactions.copiers.iter_mut().map(|(consumer_settings, _)| consumer_settings);
             copiers
                 .chain(self.work.workers.iter_mut().map(|worker| &mut worker.settings))
                 .for_each(use_classic_protocol);
@@ -146,29 +146,29 @@ fn use_classic_protocol(member: &mut Settings) {
 
 /// Includes each setting with a probability of one half, with a random value.
 fn random_settings(rng: &mut Rng, choices: &[(&str, &[&str])]) -> Settings {
-    let mut all = Settings::new();
+    let mut config_map = Settings::new();
     for (name, values) in choices {
         let value = *pick(rng, values);
         if rng.chance(1, 2) {
-            all.insert((*name).to_owned(), value.to_owned());
+            config_map.insert((*name).to_owned(), value.to_owned());
         }
     }
-    all
+    config_map
 }
 
 fn topic(rng: &mut Rng) -> Settings {
-    let mut all = random_settings(rng, &[("message.timestamp.type", &["CreateTime", "LogAppendTime"])]);
-    all.insert("min.insync.replicas".to_owned(), pick(rng, &["1", "2", "2", "2", "3"]).to_string());
+    let mut config_map = random_settings(rng, &[("message.timestamp.type", &["CreateTime", "LogAppendTime"])]);
+    config_map.insert("min.insync.replicas".to_owned(), pick(rng, &["1", "2", "2", "2", "3"]).to_string());
     if rng.chance(1, 12) {
-        all.insert("unclean.leader.election.enable".to_owned(), "true".to_owned());
+        config_map.insert("unclean.leader.election.enable".to_owned(), "true".to_owned());
     }
     let cleanup: &[(&str, &str)] = match rng.below(16) {
         0 => &[("retention.ms", "1000"), ("segment.ms", "200")],
         1 => &[("cleanup.policy", "compact"), ("segment.ms", "200"), ("min.cleanable.dirty.ratio", "0.01")],
         _ => &[],
     };
-    all.extend(cleanup.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())));
-    all
+    config_map.extend(cleanup.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())));
+    config_map
 }
 
 fn producer(rng: &mut Rng, compacted: bool) -> ProducerKnobs {
@@ -217,7 +217,7 @@ fn consumer_group(rng: &mut Rng) -> Settings {
 }
 
 fn consumer(rng: &mut Rng, group: Option<&Settings>) -> Settings {
-    let mut all = random_settings(
+    let mut config_map = random_settings(
         rng,
         &[
             ("fetch.max.wait.ms", &["20", "100", "500"]),
@@ -227,11 +227,11 @@ fn consumer(rng: &mut Rng, group: Option<&Settings>) -> Settings {
             ("retry.backoff.ms", &["10", "300"]),
         ],
     );
-    all.insert("request.timeout.ms".to_owned(), pick(rng, &["1000", "2000"]).to_string());
-    all.extend(group.cloned().unwrap_or_default());
+    config_map.insert("request.timeout.ms".to_owned(), pick(rng, &["1000", "2000"]).to_string());
+    config_map.extend(group.cloned().unwrap_or_default());
     // Consumers must discover new partitions before the run ends.
-    all.entry("metadata.max.age.ms".to_owned()).or_insert_with(|| "3000".to_owned());
-    all
+    config_map.entry("metadata.max.age.ms".to_owned()).or_insert_with(|| "3000".to_owned());
+    config_map
 }
 
 impl fmt::Display for Knobs {
@@ -260,8 +260,8 @@ impl fmt::Display for Knobs {
             self.degraded_ms,
             self.slow_ms,
             self.latency_ms,
-            if self.reckless { "; reckless" } else { "" },
-            if self.core { "; a core heals first" } else { "" },
+            if self.allows_risky_faults { "; reckless" } else { "" },
+            if self.heals_majority_first { "; a core heals first" } else { "" },
         )?;
         write!(f, "  faults {:?}\n  commands {:?} every {:?} ms", self.faults, self.actions, self.action_gap_ms)
     }

@@ -82,15 +82,15 @@ fn simulate(options: Options) -> Result<bool, String> {
     }
     class::set_version(options.version);
     if let (Some(seed), Some(out)) = (options.shrink, &options.out) {
-        if options.mutation.as_ref().is_some_and(|MutationSet(rules)| rules.len() > 1) {
+        if options.mutation.as_ref().is_some_and(|MutationSet(selected)| selected.len() > 1) {
             return Err("--shrink needs a single mutation, not --mutation all".to_owned());
         }
         mutation::set(options.mutation.as_ref().and_then(MutationSet::first));
         return shrink_seed(seed, out);
     }
     let batch = Batch { first, runs, minutes, verbose, mutation: None };
-    if let Some(MutationSet(rules)) = &options.mutation {
-        return Ok(test_mutations(batch, rules));
+    if let Some(MutationSet(selected)) = &options.mutation {
+        return Ok(test_mutations(batch, selected));
     }
     if batch.verbose && batch.runs == 1 {
         println!("{}", knobs::Knobs::draw(batch.first));
@@ -107,13 +107,13 @@ fn test_mutations(batch: Batch, mutations: &[(&str, Mutation)]) -> bool {
     for (name, mutation) in mutations {
         let summary = Batch { mutation: Some(*mutation), ..batch }.run();
         match summary.failed.first() {
-            Some((seed, broken)) => {
-                println!("| {name} | {} | {} |", broken.name(), seed.wrapping_sub(batch.first) + 1);
-                if let [rule] = mutations {
+            Some((seed, violation)) => {
+                println!("| {name} | {} | {} |", violation.name(), seed.wrapping_sub(batch.first) + 1);
+                if let [only_mutation] = mutations {
                     println!();
-                    batch::explain(*seed, broken, *rule);
+                    batch::explain(*seed, violation, *only_mutation);
                 } else if batch.verbose {
-                    println!("{broken}");
+                    println!("{violation}");
                 }
             }
             None => {
@@ -127,14 +127,14 @@ fn test_mutations(batch: Batch, mutations: &[(&str, Mutation)]) -> bool {
 
 fn shrink_seed(seed: u64, out: &Path) -> Result<bool, String> {
     let (outcome, journal) = batch::run_seed(seed, false);
-    let (Err(broken), Some(journal)) = (outcome, journal) else {
+    let (Err(violation), Some(journal)) = (outcome, journal) else {
         return Err(format!("seed {seed} passes, or panics outside of its journal"));
     };
-    println!("seed {seed}: {broken}\n  {} inputs, {}", journal.entries.len(), length(&journal));
-    let (short, broken) =
-        shrink::shrink(&journal, &broken, MAX_TRIES).ok_or("its journal does not break that guarantee")?;
-    std::fs::write(out, short.to_text()).map_err(|error| format!("{}: {error}", out.display()))?;
-    println!("{}: {broken}\n  {} inputs, {}", out.display(), short.entries.len(), length(&short));
+    println!("seed {seed}: {violation}\n  {} inputs, {}", journal.entries.len(), length(&journal));
+    let (shrunk, violation) =
+        shrink::shrink(&journal, &violation, MAX_TRIES).ok_or("its journal does not break that guarantee")?;
+    std::fs::write(out, shrunk.to_text()).map_err(|error| format!("{}: {error}", out.display()))?;
+    println!("{}: {violation}\n  {} inputs, {}", out.display(), shrunk.entries.len(), length(&shrunk));
     Ok(true)
 }
 
@@ -144,20 +144,20 @@ fn length(journal: &ottla_lab::LabJournal) -> String {
 }
 
 fn report(summary: &Summary) {
-    let all = &summary.all;
+    let totals = &summary.totals;
     println!(
         "{} s of virtual time, {} events, {} faults; records: {} sent, {} acknowledged, {} written, {} delivered",
-        all.virtual_ms / 1000,
-        all.events,
-        all.faults,
-        all.sent,
-        all.acknowledged,
-        all.written,
-        all.delivered,
+        totals.virtual_ms / 1000,
+        totals.events,
+        totals.faults,
+        totals.sent,
+        totals.acknowledged,
+        totals.written,
+        totals.delivered,
     );
     println!(
         "slowest to heal: {} ms (seed {}); hash {:016x}",
-        summary.slowest_heal.0, summary.slowest_heal.1, all.hash
+        summary.slowest_heal.0, summary.slowest_heal.1, totals.hash
     );
     if !summary.unjudged.is_empty() {
         println!("{}", msg!(simulate_unjudged, seeds = format!("{:?}", summary.unjudged)));
@@ -176,8 +176,8 @@ fn report(summary: &Summary) {
     );
     if !summary.failed.is_empty() {
         let mut kinds: std::collections::BTreeMap<&str, Vec<u64>> = std::collections::BTreeMap::new();
-        for (seed, broken) in &summary.failed {
-            kinds.entry(broken.name()).or_default().push(*seed);
+        for (seed, violation) in &summary.failed {
+            kinds.entry(violation.name()).or_default().push(*seed);
         }
         for (name, seeds) in kinds {
             println!("failed, {name}: seeds {seeds:?}");
@@ -193,7 +193,7 @@ mod tests {
 
     #[test]
     fn a_run_is_a_function_of_its_seed() {
-        let run = || batch::run_seed(1, false).0.map_err(|broken| broken.to_string());
+        let run = || batch::run_seed(1, false).0.map_err(|violation| violation.to_string());
         assert_eq!(run(), run());
     }
 
@@ -201,27 +201,27 @@ mod tests {
     fn mutation_is_detected_and_its_journal_shrinks() {
         mutation::set(Some(Mutation::AcksAllAfterLeaderAppend));
         let found = (1..50).find_map(|seed| match batch::run_seed(seed, false) {
-            (Err(broken), Some(journal)) => Some((broken, journal)),
+            (Err(violation), Some(journal)) => Some((violation, journal)),
             _ => None,
         });
-        let (broken, journal) = found.expect("one of fifty runs sees it");
-        let (short, same) = shrink::shrink(&journal, &broken, 60).expect("the journal shows it");
-        assert!(short.entries.len() < journal.entries.len(), "{} inputs", short.entries.len());
-        assert_eq!(same.name(), broken.name());
+        let (violation, journal) = found.expect("one of fifty runs sees it");
+        let (shrunk, same) = shrink::shrink(&journal, &violation, 60).expect("the journal shows it");
+        assert!(shrunk.entries.len() < journal.entries.len(), "{} inputs", shrunk.entries.len());
+        assert_eq!(same.name(), violation.name());
         mutation::set(None);
-        assert!(check(&short).unwrap().is_none_or(|found| found.broken.name() != broken.name()));
+        assert!(check(&shrunk).unwrap().is_none_or(|found| found.violation.name() != violation.name()));
     }
 
     #[test]
     fn a_missing_flush_in_the_quorum_is_detected() {
-        for rule in [Mutation::NoFlushBeforeFetch, Mutation::NoFlushBeforeVote] {
-            mutation::set(Some(rule));
-            class::forget();
+        for bug in [Mutation::NoFlushBeforeFetch, Mutation::NoFlushBeforeVote] {
+            mutation::set(Some(bug));
+            class::clear_cache();
             let is_detected = |seed| matches!(batch::run_seed(seed, false).0, Err(violation::Violation::Unflushed(_)));
-            assert!((1..20).any(is_detected), "{rule:?}");
+            assert!((1..20).any(is_detected), "{bug:?}");
         }
         mutation::set(None);
-        class::forget();
+        class::clear_cache();
     }
 
     #[test]
@@ -231,10 +231,11 @@ mod tests {
             (Mutation::OffsetsNotLoaded, 56, "offset durability"),
             (Mutation::PendingOffsetsIgnored, 39, "processed exactly once"),
         ];
-        for (rule, first_seed, guarantee) in cases {
-            mutation::set(Some(rule));
-            let is_detected = |seed| batch::run_seed(seed, false).0.is_err_and(|broken| broken.name() == guarantee);
-            assert!((first_seed..first_seed + 300).any(is_detected), "{rule:?}");
+        for (bug, first_seed, guarantee) in cases {
+            mutation::set(Some(bug));
+            let is_detected =
+                |seed| batch::run_seed(seed, false).0.is_err_and(|violation| violation.name() == guarantee);
+            assert!((first_seed..first_seed + 300).any(is_detected), "{bug:?}");
         }
         mutation::set(None);
     }
@@ -248,7 +249,7 @@ mod tests {
             let path = file.unwrap().path();
             let journal = ottla_lab::LabJournal::parse(&std::fs::read_to_string(&path).unwrap()).unwrap();
             let found = check(&journal).unwrap();
-            assert!(found.is_none(), "{}: {}", path.display(), found.unwrap().broken);
+            assert!(found.is_none(), "{}: {}", path.display(), found.unwrap().violation);
         }
     }
 }

@@ -14,8 +14,8 @@ const CONFIRM_MS: u64 = 600;
 const MAX_SETTLE_ATTEMPTS: u32 = 10;
 
 fn loads<'a, T: 'static>(lab: &'a Lab, name: &'static str) -> impl Iterator<Item = &'a T> {
-    let all = lab.world().processes().filter(move |info| info.name == name);
-    all.filter_map(|info| lab.world().process::<T>(info.pid))
+    let matching = lab.world().processes().filter(move |info| info.name == name);
+    matching.filter_map(|info| lab.world().process::<T>(info.pid))
 }
 
 /// Describes a producer that has outstanding records or an open transaction, if there is one.
@@ -28,11 +28,11 @@ pub(super) fn why_not_drained(lab: &Lab) -> Option<String> {
 
 /// Describes a high watermark or a consumer that has not reached the log end offset, if there is one.
 ///
-/// With `lossy`, a position may be beyond the end. With `may_be_stuck`, copiers, `read_committed` consumers and members that
+/// With `allows_loss`, a position may be beyond the end. With `may_be_stuck`, copiers, `read_committed` consumers and members that
 /// lost their group are exempt.
-pub(super) fn why_not_caught_up(lab: &Lab, lossy: bool, may_be_stuck: bool) -> Option<String> {
-    let Some(ends) = inspect::ends(lab) else { return Some("a partition has no leader".into()) };
-    if let Some((leader, high_watermark, end)) = ends.iter().find(|(_, hw, end)| hw != end) {
+pub(super) fn why_not_caught_up(lab: &Lab, allows_loss: bool, may_be_stuck: bool) -> Option<String> {
+    let Some(end_offsets) = inspect::end_offsets(lab) else { return Some("a partition has no leader".into()) };
+    if let Some((leader, high_watermark, end)) = end_offsets.iter().find(|(_, hw, end)| hw != end) {
         return Some(format!("leader {leader} has high watermark {high_watermark} and log end {end}"));
     }
     let mut group: BTreeMap<i32, Option<i64>> = BTreeMap::new();
@@ -45,23 +45,23 @@ pub(super) fn why_not_caught_up(lab: &Lab, lossy: bool, may_be_stuck: bool) -> O
         if let Some(error) = consumer.failed() {
             return Some(format!("consumer {name} failed with {error}"));
         }
-        if risk::may_stay_behind(may_be_stuck, consumer.reads_committed()) {
+        if risk::may_lag(may_be_stuck, consumer.reads_committed()) {
             continue;
         }
         if consumer.is_grouped() {
             grouped = true;
             group.extend(consumer.positions());
-        } else if let Some(text) = lag(&consumer.positions(), &ends, lossy, false) {
+        } else if let Some(text) = lag(&consumer.positions(), &end_offsets, allows_loss, false) {
             return Some(format!("consumer {name} {text}"));
         }
     }
-    let late = if grouped { lag(&group, &ends, lossy, true) } else { None };
-    let copies = || if may_be_stuck { None } else { why_not_copied(lab, &ends) };
-    late.map(|text| format!("the group {text}")).or_else(copies)
+    let lag_reason = if grouped { lag(&group, &end_offsets, allows_loss, true) } else { None };
+    let copies = || if may_be_stuck { None } else { why_not_copied(lab, &end_offsets) };
+    lag_reason.map(|text| format!("the group {text}")).or_else(copies)
 }
 
 /// Returns why the copiers have not finished, if they have not.
-fn why_not_copied(lab: &Lab, ends: &[(i32, i64, i64)]) -> Option<String> {
+fn why_not_copied(lab: &Lab, end_offsets: &[(i32, i64, i64)]) -> Option<String> {
     let mut positions = BTreeMap::new();
     for copier in loads::<LoadCopier>(lab, "LoadCopier") {
         if !copier.is_idle() {
@@ -69,14 +69,22 @@ fn why_not_copied(lab: &Lab, ends: &[(i32, i64, i64)]) -> Option<String> {
         }
         positions.extend(copier.positions());
     }
-    let any = loads::<LoadCopier>(lab, "LoadCopier").next().is_some();
-    let late = if any { lag(&positions, ends, false, true) } else { None };
-    late.map(|text| format!("the group of the copiers {text}"))
+    let has_copiers = loads::<LoadCopier>(lab, "LoadCopier").next().is_some();
+    let lag_reason = if has_copiers { lag(&positions, end_offsets, false, true) } else { None };
+    lag_reason.map(|text| format!("the group of the copiers {text}"))
 }
 
-fn lag(positions: &BTreeMap<i32, Option<i64>>, ends: &[(i32, i64, i64)], lossy: bool, all: bool) -> Option<String> {
-    let reaches = |at: Option<i64>, end: i64| at == Some(end) || (lossy && at.is_some_and(|at| at >= end));
-    let mut rows = (0..).zip(ends).filter(|(partition, _)| all || positions.contains_key(partition));
+fn lag(
+    positions: &BTreeMap<i32, Option<i64>>,
+    end_offsets: &[(i32, i64, i64)],
+    allows_loss: bool,
+    needs_all_partitions: bool,
+) -> Option<String> {
+    let reaches = |offset: Option<i64>, end: i64| {
+        offset == Some(end) || (allows_loss && offset.is_some_and(|offset| offset >= end))
+    };
+    let mut rows =
+        (0..).zip(end_offsets).filter(|(partition, _)| needs_all_partitions || positions.contains_key(partition));
     let position = |partition: i32| positions.get(&partition).copied().flatten();
     let (partition, (_, _, end)) = rows.find(|(partition, (_, _, end))| !reaches(position(*partition), *end))?;
     Some(format!("is at {:?} of partition {partition}, which ends at {end}", position(partition)))
@@ -86,11 +94,11 @@ fn lag(positions: &BTreeMap<i32, Option<i64>>, ends: &[(i32, i64, i64)], lossy: 
 /// fetch to learn the final high watermark.
 pub(super) fn wait_for_quiescence(harness: &mut Harness<'_>, limit_ms: u64) -> Result<(), Violation> {
     let why_not = |harness: &Harness<'_>| {
-        let (lossy, may_be_stuck) = (harness.watch.may_lose(), harness.watch.may_hang());
+        let (allows_loss, may_be_stuck) = (harness.watch.may_lose_records(), harness.watch.may_hang());
         let lab = &harness.lab;
         inspect::why_not_in_sync(lab)
             .or_else(|| why_not_drained(lab))
-            .or_else(|| why_not_caught_up(lab, lossy, may_be_stuck))
+            .or_else(|| why_not_caught_up(lab, allows_loss, may_be_stuck))
     };
     for _ in 0..MAX_SETTLE_ATTEMPTS {
         harness.wait(limit_ms, |harness| Ok(why_not(harness)))?;
@@ -105,14 +113,14 @@ pub(super) fn wait_for_quiescence(harness: &mut Harness<'_>, limit_ms: u64) -> R
 /// Keeps `nodes` down, and restarts any other node that is down, such as one whose shutdown has just finished.
 pub(super) fn keep_down(harness: &mut Harness<'_>, nodes: &[Option<i32>]) -> Result<Option<String>, Violation> {
     for node in inspect::nodes(&harness.lab) {
-        let wanted = nodes.contains(&Some(node));
+        let should_be_down = nodes.contains(&Some(node));
         let down =
             matches!(harness.lab.cluster().state(harness.lab.world(), node), NodeState::Down | NodeState::NoPower);
-        if wanted && !down {
+        if should_be_down && !down {
             harness.apply(LabInput::Node { node, action: NodeAction::Kill })?;
             return Ok(Some(format!("node {node} is up")));
         }
-        if !wanted && down {
+        if !should_be_down && down {
             harness.apply(LabInput::Node { node, action: NodeAction::HealDisk })?;
             harness.apply(LabInput::Node { node, action: NodeAction::Start })?;
         }

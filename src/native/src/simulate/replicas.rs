@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum TransactionOutcome {
     /// The record is not transactional.
-    Plain,
+    NonTransactional,
     /// The transaction has no marker yet.
     Open,
     Committed,
@@ -20,7 +20,7 @@ pub(super) enum TransactionOutcome {
 impl TransactionOutcome {
     /// Whether a `read_committed` consumer receives the record.
     pub(super) fn is_visible(self) -> bool {
-        matches!(self, TransactionOutcome::Plain | TransactionOutcome::Committed)
+        matches!(self, TransactionOutcome::NonTransactional | TransactionOutcome::Committed)
     }
 }
 
@@ -55,7 +55,7 @@ fn bytes(lab: &Lab, node: i32, (topic, partition): (&str, i32)) -> Vec<u8> {
 /// # Errors
 /// A batch or record is corrupt.
 pub(super) fn records(lab: &Lab, node: i32, topic_partition: (&str, i32)) -> Result<Vec<Entry>, String> {
-    let mut all: Vec<Entry> = Vec::new();
+    let mut entries: Vec<Entry> = Vec::new();
     // For each producer ID, the index of the first record of its open transaction.
     let mut open: BTreeMap<i64, usize> = BTreeMap::new();
     for batch in Batches::new(bytes(lab, node, topic_partition).into()) {
@@ -70,8 +70,8 @@ pub(super) fn records(lab: &Lab, node: i32, topic_partition: (&str, i32)) -> Res
                 Some(Ok(ControlType::Abort)) => TransactionOutcome::Aborted,
                 _ => continue,
             };
-            let from = open.remove(&producer.0).unwrap_or(all.len());
-            for entry in all[from..]
+            let from = open.remove(&producer.0).unwrap_or(entries.len());
+            for entry in entries[from..]
                 .iter_mut()
                 .filter(|e| e.producer.0 == producer.0 && e.txn_outcome == TransactionOutcome::Open)
             {
@@ -79,36 +79,39 @@ pub(super) fn records(lab: &Lab, node: i32, topic_partition: (&str, i32)) -> Res
             }
             continue;
         }
-        let txn_outcome =
-            if batch.header.is_transactional() { TransactionOutcome::Open } else { TransactionOutcome::Plain };
+        let txn_outcome = if batch.header.is_transactional() {
+            TransactionOutcome::Open
+        } else {
+            TransactionOutcome::NonTransactional
+        };
         if txn_outcome == TransactionOutcome::Open {
-            open.entry(producer.0).or_insert(all.len());
+            open.entry(producer.0).or_insert(entries.len());
         }
-        all.extend(records.into_iter().map(|record| {
+        entries.extend(records.into_iter().map(|record| {
             let (offset, key, value) = (record.offset, record.key, record.value);
             Entry { offset, key, value, producer, sequence, leader_epoch, txn_outcome, decided_at: offset }
         }));
     }
-    Ok(all)
+    Ok(entries)
 }
 
 /// Describes the first difference between a partition's replicas, if any.
 pub(super) fn difference(lab: &Lab, partition: i32) -> Option<String> {
     let ids = inspect::metadata(lab)?.partition(TOPIC, partition)?.replicas.iter().copied();
     let logs: BTreeMap<i32, Vec<u8>> = ids.map(|id| (id, bytes(lab, id, (TOPIC, partition)))).collect();
-    let (first, one) = logs.first_key_value()?;
-    let (other, two) = logs.iter().find(|(_, log)| *log != one)?;
+    let (first, first_log) = logs.first_key_value()?;
+    let (other, other_log) = logs.iter().find(|(_, log)| *log != first_log)?;
     let summarize = |log: &[u8]| {
         let batches = Batches::new(log.to_vec().into()).map_while(Result::ok);
         let summarize = |b: ottla_records::Batch| (b.header.base_offset, b.header.partition_leader_epoch, b.header.crc);
         batches.map(summarize).collect::<Vec<_>>()
     };
-    let (one, two) = (summarize(one), summarize(two));
-    let same = one.iter().zip(&two).take_while(|(a, b)| a == b).count();
+    let (first_log, other_log) = (summarize(first_log), summarize(other_log));
+    let common_len = first_log.iter().zip(&other_log).take_while(|(a, b)| a == b).count();
     Some(format!(
-        "{TOPIC}-{partition}: after {same} equal batches broker {first} has {:?}, broker {other} has {:?}",
-        one.get(same),
-        two.get(same),
+        "{TOPIC}-{partition}: after {common_len} equal batches broker {first} has {:?}, broker {other} has {:?}",
+        first_log.get(common_len),
+        other_log.get(common_len),
     ))
 }
 

@@ -14,7 +14,7 @@
 //! may act as controller meanwhile, but ZooKeeper accepts writes only from the newer one. The same rule therefore applies, with
 //! two additional cases:
 //!
-//! - A leader may shrink the ISR in ZooKeeper and fail before the controller is notified (`may_shrink`).
+//! - A leader may shrink the ISR in ZooKeeper and fail before the controller is notified (`may_shrink_isr`).
 //! - If the controller itself loses power, no controller observes the failure. A broker that registers again before the next
 //!   controller loads its state stays in its ISRs despite any lost data (`KafkaController.initializeControllerContext`). If it
 //!   was a leader, it continues in the same leader epoch. Its followers may then never rejoin the ISR, or rejoin with different
@@ -47,17 +47,17 @@ impl PowerLosses {
     }
 
     /// Whether a broker may still be in an ISR although it has lost data.
-    pub(super) fn has(&self, broker: i32) -> bool {
+    pub(super) fn is_pending(&self, broker: i32) -> bool {
         self.pending.contains_key(&broker)
     }
 
     /// Whether a broker ever lost power.
-    pub(super) fn had(&self, broker: i32) -> bool {
+    pub(super) fn ever_lost_power(&self, broker: i32) -> bool {
         self.ever.contains(&broker)
     }
 
     /// Records an input before it is applied. Returns `true` if acknowledged records may be lost from now on.
-    pub(super) fn note(&mut self, lab: &Lab, input: &LabInput) -> bool {
+    pub(super) fn record_input(&mut self, lab: &Lab, input: &LabInput) -> bool {
         let risky = self.is_risky(lab, input);
         if let LabInput::Node { node, action: NodeAction::PowerCut } = input
             && is_broker(lab, *node)
@@ -94,7 +94,7 @@ impl PowerLosses {
     }
 
     /// Removes the brokers that have registered with a new epoch.
-    pub(super) fn learn(&mut self, image: &MetadataImage) {
+    pub(super) fn apply_image(&mut self, image: &MetadataImage) {
         self.pending.retain(|id, epoch| image.broker(*id).is_none_or(|broker| broker.epoch == *epoch));
     }
 }
@@ -110,14 +110,14 @@ pub(super) fn has_lost_its_group(consumer: &LoadConsumer) -> bool {
 ///
 /// Kafka's producer gets into this state if a record expires during an abort, under the protocol that does not bump the epoch
 /// for each transaction: `TransactionManager.maybeResolveSequences` sets `epochBumpRequired` after `beginAbort` has checked it.
-pub(super) fn is_between_epochs(error: &JavaError) -> bool {
+pub(super) fn awaits_epoch_bump(error: &JavaError) -> bool {
     let is_match = |text: &str| text.ends_with("from state INITIALIZING to state IN_TRANSACTION");
     class::version().has_zookeeper() && error.message.as_deref().is_some_and(is_match)
 }
 
 /// Whether a consumer is exempt from reaching the log end. If a transaction marker may be lost, a `read_committed` consumer can
 /// block forever.
-pub(super) fn may_stay_behind(may_be_stuck: bool, reads_committed: bool) -> bool {
+pub(super) fn may_lag(may_be_stuck: bool, reads_committed: bool) -> bool {
     may_be_stuck && reads_committed
 }
 
@@ -136,16 +136,16 @@ fn is_cluster_healthy(lab: &Lab) -> bool {
             if !lab.cluster().ids(NodeKind::Broker).all(|id| image.is_alive(id)) {
                 return false;
             }
-            let mut all = image.topics().flat_map(|topic| topic.partitions.values());
-            all.all(|state| state.has_leader() && state.isr.len() >= state.replicas.len())
+            let mut states = image.topics().flat_map(|topic| topic.partitions.values());
+            states.all(|state| state.has_leader() && state.isr.len() >= state.replicas.len())
         })
     };
-    running && links() && in_sync() && !may_shrink(lab)
+    running && links() && in_sync() && !may_shrink_isr(lab)
 }
 
 /// Whether a leader has shrunk the ISR in ZooKeeper, or is about to. If it fails before the controller is notified, it may be
 /// the only eligible leader despite having lost data.
-fn may_shrink(lab: &Lab) -> bool {
+fn may_shrink_isr(lab: &Lab) -> bool {
     let brokers = lab.cluster().ids(NodeKind::Broker).filter_map(|id| lab.cluster().broker(lab.world(), id));
     lab.cluster().version().has_zookeeper()
         && brokers.flat_map(BrokerNode::marks).any(|replica| replica.is_leader && !replica.is_whole)

@@ -7,8 +7,8 @@ use super::{
     class,
     faults::{self, Faults},
     handover,
-    harness::{Harness, Tail},
-    inspect::{self, COPIES, Partitions, TOPIC},
+    harness::{EventLogTail, Harness},
+    inspect::{self, OUTPUT_TOPIC, Partitions, TOPIC},
     knobs::{Knobs, ProducerKnobs},
     quiescence, replicas, verdict,
     violation::Violation,
@@ -60,11 +60,11 @@ impl<'a> Run<'a> {
     /// Runs all phases, stopping at the first violation. On failure, also returns the journal.
     pub(super) fn execute(
         knobs: Knobs,
-        tail: Option<&'a RefCell<Tail>>,
+        tail: Option<&'a RefCell<EventLogTail>>,
     ) -> (Result<RunStats, Violation>, Option<LabJournal>) {
         let lab = match class::booted(knobs.class) {
             Ok(lab) => lab,
-            Err(broken) => return (Err(broken), None),
+            Err(violation) => return (Err(violation), None),
         };
         let (faults, actions) = (Faults::new(&knobs, Time::MAX), Actions::new(&knobs, lab.now()));
         let mut run = Run { harness: Harness::new(lab, tail), knobs, faults, actions };
@@ -77,14 +77,14 @@ impl<'a> Run<'a> {
     }
 
     fn phases(&mut self) -> Result<RunStats, Violation> {
-        self.begin()?;
-        self.under_faults()?;
+        self.start_workload()?;
+        self.run_fault_phase()?;
         let Some(healed_ms) = self.heal()? else { return Ok(self.unjudged(0)) };
         self.drain()?;
-        self.work()?;
+        self.run_slow_consumers()?;
         self.catch_up()?;
         self.hand_over()?;
-        let written = match verdict::judge(&self.harness) {
+        let written = match verdict::run_final_checks(&self.harness) {
             Err(Violation::Replicas(_)) if self.only_exempt_logs_differ() => return Ok(self.unjudged(healed_ms)),
             written => written?,
         };
@@ -92,14 +92,14 @@ impl<'a> Run<'a> {
     }
 
     /// Creates the topic and starts the clients.
-    fn begin(&mut self) -> Result<(), Violation> {
+    fn start_workload(&mut self) -> Result<(), Violation> {
         self.harness.apply(LabInput::Reseed { seed: self.knobs.seed })?;
-        for input in faults::slow_all(&self.harness.lab, &self.knobs) {
+        for input in faults::base_latency_inputs(&self.harness.lab, &self.knobs) {
             self.harness.apply(input)?;
         }
         self.harness.apply(actions::create_topic(&self.knobs))?;
         self.harness.wait(HEAL_LIMIT_MS, |harness| {
-            Ok(inspect::ends(&harness.lab).is_none().then(|| "the topic has no leaders".to_owned()))
+            Ok(inspect::end_offsets(&harness.lab).is_none().then(|| "the topic has no leaders".to_owned()))
         })?;
         let stop_at = self.harness.lab.now().plus_millis(self.knobs.fault_phase_ms);
         for (n, producer) in (1..).zip(self.knobs.producers.clone()) {
@@ -109,16 +109,16 @@ impl<'a> Run<'a> {
         for ((n, consumer), work_ms) in (1..).zip(self.knobs.consumers.clone()).zip(work) {
             self.start_consumer(&format!("c{n}"), consumer, (work_ms, stop_at))?;
         }
-        self.begin_transactions(stop_at)
+        self.start_transactional_clients(stop_at)
     }
 
-    fn begin_transactions(&mut self, stop_at: Time) -> Result<(), Violation> {
+    fn start_transactional_clients(&mut self, stop_at: Time) -> Result<(), Violation> {
         let transactions = self.knobs.transactions.clone();
-        if transactions.copies() {
-            self.harness.apply(actions::create_copies(&self.knobs))?;
+        if transactions.has_copiers() {
+            self.harness.apply(actions::create_output_topic(&self.knobs))?;
             self.harness.wait(HEAL_LIMIT_MS, |harness| {
-                let topic = inspect::metadata(&harness.lab).and_then(|image| image.topic(COPIES));
-                Ok(topic.is_none().then(|| format!("there is no topic {COPIES}")))
+                let topic = inspect::metadata(&harness.lab).and_then(|image| image.topic(OUTPUT_TOPIC));
+                Ok(topic.is_none().then(|| format!("there is no topic {OUTPUT_TOPIC}")))
             })?;
         }
         let bootstrap = actions::bootstrap(self.harness.lab.config().brokers);
@@ -162,7 +162,7 @@ impl<'a> Run<'a> {
         }))
     }
 
-    fn under_faults(&mut self) -> Result<(), Violation> {
+    fn run_fault_phase(&mut self) -> Result<(), Violation> {
         let end = self.harness.lab.now().plus_millis(self.knobs.fault_phase_ms);
         self.faults = Faults::new(&self.knobs, self.harness.lab.now());
         self.actions = Actions::new(&self.knobs, self.harness.lab.now());
@@ -181,14 +181,14 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// Heals all faults, and returns how long the replicas took to get in sync. With the `core` knob, a majority of the nodes
-    /// must first serve alone. Returns `None` if only partitions that may diverge fail to recover.
+    /// Heals all faults, and returns how long the replicas took to get in sync. With `heals_majority_first`, a majority of the
+    /// nodes must first serve alone. Returns `None` if only partitions that may diverge fail to recover.
     fn heal(&mut self) -> Result<Option<u64>, Violation> {
         for input in self.faults.resume_clients() {
             self.harness.apply(input)?;
         }
-        let core = if self.knobs.core { self.core() } else { None };
-        if let Some((broker, controller)) = core {
+        let nodes_to_keep_down = if self.knobs.heals_majority_first { self.nodes_to_keep_down() } else { None };
+        if let Some((broker, controller)) = nodes_to_keep_down {
             self.harness.apply(LabInput::HealAll)?;
             for node in broker.into_iter().chain(controller) {
                 self.harness.apply(LabInput::Node { node, action: NodeAction::Kill })?;
@@ -240,22 +240,22 @@ impl<'a> Run<'a> {
     }
 
     /// Picks a broker and a controller that can stay down without losing the quorum or a partition's last in-sync replica.
-    fn core(&self) -> Option<(Option<i32>, Option<i32>)> {
+    fn nodes_to_keep_down(&self) -> Option<(Option<i32>, Option<i32>)> {
         let lab = &self.harness.lab;
-        if self.knobs.reckless
-            || self.harness.watch.may_lose()
+        if self.knobs.allows_risky_faults
+            || self.harness.watch.may_lose_records()
             || self.knobs.min_isr() > 2
             || !self.harness.watch.power_losses().is_empty()
         {
             return None;
         }
         let image = self.harness.watch.image()?;
-        let spare = |id: &i32| {
+        let is_redundant = |id: &i32| {
             let mut states = image.topics().flat_map(|topic| topic.partitions.values());
-            let runs = |other: &i32| inspect::why_not_running(lab, *other).is_none();
-            states.all(|state| state.isr.iter().any(|other| other != id && runs(other)))
+            let is_running = |other: &i32| inspect::why_not_running(lab, *other).is_none();
+            states.all(|state| state.isr.iter().any(|other| other != id && is_running(other)))
         };
-        let broker = lab.cluster().ids(NodeKind::Broker).find(spare);
+        let broker = lab.cluster().ids(NodeKind::Broker).find(is_redundant);
         let controllers: Vec<i32> = lab.cluster().ids(inspect::metadata_node_kind(lab)).collect();
         let controller = controllers.last().copied().filter(|_| controllers.len() > 2);
         Some((broker, controller))
@@ -282,7 +282,7 @@ impl<'a> Run<'a> {
 
     /// Runs members whose processing takes longer than their session timeout. There are no faults, so they must stay in their
     /// group.
-    fn work(&mut self) -> Result<(), Violation> {
+    fn run_slow_consumers(&mut self) -> Result<(), Violation> {
         let workers = self.knobs.work.workers.clone();
         if workers.is_empty() {
             return Ok(());

@@ -16,8 +16,8 @@ struct Shrinker {
 
 /// Removes inputs and shortens delays while the violation still reproduces, using at most `tries` attempts. Returns `None` if
 /// the original journal does not reproduce it.
-pub(super) fn shrink(journal: &LabJournal, broken: &Violation, tries: u64) -> Option<(LabJournal, Violation)> {
-    let mut shrinker = Shrinker { journal: journal.clone(), name: broken.name(), tries };
+pub(super) fn shrink(journal: &LabJournal, violation: &Violation, tries: u64) -> Option<(LabJournal, Violation)> {
+    let mut shrinker = Shrinker { journal: journal.clone(), name: violation.name(), tries };
     let entries = shrinker.truncate(journal.entries.clone())?;
     let mut entries = shrinker.drop_inputs(entries);
     for _ in 0..3 {
@@ -31,7 +31,7 @@ pub(super) fn shrink(journal: &LabJournal, broken: &Violation, tries: u64) -> Op
     }
     let journal = LabJournal { entries, ..journal.clone() };
     let found = check(&journal).ok()??;
-    Some((journal, found.broken))
+    Some((journal, found.violation))
 }
 
 fn size(entries: &Entries) -> (usize, Time) {
@@ -46,31 +46,31 @@ impl Shrinker {
         // A shrunk journal may be invalid and make the engine panic. That counts as a separate kind of violation.
         let found = std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| check(&journal)));
         let found = found.unwrap_or_else(|_| {
-            let broken = Violation::Panic(String::new());
-            Ok(Some(super::check::Found { at: entries.last().map_or(Time::ZERO, |entry| entry.at), broken }))
+            let violation = Violation::Panic(String::new());
+            Ok(Some(super::check::Detection { at: entries.last().map_or(Time::ZERO, |entry| entry.at), violation }))
         });
-        found.ok()?.filter(|found| found.broken.name() == self.name).map(|found| found.at)
+        found.ok()?.filter(|found| found.violation.name() == self.name).map(|found| found.at)
     }
 
     /// Removes the inputs after the violation, and adds a mark so that a replay reaches it.
     fn truncate(&mut self, entries: Entries) -> Option<Entries> {
         let at = self.reproduce(&entries)?;
-        let mut kept: Entries = entries.into_iter().filter(|entry| entry.at <= at).collect();
-        kept.retain(|entry| !matches!(entry.input, LabInput::Mark | LabInput::End { .. }));
-        kept.push(JournalEntry { at, input: LabInput::Mark });
-        if self.reproduce(&kept).is_some() { Some(kept) } else { None }
+        let mut retained: Entries = entries.into_iter().filter(|entry| entry.at <= at).collect();
+        retained.retain(|entry| !matches!(entry.input, LabInput::Mark | LabInput::End { .. }));
+        retained.push(JournalEntry { at, input: LabInput::Mark });
+        if self.reproduce(&retained).is_some() { Some(retained) } else { None }
     }
 
     /// Removes chunks of inputs of decreasing size (ddmin).
     fn drop_inputs(&mut self, mut entries: Entries) -> Entries {
-        let mut pieces = 2;
+        let mut chunk_count = 2;
         while entries.len() > 1 {
-            let length = entries.len().div_ceil(pieces);
+            let length = entries.len().div_ceil(chunk_count);
             let without = |from: usize| -> Entries {
-                let kept = |(n, entry): (usize, &JournalEntry<LabInput>)| {
+                let retained = |(n, entry): (usize, &JournalEntry<LabInput>)| {
                     (n < from || n >= from + length || entry.input == LabInput::Mark).then(|| entry.clone())
                 };
-                entries.iter().enumerate().filter_map(kept).collect()
+                entries.iter().enumerate().filter_map(retained).collect()
             };
             let mut starts = (0..entries.len()).step_by(length);
             let smaller = starts.find_map(|from| {
@@ -80,10 +80,10 @@ impl Shrinker {
             match smaller {
                 Some(smaller) => {
                     entries = self.truncate(smaller.clone()).unwrap_or(smaller);
-                    pieces = (pieces - 1).max(2);
+                    chunk_count = (chunk_count - 1).max(2);
                 }
                 None if length == 1 => break,
-                None => pieces = (pieces * 2).min(entries.len()),
+                None => chunk_count = (chunk_count * 2).min(entries.len()),
             }
         }
         entries
@@ -94,18 +94,19 @@ impl Shrinker {
         let mut n = 1;
         while n < entries.len() {
             let gap = entries[n].at.since(entries[n - 1].at);
-            let shorter = [gap, gap / 2, gap / 4].into_iter().filter(|by| *by > 1000).find_map(|by| {
-                let mut candidate = entries.clone();
-                for entry in &mut candidate[n..] {
-                    entry.at = Time::from_micros(entry.at.as_micros() - by);
-                    if let LabInput::Load(Load::Produce { until_us, .. } | Load::Transact { until_us, .. }) =
-                        &mut entry.input
-                    {
-                        *until_us = until_us.saturating_sub(by);
+            let shorter =
+                [gap, gap / 2, gap / 4].into_iter().filter(|shift_us| *shift_us > 1000).find_map(|shift_us| {
+                    let mut candidate = entries.clone();
+                    for entry in &mut candidate[n..] {
+                        entry.at = Time::from_micros(entry.at.as_micros() - shift_us);
+                        if let LabInput::Load(Load::Produce { until_us, .. } | Load::Transact { until_us, .. }) =
+                            &mut entry.input
+                        {
+                            *until_us = until_us.saturating_sub(shift_us);
+                        }
                     }
-                }
-                self.reproduce(&candidate).is_some().then_some(candidate)
-            });
+                    self.reproduce(&candidate).is_some().then_some(candidate)
+                });
             match shorter {
                 Some(shorter) => entries = self.truncate(shorter.clone()).unwrap_or(shorter),
                 None => n += 1,
@@ -119,19 +120,19 @@ impl Shrinker {
         for n in 0..entries.len() {
             let LabInput::Load(load) = entries[n].input.clone() else { continue };
             let at_us = entries[n].at.as_micros();
-            let mut others: Vec<Load> = Vec::new();
+            let mut variants: Vec<Load> = Vec::new();
             if let Load::Produce { until_us, .. } = &load {
-                for part in [8, 4, 2] {
-                    let mut less = load.clone();
-                    if let Load::Produce { until_us: until, .. } = &mut less {
-                        *until = at_us + until_us.saturating_sub(at_us) / part;
+                for divisor in [8, 4, 2] {
+                    let mut shortened = load.clone();
+                    if let Load::Produce { until_us: until, .. } = &mut shortened {
+                        *until = at_us + until_us.saturating_sub(at_us) / divisor;
                     }
-                    others.push(less);
+                    variants.push(shortened);
                 }
             }
-            let mut plain = load.clone();
+            let mut minimal = load.clone();
             let is_needed = |name: &str| ["bootstrap.servers", "group.id", "transactional.id"].contains(&name);
-            match &mut plain {
+            match &mut minimal {
                 Load::Produce { settings, .. } | Load::Consume { settings, .. } | Load::Transact { settings, .. } => {
                     settings.retain(|name, _| is_needed(name));
                 }
@@ -140,10 +141,10 @@ impl Shrinker {
                     writing.retain(|name, _| is_needed(name));
                 }
             }
-            others.push(plain);
-            for other in others {
+            variants.push(minimal);
+            for variant in variants {
                 let mut candidate = entries.clone();
-                candidate[n].input = LabInput::Load(other);
+                candidate[n].input = LabInput::Load(variant);
                 if candidate != entries && self.reproduce(&candidate).is_some() {
                     entries = candidate;
                     break;

@@ -1,6 +1,6 @@
 //! Picks a run's transactional clients. They use a separate random stream, so they do not affect the seed's other knobs.
 
-use super::{class::pick, inspect::COPIES, inspect::TOPIC, knobs::Settings};
+use super::{class::pick, inspect::OUTPUT_TOPIC, inspect::TOPIC, knobs::Settings};
 use ottla_lab::load::Load;
 use ottla_world::{Rng, Time};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -57,7 +57,7 @@ pub(super) fn draw(seed: u64, retains_records: bool) -> Transactions {
     };
     Transactions {
         producers: (0..producers).map(|_| producer(rng)).collect(),
-        copiers: (0..copiers).map(|_| (reading(rng, &group), writing(rng))).collect(),
+        copiers: (0..copiers).map(|_| (consumer_settings(rng, &group), producer_settings(rng))).collect(),
         committed: rng.chance(1, 2),
     }
 }
@@ -68,10 +68,10 @@ fn settings(rng: &mut Rng, choices: &[(&str, &[&str])]) -> Settings {
 
 fn producer(rng: &mut Rng) -> TransactionalProducer {
     let (rate, size) = (*pick(rng, &[3, 10, 25, 60]), *pick(rng, &[1, 2, 5, 12]));
-    TransactionalProducer { rate, size, abort_every: *pick(rng, &[0, 2, 3, 5]), settings: writing(rng) }
+    TransactionalProducer { rate, size, abort_every: *pick(rng, &[0, 2, 3, 5]), settings: producer_settings(rng) }
 }
 
-fn writing(rng: &mut Rng) -> Settings {
+fn producer_settings(rng: &mut Rng) -> Settings {
     let choices: [(&str, &[&str]); 7] = [
         ("transaction.timeout.ms", &["1000", "3000", "10000"]),
         ("request.timeout.ms", &["300", "1000", "2000"]),
@@ -84,7 +84,7 @@ fn writing(rng: &mut Rng) -> Settings {
     settings(rng, &choices)
 }
 
-fn reading(rng: &mut Rng, group: &Settings) -> Settings {
+fn consumer_settings(rng: &mut Rng, group: &Settings) -> Settings {
     let choices: [(&str, &[&str]); 6] = [
         ("group.id", &["copiers"]),
         ("max.poll.interval.ms", &["5000"]),
@@ -93,9 +93,9 @@ fn reading(rng: &mut Rng, group: &Settings) -> Settings {
         ("request.timeout.ms", &["1000", "2000"]),
         ("retry.backoff.ms", &["10", "300"]),
     ];
-    let mut all = settings(rng, &choices);
-    all.extend(group.clone());
-    all
+    let mut merged = settings(rng, &choices);
+    merged.extend(group.clone());
+    merged
 }
 
 impl Transactions {
@@ -105,20 +105,23 @@ impl Transactions {
     }
 
     /// Whether the run has a copier.
-    pub(super) fn copies(&self) -> bool {
+    pub(super) fn has_copiers(&self) -> bool {
         !self.copiers.is_empty()
     }
 
     /// The loads that start the clients. Producers begin no transaction after `until`.
     pub(super) fn loads(&self, bootstrap: &str, until: Time) -> Vec<Load> {
-        let with = |settings: &Settings, more: &[(&str, &str)]| {
-            let more = more.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
-            settings.clone().into_iter().chain(more).collect::<Settings>()
+        let with_settings = |settings: &Settings, extra: &[(&str, &str)]| {
+            let extra = extra.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
+            settings.clone().into_iter().chain(extra).collect::<Settings>()
         };
         let producers = (1..).zip(&self.producers).map(|(n, producer)| {
             let name = format!("t{n}");
             Load::Transact {
-                settings: with(&producer.settings, &[("bootstrap.servers", bootstrap), ("transactional.id", &name)]),
+                settings: with_settings(
+                    &producer.settings,
+                    &[("bootstrap.servers", bootstrap), ("transactional.id", &name)],
+                ),
                 name,
                 topic: TOPIC.to_owned(),
                 interval_us: 1_000_000 / producer.rate.max(1),
@@ -130,11 +133,11 @@ impl Transactions {
         let copiers = (1..).zip(&self.copiers).map(|(n, (reading, writing))| {
             let name = format!("k{n}");
             Load::Copy {
-                reading: with(reading, &[("bootstrap.servers", bootstrap)]),
-                writing: with(writing, &[("bootstrap.servers", bootstrap), ("transactional.id", &name)]),
+                reading: with_settings(reading, &[("bootstrap.servers", bootstrap)]),
+                writing: with_settings(writing, &[("bootstrap.servers", bootstrap), ("transactional.id", &name)]),
                 name,
                 from: TOPIC.to_owned(),
-                to: COPIES.to_owned(),
+                to: OUTPUT_TOPIC.to_owned(),
             }
         });
         producers.chain(copiers).collect()

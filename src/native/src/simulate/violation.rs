@@ -16,7 +16,7 @@ pub(crate) enum Violation {
     #[error("records of one producer are reordered or duplicated in a partition: {0}")]
     Order(String),
     #[error("the log has a record that no producer sent: {0}")]
-    Invented(String),
+    PhantomRecord(String),
     #[error("a consumer read above the high watermark: {0}")]
     ReadUncommitted(String),
     #[error("a consumer skipped records: {0}")]
@@ -24,11 +24,11 @@ pub(crate) enum Violation {
     #[error("a transaction is partly visible or has the wrong outcome: {0}")]
     Transaction(String),
     #[error("a record was not processed exactly once: {0}")]
-    Copies(String),
+    ExactlyOnce(String),
     #[error("a partition has two owners in one generation: {0}")]
     Owners(String),
     #[error("a healthy member was removed from its group: {0}")]
-    ThrownOut(String),
+    MemberEvicted(String),
     #[error("a committed offset decreased: {0}")]
     Offsets(String),
     #[error("a high watermark decreased: {0}")]
@@ -60,13 +60,13 @@ impl Violation {
             Violation::IsrBehind(_) => "ISR and ELR completeness",
             Violation::LogMatching(_) => "log matching",
             Violation::Order(_) => "ordering and idempotence",
-            Violation::Invented(_) => "no invented record",
+            Violation::PhantomRecord(_) => "no invented record",
             Violation::ReadUncommitted(_) => "no read above the high watermark",
             Violation::Skipped(_) => "every record read",
             Violation::Transaction(_) => "transaction atomicity",
-            Violation::Copies(_) => "processed exactly once",
+            Violation::ExactlyOnce(_) => "processed exactly once",
             Violation::Owners(_) => "one owner per generation",
-            Violation::ThrownOut(_) => "stable group membership",
+            Violation::MemberEvicted(_) => "stable group membership",
             Violation::Offsets(_) => "offset durability",
             Violation::HighWatermark(_) => "monotonic high watermark",
             Violation::TwoLeaders(_) => "one leader per epoch",

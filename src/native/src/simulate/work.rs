@@ -39,15 +39,15 @@ pub(super) fn draw(seed: u64, consumers: usize) -> Work {
     let rng = &mut Rng::stream(seed, "simulate-work", 0);
     let consumers_ms = (0..consumers).map(|_| *pick(rng, &[0, 0, 20, 300, 2000])).collect();
     let count = if rng.chance(1, 4) { rng.between(1, 2) } else { 0 };
-    let (own, work_ms) = *pick(rng, &SESSIONS);
-    let commits = *pick(rng, &["true", "false"]);
+    let (session_settings, work_ms) = *pick(rng, &SESSIONS);
+    let auto_commit = *pick(rng, &["true", "false"]);
     let shared = [
         ("group.id", "workers"),
         ("max.poll.records", "1"),
         ("max.poll.interval.ms", MAX_POLL_INTERVAL_MS),
-        ("enable.auto.commit", commits),
+        ("enable.auto.commit", auto_commit),
     ];
-    let settings = shared.iter().chain(own).map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
+    let settings = shared.iter().chain(session_settings).map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
     let worker = Worker { settings: settings.collect(), work_ms };
     Work { consumers_ms, workers: vec![worker; count as usize] }
 }

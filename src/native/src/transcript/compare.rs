@@ -16,7 +16,7 @@ pub fn compare(step: &Step, actual: &[String], masks: &Masks) -> Option<String> 
     let (mut left, masked_left) = normalize(&strip_descriptions(&step.expected), masks);
     let (mut right, masked_right) = normalize(&strip_descriptions(actual), masks);
     if masked_left || masked_right {
-        left.iter_mut().chain(&mut right).for_each(|line| *line = squeeze(line));
+        left.iter_mut().chain(&mut right).for_each(|line| *line = collapse_spaces(line));
     }
     apply_flags(&mut left, &step.flags);
     apply_flags(&mut right, &step.flags);
@@ -48,7 +48,7 @@ fn split_prefix(line: &str) -> (&str, &str) {
     (&line[..end], text.strip_prefix(' ').unwrap_or(text))
 }
 
-fn squeeze(line: &str) -> String {
+fn collapse_spaces(line: &str) -> String {
     let mut out = String::with_capacity(line.len());
     for c in line.chars() {
         if c != ' ' || !out.ends_with(' ') {
@@ -79,14 +79,14 @@ fn diff(step: &Step, expected: &[String], actual: &[String]) -> String {
     let same_start = expected.iter().zip(actual).take_while(|(a, b)| a == b).count();
     let rest = (&expected[same_start..], &actual[same_start..]);
     let same_end = rest.0.iter().rev().zip(rest.1.iter().rev()).take_while(|(a, b)| a == b).count();
-    let shown = |lines: &[String], sign: char| {
+    let format_lines = |lines: &[String], sign: char| {
         lines[same_start..lines.len() - same_end].iter().map(|l| format!("  {sign} {l}\n")).collect::<String>()
     };
     if same_start > 0 {
         out.push_str(&format!("    ({same_start} equal)\n"));
     }
-    out.push_str(&shown(expected, '-'));
-    out.push_str(&shown(actual, '+'));
+    out.push_str(&format_lines(expected, '-'));
+    out.push_str(&format_lines(actual, '+'));
     out
 }
 
@@ -95,7 +95,7 @@ mod tests {
     use super::*;
     use crate::transcript::Script;
 
-    fn verdict(flags: &str, expected: &str, actual: &[&str]) -> bool {
+    fn is_match(flags: &str, expected: &str, actual: &[&str]) -> bool {
         let script = Script::parse(&format!("{flags}\n$ x\n{expected}")).unwrap();
         let masks = Masks::parse("[[mask]]\nregex = 'id-\\d+'\nreplace = 'ID'").unwrap();
         let actual: Vec<String> = actual.iter().map(|s| (*s).to_owned()).collect();
@@ -104,14 +104,14 @@ mod tests {
 
     #[test]
     fn comparison_is_exact_unless_flags_or_masks_apply() {
-        assert!(verdict("", "| a\n! b\n? 0", &["| a", "! b", "? 0"]));
-        assert!(!verdict("", "| a\n| b", &["| b", "| a"]));
-        assert!(verdict("#~ unordered", "| a\n| b", &["| b", "| a"]));
-        assert!(!verdict("", "| a", &["! a"]));
-        assert!(verdict("", "| id-12  x", &["| id-7   x"]));
-        assert!(!verdict("", "| a  x", &["| a x"]));
-        assert!(verdict("#~ partial", "! w\n! w", &["! w"]));
-        assert!(verdict("#~ skip", "| a", &["| b"]));
-        assert!(verdict("", "|", &["|"]));
+        assert!(is_match("", "| a\n! b\n? 0", &["| a", "! b", "? 0"]));
+        assert!(!is_match("", "| a\n| b", &["| b", "| a"]));
+        assert!(is_match("#~ unordered", "| a\n| b", &["| b", "| a"]));
+        assert!(!is_match("", "| a", &["! a"]));
+        assert!(is_match("", "| id-12  x", &["| id-7   x"]));
+        assert!(!is_match("", "| a  x", &["| a x"]));
+        assert!(is_match("#~ partial", "! w\n! w", &["! w"]));
+        assert!(is_match("#~ skip", "| a", &["| b"]));
+        assert!(is_match("", "|", &["|"]));
     }
 }

@@ -4,7 +4,7 @@
 //! its own wording.
 
 /// The underline of the first column's header.
-const RULE: &str = "------";
+const UNDERLINE: &str = "------";
 
 /// Reduces each help table to one line per option. Lines start with their stream prefix, as in a transcript.
 pub fn strip_descriptions(lines: &[String]) -> Vec<String> {
@@ -13,8 +13,8 @@ pub fn strip_descriptions(lines: &[String]) -> Vec<String> {
     while let [line, after @ ..] = rest {
         rest = after;
         out.push(line.clone());
-        let Some(table) = Table::at(line, after) else { continue };
-        let rows = after.iter().take_while(|row| table.has(row)).count();
+        let Some(table) = Table::detect(line, after) else { continue };
+        let rows = after.iter().take_while(|row| table.is_row(row)).count();
         out.extend(table.options(&after[..rows]));
         rest = &after[rows..];
     }
@@ -32,16 +32,16 @@ struct Table<'a> {
 
 impl<'a> Table<'a> {
     /// Detects a table from its header line and the underline that follows.
-    fn at(head: &'a str, after: &[String]) -> Option<Table<'a>> {
+    fn detect(head: &'a str, after: &[String]) -> Option<Table<'a>> {
         let start = head.find("Option ")?;
         let column = head.find("  Description")? + 2;
         let blank = ["", "(* = required)"].contains(&head[start + "Option".len()..column].trim());
         let table = Table { prefix: &head[..start], width: head.chars().count(), column };
-        let rule = after.first()?.strip_prefix(table.prefix)?;
-        (blank && rule.starts_with(RULE) && table.has(after.first()?)).then_some(table)
+        let underline = after.first()?.strip_prefix(table.prefix)?;
+        (blank && underline.starts_with(UNDERLINE) && table.is_row(after.first()?)).then_some(table)
     }
 
-    fn has(&self, line: &str) -> bool {
+    fn is_row(&self, line: &str) -> bool {
         line.starts_with(self.prefix) && line.chars().count() == self.width
     }
 
@@ -52,9 +52,9 @@ impl<'a> Table<'a> {
             let cell = |from: usize, to: usize| row.chars().skip(from).take(to - from).collect::<String>();
             let (option, description) = (cell(self.prefix.len(), self.column), cell(self.column, self.width));
             match options.last_mut() {
-                Some((before, sentences)) if option.starts_with(' ') => {
-                    join(before, option.trim());
-                    join(sentences, description.trim());
+                Some((full_option, full_description)) if option.starts_with(' ') => {
+                    join(full_option, option.trim());
+                    join(full_description, description.trim());
                 }
                 _ => options.push((option.trim().to_owned(), description.trim().to_owned())),
             }
@@ -64,11 +64,11 @@ impl<'a> Table<'a> {
 }
 
 /// Rejoins a wrapped cell. Cells wrap after spaces, hyphens and dots.
-fn join(text: &mut String, more: &str) {
-    if !more.is_empty() && !text.is_empty() && !text.ends_with(['-', '.']) {
+fn join(text: &mut String, continuation: &str) {
+    if !continuation.is_empty() && !text.is_empty() && !text.ends_with(['-', '.']) {
         text.push(' ');
     }
-    text.push_str(more);
+    text.push_str(continuation);
 }
 
 /// Extracts the REQUIRED and DEPRECATED tags and the default value from a description.

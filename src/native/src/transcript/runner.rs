@@ -17,7 +17,7 @@ use ottla_wire::config::{ConfigKind, config_key_in, server_absences_in, validate
 /// The default quiet period, and its minimum after a command starts.
 pub(super) const QUIET_MS: u64 = 2500;
 pub(super) const QUIET_AFTER_START_MS: u64 = 4000;
-/// The timeouts for a terminal to settle, for a command to exit, and for `@ until`.
+/// The timeout for a terminal to settle, or for its program to exit.
 pub(super) const LIMIT_MS: u64 = 60_000;
 pub(super) const RUN_LIMIT_MS: u64 = 120_000;
 pub(super) const UNTIL_LIMIT_MS: u64 = 90_000;
@@ -58,7 +58,7 @@ fn check_settings(script: &Script) -> Result<(), String> {
             validate(key, value).map_err(|error| format!("{error}\n"))?;
         }
     }
-    server_absences_in(script.version, &script.settings).next().map_or(Ok(()), |refusal| Err(refusal + "\n"))
+    server_absences_in(script.version, &script.settings).next().map_or(Ok(()), |message| Err(message + "\n"))
 }
 
 impl Runner {
@@ -79,12 +79,12 @@ impl Runner {
             }
             Action::EndOfInput { terminal } => {
                 self.find_terminal(terminal)?.end_of_input(&mut self.lab);
-                self.wait_for_end(terminal);
+                self.wait_for_exit(terminal);
                 self.take(terminal)
             }
             Action::Interrupt { terminal } => {
                 self.find_terminal(terminal)?.interrupt(&mut self.lab);
-                self.wait_for_end(terminal);
+                self.wait_for_exit(terminal);
                 self.take(terminal)
             }
             Action::Nodes { verb, nodes } => {
@@ -98,12 +98,12 @@ impl Runner {
             Action::Until { regex, command } => self.until(regex, command).map(|()| Vec::new())?,
             Action::Look => {
                 let names: Vec<String> = self.terminals.keys().cloned().collect();
-                let mut all = Vec::new();
+                let mut output = Vec::new();
                 for name in names {
                     self.settle(&name, quiet);
-                    all.extend(self.take(&name));
+                    output.extend(self.take(&name));
                 }
-                all
+                output
             }
         })
     }
@@ -112,7 +112,7 @@ impl Runner {
         self.terminals.get(terminal).cloned().ok_or_else(|| format!("terminal {terminal} has ended\n"))
     }
 
-    fn command(&mut self, command: &str, stdin: Option<&str>, limit_ms: u64) -> Finished {
+    fn command(&mut self, command: &str, stdin: Option<&str>, limit_ms: u64) -> CommandOutput {
         let spawned = self.lab.spawn_script(command, stdin);
         let end = self.lab.now().plus_millis(limit_ms);
         while self.lab.exit_code(&spawned).is_none() && self.lab.step(end) {}
@@ -121,7 +121,7 @@ impl Runner {
         if code == "timeout" {
             self.lab.kill(&spawned);
         }
-        Finished { stdout, stderr, code }
+        CommandOutput { stdout, stderr, code }
     }
 
     fn settle(&mut self, terminal: &str, quiet_ms: u64) {
@@ -141,7 +141,7 @@ impl Runner {
         }
     }
 
-    fn wait_for_end(&mut self, terminal: &str) {
+    fn wait_for_exit(&mut self, terminal: &str) {
         let Some(spawned) = self.terminals.get(terminal).cloned() else { return };
         let limit = self.lab.now().plus_millis(LIMIT_MS);
         while self.lab.exit_code(&spawned).is_none() && self.lab.step(limit) {}
@@ -152,13 +152,13 @@ impl Runner {
         let Some(spawned) = self.terminals.get(terminal).cloned() else { return Vec::new() };
         let (stdout, stderr) = self.lab.take_output(&spawned);
         let tag = format!("[{terminal}]");
-        let mut all = lines(&format!("{tag}|"), &stdout);
-        all.extend(lines(&format!("{tag}!"), &stderr));
+        let mut output = lines(&format!("{tag}|"), &stdout);
+        output.extend(lines(&format!("{tag}!"), &stderr));
         if let Some(code) = self.lab.exit_code(&spawned) {
-            all.push(format!("{tag}? {code}"));
+            output.push(format!("{tag}? {code}"));
             self.terminals.shift_remove(terminal);
         }
-        all
+        output
     }
 
     fn node(&mut self, verb: &str, node: i32) {
@@ -181,15 +181,15 @@ impl Runner {
     }
 
     fn until(&mut self, regex: &str, command: &str) -> Result<(), String> {
-        let wanted = Regex::new(&format!("(?m){regex}")).map_err(|e| e.to_string())?;
+        let pattern = Regex::new(&format!("(?m){regex}")).map_err(|e| e.to_string())?;
         let limit = self.lab.now().plus_millis(UNTIL_LIMIT_MS);
         loop {
             let finished = self.command(command, None, UNTIL_LIMIT_MS);
-            if wanted.is_match(&finished.stdout).unwrap_or(false) {
+            if pattern.is_match(&finished.stdout).unwrap_or(false) {
                 return Ok(());
             }
             if self.lab.now() > limit {
-                let Finished { stdout, stderr, .. } = finished;
+                let CommandOutput { stdout, stderr, .. } = finished;
                 return Err(format!("never saw {regex} from {command}; last:\n{stdout}{stderr}"));
             }
             self.lab.run_for_ms(500);
@@ -197,18 +197,18 @@ impl Runner {
     }
 }
 
-struct Finished {
+struct CommandOutput {
     stdout: String,
     stderr: String,
     code: String,
 }
 
-impl Finished {
+impl CommandOutput {
     fn lines(&self) -> Vec<String> {
-        let mut all = lines("|", &self.stdout);
-        all.extend(lines("!", &self.stderr));
-        all.push(format!("? {}", self.code));
-        all
+        let mut output = lines("|", &self.stdout);
+        output.extend(lines("!", &self.stderr));
+        output.push(format!("? {}", self.code));
+        output
     }
 }
 

@@ -80,13 +80,13 @@ impl Script {
         let mut script = Script { version, brokers: 3, controllers: 1, settings: BTreeMap::new(), steps: Vec::new() };
         let mut flags = Flags::default();
         for (index, line) in without_colours(&plain(text)).lines().enumerate() {
-            let bad = |reason: &str| ScriptError { line: index + 1, reason: reason.to_owned() };
+            let syntax_error = |reason: &str| ScriptError { line: index + 1, reason: reason.to_owned() };
             if let Some(options) = line.strip_prefix("#~ ") {
                 flags = Flags::parse(options);
             } else if let Some(comment) = line.strip_prefix('#') {
-                script.header(comment.trim()).ok_or_else(|| bad("no such number or version"))?;
+                script.header(comment.trim()).ok_or_else(|| syntax_error("no such number or version"))?;
             } else if !line.trim().is_empty() {
-                script.line(index + 1, line, &mut flags).ok_or_else(|| bad("not a line of a transcript"))?;
+                script.line(index + 1, line, &mut flags).ok_or_else(|| syntax_error("not a line of a transcript"))?;
             }
         }
         Ok(script)
@@ -127,7 +127,7 @@ impl Script {
             ('<', Some(terminal)) => Action::Type { terminal, text: text.to_owned() },
             ('^', Some(terminal)) if text.trim_end() == "D" => Action::EndOfInput { terminal },
             ('^', Some(terminal)) if text.trim_end() == "C" => Action::Interrupt { terminal },
-            ('@', None) => at_action(text)?,
+            ('@', None) => parse_directive(text)?,
             _ => return None,
         };
         let flags = std::mem::take(flags);
@@ -137,9 +137,9 @@ impl Script {
 
     fn stdin(&mut self, text: &str) -> Option<()> {
         let Action::Run { stdin, .. } = &mut self.steps.last_mut()?.action else { return None };
-        let all = stdin.get_or_insert_with(String::new);
-        all.push_str(text);
-        all.push('\n');
+        let input = stdin.get_or_insert_with(String::new);
+        input.push_str(text);
+        input.push('\n');
         Some(())
     }
 }
@@ -167,7 +167,7 @@ fn millis(seconds: &str) -> Option<u64> {
     Some(whole.parse::<u64>().ok()? * 1000 + fraction.get(..3)?.parse::<u64>().ok()?)
 }
 
-fn at_action(text: &str) -> Option<Action> {
+fn parse_directive(text: &str) -> Option<Action> {
     let (verb, rest) = text.split_once(' ').unwrap_or((text, ""));
     Some(match verb {
         "sleep" => Action::Sleep { ms: millis(rest.trim())? },
@@ -188,25 +188,25 @@ fn at_action(text: &str) -> Option<Action> {
 
 /// Splits text into words, honouring single and double quotes.
 fn split_words(text: &str) -> Vec<String> {
-    let (mut words, mut word, mut quote, mut any) = (Vec::new(), String::new(), None, false);
+    let (mut words, mut word, mut quote, mut in_word) = (Vec::new(), String::new(), None, false);
     for c in text.chars() {
         match quote {
             Some(q) if c == q => quote = None,
             Some(_) => word.push(c),
-            None if c == '\'' || c == '"' => (quote, any) = (Some(c), true),
+            None if c == '\'' || c == '"' => (quote, in_word) = (Some(c), true),
             None if c == ' ' => {
-                if any {
+                if in_word {
                     words.push(std::mem::take(&mut word));
                 }
-                any = false;
+                in_word = false;
             }
             None => {
                 word.push(c);
-                any = true;
+                in_word = true;
             }
         }
     }
-    if any {
+    if in_word {
         words.push(word);
     }
     words

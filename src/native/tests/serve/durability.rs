@@ -15,7 +15,7 @@ const BUSY_CLUSTER: &str = "--topic orders:1:3 --topic payments:1:3 --config min
 const KILLS_PER_DIRECTORY: u64 = 5;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Work {
+enum Operation {
     Record,
     Commit,
     Transaction,
@@ -23,17 +23,18 @@ enum Work {
     DeletedTopic,
 }
 
-impl Work {
-    const ALL: [Work; 5] = [Work::Record, Work::Commit, Work::Transaction, Work::NewTopic, Work::DeletedTopic];
+impl Operation {
+    const ALL: [Operation; 5] =
+        [Operation::Record, Operation::Commit, Operation::Transaction, Operation::NewTopic, Operation::DeletedTopic];
 
     fn run(self, client: &mut Client, number: i64) -> io::Result<()> {
         let topic = self.topic(number);
         match self {
-            Work::Record => client.produce("orders", number, &[7; 3000], -1),
-            Work::Commit => client.commit("orders", number),
-            Work::Transaction => client.produce_in_transaction("payments", number),
-            Work::NewTopic => client.create_topic(&topic),
-            Work::DeletedTopic => client.create_topic(&topic).and_then(|()| client.delete_topic(&topic)),
+            Operation::Record => client.produce("orders", number, &[7; 3000], -1),
+            Operation::Commit => client.commit("orders", number),
+            Operation::Transaction => client.produce_in_transaction("payments", number),
+            Operation::NewTopic => client.create_topic(&topic),
+            Operation::DeletedTopic => client.create_topic(&topic).and_then(|()| client.delete_topic(&topic)),
         }
     }
 
@@ -42,41 +43,41 @@ impl Work {
     }
 }
 
-/// Runs every kind of work at once, and kills the server at a moment that `rng` chooses. Returns what was acknowledged.
-fn kill_under_load(server: JsonServer, first: i64, rng: &mut Rng) -> BTreeSet<(Work, i64)> {
+/// Runs every kind of operation at once, and kills the server at a moment that `rng` chooses. Returns what was acknowledged.
+fn kill_under_load(server: JsonServer, first: i64, rng: &mut Rng) -> BTreeSet<(Operation, i64)> {
     let (sender, acknowledgements) = mpsc::channel();
-    for work in Work::ALL {
+    for operation in Operation::ALL {
         let (mut client, sender) = (server.client(), sender.clone());
         // Every topic slows down the following starts.
-        let numbers = (first..).take(if work == Work::NewTopic { 8 } else { 100_000 });
+        let numbers = (first..).take(if operation == Operation::NewTopic { 8 } else { 100_000 });
         thread::spawn(move || {
-            numbers.take_while(|n| work.run(&mut client, *n).is_ok()).try_for_each(|n| sender.send((work, n)))
+            numbers.take_while(|n| operation.run(&mut client, *n).is_ok()).try_for_each(|n| sender.send((operation, n)))
         });
     }
     drop(sender);
-    let mut all = BTreeSet::new();
-    while !Work::ALL.iter().all(|work| all.contains(&(*work, first))) {
-        all.insert(acknowledgements.recv().unwrap());
+    let mut acknowledged = BTreeSet::new();
+    while !Operation::ALL.iter().all(|operation| acknowledged.contains(&(*operation, first))) {
+        acknowledged.insert(acknowledgements.recv().unwrap());
     }
-    all.extend(acknowledgements.iter().take(rng.below(100) as usize));
+    acknowledged.extend(acknowledgements.iter().take(rng.below(100) as usize));
     thread::sleep(Duration::from_micros(rng.below(3000)));
     drop(server);
-    all.extend(acknowledgements);
-    all
+    acknowledged.extend(acknowledgements);
+    acknowledged
 }
 
-fn missing(server: &mut JsonServer, acknowledged: &BTreeSet<(Work, i64)>) -> Vec<(Work, i64)> {
+fn missing(server: &mut JsonServer, acknowledged: &BTreeSet<(Operation, i64)>) -> Vec<(Operation, i64)> {
     server.control("wait healthy");
     let mut client = server.client();
     client.init().unwrap();
     let (orders, payments, committed, topics) =
         (client.keys("orders"), client.keys("payments"), client.committed(), client.topics());
-    let is_missing = |(work, number): &(Work, i64)| match work {
-        Work::Record => !orders.contains(number),
-        Work::Commit => committed < *number,
-        Work::Transaction => !payments.contains(number),
-        Work::NewTopic => !topics.contains_key(&work.topic(*number)),
-        Work::DeletedTopic => topics.contains_key(&work.topic(*number)),
+    let is_missing = |(operation, number): &(Operation, i64)| match operation {
+        Operation::Record => !orders.contains(number),
+        Operation::Commit => committed < *number,
+        Operation::Transaction => !payments.contains(number),
+        Operation::NewTopic => !topics.contains_key(&operation.topic(*number)),
+        Operation::DeletedTopic => topics.contains_key(&operation.topic(*number)),
     };
     acknowledged.iter().copied().filter(is_missing).collect()
 }

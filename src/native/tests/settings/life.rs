@@ -106,19 +106,19 @@ impl Scenario {
 
     fn script(&self, client: Option<(ConfigKind, &str, &str)>) -> String {
         let mut script = fs::read_to_string(super::root().join("tests/settings").join(self.script)).unwrap();
-        for (kind, word, option) in [
+        for (kind, placeholder, option) in [
             (ConfigKind::Producer, "$PRODUCER", "--command-property"),
             (ConfigKind::Consumer, "$CONSUMER", "--command-property"),
             (ConfigKind::Consumer, "$SHARE", "--command-property"),
             (ConfigKind::Admin, "$ADMIN", "--command-config"),
         ] {
-            let is_meant = |name: &str| word != "$SHARE" || name.starts_with("share.");
-            let own =
-                client.filter(|(other, name, _)| *other == kind && is_meant(name)).map(|(_, name, value)| match kind {
+            let applies = |name: &str| placeholder != "$SHARE" || name.starts_with("share.");
+            let argument =
+                client.filter(|(other, name, _)| *other == kind && applies(name)).map(|(_, name, value)| match kind {
                     ConfigKind::Admin => format!("{option} <(echo '{name}={value}')"),
                     _ => format!("{option} '{name}={value}'"),
                 });
-            script = script.replace(word, &own.unwrap_or_default());
+            script = script.replace(placeholder, &argument.unwrap_or_default());
         }
         script
     }

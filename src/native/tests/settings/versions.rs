@@ -1,6 +1,6 @@
 //! Checks that the 2.8 and 3.9 settings and defaults match real Kafka, and that every setting removed in Kafka 4 is classified.
 
-use super::{Sheet, non_default_value, root};
+use super::{SettingsTable, non_default_value, root};
 use ottla_wire::{
     KafkaVersion,
     config::{ConfigKey, ConfigKind, absence_in, config_key, config_keys_in},
@@ -48,14 +48,14 @@ fn every_removed_setting_is_in_the_table() {
         let keys = config_keys_in(version, kind).filter(|key| config_key(kind, key.name).is_none());
         removed.extend(keys.map(|key| (version, kind, key)));
     }
-    let sheet = Sheet::read("former");
-    let mut report = sheet.problems(&removed.iter().map(|(.., key)| key.name.to_owned()).collect());
+    let table = SettingsTable::read("former");
+    let mut report = table.problems(&removed.iter().map(|(.., key)| key.name.to_owned()).collect());
     for (version, kind, key) in removed {
         let message = absence_in(version, kind, key.name, &non_default_value(key));
-        let wanted = sheet.refused.iter().find(|(_, names)| names.iter().any(|name| name == key.name));
-        let wanted = wanted.map(|(sentence, _)| format!("[ottla] {}: {sentence}", key.name));
-        if message != wanted {
-            report.push(format!("{version} {}: {message:?}, not {wanted:?}", key.name));
+        let expected = table.refused.iter().find(|(_, names)| names.iter().any(|name| name == key.name));
+        let expected = expected.map(|(reason, _)| format!("[ottla] {}: {reason}", key.name));
+        if message != expected {
+            report.push(format!("{version} {}: {message:?}, not {expected:?}", key.name));
         }
     }
     assert!(report.is_empty(), "{}", report.join("\n"));

@@ -74,8 +74,8 @@ impl Web {
         let request = Request::read_buffered(&mut reader)?;
         // The body is read first: closing a connection with unread data would reset it, and lose the response.
         let mut response = match read_body(&request, reader) {
-            _ if let Err(refusal) = access::check(&request, self.external_host.as_deref()) => {
-                Response { status: "403 Forbidden", ..text("text/plain", format!("{refusal}\n")) }
+            _ if let Err(forbidden) = access::check(&request, self.external_host.as_deref()) => {
+                Response { status: "403 Forbidden", ..text("text/plain", format!("{forbidden}\n")) }
             }
             Ok(body) => self.route(&request, body).unwrap_or_else(|| Response::error("503 Service Unavailable")),
             Err(status) => Response::error(status),
@@ -94,8 +94,8 @@ impl Web {
             ("POST", "api/query") => self.lab.call(move |lab| lab.console_query(&body)).map(|json| text(JSON, json)),
             ("POST", "api/terminal") => {
                 let terminal = self.terminal.clone();
-                let answer = self.lab.call(move |lab| terminal.exchange(lab, &body))?;
-                Some(answer.map_or_else(|_| Response::error("400 Bad Request"), |json| text(JSON, json)))
+                let result = self.lab.call(move |lab| terminal.exchange(lab, &body))?;
+                Some(result.map_or_else(|_| Response::error("400 Bad Request"), |json| text(JSON, json)))
             }
             ("GET", "metrics") => self.lab.call(|lab| lab.prometheus_metrics()).map(|body| text(PROMETHEUS, body)),
             _ => Some(FILES.respond(request)),

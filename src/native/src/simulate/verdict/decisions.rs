@@ -21,7 +21,7 @@ const DECISIONS: [i8; 2] = [2, 3];
 
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct Value {
+struct TransactionLogValue {
     producer_epoch: i16,
     transaction_status: i8,
 }
@@ -40,17 +40,17 @@ pub(super) fn were_reversed(lab: &Lab) -> bool {
     })
 }
 
-fn has_reversal<'a>(records: impl Iterator<Item = (&'a [u8], i32, Value)>) -> bool {
+fn has_reversal<'a>(records: impl Iterator<Item = (&'a [u8], i32, TransactionLogValue)>) -> bool {
     let mut last: BTreeMap<&[u8], (i32, i16, i8)> = BTreeMap::new();
     let mut records = records;
     records.any(|(id, leader_epoch, value)| {
-        let now = (leader_epoch, value.producer_epoch, value.transaction_status);
-        let before = last.insert(id, now);
-        before.is_some_and(|(epoch, producer, status)| {
-            (epoch, producer) == (now.0, now.1)
-                && status != now.2
+        let current = (leader_epoch, value.producer_epoch, value.transaction_status);
+        let previous = last.insert(id, current);
+        previous.is_some_and(|(epoch, producer, status)| {
+            (epoch, producer) == (current.0, current.1)
+                && status != current.2
                 && DECISIONS.contains(&status)
-                && DECISIONS.contains(&now.2)
+                && DECISIONS.contains(&current.2)
         })
     })
 }
@@ -75,7 +75,7 @@ mod tests {
                 (
                     b"t".as_slice(),
                     *epoch,
-                    Value { producer_epoch: *producer_epoch, transaction_status: *transaction_status },
+                    TransactionLogValue { producer_epoch: *producer_epoch, transaction_status: *transaction_status },
                 )
             };
             assert_eq!(has_reversal(records.iter().map(to_record)), expected, "{records:?}");

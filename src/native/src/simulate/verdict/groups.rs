@@ -26,11 +26,11 @@ struct Fields {
     generation: Option<i32>,
     member_id: String,
     /// The current assignment of a consumer protocol member. All groups consume one topic.
-    assigned_partitions: Option<Vec<Owned>>,
+    assigned_partitions: Option<Vec<TopicPartitions>>,
 }
 
 #[derive(Debug, Deserialize)]
-struct Owned {
+struct TopicPartitions {
     partitions: Vec<i32>,
 }
 
@@ -48,7 +48,7 @@ impl Group {
     /// Makes the current offsets of the selected partitions the lower bound for later commits.
     fn set_lower_bound(&mut self, is_selected: impl Fn(i32) -> bool) {
         let offsets = self.offsets.iter_mut().filter(|((_, partition), _)| is_selected(*partition));
-        offsets.for_each(|(_, (last, before))| *before = *last);
+        offsets.for_each(|(_, (last, lower_bound))| *lower_bound = *last);
     }
 
     fn assign(&mut self, member: &str, partitions: impl Iterator<Item = i32>) {
@@ -100,7 +100,7 @@ fn decode(entry: &Entry) -> Result<Option<Record>, Box<dyn Error>> {
 /// Checks that the coordinator has the last logged offset of each group and partition, even after a failover.
 fn check_coordinator(lab: &Lab, id: i32, records: &[Record]) -> Result<(), Violation> {
     let coordinator = lab.cluster().broker(lab.world(), id);
-    let held: BTreeMap<_, _> = (coordinator.into_iter().flat_map(|broker| broker.committed_offsets()))
+    let cached: BTreeMap<_, _> = (coordinator.into_iter().flat_map(|broker| broker.committed_offsets()))
         .map(|(group, (topic, partition), offset)| ((group, topic.as_str(), *partition), offset))
         .collect();
     let logged: BTreeMap<_, _> = (records.iter().filter(|record| !record.key.topic.is_empty()))
@@ -109,10 +109,10 @@ fn check_coordinator(lab: &Lab, id: i32, records: &[Record]) -> Result<(), Viola
         })
         .collect();
     for (key @ (group, topic, partition), logged) in logged {
-        let held = held.get(&key).copied();
-        if held != logged {
+        let cached = cached.get(&key).copied();
+        if cached != logged {
             return Err(Violation::Offsets(format!(
-                "group {group} has {logged:?} for {topic}-{partition} in the log of broker {id}, but {held:?} in its coordinator"
+                "group {group} has {logged:?} for {topic}-{partition} in the log of broker {id}, but {cached:?} in its coordinator"
             )));
         }
     }
@@ -142,12 +142,12 @@ fn check_commits(records: Vec<Record>) -> Result<(), Violation> {
         if key.topic.is_empty() {
             continue;
         }
-        let (last, before) = group.offsets.entry(topic_partition.clone()).or_insert((value.offset, -1));
+        let (last, lower_bound) = group.offsets.entry(topic_partition.clone()).or_insert((value.offset, -1));
         *last = value.offset;
-        if value.offset < *before {
+        if value.offset < *lower_bound {
             let (topic, partition) = topic_partition;
             return Err(Violation::Offsets(format!(
-                "group {} was at {before} of {topic}-{partition} before generation {} or its new owner, and committed {} after",
+                "group {} was at {lower_bound} of {topic}-{partition} before generation {} or its new owner, and committed {} after",
                 key.group, group.generation, value.offset
             )));
         }

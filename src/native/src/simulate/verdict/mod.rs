@@ -50,14 +50,14 @@ pub(super) const FINAL_CONSUMERS: [&str; 2] = ["last", "last-committed"];
 
 /// Checks the order of one producer's records in a partition.
 #[derive(Debug, Default)]
-struct Order {
+struct OrderChecker {
     /// The number and offset of the highest record from earlier epochs that must not be repeated.
-    settled: Option<(u64, i64)>,
+    lower_bound: Option<(u64, i64)>,
     /// The previous record's number, offset, and producer ID and epoch.
     last: Option<(u64, i64, (i64, i16))>,
 }
 
-impl Order {
+impl OrderChecker {
     /// Checks the log's next record, which is the `n`th that the producer sent.
     ///
     /// # Errors
@@ -66,18 +66,18 @@ impl Order {
         &mut self,
         n: u64,
         offset: i64,
-        by: (i64, i16),
-        forgotten: impl Fn((i64, i16)) -> bool,
+        id_and_epoch: (i64, i16),
+        lost_producer_state: impl Fn((i64, i16)) -> bool,
     ) -> Result<(), (u64, i64)> {
-        if let Some((last, at, before)) = self.last.replace((n, offset, by)) {
-            if before == by && last >= n {
+        if let Some((last, at, before)) = self.last.replace((n, offset, id_and_epoch)) {
+            if before == id_and_epoch && last >= n {
                 return Err((last, at));
             }
-            if before != by && !forgotten(before) {
-                self.settled = self.settled.max(Some((last, at)));
+            if before != id_and_epoch && !lost_producer_state(before) {
+                self.lower_bound = self.lower_bound.max(Some((last, at)));
             }
         }
-        self.settled.filter(|(settled, _)| *settled >= n).map_or(Ok(()), Err)
+        self.lower_bound.filter(|(lower_bound, _)| *lower_bound >= n).map_or(Ok(()), Err)
     }
 }
 
@@ -95,8 +95,8 @@ enum Retention {
 impl Retention {
     fn from_image(image: Option<&MetadataImage>) -> Retention {
         let resource = ConfigResource::Topic(TOPIC.to_owned());
-        let set = |key: &str| image.and_then(|image| image.config(&resource, key));
-        match (set("cleanup.policy"), set("retention.ms").and_then(|ms| ms.parse::<u64>().ok())) {
+        let topic_config = |key: &str| image.and_then(|image| image.config(&resource, key));
+        match (topic_config("cleanup.policy"), topic_config("retention.ms").and_then(|ms| ms.parse::<u64>().ok())) {
             (Some("compact"), _) => Retention::Compacted,
             (_, Some(ms)) if ms < 600_000 => Retention::Expiring,
             _ => Retention::Forever,
@@ -108,36 +108,37 @@ impl Retention {
 ///
 /// # Errors
 /// The first violation found.
-pub(super) fn judge(harness: &Harness<'_>) -> Result<u64, Violation> {
+pub(super) fn run_final_checks(harness: &Harness<'_>) -> Result<u64, Violation> {
     let clients = harness.watch.clients();
-    let lossy = harness.watch.may_lose();
+    let allows_loss = harness.watch.may_lose_records();
     let retention = Retention::from_image(harness.watch.image());
     let logs = Logs::read(&harness.lab, retention)?;
     for producer in clients.producers.values() {
-        if !lossy && retention != Retention::Compacted {
+        if !allows_loss && retention != Retention::Compacted {
             logs.check_acknowledged(producer)?;
         }
-        check_send_errors(producer, lossy)?;
+        check_send_errors(producer, allows_loss)?;
         check_no_illegal_state(&producer.name, &producer.thrown)?;
     }
-    logs.check_origin_and_order(&harness.watch, lossy)?;
-    if !lossy && retention == Retention::Forever {
+    logs.check_origin_and_order(&harness.watch, allows_loss)?;
+    if !allows_loss && retention == Retention::Forever {
         let may_be_stuck = harness.watch.may_hang();
         for consumer in clients.consumers.values() {
             logs.check_delivered(consumer)?;
             if !consumer.grouped {
-                logs.check_consumed_in_order(consumer, !risk::may_stay_behind(may_be_stuck, consumer.committed))?;
+                logs.check_consumed_in_order(consumer, !risk::may_lag(may_be_stuck, consumer.committed))?;
             }
         }
-        let reads = |c: &ConsumerHistory| c.grouped && !c.gave_up && !risk::may_stay_behind(may_be_stuck, c.committed);
-        let mut living = clients.consumers.iter().filter(|(pid, _)| harness.lab.world().is_alive(**pid));
-        if let Some((_, member)) = living.find(|(_, consumer)| reads(consumer)) {
+        let must_catch_up =
+            |c: &ConsumerHistory| c.grouped && !c.lost_group && !risk::may_lag(may_be_stuck, c.committed);
+        let mut alive = clients.consumers.iter().filter(|(pid, _)| harness.lab.world().is_alive(**pid));
+        if let Some((_, member)) = alive.find(|(_, consumer)| must_catch_up(consumer)) {
             logs.check_group_consumed_all(
                 clients.consumers.values().filter(|consumer| consumer.group == member.group),
             )?;
         }
     }
-    if !harness.watch.may_lose_anything() {
+    if !harness.watch.may_lose_any_data() {
         groups::check_offsets(&harness.lab, clients)?;
         let reversed = harness.watch.has_reversed_decision() || decisions::were_reversed(&harness.lab);
         if retention == Retention::Forever && !reversed {
@@ -168,8 +169,9 @@ impl Logs {
             let records = replicas::records(lab, id, (TOPIC, partition))
                 .map_err(|error| Violation::Unreadable(format!("{TOPIC}-{partition} of broker {id}: {error}")))?;
             let mut seen = BTreeSet::new();
-            let begins = records.iter().filter(|entry| seen.insert(entry.producer));
-            started_mid_sequence.push(begins.filter(|entry| entry.sequence > 0).map(|entry| entry.producer).collect());
+            let first_entries = records.iter().filter(|entry| seen.insert(entry.producer));
+            started_mid_sequence
+                .push(first_entries.filter(|entry| entry.sequence > 0).map(|entry| entry.producer).collect());
             producers.push(records.iter().map(|entry| (entry.offset, entry.producer)).collect());
             txn_outcomes.push(records.iter().map(|entry| (entry.offset, entry.txn_outcome)).collect());
             values.push(records.into_iter().map(|entry| (entry.offset, entry.value.unwrap_or_default())).collect());
@@ -177,14 +179,17 @@ impl Logs {
         Ok(Logs { values, producers, started_mid_sequence, txn_outcomes, retention })
     }
 
-    fn at(&self, partition: i32, offset: i64) -> Option<&bytes::Bytes> {
+    fn value_at(&self, partition: i32, offset: i64) -> Option<&bytes::Bytes> {
         self.values.get(usize::try_from(partition).ok()?)?.get(&offset)
     }
 
     /// The outcome of a record's transaction.
     fn txn_outcome(&self, partition: i32, offset: i64) -> TransactionOutcome {
         let txn_outcomes = usize::try_from(partition).ok().and_then(|n| self.txn_outcomes.get(n));
-        txn_outcomes.and_then(|txn_outcomes| txn_outcomes.get(&offset)).copied().unwrap_or(TransactionOutcome::Plain)
+        txn_outcomes
+            .and_then(|txn_outcomes| txn_outcomes.get(&offset))
+            .copied()
+            .unwrap_or(TransactionOutcome::NonTransactional)
     }
 
     /// The records of a partition that a consumer can see. `committed` selects `read_committed`.
@@ -205,7 +210,7 @@ impl Logs {
     fn check_acknowledged(&self, producer: &ProducerHistory) -> Result<(), Violation> {
         for acked in producer.acked.iter().filter(|acked| producer.acks == -1 && acked.offset >= 0) {
             let value = format!("{}:{}", producer.name, acked.sequence);
-            let found = self.at(acked.partition, acked.offset);
+            let found = self.value_at(acked.partition, acked.offset);
             if self.is_expired(acked.partition, acked.offset) || may_be_misnumbered(producer, acked.sequence) {
                 continue;
             }
@@ -219,30 +224,32 @@ impl Logs {
         Ok(())
     }
 
-    fn check_origin_and_order(&self, watch: &Watch, lossy: bool) -> Result<(), Violation> {
+    fn check_origin_and_order(&self, watch: &Watch, allows_loss: bool) -> Result<(), Violation> {
         let producers = watch.clients().producers.values();
         let producers: BTreeMap<&str, &ProducerHistory> = producers.map(|p| (p.name.as_str(), p)).collect();
-        for (((partition, log), written), late) in
+        for (((partition, log), producer_ids), mid_sequence) in
             (0..).zip(&self.values).zip(&self.producers).zip(&self.started_mid_sequence)
         {
-            let mut orders: BTreeMap<&str, Order> = BTreeMap::new();
+            let mut orders: BTreeMap<&str, OrderChecker> = BTreeMap::new();
             for (offset, value) in log {
                 let text = String::from_utf8_lossy(value);
                 let parsed = text.split_once(':').and_then(|(name, n)| Some((name, n.parse::<u64>().ok()?)));
                 let known = parsed.and_then(|(name, n)| Some((*producers.get(name)?, n)));
                 let Some((producer, n)) = known.filter(|(producer, n)| *n < producer.sent) else {
-                    return Err(Violation::Invented(format!(
+                    return Err(Violation::PhantomRecord(format!(
                         "{TOPIC}-{partition}@{offset} is {text}, which nobody sent"
                     )));
                 };
                 let order = orders.entry(&producer.name).or_default();
-                let forgotten = |by| {
-                    let pipelined = producer.pipelined && (late.contains(&by) || watch.has_forgotten(partition, by));
-                    producer.went_back || pipelined
+                let lost_producer_state = |id_and_epoch| {
+                    let pipelined = producer.pipelined
+                        && (mid_sequence.contains(&id_and_epoch)
+                            || watch.has_lost_producer_state(partition, id_and_epoch));
+                    producer.used_stale_leader || pipelined
                 };
-                let by = written.get(offset).copied().unwrap_or((-1, -1));
-                let before = order.check_next(n, *offset, by, forgotten).err();
-                if let Some((earlier, at)) = before.filter(|_| producer.idempotent && !lossy) {
+                let id_and_epoch = producer_ids.get(offset).copied().unwrap_or((-1, -1));
+                let before = order.check_next(n, *offset, id_and_epoch, lost_producer_state).err();
+                if let Some((earlier, at)) = before.filter(|_| producer.idempotent && !allows_loss) {
                     let name = &producer.name;
                     let text = format!("{TOPIC}-{partition} has {name}:{earlier} at {at} and {text} at {offset}");
                     return Err(Violation::Order(text));
@@ -256,7 +263,7 @@ impl Logs {
     fn check_delivered(&self, consumer: &ConsumerHistory) -> Result<(), Violation> {
         for received in &consumer.received {
             let (partition, offset) = (received.partition, received.offset);
-            let found = self.at(partition, offset);
+            let found = self.value_at(partition, offset);
             if found != Some(&received.value) {
                 let (name, value) = (&consumer.name, &received.value);
                 return Err(Violation::ReadUncommitted(format!(
@@ -273,34 +280,38 @@ impl Logs {
         Ok(())
     }
 
-    /// Checks that a consumer received records in offset order without gaps. With `all`, the final consumers must reach the
+    /// Checks that a consumer received records in offset order without gaps. With `must_finish`, the final consumers must reach the
     /// end.
     ///
     /// A consumer may restart from the beginning (`auto.offset.reset`) after fetching from a fenced leader with a shorter log.
     /// A client that lost the topic's metadata accepts that leader's stale epoch (`Metadata.updateLatestMetadata`).
-    fn check_consumed_in_order(&self, consumer: &ConsumerHistory, all: bool) -> Result<(), Violation> {
+    fn check_consumed_in_order(&self, consumer: &ConsumerHistory, must_finish: bool) -> Result<(), Violation> {
         for partition in (0..).take(self.values.len()) {
             let log = self.readable(partition, consumer.committed);
             let log: Vec<(&i64, &bytes::Bytes)> = log.iter().collect();
-            let mut at = 0;
-            for got in consumer.received.iter().filter(|received| received.partition == partition) {
-                let is =
-                    |n: usize| log.get(n).is_some_and(|(offset, value)| (**offset, *value) == (got.offset, &got.value));
-                at = match (is(at), is(0)) {
-                    (true, _) => at + 1,
+            let mut position = 0;
+            for record in consumer.received.iter().filter(|received| received.partition == partition) {
+                let matches_at = |n: usize| {
+                    log.get(n).is_some_and(|(offset, value)| (**offset, *value) == (record.offset, &record.value))
+                };
+                position = match (matches_at(position), matches_at(0)) {
+                    (true, _) => position + 1,
                     (_, true) => 1,
                     _ => {
                         return Err(Violation::Skipped(format!(
-                            "{}: after record {at} of the {} in {TOPIC}-{partition} it got {got:?}",
+                            "{}: after record {position} of the {} in {TOPIC}-{partition} it got {record:?}",
                             consumer.name,
                             log.len(),
                         )));
                     }
                 };
             }
-            if all && FINAL_CONSUMERS.contains(&consumer.name.as_str()) && at > 0 && at < log.len() {
+            if must_finish && FINAL_CONSUMERS.contains(&consumer.name.as_str()) && position > 0 && position < log.len()
+            {
                 let (name, count) = (&consumer.name, log.len());
-                return Err(Violation::Skipped(format!("{name} got {at} of {count} records of {TOPIC}-{partition}")));
+                return Err(Violation::Skipped(format!(
+                    "{name} got {position} of {count} records of {TOPIC}-{partition}"
+                )));
             }
         }
         Ok(())
@@ -320,8 +331,8 @@ impl Logs {
                 log.remove(&received.offset);
             }
         }
-        let left = unread.iter().enumerate().find_map(|(p, log)| Some((p, *log.keys().next()?, log.len())));
-        match left {
+        let first_unread = unread.iter().enumerate().find_map(|(p, log)| Some((p, *log.keys().next()?, log.len())));
+        match first_unread {
             None => Ok(()),
             Some((partition, offset, count)) => {
                 Err(Violation::Skipped(format!("no member got {TOPIC}-{partition}@{offset} ({count} such records)")))
@@ -335,9 +346,9 @@ impl Logs {
 /// its transaction is aborted.
 fn may_be_misnumbered(producer: &ProducerHistory, n: u64) -> bool {
     let had_sequence_error = producer.thrown.iter().any(|error| error.is("OutOfOrderSequenceException"));
-    let mut all = producer.transactions.iter();
+    let mut txns = producer.transactions.iter();
     had_sequence_error
-        && all.any(|transaction| {
+        && txns.any(|transaction| {
             transaction.outcome == Outcome::Aborted && (transaction.first..transaction.next).contains(&n)
         })
 }
@@ -357,9 +368,10 @@ const RETRIABLE_ERRORS: [&str; 9] = [
 ];
 
 /// Checks that sends failed only with retriable errors. If records may be lost, `OutOfOrderSequenceException` is allowed too.
-fn check_send_errors(producer: &ProducerHistory, lossy: bool) -> Result<(), Violation> {
-    let may = |name: &str| RETRIABLE_ERRORS.contains(&name) || (lossy && name == "OutOfOrderSequenceException");
-    let fatal = |class: &str| !class.rsplit('.').next().is_some_and(may);
+fn check_send_errors(producer: &ProducerHistory, allows_loss: bool) -> Result<(), Violation> {
+    let is_allowed =
+        |name: &str| RETRIABLE_ERRORS.contains(&name) || (allows_loss && name == "OutOfOrderSequenceException");
+    let fatal = |class: &str| !class.rsplit('.').next().is_some_and(is_allowed);
     match producer.failed.iter().find(|(_, error)| fatal(&error.class)) {
         Some((n, error)) => Err(Violation::Client(format!("{}:{n} failed with {error}", producer.name))),
         None => Ok(()),
@@ -369,7 +381,7 @@ fn check_send_errors(producer: &ProducerHistory, lossy: bool) -> Result<(), Viol
 /// Checks that the producer threw no `IllegalStateException`. No fault may cause one when the API is used correctly.
 fn check_no_illegal_state(name: &str, thrown: &[ottla_client::JavaError]) -> Result<(), Violation> {
     let is_unexpected =
-        |error: &&ottla_client::JavaError| error.is("IllegalStateException") && !risk::is_between_epochs(error);
+        |error: &&ottla_client::JavaError| error.is("IllegalStateException") && !risk::awaits_epoch_bump(error);
     match thrown.iter().find(is_unexpected) {
         Some(error) => Err(Violation::Client(format!("{name} was told {error}"))),
         None => Ok(()),
@@ -393,13 +405,14 @@ mod tests {
             (&[(0, 0), (1, 0), (2, 1), (2, 2)], 0, Some(2)),
             (&[(0, 0), (3, 1), (4, 1), (2, 2), (1, 2)], 1, Some(1)),
         ];
-        for (records, forgotten, late) in cases {
-            let mut order = Order::default();
+        for (records, lost_producer_state, expected) in cases {
+            let mut order = OrderChecker::default();
             let found = (0..).zip(records).find_map(|(offset, (n, epoch))| {
-                let taken = order.check_next(*n, offset, (1000, *epoch), |by| by == (1000, forgotten));
-                taken.is_err().then_some(*n)
+                let result = order
+                    .check_next(*n, offset, (1000, *epoch), |id_and_epoch| id_and_epoch == (1000, lost_producer_state));
+                result.is_err().then_some(*n)
             });
-            assert_eq!(found, late, "{records:?}");
+            assert_eq!(found, expected, "{records:?}");
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::Logs;
 use crate::simulate::{
-    inspect::{self, COPIES, TOPIC},
+    inspect::{self, OUTPUT_TOPIC, TOPIC},
     replicas::{self, TransactionOutcome},
     violation::Violation,
     watch::{Clients, ProducerHistory},
@@ -43,48 +43,56 @@ fn check_transaction(
     txn_outcome: impl Fn(u64) -> Option<TransactionOutcome>,
 ) -> Result<(), Violation> {
     let Transaction { first, next, outcome } = transaction;
-    let is_seen = |n: &u64| txn_outcome(*n) == Some(TransactionOutcome::Committed);
-    let seen = (first..next).filter(is_seen).count() as u64;
+    let is_committed = |n: &u64| txn_outcome(*n) == Some(TransactionOutcome::Committed);
+    let committed = (first..next).filter(is_committed).count() as u64;
     let is_valid = match outcome {
-        Outcome::Committed => seen == next - first,
-        Outcome::Aborted => seen == 0,
-        Outcome::Unknown => seen == 0 || seen == next - first,
+        Outcome::Committed => committed == next - first,
+        Outcome::Aborted => committed == 0,
+        Outcome::Unknown => committed == 0 || committed == next - first,
     };
     if is_valid {
         return Ok(());
     }
-    let (name, all) = (&producer.name, next - first);
-    let text = format!("{name}:{first} to {name}:{}, {outcome:?}: {seen} of {all} records are committed", next - 1);
+    let (name, total) = (&producer.name, next - first);
+    let text =
+        format!("{name}:{first} to {name}:{}, {outcome:?}: {committed} of {total} records are committed", next - 1);
     Err(Violation::Transaction(text))
 }
 
 /// Checks that each committed input record was copied exactly once, and that nothing else was copied.
 pub(super) fn check_exactly_once(lab: &Lab, logs: &Logs) -> Result<(), Violation> {
-    let Some(copies) = inspect::metadata(lab).and_then(|image| image.topic(COPIES)) else { return Ok(()) };
+    let Some(copies) = inspect::metadata(lab).and_then(|image| image.topic(OUTPUT_TOPIC)) else { return Ok(()) };
     // Maps each input record to the location of its copy.
-    let mut all: BTreeMap<String, Option<String>> = BTreeMap::new();
+    let mut locations: BTreeMap<String, Option<String>> = BTreeMap::new();
     for partition in (0..).take(logs.values.len()) {
-        all.extend(logs.readable(partition, true).keys().map(|offset| (format!("{partition}@{offset}"), None)));
+        locations.extend(logs.readable(partition, true).keys().map(|offset| (format!("{partition}@{offset}"), None)));
     }
     for (partition, state) in &copies.partitions {
-        let broken = |error| Violation::Unreadable(format!("{COPIES}-{partition} of broker {}: {error}", state.leader));
-        let records = replicas::records(lab, state.leader, (COPIES, *partition)).map_err(broken)?;
+        let unreadable =
+            |error| Violation::Unreadable(format!("{OUTPUT_TOPIC}-{partition} of broker {}: {error}", state.leader));
+        let records = replicas::records(lab, state.leader, (OUTPUT_TOPIC, *partition)).map_err(unreadable)?;
         for entry in records.into_iter().filter(|entry| entry.txn_outcome.is_visible()) {
-            let of = String::from_utf8_lossy(&entry.value.unwrap_or_default()).into_owned();
+            let source = String::from_utf8_lossy(&entry.value.unwrap_or_default()).into_owned();
             let ((producer, epoch), marker) = (entry.producer, entry.decided_at);
-            let copy = format!("{COPIES}-{partition}@{} ({producer}/{epoch}, marker at {marker})", entry.offset);
-            match all.get_mut(&of) {
-                Some(place @ None) => *place = Some(copy),
+            let copy = format!("{OUTPUT_TOPIC}-{partition}@{} ({producer}/{epoch}, marker at {marker})", entry.offset);
+            match locations.get_mut(&source) {
+                Some(slot @ None) => *slot = Some(copy),
                 Some(Some(first)) => {
-                    return Err(Violation::Copies(format!("{TOPIC}-{of} was copied to {first} and to {copy}")));
+                    return Err(Violation::ExactlyOnce(format!(
+                        "{TOPIC}-{source} was copied to {first} and to {copy}"
+                    )));
                 }
-                None => return Err(Violation::Copies(format!("{copy} is a copy of {of}, which is not there"))),
+                None => {
+                    return Err(Violation::ExactlyOnce(format!("{copy} is a copy of {source}, which is not there")));
+                }
             }
         }
     }
-    let mut missing = all.iter().filter(|(_, copy)| copy.is_none());
+    let mut missing = locations.iter().filter(|(_, copy)| copy.is_none());
     match missing.next() {
-        Some((of, _)) => Err(Violation::Copies(format!("{TOPIC}-{of} and {} more have no copy", missing.count()))),
+        Some((source, _)) => {
+            Err(Violation::ExactlyOnce(format!("{TOPIC}-{source} and {} more have no copy", missing.count())))
+        }
         None => Ok(()),
     }
 }

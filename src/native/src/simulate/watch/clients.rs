@@ -16,7 +16,7 @@ pub(in crate::simulate) struct ProducerHistory {
     /// Whether several requests may be in flight.
     pub(in crate::simulate) pipelined: bool,
     /// Whether the producer switched to a stale leader.
-    pub(in crate::simulate) went_back: bool,
+    pub(in crate::simulate) used_stale_leader: bool,
     pub(in crate::simulate) sent: u64,
     pub(in crate::simulate) acked: Vec<Acked>,
     pub(in crate::simulate) failed: Vec<(u64, JavaError)>,
@@ -34,13 +34,13 @@ pub(in crate::simulate) struct ConsumerHistory {
     /// `group.id`.
     pub(in crate::simulate) group: Option<String>,
     /// Whether the consumer started in a healthy cluster, with no fault since.
-    is_safe: bool,
+    is_fault_free: bool,
     /// Whether the consumer uses `read_committed`.
     pub(in crate::simulate) committed: bool,
     /// Whether its position was reset after going out of range.
     pub(in crate::simulate) was_reset: bool,
     /// Whether it failed because its group was lost.
-    pub(in crate::simulate) gave_up: bool,
+    pub(in crate::simulate) lost_group: bool,
     pub(in crate::simulate) received: Vec<Received>,
 }
 
@@ -70,7 +70,7 @@ impl Clients {
             ..ProducerHistory::default()
         });
         history.sent = process.sent();
-        history.went_back = process.went_back();
+        history.used_stale_leader = process.went_back();
         if process.failed().len() > history.failed.len() {
             history.failed.extend_from_slice(&process.failed()[history.failed.len()..]);
         }
@@ -116,7 +116,7 @@ impl Clients {
 
     /// Records a fault, after which members may legitimately be removed from their groups.
     pub(super) fn record_fault(&mut self) {
-        self.consumers.values_mut().for_each(|consumer| consumer.is_safe = false);
+        self.consumers.values_mut().for_each(|consumer| consumer.is_fault_free = false);
     }
 
     /// Updates a consumer's history. Checks that its records are below the high watermark, and that it was not removed from its
@@ -133,17 +133,17 @@ impl Clients {
             topic: process.topic().to_owned(),
             grouped: process.is_grouped(),
             group: process.group(),
-            is_safe: is_healthy(),
+            is_fault_free: is_healthy(),
             committed: process.reads_committed(),
             was_reset: false,
-            gave_up: false,
+            lost_group: false,
             received: Vec::new(),
         });
-        if history.is_safe && process.was_thrown_out() {
-            return Err(Violation::ThrownOut(format!("{} of {:?}", history.name, history.group)));
+        if history.is_fault_free && process.was_thrown_out() {
+            return Err(Violation::MemberEvicted(format!("{} of {:?}", history.name, history.group)));
         }
         history.was_reset = process.was_reset();
-        history.gave_up = risk::has_lost_its_group(process);
+        history.lost_group = risk::has_lost_its_group(process);
         for received in &process.received()[history.received.len()..] {
             let limit = committed(&history.topic, received.partition);
             if let Some(limit) = limit.filter(|limit| received.offset >= *limit) {
@@ -159,8 +159,12 @@ impl Clients {
 }
 
 impl ProducerHistory {
-    fn record_acks(&mut self, all: &[Acked], committed: impl Fn(&str, i32) -> Option<i64>) -> Result<(), Violation> {
-        for acked in &all[self.acked.len()..] {
+    fn record_acks(
+        &mut self,
+        acknowledgements: &[Acked],
+        committed: impl Fn(&str, i32) -> Option<i64>,
+    ) -> Result<(), Violation> {
+        for acked in &acknowledgements[self.acked.len()..] {
             let limit = committed(&self.topic, acked.partition);
             if let Some(limit) = limit.filter(|limit| self.acks == -1 && acked.offset >= *limit) {
                 return Err(Violation::AckedUncommitted(format!(

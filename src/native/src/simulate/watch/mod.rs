@@ -26,7 +26,7 @@ use ottla_wire::Uuid;
 use ottla_world::Pid;
 use partition::PartitionWatch;
 use quorum::QuorumWatch;
-use replica::BrokerMemo;
+use replica::BrokerSnapshot;
 use std::{collections::BTreeMap, sync::Arc};
 
 /// The role of a process in the simulation.
@@ -42,14 +42,14 @@ enum ProcessRole {
 }
 
 /// A partition: topic id and number.
-type Key = (Uuid, i32);
+type TopicIdPartition = (Uuid, i32);
 
 /// The invariant checker, with the state that it has observed so far.
 #[derive(Debug, Default)]
 pub(super) struct Watch {
     roles: BTreeMap<Pid, ProcessRole>,
-    brokers: BTreeMap<i32, BrokerMemo>,
-    partition_watches: BTreeMap<Key, PartitionWatch>,
+    brokers: BTreeMap<i32, BrokerSnapshot>,
+    partition_watches: BTreeMap<TopicIdPartition, PartitionWatch>,
     quorum: QuorumWatch,
     clients: Clients,
     /// The newest committed metadata that any node has replayed.
@@ -66,7 +66,7 @@ pub(super) struct Watch {
 impl Watch {
     /// Records an input. Call it before the input is applied.
     pub(super) fn input(&mut self, lab: &Lab, input: &LabInput) {
-        if self.power_losses.note(lab, input) {
+        if self.power_losses.record_input(lab, input) {
             self.allow_data_loss();
         }
         let signals = |script: &str| script.starts_with("kill ");
@@ -83,7 +83,7 @@ impl Watch {
     }
 
     /// Whether acknowledged records of the topic may be lost.
-    pub(super) fn may_lose(&self) -> bool {
+    pub(super) fn may_lose_records(&self) -> bool {
         let unclean = self.image.as_ref().is_some_and(|image| allows_unclean(image, inspect::TOPIC));
         self.allows_loss
             || unclean
@@ -91,19 +91,19 @@ impl Watch {
     }
 
     /// Whether any partition may have lost acknowledged data, including committed offsets and transaction state.
-    pub(super) fn may_lose_anything(&self) -> bool {
-        self.may_lose() || self.partition_watches.values().any(|watched| watched.allows_loss)
+    pub(super) fn may_lose_any_data(&self) -> bool {
+        self.may_lose_records() || self.partition_watches.values().any(|watched| watched.allows_loss)
     }
 
     /// Whether a leader of the partition lacked state for some of a producer's recent batches. It rejects a retry of such a
     /// batch as out of order, and the producer bumps its epoch and resets its sequence (`TransactionManager.canRetry`,
     /// KIP-360).
-    pub(super) fn has_forgotten(&self, partition: i32, producer: (i64, i16)) -> bool {
+    pub(super) fn has_lost_producer_state(&self, partition: i32, producer: (i64, i16)) -> bool {
         let mut partition_watches = self
             .partition_watches
             .values()
             .filter(|watched| watched.topic == inspect::TOPIC && watched.partition == partition);
-        partition_watches.any(|watched| watched.forgotten.contains(&producer))
+        partition_watches.any(|watched| watched.lost_producer_state.contains(&producer))
     }
 
     /// Whether a transaction coordinator loaded records that were later truncated. It loads uncommitted records too
@@ -114,7 +114,7 @@ impl Watch {
 
     /// Whether a transaction may hang because its coordinator's state or its marker was lost.
     pub(super) fn may_hang(&self) -> bool {
-        self.may_lose_anything() || self.has_reversed_decision()
+        self.may_lose_any_data() || self.has_reversed_decision()
     }
 
     /// The newest committed metadata that any node has replayed.
@@ -141,8 +141,8 @@ impl Watch {
     pub(super) fn after_event(&mut self, lab: &Lab) -> Result<(), Violation> {
         for pid in lab.world().ran() {
             match self.role(lab, *pid) {
-                ProcessRole::Broker(id) => self.broker(lab, id, *pid)?,
-                ProcessRole::Controller(id) => self.controller(lab, id, *pid)?,
+                ProcessRole::Broker(id) => self.check_broker(lab, id, *pid)?,
+                ProcessRole::Controller(id) => self.check_controller(lab, id, *pid)?,
                 ProcessRole::Producer => {
                     if let Some(process) = lab.world().process(*pid) {
                         self.clients.producer(*pid, process, |topic, n| {
@@ -178,14 +178,14 @@ impl Watch {
 
     fn member(&mut self, pid: Pid, name: &str, membership: Option<Membership>) -> Result<(), Violation> {
         // A group that has lost its state may reuse a generation.
-        if self.may_lose_anything() { Ok(()) } else { self.clients.member(pid, name, membership) }
+        if self.may_lose_any_data() { Ok(()) } else { self.clients.member(pid, name, membership) }
     }
 
     fn role(&mut self, lab: &Lab, pid: Pid) -> ProcessRole {
         if let Some(role) = self.roles.get(&pid) {
             return *role;
         }
-        let is = |id: &i32| lab.cluster().pid(lab.world(), *id) == Some(pid);
+        let has_pid = |id: &i32| lab.cluster().pid(lab.world(), *id) == Some(pid);
         let name = lab.world().process_info(pid).map(|info| info.name.as_str());
         let role = match name {
             Some("LoadProducer") => ProcessRole::Producer,
@@ -193,8 +193,8 @@ impl Watch {
             Some("LoadTransactor") => ProcessRole::Transactor,
             Some("LoadCopier") => ProcessRole::Copier,
             _ => {
-                let broker = lab.cluster().ids(NodeKind::Broker).find(is).map(ProcessRole::Broker);
-                let controller = || lab.cluster().ids(NodeKind::Controller).find(is).map(ProcessRole::Controller);
+                let broker = lab.cluster().ids(NodeKind::Broker).find(has_pid).map(ProcessRole::Broker);
+                let controller = || lab.cluster().ids(NodeKind::Controller).find(has_pid).map(ProcessRole::Controller);
                 broker.or_else(controller).unwrap_or(ProcessRole::Other)
             }
         };
@@ -202,7 +202,7 @@ impl Watch {
         role
     }
 
-    fn controller(&mut self, lab: &Lab, id: i32, pid: Pid) -> Result<(), Violation> {
+    fn check_controller(&mut self, lab: &Lab, id: i32, pid: Pid) -> Result<(), Violation> {
         let Some(node) = lab.world().process::<ControllerNode>(pid) else { return Ok(()) };
         let (Some(raft), Some(host)) = (node.raft(), lab.cluster().host(id)) else { return Ok(()) };
         self.quorum.check_node(lab, id, pid, raft, lab.world().disk(host))?;
@@ -211,7 +211,7 @@ impl Watch {
 
     fn update_image_if_newer(&mut self, image: &Arc<MetadataImage>) -> Result<(), Violation> {
         let newest = self.image.as_ref().map_or(-1, |image| image.offset());
-        if image.offset() > newest { self.learn(image.clone()) } else { Ok(()) }
+        if image.offset() > newest { self.apply_image(image.clone()) } else { Ok(()) }
     }
 
     /// Adopts a ZooKeeper-mode controller's image, unless that controller has been superseded. Image offsets restart with each
@@ -225,7 +225,7 @@ impl Watch {
             self.exempt_unnoticed_restarts(image);
         }
         self.controller_epoch = epoch;
-        self.learn(image.clone())
+        self.apply_image(image.clone())
     }
 
     /// Relaxes the checks for partitions whose ISR has a broker that lost power while there was no controller.
@@ -249,8 +249,8 @@ impl Watch {
     }
 
     /// Adopts a newer metadata image, and checks the ISR and ELR of each changed partition.
-    fn learn(&mut self, image: Arc<MetadataImage>) -> Result<(), Violation> {
-        self.power_losses.learn(&image);
+    fn apply_image(&mut self, image: Arc<MetadataImage>) -> Result<(), Violation> {
+        self.power_losses.apply_image(&image);
         for topic in image.topics() {
             let unclean = allows_unclean(&image, &topic.name);
             for (partition, state) in &topic.partitions {
@@ -258,7 +258,7 @@ impl Watch {
                 let Some(watched) = self.partition_watches.get_mut(&key) else { continue };
                 // An unclean election: either the topic allows it, or the ISR and ELR were empty and the last known leader was
                 // elected.
-                if unclean || (state.leader_recovery_state == 1 && self.power_losses.had(state.leader)) {
+                if unclean || (state.leader_recovery_state == 1 && self.power_losses.ever_lost_power(state.leader)) {
                     watched.allow_data_loss();
                 }
                 if watched.partition_epoch != state.partition_epoch {
@@ -273,12 +273,12 @@ impl Watch {
         Ok(())
     }
 
-    fn broker(&mut self, lab: &Lab, id: i32, pid: Pid) -> Result<(), Violation> {
+    fn check_broker(&mut self, lab: &Lab, id: i32, pid: Pid) -> Result<(), Violation> {
         let Some(node) = lab.world().process::<BrokerNode>(pid) else {
-            let led = self.brokers.get_mut(&id).map(|memo| memo.end(pid)).unwrap_or_default();
+            let led = self.brokers.get_mut(&id).map(|snapshot| snapshot.record_exit(pid)).unwrap_or_default();
             for key in led {
                 if let Some(watched) = self.partition_watches.get_mut(&key) {
-                    watched.unseen = true;
+                    watched.is_high_watermark_stale = true;
                 }
             }
             return Ok(());
@@ -294,22 +294,22 @@ impl Watch {
         } else if let Some(image) = node.metadata() {
             self.update_image_if_newer(image)?;
         }
-        let memo = self.brokers.entry(id).or_default();
-        if !memo.has_changed(pid, node) {
+        let snapshot = self.brokers.entry(id).or_default();
+        if !snapshot.has_changed(pid, node) {
             return Ok(());
         }
-        let changes = memo.update(pid, node, disk);
+        let changes = snapshot.update(pid, node, disk);
         for change in changes {
             let watched = self.partition_watches.entry(change.key).or_insert_with(|| {
                 let unclean = self.image.as_ref().is_some_and(|image| allows_unclean(image, &change.topic));
                 PartitionWatch::new(&change.topic, change.key.1, self.allows_loss || unclean)
             });
-            watched.forgotten.extend(&change.incomplete_producers);
-            let moved = watched.replica_changed(id, pid, &change, &self.brokers)?;
+            watched.lost_producer_state.extend(&change.incomplete_producers);
+            let has_advanced = watched.replica_changed(id, pid, &change, &self.brokers)?;
             let state = self.image.as_ref().and_then(|image| image.partition_by_id(change.key.0, change.key.1));
             let Some(state) = state else { continue };
             for member in eligible_replicas(state) {
-                if moved || *member == id {
+                if has_advanced || *member == id {
                     check_caught_up(watched, change.key, *member, &self.brokers, &self.power_losses)?;
                 }
             }
@@ -333,28 +333,28 @@ fn eligible_replicas(state: &PartitionState) -> impl Iterator<Item = &i32> {
 /// A partition's high watermark, or `None` if it is unknown or the partition may have lost data.
 fn committed(
     image: &Option<Arc<MetadataImage>>,
-    partition_watches: &BTreeMap<Key, PartitionWatch>,
+    partition_watches: &BTreeMap<TopicIdPartition, PartitionWatch>,
     topic: &str,
     partition: i32,
 ) -> Option<i64> {
     let id = image.as_ref()?.topic(topic)?.id;
     partition_watches
         .get(&(id, partition))
-        .filter(|watched| !watched.allows_loss && !watched.unseen)
+        .filter(|watched| !watched.allows_loss && !watched.is_high_watermark_stale)
         .map(|watched| watched.high_watermark)
 }
 
 /// Checks that an ISR or ELR member has all committed records.
 fn check_caught_up(
     watched: &PartitionWatch,
-    key: Key,
+    key: TopicIdPartition,
     member: i32,
-    brokers: &BTreeMap<i32, BrokerMemo>,
+    brokers: &BTreeMap<i32, BrokerSnapshot>,
     power_losses: &PowerLosses,
 ) -> Result<(), Violation> {
-    let end = brokers.get(&member).and_then(|memo| memo.end_of(key));
+    let end = brokers.get(&member).and_then(|snapshot| snapshot.replica_end_offset(key));
     match end {
-        Some(end) if end < watched.high_watermark && !watched.allows_loss && !power_losses.has(member) => {
+        Some(end) if end < watched.high_watermark && !watched.allows_loss && !power_losses.is_pending(member) => {
             Err(Violation::IsrBehind(format!(
                 "{}-{}: broker {member}'s log ends at {end}, committed is up to {}",
                 watched.topic, key.1, watched.high_watermark

@@ -2,8 +2,8 @@
 //! watermark has passed it.
 
 use super::{
-    Key,
-    replica::{BatchFingerprint, BrokerMemo, Change},
+    TopicIdPartition,
+    replica::{BatchFingerprint, BrokerSnapshot, ReplicaChange},
 };
 use crate::simulate::violation::Violation;
 use ottla_world::Pid;
@@ -23,11 +23,11 @@ pub(super) struct PartitionWatch {
     pub(super) topic: String,
     pub(super) partition: i32,
     /// The IDs and epochs of producers for which a leader had incomplete state.
-    pub(super) forgotten: BTreeSet<(i64, i16)>,
+    pub(super) lost_producer_state: BTreeSet<(i64, i16)>,
     /// The offset up to which the partition is committed.
     pub(super) high_watermark: i64,
     /// Whether a leader exited during an event, so that its last high watermark is unknown.
-    pub(super) unseen: bool,
+    pub(super) is_high_watermark_stale: bool,
     /// The batches that the latest leader had at its election and that are still uncommitted.
     inherited: BTreeMap<i64, BatchFingerprint>,
     /// Whether a new leader lacked a batch that the previous leader had inherited. A coordinator may already have acted on that
@@ -43,7 +43,7 @@ pub(super) struct PartitionWatch {
     /// Committed batches by base offset.
     committed: BTreeMap<i64, BatchFingerprint>,
     /// Batch CRCs by leader epoch and base offset.
-    matching: BTreeMap<(i32, i64), u32>,
+    batch_crcs: BTreeMap<(i32, i64), u32>,
 }
 
 impl PartitionWatch {
@@ -51,9 +51,9 @@ impl PartitionWatch {
         PartitionWatch {
             topic: topic.to_owned(),
             partition,
-            forgotten: BTreeSet::new(),
+            lost_producer_state: BTreeSet::new(),
             high_watermark: 0,
-            unseen: false,
+            is_high_watermark_stale: false,
             inherited: BTreeMap::new(),
             lost_inherited: false,
             partition_epoch: -1,
@@ -61,7 +61,7 @@ impl PartitionWatch {
             epochs: BTreeMap::new(),
             resumed: BTreeSet::new(),
             committed: BTreeMap::new(),
-            matching: BTreeMap::new(),
+            batch_crcs: BTreeMap::new(),
         }
     }
 
@@ -83,17 +83,19 @@ impl PartitionWatch {
         &mut self,
         broker: i32,
         pid: Pid,
-        change: &Change,
-        brokers: &BTreeMap<i32, BrokerMemo>,
+        change: &ReplicaChange,
+        brokers: &BTreeMap<i32, BrokerSnapshot>,
     ) -> Result<bool, Violation> {
         if !change.compacted {
             self.check_log_matching(broker, change)?;
         }
-        let Some(epoch) = change.leads else { return Ok(false) };
-        let Some(batches) = brokers.get(&broker).and_then(|memo| memo.batches_of(change.key)) else { return Ok(false) };
+        let Some(epoch) = change.leading_epoch else { return Ok(false) };
+        let Some(batches) = brokers.get(&broker).and_then(|snapshot| snapshot.replica_batches(change.key)) else {
+            return Ok(false);
+        };
         let newest = self.epochs.last_key_value().is_none_or(|(newest, _)| epoch >= *newest);
-        let first = self.check_leader(broker, pid, epoch, change.high_watermark)?;
-        if first && newest {
+        let is_new_epoch = self.check_leader(broker, pid, epoch, change.high_watermark)?;
+        if is_new_epoch && newest {
             self.lost_inherited |=
                 self.inherited.iter().any(|(base, fingerprint)| batches.get(base) != Some(fingerprint));
             let uncommitted =
@@ -107,8 +109,8 @@ impl PartitionWatch {
         let (from, to) = (self.high_watermark, change.high_watermark);
         self.high_watermark = to;
         self.inherited.retain(|_, fingerprint| fingerprint.next > to);
-        let passed = batches.range(..to).rev().take_while(|(_, fingerprint)| fingerprint.next > from);
-        self.committed.extend(passed.map(|(base, fingerprint)| (*base, *fingerprint)));
+        let newly_committed = batches.range(..to).rev().take_while(|(_, fingerprint)| fingerprint.next > from);
+        self.committed.extend(newly_committed.map(|(base, fingerprint)| (*base, *fingerprint)));
         // Compaction may have removed committed records.
         if !newest && !change.compacted {
             self.check_latest_leader(change.key, brokers)?;
@@ -117,11 +119,11 @@ impl PartitionWatch {
     }
 
     /// Checks log matching: batches with the same leader epoch and offset are identical on all replicas.
-    fn check_log_matching(&mut self, broker: i32, change: &Change) -> Result<(), Violation> {
+    fn check_log_matching(&mut self, broker: i32, change: &ReplicaChange) -> Result<(), Violation> {
         for (base, fingerprint) in
             change.appended.iter().filter(|(_, fingerprint)| !self.resumed.contains(&fingerprint.epoch))
         {
-            let known = *self.matching.entry((fingerprint.epoch, *base)).or_insert(fingerprint.crc);
+            let known = *self.batch_crcs.entry((fingerprint.epoch, *base)).or_insert(fingerprint.crc);
             if known != fingerprint.crc {
                 let (name, epoch, crc) = (self.name(), fingerprint.epoch, fingerprint.crc);
                 return Err(Violation::LogMatching(format!(
@@ -135,9 +137,9 @@ impl PartitionWatch {
     /// Checks that an epoch has one leader and a monotonic high watermark. Returns `true` if the epoch is new.
     fn check_leader(&mut self, broker: i32, pid: Pid, epoch: i32, high_watermark: i64) -> Result<bool, Violation> {
         let name = self.name();
-        let mut first = false;
+        let mut is_new_epoch = false;
         let term = self.epochs.entry(epoch).or_insert_with(|| {
-            first = true;
+            is_new_epoch = true;
             LeaderTerm { broker, pid, high_watermark }
         });
         if term.broker != broker {
@@ -155,7 +157,7 @@ impl PartitionWatch {
             )));
         }
         term.high_watermark = high_watermark;
-        Ok(first)
+        Ok(is_new_epoch)
     }
 
     /// Checks that a new leader has all committed batches. If data loss is allowed, discards the committed batches that it
@@ -164,7 +166,7 @@ impl PartitionWatch {
         &mut self,
         broker: i32,
         epoch: i32,
-        change: &Change,
+        change: &ReplicaChange,
         batches: &BTreeMap<i64, BatchFingerprint>,
     ) -> Result<(), Violation> {
         if self.allows_loss {
@@ -204,10 +206,14 @@ impl PartitionWatch {
     }
 
     /// Checks that the latest leader has the batches that a stale leader has just committed.
-    fn check_latest_leader(&self, key: Key, brokers: &BTreeMap<i32, BrokerMemo>) -> Result<(), Violation> {
+    fn check_latest_leader(
+        &self,
+        key: TopicIdPartition,
+        brokers: &BTreeMap<i32, BrokerSnapshot>,
+    ) -> Result<(), Violation> {
         let Some((_, term)) = self.epochs.last_key_value().filter(|_| !self.allows_loss) else { return Ok(()) };
-        let memo = brokers.get(&term.broker);
-        let Some(batches) = memo.and_then(|memo| memo.batches_of(key)) else { return Ok(()) };
+        let snapshot = brokers.get(&term.broker);
+        let Some(batches) = snapshot.and_then(|snapshot| snapshot.replica_batches(key)) else { return Ok(()) };
         let start = batches.keys().next().copied().unwrap_or(0);
         self.check_has_committed(term.broker, start, batches)
     }
@@ -224,13 +230,13 @@ mod tests {
         let differs_in = |watched: &mut PartitionWatch, epoch| {
             [1, 2].into_iter().any(|broker| {
                 let fingerprint = BatchFingerprint { epoch, crc: broker, next: 11 };
-                let change = Change {
+                let change = ReplicaChange {
                     key,
                     topic: "orders".to_owned(),
                     high_watermark: 10,
                     end: 11,
                     start: 0,
-                    leads: None,
+                    leading_epoch: None,
                     compacted: false,
                     appended: vec![(10, fingerprint)],
                     incomplete_producers: Vec::new(),

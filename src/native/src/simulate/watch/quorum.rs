@@ -10,18 +10,18 @@ use std::collections::BTreeMap;
 
 /// A node's state after its last event.
 #[derive(Clone, Copy, Debug, Default)]
-struct Memo {
+struct NodeSnapshot {
     pid: Pid,
     high_watermark: i64,
-    leads: Option<i32>,
+    leading_epoch: Option<i32>,
 }
 
 /// The observed history of the quorum.
 #[derive(Debug, Default)]
 pub(super) struct QuorumWatch {
-    nodes: BTreeMap<i32, Memo>,
+    nodes: BTreeMap<i32, NodeSnapshot>,
     /// The leader of each epoch. The PID is included because a restarted node must not lead the same epoch again.
-    active: BTreeMap<i32, (i32, Pid)>,
+    leaders: BTreeMap<i32, (i32, Pid)>,
     /// The epoch and CRC of each committed batch, by base offset.
     committed: BTreeMap<i64, (i32, u32)>,
 }
@@ -36,31 +36,31 @@ impl QuorumWatch {
         raft: &Raft,
         disk: &Disk,
     ) -> Result<(), Violation> {
-        let leads = matches!(raft.role(), Role::Leader(_)).then(|| raft.epoch());
-        let memo = self.nodes.entry(id).or_default();
-        if memo.pid != pid {
-            *memo = Memo { pid, ..Memo::default() };
+        let leading_epoch = matches!(raft.role(), Role::Leader(_)).then(|| raft.epoch());
+        let snapshot = self.nodes.entry(id).or_default();
+        if snapshot.pid != pid {
+            *snapshot = NodeSnapshot { pid, ..NodeSnapshot::default() };
         }
-        let (from, to) = (memo.high_watermark, raft.high_watermark());
-        let new_epoch = leads.filter(|_| memo.leads != leads);
-        (memo.high_watermark, memo.leads) = (to.max(from), leads);
+        let (from, to) = (snapshot.high_watermark, raft.high_watermark());
+        let new_epoch = leading_epoch.filter(|_| snapshot.leading_epoch != leading_epoch);
+        (snapshot.high_watermark, snapshot.leading_epoch) = (to.max(from), leading_epoch);
         if let Some(epoch) = new_epoch {
             self.check_leader(id, pid, epoch, raft, disk)?;
             durability::check_votes(lab, raft)?;
         }
-        if to > from && leads.is_some() {
+        if to > from && leading_epoch.is_some() {
             durability::check_high_watermark(lab, raft)?;
         }
-        if to > from { self.commits(id, raft, disk, from, to) } else { Ok(()) }
+        if to > from { self.check_committed(id, raft, disk, from, to) } else { Ok(()) }
     }
 
     fn check_leader(&mut self, id: i32, pid: Pid, epoch: i32, raft: &Raft, disk: &Disk) -> Result<(), Violation> {
-        let first = *self.active.entry(epoch).or_insert((id, pid));
+        let first = *self.leaders.entry(epoch).or_insert((id, pid));
         if first != (id, pid) {
             let other = first.0;
             return Err(Violation::TwoLeaders(format!("controllers {other} and {id} in epoch {epoch}")));
         }
-        if self.active.last_key_value().is_some_and(|(last, _)| *last > epoch) {
+        if self.leaders.last_key_value().is_some_and(|(last, _)| *last > epoch) {
             // This node won on delayed votes. The leader of a later epoch may have committed records without it.
             return Ok(());
         }
@@ -75,7 +75,7 @@ impl QuorumWatch {
         }
     }
 
-    fn commits(&mut self, id: i32, raft: &Raft, disk: &Disk, from: i64, to: i64) -> Result<(), Violation> {
+    fn check_committed(&mut self, id: i32, raft: &Raft, disk: &Disk, from: i64, to: i64) -> Result<(), Violation> {
         self.compare(id, raft, disk, from.max(0), to)
     }
 
@@ -83,30 +83,30 @@ impl QuorumWatch {
     /// watermark.
     fn compare(&mut self, id: i32, raft: &Raft, disk: &Disk, from: i64, to: i64) -> Result<(), Violation> {
         // Offsets below the log start offset are in a snapshot.
-        let mut at = from.max(raft.log().start().offset);
+        let mut position = from.max(raft.log().start().offset);
         let is_committed = to <= raft.high_watermark();
-        while at < to.min(raft.log().end_offset()) {
-            let before = at;
-            for batch in Batches::new(raft.log().read(disk, at, 1 << 20)).map_while(Result::ok) {
+        while position < to.min(raft.log().end_offset()) {
+            let before = position;
+            for batch in Batches::new(raft.log().read(disk, position, 1 << 20)).map_while(Result::ok) {
                 let header = &batch.header;
                 if header.base_offset >= to {
                     return Ok(());
                 }
-                at = at.max(header.next_offset());
-                let here = (header.partition_leader_epoch, header.crc);
+                position = position.max(header.next_offset());
+                let actual = (header.partition_leader_epoch, header.crc);
                 let base = header.base_offset;
                 let known = match self.committed.get(&base) {
                     Some(known) => *known,
-                    None if is_committed => *self.committed.entry(base).or_insert(here),
+                    None if is_committed => *self.committed.entry(base).or_insert(actual),
                     None => continue,
                 };
-                if known != here {
+                if known != actual {
                     return Err(Violation::Metadata(format!(
-                        "at offset {base} node {id} has the batch {here:?} (epoch, CRC), committed is {known:?}"
+                        "at offset {base} node {id} has the batch {actual:?} (epoch, CRC), committed is {known:?}"
                     )));
                 }
             }
-            if at == before {
+            if position == before {
                 break;
             }
         }

@@ -1,7 +1,7 @@
 //! Caches the state of each broker's replicas to detect what an event changed. A batch is read from disk only when it first
 //! appears.
 
-use super::Key;
+use super::TopicIdPartition;
 use ottla_broker::{BrokerNode, ReplicaMarks};
 use ottla_log::{PartitionLog, ProducerState};
 use ottla_records::Batches;
@@ -19,41 +19,41 @@ pub(super) struct BatchFingerprint {
 
 /// A replica's state after its broker's last event.
 #[derive(Clone, Debug)]
-pub(super) struct ReplicaMemo {
-    key: Key,
+pub(super) struct ReplicaSnapshot {
+    key: TopicIdPartition,
     high_watermark: i64,
     end: i64,
     start: i64,
-    leads: Option<i32>,
+    leading_epoch: Option<i32>,
     /// The log's batches by base offset.
     pub(super) batches: BTreeMap<i64, BatchFingerprint>,
 }
 
-impl ReplicaMemo {
-    fn new(key: Key, start: i64) -> Self {
-        Self { key, high_watermark: -1, end: start, start, leads: None, batches: BTreeMap::new() }
+impl ReplicaSnapshot {
+    fn new(key: TopicIdPartition, start: i64) -> Self {
+        Self { key, high_watermark: -1, end: start, start, leading_epoch: None, batches: BTreeMap::new() }
     }
 }
 
 /// A broker's state after its last event.
 #[derive(Debug, Default)]
-pub(super) struct BrokerMemo {
+pub(super) struct BrokerSnapshot {
     pid: Pid,
     /// Whether the broker exited during an event, so that its last changes were not observed.
-    ended: bool,
-    replicas: Vec<ReplicaMemo>,
+    has_exited: bool,
+    replicas: Vec<ReplicaSnapshot>,
 }
 
 /// A change to a replica.
 #[derive(Debug)]
-pub(super) struct Change {
-    pub(super) key: Key,
+pub(super) struct ReplicaChange {
+    pub(super) key: TopicIdPartition,
     pub(super) topic: String,
     pub(super) high_watermark: i64,
     pub(super) end: i64,
     pub(super) start: i64,
     /// The leader epoch, if the replica is the leader.
-    pub(super) leads: Option<i32>,
+    pub(super) leading_epoch: Option<i32>,
     /// Whether the topic is compacted, so that batches may be rewritten.
     pub(super) compacted: bool,
     /// The new batches and their base offsets.
@@ -75,37 +75,37 @@ fn incomplete_producers(log: &PartitionLog) -> Vec<(i64, i16)> {
     log.producers().producers().filter(is_incomplete).map(|state| (state.producer_id, state.producer_epoch)).collect()
 }
 
-fn leads(marks: &ReplicaMarks<'_>) -> Option<i32> {
+fn leading_epoch(marks: &ReplicaMarks<'_>) -> Option<i32> {
     marks.is_leader.then_some(marks.leader_epoch)
 }
 
-impl BrokerMemo {
+impl BrokerSnapshot {
     /// Whether any replica differs from its cached state.
     pub(super) fn has_changed(&self, pid: Pid, node: &BrokerNode) -> bool {
         let mut known = self.replicas.iter();
-        let same = node.marks().all(|marks| {
-            known.next().is_some_and(|memo| {
-                memo.end == marks.log_end_offset
-                    && memo.high_watermark == marks.high_watermark
-                    && memo.leads == leads(&marks)
-                    && memo.key == (marks.topic_id, marks.partition)
-                    && memo.start == marks.log.log_start_offset()
+        let is_unchanged = node.marks().all(|marks| {
+            known.next().is_some_and(|snapshot| {
+                snapshot.end == marks.log_end_offset
+                    && snapshot.high_watermark == marks.high_watermark
+                    && snapshot.leading_epoch == leading_epoch(&marks)
+                    && snapshot.key == (marks.topic_id, marks.partition)
+                    && snapshot.start == marks.log.log_start_offset()
             })
         });
-        self.pid != pid || !same || known.next().is_some()
+        self.pid != pid || !is_unchanged || known.next().is_some()
     }
 
     /// Updates the cache and returns the changes.
-    pub(super) fn update(&mut self, pid: Pid, node: &BrokerNode, disk: &Disk) -> Vec<Change> {
+    pub(super) fn update(&mut self, pid: Pid, node: &BrokerNode, disk: &Disk) -> Vec<ReplicaChange> {
         if self.pid != pid {
             self.replicas.clear();
         }
-        (self.pid, self.ended) = (pid, false);
+        (self.pid, self.has_exited) = (pid, false);
         let mut changes = Vec::new();
         let mut count = 0;
         for marks in node.marks() {
-            let fresh = self.move_to(count, &marks);
-            changes.extend(update_replica(&mut self.replicas[count], fresh, &marks, disk));
+            let is_new = self.move_to(count, &marks);
+            changes.extend(update_replica(&mut self.replicas[count], is_new, &marks, disk));
             count += 1;
         }
         self.replicas.truncate(count);
@@ -115,63 +115,70 @@ impl BrokerMemo {
     /// Moves a replica's entry to `index`, to match the order of `BrokerNode::marks`. Returns `true` if it had to be created.
     fn move_to(&mut self, index: usize, marks: &ReplicaMarks<'_>) -> bool {
         let key = (marks.topic_id, marks.partition);
-        let known = self.replicas[index..].iter().position(|memo| memo.key == key);
+        let known = self.replicas[index..].iter().position(|snapshot| snapshot.key == key);
         match known {
-            Some(behind) => self.replicas.swap(index, index + behind),
-            None => self.replicas.insert(index, ReplicaMemo::new(key, marks.log.log_start_offset())),
+            Some(distance) => self.replicas.swap(index, index + distance),
+            None => self.replicas.insert(index, ReplicaSnapshot::new(key, marks.log.log_start_offset())),
         }
         known.is_none()
     }
 
     /// Records that the broker's process exited during an event, and returns the partitions that it last led.
-    pub(super) fn end(&mut self, pid: Pid) -> Vec<Key> {
+    pub(super) fn record_exit(&mut self, pid: Pid) -> Vec<TopicIdPartition> {
         if self.pid != pid {
             return Vec::new();
         }
-        self.ended = true;
-        self.replicas.iter().filter(|memo| memo.leads.is_some()).map(|memo| memo.key).collect()
+        self.has_exited = true;
+        self.replicas.iter().filter(|snapshot| snapshot.leading_epoch.is_some()).map(|snapshot| snapshot.key).collect()
     }
 
-    fn replica(&self, key: Key) -> Option<&ReplicaMemo> {
-        self.replicas.iter().find(|memo| memo.key == key)
+    fn replica(&self, key: TopicIdPartition) -> Option<&ReplicaSnapshot> {
+        self.replicas.iter().find(|snapshot| snapshot.key == key)
     }
 
     /// A replica's log end offset, or `None` if its log is not open or the broker has exited.
-    pub(super) fn end_of(&self, key: Key) -> Option<i64> {
-        self.replica(key).filter(|_| !self.ended).map(|memo| memo.end)
+    pub(super) fn replica_end_offset(&self, key: TopicIdPartition) -> Option<i64> {
+        self.replica(key).filter(|_| !self.has_exited).map(|snapshot| snapshot.end)
     }
 
     /// A replica's batches.
-    pub(super) fn batches_of(&self, key: Key) -> Option<&BTreeMap<i64, BatchFingerprint>> {
-        self.replica(key).map(|memo| &memo.batches)
+    pub(super) fn replica_batches(&self, key: TopicIdPartition) -> Option<&BTreeMap<i64, BatchFingerprint>> {
+        self.replica(key).map(|snapshot| &snapshot.batches)
     }
 }
 
-fn update_replica(memo: &mut ReplicaMemo, fresh: bool, marks: &ReplicaMarks<'_>, disk: &Disk) -> Option<Change> {
+fn update_replica(
+    snapshot: &mut ReplicaSnapshot,
+    is_new: bool,
+    marks: &ReplicaMarks<'_>,
+    disk: &Disk,
+) -> Option<ReplicaChange> {
     let start = marks.log.log_start_offset();
     let (end, high_watermark) = (marks.log_end_offset, marks.high_watermark);
-    let same =
-        !fresh && (memo.end, memo.high_watermark, memo.leads, memo.start) == (end, high_watermark, leads(marks), start);
-    if same {
+    let is_unchanged = !is_new
+        && (snapshot.end, snapshot.high_watermark, snapshot.leading_epoch, snapshot.start)
+            == (end, high_watermark, leading_epoch(marks), start);
+    if is_unchanged {
         return None;
     }
-    if start > memo.end {
-        memo.batches.clear();
+    if start > snapshot.end {
+        snapshot.batches.clear();
     }
-    memo.batches.split_off(&end);
-    let begins = marks.is_leader && (fresh || memo.leads != leads(marks));
-    let incomplete_producers = if begins { incomplete_producers(marks.log) } else { Vec::new() };
-    let from = memo.end.min(end).max(start);
+    snapshot.batches.split_off(&end);
+    let became_leader = marks.is_leader && (is_new || snapshot.leading_epoch != leading_epoch(marks));
+    let incomplete_producers = if became_leader { incomplete_producers(marks.log) } else { Vec::new() };
+    let from = snapshot.end.min(end).max(start);
     let appended = read(marks.log, disk, from, end);
-    memo.batches.extend(appended.iter().copied());
-    (memo.end, memo.high_watermark, memo.leads, memo.start) = (end, high_watermark, leads(marks), start);
-    Some(Change {
-        key: memo.key,
+    snapshot.batches.extend(appended.iter().copied());
+    (snapshot.end, snapshot.high_watermark, snapshot.leading_epoch, snapshot.start) =
+        (end, high_watermark, leading_epoch(marks), start);
+    Some(ReplicaChange {
+        key: snapshot.key,
         topic: marks.topic.to_owned(),
         high_watermark,
         end,
         start,
-        leads: leads(marks),
+        leading_epoch: leading_epoch(marks),
         compacted: marks.log.config().cleanup_policy.compact,
         appended,
         incomplete_producers,
@@ -180,7 +187,7 @@ fn update_replica(memo: &mut ReplicaMemo, fresh: bool, marks: &ReplicaMarks<'_>,
 
 /// The batches of a log from one offset up to another.
 fn read(log: &PartitionLog, disk: &Disk, mut from: i64, end: i64) -> Vec<(i64, BatchFingerprint)> {
-    let mut all = Vec::new();
+    let mut fingerprints = Vec::new();
     while from < end {
         let Ok(bytes) = log.read(disk, from, 1 << 20, end, true) else { break };
         let before = from;
@@ -189,11 +196,11 @@ fn read(log: &PartitionLog, disk: &Disk, mut from: i64, end: i64) -> Vec<(i64, B
             let fingerprint =
                 BatchFingerprint { epoch: header.partition_leader_epoch, crc: header.crc, next: header.next_offset() };
             from = from.max(fingerprint.next);
-            all.push((header.base_offset, fingerprint));
+            fingerprints.push((header.base_offset, fingerprint));
         }
         if from == before {
             break;
         }
     }
-    all
+    fingerprints
 }

@@ -54,27 +54,27 @@ impl Runner {
                 let mut program = self.start(command, Streams::Pipes(stdin.clone()))?;
                 let code = program.finish(RUN_LIMIT_MS);
                 let (stdout, stderr) = program.take_output();
-                let mut all = lines("|", &stdout);
-                all.extend(lines("!", &stderr));
-                all.push(format!("? {}", code.map_or_else(|| "timeout".to_owned(), |code| code.to_string())));
-                all
+                let mut output = lines("|", &stdout);
+                output.extend(lines("!", &stderr));
+                output.push(format!("? {}", code.map_or_else(|| "timeout".to_owned(), |code| code.to_string())));
+                output
             }
             Action::Start { terminal, command } => {
                 let program = self.start(command, Streams::Terminal)?;
                 self.terminals.insert(terminal.clone(), program);
-                self.settled(terminal, quiet_ms.max(QUIET_AFTER_START_MS))?
+                self.output_when_quiet(terminal, quiet_ms.max(QUIET_AFTER_START_MS))?
             }
             Action::Type { terminal, text } => {
                 self.terminal(terminal)?.write(format!("{text}\n").as_bytes())?;
-                self.settled(terminal, quiet_ms)?
+                self.output_when_quiet(terminal, quiet_ms)?
             }
             Action::EndOfInput { terminal } => {
                 self.terminal(terminal)?.write(&[END_OF_INPUT])?;
-                self.ended(terminal)?
+                self.output_after_exit(terminal)?
             }
             Action::Interrupt { terminal } => {
                 self.terminal(terminal)?.interrupt();
-                self.ended(terminal)?
+                self.output_after_exit(terminal)?
             }
             Action::Nodes { verb, nodes } => {
                 nodes.iter().try_for_each(|node| self.server.node(verb, *node))?;
@@ -87,8 +87,8 @@ impl Runner {
             Action::Until { regex, command } => self.until(regex, command).map(|()| Vec::new())?,
             Action::Look => {
                 let names: Vec<String> = self.terminals.keys().cloned().collect();
-                let looks = names.iter().map(|name| self.settled(name, quiet_ms));
-                looks.collect::<Result<Vec<_>, _>>()?.concat()
+                let outputs = names.iter().map(|name| self.output_when_quiet(name, quiet_ms));
+                outputs.collect::<Result<Vec<_>, _>>()?.concat()
             }
         })
     }
@@ -102,12 +102,12 @@ impl Runner {
         self.terminals.get_mut(name).ok_or_else(|| format!("terminal {name} has ended\n"))
     }
 
-    fn settled(&mut self, name: &str, quiet_ms: u64) -> Result<Vec<String>, String> {
+    fn output_when_quiet(&mut self, name: &str, quiet_ms: u64) -> Result<Vec<String>, String> {
         self.terminal(name)?.settle(quiet_ms, LIMIT_MS);
         self.take(name)
     }
 
-    fn ended(&mut self, name: &str) -> Result<Vec<String>, String> {
+    fn output_after_exit(&mut self, name: &str) -> Result<Vec<String>, String> {
         self.terminal(name)?.finish(UNTIL_LIMIT_MS);
         self.take(name)
     }
@@ -117,23 +117,23 @@ impl Runner {
         let code = program.exit_code();
         let (stdout, stderr) = program.take_output();
         let tag = format!("[{name}]");
-        let mut all = lines(&format!("{tag}|"), &stdout);
-        all.extend(lines(&format!("{tag}!"), &stderr));
+        let mut output = lines(&format!("{tag}|"), &stdout);
+        output.extend(lines(&format!("{tag}!"), &stderr));
         if let Some(code) = code {
-            all.push(format!("{tag}? {code}"));
+            output.push(format!("{tag}? {code}"));
             self.terminals.shift_remove(name);
         }
-        Ok(all)
+        Ok(output)
     }
 
     fn until(&self, regex: &str, command: &str) -> Result<(), String> {
-        let wanted = Regex::new(&format!("(?m){regex}")).map_err(|e| e.to_string())?;
+        let pattern = Regex::new(&format!("(?m){regex}")).map_err(|e| e.to_string())?;
         let end = Instant::now() + Duration::from_millis(UNTIL_LIMIT_MS);
         loop {
             let mut program = self.start(command, Streams::Pipes(None))?;
             program.finish(UNTIL_LIMIT_MS);
             let (stdout, stderr) = program.take_output();
-            if wanted.is_match(&stdout).unwrap_or(false) {
+            if pattern.is_match(&stdout).unwrap_or(false) {
                 return Ok(());
             }
             if Instant::now() > end {
