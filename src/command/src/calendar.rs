@@ -92,10 +92,10 @@ impl DateTime {
             rest = &rest[at..];
             let flags = rest[1..].bytes().take_while(|b| b"-_0^#:".contains(b)).count();
             let digits = rest[1 + flags..].bytes().take_while(u8::is_ascii_digit).count();
-            let Some(letter) = rest[1 + flags + digits..].chars().next() else { break };
-            let end = 1 + flags + digits + letter.len_utf8();
+            let Some(specifier) = rest[1 + flags + digits..].chars().next() else { break };
+            let end = 1 + flags + digits + specifier.len_utf8();
             let width = rest[1 + flags..1 + flags + digits].parse::<usize>().ok();
-            match self.expand(letter, &rest[1..1 + flags], width.map(|width| width.min(MAX_WIDTH))) {
+            match self.expand(specifier, &rest[1..1 + flags], width.map(|width| width.min(MAX_WIDTH))) {
                 Some(text) => out += &text,
                 None => out.push_str(&rest[..end]),
             }
@@ -105,8 +105,8 @@ impl DateTime {
     }
 
     /// Expands one conversion specifier. Returns `None` if it is unknown.
-    fn expand(self, letter: char, flags: &str, width: Option<usize>) -> Option<String> {
-        let (number, min, pad) = match letter {
+    fn expand(self, specifier: char, flags: &str, width: Option<usize>) -> Option<String> {
+        let (number, min, pad) = match specifier {
             'Y' => (self.year, 1, '0'),
             'G' => (self.iso_week().0, 1, '0'),
             'C' => (self.year.div_euclid(100), 2, '0'),
@@ -129,7 +129,7 @@ impl DateTime {
             'w' => (self.weekday.into(), 1, '0'),
             'q' => (self.month.div_ceil(3).into(), 1, '0'),
             's' => (self.to_millis().div_euclid(1000), 1, '0'),
-            _ => return self.expand_text(letter, flags, width),
+            _ => return self.expand_text(specifier, flags, width),
         };
         let pad = match flags.chars().rev().find(|c| "-_0".contains(*c)) {
             Some('-') => return Some(number.to_string()),
@@ -142,8 +142,8 @@ impl DateTime {
     }
 
     /// Expands the textual and composite specifiers, and `%N`.
-    fn expand_text(self, letter: char, flags: &str, width: Option<usize>) -> Option<String> {
-        let text = match letter {
+    fn expand_text(self, specifier: char, flags: &str, width: Option<usize>) -> Option<String> {
+        let text = match specifier {
             'a' => DAYS[self.weekday as usize][..3].to_owned(),
             'A' => DAYS[self.weekday as usize].to_owned(),
             'b' | 'h' => MONTHS[self.month as usize - 1][..3].to_owned(),
@@ -169,7 +169,8 @@ impl DateTime {
             't' => "\t".to_owned(),
             _ => return None,
         };
-        let text = if flags.contains('^') || flags.contains('#') && letter != 'p' { text.to_uppercase() } else { text };
+        let text =
+            if flags.contains('^') || flags.contains('#') && specifier != 'p' { text.to_uppercase() } else { text };
         Some(format!("{text:>min$}", min = width.unwrap_or(0)))
     }
 }
@@ -216,8 +217,8 @@ mod tests {
             (951_782_400_000, "2000-02-29 00:00:00,000"),
             (-1, "1969-12-31 23:59:59,999"),
         ] {
-            let moment = DateTime::from_millis(ms);
-            assert_eq!((moment.log4j().as_str(), moment.to_millis()), (text, ms));
+            let date_time = DateTime::from_millis(ms);
+            assert_eq!((date_time.log4j().as_str(), date_time.to_millis()), (text, ms));
         }
         assert_eq!(
             DateTime::from_millis(1_767_225_600_000).format("%a %F %T %Z %-d %_m %^b %3N %E"),

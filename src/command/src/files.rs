@@ -22,35 +22,35 @@ const NODE_PREFIX: &str = "node-";
 pub const KAFKA_HOME: &str = "opt/kafka";
 
 /// The directories of [`KAFKA_HOME`] that are links to the home directory, so that tutorials' relative paths work in both places.
-const LINKED: [&str; 2] = ["config", "logs"];
+const LINKED_DIRECTORIES: [&str; 2] = ["config", "logs"];
 
 /// The files readable from a host: its own, and the node directories on other hosts.
 #[derive(Clone, Copy, Debug)]
 pub struct Files<'a> {
-    own: &'a Disk,
+    local: &'a Disk,
     others: OtherDisks<'a>,
 }
 
 impl<'a> Files<'a> {
     /// The files a process can read.
     pub fn new(cx: &'a Context<'_>) -> Files<'a> {
-        Files { own: cx.own_disk(), others: cx.other_disks() }
+        Files { local: cx.own_disk(), others: cx.other_disks() }
     }
 
     /// The files that a process on this host could read.
     pub fn seen_from(world: &'a World, host: HostId) -> Files<'a> {
-        let (own, others) = world.disks_from(host);
-        Files { own, others }
+        let (local, others) = world.disks_from(host);
+        Files { local, others }
     }
 
     /// The disk that stores a path. This is the local disk unless the path is in another host's node directory.
     pub fn disk(self, name: &str) -> &'a Disk {
         if !name.starts_with(NODE_PREFIX) {
-            return self.own;
+            return self.local;
         }
         let first = name.split('/').next().unwrap_or_default();
-        let has = |disk: &&Disk| is_directory(disk, first);
-        self.others.iter().find(has).unwrap_or(self.own)
+        let has_directory = |disk: &&Disk| is_directory(disk, first);
+        self.others.iter().find(has_directory).unwrap_or(self.local)
     }
 
     /// Whether there is a file of this name.
@@ -89,14 +89,14 @@ impl<'a> Files<'a> {
 
     /// Whether a file came with the machine and is unchanged.
     pub fn is_preinstalled(self, name: &str) -> bool {
-        self.own.is_preinstalled(name)
+        self.local.is_preinstalled(name)
     }
 
     /// Whether a directory in the root holds only preinstalled files. The root is also the home directory, which starts out empty,
     /// so such a directory is listed only for an absolute path.
     pub fn is_system_directory(self, name: &str) -> bool {
         let prefix = format!("{name}/");
-        let mut files = self.own.list(&prefix).peekable();
+        let mut files = self.local.list(&prefix).peekable();
         !name.contains('/') && files.peek().is_some() && files.all(|path| self.is_preinstalled(path))
     }
 
@@ -120,22 +120,22 @@ impl<'a> Files<'a> {
 
     /// Lists files recursively, as sorted paths relative to the directory. For the root, only local files are included.
     pub fn all_below(self, name: &str) -> Vec<String> {
-        self.below(name).filter(|path| !is_marker(path)).map(str::to_owned).collect()
+        self.walk(name).filter(|path| !is_marker(path)).map(str::to_owned).collect()
     }
 
     /// Lists the subdirectories that have a marker file, recursively. This includes all empty ones.
     pub fn empty_directories_below(self, name: &str) -> Vec<String> {
-        self.below(name).filter_map(|path| path.strip_suffix("/.")).map(str::to_owned).collect()
+        self.walk(name).filter_map(|path| path.strip_suffix("/.")).map(str::to_owned).collect()
     }
 
-    fn below(self, name: &str) -> impl Iterator<Item = &'a str> {
+    fn walk(self, name: &str) -> impl Iterator<Item = &'a str> {
         let disk = self.disk(name);
-        let inside = move |path: &'a str| match name {
+        let relative = move |path: &'a str| match name {
             "" => (!disk.is_preinstalled(path)).then_some(path),
             name => path.strip_prefix(name)?.strip_prefix('/'),
         };
         // The empty prefix matches every file.
-        disk.list("").filter_map(inside).collect::<Vec<_>>().into_iter()
+        disk.list("").filter_map(relative).collect::<Vec<_>>().into_iter()
     }
 
     /// Whether a top-level directory belongs to a node on another host.
@@ -144,10 +144,10 @@ impl<'a> Files<'a> {
     }
 
     fn foreign_directories(self) -> impl Iterator<Item = (String, bool)> {
-        let of = |disk: &'a Disk| {
+        let node_directories = |disk: &'a Disk| {
             entries(disk, "").into_iter().filter(|(name, directory)| *directory && name.starts_with(NODE_PREFIX))
         };
-        self.others.iter().flat_map(of)
+        self.others.iter().flat_map(node_directories)
     }
 }
 
@@ -165,8 +165,8 @@ fn mode_file(name: &str) -> String {
 
 /// A mode as `ls -l` shows it: `rw-r--r--`.
 pub fn permissions(mode: u32) -> String {
-    let sign = |bit: u32| if mode & (1 << bit) == 0 { '-' } else { ['x', 'w', 'r'][bit as usize % 3] };
-    (0..9).rev().map(sign).collect()
+    let symbol = |bit: u32| if mode & (1 << bit) == 0 { '-' } else { ['x', 'w', 'r'][bit as usize % 3] };
+    (0..9).rev().map(symbol).collect()
 }
 
 /// Sets a file's mode. The stored mode is removed if it is the default or the file does not exist.
@@ -194,8 +194,8 @@ pub fn preinstall_directory(disk: &mut Disk, name: &str) {
 /// The name on the disk for a path: [`normalize`], then follow the links in [`KAFKA_HOME`].
 pub fn resolve(cwd: &str, path: &str) -> String {
     let name = normalize(cwd, path);
-    let inside = name.strip_prefix(KAFKA_HOME).and_then(|rest| rest.strip_prefix('/'));
-    match inside.filter(|rest| rest.split('/').next().is_some_and(|first| LINKED.contains(&first))) {
+    let relative = name.strip_prefix(KAFKA_HOME).and_then(|rest| rest.strip_prefix('/'));
+    match relative.filter(|rest| rest.split('/').next().is_some_and(|first| LINKED_DIRECTORIES.contains(&first))) {
         Some(target) => target.to_owned(),
         None => name,
     }
@@ -226,8 +226,8 @@ pub fn is_directory(disk: &Disk, name: &str) -> bool {
 
 /// Whether a file's parent directory exists. The working directory and its ancestors always do.
 pub fn has_place(disk: &Disk, cwd: &str, name: &str) -> bool {
-    let above = name.rsplit_once('/').map_or("", |(above, _)| above);
-    above == cwd || cwd.starts_with(&format!("{above}/")) || is_directory(disk, above)
+    let parent = name.rsplit_once('/').map_or("", |(parent, _)| parent);
+    parent == cwd || cwd.starts_with(&format!("{parent}/")) || is_directory(disk, parent)
 }
 
 /// Creates a directory by writing its marker file.

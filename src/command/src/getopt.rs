@@ -44,7 +44,7 @@ impl Args {
     /// # Errors
     /// Returns getopt's message for an invalid option or a missing value.
     pub fn parse(tool: &str, table: &[Flag], args: &[String]) -> Result<Args, String> {
-        Args::read(tool, table, args, false, &Args::by_table(table))
+        Args::parse_with(tool, table, args, false, &Args::table_lookup(table))
     }
 
     /// Like [`Args::parse`], but stops at the first operand, which starts a command with its own options.
@@ -52,7 +52,7 @@ impl Args {
     /// # Errors
     /// Returns getopt's message for an invalid option or a missing value.
     pub fn before_command(tool: &str, table: &[Flag], args: &[String]) -> Result<Args, String> {
-        Args::read(tool, table, args, true, &Args::by_table(table))
+        Args::parse_with(tool, table, args, true, &Args::table_lookup(table))
     }
 
     /// Reads the arguments of a tool without long options: `flags` are letters without a value, `valued` those with one.
@@ -60,32 +60,33 @@ impl Args {
     /// # Errors
     /// Returns getopt's message for an invalid option or a missing value.
     pub fn by_letters(tool: &str, args: &[String], flags: &str, valued: &str) -> Result<Args, String> {
-        let takes = |letter| if flags.contains(letter) { Some(false) } else { valued.contains(letter).then_some(true) };
-        Args::read(tool, &[], args, false, &takes)
+        let takes_value =
+            |letter| if flags.contains(letter) { Some(false) } else { valued.contains(letter).then_some(true) };
+        Args::parse_with(tool, &[], args, false, &takes_value)
     }
 
-    fn by_table(table: &[Flag]) -> impl Fn(char) -> Option<bool> {
+    fn table_lookup(table: &[Flag]) -> impl Fn(char) -> Option<bool> {
         move |letter| table.iter().find(|f| f.letter == letter && !f.long_only).map(|f| !f.value.is_empty())
     }
 
-    /// Parses `args`. `takes` returns whether an option takes a value, or `None` if it is unknown.
-    fn read(
+    /// Parses `args`. `takes_value` returns whether an option takes a value, or `None` if it is unknown.
+    fn parse_with(
         tool: &str,
         table: &[Flag],
         args: &[String],
-        command: bool,
-        takes: &dyn Fn(char) -> Option<bool>,
+        stop_at_operand: bool,
+        takes_value: &dyn Fn(char) -> Option<bool>,
     ) -> Result<Args, String> {
         let mut result = Args::default();
         let mut rest = args.iter();
         while let Some(arg) = rest.next() {
-            if arg == "--" || (command && (!arg.starts_with('-') || arg == "-")) {
+            if arg == "--" || (stop_at_operand && (!arg.starts_with('-') || arg == "-")) {
                 result.operands.extend((arg != "--").then(|| arg.clone()));
                 result.operands.extend(rest.cloned());
                 break;
             }
             if let Some(name) = arg.strip_prefix("--") {
-                result.flags.push(long(table, name, &mut rest, tool)?);
+                result.flags.push(parse_long(table, name, &mut rest, tool)?);
                 continue;
             }
             let Some(letters) = arg.strip_prefix('-').filter(|l| !l.is_empty()) else {
@@ -95,7 +96,7 @@ impl Args {
             let mut chars = letters.chars();
             while let Some(letter) = chars.next() {
                 let invalid = || try_help(format!("invalid option -- '{letter}'"), tool);
-                if !takes(letter).ok_or_else(invalid)? {
+                if !takes_value(letter).ok_or_else(invalid)? {
                     result.flags.push((letter, None));
                     continue;
                 }
@@ -151,7 +152,7 @@ pub fn try_help(message: impl Into<String>, tool: &str) -> String {
 }
 
 /// Parses a long option, which may be abbreviated to an unambiguous prefix.
-fn long<'a>(
+fn parse_long<'a>(
     table: &[Flag],
     text: &str,
     rest: &mut impl Iterator<Item = &'a String>,

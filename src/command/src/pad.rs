@@ -15,6 +15,6 @@ pub fn zeros(digits: &str, width: usize) -> String {
     padding(digits, width, "0") + digits
 }
 
-fn padding(text: &str, width: usize, with: &str) -> String {
-    with.repeat(width.saturating_sub(text.chars().count()))
+fn padding(text: &str, width: usize, fill: &str) -> String {
+    fill.repeat(width.saturating_sub(text.chars().count()))
 }

@@ -82,7 +82,7 @@ impl Invocation {
     pub fn spec(&self, cx: &Context<'_>, stdio: Stdio) -> Option<SpawnSpec> {
         let Program { process, reads_stdin, startup_us } = match script_of(Files::new(cx), self) {
             None => self.program()?,
-            Some(Script::Runs(call)) => call.program()?,
+            Some(Script::Runs(interpreter)) => interpreter.program()?,
             Some(Script::Refused(..)) => return None,
         };
         let (host, command) = (cx.host(), self.command_line());
