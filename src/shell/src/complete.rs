@@ -109,15 +109,15 @@ fn command(words: &[Token]) -> Option<(&str, &[Token])> {
     let mut rest = words;
     loop {
         let (first, after) = rest.split_first()?;
-        let assigns = first
+        let is_assignment = first
             .text
             .split_once('=')
             .is_some_and(|(name, _)| name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_'));
-        if assigns {
+        if is_assignment {
             rest = after;
             continue;
         }
-        let Some((_, own)) = COMMAND_PREFIXES.iter().find(|(name, _)| *name == first.text) else {
+        let Some((_, operand_count)) = COMMAND_PREFIXES.iter().find(|(name, _)| *name == first.text) else {
             return Some((&first.text, after));
         };
         let mut skipped = 0;
@@ -126,7 +126,7 @@ fn command(words: &[Token]) -> Option<(&str, &[Token])> {
             let flag = flags_of(&first.text).iter().find(|flag| option.strip_prefix(flag.letter) == Some(""));
             skipped += 1 + usize::from(flag.is_some_and(|flag| !flag.value.is_empty()));
         }
-        let Some(command) = after.get(skipped + own..) else { return Some((&first.text, after)) };
+        let Some(command) = after.get(skipped + operand_count..) else { return Some((&first.text, after)) };
         rest = command;
     }
 }
@@ -165,35 +165,36 @@ impl Candidates<'_> {
             return self.paths(typed, false);
         }
         // Apache Kafka's distribution names its tools with `.sh`.
-        let spelled = |info: &CommandInfo| match info.kind {
+        let command_name = |info: &CommandInfo| match info.kind {
             CommandKind::Kafka if info.name.contains('-') => format!("{}.sh", info.name),
             _ => info.name.to_owned(),
         };
-        finished_words(commands(catalogue).map(spelled))
+        finished_words(commands(catalogue).map(command_name))
     }
 
     /// The candidate paths in the directory part of `typed`.
     fn paths(&self, typed: &str, only_directories: bool) -> Words {
         let (before, name) = typed.rfind('/').map_or(("", typed), |at| typed.split_at(at + 1));
-        let home = before.strip_prefix("~/").map(|rest| format!("/{rest}"));
-        let directory = resolve(self.cwd, home.as_deref().unwrap_or(before));
-        let inside = self.files.all_entries(&directory).into_iter();
-        let seen = inside.filter(|(entry, is_directory)| {
+        let absolute = before.strip_prefix("~/").map(|rest| format!("/{rest}"));
+        let directory = resolve(self.cwd, absolute.as_deref().unwrap_or(before));
+        let entries = self.files.all_entries(&directory).into_iter();
+        let visible = entries.filter(|(entry, is_directory)| {
             let is_unlisted =
                 || self.files.is_foreign(entry) || (directory.is_empty() && self.files.is_system_directory(entry));
             let hidden = entry.starts_with('.') || (before.is_empty() && is_unlisted());
             (*is_directory || !only_directories) && (!hidden || !name.is_empty())
         });
-        seen.map(|(entry, is_directory)| {
-            let end = if is_directory { "/" } else { "" };
-            (format!("{before}{entry}{end}"), is_directory)
-        })
-        .collect()
+        visible
+            .map(|(entry, is_directory)| {
+                let end = if is_directory { "/" } else { "" };
+                (format!("{before}{entry}{end}"), is_directory)
+            })
+            .collect()
     }
 
-    fn value_of(&self, option: &str, typed: &str) -> Option<Words> {
-        let of_topics = || topic_configs().iter().filter(|key| !key.is_internal).map(|key| key.name);
-        let settings = || of_topics().map(|name| (format!("{name}="), true)).collect();
+    fn option_values(&self, option: &str, typed: &str) -> Option<Words> {
+        let topic_config_names = || topic_configs().iter().filter(|key| !key.is_internal).map(|key| key.name);
+        let settings = || topic_config_names().map(|name| (format!("{name}="), true)).collect();
         Some(match option {
             "--topic" | "--include" | "-t" => finished_words(self.topics.clone()),
             "--group" | "-G" => finished_words(self.groups.clone()),
@@ -202,7 +203,7 @@ impl Candidates<'_> {
             "--entity-name" => finished_words(self.topics.iter().chain(&self.groups).cloned()),
             "--config" | "--add-config" => settings(),
             "--delete-config" => {
-                let names = of_topics().map(str::to_owned);
+                let names = topic_config_names().map(str::to_owned);
                 finished_words(names.chain(group_configs().iter().map(|group| group.key.name.to_owned())))
             }
             "<" | ">" => self.paths(typed, false),
@@ -214,27 +215,27 @@ impl Candidates<'_> {
     fn completions(&self, catalogue: Catalogue, words: &[Token]) -> Words {
         let Some((last, before)) = words.split_last() else { return Vec::new() };
         let typed = last.text.as_str();
-        let Some((command, own)) = command(before) else { return self.commands(catalogue, typed) };
+        let Some((command, args)) = command(before) else { return self.commands(catalogue, typed) };
         let name = command.rsplit('/').next().unwrap_or(command);
         if let Some((option, value)) = typed.split_once('=').filter(|_| typed.starts_with("--")) {
-            let values = self.value_of(option, value).unwrap_or_default();
+            let values = self.option_values(option, value).unwrap_or_default();
             return values.into_iter().map(|(value, is_partial)| (format!("{option}={value}"), is_partial)).collect();
         }
-        if let Some(values) = own.last().and_then(|word| self.value_of(&word.text, typed)) {
+        if let Some(values) = args.last().and_then(|word| self.option_values(&word.text, typed)) {
             return values;
         }
         let commands = commands_of(name);
-        let chosen = own.iter().map(|word| word.text.as_str()).find(|word| commands.contains(word));
+        let subcommand = args.iter().map(|word| word.text.as_str()).find(|word| commands.contains(word));
         if typed.starts_with('-') {
-            return finished_words(flags(name, chosen));
+            return finished_words(flags(name, subcommand));
         }
         match name {
             "cd" | "rmdir" => self.paths(typed, true),
             "command" | "man" | "type" | "which" => self.commands(catalogue, typed),
             "fault" => finished_words(self.faults.clone()),
-            _ if chosen.is_none() && !commands.is_empty() => finished_words(commands),
+            _ if subcommand.is_none() && !commands.is_empty() => finished_words(commands),
             // Kafka's tools take no positional arguments.
-            _ if typed.is_empty() && name.starts_with("kafka-") => finished_words(flags(name, chosen)),
+            _ if typed.is_empty() && name.starts_with("kafka-") => finished_words(flags(name, subcommand)),
             _ => self.paths(typed, false),
         }
     }
@@ -253,11 +254,11 @@ pub fn complete_in(catalogue: Catalogue, before: &str, candidates: &Candidates<'
         .completions(catalogue, &words)
         .into_iter()
         .filter(|(candidate, _)| candidate.starts_with(&last.text));
-    let shown = |(candidate, is_partial): (String, bool)| {
+    let render = |(candidate, is_partial): (String, bool)| {
         let end = if is_partial { "" } else { " " };
         quoted(&candidate) + end
     };
-    let mut words: Vec<String> = matching.take(10 * MAX_COMPLETIONS).map(shown).collect();
+    let mut words: Vec<String> = matching.take(10 * MAX_COMPLETIONS).map(render).collect();
     words.sort();
     words.dedup();
     words.truncate(MAX_COMPLETIONS);

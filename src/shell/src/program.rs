@@ -27,7 +27,7 @@ pub fn environment() -> Environment {
     Environment { catalogue: CATALOGUE, ..Environment::default() }
 }
 
-/// Whether a program of this name can be started.
+/// Whether the latest Kafka version's catalogue has a program with this name.
 pub fn exists(name: &str) -> bool {
     CATALOGUE.has(name)
 }

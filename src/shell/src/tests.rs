@@ -19,11 +19,11 @@ impl Terminal {
         let process = shell_process(ShellOptions { terminal: Some(id), ..ShellOptions::default() });
         world.spawn(SpawnSpec { process, host, stdio, command: "bash".into(), reads_stdin: true, delay_us: 0 });
         let mut terminal = Terminal { world, id, out };
-        terminal.settle(10);
+        terminal.run_for(10);
         terminal
     }
 
-    fn settle(&mut self, ms: u64) -> String {
+    fn run_for(&mut self, ms: u64) -> String {
         let end = self.world.now().plus_millis(ms);
         self.world.run_until(end);
         String::from_utf8_lossy(&self.world.take_capture(self.out)).into_owned()
@@ -31,15 +31,15 @@ impl Terminal {
 
     fn type_line(&mut self, line: &str, ms: u64) -> String {
         self.world.type_line(self.id, line);
-        self.settle(ms)
+        self.run_for(ms)
     }
 }
 
 #[test]
 fn ps_and_jps_list_applications() {
     let line = "order-processor --topic t &> log & sleep 1; ps | grep '[o]rder-' | grep -o 'order.*'; jps | cut -d' ' -f2; pkill order";
-    let shown = Terminal::new().type_line(line, 3000);
-    assert!(shown.contains("order-processor --topic t\nOrderProcessor\nJps\n"), "{shown}");
+    let output = Terminal::new().type_line(line, 3000);
+    assert!(output.contains("order-processor --topic t\nOrderProcessor\nJps\n"), "{output}");
 }
 
 /// Ctrl-C returns to the prompt even if a process in the pipeline is still starting.
@@ -50,7 +50,7 @@ fn an_interrupt_during_startup_returns_to_the_prompt() {
         terminal
             .type_line("true | (sleep 9) | kafka-console-producer.sh --bootstrap-server localhost:9092 --topic t", ms);
         terminal.world.type_interrupt(terminal.id);
-        terminal.settle(10);
+        terminal.run_for(10);
         assert_eq!(terminal.type_line("echo here", 100), "here\n$ ", "interrupted after {ms} ms");
     }
 }
@@ -66,12 +66,12 @@ fn typos_get_suggestions() {
         ("sl", "ls"),
     ];
     for (word, first) in cases {
-        let shown = terminal.type_line(word, 100);
+        let output = terminal.type_line(word, 100);
         let expected = format!("bash: {word}: command not found\n(near it: {first}");
-        assert!(shown.starts_with(&expected), "{shown}");
+        assert!(output.starts_with(&expected), "{output}");
     }
-    let shown = terminal.type_line("set +o hints; kafka-topic.sh", 100);
-    assert_eq!(shown, "bash: kafka-topic.sh: command not found\n$ ");
+    let output = terminal.type_line("set +o hints; kafka-topic.sh", 100);
+    assert_eq!(output, "bash: kafka-topic.sh: command not found\n$ ");
 }
 
 #[test]
@@ -80,8 +80,8 @@ fn every_command_has_one_name_and_one_program() {
     names.sort_unstable();
     assert!(names.windows(2).all(|pair| pair[0] != pair[1]), "{names:?}");
     for info in program::CATALOGUE.commands() {
-        let call = program::Invocation { name: info.name.into(), env: environment(), ..Default::default() };
-        assert!(program::exists(info.name) && call.program().is_some(), "{}", info.name);
+        let invocation = program::Invocation { name: info.name.into(), env: environment(), ..Default::default() };
+        assert!(program::exists(info.name) && invocation.program().is_some(), "{}", info.name);
     }
 }
 
@@ -89,8 +89,8 @@ fn every_command_has_one_name_and_one_program() {
 #[test]
 fn no_program_has_an_address_in_its_state() {
     for info in program::CATALOGUE.commands() {
-        let call = program::Invocation { name: info.name.into(), env: environment(), ..Default::default() };
-        let state = format!("{:?}", call.program().unwrap().process);
+        let invocation = program::Invocation { name: info.name.into(), env: environment(), ..Default::default() };
+        let state = format!("{:?}", invocation.program().unwrap().process);
         assert!(!state.contains("0x"), "{state}");
     }
 }
