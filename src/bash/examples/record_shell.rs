@@ -10,7 +10,7 @@ use std::{
     path::Path,
     process::{self, Command, ExitCode, ExitStatus, Stdio},
 };
-use table_file::{Case, cases, difference, files, marked, shown};
+use table_file::{Case, cases, difference, files, format_result, prefixed};
 
 /// Other versions word some messages differently.
 const VERSION: &str = "GNU bash, version 5.2.";
@@ -29,13 +29,14 @@ fn main() -> io::Result<ExitCode> {
     let (mut total, mut differing) = (0, 0);
     for file in files() {
         let mut cases = cases(&fs::read_to_string(&file)?);
-        for case in cases.iter_mut().filter(|case| case.is_asked()) {
+        for case in cases.iter_mut().filter(|case| case.is_selected()) {
             total += 1;
-            let seen = run_in_bash(case, &env::temp_dir().join(format!("ottla-bash-{}-{total}", process::id())))?;
-            if seen != case.seen {
-                print!("{}", difference(&file, case, &seen));
+            let result_lines =
+                run_in_bash(case, &env::temp_dir().join(format!("ottla-bash-{}-{total}", process::id())))?;
+            if result_lines != case.result_lines {
+                print!("{}", difference(&file, case, &result_lines));
                 differing += 1;
-                case.seen = seen;
+                case.result_lines = result_lines;
             }
         }
         if !is_check {
@@ -57,7 +58,7 @@ fn run_in_bash(case: &Case, home: &Path) -> io::Result<Vec<String>> {
     drop(child.stdin.take().expect("stdin is piped").write_all(case.stdin().as_bytes()));
     let output = child.wait_with_output()?;
     fs::remove_dir_all(home)?;
-    Ok(shown(&home.to_string_lossy(), &output.stdout, &output.stderr, shell_code(output.status)))
+    Ok(format_result(&home.to_string_lossy(), &output.stdout, &output.stderr, shell_code(output.status)))
 }
 
 fn shell_code(status: ExitStatus) -> u8 {
@@ -69,10 +70,10 @@ fn shell_code(status: ExitStatus) -> u8 {
 }
 
 fn file_text(cases: &[Case]) -> String {
-    let marked = |mark, lines: &[String]| lines.iter().map(|line| marked(mark, line)).collect::<Vec<String>>();
+    let prefixed = |mark, lines: &[String]| lines.iter().map(|line| prefixed(mark, line)).collect::<Vec<String>>();
     let lines = cases.iter().flat_map(|case| {
-        let script = marked('$', &case.script);
-        [case.before.clone(), script, marked('<', &case.input), case.seen.clone()].concat()
+        let script = prefixed('$', &case.script);
+        [case.preamble.clone(), script, prefixed('<', &case.input), case.result_lines.clone()].concat()
     });
     lines.map(|line| line + "\n").collect()
 }

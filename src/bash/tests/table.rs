@@ -12,12 +12,12 @@ use ottla_bash::{
 use ottla_command::{catalogue::Catalogue, program::Environment};
 use ottla_world::{Sink, Source, SpawnSpec, Stdio, TraceEvent, World, WorldConfig};
 use std::fs;
-use table_file::{Case, cases, difference, files, shown};
+use table_file::{Case, cases, difference, files, format_result};
 
 /// Marks an unsupported case, for which the shell must print an `[ottla]` message.
 const REFUSED: &str = "#~ refused";
 
-fn ours(case: &Case) -> Vec<String> {
+fn run_in_ottla(case: &Case) -> Vec<String> {
     let mut world = World::new(WorldConfig::default());
     let host = world.add_host("laptop");
     world.watch();
@@ -35,26 +35,26 @@ fn ours(case: &Case) -> Vec<String> {
         TraceEvent::Exited { pid: p, status: Some(status), .. } if p == pid => Some(status.shell_code()),
         _ => None,
     });
-    shown("/home/you", &world.take_capture(out), &world.take_capture(err), code.unwrap_or(255))
+    format_result("/home/you", &world.take_capture(out), &world.take_capture(err), code.unwrap_or(255))
 }
 
 #[test]
 fn scripts_match_bash() {
-    let (mut wrong, mut count) = (String::new(), 0);
+    let (mut failures, mut count) = (String::new(), 0);
     for file in files() {
         for case in cases(&fs::read_to_string(&file).unwrap()) {
-            if !case.is_asked() {
+            if !case.is_selected() {
                 continue;
             }
-            let seen = ours(&case);
-            let right = match case.before.last().is_some_and(|line| line == REFUSED) {
-                true => seen.iter().any(|line| line.contains("[ottla] ")),
-                false => seen == case.seen,
+            let result_lines = run_in_ottla(&case);
+            let passed = match case.preamble.last().is_some_and(|line| line == REFUSED) {
+                true => result_lines.iter().any(|line| line.contains("[ottla] ")),
+                false => result_lines == case.result_lines,
             };
-            if !right {
-                (wrong, count) = (wrong + &difference(&file, &case, &seen), count + 1);
+            if !passed {
+                (failures, count) = (failures + &difference(&file, &case, &result_lines), count + 1);
             }
         }
     }
-    assert!(wrong.is_empty(), "{wrong}{count} lines differ");
+    assert!(failures.is_empty(), "{failures}{count} lines differ");
 }

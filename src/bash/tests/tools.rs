@@ -25,7 +25,7 @@ struct Case {
 /// A file of cases: the setup lines that run before each case, and the cases with their comments.
 struct Table {
     path: PathBuf,
-    before: Vec<String>,
+    preamble: Vec<String>,
     cases: Vec<(Vec<String>, Case)>,
 }
 
@@ -41,12 +41,12 @@ fn tables() -> Vec<Table> {
 impl Table {
     fn read(path: PathBuf) -> Table {
         let text = fs::read_to_string(&path).unwrap();
-        let mut table = Table { path, before: Vec::new(), cases: Vec::new() };
+        let mut table = Table { path, preamble: Vec::new(), cases: Vec::new() };
         let mut comments = Vec::new();
         for line in text.trim_end_matches('\n').split('\n') {
             let (sign, rest) = line.split_at(line.len().min(2));
             match (sign, table.cases.last_mut()) {
-                ("@ ", _) => table.before.push(rest.to_owned()),
+                ("@ ", _) => table.preamble.push(rest.to_owned()),
                 ("$ ", _) => {
                     let case = Case { command: rest.to_owned(), stdin: String::new(), recorded: Vec::new() };
                     table.cases.push((std::mem::take(&mut comments), case));
@@ -62,17 +62,17 @@ impl Table {
     }
 
     fn script(&self, case: &Case) -> String {
-        self.before.iter().map(|line| format!("{line}\n")).collect::<String>() + &case.command
+        self.preamble.iter().map(|line| format!("{line}\n")).collect::<String>() + &case.command
     }
 
     /// Rewrites the file with the real tools' output.
-    fn fill(&self) {
-        let mut out: String = self.before.iter().map(|line| format!("@ {line}\n")).collect();
+    fn record(&self) {
+        let mut out: String = self.preamble.iter().map(|line| format!("@ {line}\n")).collect();
         for (comments, case) in &self.cases {
             comments.iter().for_each(|line| out += &format!("{line}\n"));
             out += &format!("$ {}\n", case.command.replace('\n', "\n> "));
             case.stdin.lines().for_each(|line| out += &format!("< {line}\n"));
-            real(&self.script(case), &case.stdin).iter().for_each(|line| out += &format!("{line}\n"));
+            run_in_bash(&self.script(case), &case.stdin).iter().for_each(|line| out += &format!("{line}\n"));
         }
         fs::write(&self.path, out).unwrap();
     }
@@ -93,7 +93,7 @@ fn result(out: &[u8], err: &[u8], code: i32) -> Vec<String> {
     [lines('|', out), lines('!', err), vec![format!("? {code}")]].concat()
 }
 
-fn real(script: &str, stdin: &str) -> Vec<String> {
+fn run_in_bash(script: &str, stdin: &str) -> Vec<String> {
     let folder = std::env::temp_dir().join(format!("ottla-tools-{}", std::process::id()));
     fs::create_dir_all(&folder).unwrap();
     let mut command = Command::new("bash");
@@ -107,7 +107,7 @@ fn real(script: &str, stdin: &str) -> Vec<String> {
     result(&output.stdout, &output.stderr, output.status.code().unwrap_or(255))
 }
 
-fn ours(script: &str, stdin: &str) -> Vec<String> {
+fn run_in_ottla(script: &str, stdin: &str) -> Vec<String> {
     let mut world = World::new(WorldConfig::default());
     let host = world.add_host("laptop");
     world.watch();
@@ -136,20 +136,20 @@ fn ours(script: &str, stdin: &str) -> Vec<String> {
 fn output_matches_real_tools() {
     // `FILL=1` records this machine's tools instead.
     if std::env::var_os("FILL").is_some() {
-        return tables().iter().for_each(Table::fill);
+        return tables().iter().for_each(Table::record);
     }
-    let (mut count, mut wrong) = (0, String::new());
+    let (mut count, mut failures) = (0, String::new());
     for table in tables() {
         for (_, case) in &table.cases {
-            let actual = ours(&table.script(case), &case.stdin);
+            let actual = run_in_ottla(&table.script(case), &case.stdin);
             count += 1;
             if actual != case.recorded {
                 let name = table.path.file_stem().unwrap().to_string_lossy().into_owned();
-                wrong += &format!("{name}$ {}\n  here:\n    {}\n", case.command, actual.join("\n    "));
-                wrong += &format!("  there:\n    {}\n", case.recorded.join("\n    "));
+                failures += &format!("{name}$ {}\n  here:\n    {}\n", case.command, actual.join("\n    "));
+                failures += &format!("  there:\n    {}\n", case.recorded.join("\n    "));
             }
         }
     }
-    let failed = wrong.matches("\n  here:\n").count();
-    assert!(wrong.is_empty(), "{wrong}{failed} of {count} differ");
+    let failed = failures.matches("\n  here:\n").count();
+    assert!(failures.is_empty(), "{failures}{failed} of {count} differ");
 }

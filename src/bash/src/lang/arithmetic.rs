@@ -16,11 +16,11 @@ pub struct Evaluation {
 /// # Errors
 /// Bash's error message.
 pub fn evaluate(text: &str, variable: &dyn Fn(&str) -> String) -> Result<Evaluation, String> {
-    evaluate_inside(text, variable, 0)
+    evaluate_at_depth(text, variable, 0)
 }
 
 /// Evaluates at `depth`. A variable's value may itself be an expression.
-fn evaluate_inside(text: &str, variable: &dyn Fn(&str) -> String, depth: u32) -> Result<Evaluation, String> {
+fn evaluate_at_depth(text: &str, variable: &dyn Fn(&str) -> String, depth: u32) -> Result<Evaluation, String> {
     let mut parser = Parser { text, rest: text, last: text, depth, variable, assigned: BTreeMap::new(), skipping: 0 };
     if text.trim().is_empty() {
         return Ok(Evaluation::default());
@@ -34,8 +34,8 @@ fn evaluate_inside(text: &str, variable: &dyn Fn(&str) -> String, depth: u32) ->
         true => Ok(Evaluation { value, assigned: parser.assigned }),
         false => {
             parser.last = parser.rest;
-            let known = |c: char| c.is_ascii_alphanumeric() || "_+-*/%<>=!&|^~?:,()".contains(c);
-            Err(parser.error(match parser.rest.starts_with(known) {
+            let is_valid = |c: char| c.is_ascii_alphanumeric() || "_+-*/%<>=!&|^~?:,()".contains(c);
+            Err(parser.error(match parser.rest.starts_with(is_valid) {
                 true => "syntax error in expression",
                 false => "syntax error: invalid arithmetic operator",
             }))
@@ -58,7 +58,7 @@ const LEVELS: &[&[&str]] = &[
     &["**"],
 ];
 /// Operators whose prefix is an operator of another precedence.
-const LONGER: &[&str] = &["||", "&&", "<<", ">>", "**"];
+const LONG_OPERATORS: &[&str] = &["||", "&&", "<<", ">>", "**"];
 const ASSIGNMENTS: &[&str] = &["=", "+=", "-=", "*=", "/=", "%=", "<<=", ">>=", "&=", "|=", "^="];
 const MAX_DEPTH: u32 = 50;
 
@@ -91,9 +91,9 @@ impl<'a> Parser<'a> {
         }
     }
 
-    fn skip_if<T>(&mut self, skipping: bool, inside: impl FnOnce(&mut Self) -> Result<T, String>) -> Result<T, String> {
+    fn skip_if<T>(&mut self, skipping: bool, parse: impl FnOnce(&mut Self) -> Result<T, String>) -> Result<T, String> {
         self.skipping += u32::from(skipping);
-        let result = inside(self);
+        let result = parse(self);
         self.skipping -= u32::from(skipping);
         result
     }
@@ -119,7 +119,7 @@ impl<'a> Parser<'a> {
     fn operator(&mut self, operators: &[&'static str]) -> Option<&'static str> {
         self.rest = self.rest.trim_start();
         let found = operators.iter().copied().find(|operator| self.rest.starts_with(operator))?;
-        let longer = LONGER.iter().any(|longer| longer.len() > found.len() && self.rest.starts_with(longer));
+        let longer = LONG_OPERATORS.iter().any(|longer| longer.len() > found.len() && self.rest.starts_with(longer));
         let assigns = self.rest[found.len()..].starts_with('=') && !matches!(found, "==" | "!=" | "<=" | ">=");
         if longer || assigns {
             return None;
@@ -137,7 +137,7 @@ impl<'a> Parser<'a> {
             // `**` is right-associative: 2**3**2 is 2**9.
             let next = if operator == "**" { level } else { level + 1 };
             let start = self.rest;
-            let right = self.skip_if(skipping, |parser| parser.deeper(|parser| parser.binary(next)))?;
+            let right = self.skip_if(skipping, |parser| parser.nested(|parser| parser.binary(next)))?;
             if right == 0 && matches!(operator, "/" | "%") {
                 self.last = start;
             }
@@ -146,12 +146,12 @@ impl<'a> Parser<'a> {
         Ok(left)
     }
 
-    fn deeper(&mut self, inside: impl FnOnce(&mut Self) -> Result<i64, String>) -> Result<i64, String> {
+    fn nested(&mut self, parse: impl FnOnce(&mut Self) -> Result<i64, String>) -> Result<i64, String> {
         self.depth += 1;
         if self.depth > MAX_DEPTH {
             return Err(self.error("expression recursion level exceeded"));
         }
-        let result = inside(self);
+        let result = parse(self);
         self.depth -= 1;
         result
     }
@@ -184,13 +184,13 @@ impl<'a> Parser<'a> {
     }
 
     fn unary(&mut self) -> Result<i64, String> {
-        self.deeper(|parser| {
-            for (sign, change) in [("++", 1), ("--", -1)] {
+        self.nested(|parser| {
+            for (symbol, delta) in [("++", 1), ("--", -1)] {
                 let before = parser.rest;
-                if parser.take(sign)
+                if parser.take(symbol)
                     && let Some(name) = parser.name()
                 {
-                    let value = parser.value_of(name)?.wrapping_add(change);
+                    let value = parser.value_of(name)?.wrapping_add(delta);
                     parser.assign(name, value);
                     return Ok(value);
                 }
@@ -244,7 +244,7 @@ impl<'a> Parser<'a> {
             Ok(value) if value == 0 || !text.trim().starts_with('0') => Ok(value),
             _ if self.skipping > 0 || text.trim().is_empty() => Ok(0),
             _ if self.depth > MAX_DEPTH => Err(self.error("expression recursion level exceeded")),
-            _ => Ok(evaluate_inside(&text, self.variable, self.depth + 10)?.value),
+            _ => Ok(evaluate_at_depth(&text, self.variable, self.depth + 10)?.value),
         }
     }
 
@@ -281,20 +281,20 @@ impl<'a> Parser<'a> {
     }
 
     fn variable(&mut self, name: &str) -> Result<i64, String> {
-        for (sign, change) in [("++", 1), ("--", -1)] {
-            if self.take(sign) {
+        for (symbol, delta) in [("++", 1), ("--", -1)] {
+            if self.take(symbol) {
                 let value = self.value_of(name)?;
-                self.assign(name, value.wrapping_add(change));
+                self.assign(name, value.wrapping_add(delta));
                 return Ok(value);
             }
         }
         self.rest = self.rest.trim_start();
-        let sign =
-            ASSIGNMENTS.iter().find(|sign| self.rest.starts_with(*sign)).filter(|_| !self.rest.starts_with("=="));
-        let Some(sign) = sign else { return self.value_of(name) };
-        self.rest = &self.rest[sign.len()..];
+        let symbol =
+            ASSIGNMENTS.iter().find(|symbol| self.rest.starts_with(*symbol)).filter(|_| !self.rest.starts_with("=="));
+        let Some(symbol) = symbol else { return self.value_of(name) };
+        self.rest = &self.rest[symbol.len()..];
         let mut value = self.ternary()?;
-        if let Some(operator) = sign.strip_suffix('=').filter(|operator| !operator.is_empty()) {
+        if let Some(operator) = symbol.strip_suffix('=').filter(|operator| !operator.is_empty()) {
             value = self.apply(operator, self.value_of(name)?, value)?;
         }
         self.assign(name, value);

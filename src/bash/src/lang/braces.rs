@@ -14,7 +14,7 @@ const MAX_BRACES: usize = 100;
 #[derive(Clone, Copy, Debug)]
 enum Unit<'w> {
     Char(char),
-    Whole(&'w Part),
+    Opaque(&'w Part),
 }
 
 /// The items of one brace expression.
@@ -22,55 +22,55 @@ type Items<'w> = Box<dyn Iterator<Item = Vec<Unit<'w>>> + 'w>;
 
 /// Expands the braces in a word. Returns it unchanged if the result would be too large.
 pub fn expand_braces(word: &Word) -> Vec<Word> {
-    has_brace(word).then(|| expanded(word)).flatten().unwrap_or_else(|| vec![word.clone()])
+    has_brace(word).then(|| try_expand(word)).flatten().unwrap_or_else(|| vec![word.clone()])
 }
 
 /// The error message if the expansion would be too large.
 pub(crate) fn too_many_words(word: &Word) -> Option<String> {
     let message = || msg!(unsupported_braces, limit = MAX_WORDS);
-    (has_brace(word) && expanded(word).is_none()).then(message)
+    (has_brace(word) && try_expand(word).is_none()).then(message)
 }
 
 fn has_brace(word: &Word) -> bool {
     word.parts.iter().any(|part| matches!(part, Part::Literal { text, quoted: false } if text.contains('{')))
 }
 
-fn expanded(word: &Word) -> Option<Vec<Word>> {
-    let (mut done, mut waiting, mut budget) = (Vec::new(), vec![units(word)], MAX_UNITS);
-    while let Some(word) = waiting.pop() {
+fn try_expand(word: &Word) -> Option<Vec<Word>> {
+    let (mut done, mut pending, mut budget) = (Vec::new(), vec![units(word)], MAX_UNITS);
+    while let Some(word) = pending.pop() {
         let Some((open, close, items)) = first_braces(&word) else {
             done.push(word);
             continue;
         };
-        let before = waiting.len();
+        let before = pending.len();
         if items.size_hint().0 > MAX_WORDS - done.len() - before {
             return None;
         }
         for item in items {
-            let one = [&word[..open], &item, &word[close + 1..]].concat();
-            budget = budget.checked_sub(one.len())?;
-            waiting.push(one);
+            let expansion = [&word[..open], &item, &word[close + 1..]].concat();
+            budget = budget.checked_sub(expansion.len())?;
+            pending.push(expansion);
         }
-        waiting[before..].reverse();
+        pending[before..].reverse();
     }
-    Some(done.into_iter().map(joined).collect())
+    Some(done.into_iter().map(join_units).collect())
 }
 
 fn units(word: &Word) -> Vec<Unit<'_>> {
     let units = word.parts.iter().flat_map(|part| match part {
         Part::Literal { text, quoted: false } => text.chars().map(Unit::Char).collect(),
-        other => vec![Unit::Whole(other)],
+        other => vec![Unit::Opaque(other)],
     });
     units.collect()
 }
 
-fn joined(units: Vec<Unit>) -> Word {
+fn join_units(units: Vec<Unit>) -> Word {
     let mut parts: Vec<Part> = Vec::with_capacity(1);
     for unit in units {
         match (unit, parts.last_mut()) {
             (Unit::Char(c), Some(Part::Literal { text, quoted: false })) => text.push(c),
             (Unit::Char(c), _) => parts.push(Part::Literal { text: c.to_string(), quoted: false }),
-            (Unit::Whole(part), _) => parts.push(part.clone()),
+            (Unit::Opaque(part), _) => parts.push(part.clone()),
         }
     }
     Word { parts }
@@ -80,13 +80,13 @@ fn joined(units: Vec<Unit>) -> Word {
 fn first_braces<'w>(word: &[Unit<'w>]) -> Option<(usize, usize, Items<'w>)> {
     let opens = word.iter().enumerate().filter(|(_, unit)| matches!(unit, Unit::Char('{')));
     opens.take(MAX_BRACES).find_map(|(open, _)| {
-        let close = matching(word, open)?;
+        let close = matching_brace(word, open)?;
         let inner = &word[open + 1..close];
         Some((open, close, range(inner).or_else(|| alternatives(inner))?))
     })
 }
 
-fn matching(word: &[Unit], open: usize) -> Option<usize> {
+fn matching_brace(word: &[Unit], open: usize) -> Option<usize> {
     let mut depth = 0;
     for (at, unit) in word.iter().enumerate().skip(open) {
         match unit {
@@ -103,11 +103,11 @@ fn matching(word: &[Unit], open: usize) -> Option<usize> {
 
 /// `1..5`, `a..e`, `01..10..3`
 fn range<'w>(inner: &[Unit<'w>]) -> Option<Items<'w>> {
-    let sign = |unit: &Unit| match unit {
+    let as_char = |unit: &Unit| match unit {
         Unit::Char(c) => Some(*c),
-        Unit::Whole(_) => None,
+        Unit::Opaque(_) => None,
     };
-    let inner: String = inner.iter().map(sign).collect::<Option<_>>()?;
+    let inner: String = inner.iter().map(as_char).collect::<Option<_>>()?;
     let mut parts = inner.split("..");
     let (first, last, step) = (parts.next()?, parts.next()?, parts.next());
     let step = step.map_or(Some(1), |step| step.parse::<i64>().ok())?.unsigned_abs().max(1);
@@ -127,12 +127,12 @@ fn range<'w>(inner: &[Unit<'w>]) -> Option<Items<'w>> {
     let at = move |n: u64| {
         if from <= to { from.wrapping_add_unsigned(n * step) } else { from.wrapping_sub_unsigned(n * step) }
     };
-    let shown = move |n: i64| match width {
+    let format_item = move |n: i64| match width {
         Some(width) if n < 0 => format!("-{}", pad::zeros(&n.unsigned_abs().to_string(), width.saturating_sub(1))),
         Some(width) => pad::zeros(&n.to_string(), width),
         None => u32::try_from(n).ok().and_then(char::from_u32).map(String::from).unwrap_or_default(),
     };
-    Some(Box::new((0..=count).map(move |n| shown(at(n)).chars().map(Unit::Char).collect())))
+    Some(Box::new((0..=count).map(move |n| format_item(at(n)).chars().map(Unit::Char).collect())))
 }
 
 fn alternatives<'w>(inner: &[Unit<'w>]) -> Option<Items<'w>> {

@@ -62,27 +62,29 @@ fn match_from(mut pattern: &Pattern, mut text: &[char], steps: &mut u32) -> bool
                 return (0..=text.len()).any(|from| match_from(&pattern[1..], &text[from..], steps));
             }
             (Some(_), None) => return false,
-            (Some(_), Some(letter)) => match step(pattern, *letter) {
+            (Some(_), Some(c)) => match step(pattern, *c) {
                 Step::Matched(length) => (pattern, text) = (&pattern[length..], &text[1..]),
-                Step::Star | Step::No => return false,
+                Step::Star | Step::NoMatch => return false,
             },
         }
     }
 }
 
 fn match_group(pattern: &Pattern, alternatives: &[&Pattern], rest: &Pattern, text: &[char], steps: &mut u32) -> bool {
-    let sign = pattern[0].0;
-    if matches!(sign, '?' | '*') && match_from(rest, text, steps) {
+    let operator = pattern[0].0;
+    if matches!(operator, '?' | '*') && match_from(rest, text, steps) {
         return true;
     }
     // After one match, a repeating group continues as `*(…)`.
-    let again: Vec<(char, bool)> = std::iter::once(('*', false)).chain(pattern[1..].iter().copied()).collect();
+    let repeated: Vec<(char, bool)> = std::iter::once(('*', false)).chain(pattern[1..].iter().copied()).collect();
     (0..=text.len()).any(|end| {
         let found = alternatives.iter().any(|alternative| match_from(alternative, &text[..end], steps));
-        match sign {
+        match operator {
             '!' => !found && match_from(rest, &text[end..], steps),
             '*' | '+' => {
-                found && (match_from(rest, &text[end..], steps) || (end > 0 && match_from(&again, &text[end..], steps)))
+                found
+                    && (match_from(rest, &text[end..], steps)
+                        || (end > 0 && match_from(&repeated, &text[end..], steps)))
             }
             _ => found && match_from(rest, &text[end..], steps),
         }

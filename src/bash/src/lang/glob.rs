@@ -25,7 +25,7 @@ pub fn matches_glob(pattern: &[(char, bool)], text: &str) -> bool {
                 star = Some((p + 1, t));
                 p += 1;
             }
-            Step::No => match star {
+            Step::NoMatch => match star {
                 Some((after, from)) => {
                     star = Some((after, from + 1));
                     (p, t) = (after, from + 1);
@@ -44,7 +44,7 @@ pub(super) enum Step {
     /// The pattern starts with `*`.
     Star,
     /// No match.
-    No,
+    NoMatch,
 }
 
 pub(super) fn step(pattern: &[(char, bool)], c: char) -> Step {
@@ -53,12 +53,12 @@ pub(super) fn step(pattern: &[(char, bool)], c: char) -> Step {
         Some(('?', false)) => Step::Matched(1),
         Some(('[', false)) => match class(pattern, c) {
             Some((true, length)) => Step::Matched(length),
-            Some((false, _)) => Step::No,
+            Some((false, _)) => Step::NoMatch,
             None if c == '[' => Step::Matched(1),
-            None => Step::No,
+            None => Step::NoMatch,
         },
         Some((p, _)) if *p == c => Step::Matched(1),
-        _ => Step::No,
+        _ => Step::NoMatch,
     }
 }
 
@@ -83,7 +83,7 @@ fn in_named_class(kind: &str, c: char) -> Option<bool> {
 }
 
 /// The name and length of a leading `[:class:]`.
-fn kind_at(pattern: &[(char, bool)]) -> Option<(String, usize)> {
+fn leading_class(pattern: &[(char, bool)]) -> Option<(String, usize)> {
     let [('[', _), (':', _), rest @ ..] = pattern else { return None };
     let name: String = rest.iter().map(|part| part.0).take_while(char::is_ascii_lowercase).collect();
     let closes = matches!(rest.get(name.len()..), Some([(':', _), (']', _), ..]));
@@ -96,22 +96,22 @@ fn class(pattern: &[(char, bool)], c: char) -> Option<(bool, usize)> {
     let first = 1 + usize::from(negated);
     let (mut at, mut found) = (first, false);
     loop {
-        let (letter, quoted) = *pattern.get(at)?;
-        if letter == ']' && !quoted && at > first {
+        let (member, quoted) = *pattern.get(at)?;
+        if member == ']' && !quoted && at > first {
             return Some((found != negated, at + 1));
         }
-        if let Some((kind, length)) = kind_at(&pattern[at..]) {
+        if let Some((kind, length)) = leading_class(&pattern[at..]) {
             found |= in_named_class(&kind, c).unwrap_or(false);
             at += length;
             continue;
         }
         match (pattern.get(at + 1), pattern.get(at + 2)) {
             (Some(('-', false)), Some((last, last_quoted))) if *last != ']' || *last_quoted => {
-                found |= (letter..=*last).contains(&c);
+                found |= (member..=*last).contains(&c);
                 at += 3;
             }
             _ => {
-                found |= letter == c;
+                found |= member == c;
                 at += 1;
             }
         }

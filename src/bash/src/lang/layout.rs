@@ -7,14 +7,14 @@ use super::{
 };
 
 /// The indentation width.
-const STEP: usize = 4;
+const INDENT: usize = 4;
 /// Words that end a list of commands.
-const ENDS: &[&str] = &["then", "elif", "else", "fi", "do", "done", "esac", "}"];
+const LIST_TERMINATORS: &[&str] = &["then", "elif", "else", "fi", "do", "done", "esac", "}"];
 
 /// Formats a function definition from its name and its body's source.
 pub fn function_text(name: &str, body: &str) -> String {
-    let written = tokens(body, 0, 1).ok().and_then(|tokens| Layout { text: body, tokens: &tokens, at: 0 }.body(0));
-    format!("{name} () \n{}", written.as_deref().unwrap_or(body))
+    let formatted = tokens(body, 0, 1).ok().and_then(|tokens| Layout { text: body, tokens: &tokens, at: 0 }.body(0));
+    format!("{name} () \n{}", formatted.as_deref().unwrap_or(body))
 }
 
 struct Layout<'a> {
@@ -28,7 +28,7 @@ fn pad(indent: usize) -> String {
 }
 
 /// Appends `;` unless the list already has a terminator.
-fn closed(list: String) -> String {
+fn terminated(list: String) -> String {
     if list.ends_with(['&', '\n']) { list } else { list + ";" }
 }
 
@@ -47,14 +47,14 @@ impl<'a> Layout<'a> {
         }
     }
 
-    fn take(&mut self, wanted: &str) -> bool {
-        let found = self.word() == wanted || self.operator(0) == wanted;
+    fn take(&mut self, expected: &str) -> bool {
+        let found = self.word() == expected || self.operator(0) == expected;
         self.at += usize::from(found);
         found
     }
 
-    fn expect(&mut self, wanted: &str) -> Option<()> {
-        self.take(wanted).then_some(())
+    fn expect(&mut self, expected: &str) -> Option<()> {
+        self.take(expected).then_some(())
     }
 
     /// Consumes a token and returns its source text.
@@ -65,7 +65,7 @@ impl<'a> Layout<'a> {
     }
 
     /// Skips newlines and returns the here-documents that follow them.
-    fn lines(&mut self) -> String {
+    fn skip_newlines(&mut self) -> String {
         let mut documents = String::new();
         while let Some(Token { kind: TokenKind::NewLine, start, end, .. }) = self.tokens.get(self.at) {
             documents += &self.text[start + 1..*end];
@@ -74,25 +74,25 @@ impl<'a> Layout<'a> {
         documents
     }
 
-    fn is_over(&self) -> bool {
+    fn at_list_end(&self) -> bool {
         self.at >= self.tokens.len()
             || [")", ";;", ";&", ";;&"].contains(&self.operator(0))
-            || ENDS.contains(&self.word())
+            || LIST_TERMINATORS.contains(&self.word())
     }
 
     fn list(&mut self, indent: usize) -> Option<String> {
-        self.lines();
+        self.skip_newlines();
         let mut out = String::new();
-        while !self.is_over() {
+        while !self.at_list_end() {
             out += &self.and_or(indent)?;
             let background = self.take("&");
             self.take(";");
-            let documents = self.lines();
+            let documents = self.skip_newlines();
             out += if background { " &" } else { "" };
             if !documents.is_empty() {
                 out += &format!("\n{documents}");
             }
-            match (self.is_over(), background, documents.is_empty()) {
+            match (self.at_list_end(), background, documents.is_empty()) {
                 (true, ..) => {}
                 (false, true, _) => out.push(' '),
                 (false, false, true) => out += &format!(";\n{}", pad(indent)),
@@ -104,28 +104,28 @@ impl<'a> Layout<'a> {
 
     fn and_or(&mut self, indent: usize) -> Option<String> {
         let mut out = self.pipeline(indent)?;
-        while let sign @ ("&&" | "||") = self.operator(0) {
+        while let symbol @ ("&&" | "||") = self.operator(0) {
             self.at += 1;
-            self.lines();
-            out += &format!(" {sign} {}", self.pipeline(indent)?);
+            self.skip_newlines();
+            out += &format!(" {symbol} {}", self.pipeline(indent)?);
         }
         Some(out)
     }
 
     fn pipeline(&mut self, indent: usize) -> Option<String> {
         let mut out = String::new();
-        while let sign @ ("!" | "time") = self.word() {
+        while let symbol @ ("!" | "time") = self.word() {
             self.at += 1;
-            out += &format!("{sign} ");
-            if sign == "time" && self.take("-p") {
+            out += &format!("{symbol} ");
+            if symbol == "time" && self.take("-p") {
                 out += "-p ";
             }
         }
         out += &self.command(indent)?;
-        while let sign @ ("|" | "|&") = self.operator(0) {
+        while let symbol @ ("|" | "|&") = self.operator(0) {
             self.at += 1;
-            self.lines();
-            let errors = if sign == "|&" { " 2>&1" } else { "" };
+            self.skip_newlines();
+            let errors = if symbol == "|&" { " 2>&1" } else { "" };
             out += &format!("{errors} | {}", self.command(indent)?);
         }
         Some(out)
@@ -138,11 +138,11 @@ impl<'a> Layout<'a> {
             ("{", _) => self.group(indent)?,
             ("if", _) => {
                 self.at += 1;
-                self.condition(indent)?
+                self.if_command(indent)?
             }
             (word @ ("while" | "until"), _) => {
                 self.at += 1;
-                let condition = closed(self.list(indent)?);
+                let condition = terminated(self.list(indent)?);
                 format!("{word} {condition} {}", self.loop_body(indent)?)
             }
             (word @ ("for" | "select"), _) => {
@@ -191,9 +191,9 @@ impl<'a> Layout<'a> {
 
     fn group(&mut self, indent: usize) -> Option<String> {
         self.expect("{")?;
-        let list = self.list(indent + STEP)?;
+        let list = self.list(indent + INDENT)?;
         self.expect("}")?;
-        Some(format!("{{ \n{}{list}\n{}}}", pad(indent + STEP), pad(indent)))
+        Some(format!("{{ \n{}{list}\n{}}}", pad(indent + INDENT), pad(indent)))
     }
 
     /// A function body, which bash always prints in braces.
@@ -201,8 +201,8 @@ impl<'a> Layout<'a> {
         if self.word() == "{" {
             return self.command(indent);
         }
-        let command = self.command(indent + STEP)?;
-        Some(format!("{{ \n{}{command}\n{}}}", pad(indent + STEP), pad(indent)))
+        let command = self.command(indent + INDENT)?;
+        Some(format!("{{ \n{}{command}\n{}}}", pad(indent + INDENT), pad(indent)))
     }
 
     fn function(&mut self, indent: usize) -> Option<String> {
@@ -210,49 +210,51 @@ impl<'a> Layout<'a> {
         if self.take("(") {
             self.expect(")")?;
         }
-        self.lines();
+        self.skip_newlines();
         Some(format!("function {name} () \n{}{}", pad(indent), self.body(indent)?))
     }
 
     /// `do …; done`
     fn loop_body(&mut self, indent: usize) -> Option<String> {
         self.expect("do")?;
-        let list = closed(self.list(indent + STEP)?);
+        let list = terminated(self.list(indent + INDENT)?);
         self.expect("done")?;
-        Some(format!("do\n{}{list}\n{}done", pad(indent + STEP), pad(indent)))
+        Some(format!("do\n{}{list}\n{}done", pad(indent + INDENT), pad(indent)))
     }
 
     /// The header of a `for` or `select` loop.
     fn head(&mut self) -> Option<String> {
         let name = self.next()?;
-        let head = match name.strip_prefix("((").and_then(|sums| sums.strip_suffix("))")) {
-            Some(sums) => {
-                let sums: Vec<&str> =
-                    sums.split(';').map(|sum| if sum.trim().is_empty() { "1" } else { sum.trim() }).collect();
-                format!("(({}))", sums.join("; "))
+        let head = match name.strip_prefix("((").and_then(|clauses| clauses.strip_suffix("))")) {
+            Some(clauses) => {
+                let clauses: Vec<&str> = clauses
+                    .split(';')
+                    .map(|clause| if clause.trim().is_empty() { "1" } else { clause.trim() })
+                    .collect();
+                format!("(({}))", clauses.join("; "))
             }
             None => {
-                self.lines();
+                self.skip_newlines();
                 let words = if self.take("in") { self.simple()? } else { "\"$@\"".to_owned() };
                 format!("{name} in {words};")
             }
         };
         self.take(";");
-        self.lines();
+        self.skip_newlines();
         Some(head)
     }
 
     /// Everything after `if` or `elif`, up to `fi`.
-    fn condition(&mut self, indent: usize) -> Option<String> {
-        let condition = closed(self.list(indent)?);
+    fn if_command(&mut self, indent: usize) -> Option<String> {
+        let condition = terminated(self.list(indent)?);
         self.expect("then")?;
-        let (inner, outer) = (pad(indent + STEP), pad(indent));
-        let mut out = format!("if {condition} then\n{inner}{}\n{outer}", closed(self.list(indent + STEP)?));
+        let (inner, outer) = (pad(indent + INDENT), pad(indent));
+        let mut out = format!("if {condition} then\n{inner}{}\n{outer}", terminated(self.list(indent + INDENT)?));
         if self.take("elif") {
-            return Some(out + &format!("else\n{inner}{};\n{outer}fi", self.condition(indent + STEP)?));
+            return Some(out + &format!("else\n{inner}{};\n{outer}fi", self.if_command(indent + INDENT)?));
         }
         if self.take("else") {
-            out += &format!("else\n{inner}{}\n{outer}", closed(self.list(indent + STEP)?));
+            out += &format!("else\n{inner}{}\n{outer}", terminated(self.list(indent + INDENT)?));
         }
         self.expect("fi")?;
         Some(out + "fi")
@@ -261,10 +263,10 @@ impl<'a> Layout<'a> {
     fn case_command(&mut self, indent: usize) -> Option<String> {
         self.at += 1;
         let mut out = format!("case {} in ", self.next()?);
-        self.lines();
+        self.skip_newlines();
         self.expect("in")?;
-        self.lines();
-        let inner = pad(indent + STEP);
+        self.skip_newlines();
+        let inner = pad(indent + INDENT);
         while !self.take("esac") {
             self.take("(");
             let mut patterns = vec![self.next()?];
@@ -272,13 +274,13 @@ impl<'a> Layout<'a> {
                 patterns.push(self.next()?);
             }
             self.expect(")")?;
-            let list = self.list(indent + 2 * STEP)?;
+            let list = self.list(indent + 2 * INDENT)?;
             let end = match self.operator(0) {
                 "" => ";;",
                 end => self.next().map(|_| end)?,
             };
-            self.lines();
-            let list = if list.is_empty() { list } else { pad(indent + 2 * STEP) + &list };
+            self.skip_newlines();
+            let list = if list.is_empty() { list } else { pad(indent + 2 * INDENT) + &list };
             out += &format!("\n{inner}{})\n{list}\n{inner}{end}", patterns.join(" | "));
         }
         Some(out + &format!("\n{}esac", pad(indent)))

@@ -39,8 +39,8 @@ const OPERATORS: &[&str] = &[
 ];
 
 /// Whether a command may follow this token. `(` is excluded so that nested `((` is not rescanned repeatedly.
-pub(super) fn begins_command(before: Option<&Token>) -> bool {
-    match before.map(|token| &token.kind) {
+pub(super) fn begins_command(previous: Option<&Token>) -> bool {
+    match previous.map(|token| &token.kind) {
         None | Some(TokenKind::NewLine) => true,
         Some(TokenKind::Operator(operator)) => {
             matches!(*operator, ";" | "&" | "&&" | "||" | "|" | "|&" | ";;" | ";&" | ";;&" | ")")
@@ -52,9 +52,9 @@ pub(super) fn begins_command(before: Option<&Token>) -> bool {
     }
 }
 
-/// The word mode for the right operand, if `before` is a comparison in `[[ … ]]`.
-fn pattern_of(before: Option<&Token>) -> Option<WordMode> {
-    let Some(TokenKind::Word(word)) = before.map(|token| &token.kind) else { return None };
+/// The word mode for the right operand, if `previous` is a comparison in `[[ … ]]`.
+fn operand_mode(previous: Option<&Token>) -> Option<WordMode> {
+    let Some(TokenKind::Word(word)) = previous.map(|token| &token.kind) else { return None };
     match word.plain()? {
         "=~" => Some(WordMode::Expression),
         "=" | "==" | "!=" => Some(WordMode::Plain),
@@ -122,8 +122,8 @@ pub(super) fn tokens(text: &str, depth: u32, line: u32) -> Result<Vec<Token>, Sy
 }
 
 /// Whether a `(` directly follows `NAME=`.
-fn begins_list(before: Option<&Token>, start: usize) -> bool {
-    before.is_some_and(|token| {
+fn begins_list(previous: Option<&Token>, start: usize) -> bool {
+    previous.is_some_and(|token| {
         let assigns =
             matches!(&token.kind, TokenKind::Word(word) if word.plain().is_some_and(|text| text.ends_with('=')));
         assigns && token.end == start
@@ -131,9 +131,13 @@ fn begins_list(before: Option<&Token>, start: usize) -> bool {
 }
 
 /// Reads the next word, operator or descriptor.
-fn token(scanner: &mut Scanner<'_>, before: Option<&Token>, in_condition: &mut bool) -> Result<TokenKind, SyntaxError> {
-    if let Some(reading) = pattern_of(before).filter(|_| *in_condition) {
-        let word = scanner.word_as(reading)?;
+fn token(
+    scanner: &mut Scanner<'_>,
+    previous: Option<&Token>,
+    in_condition: &mut bool,
+) -> Result<TokenKind, SyntaxError> {
+    if let Some(mode) = operand_mode(previous).filter(|_| *in_condition) {
+        let word = scanner.word_as(mode)?;
         if !word.parts.is_empty() {
             return Ok(TokenKind::Word(word));
         }
@@ -146,7 +150,7 @@ fn token(scanner: &mut Scanner<'_>, before: Option<&Token>, in_condition: &mut b
     {
         return Ok(TokenKind::Operator(operator));
     }
-    let first = begins_command(before);
+    let first = begins_command(previous);
     let word = scanner.word_as(if first { WordMode::First } else { WordMode::Plain })?;
     match word.plain() {
         Some("[[") if first => *in_condition = true,

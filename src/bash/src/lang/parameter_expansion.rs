@@ -15,7 +15,7 @@ pub(super) fn is_name(c: char) -> bool {
 }
 
 /// A text inside `${…}`, with its own quotes, variables and commands.
-fn inside(scanner: &Scanner<'_>, text: &str, quoted: bool) -> Result<Word, SyntaxError> {
+fn parse_operand(scanner: &Scanner<'_>, text: &str, quoted: bool) -> Result<Word, SyntaxError> {
     let mut scanner = scanner.nested(text)?;
     if quoted { scanner.alternative() } else { scanner.word_as(WordMode::Whole) }
 }
@@ -51,12 +51,12 @@ fn variable<'t>(scanner: &Scanner<'_>, text: &'t str) -> Result<Option<Variable<
 
 /// Parses the text between `${` and `}`.
 pub(super) fn braced(scanner: &Scanner<'_>, inner: &str, quoted: bool) -> Result<Parameter, SyntaxError> {
-    for (sign, only) in [('#', VariableUse::Length), ('!', VariableUse::Named)] {
+    for (sign, prefix_use) in [('#', VariableUse::Length), ('!', VariableUse::Named)] {
         if let Some(rest) = inner.strip_prefix(sign)
             && let Some((name, index, "")) = variable(scanner, rest)?
         {
             let keys = sign == '!' && matches!(index, Some(Index::Each | Index::Joined));
-            let usage = if keys { VariableUse::Keys } else { only };
+            let usage = if keys { VariableUse::Keys } else { prefix_use };
             return Ok(Parameter { name, index, usage });
         }
     }
@@ -76,18 +76,18 @@ pub(super) fn braced(scanner: &Scanner<'_>, inner: &str, quoted: bool) -> Result
 
 /// Parses the operator after the name; `None` if it is unknown.
 fn usage(scanner: &Scanner<'_>, rest: &str, quoted: bool) -> Result<Option<VariableUse>, SyntaxError> {
-    let mut signs = rest.chars();
-    Ok(Some(match (signs.next(), signs.next()) {
+    let mut chars = rest.chars();
+    Ok(Some(match (chars.next(), chars.next()) {
         (None, _) => VariableUse::Value,
         (Some(':'), Some(sign @ ('-' | '+' | '=' | '?'))) => {
-            VariableUse::Otherwise { sign, empty: true, text: inside(scanner, &rest[2..], quoted)? }
+            VariableUse::Otherwise { sign, empty: true, text: parse_operand(scanner, &rest[2..], quoted)? }
         }
         (Some(sign @ ('-' | '+' | '=' | '?')), _) => {
-            VariableUse::Otherwise { sign, empty: false, text: inside(scanner, &rest[1..], quoted)? }
+            VariableUse::Otherwise { sign, empty: false, text: parse_operand(scanner, &rest[1..], quoted)? }
         }
         (Some(sign @ ('%' | '#')), second) => {
             let longest = second == Some(sign);
-            let pattern = inside(scanner, &rest[1 + usize::from(longest)..], false)?;
+            let pattern = parse_operand(scanner, &rest[1 + usize::from(longest)..], false)?;
             VariableUse::Without { pattern, end: sign == '%', longest }
         }
         (Some('/'), second) => {
@@ -99,8 +99,8 @@ fn usage(scanner: &Scanner<'_>, rest: &str, quoted: bool) -> Result<Option<Varia
             };
             let (pattern, new) = split_replacement(&rest[1 + usize::from(place != ReplaceMode::First)..]);
             VariableUse::Replace {
-                pattern: inside(scanner, pattern, false)?,
-                new: inside(scanner, new, quoted)?,
+                pattern: parse_operand(scanner, pattern, false)?,
+                new: parse_operand(scanner, new, quoted)?,
                 quoted,
                 place,
             }
@@ -112,7 +112,7 @@ fn usage(scanner: &Scanner<'_>, rest: &str, quoted: bool) -> Result<Option<Varia
         (Some(sign @ ('^' | ',' | '~')), second) => {
             let all = second == Some(sign);
             let which = &rest[1 + usize::from(all)..];
-            let which = if which.is_empty() { None } else { Some(inside(scanner, which, false)?) };
+            let which = if which.is_empty() { None } else { Some(parse_operand(scanner, which, false)?) };
             VariableUse::Letters { sign, all, which }
         }
         (Some('@'), Some(letter @ ('Q' | 'U' | 'u' | 'L' | 'E' | 'A' | 'K' | 'a' | 'k'))) if rest.len() == 2 => {

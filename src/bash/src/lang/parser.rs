@@ -74,8 +74,8 @@ impl Parser<'_> {
         }
     }
 
-    fn operator(&mut self, what: &str) -> bool {
-        let found = matches!(self.peek(), Some(TokenKind::Operator(op)) if *op == what);
+    fn operator(&mut self, expected: &str) -> bool {
+        let found = matches!(self.peek(), Some(TokenKind::Operator(op)) if *op == expected);
         self.at += usize::from(found);
         found
     }
@@ -87,14 +87,14 @@ impl Parser<'_> {
         }
     }
 
-    fn take_keyword(&mut self, what: &str) -> bool {
-        let found = self.keyword() == Some(what);
+    fn take_keyword(&mut self, expected: &str) -> bool {
+        let found = self.keyword() == Some(expected);
         self.at += usize::from(found);
         found
     }
 
-    fn expect_keyword(&mut self, what: &str) -> Result<(), SyntaxError> {
-        match self.take_keyword(what) {
+    fn expect_keyword(&mut self, expected: &str) -> Result<(), SyntaxError> {
+        match self.take_keyword(expected) {
             true => Ok(()),
             false => Err(self.unexpected()),
         }
@@ -108,14 +108,14 @@ impl Parser<'_> {
 
     /// Commands up to one of the `ends` (keywords or `)`), which is left in place, or to the end of the text.
     fn list(&mut self, ends: &[&str]) -> Result<List, SyntaxError> {
-        let list = self.list_or_nothing(ends)?;
+        let list = self.optional_list(ends)?;
         match list.is_empty() && !ends.is_empty() {
             true => Err(self.unexpected()),
             false => Ok(list),
         }
     }
 
-    fn list_or_nothing(&mut self, ends: &[&str]) -> Result<List, SyntaxError> {
+    fn optional_list(&mut self, ends: &[&str]) -> Result<List, SyntaxError> {
         self.depth += 1;
         if self.depth > MAX_DEPTH {
             return Err(SyntaxError::TooDeep);
@@ -305,7 +305,7 @@ impl Parser<'_> {
             if !self.operator(")") {
                 return Err(self.unexpected());
             }
-            let body = Arc::new(self.list_or_nothing(&[";;", ";&", ";;&", "esac"])?);
+            let body = Arc::new(self.optional_list(&[";;", ";&", ";;&", "esac"])?);
             self.skip_newlines();
             let after = match () {
                 () if self.operator(";&") => CaseTerminator::Next,
@@ -358,8 +358,8 @@ impl Parser<'_> {
             let Some(TokenKind::Word(word)) = self.peek() else { break };
             let word = word.clone();
             let command = simple.words.first().map(|word| word.plain().unwrap_or_default());
-            if let Some(left_out) = word.plain().filter(|w| command.is_none() && UNSUPPORTED.contains(w)) {
-                return Err(SyntaxError::Unsupported(left_out.to_owned()));
+            if let Some(unsupported) = word.plain().filter(|w| command.is_none() && UNSUPPORTED.contains(w)) {
+                return Err(SyntaxError::Unsupported(unsupported.to_owned()));
             }
             let may_assign = command.is_none_or(|command| DECLARE.contains(&command));
             if let Some(mut assignment) = assignment(&word).filter(|_| may_assign) {
@@ -395,9 +395,9 @@ impl Parser<'_> {
     /// Parses the `(…)` after `NAME=`, if present.
     fn array_literal(&mut self, assignment: &mut Assignment) -> Result<bool, SyntaxError> {
         let Assigned::Text(word) = &assignment.value else { return Ok(false) };
-        let nothing = |part: &Part| matches!(part, Part::Literal { text, quoted: false } if text.is_empty());
+        let is_blank = |part: &Part| matches!(part, Part::Literal { text, quoted: false } if text.is_empty());
         let adjacent = self.tokens.get(self.at).is_some_and(|next| next.start == self.tokens[self.at - 1].end);
-        if !(word.parts.iter().all(nothing) && adjacent && self.operator("(")) {
+        if !(word.parts.iter().all(is_blank) && adjacent && self.operator("(")) {
             return Ok(false);
         }
         let mut members = Vec::new();
@@ -547,28 +547,28 @@ fn mark_quoted(mut word: Word) -> Word {
 
 /// Splits the three expressions of `for ((…))`.
 fn split_for_clauses(text: &Word) -> Option<[Word; 3]> {
-    let mut sums = vec![Word::default()];
+    let mut clauses = vec![Word::default()];
     for part in &text.parts {
         let Part::Literal { text, quoted } = part else {
-            sums.last_mut()?.parts.push(part.clone());
+            clauses.last_mut()?.parts.push(part.clone());
             continue;
         };
         for (at, piece) in text.split(';').enumerate() {
             if at > 0 {
-                sums.push(Word::default());
+                clauses.push(Word::default());
             }
-            sums.last_mut()?.parts.push(Part::Literal { text: piece.to_owned(), quoted: *quoted });
+            clauses.last_mut()?.parts.push(Part::Literal { text: piece.to_owned(), quoted: *quoted });
         }
     }
-    sums.try_into().ok()
+    clauses.try_into().ok()
 }
 
-fn redirects<'a>(command: &'a mut Command, none: &'a mut Vec<Redirect>) -> &'a mut Vec<Redirect> {
+fn redirects<'a>(command: &'a mut Command, fallback: &'a mut Vec<Redirect>) -> &'a mut Vec<Redirect> {
     match command {
         Command::Simple(simple) => &mut simple.redirects,
         Command::Compound { redirects, .. } => redirects,
         // The parser gives a function no redirections of its own.
-        Command::Function { .. } => none,
+        Command::Function { .. } => fallback,
     }
 }
 

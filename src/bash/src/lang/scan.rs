@@ -63,9 +63,9 @@ impl<'a> Scanner<'a> {
     /// The line that the scanner is in.
     pub(super) fn line_number(&mut self) -> u32 {
         let (at, lines) = self.counted;
-        let more = self.text[at..self.at].bytes().filter(|b| *b == b'\n').count() as u32;
-        self.counted = (self.at, lines + more);
-        self.first_line + lines + more
+        let newlines = self.text[at..self.at].bytes().filter(|b| *b == b'\n').count() as u32;
+        self.counted = (self.at, lines + newlines);
+        self.first_line + lines + newlines
     }
 
     /// Commands inside the text that was just read.
@@ -92,11 +92,11 @@ impl<'a> Scanner<'a> {
         Some(c)
     }
 
-    /// Consumes `what` if it is next.
-    pub(super) fn take(&mut self, what: &str) -> bool {
-        let found = self.rest().starts_with(what);
+    /// Consumes `expected` if it is next.
+    pub(super) fn take(&mut self, expected: &str) -> bool {
+        let found = self.rest().starts_with(expected);
         if found {
-            self.at += what.len();
+            self.at += expected.len();
         }
         found
     }
@@ -177,29 +177,29 @@ impl<'a> Scanner<'a> {
     }
 
     /// Reads a word in the given mode.
-    pub(super) fn word_as(&mut self, reading: WordMode) -> Result<Word, SyntaxError> {
+    pub(super) fn word_as(&mut self, mode: WordMode) -> Result<Word, SyntaxError> {
         let mut parts = Vec::new();
         // Unclosed parentheses within the word.
         let mut open = 0;
         // The end offset of a subscript, which may contain blanks.
         let mut subscript = 0;
         while let Some(c) = self.peek() {
-            if c == '[' && subscript == 0 && may_have_subscript(&parts, reading) {
+            if c == '[' && subscript == 0 && may_have_subscript(&parts, mode) {
                 subscript = self.subscript_end().unwrap_or(0);
             }
-            if reading != WordMode::Whole && self.at >= subscript && self.ends_word(c, reading, &mut open) {
+            if mode != WordMode::Whole && self.at >= subscript && self.ends_word(c, mode, &mut open) {
                 break;
             }
             match c {
-                '<' | '>' if reading != WordMode::Whole && open == 0 && self.at_process_substitution() => {
+                '<' | '>' if mode != WordMode::Whole && open == 0 && self.at_process_substitution() => {
                     self.next();
                     self.next();
-                    let list = self.enclosed()?;
+                    let list = self.substitution_body()?;
                     parts.push(if c == '<' { Part::FileOf { list } } else { Part::FileFor { list } });
                 }
                 '\'' => {
                     self.next();
-                    let text = self.until('\'')?;
+                    let text = self.read_until('\'')?;
                     push(&mut parts, &text, true);
                 }
                 '"' => {
@@ -234,18 +234,18 @@ impl<'a> Scanner<'a> {
     }
 
     /// Whether the word ends before `c`. Tracks its parentheses in `open`.
-    fn ends_word(&self, c: char, reading: WordMode, open: &mut u32) -> bool {
+    fn ends_word(&self, c: char, mode: WordMode, open: &mut u32) -> bool {
         let before = self.text[..self.at].chars().next_back().unwrap_or(' ');
         let next = self.rest()[c.len_utf8()..].chars().next();
         match c {
-            '(' if *open > 0 || reading == WordMode::Expression => *open += 1,
-            '(' if "?*+@!".contains(before) && (reading == WordMode::Plain || before != '!') && next != Some(')') => {
+            '(' if *open > 0 || mode == WordMode::Expression => *open += 1,
+            '(' if "?*+@!".contains(before) && (mode == WordMode::Plain || before != '!') && next != Some(')') => {
                 *open += 1;
             }
             ')' if *open > 0 => *open -= 1,
             '<' | '>' if self.at_process_substitution() => return false,
             ' ' | '\t' | '\n' if *open == 0 => return true,
-            '|' | '<' | '>' if reading == WordMode::Expression => {}
+            '|' | '<' | '>' if mode == WordMode::Expression => {}
             ';' | '&' | '|' | '<' | '>' | '(' | ')' if *open == 0 => return true,
             _ => {}
         }
@@ -253,7 +253,7 @@ impl<'a> Scanner<'a> {
     }
 
     /// The commands up to the `)` that closes them.
-    fn enclosed(&mut self) -> Result<Arc<List>, SyntaxError> {
+    fn substitution_body(&mut self) -> Result<Arc<List>, SyntaxError> {
         let inner = &self.rest()[..commands_end(self.rest())?];
         self.at += inner.len() + 1;
         self.commands(inner)
@@ -279,7 +279,7 @@ impl<'a> Scanner<'a> {
         Ok(Word { parts })
     }
 
-    fn until(&mut self, close: char) -> Result<String, SyntaxError> {
+    fn read_until(&mut self, close: char) -> Result<String, SyntaxError> {
         let rest = self.rest();
         let length = rest.find(close).ok_or(SyntaxError::Unclosed(close))?;
         self.at += length + close.len_utf8();
@@ -342,13 +342,13 @@ impl<'a> Scanner<'a> {
             return Ok(());
         }
         if self.take("(") {
-            let list = self.enclosed()?;
+            let list = self.substitution_body()?;
             parts.push(Part::Substitution { list, quoted });
             return Ok(());
         }
         if self.take("[") {
             // `$[…]` is the legacy arithmetic syntax.
-            let inner = self.until(']')?;
+            let inner = self.read_until(']')?;
             parts.push(Part::Arithmetic { text: self.expression(&inner)? });
             return Ok(());
         }
@@ -359,7 +359,7 @@ impl<'a> Scanner<'a> {
             return Ok(());
         }
         if !quoted && self.take("'") {
-            let text = self.escaped_quote()?;
+            let text = self.ansi_c_string()?;
             push(parts, &text, true);
             return Ok(());
         }
@@ -423,7 +423,7 @@ impl<'a> Scanner<'a> {
                     self.next();
                 }
                 '\'' => {
-                    self.until('\'')?;
+                    self.read_until('\'')?;
                 }
                 '"' => self.skip_double_quoted()?,
                 '(' => open += 1,
@@ -451,7 +451,7 @@ impl<'a> Scanner<'a> {
     }
 
     /// `$'…'`: the escapes of C.
-    fn escaped_quote(&mut self) -> Result<String, SyntaxError> {
+    fn ansi_c_string(&mut self) -> Result<String, SyntaxError> {
         let start = self.at;
         loop {
             match self.next().ok_or(SyntaxError::Unclosed('\''))? {
@@ -464,8 +464,8 @@ impl<'a> Scanner<'a> {
 }
 
 /// Whether `[` after these parts may begin the subscript of an assignment.
-fn may_have_subscript(parts: &[Part], reading: WordMode) -> bool {
-    match (parts, reading) {
+fn may_have_subscript(parts: &[Part], mode: WordMode) -> bool {
+    match (parts, mode) {
         ([], WordMode::Member) => true,
         ([Part::Literal { text, quoted: false }], WordMode::First) => is_variable_name(text),
         _ => false,

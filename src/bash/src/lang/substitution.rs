@@ -14,13 +14,13 @@ const BEFORE_COMMANDS: &[&str] = &["then", "do", "else", "elif", "if", "while", 
 /// The maximum nesting depth.
 const MAX_DEPTH: u32 = 40;
 
-struct Walk<'a> {
+struct Cursor<'a> {
     text: &'a str,
     at: usize,
     depth: u32,
     open: Vec<Open>,
     /// Whether the cursor is in command position.
-    begins: bool,
+    at_command: bool,
     /// Pending here-documents: the delimiter, and whether to strip leading tabs.
     documents: Vec<(String, bool)>,
 }
@@ -35,16 +35,16 @@ fn commands_end_within(text: &str, depth: u32) -> Result<usize, SyntaxError> {
         return Err(SyntaxError::TooDeep);
     }
     let open = vec![Open::Parenthesis];
-    let mut walk = Walk { text, at: 0, depth, open, begins: true, documents: Vec::new() };
-    while let Some(c) = walk.rest().chars().next() {
-        if walk.step(c)? {
-            return Ok(walk.at);
+    let mut cursor = Cursor { text, at: 0, depth, open, at_command: true, documents: Vec::new() };
+    while let Some(c) = cursor.rest().chars().next() {
+        if cursor.step(c)? {
+            return Ok(cursor.at);
         }
     }
     Err(SyntaxError::Unclosed(')'))
 }
 
-impl<'a> Walk<'a> {
+impl<'a> Cursor<'a> {
     fn rest(&self) -> &'a str {
         &self.text[self.at..]
     }
@@ -52,10 +52,10 @@ impl<'a> Walk<'a> {
     /// Advances by one character or word. Returns true at the closing `)`.
     fn step(&mut self, c: char) -> Result<bool, SyntaxError> {
         match c {
-            '(' if self.begins && self.rest().starts_with("((") => self.skip_arithmetic()?,
+            '(' if self.at_command && self.rest().starts_with("((") => self.skip_arithmetic()?,
             '(' => {
                 self.open.push(Open::Parenthesis);
-                (self.at, self.begins) = (self.at + 1, true);
+                (self.at, self.at_command) = (self.at + 1, true);
             }
             ')' => {
                 if self.open.last() == Some(&Open::Parenthesis) {
@@ -64,13 +64,13 @@ impl<'a> Walk<'a> {
                 if self.open.is_empty() {
                     return Ok(true);
                 }
-                (self.at, self.begins) = (self.at + 1, true);
+                (self.at, self.at_command) = (self.at + 1, true);
             }
             '\n' => {
-                (self.at, self.begins) = (self.at + 1, true);
+                (self.at, self.at_command) = (self.at + 1, true);
                 self.skip_documents();
             }
-            ';' | '&' | '|' => (self.at, self.begins) = (self.at + 1, true),
+            ';' | '&' | '|' => (self.at, self.at_command) = (self.at + 1, true),
             ' ' | '\t' => self.at += 1,
             '<' if self.rest().starts_with("<<<") => self.at += 3,
             '<' if self.rest().starts_with("<<") => self.document()?,
@@ -87,32 +87,32 @@ impl<'a> Walk<'a> {
         while let Some(c) = self.rest().chars().next() {
             match c {
                 ' ' | '\t' | '\n' | ';' | '&' | '|' | '(' | ')' | '<' | '>' => break,
-                _ => self.piece(c)?,
+                _ => self.skip_char_or_quote(c)?,
             }
         }
         let word = &self.text[start..self.at];
         let in_case = self.open.last() == Some(&Open::Case);
         match word {
-            "case" if self.begins => self.open.push(Open::Case),
-            "esac" if self.begins && in_case => drop(self.open.pop()),
+            "case" if self.at_command => self.open.push(Open::Case),
+            "esac" if self.at_command && in_case => drop(self.open.pop()),
             _ => {}
         }
-        self.begins = self.begins && BEFORE_COMMANDS.contains(&word) || (in_case && word == "in");
+        self.at_command = self.at_command && BEFORE_COMMANDS.contains(&word) || (in_case && word == "in");
         Ok(())
     }
 
     /// Skips one character, or the quoted text that it opens.
-    fn piece(&mut self, c: char) -> Result<(), SyntaxError> {
+    fn skip_char_or_quote(&mut self, c: char) -> Result<(), SyntaxError> {
         self.at += c.len_utf8();
         let rest = self.rest();
         match c {
             '\\' => self.at += rest.chars().next().map_or(0, char::len_utf8),
             '\'' => self.at += rest.find('\'').ok_or(SyntaxError::Unclosed('\''))? + 1,
-            '"' => self.until('"')?,
-            '`' => self.until('`')?,
+            '"' => self.skip_past('"')?,
+            '`' => self.skip_past('`')?,
             '$' if rest.starts_with('\'') => {
                 self.at += 1;
-                self.until('\'')?;
+                self.skip_past('\'')?;
             }
             '$' => self.dollar()?,
             _ => {}
@@ -130,13 +130,13 @@ impl<'a> Walk<'a> {
             self.at += commands_end_within(self.rest(), self.depth + 1)? + 1;
         } else if self.rest().starts_with('{') {
             self.at += 1;
-            self.until('}')?;
+            self.skip_past('}')?;
         }
         Ok(())
     }
 
     /// Skips past the closing delimiter.
-    fn until(&mut self, close: char) -> Result<(), SyntaxError> {
+    fn skip_past(&mut self, close: char) -> Result<(), SyntaxError> {
         self.depth += 1;
         if self.depth > MAX_DEPTH {
             return Err(SyntaxError::TooDeep);
@@ -148,7 +148,7 @@ impl<'a> Walk<'a> {
                 // Single quotes are literal inside double quotes, and vice versa.
                 '\'' | '`' if close != '}' => self.at += 1,
                 '"' | '$' if close == '\'' => self.at += 1,
-                _ => self.piece(c)?,
+                _ => self.skip_char_or_quote(c)?,
             }
         }
         (self.at, self.depth) = (self.at + 1, self.depth - 1);
@@ -161,7 +161,7 @@ impl<'a> Walk<'a> {
         for (at, c) in self.rest().char_indices() {
             open += i32::from(c == '(') - i32::from(c == ')');
             if open == 0 {
-                (self.at, self.begins) = (self.at + at + 1, false);
+                (self.at, self.at_command) = (self.at + at + 1, false);
                 return Ok(());
             }
         }
@@ -175,9 +175,9 @@ impl<'a> Walk<'a> {
         self.at += usize::from(tabs);
         self.at += self.rest().len() - self.rest().trim_start_matches([' ', '\t']).len();
         let start = self.at;
-        let begins = self.begins;
+        let at_command = self.at_command;
         self.word()?;
-        self.begins = begins;
+        self.at_command = at_command;
         let end = self.text[start..self.at].replace(['\'', '"', '\\'], "");
         self.documents.push((end, tabs));
         Ok(())

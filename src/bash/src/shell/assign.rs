@@ -42,7 +42,7 @@ impl Shell {
     ) -> Result<Assign, Stop> {
         let Assignment { name, index, append, value } = assignment;
         let target = match index {
-            Some(index) => format!("{name}[{}]", self.inner(index, results)?),
+            Some(index) => format!("{name}[{}]", self.expand_operand(index, results)?),
             None => name.clone(),
         };
         match value {
@@ -58,14 +58,14 @@ impl Shell {
             Assigned::List(words) => {
                 let mut members = Vec::new();
                 for (index, word) in words {
-                    members.extend(self.members_of(cx, index.as_ref(), word, results)?);
+                    members.extend(self.expand_elements(cx, index.as_ref(), word, results)?);
                 }
                 Ok(Assign::List { name: name.clone(), append: *append, members })
             }
         }
     }
 
-    fn members_of(
+    fn expand_elements(
         &mut self,
         cx: &mut Context<'_>,
         index: Option<&Word>,
@@ -73,7 +73,7 @@ impl Shell {
         results: &mut Results<'_>,
     ) -> Result<Vec<(Option<String>, String)>, Stop> {
         if let Some(index) = index {
-            let index = self.inner(index, results)?;
+            let index = self.expand_operand(index, results)?;
             return Ok(vec![(Some(index), self.expand_text(word, results)?)]);
         }
         let mut members = Vec::new();
@@ -92,23 +92,23 @@ impl Shell {
         if self.variables.is_readonly(&name) {
             return Err(format!("{name}: readonly variable"));
         }
-        let named = self.variables.is_associative(&name);
+        let associative = self.variables.is_associative(&name);
         let next = self.variables.members(&name).last().and_then(|(index, _)| index.parse::<i64>().ok());
         let mut next = next.map_or(0, |last| last + 1);
         if !append {
             self.variables.clear(&name);
             next = 0;
         }
-        self.variables.make_list(&name, named);
+        self.variables.make_array(&name, associative);
         if self.options.export_all {
             self.variables.export(&name);
         }
         // `declare -A m=(k1 v1 k2 v2)`
-        let paired = named && members.iter().all(|(index, _)| index.is_none());
+        let paired = associative && members.iter().all(|(index, _)| index.is_none());
         if paired {
             let mut texts = members.into_iter().map(|(_, text)| text);
             while let Some(index) = texts.next() {
-                self.variables.set_member(&name, &index, texts.next().unwrap_or_default());
+                self.variables.set_element(&name, &index, texts.next().unwrap_or_default());
             }
             return Ok(());
         }
@@ -118,7 +118,7 @@ impl Shell {
                 None => next.to_string(),
             };
             next = index.parse().map_or(next, |at: i64| at.saturating_add(1));
-            self.variables.set_member(&name, &index, text);
+            self.variables.set_element(&name, &index, text);
         }
         Ok(())
     }

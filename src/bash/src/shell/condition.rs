@@ -1,11 +1,11 @@
 //! Evaluates `[[ … ]]`, without word splitting or pathname expansion.
 
 use super::{
-    builtins::{TestContext, holds},
+    builtins::{TestContext, evaluate_test},
     parameter::Field,
     state::Shell,
     substitutions::{Results, Stop},
-    trace::shown,
+    trace::quote_word,
 };
 use crate::{
     lang::{Term, matches_glob},
@@ -28,7 +28,7 @@ struct Condition<'a> {
     terms: &'a [Expanded],
     at: usize,
     depth: u32,
-    facts: &'a TestContext<'a>,
+    context: &'a TestContext<'a>,
     /// Whether `nocasematch` is set.
     ignore_case: bool,
     /// The last regex's capture groups; empty if it did not match.
@@ -53,11 +53,11 @@ impl Shell {
                 }
             });
         }
-        let words: Vec<String> = expanded.iter().map(Expanded::typed).collect();
+        let words: Vec<String> = expanded.iter().map(Expanded::token_text).collect();
         self.trace(cx, ["[["].into_iter().chain(words.iter().map(String::as_str)).chain(["]]"]));
         let ignore_case = self.options.has("nocasematch");
-        let (value, groups) = self.with_test_context(cx, |facts| {
-            let mut condition = Condition { terms: &expanded, at: 0, depth: 0, facts, ignore_case, groups: None };
+        let (value, groups) = self.with_test_context(cx, |context| {
+            let mut condition = Condition { terms: &expanded, at: 0, depth: 0, context, ignore_case, groups: None };
             let value = condition.or();
             let rest = condition.at < expanded.len();
             (
@@ -68,7 +68,7 @@ impl Shell {
             )
         });
         if let Some(groups) = groups {
-            self.variables.set_list("BASH_REMATCH", groups);
+            self.variables.set_array("BASH_REMATCH", groups);
         }
         match value {
             Ok(value) => Ok(u8::from(!value)),
@@ -83,22 +83,22 @@ impl Shell {
 }
 
 impl Expanded {
-    fn typed(&self) -> String {
+    fn token_text(&self) -> String {
         match self {
             Expanded::Operator(operator) => (*operator).to_owned(),
-            Expanded::Word(text, ..) => shown(text),
+            Expanded::Word(text, ..) => quote_word(text),
         }
     }
 }
 
 impl Condition<'_> {
-    fn operator(&mut self, wanted: &str) -> bool {
-        let found = matches!(self.terms.get(self.at), Some(Expanded::Operator(operator)) if *operator == wanted);
+    fn operator(&mut self, expected: &str) -> bool {
+        let found = matches!(self.terms.get(self.at), Some(Expanded::Operator(operator)) if *operator == expected);
         self.at += usize::from(found);
         found
     }
 
-    fn typed(&self, ahead: usize) -> Option<&str> {
+    fn token_text(&self, ahead: usize) -> Option<&str> {
         match self.terms.get(self.at + ahead)? {
             Expanded::Operator(operator @ ("<" | ">")) => Some(operator),
             Expanded::Word(text, _, true) => Some(text),
@@ -109,21 +109,21 @@ impl Condition<'_> {
     fn or(&mut self) -> Result<bool, String> {
         let mut value = self.and()?;
         while self.operator("||") {
-            value |= self.unless(value, Self::and)?;
+            value |= self.short_circuit(value, Self::and)?;
         }
         Ok(value)
     }
 
     fn and(&mut self) -> Result<bool, String> {
-        let mut value = self.one()?;
+        let mut value = self.primary()?;
         while self.operator("&&") {
-            value &= self.unless(!value, Self::one)?;
+            value &= self.short_circuit(!value, Self::primary)?;
         }
         Ok(value)
     }
 
     /// Parses an operand. If `decided`, short-circuits by discarding its errors and captures.
-    fn unless(&mut self, decided: bool, part: fn(&mut Self) -> Result<bool, String>) -> Result<bool, String> {
+    fn short_circuit(&mut self, decided: bool, part: fn(&mut Self) -> Result<bool, String>) -> Result<bool, String> {
         let groups = self.groups.clone();
         let value = part(self);
         if !decided {
@@ -133,20 +133,20 @@ impl Condition<'_> {
         Ok(false)
     }
 
-    fn one(&mut self) -> Result<bool, String> {
+    fn primary(&mut self) -> Result<bool, String> {
         self.depth += 1;
         if self.depth > MAX_DEPTH {
             return Err("conditions are nested too deeply".to_owned());
         }
-        let value = self.one_inside()?;
+        let value = self.parse_primary()?;
         self.depth -= 1;
         Ok(value)
     }
 
-    fn one_inside(&mut self) -> Result<bool, String> {
-        if self.typed(0) == Some("!") && self.at + 1 < self.terms.len() {
+    fn parse_primary(&mut self) -> Result<bool, String> {
+        if self.token_text(0) == Some("!") && self.at + 1 < self.terms.len() {
             self.at += 1;
-            return Ok(!self.one()?);
+            return Ok(!self.primary()?);
         }
         if self.operator("(") {
             let value = self.or()?;
@@ -160,9 +160,9 @@ impl Condition<'_> {
         };
         let second = self.terms.get(self.at + 1).cloned();
         let third = self.terms.get(self.at + 2).cloned();
-        let joins = self.typed(1).is_some_and(is_binary);
+        let has_operator = self.token_text(1).is_some_and(is_binary);
         match (second, third) {
-            (Some(operator), Some(Expanded::Word(right, pattern, _))) if joins => {
+            (Some(operator), Some(Expanded::Word(right, pattern, _))) if has_operator => {
                 self.at += 3;
                 let operator = match &operator {
                     Expanded::Operator(operator) => *operator,
@@ -172,7 +172,7 @@ impl Condition<'_> {
             }
             (Some(Expanded::Word(text, ..)), _) if first.starts_with('-') && first.len() == 2 => {
                 self.at += 2;
-                holds(self.facts, &[&first, &text])
+                evaluate_test(self.context, &[&first, &text])
             }
             _ => {
                 self.at += 1;
@@ -195,7 +195,7 @@ impl Condition<'_> {
             "=~" => {
                 let flags = Flags { ignore_case: self.ignore_case, ..Flags::default() };
                 // As in bash, an invalid regex exits with 2 and prints nothing.
-                let regex = Regex::new(&expression(pattern), Dialect::Extended, flags).map_err(|_| String::new())?;
+                let regex = Regex::new(&to_regex(pattern), Dialect::Extended, flags).map_err(|_| String::new())?;
                 let found = regex.find(left.as_bytes(), 0)?;
                 let group = |number| {
                     found
@@ -206,16 +206,16 @@ impl Condition<'_> {
                 Ok(found.is_some())
             }
             "-eq" | "-ne" | "-lt" | "-le" | "-gt" | "-ge" => {
-                let (left, right) = ((self.facts.sum)(left)?, (self.facts.sum)(right)?);
-                holds(self.facts, &[&left.to_string(), operator, &right.to_string()])
+                let (left, right) = ((self.context.arithmetic)(left)?, (self.context.arithmetic)(right)?);
+                evaluate_test(self.context, &[&left.to_string(), operator, &right.to_string()])
             }
-            _ => holds(self.facts, &[left, operator, right]),
+            _ => evaluate_test(self.context, &[left, operator, right]),
         }
     }
 }
 
 /// Converts a pattern to a regex, escaping quoted characters.
-fn expression(pattern: &[(char, bool)]) -> String {
+fn to_regex(pattern: &[(char, bool)]) -> String {
     let special = |c: char| r"\.[]()*+?{}|^$".contains(c);
     let escape = |(c, quoted): &(char, bool)| (*quoted && special(*c)).then_some('\\').into_iter().chain([*c]);
     pattern.iter().flat_map(escape).collect()

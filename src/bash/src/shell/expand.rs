@@ -16,7 +16,7 @@ use ottla_world::Context;
 /// The maximum number of fields that a word may split into.
 const MAX_ARGUMENTS: usize = 100_000;
 
-/// The word of a redirection, if it has one.
+/// The word of a redirection. Every kind has one.
 pub(super) fn redirect_word(redirect: &Redirect) -> Option<&Word> {
     match &redirect.kind {
         RedirectKind::Read(word)
@@ -31,7 +31,7 @@ pub(super) fn redirect_word(redirect: &Redirect) -> Option<&Word> {
 }
 
 /// A word's approximate source text, for error messages.
-pub(super) fn typed(word: &Word) -> String {
+pub(super) fn source_text(word: &Word) -> String {
     let text = |part: &Part| match part {
         Part::Literal { text, .. } => text.clone(),
         Part::Variable { parameter, .. } => format!("${}", parameter.name),
@@ -67,11 +67,11 @@ impl Fields {
 
     /// Splits text on `IFS`. Runs of whitespace collapse; other delimiters do not.
     fn push_split(&mut self, text: &str, ifs: &str) {
-        self.push_typed(text.chars().map(|c| (c, false)), ifs);
+        self.push_partly_quoted(text.chars().map(|c| (c, false)), ifs);
     }
 
     /// Like `push_split`, for partly quoted text.
-    fn push_typed(&mut self, text: impl IntoIterator<Item = (char, bool)>, ifs: &str) {
+    fn push_partly_quoted(&mut self, text: impl IntoIterator<Item = (char, bool)>, ifs: &str) {
         for (c, quoted) in text {
             match !quoted && ifs.contains(c) {
                 true if c.is_whitespace() => {
@@ -110,9 +110,9 @@ impl Shell {
         Ok(match part {
             Part::Literal { text, .. } => text.clone(),
             Part::Variable { parameter, .. } => match self.expand_parameter(parameter, results)? {
-                Param::One(text) => text,
-                Param::Typed(text) => text.into_iter().map(|(c, _)| c).collect(),
-                Param::Each(texts) => texts.join(" "),
+                Param::Scalar(text) => text,
+                Param::Field(text) => text.into_iter().map(|(c, _)| c).collect(),
+                Param::Separate(texts) => texts.join(" "),
                 Param::Joined(texts) => self.joined(&texts),
             },
             Part::Substitution { list, .. } | Part::FileOf { list } => {
@@ -127,10 +127,10 @@ impl Shell {
 
     /// Expands an assignment's value, including `~` after each colon.
     pub(super) fn expand_value(&mut self, word: &Word, results: &mut Results<'_>) -> Result<String, Stop> {
-        let homes = |text: &str| text.split(':').map(|piece| self.tilde(piece)).collect::<Vec<_>>().join(":");
+        let expand_tildes = |text: &str| text.split(':').map(|piece| self.tilde(piece)).collect::<Vec<_>>().join(":");
         let parts = word.parts.iter().map(|part| match part {
             Part::Literal { text, quoted: false } if text.contains(":~") => {
-                Part::Literal { text: homes(text), quoted: false }
+                Part::Literal { text: expand_tildes(text), quoted: false }
             }
             other => other.clone(),
         });
@@ -176,7 +176,7 @@ impl Shell {
         let mut fields = Fields::default();
         let ifs = self.separators();
         // "$@" alone: as many words as there are arguments, even none.
-        let mut may_vanish = false;
+        let mut drop_if_empty = false;
         for (at, part) in word.parts.iter().enumerate() {
             match part {
                 Part::Literal { text, quoted: false } if at == 0 => fields.push(&self.tilde(text), false),
@@ -187,23 +187,23 @@ impl Shell {
                 }
                 Part::FileOf { .. } => {
                     let text = self.part(part, results)?;
-                    fields.push(&file_of(cx, &text, results)?, true);
+                    fields.push(&write_fd_file(cx, &text, results)?, true);
                 }
                 Part::FileFor { list } => {
                     let pipe = results.pipe(list, true)?;
                     fields.push(&pipe_name(cx, ProcessSubstitution::To(pipe), results), true);
                 }
                 Part::Variable { parameter, quoted } => match (self.expand_parameter(parameter, results)?, quoted) {
-                    (Param::One(text), true) => fields.push(&text, true),
-                    (Param::One(text), false) => fields.push_split(&text, &ifs),
-                    (Param::Typed(text), true) => fields.push(&text.iter().map(|(c, _)| *c).collect::<String>(), true),
-                    (Param::Typed(text), false) => fields.push_typed(text, &ifs),
+                    (Param::Scalar(text), true) => fields.push(&text, true),
+                    (Param::Scalar(text), false) => fields.push_split(&text, &ifs),
+                    (Param::Field(text), true) => fields.push(&text.iter().map(|(c, _)| *c).collect::<String>(), true),
+                    (Param::Field(text), false) => fields.push_partly_quoted(text, &ifs),
                     (Param::Joined(texts), true) => fields.push(&self.joined(&texts), true),
-                    (Param::Each(texts), true) => {
-                        may_vanish |= texts.is_empty();
+                    (Param::Separate(texts), true) => {
+                        drop_if_empty |= texts.is_empty();
                         fields.push_each(&texts, |fields, text| fields.push(text, true));
                     }
-                    (Param::Each(texts) | Param::Joined(texts), false) => {
+                    (Param::Separate(texts) | Param::Joined(texts), false) => {
                         fields.push_each(&texts, |fields, text| fields.push_split(text, &ifs));
                     }
                 },
@@ -214,9 +214,13 @@ impl Shell {
                 return Err(Stop::from("Argument list too long"));
             }
         }
-        if may_vanish && fields.done.is_empty() && fields.current.as_ref().is_none_or(Vec::is_empty) {
+        if drop_if_empty && fields.done.is_empty() && fields.current.as_ref().is_none_or(Vec::is_empty) {
             return Ok(Vec::new());
         }
+        self.expand_pathnames(cx, fields)
+    }
+
+    fn expand_pathnames(&self, cx: &Context<'_>, mut fields: Fields) -> Result<Vec<String>, Stop> {
         fields.done.extend(fields.current);
         let mut words = Vec::new();
         for field in fields.done {
@@ -237,7 +241,7 @@ impl Shell {
 }
 
 /// Writes the output of `<(…)` to `/dev/fd/N`. As in bash, N counts down from 63.
-fn file_of(cx: &mut Context<'_>, text: &str, results: &mut Results<'_>) -> Result<String, Stop> {
+fn write_fd_file(cx: &mut Context<'_>, text: &str, results: &mut Results<'_>) -> Result<String, Stop> {
     let name = descriptor_name(results);
     let content = if text.is_empty() { String::new() } else { format!("{text}\n") };
     let written = cx.disk().replace(&name[1..], content.as_bytes());
@@ -246,10 +250,10 @@ fn file_of(cx: &mut Context<'_>, text: &str, results: &mut Results<'_>) -> Resul
 }
 
 /// Exposes a pipe to the command as `/dev/fd/N`.
-fn pipe_name(cx: &mut Context<'_>, piping: ProcessSubstitution, results: &mut Results<'_>) -> String {
-    results.named.push(piping);
+fn pipe_name(cx: &mut Context<'_>, substitution: ProcessSubstitution, results: &mut Results<'_>) -> String {
+    results.named.push(substitution);
     let name = descriptor_name(results);
-    name_pipe(cx.disk(), &name, piping.pipe());
+    name_pipe(cx.disk(), &name, substitution.pipe());
     name
 }
 

@@ -1,7 +1,7 @@
 //! The interpreter's stack. Each step pops a frame and may push more or block, so control always returns to the simulation.
 
 use super::{
-    expand::typed,
+    expand::source_text,
     functions::{Call, Sourced},
     script::{Next, Script},
     select::Selection,
@@ -30,7 +30,7 @@ pub(super) enum Frame {
     /// A command whose substitutions are being run, and what `$?` was before them.
     Command { command: Arc<Command>, results: Vec<Output>, status: Option<u8> },
     /// A `for` loop and its remaining values.
-    For { name: String, values: VecDeque<String>, body: Arc<List>, begun: bool, head: Arc<str> },
+    For { name: String, values: VecDeque<String>, body: Arc<List>, started: bool, head: Arc<str> },
     /// A `select`.
     Select(Selection),
     /// A `while` loop. `checking` is set while its condition runs; `last` is the previous iteration's status.
@@ -41,8 +41,8 @@ pub(super) enum Frame {
     If { arms: Vec<(Arc<List>, Arc<List>)>, otherwise: Option<Arc<List>>, arm: usize },
     /// Restores the streams after a redirection.
     Restore(Box<Streams>),
-    /// `for ((…))`; `begun` is false before the first iteration.
-    Count { sums: Arc<[Word; 3]>, body: Arc<List>, begun: bool },
+    /// `for ((…))`; `started` is false before the first iteration.
+    ArithmeticFor { sums: Arc<[Word; 3]>, body: Arc<List>, started: bool },
     /// `time`: the start time, and whether `-p` was given.
     Timed(Time, bool),
     /// A function call.
@@ -58,11 +58,11 @@ pub(super) enum Frame {
     /// A program to start once its stdin has been copied to a file.
     Program(Box<(Invocation, Streams)>),
     /// Ends a function call after its `RETURN` trap has run.
-    Left(Box<Call>, String),
+    AfterReturnTrap(Box<Call>, String),
     /// The commands of a script that have not been read yet.
     Script(Script),
     /// The end of a pipeline. `single`: it has one command. `ends`: a failure may trigger `set -e`.
-    Done { single: bool, ends: bool },
+    PipelineEnd { single: bool, ends: bool },
     /// What `$?` was before a trap.
     Status(u8),
     /// Exits with this code, after any trap has run.
@@ -82,15 +82,15 @@ impl Frame {
     }
 
     pub(super) fn is_loop(&self) -> bool {
-        matches!(self, Frame::For { .. } | Frame::While { .. } | Frame::Count { .. } | Frame::Select(_))
+        matches!(self, Frame::For { .. } | Frame::While { .. } | Frame::ArithmeticFor { .. } | Frame::Select(_))
     }
 
     /// Adds the pipe ends that this frame holds.
     pub(super) fn add_pipes(&self, ends: &mut Ends) {
         match self {
-            Frame::Pipes(pipes) => pipes.iter().for_each(|piping| piping.add_to(ends)),
+            Frame::Pipes(pipes) => pipes.iter().for_each(|substitution| substitution.add_to(ends)),
             Frame::Command { results, .. } => {
-                results.iter().filter_map(|output| output.pipe).for_each(|piping| piping.add_to(ends));
+                results.iter().filter_map(|output| output.pipe).for_each(|substitution| substitution.add_to(ends));
             }
             _ => {}
         }
@@ -102,7 +102,7 @@ impl Shell {
     pub(super) fn step(&mut self, cx: &mut Context<'_>) -> bool {
         if self.frames.len() > MAX_FRAMES {
             self.print_error(cx, "commands are nested too deeply");
-            self.abandon(2);
+            self.unwind_all(2);
         }
         let Some(frame) = self.frames.pop() else { return false };
         match frame {
@@ -113,7 +113,7 @@ impl Shell {
                 self.status = status.unwrap_or(self.status);
                 self.run_command(cx, command, results);
             }
-            Frame::For { begun: false, ref values, .. } if values.is_empty() => self.status = 0,
+            Frame::For { started: false, ref values, .. } if values.is_empty() => self.status = 0,
             Frame::For { name, values, body, head, .. } => self.step_for(cx, name, values, body, head),
             Frame::Select(selection) => self.step_select(cx, selection),
             Frame::While { condition, body, until, checking: false, last } => {
@@ -132,17 +132,17 @@ impl Shell {
             Frame::Case { text, arms, at, forced } => self.step_case(cx, text, arms, at, forced),
             Frame::If { arms, otherwise, arm } => self.step_if(arms, otherwise, arm),
             Frame::Call(_) | Frame::Sourced(_) => self.step_return(frame),
-            Frame::Restore(_) | Frame::Variables(_) | Frame::Left(..) => self.undo(frame),
+            Frame::Restore(_) | Frame::Variables(_) | Frame::AfterReturnTrap(..) => self.undo(frame),
             Frame::Eval => {}
             Frame::Pipes(pipes) => {
-                forget_pipes(cx.disk(), &pipes.iter().map(|piping| piping.pipe()).collect::<Vec<_>>());
+                forget_pipes(cx.disk(), &pipes.iter().map(|substitution| substitution.pipe()).collect::<Vec<_>>());
             }
             Frame::Program(program) => self.launch(cx, &program.0, &program.1),
             Frame::Script(script) => self.step_script(cx, script),
-            Frame::Done { single, ends } => self.step_done(single, ends),
+            Frame::PipelineEnd { single, ends } => self.step_done(single, ends),
             Frame::Status(status) => self.status = status,
             Frame::Exit(code) => self.exiting = Some(code),
-            Frame::Count { sums, body, begun } => self.step_count(cx, sums, body, begun),
+            Frame::ArithmeticFor { sums, body, started } => self.step_count(cx, sums, body, started),
             Frame::Timed(start, posix) => self.print_time(cx, start, posix),
         }
         true
@@ -163,15 +163,15 @@ impl Shell {
             return self.abort_line(1);
         }
         let next = Frame::list(&body);
-        self.frames.extend([Frame::For { name, values, body, begun: true, head }, next]);
+        self.frames.extend([Frame::For { name, values, body, started: true, head }, next]);
     }
 
     /// Finishes a pipeline, applying the `ERR` trap and `set -e` on failure.
     fn step_done(&mut self, single: bool, ends: bool) {
         if single {
-            self.variables.set_list("PIPESTATUS", [self.status.to_string()]);
+            self.variables.set_array("PIPESTATUS", [self.status.to_string()]);
         }
-        if !ends || self.status == 0 || self.may_fail || self.is_condition() {
+        if !ends || self.status == 0 || self.errexit_suppressed || self.is_condition() {
             return;
         }
         if self.options.exit_on_error {
@@ -187,9 +187,9 @@ impl Shell {
             Frame::Call(call) => self.end_call(*call),
             Frame::Sourced(sourced) => self.end_source(*sourced),
             Frame::Variables(before) => {
-                before.into_iter().rev().for_each(|(name, variable)| self.variables.put_back(&name, variable));
+                before.into_iter().rev().for_each(|(name, variable)| self.variables.restore(&name, variable));
             }
-            Frame::Left(call, command) => {
+            Frame::AfterReturnTrap(call, command) => {
                 self.traps.put("RETURN", command);
                 self.end_call(*call);
             }
@@ -199,11 +199,11 @@ impl Shell {
 
     /// Pops frames down to the nearest one that matches. Returns false if none does.
     pub(super) fn unwind(&mut self, wanted: fn(&Frame) -> bool) -> bool {
-        let there = self.frames.iter().any(wanted);
-        while there && let Some(frame) = self.frames.pop_if(|frame| !wanted(frame)) {
+        let found = self.frames.iter().any(wanted);
+        while found && let Some(frame) = self.frames.pop_if(|frame| !wanted(frame)) {
             self.undo(frame);
         }
-        there
+        found
     }
 
     /// Reads the next command of a script.
@@ -216,12 +216,12 @@ impl Shell {
                 if let Some(warning) = warning {
                     self.print(cx, Fd::Stderr, format!("{}: {warning}\n", script.name(&self.name)));
                 }
-                if !script.is_over() || script.is_inner() {
+                if !script.is_finished() || script.is_inner() {
                     self.frames.push(Frame::Script(script));
                 }
                 self.frames.push(Frame::list(&Arc::new(list)));
             }
-            Next::Wrong(lines) => {
+            Next::ParseError(lines) => {
                 let name = if self.interactive { "bash" } else { script.name(&self.name) };
                 let text: String = lines.iter().map(|line| format!("{name}: {line}\n")).collect();
                 self.print(cx, Fd::Stderr, text);
@@ -235,13 +235,13 @@ impl Shell {
 
     /// Whether the command runs as a condition, where `set -e` does not apply.
     pub(super) fn is_condition(&self) -> bool {
-        let decides = |frame: &Frame| {
+        let is_test = |frame: &Frame| {
             matches!(
                 frame,
                 Frame::AndOr { .. } | Frame::Negate | Frame::If { .. } | Frame::While { checking: true, .. }
             )
         };
-        self.frames.iter().any(decides)
+        self.frames.iter().any(is_test)
     }
 
     /// Aborts the current command. A script continues with the next one.
@@ -256,9 +256,9 @@ impl Shell {
         }
     }
 
-    fn step_count(&mut self, cx: &mut Context<'_>, sums: Arc<[Word; 3]>, body: Arc<List>, begun: bool) {
-        let mut sum = |word: &Word| match self.evaluate_arithmetic(word, &mut Results::new(&[])) {
-            Err(Stop::Run(_) | Stop::Begin { .. } | Stop::Connect(..)) => {
+    fn step_count(&mut self, cx: &mut Context<'_>, sums: Arc<[Word; 3]>, body: Arc<List>, started: bool) {
+        let mut evaluate = |word: &Word| match self.evaluate_arithmetic(word, &mut Results::new(&[])) {
+            Err(Stop::Run(_) | Stop::Spawn { .. } | Stop::Connect(..)) => {
                 Err(msg!(unsupported_loop_substitution).to_owned())
             }
             Err(Stop::Command(why) | Stop::Line(why) | Stop::Script(why)) => Err(why),
@@ -266,14 +266,14 @@ impl Shell {
         };
         let blank = |part: &Part| matches!(part, Part::Literal { text, .. } if text.trim().is_empty());
         let is_empty = sums[1].parts.iter().all(blank);
-        let before = sum(&sums[if begun { 2 } else { 0 }]);
-        let condition = before.and_then(|_| if is_empty { Ok(1) } else { sum(&sums[1]) });
+        let before = evaluate(&sums[if started { 2 } else { 0 }]);
+        let condition = before.and_then(|_| if is_empty { Ok(1) } else { evaluate(&sums[1]) });
         match condition {
-            Ok(0) if !begun => self.status = 0,
+            Ok(0) if !started => self.status = 0,
             Ok(0) => {}
             Ok(_) => {
                 let next = Frame::list(&body);
-                self.frames.extend([Frame::Count { sums, body, begun: true }, next]);
+                self.frames.extend([Frame::ArithmeticFor { sums, body, started: true }, next]);
             }
             Err(message) => {
                 self.print_error(cx, format!("((: {message}"));
@@ -320,7 +320,7 @@ impl Shell {
                 [command] => triggers_errexit(command) && !pipeline.negated,
                 _ => !pipeline.negated,
             };
-            self.frames.push(Frame::Done { single: pipeline.commands.len() == 1, ends });
+            self.frames.push(Frame::PipelineEnd { single: pipeline.commands.len() == 1, ends });
         }
         self.line = pipeline.line;
         self.running_commands = pipeline.clone();
@@ -349,13 +349,13 @@ impl Shell {
     pub(super) fn enter(&mut self, compound: &Compound, values: VecDeque<String>) {
         let frame = match compound {
             Compound::For { name, words, body } => {
-                let words = words.iter().map(|word| format!(" {}", typed(word)));
+                let words = words.iter().map(|word| format!(" {}", source_text(word)));
                 let head = format!("for {name} in{}", words.collect::<String>()).into();
-                Frame::For { name: name.clone(), values, body: body.clone(), begun: false, head }
+                Frame::For { name: name.clone(), values, body: body.clone(), started: false, head }
             }
             Compound::Select { name, body, .. } => {
                 let (values, body) = (Arc::new(Vec::from(values)), body.clone());
-                Frame::Select(Selection { name: name.clone(), values, body, asked: false, shown: false })
+                Frame::Select(Selection { name: name.clone(), values, body, prompted: false, menu_printed: false })
             }
             Compound::While { condition, body, until } => {
                 let (condition, body) = (condition.clone(), body.clone());
@@ -363,7 +363,7 @@ impl Shell {
             }
             Compound::If { arms, otherwise } => Frame::If { arms: arms.clone(), otherwise: otherwise.clone(), arm: 0 },
             Compound::Count { sums, body } => {
-                Frame::Count { sums: Arc::new(sums.clone()), body: body.clone(), begun: false }
+                Frame::ArithmeticFor { sums: Arc::new(sums.clone()), body: body.clone(), started: false }
             }
             Compound::Group(list) | Compound::Subshell(list) => Frame::list(list),
             // `run_compound` handles these.
@@ -373,28 +373,28 @@ impl Shell {
     }
 
     pub(super) fn is_in_loop(&self) -> bool {
-        let own = self.frames.iter().rev().take_while(|frame| !matches!(frame, Frame::Call(_)));
-        own.into_iter().any(Frame::is_loop)
+        let local_frames = self.frames.iter().rev().take_while(|frame| !matches!(frame, Frame::Call(_)));
+        local_frames.into_iter().any(Frame::is_loop)
     }
 
-    /// Implements `break` and, with `again`, `continue` for `count` loops. Loops outside the current function do not count.
-    pub(super) fn leave_loops(&mut self, count: usize, again: bool) {
-        let own = self.frames.iter().rev().take_while(|frame| !matches!(frame, Frame::Call(_)));
-        let mut left = count.min(own.filter(|frame| frame.is_loop()).count());
-        while left > 0
+    /// Implements `break` and, with `is_continue`, `continue` for `count` loops. Loops outside the current function do not count.
+    pub(super) fn leave_loops(&mut self, count: usize, is_continue: bool) {
+        let local_frames = self.frames.iter().rev().take_while(|frame| !matches!(frame, Frame::Call(_)));
+        let mut remaining = count.min(local_frames.filter(|frame| frame.is_loop()).count());
+        while remaining > 0
             && let Some(frame) = self.frames.pop()
         {
             if !frame.is_loop() {
                 self.undo(frame);
                 continue;
             }
-            left -= 1;
-            if left == 0 && again {
+            remaining -= 1;
+            if remaining == 0 && is_continue {
                 self.frames.push(match frame {
                     Frame::While { condition, body, until, last, .. } => {
                         Frame::While { condition, body, until, checking: false, last }
                     }
-                    Frame::Select(selection) => Frame::Select(Selection { asked: false, ..selection }),
+                    Frame::Select(selection) => Frame::Select(Selection { prompted: false, ..selection }),
                     other => other,
                 });
             }
@@ -402,12 +402,12 @@ impl Shell {
     }
 
     /// Unwinds all frames and stops waiting.
-    pub(super) fn abandon(&mut self, status: u8) {
+    pub(super) fn unwind_all(&mut self, status: u8) {
         while let Some(frame) = self.frames.pop() {
             self.undo(frame);
         }
         self.status = status;
-        self.waiting = Waiting::No;
+        self.waiting = Waiting::Idle;
         self.wake = None;
     }
 }

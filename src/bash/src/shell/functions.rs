@@ -73,8 +73,8 @@ impl Shell {
 
     /// Imports functions from the environment.
     pub(super) fn import_functions(&mut self) {
-        let given = self.variables.exported().variables;
-        for (variable, text) in given {
+        let environment = self.variables.exported().variables;
+        for (variable, text) in environment {
             let Some(name) = variable.strip_prefix(EXPORTED.0).and_then(|rest| rest.strip_suffix(EXPORTED.1)) else {
                 continue;
             };
@@ -101,7 +101,7 @@ impl Shell {
     ) {
         if self.calls() >= MAX_CALLS {
             self.print_error(cx, format!("{name}: maximum function nesting level exceeded ({MAX_CALLS})"));
-            return self.abandon(1);
+            return self.unwind_all(1);
         }
         let positional = std::mem::replace(&mut self.variables.positional, args);
         let source = std::mem::replace(&mut self.source, function.source.clone());
@@ -120,8 +120,8 @@ impl Shell {
             self.print_error(cx, format!("{file}: maximum nesting level exceeded ({MAX_CALLS})"));
             return 1;
         }
-        let own = (!args.is_empty()).then(|| args.to_vec());
-        let positional = own.map(|own| std::mem::replace(&mut self.variables.positional, own));
+        let new_args = (!args.is_empty()).then(|| args.to_vec());
+        let positional = new_args.map(|new_args| std::mem::replace(&mut self.variables.positional, new_args));
         let source = std::mem::replace(&mut self.source, file.to_owned());
         self.frames.push(Frame::Sourced(Box::new(Sourced { positional, source, line: self.line })));
         self.frames.push(Frame::Script(Script::inner(text, 1, file, "")));
@@ -148,7 +148,7 @@ impl Shell {
     pub(super) fn step_return(&mut self, frame: Frame) {
         let Some(command) = self.traps.take("RETURN") else { return self.undo(frame) };
         match frame {
-            Frame::Call(call) => self.frames.push(Frame::Left(call, command.clone())),
+            Frame::Call(call) => self.frames.push(Frame::AfterReturnTrap(call, command.clone())),
             other => {
                 self.traps.put("RETURN", command.clone());
                 self.undo(other);
@@ -161,7 +161,7 @@ impl Shell {
     /// Restores the caller's state.
     pub(super) fn end_call(&mut self, call: Call) {
         self.variables.positional = call.positional;
-        call.locals.into_iter().rev().for_each(|(name, variable)| self.variables.put_back(&name, variable));
+        call.locals.into_iter().rev().for_each(|(name, variable)| self.variables.restore(&name, variable));
         self.source = call.source;
         if let Some(command) = call.trap {
             self.traps.put("RETURN", command);

@@ -14,16 +14,16 @@ use std::sync::Arc;
 const MAX_HISTORY: usize = 1000;
 
 /// Whether stdin is a terminal. A shell in a pipeline has a terminal too, but reads from the pipe.
-fn is_typed(cx: &Context<'_>) -> bool {
+fn stdin_is_terminal(cx: &Context<'_>) -> bool {
     matches!(cx.stdio().stdin, Source::Terminal(_))
 }
 
 impl Shell {
     pub(super) fn stdin(&mut self, cx: &mut Context<'_>, data: Bytes) {
         if let Source::Pipe(pipe) = cx.stdio().stdin {
-            return self.piped(cx, pipe, data);
+            return self.handle_pipe_data(cx, pipe, data);
         }
-        if !is_typed(cx) {
+        if !stdin_is_terminal(cx) {
             // Fixed input was already opened at startup.
             return;
         }
@@ -33,7 +33,7 @@ impl Shell {
         if self.exiting.is_some() {
             return;
         }
-        self.typed.push_back(data);
+        self.type_ahead.push_back(data);
         self.feed_read(cx, false);
         if self.at_prompt() {
             self.next_line(cx);
@@ -41,9 +41,9 @@ impl Shell {
     }
 
     /// Routes pipe data to a substitution, to `read`, or to a child that shares the pipe.
-    pub(super) fn piped(&mut self, cx: &mut Context<'_>, pipe: PipeId, data: Bytes) {
-        if let Waiting::Substitution { pipe: wanted, .. } = &self.waiting
-            && *wanted == pipe
+    pub(super) fn handle_pipe_data(&mut self, cx: &mut Context<'_>, pipe: PipeId, data: Bytes) {
+        if let Waiting::Substitution { pipe: expected, .. } = &self.waiting
+            && *expected == pipe
         {
             return self.substitution_data(pipe, &data);
         }
@@ -54,24 +54,24 @@ impl Shell {
     }
 
     pub(super) fn pipe_ended(&mut self, cx: &mut Context<'_>, pipe: PipeId) {
-        if let Waiting::Substitution { pipe: wanted, .. } = &self.waiting
-            && *wanted == pipe
+        if let Waiting::Substitution { pipe: expected, .. } = &self.waiting
+            && *expected == pipe
         {
             return self.substitution_closed(cx, pipe);
         }
-        self.inputs.end(pipe);
+        self.inputs.mark_eof(pipe);
         self.feed_read(cx, false);
     }
 
     pub(super) fn stdin_closed(&mut self, cx: &mut Context<'_>) {
         if let Source::Pipe(pipe) = cx.stdio().stdin {
-            self.inputs.end(pipe);
+            self.inputs.mark_eof(pipe);
         }
         if self.run_input(cx) {
             return;
         }
-        if let Waiting::Line(_) = self.waiting {
-            return self.feed_read(cx, is_typed(cx));
+        if let Waiting::Read(_) = self.waiting {
+            return self.feed_read(cx, stdin_is_terminal(cx));
         }
         if self.at_prompt() && self.is_nested() {
             self.print(cx, Fd::Stdout, "exit\n");
@@ -79,7 +79,7 @@ impl Shell {
         }
         if self.at_prompt() {
             self.unfinished.clear();
-            self.wanted = None;
+            self.incomplete_error = None;
             self.print(cx, Fd::Stdout, "\n");
             self.print(cx, Fd::Stderr, "Use \"exit\" to leave the shell.\n");
             self.prompt(cx);
@@ -94,7 +94,7 @@ impl Shell {
 
     /// Runs queued lines until one blocks, or prints the prompt. Iterative, because a paste may have thousands of lines.
     pub(super) fn next_line(&mut self, cx: &mut Context<'_>) {
-        while let Some(line) = self.typed.pop_front() {
+        while let Some(line) = self.type_ahead.pop_front() {
             if !self.take_line(cx, &line) {
                 return;
             }
@@ -116,31 +116,31 @@ impl Shell {
         // Tutorials show commands after a prompt, which gets pasted with them.
         let pasted = line.trim_start().strip_prefix("$ ").filter(|_| self.unfinished.is_empty());
         self.unfinished.push_str(pasted.unwrap_or(&line));
-        if self.wanted.as_ref().is_some_and(|why| !why.may_end_with(&line)) {
+        if self.incomplete_error.as_ref().is_some_and(|reason| !reason.may_end_with(&line)) {
             return true;
         }
-        self.wanted = None;
+        self.incomplete_error = None;
         if super::script::has_continuation(&line) {
             return true;
         }
         match parse(&with_aliases(&self.unfinished, &self.aliases)) {
             Ok(list) => {
                 let text = std::mem::take(&mut self.unfinished);
-                self.remember(text.trim());
+                self.add_to_history(text.trim());
                 if !list.is_empty() {
                     self.frames.push(Frame::list(&Arc::new(list)));
                 }
                 return self.run_until_blocked(cx);
             }
             Err(error) if error.wants_more() => {
-                if let Some(words) = typographic::still_open(&error, &line).filter(|_| self.gives_hints()) {
-                    self.print(cx, Fd::Stderr, words);
+                if let Some(hint) = typographic::unclosed_quote_hint(&error, &line).filter(|_| self.hints_enabled()) {
+                    self.print(cx, Fd::Stderr, hint);
                 }
-                self.wanted = Some(error);
+                self.incomplete_error = Some(error);
             }
             Err(error) => {
                 let text = std::mem::take(&mut self.unfinished);
-                self.remember(text.trim());
+                self.add_to_history(text.trim());
                 self.print_error(cx, error.to_string());
                 self.status = 2;
                 self.running_text = text;
@@ -152,21 +152,21 @@ impl Shell {
 
     /// After a failure, prints a hint about typographic characters in the command, at most once.
     pub(super) fn print_typographic_hint(&mut self, cx: &mut Context<'_>) {
-        if self.status == 0 || !self.gives_hints() {
+        if self.status == 0 || !self.hints_enabled() {
             return;
         }
-        if let Some(words) = typographic::hint(&self.running_text) {
+        if let Some(hint) = typographic::hint(&self.running_text) {
             self.running_text.clear();
-            self.print(cx, Fd::Stderr, words);
+            self.print(cx, Fd::Stderr, hint);
         }
     }
 
     /// Whether `[ottla]` hints are enabled.
-    fn gives_hints(&self) -> bool {
+    fn hints_enabled(&self) -> bool {
         !self.options.no_hints && self.variables.get("OTTLA_HINTS") != Some("off")
     }
 
-    fn remember(&mut self, text: &str) {
+    fn add_to_history(&mut self, text: &str) {
         self.taken += u64::from(!text.is_empty());
         if !text.is_empty() {
             self.history.push(text.to_owned());

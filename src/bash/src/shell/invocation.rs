@@ -2,7 +2,7 @@
 
 use super::{
     ShellOptions,
-    options::{Options, Set},
+    options::{Options, SetOutcome},
     read_commands,
     state::{Shell, VERSION},
 };
@@ -28,23 +28,23 @@ pub fn script_process(invocation: &Invocation) -> (Box<dyn Process>, bool) {
             let reads = options.from_stdin || matches!(script, Some(Ok(list)) if read_commands::reads(&list));
             (Box::new(Shell::new(options)), reads)
         }
-        Err(answer) => (Box::new(answer), false),
+        Err(early_exit) => (Box::new(early_exit), false),
     }
 }
 
 /// Validates and records a `set` option.
-fn flag(options: &mut ShellOptions, known: &mut Options, flag: &str) -> Result<(), EarlyExit> {
+fn flag(options: &mut ShellOptions, shell_options: &mut Options, flag: &str) -> Result<(), EarlyExit> {
     let name = options.name.clone();
     let set = match flag.strip_prefix('-').and_then(|letter| letter.chars().next()) {
-        Some(letter) => known.set_letter(letter, true),
-        None => known.set_name(flag, true),
+        Some(letter) => shell_options.set_letter(letter, true),
+        None => shell_options.set_name(flag, true),
     };
     match set {
-        Set::Done => options.flags.push(flag.to_owned()),
-        Set::Unsupported => {
+        SetOutcome::Done => options.flags.push(flag.to_owned()),
+        SetOutcome::Unsupported => {
             return Err(EarlyExit { text: format!("{name}: {}\n", crate::unsupported(flag)), code: 2 });
         }
-        Set::Unknown => return Err(EarlyExit { text: format!("{name}: {flag}: invalid option\n"), code: 2 }),
+        SetOutcome::Unknown => return Err(EarlyExit { text: format!("{name}: {flag}: invalid option\n"), code: 2 }),
     }
     Ok(())
 }
@@ -53,7 +53,7 @@ fn options(invocation: &Invocation) -> Result<ShellOptions, EarlyExit> {
     let name = invocation.name.clone();
     let (cwd, env) = (invocation.cwd.clone(), invocation.env.clone());
     let mut options = ShellOptions { cwd, env, name: name.clone(), ..ShellOptions::default() };
-    let (mut known, mut commands, mut from_stdin) = (Options::at_start(), false, false);
+    let (mut shell_options, mut commands, mut from_stdin) = (Options::initial(), false, false);
     let mut words = invocation.args.iter().cloned().peekable();
     while let Some(word) = words.next_if(|word| word.len() > 1 && word.starts_with('-')) {
         match word.as_str() {
@@ -73,8 +73,8 @@ fn options(invocation: &Invocation) -> Result<ShellOptions, EarlyExit> {
                 'c' => commands = true,
                 's' => from_stdin = true,
                 'l' => {}
-                'o' => flag(&mut options, &mut known, &words.next().unwrap_or_default())?,
-                letter => flag(&mut options, &mut known, &format!("-{letter}"))?,
+                'o' => flag(&mut options, &mut shell_options, &words.next().unwrap_or_default())?,
+                letter => flag(&mut options, &mut shell_options, &format!("-{letter}"))?,
             }
         }
     }

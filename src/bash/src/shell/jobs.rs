@@ -8,7 +8,7 @@ use ottla_world::{Context, ExitStatus, Fd, Pid, ProcessState, Signal};
 pub(super) struct Job {
     pub(super) id: u32,
     pub(super) pids: Vec<Pid>,
-    pub(super) left: Vec<Pid>,
+    pub(super) live_pids: Vec<Pid>,
     pub(super) stopped: bool,
     /// Whether it has stopped and this has not been reported yet.
     unreported: bool,
@@ -31,7 +31,7 @@ const MAX_ENDED: usize = 1000;
 
 /// What `wait` waits for.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Awaited {
+pub(super) struct WaitRequest {
     pub(super) ids: Vec<u32>,
     /// No job was named, so their exit codes are ignored.
     pub(super) all: bool,
@@ -55,20 +55,20 @@ pub(super) fn signal_text(signal: Signal) -> &'static str {
 
 /// The processes and their descendants, like a process group. Children come first, so that they resume before their shell.
 pub(super) fn with_children(cx: &Context<'_>, pids: &[Pid]) -> Vec<Pid> {
-    let mut all = pids.to_vec();
+    let mut group = pids.to_vec();
     // A child's PID is greater than its parent's, so one pass is enough.
     for (pid, info) in cx.processes() {
-        if info.parent.is_some_and(|parent| all.contains(&parent)) && !all.contains(pid) {
-            all.push(*pid);
+        if info.parent.is_some_and(|parent| group.contains(&parent)) && !group.contains(pid) {
+            group.push(*pid);
         }
     }
-    all.reverse();
-    all
+    group.reverse();
+    group
 }
 
 impl Job {
     fn state(&self) -> String {
-        match (self.left.is_empty(), self.status) {
+        match (self.live_pids.is_empty(), self.status) {
             (false, _) if self.stopped => "Stopped".to_owned(),
             (false, _) => "Running".to_owned(),
             (true, ExitStatus::Code(0)) => "Done".to_owned(),
@@ -78,7 +78,7 @@ impl Job {
     }
 
     fn row(&self, mark: char, pid: bool) -> String {
-        let end = if self.left.is_empty() || self.stopped { "" } else { " &" };
+        let end = if self.live_pids.is_empty() || self.stopped { "" } else { " &" };
         let pid = self.pids.first().filter(|_| pid).map_or(String::new(), |pid| format!("{:>5} ", pid.0));
         format!("[{}]{mark}  {pid}{:<24}{}{end}\n", self.id, self.state(), self.text)
     }
@@ -91,14 +91,14 @@ impl Jobs {
         }
         let id = self.list.last().map_or(1, |job| job.id + 1);
         let status = ExitStatus::Code(0);
-        self.list.push(Job { id, left: pids.clone(), pids, stopped: false, unreported: false, status, text });
+        self.list.push(Job { id, live_pids: pids.clone(), pids, stopped: false, unreported: false, status, text });
         id
     }
 
     /// Records a child's exit. Returns the job's command line if the child is last in its pipeline.
     pub(super) fn child_exited(&mut self, pid: Pid, status: ExitStatus) -> Option<String> {
         for job in &mut self.list {
-            job.left.retain(|p| *p != pid);
+            job.live_pids.retain(|p| *p != pid);
             if job.pids.last() == Some(&pid) {
                 job.status = status;
                 self.ended.push((pid, status.shell_code()));
@@ -121,56 +121,57 @@ impl Jobs {
     }
 
     /// The jobs that this shell started.
-    fn own(&self) -> impl DoubleEndedIterator<Item = &Job> {
+    fn own_jobs(&self) -> impl DoubleEndedIterator<Item = &Job> {
         self.list.iter().filter(|_| !self.inherited)
     }
 
     pub(super) fn all(&self) -> Vec<u32> {
-        self.own().map(|job| job.id).collect()
+        self.own_jobs().map(|job| job.id).collect()
     }
 
     /// The status and PID for `wait`, or `None` if it must block. Removes finished jobs unless the prompt still has to report
     /// them.
-    pub(super) fn answer(&mut self, awaited: &Awaited, prompts: bool) -> Option<(u8, Option<Pid>)> {
+    pub(super) fn poll_wait(&mut self, awaited: &WaitRequest, prompts: bool) -> Option<(u8, Option<Pid>)> {
         let running = self.running();
-        let is_over = |id: &&u32| !running.contains(id);
-        let over: Vec<u32> = match awaited.first {
-            true => awaited.ids.iter().find(is_over).copied().into_iter().collect(),
-            false => awaited.ids.iter().filter(is_over).copied().collect(),
+        let is_finished = |id: &&u32| !running.contains(id);
+        let finished: Vec<u32> = match awaited.first {
+            true => awaited.ids.iter().find(is_finished).copied().into_iter().collect(),
+            false => awaited.ids.iter().filter(is_finished).copied().collect(),
         };
-        if over.len() < if awaited.first { 1 } else { awaited.ids.len() } {
+        if finished.len() < if awaited.first { 1 } else { awaited.ids.len() } {
             return None;
         }
         let last =
-            over.last().and_then(|id| self.get(*id)).map(|job| (job.status.shell_code(), job.pids.last().copied()));
+            finished.last().and_then(|id| self.get(*id)).map(|job| (job.status.shell_code(), job.pids.last().copied()));
         let stopped = |id: &u32| self.get(*id).is_some_and(|job| job.stopped);
         let reports = !prompts || awaited.first;
-        over.iter()
+        finished
+            .iter()
             .filter(|id| reports && !stopped(id))
             .copied()
             .collect::<Vec<_>>()
             .into_iter()
-            .for_each(|id| self.forget(id));
+            .for_each(|id| self.remove(id));
         let (status, pid) = last.unwrap_or((127, None));
         Some((if awaited.all && !awaited.first { 0 } else { status }, pid))
     }
 
     /// Marks a process's job as stopped or running. Returns the job if its state changed.
     pub(super) fn set_stopped(&mut self, pid: Pid, stopped: bool) -> Option<&Job> {
-        let job = self.list.iter_mut().find(|job| job.left.contains(&pid) && job.stopped != stopped)?;
+        let job = self.list.iter_mut().find(|job| job.live_pids.contains(&pid) && job.stopped != stopped)?;
         (job.stopped, job.unreported) = (stopped, stopped);
         Some(job)
     }
 
-    pub(super) fn forget(&mut self, id: u32) {
+    pub(super) fn remove(&mut self, id: u32) {
         self.list.retain(|job| job.id != id);
     }
 
     /// The index of the current job (`back` = 0) or an earlier one. Stopped jobs rank first, then newer ones.
     fn current(&self, back: usize) -> Option<usize> {
-        let mut places: Vec<usize> = (0..self.list.len()).collect();
-        places.sort_by_key(|at| std::cmp::Reverse((self.list[*at].stopped, *at)));
-        places.get(back).copied()
+        let mut indices: Vec<usize> = (0..self.list.len()).collect();
+        indices.sort_by_key(|at| std::cmp::Reverse((self.list[*at].stopped, *at)));
+        indices.get(back).copied()
     }
 
     /// The job a word names: `%1`, `%%`, `%+`, `%-`, `%text`, or nothing for the current one.
@@ -189,11 +190,11 @@ impl Jobs {
     }
 
     pub(super) fn running(&self) -> Vec<u32> {
-        self.own().filter(|job| !job.left.is_empty() && !job.stopped).map(|job| job.id).collect()
+        self.own_jobs().filter(|job| !job.live_pids.is_empty() && !job.stopped).map(|job| job.id).collect()
     }
 
-    pub(super) fn of_pid(&self, pid: Pid) -> Option<&Job> {
-        self.own().find(|job| job.pids.contains(&pid))
+    pub(super) fn find_by_pid(&self, pid: Pid) -> Option<&Job> {
+        self.own_jobs().find(|job| job.pids.contains(&pid))
     }
 
     pub(super) fn get(&self, id: u32) -> Option<&Job> {
@@ -227,10 +228,10 @@ impl Jobs {
 
     /// Formats the finished and newly stopped jobs, and removes the finished ones.
     pub(super) fn take_notifications(&mut self) -> String {
-        let unreported = |(_, job): &(usize, &Job)| job.left.is_empty() || job.unreported;
+        let unreported = |(_, job): &(usize, &Job)| job.live_pids.is_empty() || job.unreported;
         let rows =
             self.list.iter().enumerate().filter(unreported).map(|(at, job)| job.row(self.mark(at), false)).collect();
-        self.list.retain(|job| !job.left.is_empty());
+        self.list.retain(|job| !job.live_pids.is_empty());
         self.list.iter_mut().for_each(|job| job.unreported = false);
         rows
     }
@@ -268,7 +269,9 @@ impl Shell {
             self.jobs.set_stopped(pid, true);
             return self.check_wait(cx);
         }
-        let Waiting::Foreground { pids, done, job } = std::mem::replace(&mut self.waiting, Waiting::No) else { return };
+        let Waiting::Foreground { pids, done, job } = std::mem::replace(&mut self.waiting, Waiting::Idle) else {
+            return;
+        };
         // Stop the rest of the pipeline too.
         with_children(cx, &pids).into_iter().filter(|p| *p != pid).for_each(|p| cx.signal(p, Signal::Stop));
         let id = job.unwrap_or_else(|| self.jobs.add(pids, self.running_text.clone()));
@@ -288,16 +291,16 @@ impl Shell {
     pub(super) fn check_wait(&mut self, cx: &mut Context<'_>) {
         let Waiting::Jobs(awaited) = &self.waiting else { return };
         let awaited = awaited.clone();
-        if let Some((status, pid)) = self.jobs.answer(&awaited, self.interactive) {
+        if let Some((status, pid)) = self.jobs.poll_wait(&awaited, self.interactive) {
             self.status = status;
             self.store_awaited_pid(awaited, pid);
-            self.waiting = Waiting::No;
+            self.waiting = Waiting::Idle;
             self.run(cx);
         }
     }
 
     /// `wait -p NAME`
-    pub(super) fn store_awaited_pid(&mut self, awaited: Awaited, pid: Option<Pid>) {
+    pub(super) fn store_awaited_pid(&mut self, awaited: WaitRequest, pid: Option<Pid>) {
         if let (Some(name), Some(pid)) = (awaited.name, pid) {
             self.variables.set(&name, pid.0.to_string());
         }

@@ -4,11 +4,11 @@ use super::{
     assign::Assign,
     expand::redirect_word,
     frames::Frame,
-    redirect::only_part,
+    redirect::as_process_substitution,
     state::{STEPS_PER_FORK, Shell, Waiting},
     streams::{Stdin, Streams},
     substitutions::{Output, ProcessSubstitution, Results, Stop},
-    trace::shown,
+    trace::quote_word,
 };
 use crate::utilities::streams_next_operand;
 use crate::{
@@ -73,7 +73,7 @@ fn term_word(term: &Term) -> Option<&Word> {
     }
 }
 
-fn without_braces(command: Arc<Command>) -> Arc<Command> {
+fn expand_command_braces(command: Arc<Command>) -> Arc<Command> {
     let expand = |words: &[Word]| words.iter().flat_map(expand_braces).collect::<Vec<_>>();
     match command.as_ref() {
         Command::Simple(simple) => Arc::new(Command::Simple(Simple { words: expand(&simple.words), ..simple.clone() })),
@@ -99,10 +99,10 @@ impl Shell {
         if !self.can_fork(cx) {
             return;
         }
-        if self.options.no_run && !self.interactive {
+        if self.options.no_exec && !self.interactive {
             return;
         }
-        let command = if outputs.is_empty() { without_braces(command) } else { command };
+        let command = if outputs.is_empty() { expand_command_braces(command) } else { command };
         // Expansion restarts after each substitution, so side effects (`${x:=1}`, `$((i++))`) may need to be rolled back.
         let runs_commands = words_of(&command).into_iter().any(Word::runs_commands);
         let before = runs_commands.then(|| (self.variables.clone(), self.status, self.random.clone()));
@@ -124,27 +124,33 @@ impl Shell {
             Ok(()) => return,
             Err(stop) => stop,
         };
-        if let (Stop::Run(_) | Stop::Begin { .. } | Stop::Connect(..), Some((variables, status, random))) =
+        if let (Stop::Run(_) | Stop::Spawn { .. } | Stop::Connect(..), Some((variables, status, random))) =
             (&stop, before)
         {
             (self.variables, self.status, self.random) = (variables, status, random);
         }
-        self.stopped(cx, stop, command, outputs);
+        self.handle_expansion_stop(cx, stop, command, outputs);
     }
 
     /// Handles an expansion that was suspended or failed.
-    fn stopped(&mut self, cx: &mut Context<'_>, stop: Stop, command: Arc<Command>, mut outputs: Vec<Output>) {
+    fn handle_expansion_stop(
+        &mut self,
+        cx: &mut Context<'_>,
+        stop: Stop,
+        command: Arc<Command>,
+        mut outputs: Vec<Output>,
+    ) {
         match stop {
             Stop::Run(list) => {
                 self.frames.push(Frame::Command { command, results: outputs, status: Some(self.status) });
                 self.start_substitution(cx, list);
             }
-            Stop::Begin { list, reads } => {
+            Stop::Spawn { list, reads } => {
                 let pipe = cx.pipe();
-                let piping = if reads { ProcessSubstitution::To(pipe) } else { ProcessSubstitution::From(pipe) };
-                outputs.push(Output { pipe: Some(piping), ..Output::default() });
+                let substitution = if reads { ProcessSubstitution::To(pipe) } else { ProcessSubstitution::From(pipe) };
+                outputs.push(Output { pipe: Some(substitution), ..Output::default() });
                 self.frames.push(Frame::Command { command, results: outputs, status: Some(self.status) });
-                self.start_process_substitution(cx, list, piping);
+                self.start_process_substitution(cx, list, substitution);
             }
             Stop::Connect(host, port) => {
                 self.frames.push(Frame::Command { command, results: outputs, status: Some(self.status) });
@@ -169,19 +175,19 @@ impl Shell {
 
     /// Handles the result of a `/dev/tcp` connection attempt.
     pub(super) fn handle_connect_result(&mut self, cx: &mut Context<'_>, input: &Input) {
-        let Waiting::Connection(wanted) = self.waiting else { return };
+        let Waiting::Connection(pending) = self.waiting else { return };
         let text = match input {
-            Input::Connected { connection } if *connection == wanted => {
-                cx.close(wanted);
+            Input::Connected { connection } if *connection == pending => {
+                cx.close(pending);
                 ""
             }
-            Input::ConnectFailed { connection, error } if *connection == wanted => match error {
+            Input::ConnectFailed { connection, error } if *connection == pending => match error {
                 ottla_world::ConnectError::Refused => "Connection refused",
                 ottla_world::ConnectError::UnknownHost => "Name or service not known",
             },
             _ => return,
         };
-        self.waiting = Waiting::No;
+        self.waiting = Waiting::Idle;
         if let Some(Frame::Command { results, .. }) = self.frames.last_mut() {
             results.push(Output { text: text.to_owned(), ..Output::default() });
         }
@@ -190,24 +196,24 @@ impl Shell {
 
     /// Checks the process limit. At the limit, prints bash's fork error and aborts the command line.
     pub(super) fn can_fork(&mut self, cx: &mut Context<'_>) -> bool {
-        let room = cx.processes().len() < MAX_PROCESSES;
-        if !room {
+        let below_limit = cx.processes().len() < MAX_PROCESSES;
+        if !below_limit {
             self.print_error(cx, "fork: retry: Resource temporarily unavailable");
-            self.abandon(254);
+            self.unwind_all(254);
         }
-        room
+        below_limit
     }
 
     fn start_substitution(&mut self, cx: &mut Context<'_>, list: Arc<List>) {
-        let list = reading(&list).unwrap_or(list);
+        let list = file_read_as_cat(&list).unwrap_or(list);
         let pipe = cx.pipe();
         cx.read_pipe(pipe);
         let mut streams = self.streams.clone();
         (streams.stdout, streams.is_closed) = (Sink::Pipe(pipe), false);
         self.level += 1;
-        let keeps = self.options.has("inherit_errexit");
+        let inherits = self.options.has("inherit_errexit");
         let on_error = self.options.exit_on_error;
-        self.options.exit_on_error &= keeps;
+        self.options.exit_on_error &= inherits;
         let pid = self.spawn_subshell(cx, list, &streams, true, 1);
         (self.level, self.options.exit_on_error) = (self.level - 1, on_error);
         if let Some(terminal) = self.terminal {
@@ -219,17 +225,17 @@ impl Shell {
     }
 
     /// Starts a process substitution, which runs concurrently with this shell.
-    fn start_process_substitution(&mut self, cx: &mut Context<'_>, list: Arc<List>, piping: ProcessSubstitution) {
+    fn start_process_substitution(&mut self, cx: &mut Context<'_>, list: Arc<List>, substitution: ProcessSubstitution) {
         let mut streams = self.streams.clone();
-        match piping {
+        match substitution {
             ProcessSubstitution::To(pipe) => streams.stdin = Stdin::Pipe(pipe),
             ProcessSubstitution::From(pipe) => (streams.stdout, streams.is_closed) = (Sink::Pipe(pipe), false),
         }
         // The reader only gets EOF if this shell has held the write end.
-        self.hold_ends(cx);
+        self.register_pipes(cx);
         let pid = self.spawn_subshell(cx, list, &streams, false, 1);
         self.last_background = Some(pid);
-        if let ProcessSubstitution::To(_) = piping {
+        if let ProcessSubstitution::To(_) = substitution {
             self.output_substitutions.push(pid);
         }
     }
@@ -264,14 +270,16 @@ impl Shell {
         results: &mut Results<'_>,
     ) -> Result<Expanded, Stop> {
         let mut words = Vec::new();
-        let own = simple.words.first().and_then(Word::plain).is_some_and(|name| self.functions.contains_key(name));
+        let is_function =
+            simple.words.first().and_then(Word::plain).is_some_and(|name| self.functions.contains_key(name));
         for word in &simple.words {
-            results.concurrent = !own && only_part(word).is_some() && streams_next_operand(&words);
-            let more = self.expand_word(cx, word, results)?;
-            self.worked += more.iter().map(String::len).sum::<usize>();
-            words.extend(more);
-            if self.worked > MAX_COMMAND {
-                self.worked = MAX_COMMAND;
+            results.concurrent =
+                !is_function && as_process_substitution(word).is_some() && streams_next_operand(&words);
+            let fields = self.expand_word(cx, word, results)?;
+            self.work_bytes += fields.iter().map(String::len).sum::<usize>();
+            words.extend(fields);
+            if self.work_bytes > MAX_COMMAND {
+                self.work_bytes = MAX_COMMAND;
                 return Err(Stop::from("Argument list too long"));
             }
         }
@@ -287,7 +295,7 @@ impl Shell {
         for assignment in &simple.lists {
             lists.push(self.expand_assignment(cx, assignment, results)?);
         }
-        let streams = self.redirected(cx, &simple.redirects, self.streams.clone(), results)?;
+        let streams = self.apply_redirects(cx, &simple.redirects, self.streams.clone(), results)?;
         Ok(Expanded { assignments, words, lists, streams })
     }
 
@@ -302,7 +310,7 @@ impl Shell {
         for assignment in &simple.assignments {
             let assign = self.expand_assignment(cx, assignment, results)?;
             if let (true, Assign::Text(name, text)) = (assigned, &assign) {
-                self.trace(cx, [format!("{name}={}", shown(text)).as_str()]);
+                self.trace(cx, [format!("{name}={}", quote_word(text)).as_str()]);
             }
             if assigned {
                 self.apply_assignment(assign.clone()).map_err(Stop::Line)?;
@@ -332,9 +340,9 @@ impl Shell {
         }
         let chosen = match compound {
             Compound::Case { word, arms } => {
-                self.trace(cx, [format!("case {} in", super::expand::typed(word)).as_str()]);
+                self.trace(cx, [format!("case {} in", super::expand::source_text(word)).as_str()]);
                 let text = self.expand_text(word, results)?;
-                let arm = self.choose(&text, arms, 0, results)?;
+                let arm = self.find_case_arm(&text, arms, 0, results)?;
                 arm.map(|at| (text, arms.clone(), at))
             }
             Compound::Condition(terms) => {
@@ -342,14 +350,14 @@ impl Shell {
                 None
             }
             Compound::Arithmetic(text) => {
-                let text = self.inner(text, results)?;
+                let text = self.expand_operand(text, results)?;
                 self.trace(cx, ["((", text.as_str(), "))"]);
                 self.status = u8::from(self.arithmetic(&text).map_err(|message| format!("((: {message}"))? == 0);
                 None
             }
             _ => None,
         };
-        let streams = self.redirected(cx, redirects, self.streams.clone(), results)?;
+        let streams = self.apply_redirects(cx, redirects, self.streams.clone(), results)?;
         if let Compound::Condition(_) | Compound::Arithmetic(_) = compound {
             return Ok(());
         }
@@ -371,7 +379,7 @@ impl Shell {
     }
 
     /// The first matching `case` arm at or after `from`.
-    fn choose(
+    fn find_case_arm(
         &mut self,
         text: &str,
         arms: &[Arm],
@@ -405,7 +413,7 @@ impl Shell {
     ) {
         let chosen = match forced {
             true => Some(at),
-            false => match self.choose(&text, &arms, at, &mut Results::new(&[])) {
+            false => match self.find_case_arm(&text, &arms, at, &mut Results::new(&[])) {
                 Ok(chosen) => chosen,
                 Err(_) => return self.print_error(cx, msg!(unsupported_case_substitution)),
             },
@@ -430,7 +438,7 @@ impl Shell {
             return;
         }
         if self.options.trace {
-            let words: Vec<String> = words.iter().map(|word| shown(word)).collect();
+            let words: Vec<String> = words.iter().map(|word| quote_word(word)).collect();
             self.trace(cx, words.iter().map(String::as_str));
         }
         self.last_word = words.last().cloned().unwrap_or_default();
@@ -439,12 +447,12 @@ impl Shell {
             self.assign_temporarily(cx, assignments);
             return self.call(cx, &name, words, &function, streams);
         }
-        let locked: Vec<bool> = lists.iter().map(|list| self.variables.is_readonly(list.name())).collect();
+        let was_readonly: Vec<bool> = lists.iter().map(|list| self.variables.is_readonly(list.name())).collect();
         self.run_program(cx, name, words, assignments, streams);
-        for (list, locked) in lists.into_iter().zip(locked) {
+        for (list, was_readonly) in lists.into_iter().zip(was_readonly) {
             // `readonly a=(1 2)` assigns before the variable becomes read-only.
             let name = list.name().to_owned();
-            let readonly = self.variables.set_readonly(&name, locked);
+            let readonly = self.variables.set_readonly(&name, was_readonly);
             if let Err(message) = self.apply_assignment(list) {
                 self.print_error(cx, message);
                 self.status = 1;
@@ -474,7 +482,7 @@ impl Shell {
 }
 
 /// `$(< file)` is `$(cat < file)`.
-fn reading(list: &Arc<List>) -> Option<Arc<List>> {
+fn file_read_as_cat(list: &Arc<List>) -> Option<Arc<List>> {
     let [item] = list.as_slice() else { return None };
     let [command] = item.and_or.first.commands.as_slice() else { return None };
     let Command::Simple(simple) = command.as_ref() else { return None };

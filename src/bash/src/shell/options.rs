@@ -18,7 +18,7 @@ pub(super) struct Options {
     /// `-E`: functions and subshells inherit the `ERR` trap.
     pub(super) error_trace: bool,
     /// `-n`: commands are read and do not run.
-    pub(super) no_run: bool,
+    pub(super) no_exec: bool,
     /// A pipeline's status is that of its last failing command.
     pub(super) pipefail: bool,
     /// Disables suggestions and hints after errors.
@@ -101,7 +101,7 @@ const UNSUPPORTED: &[&str] = &[
 
 /// The result of setting an option.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Set {
+pub(super) enum SetOutcome {
     Done,
     /// Bash has no such option.
     Unknown,
@@ -117,7 +117,7 @@ impl Options {
             ("errexit", Some('e'), &mut self.exit_on_error),
             ("errtrace", Some('E'), &mut self.error_trace),
             ("noclobber", Some('C'), &mut self.no_clobber),
-            ("noexec", Some('n'), &mut self.no_run),
+            ("noexec", Some('n'), &mut self.no_exec),
             ("noglob", Some('f'), &mut self.no_glob),
             ("nounset", Some('u'), &mut self.unset_is_error),
             ("pipefail", None, &mut self.pipefail),
@@ -126,33 +126,33 @@ impl Options {
     }
 
     /// Turns an option on or off by its long name.
-    pub(super) fn set_name(&mut self, name: &str, on: bool) -> Set {
+    pub(super) fn set_name(&mut self, name: &str, on: bool) -> SetOutcome {
         if name == "hints" {
             self.no_hints = !on;
-            return Set::Done;
+            return SetOutcome::Done;
         }
         let mut table = self.table();
         if let Some((_, _, value)) = table.iter_mut().find(|(long, ..)| *long == name) {
             **value = on;
-            return Set::Done;
+            return SetOutcome::Done;
         }
         match NO_OP_OPTIONS.iter().find(|(long, ..)| *long == name) {
-            Some((_, _, is_on)) if *is_on == on => Set::Done,
-            None if !UNSUPPORTED.contains(&name) => Set::Unknown,
-            _ => Set::Unsupported,
+            Some((_, _, is_on)) if *is_on == on => SetOutcome::Done,
+            None if !UNSUPPORTED.contains(&name) => SetOutcome::Unknown,
+            _ => SetOutcome::Unsupported,
         }
     }
 
     /// Turns an option on or off by its letter.
-    pub(super) fn set_letter(&mut self, letter: char, on: bool) -> Set {
+    pub(super) fn set_letter(&mut self, letter: char, on: bool) -> SetOutcome {
         let found =
             self.table().iter().map(|(name, short, _)| (*name, *short)).find(|(_, short)| *short == Some(letter));
-        let idle =
+        let no_op =
             NO_OP_OPTIONS.iter().map(|(name, short, _)| (*name, *short)).find(|(_, short)| *short == Some(letter));
-        match found.or(idle) {
+        match found.or(no_op) {
             Some((name, _)) => self.set_name(name, on),
-            None if "kmptvHT".contains(letter) => Set::Unsupported,
-            None => Set::Unknown,
+            None if "kmptvHT".contains(letter) => SetOutcome::Unsupported,
+            None => SetOutcome::Unknown,
         }
     }
 
@@ -162,15 +162,15 @@ impl Options {
     }
 
     /// Turns one of `shopt`'s options on or off.
-    pub(super) fn set_shopt(&mut self, name: &str, on: bool) -> Set {
+    pub(super) fn set_shopt(&mut self, name: &str, on: bool) -> SetOutcome {
         match SHOPTS.iter().find(|(known, _)| *known == name) {
             Some((known, _)) => {
                 self.shopts.retain(|other| other != known);
                 self.shopts.extend(on.then_some(*known));
-                Set::Done
+                SetOutcome::Done
             }
-            None if UNSUPPORTED.contains(&name) => Set::Unsupported,
-            None => Set::Unknown,
+            None if UNSUPPORTED.contains(&name) => SetOutcome::Unsupported,
+            None => SetOutcome::Unknown,
         }
     }
 
@@ -180,7 +180,7 @@ impl Options {
     }
 
     /// The options of a new shell.
-    pub(super) fn at_start() -> Options {
+    pub(super) fn initial() -> Options {
         Options { shopts: SHOPTS.iter().filter(|(_, on)| *on).map(|(name, _)| *name).collect(), ..Options::default() }
     }
 

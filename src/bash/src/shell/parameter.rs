@@ -4,7 +4,7 @@ use super::{
     state::{Origin, Shell},
     substitutions::{Results, Stop},
     transform::{Transform, slice},
-    variables::in_quotes,
+    variables::double_quote,
 };
 use crate::lang::{Evaluation, Index, Parameter, Part, VariableUse, Word, evaluate};
 
@@ -17,13 +17,13 @@ pub(super) const MAX_TEXT: usize = 1 << 20;
 /// An expanded parameter.
 pub(super) enum Param {
     /// A scalar.
-    One(String),
+    Scalar(String),
     /// `$@`, `${NAME[@]}`: separate words, even when quoted.
-    Each(Vec<String>),
+    Separate(Vec<String>),
     /// `$*`, `${NAME[*]}`: joined into one word when quoted.
     Joined(Vec<String>),
     /// `${NAME:-"a b"}`: text that has its own quoting.
-    Typed(Field),
+    Field(Field),
 }
 
 impl Shell {
@@ -35,8 +35,8 @@ impl Shell {
             "!" => self.last_background.map(|p| p.0.to_string()),
             "#" => Some(self.variables.positional.len().to_string()),
             "@" | "*" => {
-                let all = self.variables.positional.join(" ");
-                (!self.variables.positional.is_empty()).then_some(all)
+                let elements = self.variables.positional.join(" ");
+                (!self.variables.positional.is_empty()).then_some(elements)
             }
             "0" => Some(self.name.clone()),
             "-" => Some(self.options.letters(self.interactive, self.origin == Origin::Input)),
@@ -50,8 +50,8 @@ impl Shell {
                 (Ok(number), _) => self.variables.positional.get(number.checked_sub(1)?).cloned(),
                 (_, Some((list, index))) => {
                     let index = self.index(list, index.strip_suffix(']')?).ok()?;
-                    if let Some(places) = self.call_stack_array(list) {
-                        return places.into_iter().nth(index.parse().ok()?);
+                    if let Some(stack) = self.call_stack_array(list) {
+                        return stack.into_iter().nth(index.parse().ok()?);
                     }
                     self.variables.member(list, &index).map(str::to_owned)
                 }
@@ -88,7 +88,7 @@ impl Shell {
         match index {
             Some(index) => {
                 let index = self.index(list, index)?;
-                self.variables.set_member(list, &index, value);
+                self.variables.set_element(list, &index, value);
             }
             None if list == "RANDOM" => self.random.seed(value.trim().parse().unwrap_or(0)),
             None if list == "SECONDS" => {
@@ -113,7 +113,7 @@ impl Shell {
             match name.split_once('[').and_then(|(_, index)| index.strip_suffix(']')) {
                 Some(index) => {
                     let index = self.index(list, index)?;
-                    self.variables.set_member(list, &index, value.to_string());
+                    self.variables.set_element(list, &index, value.to_string());
                 }
                 None => self.assign(&name, value.to_string())?,
             }
@@ -123,12 +123,12 @@ impl Shell {
 
     /// Expands a word and evaluates it as arithmetic.
     pub(super) fn evaluate_arithmetic(&mut self, word: &Word, results: &mut Results<'_>) -> Result<i64, Stop> {
-        let text = self.inner(word, results)?;
+        let text = self.expand_operand(word, results)?;
         self.arithmetic(&text).map_err(Stop::Line)
     }
 
     /// Expands a word inside `${…}` or an arithmetic expression.
-    pub(super) fn inner(&mut self, word: &Word, results: &mut Results<'_>) -> Result<String, Stop> {
+    pub(super) fn expand_operand(&mut self, word: &Word, results: &mut Results<'_>) -> Result<String, Stop> {
         Ok(self.pattern(word, results)?.into_iter().map(|(c, _)| c).collect())
     }
 
@@ -162,46 +162,46 @@ impl Shell {
         let joined = name == "*" || matches!(index, Some(Index::Joined));
         if *usage == VariableUse::Names {
             let names = self.variables.names(name);
-            return Ok(if joined { Param::Joined(names) } else { Param::Each(names) });
+            return Ok(if joined { Param::Joined(names) } else { Param::Separate(names) });
         }
         if *usage == VariableUse::Named
-            && let Some(list) = self.parameter(name).as_deref().and_then(|aim| aim.strip_suffix("[@]"))
+            && let Some(list) = self.parameter(name).as_deref().and_then(|target| target.strip_suffix("[@]"))
         {
-            return Ok(Param::Each(self.variables.members(list).into_iter().map(|(_, text)| text).collect()));
+            return Ok(Param::Separate(self.variables.members(list).into_iter().map(|(_, text)| text).collect()));
         }
         if !joined && name != "@" && !matches!(index, Some(Index::Each)) {
             let name = match index {
-                Some(Index::At(word)) => format!("{name}[{}]", self.inner(word, results)?),
+                Some(Index::At(word)) => format!("{name}[{}]", self.expand_operand(word, results)?),
                 _ => name.clone(),
             };
             if let VariableUse::Otherwise { sign: sign @ ('-' | '+'), empty, text } = usage {
-                let there = self.parameter(&name).is_some_and(|value| !(*empty && value.is_empty()));
-                if there == (*sign == '+') {
-                    return Ok(Param::Typed(self.pattern(text, results)?));
+                let is_set = self.parameter(&name).is_some_and(|value| !(*empty && value.is_empty()));
+                if is_set == (*sign == '+') {
+                    return Ok(Param::Field(self.pattern(text, results)?));
                 }
             }
-            return Ok(Param::One(self.expand_scalar(&name, usage, results)?));
+            return Ok(Param::Scalar(self.expand_scalar(&name, usage, results)?));
         }
         let arguments = matches!(name.as_str(), "@" | "*");
         let members = match (arguments, self.call_stack_array(name)) {
             (true, _) => self.variables.positional.iter().map(|text| (String::new(), text.clone())).collect(),
-            (false, Some(places)) => places.into_iter().enumerate().map(|(at, text)| (at.to_string(), text)).collect(),
+            (false, Some(stack)) => stack.into_iter().enumerate().map(|(at, text)| (at.to_string(), text)).collect(),
             (false, None) => self.variables.members(name),
         };
         let (keys, mut texts): (Vec<String>, Vec<String>) = members.into_iter().unzip();
         match usage {
-            VariableUse::Length => return Ok(Param::One(texts.len().to_string())),
+            VariableUse::Length => return Ok(Param::Scalar(texts.len().to_string())),
             VariableUse::Keys => texts = keys,
             VariableUse::Otherwise { sign: '?', text, .. } if texts.is_empty() => {
-                let text = self.inner(text, results)?;
+                let text = self.expand_operand(text, results)?;
                 return Err(Stop::Script(format!("{name}[@]: {text}")));
             }
             VariableUse::Otherwise { sign, text, .. } if (*sign == '+') != texts.is_empty() => {
-                return Ok(Param::One(self.inner(text, results)?));
+                return Ok(Param::Scalar(self.expand_operand(text, results)?));
             }
             VariableUse::Otherwise { sign: '+', .. } => texts.clear(),
             VariableUse::Form('K' | 'k') => {
-                texts = keys.into_iter().zip(texts).flat_map(|(key, text)| [key, in_quotes(&text)]).collect();
+                texts = keys.into_iter().zip(texts).flat_map(|(key, text)| [key, double_quote(&text)]).collect();
             }
             VariableUse::Slice(from, length) => {
                 let from = self.evaluate_arithmetic(from, results)?;
@@ -214,37 +214,37 @@ impl Shell {
                 let indexes: Vec<i64> = name.iter().map(|_| 0).chain(indexes).collect();
                 let end = indexes.last().map_or(0, |last| last + 1);
                 let start = if from < 0 { end + from } else { from };
-                let all = indexes.into_iter().zip(name.into_iter().chain(texts));
-                texts = all.filter(|(index, _)| *index >= start).map(|(_, text)| text).take(max).collect();
+                let elements = indexes.into_iter().zip(name.into_iter().chain(texts));
+                texts = elements.filter(|(index, _)| *index >= start).map(|(_, text)| text).take(max).collect();
             }
             other => {
-                let change = self.change(name, other, results)?;
-                texts = texts.iter().map(|text| change.apply(text)).collect::<Result<_, _>>()?;
+                let transformation = self.transformation(name, other, results)?;
+                texts = texts.iter().map(|text| transformation.apply(text)).collect::<Result<_, _>>()?;
             }
         }
-        Ok(if joined { Param::Joined(texts) } else { Param::Each(texts) })
+        Ok(if joined { Param::Joined(texts) } else { Param::Separate(texts) })
     }
 
     /// Expands a scalar or a single array element.
     fn expand_scalar(&mut self, name: &str, usage: &VariableUse, results: &mut Results<'_>) -> Result<String, Stop> {
         let found = self.parameter(name);
         if let VariableUse::Otherwise { sign, empty, text } = usage {
-            let there = found.as_ref().is_some_and(|value| !(*empty && value.is_empty()));
-            return Ok(match (sign, there) {
-                ('+', true) => self.inner(text, results)?,
+            let is_set = found.as_ref().is_some_and(|value| !(*empty && value.is_empty()));
+            return Ok(match (sign, is_set) {
+                ('+', true) => self.expand_operand(text, results)?,
                 ('+', false) => String::new(),
                 (_, true) => found.unwrap_or_default(),
                 ('=', false) => {
-                    let text = self.inner(text, results)?;
+                    let text = self.expand_operand(text, results)?;
                     self.assign(name, text.clone()).map_err(Stop::Line)?;
                     text
                 }
                 ('?', false) => {
-                    let text = self.inner(text, results)?;
+                    let text = self.expand_operand(text, results)?;
                     let text = if text.is_empty() { "parameter null or not set" } else { &text };
                     return Err(Stop::Script(format!("{name}: {text}")));
                 }
-                _ => self.inner(text, results)?,
+                _ => self.expand_operand(text, results)?,
             });
         }
         let Some(value) = found else {
@@ -262,14 +262,19 @@ impl Shell {
                 let length = length.as_ref().map(|length| self.evaluate_arithmetic(length, results)).transpose()?;
                 slice(&value, from, length).ok_or("substring expression < 0")?
             }
-            other => self.change(name, other, results)?.apply(&value)?,
+            other => self.transformation(name, other, results)?.apply(&value)?,
         })
     }
 
-    fn change(&mut self, name: &str, usage: &VariableUse, results: &mut Results<'_>) -> Result<Transform, Stop> {
+    fn transformation(
+        &mut self,
+        name: &str,
+        usage: &VariableUse,
+        results: &mut Results<'_>,
+    ) -> Result<Transform, Stop> {
         Ok(match usage {
             VariableUse::Without { pattern, end, longest } => {
-                Transform::Without { pattern: self.pattern(pattern, results)?, end: *end, longest: *longest }
+                Transform::Trim { pattern: self.pattern(pattern, results)?, end: *end, longest: *longest }
             }
             VariableUse::Replace { pattern, new, place, quoted } => {
                 let (pattern, mut new) = (self.pattern(pattern, results)?, self.pattern(new, results)?);
@@ -280,24 +285,26 @@ impl Shell {
             }
             VariableUse::Letters { sign, all, which } => {
                 let which = which.as_ref().map(|which| self.pattern(which, results)).transpose()?;
-                Transform::Letters { sign: *sign, all: *all, which }
+                Transform::ConvertCase { sign: *sign, all: *all, which }
             }
-            VariableUse::Form(letter) => {
-                Transform::Form { letter: *letter, name: name.to_owned(), attributes: self.variables.attributes(name) }
-            }
-            _ => Transform::Nothing,
+            VariableUse::Form(letter) => Transform::AtOperator {
+                letter: *letter,
+                name: name.to_owned(),
+                attributes: self.variables.attributes(name),
+            },
+            _ => Transform::Identity,
         })
     }
 }
 
 /// Unescapes a double-quoted replacement, where an unescaped `&` expands to the match.
 fn unescaped(new: &[(char, bool)]) -> Field {
-    let (mut out, mut letters) = (Field::new(), new.iter().peekable());
-    while let Some((c, _)) = letters.next() {
-        match (c, letters.peek()) {
+    let (mut out, mut chars) = (Field::new(), new.iter().peekable());
+    while let Some((c, _)) = chars.next() {
+        match (c, chars.peek()) {
             ('\\', Some((next @ ('&' | '\\'), _))) => {
                 out.push((*next, true));
-                letters.next();
+                chars.next();
             }
             _ => out.push((*c, false)),
         }

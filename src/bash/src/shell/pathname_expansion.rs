@@ -16,11 +16,11 @@ pub(super) fn file_names(files: Files<'_>, cwd: &str, pattern: &Pattern, options
     let mut found = vec![String::new()];
     for (at, component) in components.iter().enumerate() {
         let last = at + 1 == components.len();
-        let within = |prefix: &String| match component {
-            [('*', false), ('*', false)] if options.has("globstar") => all_within(files, base, prefix, last),
-            _ => one_within(files, base, prefix, component, options),
+        let expand = |prefix: &String| match component {
+            [('*', false), ('*', false)] if options.has("globstar") => match_globstar(files, base, prefix, last),
+            _ => match_component(files, base, prefix, component, options),
         };
-        found = found.iter().flat_map(within).collect();
+        found = found.iter().flat_map(expand).collect();
     }
     found.retain(|path| {
         let name = resolve(base, path);
@@ -36,15 +36,15 @@ pub(super) fn file_names(files: Files<'_>, cwd: &str, pattern: &Pattern, options
     found
 }
 
-fn joined(prefix: &str, name: &str) -> String {
+fn join_path(prefix: &str, name: &str) -> String {
     if prefix.is_empty() { name.to_owned() } else { format!("{prefix}/{name}") }
 }
 
 /// What one component matches in a directory.
-fn one_within(files: Files<'_>, base: &str, prefix: &str, component: &Pattern, options: &Options) -> Vec<String> {
+fn match_component(files: Files<'_>, base: &str, prefix: &str, component: &Pattern, options: &Options) -> Vec<String> {
     let text: String = component.iter().map(|(c, _)| *c).collect();
     if !has_glob(component) {
-        return vec![joined(prefix, &text)];
+        return vec![join_path(prefix, &text)];
     }
     let directory = resolve(base, prefix);
     let hidden = |name: &str| match directory.is_empty() && files.is_foreign(name) {
@@ -59,12 +59,12 @@ fn one_within(files: Files<'_>, base: &str, prefix: &str, component: &Pattern, o
         true => matches_glob(&component, &name.to_lowercase()),
         false => matches_glob(&component, name),
     };
-    let inside = files.entries(&directory).into_iter().map(|(name, _)| name);
-    inside.filter(|name| matching(name) && !hidden(name)).map(|name| joined(prefix, &name)).collect()
+    let entries = files.entries(&directory).into_iter().map(|(name, _)| name);
+    entries.filter(|name| matching(name) && !hidden(name)).map(|name| join_path(prefix, &name)).collect()
 }
 
 /// `**`: all directories below one, and at the end of a pattern all files, too.
-fn all_within(files: Files<'_>, base: &str, prefix: &str, last: bool) -> Vec<String> {
+fn match_globstar(files: Files<'_>, base: &str, prefix: &str, last: bool) -> Vec<String> {
     let mut found = BTreeSet::new();
     for path in files.all_below(&resolve(base, prefix)) {
         if path.split('/').any(|name| name.starts_with('.')) {
@@ -74,6 +74,6 @@ fn all_within(files: Files<'_>, base: &str, prefix: &str, last: bool) -> Vec<Str
         found.extend(directories);
         found.extend(last.then(|| path.clone()));
     }
-    let own = (!last).then(|| prefix.to_owned());
-    own.into_iter().chain(found.into_iter().map(|path| joined(prefix, &path))).collect()
+    let current = (!last).then(|| prefix.to_owned());
+    current.into_iter().chain(found.into_iter().map(|path| join_path(prefix, &path))).collect()
 }

@@ -10,7 +10,7 @@ use super::{
     state::{Shell, Waiting},
     streams::Stdin,
     substitutions::{Output, Results},
-    trace::shown,
+    trace::quote_word,
 };
 use crate::lang::{AndOr, Command, Item, Pipeline};
 use ottla_world::{Context, ExitStatus, Pid, PipeId, Signal, Sink};
@@ -29,7 +29,7 @@ impl Shell {
             let mut streams = self.streams.clone();
             match (previous, background && matches!(streams.stdin, Stdin::Terminal(_))) {
                 (Some(pipe), _) => streams.stdin = Stdin::Pipe(pipe),
-                (None, true) => streams.stdin = Stdin::Nothing,
+                (None, true) => streams.stdin = Stdin::Null,
                 (None, false) => {}
             }
             if index + 1 < count {
@@ -92,13 +92,13 @@ impl Shell {
 
     fn start_program(&mut self, cx: &mut Context<'_>, expanded: Expanded) -> Option<Pid> {
         let Expanded { assignments, mut words, streams, .. } = expanded;
-        let shown: Vec<String> = words.iter().map(|word| shown(word)).collect();
+        let quoted: Vec<String> = words.iter().map(|word| quote_word(word)).collect();
         let invocation = self.invocation(words.remove(0), words, texts(assignments));
         // Leave launch errors to a subshell.
         if self.launch_error(cx, &invocation).is_some() || self.wants_stdin_as_file(&invocation) {
             return None;
         }
-        self.trace(cx, shown.iter().map(String::as_str));
+        self.trace(cx, quoted.iter().map(String::as_str));
         self.spawn(cx, &invocation, &streams)
     }
 
@@ -114,7 +114,7 @@ impl Shell {
         }
         let mut streams = self.streams.clone();
         if let Stdin::Terminal(_) = streams.stdin {
-            streams.stdin = Stdin::Nothing;
+            streams.stdin = Stdin::Null;
         }
         let list = Arc::new(vec![Item { background: false, ..item.clone() }]);
         let pid = self.spawn_subshell(cx, list, &streams, false, 1);
@@ -134,7 +134,7 @@ impl Shell {
             } else {
                 cx.share_foreground(terminal, foreground);
             }
-            for data in self.typed.drain(..) {
+            for data in self.type_ahead.drain(..) {
                 cx.give_back(terminal, data);
             }
         }
@@ -152,10 +152,10 @@ impl Shell {
                 if done.len() == pids.len() {
                     return self.pipeline_ended(cx);
                 }
-                let left = pids.iter().copied().filter(|pid| done.iter().all(|(ended, _)| ended != pid)).collect();
-                self.keep_foreground(cx, left, status);
+                let running = pids.iter().copied().filter(|pid| done.iter().all(|(ended, _)| ended != pid)).collect();
+                self.keep_foreground(cx, running, status);
             }
-            Waiting::Substitution { pid: wanted, exited, .. } if *wanted == pid => {
+            Waiting::Substitution { pid: child, exited, .. } if *child == pid => {
                 *exited = true;
                 self.status = status.shell_code();
                 self.finish_substitution(cx);
@@ -167,34 +167,36 @@ impl Shell {
     }
 
     /// Gives the terminal to the rest of a pipeline after one process exits, and propagates an interrupt.
-    fn keep_foreground(&self, cx: &mut Context<'_>, left: Vec<Pid>, status: ExitStatus) {
+    fn keep_foreground(&self, cx: &mut Context<'_>, running: Vec<Pid>, status: ExitStatus) {
         let Some(terminal) = self.terminal else { return };
-        let left = with_children(cx, &left);
+        let running = with_children(cx, &running);
         if status.shell_code() == 130 {
-            left.iter().for_each(|pid| cx.signal(*pid, Signal::Interrupt));
+            running.iter().for_each(|pid| cx.signal(*pid, Signal::Interrupt));
         }
         if self.interactive {
-            cx.foreground(terminal, left);
+            cx.foreground(terminal, running);
         }
     }
 
     fn pipeline_ended(&mut self, cx: &mut Context<'_>) {
-        let Waiting::Foreground { pids, done, job } = std::mem::replace(&mut self.waiting, Waiting::No) else { return };
-        let of = |pid: &Pid| done.iter().find(|(p, _)| p == pid).map(|(_, status)| *status);
-        let statuses: Vec<ExitStatus> = pids.iter().filter_map(of).collect();
+        let Waiting::Foreground { pids, done, job } = std::mem::replace(&mut self.waiting, Waiting::Idle) else {
+            return;
+        };
+        let status_of = |pid: &Pid| done.iter().find(|(p, _)| p == pid).map(|(_, status)| *status);
+        let statuses: Vec<ExitStatus> = pids.iter().filter_map(status_of).collect();
         let last = statuses.last().copied().unwrap_or(ExitStatus::Code(0));
         let failed = statuses.iter().rev().find(|s| s.shell_code() != 0).copied();
         let codes = statuses.iter().map(|status| status.shell_code().to_string());
-        self.variables.set_list("PIPESTATUS", codes);
+        self.variables.set_array("PIPESTATUS", codes);
         let status = if self.options.pipefail { failed.unwrap_or(last) } else { last };
         self.status = status.shell_code();
         if let Some(job) = job {
-            self.jobs.forget(job);
+            self.jobs.remove(job);
         }
         self.report_killed_pipeline(cx, &pids, &statuses);
         if self.status == 130 {
             let interactive = self.interactive;
-            self.abandon(130);
+            self.unwind_all(130);
             if !interactive {
                 return self.quit(cx, 130);
             }
@@ -202,13 +204,13 @@ impl Shell {
         self.run(cx);
     }
 
-    pub(super) fn substitution_data(&mut self, from: PipeId, more: &[u8]) {
+    pub(super) fn substitution_data(&mut self, from: PipeId, chunk: &[u8]) {
         if let Waiting::Substitution { pipe, data, .. } = &mut self.waiting
             && *pipe == from
         {
             // Cap the buffer. Oversized output fails later, during expansion.
-            let room = (2 * MAX_TEXT).saturating_sub(data.len());
-            data.extend_from_slice(&more[..more.len().min(room)]);
+            let capacity = (2 * MAX_TEXT).saturating_sub(data.len());
+            data.extend_from_slice(&chunk[..chunk.len().min(capacity)]);
         }
     }
 
@@ -225,7 +227,7 @@ impl Shell {
         let Waiting::Substitution { data, closed: true, exited: true, .. } = &self.waiting else { return };
         let text = String::from_utf8_lossy(data).replace('\0', "");
         let text = text.trim_end_matches('\n').to_owned();
-        self.waiting = Waiting::No;
+        self.waiting = Waiting::Idle;
         if let Some(super::frames::Frame::Command { results, .. }) = self.frames.last_mut() {
             results.push(Output { text, status: self.status, pipe: None });
         }

@@ -38,17 +38,17 @@ impl Shell {
             return self.run_builtin(cx, &name, words, assignments, streams);
         }
         if is_unsupported(&name) {
-            return self.refuse(cx, &name, streams);
+            return self.report_unsupported(cx, &name, streams);
         }
         let invocation = self.invocation(name, words, texts(assignments));
-        if let Some((code, why)) = self.launch_error(cx, &invocation) {
+        if let Some((code, reason)) = self.launch_error(cx, &invocation) {
             self.status = code;
             let old = std::mem::replace(&mut self.streams, streams);
-            self.print_error(cx, why);
+            self.print_error(cx, reason);
             if code == 127 && self.interactive && !self.options.no_hints {
-                let near = super::suggestions::near(&invocation.name, self.catalogue());
-                if !near.is_empty() {
-                    self.print(cx, Fd::Stderr, format!("(near it: {})\n", near.join(", ")));
+                let similar = super::suggestions::suggest(&invocation.name, self.catalogue());
+                if !similar.is_empty() {
+                    self.print(cx, Fd::Stderr, format!("(near it: {})\n", similar.join(", ")));
                 }
             }
             self.streams = old;
@@ -65,7 +65,7 @@ impl Shell {
 
     /// Starts a program and waits for it, or execs it if the shell has nothing left to do.
     pub(super) fn launch(&mut self, cx: &mut Context<'_>, invocation: &Invocation, streams: &Streams) {
-        let untouched = streams.stdin == self.first_stdin && !self.has_read;
+        let untouched = streams.stdin == self.initial_stdin && !self.has_read;
         if !self.interactive && !self.has_waited && self.frames.is_empty() && self.traps.is_empty() && untouched {
             return self.exec(cx, invocation, streams);
         }
@@ -76,13 +76,13 @@ impl Shell {
 
     /// Whether a program other than a Unix utility has `/dev/stdin` as a file argument.
     pub(super) fn wants_stdin_as_file(&self, invocation: &Invocation) -> bool {
-        let named = |arg: &String| is_stdin(arg) || arg.split_once('=').is_some_and(|(_, value)| is_stdin(value));
+        let names_stdin = |arg: &String| is_stdin(arg) || arg.split_once('=').is_some_and(|(_, value)| is_stdin(value));
         let is_small = |name: &str| {
             let mut small = self.catalogue().commands().filter(|info| info.kind == CommandKind::Small);
             small.any(|info| info.is_called(name))
         };
         let name = invocation.name.rsplit('/').next().unwrap_or_default();
-        invocation.args.iter().any(named) && !is_small(name) && self.catalogue().has(&invocation.name)
+        invocation.args.iter().any(names_stdin) && !is_small(name) && self.catalogue().has(&invocation.name)
     }
 
     /// Why a program can't be started, with the exit code.
@@ -94,7 +94,7 @@ impl Shell {
         let files = Files::new(cx);
         match script_of(files, invocation) {
             Some(Script::Runs(_)) => return None,
-            Some(Script::Refused(why, code)) => return Some((code, format!("{name}: {why}"))),
+            Some(Script::Refused(reason, code)) => return Some((code, format!("{name}: {reason}"))),
             None if self.catalogue().has(&invocation.name) => return None,
             // Some builtins also exist as programs: `exec echo`.
             None if invocation.program().is_some() => return None,
@@ -108,7 +108,7 @@ impl Shell {
     }
 
     /// Reports an unsupported builtin.
-    pub(super) fn refuse(&mut self, cx: &mut Context<'_>, name: &str, streams: Streams) {
+    pub(super) fn report_unsupported(&mut self, cx: &mut Context<'_>, name: &str, streams: Streams) {
         let old = std::mem::replace(&mut self.streams, streams);
         self.print_error(cx, crate::unsupported(name));
         self.streams = old;
@@ -144,7 +144,7 @@ impl Shell {
         self.give_back(cx);
         invocation.announce_jmx_port(cx);
         cx.exec(spec);
-        self.waiting = Waiting::Rest;
+        self.waiting = Waiting::Timer;
     }
 
     /// The streams for a child. If it may read, it shares the shell's input position.
@@ -159,14 +159,14 @@ impl Shell {
                 Source::Pipe(pipe)
             }
             (Stdin::Terminal(id), None) => Source::Terminal(*id),
-            (Stdin::File(_), None) if may_read => self.file_for(cx, &streams.stdin),
+            (Stdin::File(_), None) if may_read => self.file_source(cx, &streams.stdin),
             _ => Source::Null,
         };
         Stdio { stdin, stdout, stderr }
     }
 
     /// A file as a child's stdin: its content, or a pipe if the shell also has it open.
-    fn file_for(&mut self, cx: &mut Context<'_>, file: &Stdin) -> Source {
+    fn file_source(&mut self, cx: &mut Context<'_>, file: &Stdin) -> Source {
         let shared = self.streams.stdin == *file || self.streams.others.values().any(|end| end.input == *file);
         let data = self.inputs.take_file(file).unwrap_or_default();
         if !shared {
@@ -184,7 +184,7 @@ impl Shell {
             false => cx.unread(pipe, data),
         }
         self.held = Ends::default();
-        self.hold_ends(cx);
+        self.register_pipes(cx);
         Source::Pipe(pipe)
     }
 
@@ -207,10 +207,10 @@ impl Shell {
         self.frames.iter().for_each(|frame| frame.add_pipes(&mut ends));
         let stdio = cx.stdio();
         ends.readers.retain(|pipe| stdio.stdin != Source::Pipe(*pipe));
-        let own = |pipe: &ottla_world::PipeId| {
+        let is_stdio = |pipe: &ottla_world::PipeId| {
             [&stdio.stdout, &stdio.stderr].into_iter().any(|sink| *sink == ottla_world::Sink::Pipe(*pipe))
         };
-        ends.writers.retain(|pipe| !own(pipe));
+        ends.writers.retain(|pipe| !is_stdio(pipe));
         for list in [&mut ends.readers, &mut ends.writers] {
             list.sort_unstable();
             list.dedup();
@@ -219,7 +219,7 @@ impl Shell {
     }
 
     /// Tells the world which pipes this shell has open, if that has changed.
-    pub(super) fn hold_ends(&mut self, cx: &mut Context<'_>) {
+    pub(super) fn register_pipes(&mut self, cx: &mut Context<'_>) {
         let ends = self.ends(cx);
         if ends != self.held {
             self.held = ends.clone();
@@ -228,7 +228,7 @@ impl Shell {
     }
 
     /// Closes files that no descriptor refers to.
-    pub(super) fn forget_files(&mut self) {
+    pub(super) fn close_unused_files(&mut self) {
         if self.inputs.count() <= MAX_IDLE_FILES {
             return;
         }
@@ -247,16 +247,16 @@ impl Shell {
             add(&streams.stdin);
             streams.others.values().for_each(|end| add(&end.input));
         }
-        add(&self.first_stdin);
-        if let Waiting::Line(wanted) = &self.waiting {
-            add(&wanted.from);
+        add(&self.initial_stdin);
+        if let Waiting::Read(request) = &self.waiting {
+            add(&request.from);
         }
-        self.inputs.keep(|id| used.contains(&id));
+        self.inputs.retain_files(|id| used.contains(&id));
     }
 
     /// Returns buffered, unused data to its pipes for other readers.
     pub(super) fn give_back(&mut self, cx: &mut Context<'_>) {
-        for pipe in self.inputs.unused() {
+        for pipe in self.inputs.buffered_pipes() {
             let rest = self.inputs.lend(pipe);
             cx.unread(pipe, rest);
         }

@@ -7,7 +7,7 @@ use std::cell::Cell;
 pub(super) struct Random(Cell<u32>);
 
 /// Replaces a seed of 0, which would produce only zeros.
-const INSTEAD_OF_ZERO: u32 = 123_459_876;
+const FALLBACK_SEED: u32 = 123_459_876;
 
 impl Random {
     pub(super) fn seed(&self, seed: u32) {
@@ -15,7 +15,7 @@ impl Random {
     }
 
     pub(super) fn next(&self) -> u32 {
-        let last = if self.0.get() == 0 { INSTEAD_OF_ZERO } else { self.0.get() };
+        let last = if self.0.get() == 0 { FALLBACK_SEED } else { self.0.get() };
         let next = (u64::from(last) * 16_807 % 0x7fff_ffff) as u32;
         self.0.set(next);
         (next >> 16 ^ next & 0xffff) & 0x7fff

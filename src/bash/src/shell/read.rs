@@ -33,17 +33,17 @@ pub(super) enum Target {
     /// An array of words.
     Words(String),
     /// An array of lines.
-    Lines(Lines),
+    Mapfile(Mapfile),
     /// A file that receives everything up to EOF.
     File(String),
 }
 
 /// The options of `mapfile`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Lines {
+pub(super) struct Mapfile {
     pub(super) name: String,
     /// `-t`: strips delimiters.
-    pub(super) bare: bool,
+    pub(super) strip_delimiter: bool,
     /// `-s`: the number of lines to skip.
     pub(super) skip: usize,
     /// `-n`: the maximum number of lines.
@@ -53,11 +53,11 @@ pub(super) struct Lines {
 }
 
 /// Bytes, each with a flag for whether it was escaped.
-type Marked = Vec<(u8, bool)>;
+type EscapedBytes = Vec<(u8, bool)>;
 
 /// One input record.
 struct Record {
-    text: Marked,
+    text: EscapedBytes,
     /// The number of input bytes consumed.
     length: usize,
     /// Whether the delimiter or the character limit was reached.
@@ -74,13 +74,13 @@ fn record(data: &[u8], ended: bool, request: &ReadRequest) -> Option<Record> {
     if !ended && request.max.is_none() && request.end.is_some_and(|end| !data.contains(&end)) {
         return None;
     }
-    let (mut text, mut letters, mut at) = (Marked::new(), 0, 0);
+    let (mut text, mut chars, mut at) = (EscapedBytes::new(), 0, 0);
     while let Some(byte) = data.get(at).copied() {
         if is_first_byte(byte) {
-            if request.max == Some(letters) {
+            if request.max == Some(chars) {
                 return Some(Record { text, length: at, complete: true });
             }
-            letters += 1;
+            chars += 1;
         }
         at += 1;
         match byte {
@@ -89,7 +89,7 @@ fn record(data: &[u8], ended: bool, request: &ReadRequest) -> Option<Record> {
                 let Some(next) = data.get(at).copied() else { break };
                 at += 1;
                 if next == b'\n' {
-                    letters -= 1;
+                    chars -= 1;
                 } else {
                     text.push((next, true));
                 }
@@ -98,12 +98,12 @@ fn record(data: &[u8], ended: bool, request: &ReadRequest) -> Option<Record> {
             _ => text.push((byte, false)),
         }
     }
-    let full = request.max == Some(letters);
+    let full = request.max == Some(chars);
     (ended || full).then_some(Record { text, length: data.len(), complete: full })
 }
 
 /// Decodes UTF-8, keeping the escape flags.
-fn letters(text: &[(u8, bool)]) -> Vec<(char, bool)> {
+fn chars(text: &[(u8, bool)]) -> Vec<(char, bool)> {
     let bytes: Vec<u8> = text.iter().map(|(byte, _)| *byte).collect();
     let (mut out, mut at) = (Vec::new(), 0);
     for chunk in bytes.utf8_chunks() {
@@ -133,12 +133,12 @@ impl<'a> Words<'a> {
         words
     }
 
-    fn parts(&self, (c, marked): &(char, bool)) -> bool {
-        !marked && self.ifs.contains(*c)
+    fn is_separator(&self, (c, escaped): &(char, bool)) -> bool {
+        !escaped && self.ifs.contains(*c)
     }
 
     fn is_blank(&self, part: &(char, bool)) -> bool {
-        self.parts(part) && part.0.is_whitespace()
+        self.is_separator(part) && part.0.is_whitespace()
     }
 
     fn skip_blanks(&mut self) {
@@ -148,11 +148,11 @@ impl<'a> Words<'a> {
 
     /// Returns the next word and consumes its delimiter.
     fn next(&mut self) -> String {
-        let end = self.rest.iter().position(|part| self.parts(part)).unwrap_or(self.rest.len());
+        let end = self.rest.iter().position(|part| self.is_separator(part)).unwrap_or(self.rest.len());
         let (word, rest) = self.rest.split_at(end);
         self.rest = rest;
         self.skip_blanks();
-        if self.rest.first().is_some_and(|part| self.parts(part)) {
+        if self.rest.first().is_some_and(|part| self.is_separator(part)) {
             self.rest = &self.rest[1..];
             self.skip_blanks();
         }
@@ -161,9 +161,9 @@ impl<'a> Words<'a> {
 
     /// The remainder, for the last variable. A single word loses its trailing delimiter.
     fn last(mut self) -> String {
-        let all = text_of(self.rest);
+        let remainder = text_of(self.rest);
         let word = self.next();
-        if self.rest.is_empty() { word } else { all }
+        if self.rest.is_empty() { word } else { remainder }
     }
 }
 
@@ -172,22 +172,22 @@ fn text_of(text: &[(char, bool)]) -> String {
 }
 
 impl Shell {
-    /// Starts a read, blocking if necessary. At `until`, it times out with partial input.
-    pub(super) fn start_read(&mut self, cx: &mut Context<'_>, request: ReadRequest, until: Option<Time>) {
+    /// Starts a read, blocking if necessary. At `deadline`, it times out with partial input.
+    pub(super) fn start_read(&mut self, cx: &mut Context<'_>, request: ReadRequest, deadline: Option<Time>) {
         if self.try_read(cx, &request, false) {
             return;
         }
         self.claim(cx, &request.from);
-        self.waiting = Waiting::Line(Box::new(request));
-        self.wake = until;
+        self.waiting = Waiting::Read(Box::new(request));
+        self.wake = deadline;
     }
 
     /// Whether something can be read at once: `read -t 0`.
     pub(super) fn can_read(&mut self, cx: &mut Context<'_>, from: &Stdin) -> bool {
         self.claim(cx, from);
-        let (data, ended) = self.inputs.look(from);
+        let (data, ended) = self.inputs.peek(from);
         match from {
-            Stdin::Terminal(_) => !self.typed.is_empty(),
+            Stdin::Terminal(_) => !self.type_ahead.is_empty(),
             _ => ended || !data.is_empty(),
         }
     }
@@ -196,7 +196,7 @@ impl Shell {
     fn claim(&mut self, cx: &mut Context<'_>, from: &Stdin) {
         match (from, self.inputs.pipe_of(from)) {
             (_, Some(pipe)) => {
-                self.hold_ends(cx);
+                self.register_pipes(cx);
                 if self.inputs.claim(pipe) {
                     cx.claim_pipe(pipe);
                 }
@@ -208,57 +208,57 @@ impl Shell {
 
     /// Resumes a blocked `read` if enough input has arrived.
     pub(super) fn feed_read(&mut self, cx: &mut Context<'_>, ended: bool) {
-        let Waiting::Line(request) = &self.waiting else { return };
+        let Waiting::Read(request) = &self.waiting else { return };
         let request = request.clone();
         if self.try_read(cx, &request, ended) {
-            (self.waiting, self.wake) = (Waiting::No, None);
+            (self.waiting, self.wake) = (Waiting::Idle, None);
             self.run(cx);
         }
     }
 
     /// Handles a `read` timeout.
     pub(super) fn read_timed_out(&mut self, cx: &mut Context<'_>) {
-        let Waiting::Line(request) = std::mem::replace(&mut self.waiting, Waiting::No) else { return };
+        let Waiting::Read(request) = std::mem::replace(&mut self.waiting, Waiting::Idle) else { return };
         self.try_read(cx, &request, true);
         self.status = 142;
         self.run(cx);
     }
 
     /// Completes a read if there is enough input or the input has ended.
-    fn try_read(&mut self, cx: &mut Context<'_>, request: &ReadRequest, over: bool) -> bool {
+    fn try_read(&mut self, cx: &mut Context<'_>, request: &ReadRequest, force_eof: bool) -> bool {
         if let Stdin::Terminal(_) = request.from {
-            return self.read_typed(cx, request, over);
+            return self.read_terminal(cx, request, force_eof);
         }
-        let (data, ended) = self.inputs.look(&request.from);
-        let Some((length, found)) = found(data, ended || over, request) else { return false };
+        let (data, ended) = self.inputs.peek(&request.from);
+        let Some((length, read_result)) = read_result(data, ended || force_eof, request) else { return false };
         self.inputs.take(&request.from, length);
         self.has_read = true;
-        self.status = self.store_input(cx, request, found);
+        self.status = self.store_input(cx, request, read_result);
         true
     }
 
     /// Like `try_read`, for terminal input.
-    fn read_typed(&mut self, cx: &mut Context<'_>, request: &ReadRequest, over: bool) -> bool {
-        let typed = self.typed.iter().flatten().copied().collect::<Vec<u8>>();
-        let Some((length, found)) = found(&typed, over, request) else { return false };
+    fn read_terminal(&mut self, cx: &mut Context<'_>, request: &ReadRequest, force_eof: bool) -> bool {
+        let type_ahead = self.type_ahead.iter().flatten().copied().collect::<Vec<u8>>();
+        let Some((length, read_result)) = read_result(&type_ahead, force_eof, request) else { return false };
         // Terminals send whole lines, so drop the newline that submitted the input of `read -n`.
-        let rest = if request.max.is_some() && &typed[length..] == b"\n" { &[] } else { &typed[length..] };
-        self.typed = rest.split_inclusive(|byte| *byte == b'\n').map(Bytes::copy_from_slice).collect();
-        self.status = self.store_input(cx, request, found);
+        let rest = if request.max.is_some() && &type_ahead[length..] == b"\n" { &[] } else { &type_ahead[length..] };
+        self.type_ahead = rest.split_inclusive(|byte| *byte == b'\n').map(Bytes::copy_from_slice).collect();
+        self.status = self.store_input(cx, request, read_result);
         true
     }
 
     /// Stores the input in its target and returns the exit status.
-    fn store_input(&mut self, cx: &mut Context<'_>, request: &ReadRequest, found: Found) -> u8 {
-        let record = match (found, &request.target) {
-            (Found::Record(record), _) => record,
-            (Found::All(data), Target::File(name)) => return u8::from(cx.disk().replace(name, &data).is_err()),
-            (Found::Lines(texts), Target::Lines(lines)) => {
+    fn store_input(&mut self, cx: &mut Context<'_>, request: &ReadRequest, read_result: ReadResult) -> u8 {
+        let record = match (read_result, &request.target) {
+            (ReadResult::Record(record), _) => record,
+            (ReadResult::All(data), Target::File(name)) => return u8::from(cx.disk().replace(name, &data).is_err()),
+            (ReadResult::Mapfile(texts), Target::Mapfile(lines)) => {
                 match lines.origin {
-                    None => self.variables.set_list(&lines.name, texts),
+                    None => self.variables.set_array(&lines.name, texts),
                     Some(origin) => {
                         for (at, text) in (origin..).zip(texts) {
-                            self.variables.set_member(&lines.name, &at.to_string(), text);
+                            self.variables.set_element(&lines.name, &at.to_string(), text);
                         }
                     }
                 }
@@ -266,7 +266,7 @@ impl Shell {
             }
             _ => return 1,
         };
-        let text = letters(&record.text);
+        let text = chars(&record.text);
         let mut words = Words::new(&text, &request.ifs);
         let mut values = Vec::new();
         match &request.target {
@@ -277,7 +277,7 @@ impl Shell {
             }
             Target::Words(list) => {
                 let members = std::iter::from_fn(|| (!words.rest.is_empty()).then(|| words.next()));
-                self.variables.set_list(list, members.collect::<Vec<_>>());
+                self.variables.set_array(list, members.collect::<Vec<_>>());
             }
             _ => values.push(("REPLY", text_of(&text))),
         }
@@ -292,30 +292,30 @@ impl Shell {
 }
 
 /// The result of a read.
-enum Found {
+enum ReadResult {
     Record(Record),
-    Lines(Vec<String>),
+    Mapfile(Vec<String>),
     All(Vec<u8>),
 }
 
 /// The bytes consumed and the result; `None` if more input is needed.
-fn found(data: &[u8], ended: bool, request: &ReadRequest) -> Option<(usize, Found)> {
+fn read_result(data: &[u8], ended: bool, request: &ReadRequest) -> Option<(usize, ReadResult)> {
     match &request.target {
-        Target::File(_) => ended.then(|| (data.len(), Found::All(data.to_vec()))),
-        Target::Lines(lines) => lines_of(data, ended, lines, request.end.unwrap_or(b'\n')),
-        _ => record(data, ended, request).map(|record| (record.length, Found::Record(record))),
+        Target::File(_) => ended.then(|| (data.len(), ReadResult::All(data.to_vec()))),
+        Target::Mapfile(lines) => split_lines(data, ended, lines, request.end.unwrap_or(b'\n')),
+        _ => record(data, ended, request).map(|record| (record.length, ReadResult::Record(record))),
     }
 }
 
-fn lines_of(data: &[u8], ended: bool, lines: &Lines, end: u8) -> Option<(usize, Found)> {
+fn split_lines(data: &[u8], ended: bool, lines: &Mapfile, end: u8) -> Option<(usize, ReadResult)> {
     let limit = lines.max.map(|max| max.saturating_add(lines.skip));
-    let all = data.split_inclusive(|byte| *byte == end);
-    let taken: Vec<&[u8]> = all.take(limit.unwrap_or(usize::MAX)).collect();
+    let all_lines = data.split_inclusive(|byte| *byte == end);
+    let taken: Vec<&[u8]> = all_lines.take(limit.unwrap_or(usize::MAX)).collect();
     let full = limit == Some(taken.len()) && taken.last().is_some_and(|line| line.ends_with(&[end]));
     let text = |line: &&[u8]| {
-        let line = if lines.bare { line.strip_suffix(&[end]).unwrap_or(line) } else { line };
+        let line = if lines.strip_delimiter { line.strip_suffix(&[end]).unwrap_or(line) } else { line };
         String::from_utf8_lossy(line).replace('\0', "")
     };
     let texts = || taken.iter().skip(lines.skip).map(text).collect();
-    (ended || full).then(|| (taken.iter().map(|line| line.len()).sum(), Found::Lines(texts())))
+    (ended || full).then(|| (taken.iter().map(|line| line.len()).sum(), ReadResult::Mapfile(texts())))
 }

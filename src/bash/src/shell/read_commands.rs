@@ -14,7 +14,7 @@ pub(super) fn may_read(list: &List) -> bool {
         let rest = item.and_or.rest.iter().map(|(_, pipeline)| pipeline);
         // Later commands in a pipeline read from their own pipes.
         let first = std::iter::once(&item.and_or.first).chain(rest).filter_map(|pipeline| pipeline.commands.first());
-        first.into_iter().any(|command| may_read_in(command))
+        first.into_iter().any(|command| command_may_read(command))
     })
 }
 
@@ -22,16 +22,16 @@ fn redirects_stdin(redirects: &[Redirect]) -> bool {
     redirects.iter().any(|redirect| redirect.fd == Descriptor::Number(0))
 }
 
-fn may_read_in(command: &Command) -> bool {
+fn command_may_read(command: &Command) -> bool {
     match command {
         Command::Simple(simple) => {
             let name = simple.words.first().map(|word| word.plain().unwrap_or_default());
-            let silent = |name: &str| {
+            let never_reads = |name: &str| {
                 is_builtin(name)
                     && !READERS.contains(&name)
                     && !matches!(name, "eval" | "." | "source" | "command" | "exec")
             };
-            !redirects_stdin(&simple.redirects) && name.is_some_and(|name| !silent(name))
+            !redirects_stdin(&simple.redirects) && name.is_some_and(|name| !never_reads(name))
         }
         Command::Function { .. } => false,
         Command::Compound { compound, redirects } => {
@@ -45,16 +45,16 @@ pub(super) fn reads(list: &List) -> bool {
     list.iter().any(|item| {
         let rest = item.and_or.rest.iter().map(|(_, pipeline)| pipeline);
         let pipelines = std::iter::once(&item.and_or.first).chain(rest);
-        pipelines.flat_map(|p| &p.commands).any(|command| in_command(command))
+        pipelines.flat_map(|p| &p.commands).any(|command| command_reads(command))
     })
 }
 
-fn in_command(command: &Command) -> bool {
+fn command_reads(command: &Command) -> bool {
     match command {
         Command::Simple(simple) => {
             simple.words.first().and_then(|w| w.plain()).is_some_and(|name| READERS.contains(&name))
         }
-        Command::Function { body, .. } => in_command(body),
+        Command::Function { body, .. } => command_reads(body),
         Command::Compound { compound, .. } => match compound {
             Compound::Select { .. } => true,
             Compound::For { body, .. } | Compound::Count { body, .. } => reads(body),

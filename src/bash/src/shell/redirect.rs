@@ -1,9 +1,9 @@
 //! Redirections. They are applied from left to right before the command runs. If one fails, the command does not run.
 
 use super::{
-    expand::typed,
+    expand::source_text,
     state::Shell,
-    streams::{End, Stdin, Streams},
+    streams::{OpenDescriptor, Stdin, Streams},
     substitutions::{Results, Stop},
 };
 use crate::utilities::device;
@@ -18,10 +18,10 @@ use ottla_command::{
 use ottla_world::{Context, Sink};
 
 /// The lowest descriptor that `{NAME}>` allocates.
-const FIRST_FREE: u32 = 10;
+const FIRST_NAMED_FD: u32 = 10;
 
 /// The process substitution, if it makes up the whole word.
-pub(super) fn only_part(word: &Word) -> Option<&Part> {
+pub(super) fn as_process_substitution(word: &Word) -> Option<&Part> {
     match word.parts.as_slice() {
         [part @ (Part::FileOf { .. } | Part::FileFor { .. })] => Some(part),
         _ => None,
@@ -46,7 +46,7 @@ fn descriptor_of(path: &str) -> Option<u32> {
 
 impl Shell {
     /// Applies redirections to `streams`.
-    pub(super) fn redirected(
+    pub(super) fn apply_redirects(
         &mut self,
         cx: &mut Context<'_>,
         redirects: &[Redirect],
@@ -61,49 +61,49 @@ impl Shell {
                     self.parameter(name).and_then(|number| number.parse().ok()).unwrap_or(u32::MAX)
                 }
                 Descriptor::Named(name) => {
-                    let free = (FIRST_FREE..).find(|fd| !streams.others.contains_key(fd)).unwrap_or(FIRST_FREE);
+                    let free = (FIRST_NAMED_FD..).find(|fd| !streams.others.contains_key(fd)).unwrap_or(FIRST_NAMED_FD);
                     self.assign(name, free.to_string()).map_err(Stop::Command)?;
                     free
                 }
             };
             if let RedirectKind::Both(word, append) = &redirect.kind {
-                let sink = self.target(cx, word, *append, false, &streams, results)?;
+                let sink = self.open_output(cx, word, *append, false, &streams, results)?;
                 (streams.stdout, streams.stderr, streams.is_closed) = (sink.clone(), sink, false);
                 continue;
             }
-            let end = self.end_of(cx, &redirect.kind, fd, &streams, results)?;
-            streams.set(fd, end);
+            let descriptor = self.open_redirect(cx, &redirect.kind, fd, &streams, results)?;
+            streams.set(fd, descriptor);
         }
         Ok(streams)
     }
 
     /// Opens a redirection's target. `None` closes the descriptor.
-    fn end_of(
+    fn open_redirect(
         &mut self,
         cx: &mut Context<'_>,
         kind: &RedirectKind,
         fd: u32,
         streams: &Streams,
         results: &mut Results<'_>,
-    ) -> Result<Option<End>, Stop> {
-        let reads = |input| Ok(Some(End { input, output: None }));
-        let writes = |sink| Ok(Some(End { input: Stdin::Nothing, output: Some(sink) }));
+    ) -> Result<Option<OpenDescriptor>, Stop> {
+        let reads = |input| Ok(Some(OpenDescriptor { input, output: None }));
+        let writes = |sink| Ok(Some(OpenDescriptor { input: Stdin::Null, output: Some(sink) }));
         match kind {
             RedirectKind::Duplicate(word) => self.duplicate(cx, word, fd, streams, results),
             RedirectKind::Text(word) => {
                 let text = self.expand_text(word, results)?;
                 reads(self.inputs.open(text.into_bytes().into()))
             }
-            RedirectKind::Read(word) => reads(self.input_of(cx, word, streams, results)?),
+            RedirectKind::Read(word) => reads(self.open_input(cx, word, streams, results)?),
             RedirectKind::Write(word) => {
-                writes(self.target(cx, word, false, self.options.no_clobber, streams, results)?)
+                writes(self.open_output(cx, word, false, self.options.no_clobber, streams, results)?)
             }
-            RedirectKind::Clobber(word) => writes(self.target(cx, word, false, false, streams, results)?),
+            RedirectKind::Clobber(word) => writes(self.open_output(cx, word, false, false, streams, results)?),
             RedirectKind::Append(word) | RedirectKind::Both(word, _) => {
-                writes(self.target(cx, word, true, false, streams, results)?)
+                writes(self.open_output(cx, word, true, false, streams, results)?)
             }
             RedirectKind::ReadWrite(word) => {
-                let name = self.one_name(cx, word, results)?;
+                let name = self.expand_file_name(cx, word, results)?;
                 if address(&name).is_some() {
                     return writes(self.open(cx, &name, true, streams, results)?);
                 }
@@ -112,7 +112,7 @@ impl Shell {
                     return Err(Stop::Command(msg!(unsupported_read_write, name)));
                 }
                 let output = Some(self.open(cx, &name, true, streams, results)?);
-                Ok(Some(End { input: self.inputs.open(data), output }))
+                Ok(Some(OpenDescriptor { input: self.inputs.open(data), output }))
             }
         }
     }
@@ -125,57 +125,62 @@ impl Shell {
         fd: u32,
         streams: &Streams,
         results: &mut Results<'_>,
-    ) -> Result<Option<End>, Stop> {
-        let text = self.one_name(cx, word, results)?;
+    ) -> Result<Option<OpenDescriptor>, Stop> {
+        let text = self.expand_file_name(cx, word, results)?;
         let (number, moves) = text.strip_suffix('-').map_or((text.as_str(), false), |number| (number, true));
         if number.is_empty() && moves {
             return Ok(None);
         }
         let Ok(other) = number.parse::<u32>() else {
             return match fd {
-                1 => Ok(Some(End {
-                    input: Stdin::Nothing,
+                1 => Ok(Some(OpenDescriptor {
+                    input: Stdin::Null,
                     output: Some(self.open(cx, &text, false, streams, results)?),
                 })),
-                _ => Err(Stop::Command(format!("{}: ambiguous redirect", typed(word)))),
+                _ => Err(Stop::Command(format!("{}: ambiguous redirect", source_text(word)))),
             };
         };
-        let end = streams.end(other).ok_or_else(|| Stop::Command(format!("{number}: Bad file descriptor")))?;
+        let descriptor = streams.get(other).ok_or_else(|| Stop::Command(format!("{number}: Bad file descriptor")))?;
         if moves {
             return Err(Stop::Command(msg!(unsupported_move_descriptor, text)));
         }
-        Ok(Some(end))
+        Ok(Some(descriptor))
     }
 
-    fn one_name(&mut self, cx: &mut Context<'_>, word: &Word, results: &mut Results<'_>) -> Result<String, Stop> {
+    fn expand_file_name(
+        &mut self,
+        cx: &mut Context<'_>,
+        word: &Word,
+        results: &mut Results<'_>,
+    ) -> Result<String, Stop> {
         let mut names = self.expand_word(cx, word, results)?;
         match names.len() {
             1 => Ok(names.remove(0)),
-            _ => Err(Stop::Command(format!("{}: ambiguous redirect", typed(word)))),
+            _ => Err(Stop::Command(format!("{}: ambiguous redirect", source_text(word)))),
         }
     }
 
     /// Opens the source of `< word`.
-    fn input_of(
+    fn open_input(
         &mut self,
         cx: &mut Context<'_>,
         word: &Word,
         streams: &Streams,
         results: &mut Results<'_>,
     ) -> Result<Stdin, Stop> {
-        if let Some(Part::FileOf { list }) = only_part(word) {
+        if let Some(Part::FileOf { list }) = as_process_substitution(word) {
             return results.pipe(list, false).map(Stdin::Pipe);
         }
-        let name = self.one_name(cx, word, results)?;
+        let name = self.expand_file_name(cx, word, results)?;
         if let Some(fd) = descriptor_of(&name).filter(|fd| is_stdin(&name) || streams.others.contains_key(fd)) {
             return streams
-                .end(fd)
-                .map(|end| end.input)
+                .get(fd)
+                .map(|descriptor| descriptor.input)
                 .ok_or_else(|| Stop::Command(format!("{name}: No such file or directory")));
         }
         if let Some((host, port)) = address(&name) {
-            self.connected(cx, &name, results.connection(host, port)?.text.as_str())?;
-            return Ok(Stdin::Nothing);
+            self.check_connection(cx, &name, results.connection(host, port)?.text.as_str())?;
+            return Ok(Stdin::Null);
         }
         if name == "/dev/tty" {
             let terminal = self.terminal.map(Stdin::Terminal);
@@ -197,27 +202,27 @@ impl Shell {
     }
 
     /// Opens the target of `> word`.
-    fn target(
+    fn open_output(
         &mut self,
         cx: &mut Context<'_>,
         word: &Word,
         append: bool,
-        keeps: bool,
+        no_clobber: bool,
         streams: &Streams,
         results: &mut Results<'_>,
     ) -> Result<Sink, Stop> {
-        if let Some(Part::FileFor { list }) = only_part(word) {
+        if let Some(Part::FileFor { list }) = as_process_substitution(word) {
             return results.pipe(list, true).map(Sink::Pipe);
         }
-        let name = self.one_name(cx, word, results)?;
+        let name = self.expand_file_name(cx, word, results)?;
         let path = resolve(&self.cwd, &name);
-        if keeps && Files::new(cx).exists(&path) && !name.starts_with("/dev/") {
+        if no_clobber && Files::new(cx).exists(&path) && !name.starts_with("/dev/") {
             return Err(Stop::Command(format!("{name}: cannot overwrite existing file")));
         }
         self.open(cx, &name, append, streams, results)
     }
 
-    fn connected(&self, cx: &mut Context<'_>, name: &str, error: &str) -> Result<(), Stop> {
+    fn check_connection(&self, cx: &mut Context<'_>, name: &str, error: &str) -> Result<(), Stop> {
         if error.is_empty() {
             return Ok(());
         }
@@ -234,12 +239,12 @@ impl Shell {
         results: &mut Results<'_>,
     ) -> Result<Sink, Stop> {
         if let Some((host, port)) = address(name) {
-            self.connected(cx, name, results.connection(host, port)?.text.as_str())?;
+            self.check_connection(cx, name, results.connection(host, port)?.text.as_str())?;
             return Ok(Sink::Null);
         }
         if let Some(fd) = descriptor_of(name) {
-            let end = streams.end(fd).and_then(|end| end.output);
-            return end.ok_or_else(|| Stop::Command(format!("{name}: No such file or directory")));
+            let descriptor = streams.get(fd).and_then(|descriptor| descriptor.output);
+            return descriptor.ok_or_else(|| Stop::Command(format!("{name}: No such file or directory")));
         }
         if name == "/dev/tty" {
             let terminal = self.terminal.map(Sink::Terminal);
@@ -249,15 +254,15 @@ impl Shell {
             Sink::File(path) => path,
             other => return Ok(other),
         };
-        let refused = |why: &str| Err(Stop::Command(format!("{name}: {why}")));
+        let error = |reason: &str| Err(Stop::Command(format!("{name}: {reason}")));
         if name.ends_with('/') || is_directory(cx.disk(), &path) {
-            return refused("Is a directory");
+            return error("Is a directory");
         }
         if name.is_empty() || !has_place(cx.disk(), &self.cwd, &path) {
-            return refused("No such file or directory");
+            return error("No such file or directory");
         }
         if Files::new(cx).is_foreign(path.split('/').next().unwrap_or_default()) {
-            return refused("Permission denied");
+            return error("Permission denied");
         }
         let opened = match append {
             true => cx.disk().append(&path, b""),

@@ -10,9 +10,9 @@ pub(super) struct Script {
     at: usize,
     line: u32,
     /// The prefix of syntax errors: `-c: `, `eval: ` or empty.
-    from: &'static str,
+    error_prefix: &'static str,
     /// The name to use in errors, for `source` and `eval`.
-    within: Option<String>,
+    source_name: Option<String>,
 }
 
 /// The next command of a script.
@@ -22,7 +22,7 @@ pub(super) enum Next {
     /// The script is over.
     End,
     /// A syntax error, as the lines that bash prints.
-    Wrong(Vec<String>),
+    ParseError(Vec<String>),
 }
 
 /// Whether the text ends with a line continuation.
@@ -32,26 +32,26 @@ pub(super) fn has_continuation(text: &str) -> bool {
 }
 
 impl Script {
-    pub(super) fn new(text: &str, from: &'static str) -> Script {
-        Script { text: text.into(), at: 0, line: 1, from, within: None }
+    pub(super) fn new(text: &str, error_prefix: &'static str) -> Script {
+        Script { text: text.into(), at: 0, line: 1, error_prefix, source_name: None }
     }
 
     /// A sourced file or `eval` text, with line numbers starting at `line`.
-    pub(super) fn inner(text: &str, line: u32, name: &str, from: &'static str) -> Script {
-        Script { text: text.into(), at: 0, line, from, within: Some(name.to_owned()) }
+    pub(super) fn inner(text: &str, line: u32, name: &str, error_prefix: &'static str) -> Script {
+        Script { text: text.into(), at: 0, line, error_prefix, source_name: Some(name.to_owned()) }
     }
 
     pub(super) fn is_inner(&self) -> bool {
-        self.within.is_some()
+        self.source_name.is_some()
     }
 
     /// The name that prefixes its errors.
     pub(super) fn name<'a>(&'a self, shell: &'a str) -> &'a str {
-        self.within.as_deref().unwrap_or(shell)
+        self.source_name.as_deref().unwrap_or(shell)
     }
 
     /// Whether nothing but blanks is left.
-    pub(super) fn is_over(&self) -> bool {
+    pub(super) fn is_finished(&self) -> bool {
         self.text[self.at..].trim().is_empty()
     }
 
@@ -59,39 +59,45 @@ impl Script {
     pub(super) fn next(&mut self, aliases: &BTreeMap<String, String>) -> Next {
         let (text, first) = (self.text.clone(), self.line);
         let rest = &text[self.at..];
-        let (mut end, mut wanted) = (0, None::<SyntaxError>);
+        let (mut end, mut incomplete) = (0, None::<SyntaxError>);
         for line in rest.split_inclusive('\n') {
             end += line.len();
             (self.at, self.line) = (self.at + line.len(), self.line + 1);
             let last = end == rest.len();
-            if !last && (has_continuation(line) || wanted.as_ref().is_some_and(|why| !why.may_end_with(line))) {
+            if !last && (has_continuation(line) || incomplete.as_ref().is_some_and(|error| !error.may_end_with(line))) {
                 continue;
             }
             match parse_at(&with_aliases(&rest[..end], aliases), first) {
                 Ok(list) => return Next::List(list, None),
-                Err(why) if why.wants_more() => wanted = Some(why),
-                Err(why) => {
-                    let place = format!("{}line {}: ", self.from, self.line - 1);
-                    return Next::Wrong(vec![
-                        format!("{place}{why}"),
-                        format!("{place}`{}'", line.trim_end_matches('\n')),
+                Err(error) if error.wants_more() => incomplete = Some(error),
+                Err(error) => {
+                    let location = format!("{}line {}: ", self.error_prefix, self.line - 1);
+                    return Next::ParseError(vec![
+                        format!("{location}{error}"),
+                        format!("{location}`{}'", line.trim_end_matches('\n')),
                     ]);
                 }
             }
         }
-        match wanted {
+        match incomplete {
             None => Next::End,
-            Some(SyntaxError::Document(end)) => self.unended(rest, first, &end, aliases),
-            Some(why) => {
-                let quote = matches!(why, SyntaxError::Condition | SyntaxError::Unclosed('\'' | '"' | '`' | '}'));
+            Some(SyntaxError::Document(end)) => self.unterminated_here_document(rest, first, &end, aliases),
+            Some(error) => {
+                let quote = matches!(error, SyntaxError::Condition | SyntaxError::Unclosed('\'' | '"' | '`' | '}'));
                 let line = if quote { first } else { self.line };
-                Next::Wrong(vec![format!("{}line {line}: {why}", self.from)])
+                Next::ParseError(vec![format!("{}line {line}: {error}", self.error_prefix)])
             }
         }
     }
 
     /// A here-document that ends with the script.
-    fn unended(&self, rest: &str, first: u32, end: &str, aliases: &BTreeMap<String, String>) -> Next {
+    fn unterminated_here_document(
+        &self,
+        rest: &str,
+        first: u32,
+        end: &str,
+        aliases: &BTreeMap<String, String>,
+    ) -> Next {
         let line = if rest.ends_with('\n') { "" } else { "\n" };
         let warning = format!(
             "line {}: warning: here-document at line {first} delimited by end-of-file (wanted `{end}')",
@@ -99,7 +105,7 @@ impl Script {
         );
         match parse_at(&with_aliases(&format!("{rest}{line}{end}\n"), aliases), first) {
             Ok(list) => Next::List(list, Some(warning)),
-            Err(why) => Next::Wrong(vec![format!("{}line {first}: {why}", self.from)]),
+            Err(error) => Next::ParseError(vec![format!("{}line {first}: {error}", self.error_prefix)]),
         }
     }
 }

@@ -15,34 +15,34 @@ pub(super) struct Selection {
     pub(super) values: Arc<Vec<String>>,
     pub(super) body: Arc<List>,
     /// Whether the prompt has been printed.
-    pub(super) asked: bool,
+    pub(super) prompted: bool,
     /// Whether the menu has been printed.
-    pub(super) shown: bool,
+    pub(super) menu_printed: bool,
 }
 
 impl Shell {
     /// Prompts, or runs the body for the reply.
     pub(super) fn step_select(&mut self, cx: &mut Context<'_>, mut selection: Selection) {
-        if !std::mem::replace(&mut selection.asked, true) {
-            if !std::mem::replace(&mut selection.shown, true) {
+        if !std::mem::replace(&mut selection.prompted, true) {
+            if !std::mem::replace(&mut selection.menu_printed, true) {
                 self.print(cx, Fd::Stderr, menu(&selection.values));
             }
             let prompt = self.variables.get("PS3").unwrap_or("#? ").to_owned();
             self.print(cx, Fd::Stderr, prompt);
             self.frames.push(Frame::Select(selection));
-            let wanted = ReadRequest { from: self.streams.stdin.clone(), end: Some(b'\n'), ..ReadRequest::default() };
-            return self.start_read(cx, wanted, None);
+            let request = ReadRequest { from: self.streams.stdin.clone(), end: Some(b'\n'), ..ReadRequest::default() };
+            return self.start_read(cx, request, None);
         }
         if self.status != 0 {
             return self.print(cx, Fd::Stdout, "\n");
         }
-        selection.asked = false;
-        let answer = self.variables.get("REPLY").unwrap_or_default().to_owned();
-        if answer.is_empty() {
-            selection.shown = false;
+        selection.prompted = false;
+        let reply = self.variables.get("REPLY").unwrap_or_default().to_owned();
+        if reply.is_empty() {
+            selection.menu_printed = false;
             return self.frames.push(Frame::Select(selection));
         }
-        let number = answer.trim().parse::<usize>().ok().and_then(|number| number.checked_sub(1));
+        let number = reply.trim().parse::<usize>().ok().and_then(|number| number.checked_sub(1));
         let value = number.and_then(|at| selection.values.get(at)).cloned().unwrap_or_default();
         if let Err(message) = self.assign(&selection.name, value) {
             self.print_error(cx, message);
@@ -75,7 +75,7 @@ fn menu(values: &[String]) -> String {
             text += &format!("{:>number$}) {}", at + 1, values[at]);
             if at + rows < count {
                 let end = column + number + 2 + values[at].chars().count();
-                text += &gap(end, column + width);
+                text += &padding(end, column + width);
             }
             column += width;
         }
@@ -85,7 +85,7 @@ fn menu(values: &[String]) -> String {
 }
 
 /// Tabs and blanks from one column to another.
-fn gap(mut from: usize, to: usize) -> String {
+fn padding(mut from: usize, to: usize) -> String {
     let mut text = String::new();
     while from < to {
         if to / 8 > from / 8 {

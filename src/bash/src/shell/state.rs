@@ -4,8 +4,8 @@ use super::{
     ShellOptions,
     frames::Frame,
     functions::Function,
-    jobs::{Awaited, Jobs, with_children},
-    options::{Options, Set},
+    jobs::{Jobs, WaitRequest, with_children},
+    options::{Options, SetOutcome},
     random::Random,
     read::ReadRequest,
     script::Script,
@@ -30,11 +30,11 @@ use std::{
 };
 
 /// The maximum steps per instant of virtual time, so that a loop of builtins cannot stall the simulation.
-const STEPS_AT_ONCE: u32 = 500;
+const MAX_STEPS_PER_INSTANT: u32 = 500;
 /// The cost of a subshell in steps, so that a loop of subshells also yields.
 pub(super) const STEPS_PER_FORK: u32 = 100;
 /// Roughly how many bytes are expanded or printed before yielding.
-const BYTES_AT_ONCE: usize = 1 << 20;
+const YIELD_THRESHOLD_BYTES: usize = 1 << 20;
 /// How long an exiting shell waits for its `>(…)` processes.
 const EXIT_GRACE_MS: u64 = 1000;
 /// The emulated bash version.
@@ -62,21 +62,21 @@ const BYTES_PER_YIELD: usize = 1 << 16;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Waiting {
     /// Nothing.
-    No,
+    Idle,
     /// The processes of a pipeline in the foreground.
     Foreground { pids: Vec<Pid>, done: Vec<(Pid, ExitStatus)>, job: Option<u32> },
     /// What the commands of a substitution print.
     Substitution { pid: Pid, pipe: PipeId, data: Vec<u8>, closed: bool, exited: bool },
     /// Input for `read`, `select` or `mapfile`.
-    Line(Box<ReadRequest>),
+    Read(Box<ReadRequest>),
     /// Jobs in the background, for `wait`.
-    Jobs(Awaited),
+    Jobs(WaitRequest),
     /// A connection, for `/dev/tcp`.
     Connection(ConnectionId),
     /// The `>(…)` processes. The shell then exits with this code.
     OutputSubstitutions(u8),
     /// A timer, after yielding in a busy loop.
-    Rest,
+    Timer,
 }
 
 /// Where the commands come from.
@@ -114,7 +114,7 @@ pub struct Shell {
     /// The values set by `ulimit` and `umask`.
     pub(super) limits: BTreeMap<char, String>,
     /// The position of `getopts`: argument index and offset.
-    pub(super) option_at: (usize, usize),
+    pub(super) getopts_position: (usize, usize),
     /// `$_`
     pub(super) last_word: String,
     /// The trap handlers.
@@ -126,11 +126,11 @@ pub struct Shell {
     /// The subshell depth.
     pub(super) depth: usize,
     /// Whether `set -e` is suppressed, as in a subshell within an `if` condition.
-    pub(super) may_fail: bool,
+    pub(super) errexit_suppressed: bool,
     /// The exit code for fatal errors, such as an unbound variable.
     pub(super) fatal: u8,
     /// Bytes expanded and printed since the last yield.
-    pub(super) worked: usize,
+    pub(super) work_bytes: usize,
     /// An instant of virtual time and the steps run during it.
     steps: (Time, u32),
     pub(super) status: u8,
@@ -142,7 +142,7 @@ pub struct Shell {
     pub(super) streams: Streams,
     pub(super) inputs: Inputs,
     /// The standard input it began with, and whether it has read any of it.
-    pub(super) first_stdin: Stdin,
+    pub(super) initial_stdin: Stdin,
     pub(super) has_read: bool,
     /// Whether the initial stdin is a regular file.
     pub(super) reads_file: bool,
@@ -168,10 +168,10 @@ pub struct Shell {
     /// Whether the shell has ever blocked. Until then, it may exec its last command.
     pub(super) has_waited: bool,
     pub(super) exiting: Option<u8>,
-    pub(super) typed: VecDeque<bytes::Bytes>,
+    pub(super) type_ahead: VecDeque<bytes::Bytes>,
     pub(super) unfinished: String,
     /// Why the command is not finished.
-    pub(super) wanted: Option<SyntaxError>,
+    pub(super) incomplete_error: Option<SyntaxError>,
     pub(super) prompted: bool,
     pub(super) wake: Option<Time>,
 }
@@ -190,7 +190,7 @@ pub(super) enum Program {
 }
 
 /// The initial variables: the environment plus the predefined ones.
-fn first_variables(env: Environment, cwd: &str) -> Variables {
+fn initial_variables(env: Environment, cwd: &str) -> Variables {
     let mut variables = Variables::new(env);
     let level = variables.get("SHLVL").and_then(|level| level.parse::<u32>().ok()).unwrap_or(0);
     let home = format!("/{cwd}");
@@ -205,7 +205,7 @@ fn first_variables(env: Environment, cwd: &str) -> Variables {
     for (name, value) in PREDEFINED {
         variables.set(name, *value);
     }
-    variables.set_list(
+    variables.set_array(
         "BASH_VERSINFO",
         VERSION.split(['.', '(', ')', '-']).filter(|part| !part.is_empty()).map(str::to_owned),
     );
@@ -213,7 +213,7 @@ fn first_variables(env: Environment, cwd: &str) -> Variables {
 }
 
 /// The shell's command source. An interactive shell has no program.
-fn commands_from(script: Option<String>, file: Option<String>, from_stdin: bool) -> (Origin, Option<Program>) {
+fn command_source(script: Option<String>, file: Option<String>, from_stdin: bool) -> (Origin, Option<Program>) {
     match (script, file) {
         (Some(script), _) => (Origin::Text, Some(Program::Text(script))),
         (None, Some(file)) => (Origin::File, Some(Program::File(file))),
@@ -227,11 +227,11 @@ impl Shell {
         let login = (options.terminal.is_some() && options.script.is_none()).then(|| Box::new(options.clone()));
         let ShellOptions { script, file, from_stdin, terminal, cwd, env, name, arguments, flags } = options;
         let cwd = cwd.trim_matches('/').to_owned();
-        let mut variables = first_variables(env, &cwd);
+        let mut variables = initial_variables(env, &cwd);
         variables.positional = arguments;
         let fatal = if file.is_some() { 1 } else { 127 };
         let source = file.clone().unwrap_or_default();
-        let (origin, program) = commands_from(script, file, from_stdin);
+        let (origin, program) = command_source(script, file, from_stdin);
         let mut shell = Shell {
             interactive: program.is_none(),
             name: if name.is_empty() { "bash".to_owned() } else { name },
@@ -241,22 +241,22 @@ impl Shell {
             terminal,
             variables,
             cwd,
-            options: Options::at_start(),
+            options: Options::initial(),
             functions: BTreeMap::new(),
             aliases: BTreeMap::new(),
             origin,
             source,
             directories: Vec::new(),
             limits: BTreeMap::new(),
-            option_at: (0, 0),
+            getopts_position: (0, 0),
             last_word: String::new(),
             traps: Traps::default(),
             line: 1,
             level: 0,
             depth: 0,
-            may_fail: false,
+            errexit_suppressed: false,
             fatal,
-            worked: 0,
+            work_bytes: 0,
             steps: (Time::ZERO, 0),
             status: 0,
             last_background: None,
@@ -265,12 +265,12 @@ impl Shell {
             frames: Vec::new(),
             streams: Streams::default(),
             inputs: Inputs::default(),
-            first_stdin: Stdin::Nothing,
+            initial_stdin: Stdin::Null,
             has_read: false,
             reads_file: false,
             held: Ends::default(),
             output_substitutions: Vec::new(),
-            waiting: Waiting::No,
+            waiting: Waiting::Idle,
             jobs: Jobs::default(),
             running_text: String::new(),
             running_commands: Arc::default(),
@@ -282,21 +282,21 @@ impl Shell {
             taken: 0,
             has_waited: false,
             exiting: None,
-            typed: VecDeque::new(),
+            type_ahead: VecDeque::new(),
             unfinished: String::new(),
-            wanted: None,
+            incomplete_error: None,
             prompted: false,
             wake: None,
         };
         shell.import_functions();
-        shell.turn_on(flags);
+        shell.enable_flags(flags);
         shell
     }
 
-    fn turn_on(&mut self, flags: Vec<String>) {
+    fn enable_flags(&mut self, flags: Vec<String>) {
         for flag in flags {
             // The flags have already been validated.
-            let _: Set = match flag.strip_prefix('-') {
+            let _: SetOutcome = match flag.strip_prefix('-') {
                 Some(letter) => self.options.set_letter(letter.chars().next().unwrap_or(' '), true),
                 None => self.options.set_name(&flag, true),
             };
@@ -310,19 +310,19 @@ impl Shell {
             login: None,
             program: Some(Program::List(list)),
             traps: self.traps.inherited(self.options.error_trace),
-            may_fail: self.may_fail || self.is_condition(),
+            errexit_suppressed: self.errexit_suppressed || self.is_condition(),
             fatal,
             depth: self.depth + 1,
             frames: self.frames.iter().filter(|frame| matches!(frame, Frame::Call(_))).cloned().collect(),
             inputs: self.inputs.for_subshell(),
             held: Ends::default(),
             output_substitutions: Vec::new(),
-            waiting: Waiting::No,
+            waiting: Waiting::Idle,
             jobs: self.jobs.for_subshell(),
             history: Vec::new(),
             has_waited: false,
             exiting: None,
-            typed: VecDeque::new(),
+            type_ahead: VecDeque::new(),
             unfinished: String::new(),
             wake: None,
             ..self.clone()
@@ -361,7 +361,7 @@ impl Shell {
 
     /// Whether the shell is idle at its prompt.
     pub fn at_prompt(&self) -> bool {
-        self.interactive && self.waiting == Waiting::No && self.frames.is_empty()
+        self.interactive && self.waiting == Waiting::Idle && self.frames.is_empty()
     }
 
     /// Whether the next line starts a command rather than continuing one.
@@ -371,8 +371,8 @@ impl Shell {
 
     /// The running or partly typed command, or the previous one if the shell is idle.
     pub fn command(&self) -> &str {
-        let typed = Some(self.unfinished.as_str()).filter(|text| !text.is_empty());
-        typed.or(self.history.last().map(String::as_str)).unwrap_or_default()
+        let partial = Some(self.unfinished.as_str()).filter(|text| !text.is_empty());
+        partial.or(self.history.last().map(String::as_str)).unwrap_or_default()
     }
 
     pub(super) fn print(&self, cx: &mut Context<'_>, fd: Fd, text: impl AsRef<[u8]>) {
@@ -382,21 +382,21 @@ impl Shell {
     /// `bash: MESSAGE` on standard error.
     pub(super) fn print_error(&self, cx: &mut Context<'_>, message: impl AsRef<str>) {
         let name = if self.source.is_empty() { &self.name } else { &self.source };
-        let place = match self.interactive {
+        let prefix = match self.interactive {
             true => "bash: ".to_owned(),
             false => format!("{name}: line {}: ", self.line),
         };
-        self.print(cx, Fd::Stderr, format!("{place}{}\n", message.as_ref()));
+        self.print(cx, Fd::Stderr, format!("{prefix}{}\n", message.as_ref()));
     }
 
     fn start(&mut self, cx: &mut Context<'_>) {
-        if self.begin(cx) {
+        if self.initialize(cx) {
             self.next_line(cx);
         }
     }
 
     /// Initializes the shell. Returns whether it should prompt.
-    fn begin(&mut self, cx: &mut Context<'_>) -> bool {
+    fn initialize(&mut self, cx: &mut Context<'_>) -> bool {
         self.shell_pid.get_or_insert(cx.pid());
         self.own_pid = cx.pid().0;
         self.random.seed(cx.pid().0.wrapping_mul(31) ^ cx.now().as_millis() as u32);
@@ -405,7 +405,7 @@ impl Shell {
         if let (true, Source::Bytes(data)) = (self.reads_file, &cx.stdio().stdin) {
             self.streams.stdin = self.inputs.open_file(data.clone());
         }
-        (self.first_stdin, self.has_read) = (self.streams.stdin.clone(), false);
+        (self.initial_stdin, self.has_read) = (self.streams.stdin.clone(), false);
         if let (Some(Program::Input), Source::Terminal(id)) = (&self.program, &cx.stdio().stdin) {
             (self.program, self.terminal) = (None, Some(*id));
             (self.interactive, self.nested) = (true, true);
@@ -468,8 +468,8 @@ impl Shell {
     /// Puts an interactive shell in the terminal's foreground. A script keeps what it inherited.
     pub(super) fn take_terminal(&self, cx: &mut Context<'_>) {
         if let Some(terminal) = self.terminal.filter(|_| self.interactive) {
-            let me = cx.pid();
-            cx.foreground(terminal, vec![me]);
+            let pid = cx.pid();
+            cx.foreground(terminal, vec![pid]);
         }
     }
 
@@ -483,13 +483,13 @@ impl Shell {
     /// Runs until blocked or finished. Returns whether the shell should prompt.
     pub(super) fn run_until_blocked(&mut self, cx: &mut Context<'_>) -> bool {
         self.run_frames(cx);
-        if self.waiting == Waiting::No && self.begin_exit_trap() {
+        if self.waiting == Waiting::Idle && self.begin_exit_trap() {
             self.run_frames(cx);
         }
         if let Some(code) = self.exiting {
-            return self.end(cx, code);
+            return self.exit_or_restart(cx, code);
         }
-        if self.waiting != Waiting::No {
+        if self.waiting != Waiting::Idle {
             self.has_waited = true;
             if !matches!(self.waiting, Waiting::Foreground { .. } | Waiting::Substitution { .. }) {
                 // Reclaim the terminal from any exited child, or keystrokes would be lost.
@@ -506,17 +506,17 @@ impl Shell {
     }
 
     fn run_frames(&mut self, cx: &mut Context<'_>) {
-        while self.waiting == Waiting::No && self.exiting.is_none() {
+        while self.waiting == Waiting::Idle && self.exiting.is_none() {
             self.begin_trap();
             if !self.step(cx) {
                 break;
             }
             self.count_steps(cx, 1);
-            let busy = self.steps.1 >= STEPS_AT_ONCE || self.worked > BYTES_AT_ONCE;
-            if busy && self.waiting == Waiting::No && self.exiting.is_none() {
-                let rests = 1 + std::mem::take(&mut self.worked) / BYTES_PER_YIELD;
-                self.waiting = Waiting::Rest;
-                self.wake = Some(cx.now().plus_millis(YIELD_MS * rests as u64));
+            let busy = self.steps.1 >= MAX_STEPS_PER_INSTANT || self.work_bytes > YIELD_THRESHOLD_BYTES;
+            if busy && self.waiting == Waiting::Idle && self.exiting.is_none() {
+                let intervals = 1 + std::mem::take(&mut self.work_bytes) / BYTES_PER_YIELD;
+                self.waiting = Waiting::Timer;
+                self.wake = Some(cx.now().plus_millis(YIELD_MS * intervals as u64));
             }
         }
     }
@@ -530,14 +530,14 @@ impl Shell {
     }
 
     /// Exits, or restarts a login shell. Returns whether it should prompt.
-    fn end(&mut self, cx: &mut Context<'_>, code: u8) -> bool {
+    fn exit_or_restart(&mut self, cx: &mut Context<'_>, code: u8) -> bool {
         let Some(login) = self.login.take() else {
             self.quit(cx, code);
             return false;
         };
-        let (history, typed) = (std::mem::take(&mut self.history), std::mem::take(&mut self.typed));
-        *self = Shell { history, typed, taken: self.taken, ..Shell::new(*login) };
-        self.begin(cx)
+        let (history, type_ahead) = (std::mem::take(&mut self.history), std::mem::take(&mut self.type_ahead));
+        *self = Shell { history, type_ahead, taken: self.taken, ..Shell::new(*login) };
+        self.initialize(cx)
     }
 
     /// Exits, after a grace period for `>(…)` processes to finish their output.
@@ -560,14 +560,14 @@ impl Shell {
         }
     }
 
-    fn woken(&mut self, cx: &mut Context<'_>) {
+    fn handle_wake(&mut self, cx: &mut Context<'_>) {
         self.wake = None;
         match self.waiting {
-            Waiting::Rest => {
-                self.waiting = Waiting::No;
+            Waiting::Timer => {
+                self.waiting = Waiting::Idle;
                 self.run(cx);
             }
-            Waiting::Line(_) => self.read_timed_out(cx),
+            Waiting::Read(_) => self.read_timed_out(cx),
             Waiting::OutputSubstitutions(code) => cx.exit(code),
             _ => {}
         }
@@ -579,11 +579,11 @@ impl Shell {
             return;
         }
         if !self.interactive {
-            return self.ended_by(cx, Signal::Interrupt);
+            return self.terminate(cx, Signal::Interrupt);
         }
         self.interrupt_substitution(cx);
-        self.abandon(130);
-        self.forget_line();
+        self.unwind_all(130);
+        self.discard_line();
         self.print(cx, Fd::Stdout, "\n");
         self.print_typographic_hint(cx);
         self.take_terminal(cx);
@@ -599,10 +599,10 @@ impl Shell {
     }
 
     /// Drops what was typed of a command, and what was typed ahead.
-    pub(super) fn forget_line(&mut self) {
+    pub(super) fn discard_line(&mut self) {
         self.unfinished.clear();
-        self.wanted = None;
-        self.typed.clear();
+        self.incomplete_error = None;
+        self.type_ahead.clear();
         self.prompted = false;
     }
 }
@@ -623,17 +623,17 @@ impl Process for Shell {
             Input::StdinClosed => self.stdin_closed(cx),
             Input::Signal(signal) if self.catches(signal) => self.catch(cx, signal),
             Input::Signal(Signal::Interrupt) => self.interrupt(cx),
-            Input::Signal(signal) if !self.interactive => self.ended_by(cx, signal),
+            Input::Signal(signal) if !self.interactive => self.terminate(cx, signal),
             Input::ChildExited { pid, status } => self.child_exited(cx, pid, status),
             Input::ChildStopped { pid } => self.child_stopped(cx, pid),
-            Input::Piped { pipe, data } => self.piped(cx, pipe, data),
+            Input::Piped { pipe, data } => self.handle_pipe_data(cx, pipe, data),
             Input::PipeClosed { pipe } => self.pipe_ended(cx, pipe),
             Input::Connected { .. } | Input::ConnectFailed { .. } => self.handle_connect_result(cx, &input),
-            Input::Wake => self.woken(cx),
+            Input::Wake => self.handle_wake(cx),
             _ => {}
         }
-        self.hold_ends(cx);
-        self.forget_files();
+        self.register_pipes(cx);
+        self.close_unused_files();
     }
 
     fn next_wakeup(&self) -> Option<Time> {

@@ -7,9 +7,9 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Where input comes from.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) enum Stdin {
-    /// Nowhere: a closed descriptor, or one that only writes.
+    /// No input: a closed or write-only descriptor.
     #[default]
-    Nothing,
+    Null,
     /// A file, here-document or fixed input, by its ID in [`Inputs`].
     File(u32),
     /// A terminal.
@@ -20,7 +20,7 @@ pub(super) enum Stdin {
 
 /// An open descriptor.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct End {
+pub(super) struct OpenDescriptor {
     /// Where it reads.
     pub(super) input: Stdin,
     /// Where it writes, if it can.
@@ -34,14 +34,14 @@ pub(super) struct Streams {
     pub(super) stdout: Sink,
     pub(super) stderr: Sink,
     /// Descriptors 3 and above.
-    pub(super) others: BTreeMap<u32, End>,
+    pub(super) others: BTreeMap<u32, OpenDescriptor>,
     /// Whether standard output is closed: `>&-`.
     pub(super) is_closed: bool,
 }
 
 impl Default for Streams {
     fn default() -> Self {
-        let (stdin, stdout, stderr) = (Stdin::Nothing, Sink::Null, Sink::Null);
+        let (stdin, stdout, stderr) = (Stdin::Null, Sink::Null, Sink::Null);
         Streams { stdin, stdout, stderr, others: BTreeMap::new(), is_closed: false }
     }
 }
@@ -54,14 +54,14 @@ impl Streams {
         }
     }
 
-    /// Looks up a descriptor; `None` if it is closed.
-    pub(super) fn end(&self, fd: u32) -> Option<End> {
-        let writes = |sink: &Sink| {
+    /// Looks up a descriptor. Returns `None` if it is not open, except that a closed stdin or stderr acts like `/dev/null`.
+    pub(super) fn get(&self, fd: u32) -> Option<OpenDescriptor> {
+        let writable = |sink: &Sink| {
             let input = match sink {
                 Sink::Terminal(id) => Stdin::Terminal(*id),
-                _ => Stdin::Nothing,
+                _ => Stdin::Null,
             };
-            Some(End { input, output: Some(sink.clone()) })
+            Some(OpenDescriptor { input, output: Some(sink.clone()) })
         };
         match fd {
             0 => {
@@ -69,24 +69,26 @@ impl Streams {
                     Stdin::Terminal(id) => Some(Sink::Terminal(id)),
                     _ => None,
                 };
-                Some(End { input: self.stdin.clone(), output })
+                Some(OpenDescriptor { input: self.stdin.clone(), output })
             }
             1 if self.is_closed => None,
-            1 => writes(&self.stdout),
-            2 => writes(&self.stderr),
+            1 => writable(&self.stdout),
+            2 => writable(&self.stderr),
             _ => self.others.get(&fd).cloned(),
         }
     }
 
     /// Redirects a descriptor; `None` closes it.
-    pub(super) fn set(&mut self, fd: u32, end: Option<End>) {
-        let closed = end.is_none();
-        let of = |end: Option<End>| end.and_then(|end| end.output).unwrap_or(Sink::Null);
-        match (fd, end) {
-            (0, end) => self.stdin = end.map(|end| end.input).unwrap_or_default(),
-            (1, end) => (self.stdout, self.is_closed) = (of(end), closed),
-            (2, end) => self.stderr = of(end),
-            (_, Some(end)) => drop(self.others.insert(fd, end)),
+    pub(super) fn set(&mut self, fd: u32, descriptor: Option<OpenDescriptor>) {
+        let closed = descriptor.is_none();
+        let sink_or_null = |descriptor: Option<OpenDescriptor>| {
+            descriptor.and_then(|descriptor| descriptor.output).unwrap_or(Sink::Null)
+        };
+        match (fd, descriptor) {
+            (0, descriptor) => self.stdin = descriptor.map(|descriptor| descriptor.input).unwrap_or_default(),
+            (1, descriptor) => (self.stdout, self.is_closed) = (sink_or_null(descriptor), closed),
+            (2, descriptor) => self.stderr = sink_or_null(descriptor),
+            (_, Some(descriptor)) => drop(self.others.insert(fd, descriptor)),
             (_, None) => drop(self.others.remove(&fd)),
         }
     }
@@ -97,13 +99,13 @@ impl Streams {
             return;
         }
         let sink = self.sink(fd);
-        let own = if *sink == cx.stdio().stdout {
+        let std_fd = if *sink == cx.stdio().stdout {
             Some(Fd::Stdout)
         } else {
             (*sink == cx.stdio().stderr).then_some(Fd::Stderr)
         };
-        match (own, sink) {
-            (Some(own), _) => cx.print(own, Bytes::copy_from_slice(data)),
+        match (std_fd, sink) {
+            (Some(std_fd), _) => cx.print(std_fd, Bytes::copy_from_slice(data)),
             (None, Sink::File(path)) => {
                 let path = path.clone();
                 if let Err(error) = cx.disk().append(&path, data) {
@@ -118,7 +120,7 @@ impl Streams {
     /// All pipes that can be read, and all that can be written to.
     pub(super) fn pipes(&self, inputs: &Inputs) -> (Vec<PipeId>, Vec<PipeId>) {
         let inputs = std::iter::once(&self.stdin)
-            .chain(self.others.values().map(|end| &end.input))
+            .chain(self.others.values().map(|descriptor| &descriptor.input))
             .filter_map(|input| inputs.pipe_of(input));
         let outputs =
             [&self.stdout, &self.stderr].into_iter().chain(self.others.values().filter_map(|e| e.output.as_ref()));
@@ -132,16 +134,16 @@ impl Streams {
 
 /// A file that is open.
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Opened {
+enum OpenFile {
     /// The unread content.
-    Rest(Bytes),
+    Buffered(Bytes),
     /// Shared with a child. The unread content is in this pipe.
     Shared(PipeId),
 }
 
 /// A pipe's read buffer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Piped {
+pub(super) struct PipeBuffer {
     pub(super) data: BytesMut,
     pub(super) ended: bool,
     /// Whether incoming data is reserved for a child.
@@ -151,18 +153,18 @@ pub(super) struct Piped {
 /// The open input files and pipe buffers.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Inputs {
-    files: BTreeMap<u32, Opened>,
+    files: BTreeMap<u32, OpenFile>,
     next: u32,
     /// The regular files, from which programs consume only what they use.
     on_disk: BTreeSet<u32>,
-    pipes: BTreeMap<PipeId, Piped>,
+    pipes: BTreeMap<PipeId, PipeBuffer>,
 }
 
 impl Inputs {
     /// The streams that a process was started with.
     pub(super) fn streams(&mut self, stdio: &Stdio) -> Streams {
         let stdin = match &stdio.stdin {
-            Source::Null => Stdin::Nothing,
+            Source::Null => Stdin::Null,
             Source::Bytes(data) => self.open(data.clone()),
             Source::Terminal(id) => Stdin::Terminal(*id),
             Source::Pipe(id) => Stdin::Pipe(*id),
@@ -191,12 +193,12 @@ impl Inputs {
     /// Opens in-memory data as an input.
     pub(super) fn open(&mut self, data: Bytes) -> Stdin {
         self.next += 1;
-        self.files.insert(self.next, Opened::Rest(data));
+        self.files.insert(self.next, OpenFile::Buffered(data));
         Stdin::File(self.next)
     }
 
     /// Closes the files that are not `used`.
-    pub(super) fn keep(&mut self, used: impl Fn(u32) -> bool) {
+    pub(super) fn retain_files(&mut self, used: impl Fn(u32) -> bool) {
         self.files.retain(|id, _| used(*id));
         self.on_disk.retain(|id| used(*id));
     }
@@ -210,21 +212,21 @@ impl Inputs {
         match input {
             Stdin::Pipe(id) => Some(*id),
             Stdin::File(id) => match self.files.get(id)? {
-                Opened::Shared(pipe) => Some(*pipe),
-                Opened::Rest(_) => None,
+                OpenFile::Shared(pipe) => Some(*pipe),
+                OpenFile::Buffered(_) => None,
             },
-            Stdin::Nothing | Stdin::Terminal(_) => None,
+            Stdin::Null | Stdin::Terminal(_) => None,
         }
     }
 
     /// The buffered data, and whether EOF follows it.
-    pub(super) fn look(&self, input: &Stdin) -> (&[u8], bool) {
+    pub(super) fn peek(&self, input: &Stdin) -> (&[u8], bool) {
         if let Some(pipe) = self.pipe_of(input) {
-            return self.pipes.get(&pipe).map_or((&[], false), |piped| (&piped.data, piped.ended));
+            return self.pipes.get(&pipe).map_or((&[], false), |buffer| (&buffer.data, buffer.ended));
         }
         match input {
             Stdin::File(id) => match self.files.get(id) {
-                Some(Opened::Rest(data)) => (data, true),
+                Some(OpenFile::Buffered(data)) => (data, true),
                 _ => (&[], true),
             },
             _ => (&[], true),
@@ -234,12 +236,12 @@ impl Inputs {
     /// Consumes up to `length` bytes.
     pub(super) fn take(&mut self, input: &Stdin, length: usize) -> Bytes {
         if let Some(pipe) = self.pipe_of(input) {
-            let piped = self.pipes.entry(pipe).or_default();
-            return piped.data.split_to(length.min(piped.data.len())).freeze();
+            let buffer = self.pipes.entry(pipe).or_default();
+            return buffer.data.split_to(length.min(buffer.data.len())).freeze();
         }
         match input {
             Stdin::File(id) => match self.files.get_mut(id) {
-                Some(Opened::Rest(data)) => data.split_to(length.min(data.len())),
+                Some(OpenFile::Buffered(data)) => data.split_to(length.min(data.len())),
                 _ => Bytes::new(),
             },
             _ => Bytes::new(),
@@ -250,50 +252,50 @@ impl Inputs {
     pub(super) fn take_file(&mut self, input: &Stdin) -> Option<Bytes> {
         let Stdin::File(id) = input else { return None };
         match self.files.get_mut(id)? {
-            Opened::Rest(data) => Some(std::mem::take(data)),
-            Opened::Shared(_) => None,
+            OpenFile::Buffered(data) => Some(std::mem::take(data)),
+            OpenFile::Shared(_) => None,
         }
     }
 
     /// From now on the rest of a file comes through a pipe.
     pub(super) fn share(&mut self, input: &Stdin, pipe: PipeId) {
         if let Stdin::File(id) = input {
-            self.files.insert(*id, Opened::Shared(pipe));
+            self.files.insert(*id, OpenFile::Shared(pipe));
         }
     }
 
     /// Buffers pipe data, or returns it if the pipe is lent to a child.
     pub(super) fn receive(&mut self, pipe: PipeId, data: Bytes) -> Option<Bytes> {
-        let piped = self.pipes.entry(pipe).or_default();
-        if piped.lent {
+        let buffer = self.pipes.entry(pipe).or_default();
+        if buffer.lent {
             return Some(data);
         }
-        piped.data.extend_from_slice(&data);
+        buffer.data.extend_from_slice(&data);
         None
     }
 
-    /// Records EOF on a pipe.
-    pub(super) fn end(&mut self, pipe: PipeId) {
-        let piped = self.pipes.entry(pipe).or_default();
-        piped.ended = !piped.lent;
+    /// Records EOF on a pipe. EOF is ignored while the pipe is lent to a child.
+    pub(super) fn mark_eof(&mut self, pipe: PipeId) {
+        let buffer = self.pipes.entry(pipe).or_default();
+        buffer.ended = !buffer.lent;
     }
 
     /// Lends a pipe to a child and returns the buffered data.
     pub(super) fn lend(&mut self, pipe: PipeId) -> Bytes {
-        let piped = self.pipes.entry(pipe).or_default();
-        (piped.lent, piped.ended) = (true, false);
-        piped.data.split().freeze()
+        let buffer = self.pipes.entry(pipe).or_default();
+        (buffer.lent, buffer.ended) = (true, false);
+        buffer.data.split().freeze()
     }
 
     /// Makes the shell the pipe's reader. Returns false if it already was.
     pub(super) fn claim(&mut self, pipe: PipeId) -> bool {
         let is_known = self.pipes.contains_key(&pipe);
-        let piped = self.pipes.entry(pipe).or_default();
-        std::mem::replace(&mut piped.lent, false) || !is_known
+        let buffer = self.pipes.entry(pipe).or_default();
+        std::mem::replace(&mut buffer.lent, false) || !is_known
     }
 
     /// The pipes that have buffered data.
-    pub(super) fn unused(&self) -> Vec<PipeId> {
-        self.pipes.iter().filter(|(_, piped)| !piped.data.is_empty()).map(|(id, _)| *id).collect()
+    pub(super) fn buffered_pipes(&self) -> Vec<PipeId> {
+        self.pipes.iter().filter(|(_, buffer)| !buffer.data.is_empty()).map(|(id, _)| *id).collect()
     }
 }

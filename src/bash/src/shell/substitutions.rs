@@ -41,7 +41,7 @@ pub(super) enum Stop {
     /// These commands have to run first.
     Run(Arc<List>),
     /// A process substitution has to start first. `reads` is set for `>(…)`.
-    Begin { list: Arc<List>, reads: bool },
+    Spawn { list: Arc<List>, reads: bool },
     /// A connection to this host and port has to be opened first.
     Connect(String, u16),
     /// An error: the command does not run.
@@ -97,8 +97,8 @@ impl<'a> Results<'a> {
 
     /// The pipe of a process substitution.
     pub(super) fn pipe(&mut self, list: &Arc<List>, reads: bool) -> Result<PipeId, Stop> {
-        let piping = self.take(|| Stop::Begin { list: list.clone(), reads })?.pipe;
-        piping.map(ProcessSubstitution::pipe).ok_or_else(|| Stop::from("a pipe was lost"))
+        let substitution = self.take(|| Stop::Spawn { list: list.clone(), reads })?.pipe;
+        substitution.map(ProcessSubstitution::pipe).ok_or_else(|| Stop::from("a pipe was lost"))
     }
 
     /// The result of a connection attempt. Its text is the error, or empty on success.

@@ -26,7 +26,7 @@ fn distance(a: &str, b: &str) -> usize {
 }
 
 /// The commands similar to `word`, closest first.
-pub(super) fn near(word: &str, catalogue: Catalogue) -> Vec<String> {
+pub(super) fn suggest(word: &str, catalogue: Catalogue) -> Vec<String> {
     let max = match word.chars().count() {
         0 | 1 => return Vec::new(),
         2..=4 => 1,
@@ -36,18 +36,18 @@ pub(super) fn near(word: &str, catalogue: Catalogue) -> Vec<String> {
         return Vec::new();
     }
     // Suggest Kafka's tools with `.sh` only if the word has that suffix.
-    let long = word.ends_with(".sh");
-    let spelled = |info: &CommandInfo| match long && info.kind == CommandKind::Kafka {
+    let has_suffix = word.ends_with(".sh");
+    let display_name = |info: &CommandInfo| match has_suffix && info.kind == CommandKind::Kafka {
         true => format!("{}.sh", info.name),
         false => info.name.to_owned(),
     };
-    let names = commands(catalogue).map(spelled);
+    let names = commands(catalogue).map(display_name);
     let mut found: Vec<(usize, String)> = names
         .map(|name| {
             // `topics` means kafka-topics, `console-consumer.sh` kafka-console-consumer.sh.
-            let whole = distance(word, &name);
+            let full = distance(word, &name);
             let short = name.strip_prefix("kafka-").map_or(usize::MAX, |rest| distance(word, rest).saturating_add(1));
-            (whole.min(short), name)
+            (full.min(short), name)
         })
         .filter(|(distance, name)| *distance <= max && name.len() > 1)
         .collect();
@@ -81,7 +81,7 @@ mod tests {
 
     #[test]
     fn typing_errors() {
-        let near = |word: &str| near(word, Catalogue(&[SMALL_TOOLS, TOOLS]));
+        let suggest = |word: &str| suggest(word, Catalogue(&[SMALL_TOOLS, TOOLS]));
         assert_eq!((distance("grpe", "grep"), distance("a", ""), distance("kitten", "sitting")), (1, 1, 3));
         let cases = [
             ("grpe", "grep"),
@@ -91,8 +91,8 @@ mod tests {
             ("sl", "ls"),
         ];
         for (word, first) in cases {
-            assert_eq!(near(word).first().map(String::as_str), Some(first), "{word}");
+            assert_eq!(suggest(word).first().map(String::as_str), Some(first), "{word}");
         }
-        assert!(near("x").is_empty() && near("zzzzzzzz").is_empty() && near(&"é".repeat(1000)).is_empty());
+        assert!(suggest("x").is_empty() && suggest("zzzzzzzz").is_empty() && suggest(&"é".repeat(1000)).is_empty());
     }
 }

@@ -8,17 +8,17 @@ use ottla_world::{
 };
 use proptest::prelude::*;
 
-struct Bench {
+struct Fixture {
     world: World,
     host: HostId,
 }
 
-impl Bench {
-    fn new() -> Bench {
+impl Fixture {
+    fn new() -> Fixture {
         let mut world = World::new(WorldConfig::default());
         let host = world.add_host("laptop");
         world.watch();
-        Bench { world, host }
+        Fixture { world, host }
     }
 
     fn spawn(&mut self, options: ShellOptions, stdio: Stdio) -> Pid {
@@ -178,14 +178,14 @@ const SCRIPTS: &[(&str, &str, u8)] = &[
 
 #[test]
 fn scripts() {
-    let mut wrong = String::new();
+    let mut failures = String::new();
     for (script, stdout, code) in SCRIPTS {
-        let (out, err, status) = Bench::new().script(script, "");
+        let (out, err, status) = Fixture::new().script(script, "");
         if (out.as_str(), status) != (*stdout, *code) {
-            wrong += &format!("{script}\n  gave {status} {out:?}\n  not  {code} {stdout:?}\n  said {err:?}\n");
+            failures += &format!("{script}\n  gave {status} {out:?}\n  not  {code} {stdout:?}\n  said {err:?}\n");
         }
     }
-    assert_eq!(wrong, "");
+    assert_eq!(failures, "");
 }
 
 #[test]
@@ -211,7 +211,7 @@ fn errors_go_to_standard_error() {
         ("time true", "\nreal\t0m0.000s\nuser\t0m0.000s\nsys\t0m0.000s\n", 0),
     ];
     for (script, stderr, code) in cases {
-        let (_, err, status) = Bench::new().script(script, "");
+        let (_, err, status) = Fixture::new().script(script, "");
         assert_eq!((err.as_str(), status), (*stderr, *code), "{script}");
     }
 }
@@ -235,7 +235,7 @@ fn a_script_reports_killed_children() {
         ("sleep 100 & kill $!; wait; true", ""),
     ];
     for (script, expected) in cases {
-        let (_, err, _) = Bench::new().script(script, "");
+        let (_, err, _) = Fixture::new().script(script, "");
         let is_pid = |word: &str| word.len() > 2 && word.bytes().all(|c| c.is_ascii_digit());
         let words = err.split(' ').map(|word| if is_pid(word) { "PID" } else { word });
         assert_eq!(
@@ -248,72 +248,72 @@ fn a_script_reports_killed_children() {
 
 #[test]
 fn stdin_goes_to_the_first_reader() {
-    assert_eq!(Bench::new().script("cat", "in\n").0, "in\n");
-    assert_eq!(Bench::new().script("ls; cat; cat", "in\n").0, "in\n");
-    assert_eq!(Bench::new().script("read a; echo \"[$a]\"; cat", "1\n2\n").0, "[1]\n2\n");
-    assert_eq!(Bench::new().script("true | cat; cat", "in\n").0, "in\n");
-    assert_eq!(Bench::new().script("(ls; cat)", "in\n").0, "in\n");
+    assert_eq!(Fixture::new().script("cat", "in\n").0, "in\n");
+    assert_eq!(Fixture::new().script("ls; cat; cat", "in\n").0, "in\n");
+    assert_eq!(Fixture::new().script("read a; echo \"[$a]\"; cat", "1\n2\n").0, "[1]\n2\n");
+    assert_eq!(Fixture::new().script("true | cat; cat", "in\n").0, "in\n");
+    assert_eq!(Fixture::new().script("(ls; cat)", "in\n").0, "in\n");
 }
 
 #[test]
 fn an_endless_loop_lets_time_pass() {
-    let mut bench = Bench::new();
+    let mut fixture = Fixture::new();
     let stdio = Stdio::null();
-    bench.spawn(ShellOptions { script: Some("while true; do :; done".into()), ..ShellOptions::default() }, stdio);
-    bench.world.run_until(Time::from_millis(50));
-    assert!(bench.world.now() >= Time::from_millis(50));
+    fixture.spawn(ShellOptions { script: Some("while true; do :; done".into()), ..ShellOptions::default() }, stdio);
+    fixture.world.run_until(Time::from_millis(50));
+    assert!(fixture.world.now() >= Time::from_millis(50));
 }
 
 struct Terminal {
-    bench: Bench,
+    fixture: Fixture,
     id: TerminalId,
     out: CaptureId,
 }
 
 fn terminal() -> Terminal {
-    let mut bench = Bench::new();
-    let id = bench.world.add_terminal();
-    let out = bench.world.new_capture();
+    let mut fixture = Fixture::new();
+    let id = fixture.world.add_terminal();
+    let out = fixture.world.new_capture();
     let stdio = Stdio { stdin: Source::Terminal(id), stdout: Sink::Capture(out), stderr: Sink::Capture(out) };
-    bench.spawn(ShellOptions { terminal: Some(id), ..ShellOptions::default() }, stdio);
-    Terminal { bench, id, out }
+    fixture.spawn(ShellOptions { terminal: Some(id), ..ShellOptions::default() }, stdio);
+    Terminal { fixture, id, out }
 }
 
 impl Terminal {
-    fn settle(&mut self, ms: u64) -> String {
-        let end = self.bench.world.now().plus_millis(ms);
-        self.bench.world.run_until(end);
-        self.bench.text(self.out)
+    fn run_for(&mut self, ms: u64) -> String {
+        let end = self.fixture.world.now().plus_millis(ms);
+        self.fixture.world.run_until(end);
+        self.fixture.text(self.out)
     }
 
     fn type_lines(&mut self, lines: &[&str]) -> String {
-        lines.iter().for_each(|line| self.bench.world.type_line(self.id, line));
-        self.settle(100)
+        lines.iter().for_each(|line| self.fixture.world.type_line(self.id, line));
+        self.run_for(100)
     }
 }
 
 #[test]
 fn a_terminal_talks_to_the_shell_and_to_its_children() {
     let mut terminal = terminal();
-    assert_eq!(terminal.settle(10), "$ ");
+    assert_eq!(terminal.run_for(10), "$ ");
     assert_eq!(terminal.type_lines(&["echo 'a", "b'"]), "> a\nb\n$ ");
     assert_eq!(terminal.type_lines(&["cat", "for the cat", "more"]), "for the cat\nmore\n");
-    terminal.bench.world.type_end_of_input(terminal.id);
-    assert_eq!(terminal.settle(10), "$ ");
+    terminal.fixture.world.type_end_of_input(terminal.id);
+    assert_eq!(terminal.run_for(10), "$ ");
     assert_eq!(terminal.type_lines(&["sleep 50", "echo typed ahead"]), "");
-    terminal.bench.world.type_interrupt(terminal.id);
-    assert_eq!(terminal.settle(10), "$ ");
+    terminal.fixture.world.type_interrupt(terminal.id);
+    assert_eq!(terminal.run_for(10), "$ ");
     assert_eq!(terminal.type_lines(&["sleep 50 &"]), "[1] 104\n$ ");
     assert_eq!(terminal.type_lines(&["kill %1"]), "$ ");
     assert_eq!(terminal.type_lines(&["echo $?"]), "0\n[1]+  Exit 143                sleep 50\n$ ");
     assert_eq!(terminal.type_lines(&[")"]), "bash: syntax error near unexpected token `)'\n$ ");
-    terminal.bench.world.type_interrupt(terminal.id);
-    assert_eq!(terminal.settle(10), "\n$ ");
-    terminal.bench.world.type_end_of_input(terminal.id);
-    assert_eq!(terminal.settle(10), "\nUse \"exit\" to leave the shell.\n$ ");
+    terminal.fixture.world.type_interrupt(terminal.id);
+    assert_eq!(terminal.run_for(10), "\n$ ");
+    terminal.fixture.world.type_end_of_input(terminal.id);
+    assert_eq!(terminal.run_for(10), "\nUse \"exit\" to leave the shell.\n$ ");
     assert_eq!(terminal.type_lines(&["while true; do true; done"]), "");
-    terminal.bench.world.type_interrupt(terminal.id);
-    assert_eq!(terminal.settle(10), "\n$ ");
+    terminal.fixture.world.type_interrupt(terminal.id);
+    assert_eq!(terminal.run_for(10), "\n$ ");
     assert_eq!(terminal.type_lines(&["read x", "hello", "echo $x"]), "$ hello\n$ ");
 }
 
@@ -321,7 +321,7 @@ fn a_terminal_talks_to_the_shell_and_to_its_children() {
 #[test]
 fn terminal_input_reaches_the_reader() {
     let mut terminal = terminal();
-    terminal.settle(10);
+    terminal.run_for(10);
     let steps: [(&[&str], &str); 7] = [
         (&["sleep 0.01; read x; echo got $x", "a"], "got a\n$ "),
         // In a subshell, in a script file, and with type-ahead.
@@ -332,28 +332,28 @@ fn terminal_input_reaches_the_reader() {
         (&["sleep 0.01; while true; do true; done"], ""),
         (&["^C", "echo here"], "\n$ here\n$ "),
     ];
-    for (lines, shown) in steps {
+    for (lines, output) in steps {
         for line in lines {
             match *line {
-                "^C" => terminal.bench.world.type_interrupt(terminal.id),
-                "^D" => terminal.bench.world.type_end_of_input(terminal.id),
-                line => terminal.bench.world.type_line(terminal.id, line),
+                "^C" => terminal.fixture.world.type_interrupt(terminal.id),
+                "^D" => terminal.fixture.world.type_end_of_input(terminal.id),
+                line => terminal.fixture.world.type_line(terminal.id, line),
             }
         }
-        assert_eq!(terminal.settle(100), shown, "{lines:?}");
+        assert_eq!(terminal.run_for(100), output, "{lines:?}");
     }
 }
 
 #[test]
 fn a_trap_at_the_prompt_begins_a_new_line() {
     let mut terminal = terminal();
-    terminal.settle(10);
+    terminal.run_for(10);
     assert_eq!(terminal.type_lines(&["trap 'echo trapped' INT", "cat <<E"]), "$ > ");
-    terminal.bench.world.type_interrupt(terminal.id);
-    assert_eq!(terminal.settle(10), "trapped\n\n$ ");
+    terminal.fixture.world.type_interrupt(terminal.id);
+    assert_eq!(terminal.run_for(10), "trapped\n\n$ ");
     assert_eq!(terminal.type_lines(&["trap '' INT", "echo a"]), "$ a\n$ ");
-    terminal.bench.world.type_interrupt(terminal.id);
-    assert_eq!(terminal.settle(10), "");
+    terminal.fixture.world.type_interrupt(terminal.id);
+    assert_eq!(terminal.run_for(10), "");
 }
 
 #[test]
@@ -390,24 +390,24 @@ fn jobs_stop_and_resume() {
         ("exit", "exit\n$ "),
         ("echo $0", "bash\n$ "),
     ];
-    let mut seen = Vec::new();
+    let mut actual = Vec::new();
     for (step, _) in steps {
-        let shown = match (step, step.strip_prefix('+')) {
-            (_, Some(ms)) => terminal.settle(ms.parse().unwrap()),
+        let output = match (step, step.strip_prefix('+')) {
+            (_, Some(ms)) => terminal.run_for(ms.parse().unwrap()),
             ("^Z", _) => {
-                terminal.bench.world.type_suspend(terminal.id);
-                terminal.settle(10)
+                terminal.fixture.world.type_suspend(terminal.id);
+                terminal.run_for(10)
             }
             ("^C", _) => {
-                terminal.bench.world.type_interrupt(terminal.id);
-                terminal.settle(10)
+                terminal.fixture.world.type_interrupt(terminal.id);
+                terminal.run_for(10)
             }
             (line, None) => terminal.type_lines(&[line]),
         };
-        seen.push((step, shown));
+        actual.push((step, output));
     }
-    let seen: Vec<(&str, &str)> = seen.iter().map(|(step, shown)| (*step, shown.as_str())).collect();
-    assert_eq!(seen, steps);
+    let actual: Vec<(&str, &str)> = actual.iter().map(|(step, output)| (*step, output.as_str())).collect();
+    assert_eq!(actual, steps);
 }
 
 /// Ctrl-C returns to the prompt regardless of scheduling, startup delays and which process had the terminal.
@@ -417,39 +417,39 @@ fn an_interrupt_at_any_moment_leads_to_the_prompt() {
     for line in lines {
         for ms in [0, 1, 20, 2000] {
             let mut terminal = terminal();
-            terminal.settle(10);
-            terminal.bench.world.type_line(terminal.id, line);
-            terminal.settle(ms);
-            terminal.bench.world.type_interrupt(terminal.id);
-            terminal.settle(10);
+            terminal.run_for(10);
+            terminal.fixture.world.type_line(terminal.id, line);
+            terminal.run_for(ms);
+            terminal.fixture.world.type_interrupt(terminal.id);
+            terminal.run_for(10);
             assert_eq!(terminal.type_lines(&["echo here"]), "here\n$ ", "{line} interrupted after {ms} ms");
         }
     }
     let mut terminal = terminal();
     terminal.type_lines(&["true | (sleep 9)"]);
-    terminal.bench.world.type_suspend(terminal.id);
+    terminal.fixture.world.type_suspend(terminal.id);
     terminal.type_lines(&["fg"]);
-    terminal.bench.world.type_interrupt(terminal.id);
-    terminal.settle(10);
+    terminal.fixture.world.type_interrupt(terminal.id);
+    terminal.run_for(10);
     assert_eq!(terminal.type_lines(&["echo here"]), "here\n$ ");
 }
 
 #[test]
 fn long_here_document_and_nested_shell() {
     let mut terminal = terminal();
-    terminal.settle(10);
+    terminal.run_for(10);
     let lines: Vec<String> = (0..5000).map(|n| format!("line {n}")).collect();
     let typed: Vec<&str> =
         ["cat <<END | tail -n 1"].into_iter().chain(lines.iter().map(String::as_str)).chain(["END"]).collect();
     assert!(terminal.type_lines(&typed).ends_with("> line 4999\n$ "));
     assert_eq!(terminal.type_lines(&["echo 'never closed"]), "> ");
-    terminal.bench.world.type_interrupt(terminal.id);
-    assert_eq!(terminal.settle(10), "\n$ ");
+    terminal.fixture.world.type_interrupt(terminal.id);
+    assert_eq!(terminal.run_for(10), "\n$ ");
     let pairs = "printf 'a 1\\nb 2\\n' | while read x y; do echo \"$y$x\"; done";
     assert_eq!(terminal.type_lines(&[pairs]), "1a\n2b\n$ ");
     assert_eq!(terminal.type_lines(&["bash", "echo $((1+1))"]), "$ 2\n$ ");
-    terminal.bench.world.type_end_of_input(terminal.id);
-    assert_eq!(terminal.settle(10), "exit\n$ ");
+    terminal.fixture.world.type_end_of_input(terminal.id);
+    assert_eq!(terminal.run_for(10), "exit\n$ ");
 }
 
 /// The hint appears once, below the error, and not for intentional characters.
@@ -470,9 +470,9 @@ fn typographic_hints_follow_the_error() {
         ("OTTLA_HINTS=off; cd \u{2013}x", "bash: cd: \u{2013}x: No such file or directory\n$ ".to_owned()),
     ];
     let mut terminal = terminal();
-    terminal.settle(10);
-    for (line, shown) in steps {
-        assert_eq!(terminal.type_lines(&[line]), shown, "{line}");
+    terminal.run_for(10);
+    for (line, output) in steps {
+        assert_eq!(terminal.type_lines(&[line]), output, "{line}");
     }
 }
 
@@ -484,8 +484,8 @@ proptest! {
             "&", "&&", "||", ">", "f", "<", "<<< a", "2>&1", "(", ")", "{", "}", "!", "$(", "\"", "'", "sed s/a/b/", "awk '{print $1}'",
             "seq 3", "sleep 1", "true", "false", "while", "break", "exit 3", "kill %1", "wait", "read x", "*", "$x", "${x:-y}", "\n"]),
         0..12)) {
-        let mut bench = Bench::new();
-        let (_, _, code) = bench.script(&words.join(" "), "a\nb\n");
+        let mut fixture = Fixture::new();
+        let (_, _, code) = fixture.script(&words.join(" "), "a\nb\n");
         // Only a loop may fail to terminate.
         prop_assert!(code != 255 || words.contains(&"while"), "{}", words.join(" "));
     }

@@ -18,17 +18,17 @@ fn seconds(ms: u64, decimals: usize, long: bool) -> String {
 }
 
 /// Expands a time format. The error is the invalid format character.
-fn formatted(format: &str, ms: u64) -> Result<String, char> {
+fn format_time(format: &str, ms: u64) -> Result<String, char> {
     let mut text = String::new();
-    let mut signs = format.chars().peekable();
-    while let Some(sign) = signs.next() {
-        if sign != '%' {
-            text.push(sign);
+    let mut chars = format.chars().peekable();
+    while let Some(c) = chars.next() {
+        if c != '%' {
+            text.push(c);
             continue;
         }
-        let decimals = signs.next_if(char::is_ascii_digit).and_then(|digit| digit.to_digit(10)).unwrap_or(3);
-        let long = signs.next_if_eq(&'l').is_some();
-        match signs.next() {
+        let decimals = chars.next_if(char::is_ascii_digit).and_then(|digit| digit.to_digit(10)).unwrap_or(3);
+        let long = chars.next_if_eq(&'l').is_some();
+        match chars.next() {
             Some('R') => text += &seconds(ms, decimals as usize, long),
             Some('U' | 'S') => text += &seconds(0, decimals as usize, long),
             Some('P') => text += "0.00",
@@ -41,9 +41,9 @@ fn formatted(format: &str, ms: u64) -> Result<String, char> {
 
 impl Shell {
     pub(super) fn print_time(&self, cx: &mut Context<'_>, start: Time, posix: bool) {
-        let given = self.variables.get("TIMEFORMAT").filter(|_| !posix);
-        let format = given.unwrap_or(if posix { POSIX_FORMAT } else { FORMAT });
-        match formatted(format, cx.now().millis_since(start)) {
+        let custom = self.variables.get("TIMEFORMAT").filter(|_| !posix);
+        let format = custom.unwrap_or(if posix { POSIX_FORMAT } else { FORMAT });
+        match format_time(format, cx.now().millis_since(start)) {
             Ok(text) if text.is_empty() => {}
             Ok(text) => self.print(cx, Fd::Stderr, text + "\n"),
             Err(letter) => self.print_error(cx, format!("TIMEFORMAT: `{letter}': invalid format character")),

@@ -5,7 +5,7 @@ use crate::lang::{escaped, text_word};
 use ottla_world::{Context, Fd};
 
 /// A word with quotes where it needs them.
-pub(super) fn shown(word: &str) -> String {
+pub(super) fn quote_word(word: &str) -> String {
     let plain = |c: char| c.is_alphanumeric() || "_-./:=@%+,^~#{}".contains(c);
     match word {
         "" => "''".to_owned(),

@@ -3,7 +3,7 @@
 
 use super::{
     parameter::{Field, MAX_TEXT},
-    trace::shown,
+    trace::quote_word,
 };
 use crate::{
     lang::{ReplaceMode, fixed_length, matches_glob, unescape},
@@ -12,11 +12,11 @@ use crate::{
 
 /// An operator to apply to each value.
 pub(super) enum Transform {
-    Nothing,
-    Without { pattern: Field, end: bool, longest: bool },
+    Identity,
+    Trim { pattern: Field, end: bool, longest: bool },
     Replace { pattern: Field, new: Field, place: ReplaceMode },
-    Letters { sign: char, all: bool, which: Option<Field> },
-    Form { letter: char, name: String, attributes: String },
+    ConvertCase { sign: char, all: bool, which: Option<Field> },
+    AtOperator { letter: char, name: String, attributes: String },
 }
 
 /// The maximum value size for variable-length patterns, in bytes.
@@ -26,29 +26,29 @@ const TOO_LONG: &str = msg!(unsupported_long_pattern);
 impl Transform {
     pub(super) fn apply(&self, value: &str) -> Result<String, String> {
         Ok(match self {
-            Transform::Nothing => value.to_owned(),
-            Transform::Without { pattern, end, longest } => without(value, pattern, *end, *longest)?.to_owned(),
+            Transform::Identity => value.to_owned(),
+            Transform::Trim { pattern, end, longest } => trim_pattern(value, pattern, *end, *longest)?.to_owned(),
             Transform::Replace { pattern, new, place } => match place {
                 ReplaceMode::First | ReplaceMode::Everywhere => {
-                    replaced(value, pattern, new, *place == ReplaceMode::Everywhere)?
+                    replace_matches(value, pattern, new, *place == ReplaceMode::Everywhere)?
                 }
                 ReplaceMode::Start | ReplaceMode::End => {
                     let end = *place == ReplaceMode::End;
-                    let rest = without(value, pattern, end, true)?;
-                    let (found, none) = match end {
+                    let rest = trim_pattern(value, pattern, end, true)?;
+                    let (found, no_match) = match end {
                         true => (&value[rest.len()..], rest.len() == value.len()),
                         false => (&value[..value.len() - rest.len()], rest.len() == value.len()),
                     };
-                    let new = filled(new, found);
-                    match (none && !pattern.is_empty(), end) {
+                    let new = expand_replacement(new, found);
+                    match (no_match && !pattern.is_empty(), end) {
                         (true, _) => value.to_owned(),
                         (false, true) => format!("{rest}{new}"),
                         (false, false) => format!("{new}{rest}"),
                     }
                 }
             },
-            Transform::Letters { sign, all, which } => convert_case(value, *sign, *all, which.as_deref()),
-            Transform::Form { letter, name, attributes } => form(value, *letter, name, attributes),
+            Transform::ConvertCase { sign, all, which } => convert_case(value, *sign, *all, which.as_deref()),
+            Transform::AtOperator { letter, name, attributes } => apply_at_operator(value, *letter, name, attributes),
         })
     }
 }
@@ -56,9 +56,9 @@ impl Transform {
 fn convert_case(value: &str, sign: char, all: bool, which: Option<&[(char, bool)]>) -> String {
     let mut out = String::new();
     for (at, c) in value.chars().enumerate() {
-        let meant = (all || at == 0) && which.is_none_or(|which| matches_glob(which, &c.to_string()));
-        let capital = sign == '^' || (sign == '~' && c.is_lowercase());
-        match (meant, capital) {
+        let selected = (all || at == 0) && which.is_none_or(|which| matches_glob(which, &c.to_string()));
+        let to_upper = sign == '^' || (sign == '~' && c.is_lowercase());
+        match (selected, to_upper) {
             (false, _) => out.push(c),
             (true, true) => out.extend(c.to_uppercase()),
             (true, false) => out.extend(c.to_lowercase()),
@@ -68,8 +68,8 @@ fn convert_case(value: &str, sign: char, all: bool, which: Option<&[(char, bool)
 }
 
 /// Applies a transformation such as `${NAME@Q}`.
-fn form(value: &str, letter: char, name: &str, attributes: &str) -> String {
-    let quoted = |text: &str| match shown(text) {
+fn apply_at_operator(value: &str, letter: char, name: &str, attributes: &str) -> String {
+    let quoted = |text: &str| match quote_word(text) {
         text if text.starts_with(['\'', '$']) => text,
         text => format!("'{text}'"),
     };
@@ -85,9 +85,9 @@ fn form(value: &str, letter: char, name: &str, attributes: &str) -> String {
     }
 }
 
-fn without<'t>(value: &'t str, pattern: &[(char, bool)], end: bool, longest: bool) -> Result<&'t str, String> {
+fn trim_pattern<'t>(value: &'t str, pattern: &[(char, bool)], end: bool, longest: bool) -> Result<&'t str, String> {
     let rest = |at: usize| if end { &value[..at] } else { &value[at..] };
-    let taken = |at: usize| if end { &value[at..] } else { &value[..at] };
+    let affix = |at: usize| if end { &value[at..] } else { &value[..at] };
     if let Some(length) = fixed_length(pattern) {
         // A fixed-length pattern can match at only one position.
         let at = match (length, end) {
@@ -95,20 +95,20 @@ fn without<'t>(value: &'t str, pattern: &[(char, bool)], end: bool, longest: boo
             (_, true) => value.char_indices().rev().nth(length - 1).map(|(at, _)| at),
             (_, false) => value.char_indices().nth(length - 1).map(|(at, c)| at + c.len_utf8()),
         };
-        return Ok(at.filter(|at| matches_glob(pattern, taken(*at))).map_or(value, rest));
+        return Ok(at.filter(|at| matches_glob(pattern, affix(*at))).map_or(value, rest));
     }
     if value.len() > MAX_MATCHED {
         return Err(TOO_LONG.to_owned());
     }
-    let mut cuts: Vec<usize> = value.char_indices().map(|(at, _)| at).chain([value.len()]).collect();
+    let mut boundaries: Vec<usize> = value.char_indices().map(|(at, _)| at).chain([value.len()]).collect();
     if end != longest {
-        cuts.reverse();
+        boundaries.reverse();
     }
-    Ok(cuts.into_iter().find(|at| matches_glob(pattern, taken(*at))).map_or(value, rest))
+    Ok(boundaries.into_iter().find(|at| matches_glob(pattern, affix(*at))).map_or(value, rest))
 }
 
 /// Replaces each unquoted `&` with the matched text.
-fn filled(new: &[(char, bool)], found: &str) -> String {
+fn expand_replacement(new: &[(char, bool)], found: &str) -> String {
     let mut text = String::new();
     for (c, quoted) in new {
         match (c, quoted) {
@@ -136,7 +136,7 @@ fn find(text: &str, pattern: &[(char, bool)], plain: Option<&str>) -> Option<(us
     })
 }
 
-fn replaced(value: &str, pattern: &[(char, bool)], new: &[(char, bool)], all: bool) -> Result<String, String> {
+fn replace_matches(value: &str, pattern: &[(char, bool)], new: &[(char, bool)], all: bool) -> Result<String, String> {
     let is_plain = pattern.iter().all(|(c, quoted)| *quoted || !"*?[(".contains(*c));
     let plain: Option<String> = is_plain.then(|| pattern.iter().map(|part| part.0).collect());
     if pattern.is_empty() {
@@ -149,7 +149,7 @@ fn replaced(value: &str, pattern: &[(char, bool)], new: &[(char, bool)], all: bo
     while !rest.is_empty() {
         let Some((start, end)) = find(rest, pattern, plain.as_deref()) else { break };
         out.push_str(&rest[..start]);
-        out.push_str(&filled(new, &rest[start..end]));
+        out.push_str(&expand_replacement(new, &rest[start..end]));
         rest = &rest[end..];
         if out.len() > MAX_TEXT {
             return Err("a word is too long".to_owned());
@@ -173,6 +173,6 @@ pub(super) fn slice(value: &str, from: i64, length: Option<i64>) -> Option<Strin
         Some(length) if length < 0 => count.saturating_add(length),
         Some(length) => start.saturating_add(length),
     };
-    let wanted = usize::try_from(end.checked_sub(start)?).ok()?;
-    Some(value.chars().skip(start as usize).take(wanted).collect())
+    let char_count = usize::try_from(end.checked_sub(start)?).ok()?;
+    Some(value.chars().skip(start as usize).take(char_count).collect())
 }

@@ -63,10 +63,10 @@ impl Traps {
 
     /// The traps that a subshell inherits: ignored signals, and `ERR` with `set -E`.
     pub(super) fn inherited(&self, errors: bool) -> Traps {
-        let kept = |(name, command): &(&String, &String)| {
+        let is_inherited = |(name, command): &(&String, &String)| {
             (command.is_empty() && *name != "EXIT") || (errors && *name == "ERR")
         };
-        let commands = self.commands.iter().filter(kept).map(|(name, command)| (name.clone(), command.clone()));
+        let commands = self.commands.iter().filter(is_inherited).map(|(name, command)| (name.clone(), command.clone()));
         Traps { commands: commands.collect(), waiting: Vec::new() }
     }
 }
@@ -84,7 +84,7 @@ fn name_of(signal: Signal) -> &'static str {
 }
 
 /// Looks up a signal by number or name, with or without `SIG`.
-pub(super) fn signal_named(word: &str) -> Option<(&'static str, u8)> {
+pub(super) fn lookup_signal(word: &str) -> Option<(&'static str, u8)> {
     let bare = word.to_uppercase();
     let bare = bare.strip_prefix("SIG").unwrap_or(&bare);
     if let Some(signal) = Signal::parse(bare) {
@@ -95,11 +95,11 @@ pub(super) fn signal_named(word: &str) -> Option<(&'static str, u8)> {
 }
 
 /// The canonical name for a signal argument of `trap`.
-fn parsed(word: &str) -> Option<String> {
+fn canonical_name(word: &str) -> Option<String> {
     match word {
         "0" | "EXIT" => Some("EXIT".to_owned()),
         "ERR" | "RETURN" | "DEBUG" => Some(word.to_owned()),
-        _ => signal_named(word).map(|(name, _)| name.to_owned()),
+        _ => lookup_signal(word).map(|(name, _)| name.to_owned()),
     }
 }
 
@@ -107,7 +107,7 @@ fn number_of(name: &str) -> u8 {
     match name {
         "EXIT" => 0,
         "DEBUG" | "ERR" | "RETURN" => 100,
-        _ => signal_named(name).map_or(99, |(_, number)| number),
+        _ => lookup_signal(name).map_or(99, |(_, number)| number),
     }
 }
 
@@ -127,7 +127,7 @@ impl Shell {
         };
         let mut code = 0;
         for word in signals {
-            match parsed(word) {
+            match canonical_name(word) {
                 Some(name) if command == "-" => drop(self.traps.commands.remove(&name)),
                 Some(name) if name == "DEBUG" => {
                     self.print_error(cx, msg!(unsupported_trap_debug));
@@ -143,10 +143,10 @@ impl Shell {
         code
     }
 
-    fn print_traps(&self, cx: &mut Context<'_>, wanted: &[String]) {
-        let wanted: Vec<String> = wanted.iter().filter_map(|word| parsed(word)).collect();
+    fn print_traps(&self, cx: &mut Context<'_>, names: &[String]) {
+        let names: Vec<String> = names.iter().filter_map(|word| canonical_name(word)).collect();
         let mut rows: Vec<(&String, &String)> = self.traps.commands.iter().collect();
-        rows.retain(|(name, _)| wanted.is_empty() || wanted.contains(name));
+        rows.retain(|(name, _)| names.is_empty() || names.contains(name));
         rows.sort_by_key(|(name, _)| number_of(name));
         let row = |(name, command): (&String, &String)| {
             let prefix = if matches!(name.as_str(), "EXIT" | "ERR" | "RETURN") { "" } else { "SIG" };
@@ -161,23 +161,23 @@ impl Shell {
 
     /// Handles a trapped signal.
     pub(super) fn catch(&mut self, cx: &mut Context<'_>, signal: Signal) {
-        let typed = signal == Signal::Interrupt && self.interactive;
+        let is_ctrl_c = signal == Signal::Interrupt && self.interactive;
         // An empty trap ignores the signal, and Ctrl-C belongs to the foreground job.
-        if self.ignores(signal) || (typed && matches!(self.waiting, Waiting::Foreground { .. })) {
+        if self.ignores(signal) || (is_ctrl_c && matches!(self.waiting, Waiting::Foreground { .. })) {
             return;
         }
         self.traps.waiting.push(name_of(signal).to_owned());
-        if typed && self.at_prompt() {
+        if is_ctrl_c && self.at_prompt() {
             // Readline prints a newline after the trap's output.
-            self.forget_line();
+            self.discard_line();
             self.frames.extend(parse("command echo").ok().map(|list| Frame::list(&Arc::new(list))));
             return self.run(cx);
         }
-        if typed {
+        if is_ctrl_c {
             self.interrupt_substitution(cx);
         }
-        if let Waiting::Jobs(_) | Waiting::Line(_) = self.waiting {
-            (self.waiting, self.wake) = (Waiting::No, None);
+        if let Waiting::Jobs(_) | Waiting::Read(_) = self.waiting {
+            (self.waiting, self.wake) = (Waiting::Idle, None);
             self.status = 128 + signal.number();
             self.run(cx);
         }
@@ -200,8 +200,8 @@ impl Shell {
     pub(super) fn begin_error_trap(&mut self) {
         let in_function = self.frames.iter().any(|frame| matches!(frame, Frame::Call(_)));
         // A failure inside the trap does not trigger it again.
-        let begun = |frame: &Frame| matches!(frame, Frame::Variables(all) if all.iter().any(|(name, _)| name == "BASH_COMMAND"));
-        if self.frames.iter().any(begun) || (in_function && !self.options.error_trace) {
+        let started = |frame: &Frame| matches!(frame, Frame::Variables(saved) if saved.iter().any(|(name, _)| name == "BASH_COMMAND"));
+        if self.frames.iter().any(started) || (in_function && !self.options.error_trace) {
             return;
         }
         let Some(command) = self.traps.commands.get("ERR") else { return };
@@ -214,22 +214,22 @@ impl Shell {
 
     /// Starts the `EXIT` trap, once, if the shell is exiting.
     pub(super) fn begin_exit_trap(&mut self) -> bool {
-        let is_over = self.exiting.is_some() || (!self.interactive && self.frames.is_empty());
-        let Some(command) = is_over.then(|| self.traps.commands.remove("EXIT")).flatten() else { return false };
+        let is_exiting = self.exiting.is_some() || (!self.interactive && self.frames.is_empty());
+        let Some(command) = is_exiting.then(|| self.traps.commands.remove("EXIT")).flatten() else { return false };
         let Ok(list) = parse(&command) else { return false };
         let code = self.exiting.take().unwrap_or(self.status);
-        self.abandon(code);
+        self.unwind_all(code);
         self.frames.extend([Frame::Exit(code), Frame::list(&Arc::new(list))]);
         true
     }
 
     /// Terminates the script on a signal, running the `EXIT` trap first.
-    pub(super) fn ended_by(&mut self, cx: &mut Context<'_>, signal: Signal) {
+    pub(super) fn terminate(&mut self, cx: &mut Context<'_>, signal: Signal) {
         let code = 128 + signal.number();
         if !self.traps.commands.contains_key("EXIT") {
             return cx.exit(code);
         }
-        self.abandon(code);
+        self.unwind_all(code);
         self.exiting = Some(code);
         self.run(cx);
     }

@@ -12,7 +12,7 @@ const BLANKS: &[char] = &['\u{a0}', '\u{2007}', '\u{2009}', '\u{202f}', '\u{3000
 /// The hint for a failed command, if it has typographic characters.
 pub(super) fn hint(command: &str) -> Option<String> {
     let found = outside_quotes(command);
-    let first = |signs: &[char]| found.iter().copied().find(|sign| signs.contains(sign));
+    let first = |set: &[char]| found.iter().copied().find(|sign| set.contains(sign));
     let problems = [
         first(DOUBLE).map(|sign| msg!(unsupported_curly_quotes, sign, quote = '"')),
         first(SINGLE).map(|sign| msg!(unsupported_curly_quotes, sign, quote = '\'')),
@@ -24,7 +24,7 @@ pub(super) fn hint(command: &str) -> Option<String> {
 }
 
 /// The hint for a straight quote that was closed with a curly one.
-pub(super) fn still_open(error: &SyntaxError, line: &str) -> Option<String> {
+pub(super) fn unclosed_quote_hint(error: &SyntaxError, line: &str) -> Option<String> {
     let SyntaxError::Unclosed(quote @ ('"' | '\'')) = error else { return None };
     let curly = if *quote == '"' { DOUBLE } else { SINGLE };
     let sign = line.chars().find(|sign| curly.contains(sign))?;
@@ -33,26 +33,26 @@ pub(super) fn still_open(error: &SyntaxError, line: &str) -> Option<String> {
 
 /// The typographic characters that appear in place of shell syntax.
 fn outside_quotes(command: &str) -> Vec<char> {
-    let (mut found, mut quote, mut before) = (Vec::new(), None, ' ');
-    let mut letters = command.chars().peekable();
-    while let Some(letter) = letters.next() {
-        match (quote, letter) {
-            (None | Some('"'), '\\') => _ = letters.next(),
-            (Some(open), _) if open == letter => quote = None,
+    let (mut found, mut quote, mut previous) = (Vec::new(), None, ' ');
+    let mut chars = command.chars().peekable();
+    while let Some(c) = chars.next() {
+        match (quote, c) {
+            (None | Some('"'), '\\') => _ = chars.next(),
+            (Some(open), _) if open == c => quote = None,
             (Some(_), _) => {}
-            (None, '"' | '\'') => quote = Some(letter),
+            (None, '"' | '\'') => quote = Some(c),
             (None, _) => {
-                let next = letters.peek().copied().unwrap_or(' ');
-                let in_word = before.is_alphanumeric() && next.is_alphanumeric();
+                let next = chars.peek().copied().unwrap_or(' ');
+                let in_word = previous.is_alphanumeric() && next.is_alphanumeric();
                 let begins_option =
-                    (before.is_whitespace() || before == '-' || DASHES.contains(&before)) && next != ' ';
-                let is_quote = [DOUBLE, SINGLE].iter().any(|signs| signs.contains(&letter)) && !in_word;
-                if is_quote || BLANKS.contains(&letter) || (DASHES.contains(&letter) && begins_option) {
-                    found.push(letter);
+                    (previous.is_whitespace() || previous == '-' || DASHES.contains(&previous)) && next != ' ';
+                let is_quote = [DOUBLE, SINGLE].iter().any(|set| set.contains(&c)) && !in_word;
+                if is_quote || BLANKS.contains(&c) || (DASHES.contains(&c) && begins_option) {
+                    found.push(c);
                 }
             }
         }
-        before = letter;
+        previous = c;
     }
     found
 }
@@ -63,7 +63,7 @@ mod tests {
 
     #[test]
     fn reports_unintended_typographic_characters() {
-        let named = [
+        let cases = [
             ("kafka-topics.sh –list", "a typographic dash (–)."),
             ("kafka-topics.sh --create —-topic a", "a typographic dash (—)."),
             ("kafka-topics.sh -–list", "a typographic dash (–)."),
@@ -75,13 +75,14 @@ mod tests {
                 "curly quotes (“). Replace them with \". This line contains a typographic dash (–).",
             ),
         ];
-        for (command, words) in named {
+        for (command, words) in cases {
             let line = hint(command).unwrap_or_default();
             assert!(line.contains(words) && line.starts_with("[ottla] ") && line.ends_with(".\n"), "{command}: {line}");
         }
-        for meant in ["grep 'a – “b”' f", "grep \"it’s –\" f", "cat it’s", "grep a–b f", "ls – x", "cat a\\“", "false"]
+        for intentional in
+            ["grep 'a – “b”' f", "grep \"it’s –\" f", "cat it’s", "grep a–b f", "ls – x", "cat a\\“", "false"]
         {
-            assert_eq!(hint(meant), None, "{meant}");
+            assert_eq!(hint(intentional), None, "{intentional}");
         }
     }
 }

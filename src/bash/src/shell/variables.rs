@@ -13,9 +13,9 @@ pub(super) enum Value {
     /// A scalar.
     Text(String),
     /// An indexed array.
-    List(BTreeMap<i64, String>),
+    Indexed(BTreeMap<i64, String>),
     /// An associative array, in bash's hash order.
-    Named(BTreeMap<(u32, String), String>),
+    Associative(BTreeMap<(u32, String), String>),
 }
 
 /// A variable.
@@ -64,7 +64,7 @@ impl fmt::Debug for Variables {
 }
 
 /// A key's bucket in bash's 1024-bucket hash table, which determines iteration order.
-fn row(name: &str) -> u32 {
+fn bucket(name: &str) -> u32 {
     let hash = name.bytes().fold(2_166_136_261u32, |hash, byte| hash.wrapping_mul(16_777_619) ^ u32::from(byte));
     hash % 1024
 }
@@ -102,8 +102,8 @@ impl Variables {
         match &self.map.get(&self.resolve_nameref(name))?.value {
             Value::None => None,
             Value::Text(text) => (index == "0").then_some(text),
-            Value::Named(members) => members.get(&(row(index), index.to_owned())).map(String::as_str),
-            Value::List(members) => {
+            Value::Associative(members) => members.get(&(bucket(index), index.to_owned())).map(String::as_str),
+            Value::Indexed(members) => {
                 let index = index.parse::<i64>().ok()?;
                 let from_end = members.last_key_value().map_or(0, |(last, _)| last + 1);
                 members.get(&if index < 0 { from_end + index } else { index }).map(String::as_str)
@@ -116,8 +116,8 @@ impl Variables {
         match self.map.get(&self.resolve_nameref(name)).map(|variable| &variable.value) {
             None | Some(Value::None) => Vec::new(),
             Some(Value::Text(text)) => vec![("0".to_owned(), text.clone())],
-            Some(Value::List(members)) => members.iter().map(|(at, text)| (at.to_string(), text.clone())).collect(),
-            Some(Value::Named(members)) => {
+            Some(Value::Indexed(members)) => members.iter().map(|(at, text)| (at.to_string(), text.clone())).collect(),
+            Some(Value::Associative(members)) => {
                 members.iter().map(|((_, name), text)| (name.clone(), text.clone())).collect()
             }
         }
@@ -125,7 +125,7 @@ impl Variables {
 
     /// Whether the variable is an associative array.
     pub(super) fn is_associative(&self, name: &str) -> bool {
-        matches!(self.map.get(&self.resolve_nameref(name)), Some(Variable { value: Value::Named(_), .. }))
+        matches!(self.map.get(&self.resolve_nameref(name)), Some(Variable { value: Value::Associative(_), .. }))
     }
 
     pub(super) fn is_readonly(&self, name: &str) -> bool {
@@ -143,12 +143,12 @@ impl Variables {
         let value = variable.apply_case(value.into());
         match variable.value {
             Value::None | Value::Text(_) => variable.value = Value::Text(value),
-            Value::List(_) | Value::Named(_) => self.set_member(&name, "0", value),
+            Value::Indexed(_) | Value::Associative(_) => self.set_element(&name, "0", value),
         }
     }
 
     /// Sets an element, converting a scalar to an array.
-    pub(super) fn set_member(&mut self, name: &str, index: &str, text: String) {
+    pub(super) fn set_element(&mut self, name: &str, index: &str, text: String) {
         let variable = self.map.entry(self.resolve_nameref(name)).or_default();
         let text = variable.apply_case(text);
         if let Value::None | Value::Text(_) = variable.value {
@@ -156,11 +156,11 @@ impl Variables {
                 Value::Text(text) => Some((0, text)),
                 _ => None,
             };
-            variable.value = Value::List(first.into_iter().collect());
+            variable.value = Value::Indexed(first.into_iter().collect());
         }
         match &mut variable.value {
-            Value::Named(members) => drop(members.insert((row(index), index.to_owned()), text)),
-            Value::List(members) => {
+            Value::Associative(members) => drop(members.insert((bucket(index), index.to_owned()), text)),
+            Value::Indexed(members) => {
                 let index = index.parse::<i64>().unwrap_or(0);
                 let from_end = members.last_key_value().map_or(0, |(last, _)| last + 1);
                 members.insert(if index < 0 { (from_end + index).max(0) } else { index }, text);
@@ -170,28 +170,28 @@ impl Variables {
     }
 
     /// Assigns an indexed array.
-    pub(super) fn set_list(&mut self, name: &str, members: impl IntoIterator<Item = String>) {
+    pub(super) fn set_array(&mut self, name: &str, members: impl IntoIterator<Item = String>) {
         let members = (0..).zip(members).collect();
-        self.map.entry(self.resolve_nameref(name)).or_default().value = Value::List(members);
+        self.map.entry(self.resolve_nameref(name)).or_default().value = Value::Indexed(members);
     }
 
     /// Removes all elements.
     pub(super) fn clear(&mut self, name: &str) {
         if let Some(variable) = self.map.get_mut(&self.resolve_nameref(name)) {
             variable.value = match variable.value {
-                Value::Named(_) => Value::Named(BTreeMap::new()),
+                Value::Associative(_) => Value::Associative(BTreeMap::new()),
                 _ => Value::None,
             };
         }
     }
 
-    /// Makes the variable an empty associative (`named`) or indexed array, unless it already has that type.
-    pub(super) fn make_list(&mut self, name: &str, named: bool) {
+    /// Makes the variable an empty associative (`associative`) or indexed array, unless it already has that type.
+    pub(super) fn make_array(&mut self, name: &str, associative: bool) {
         let variable = self.map.entry(self.resolve_nameref(name)).or_default();
-        match (&variable.value, named) {
-            (Value::Named(_), true) | (Value::List(_), false) => {}
-            (_, true) => variable.value = Value::Named(BTreeMap::new()),
-            (_, false) => variable.value = Value::List(BTreeMap::new()),
+        match (&variable.value, associative) {
+            (Value::Associative(_), true) | (Value::Indexed(_), false) => {}
+            (_, true) => variable.value = Value::Associative(BTreeMap::new()),
+            (_, false) => variable.value = Value::Indexed(BTreeMap::new()),
         }
     }
 
@@ -212,8 +212,8 @@ impl Variables {
     }
 
     /// The variable names with this prefix.
-    pub(super) fn names(&self, beginning: &str) -> Vec<String> {
-        self.map.keys().filter(|name| name.starts_with(beginning)).cloned().collect()
+    pub(super) fn names(&self, prefix: &str) -> Vec<String> {
+        self.map.keys().filter(|name| name.starts_with(prefix)).cloned().collect()
     }
 
     pub(super) fn export(&mut self, name: &str) {
@@ -231,10 +231,10 @@ impl Variables {
         self.map.remove(&self.resolve_nameref(name));
     }
 
-    pub(super) fn unset_member(&mut self, name: &str, index: &str) {
+    pub(super) fn unset_element(&mut self, name: &str, index: &str) {
         match self.map.get_mut(&self.resolve_nameref(name)).map(|variable| &mut variable.value) {
-            Some(Value::Named(members)) => drop(members.remove(&(row(index), index.to_owned()))),
-            Some(Value::List(members)) => drop(index.parse().ok().and_then(|index: i64| members.remove(&index))),
+            Some(Value::Associative(members)) => drop(members.remove(&(bucket(index), index.to_owned()))),
+            Some(Value::Indexed(members)) => drop(index.parse().ok().and_then(|index: i64| members.remove(&index))),
             _ => {}
         }
     }
@@ -244,7 +244,7 @@ impl Variables {
         self.map.get(name).cloned()
     }
 
-    pub(super) fn put_back(&mut self, name: &str, variable: Option<Variable>) {
+    pub(super) fn restore(&mut self, name: &str, variable: Option<Variable>) {
         match variable {
             Some(variable) => drop(self.map.insert(name.to_owned(), variable)),
             None => drop(self.map.remove(name)),
@@ -265,7 +265,7 @@ impl Variables {
         let row = |(name, variable): (&String, &Variable)| {
             let text = match &variable.value {
                 Value::None => return String::new(),
-                Value::Text(text) => assigned(text),
+                Value::Text(text) => quote_if_needed(text),
                 _ => variable.members(),
             };
             format!("{name}={text}\n")
@@ -278,7 +278,7 @@ impl Variables {
         let row = |(name, variable): (&String, &Variable)| {
             let value = match &variable.value {
                 Value::None => String::new(),
-                Value::Text(text) => format!("={}", in_quotes(text)),
+                Value::Text(text) => format!("={}", double_quote(text)),
                 _ => format!("={}", variable.members()),
             };
             format!("declare -{} {name}{value}\n", variable.letters())
@@ -308,8 +308,8 @@ impl Variable {
 
     fn letters(&self) -> String {
         let letters = [
-            ('a', matches!(self.value, Value::List(_))),
-            ('A', matches!(self.value, Value::Named(_))),
+            ('a', matches!(self.value, Value::Indexed(_))),
+            ('A', matches!(self.value, Value::Associative(_))),
             ('i', self.integer),
             ('n', self.reference),
             ('r', self.readonly),
@@ -324,15 +324,15 @@ impl Variable {
     /// Formats an array as a shell literal.
     fn members(&self) -> String {
         match &self.value {
-            Value::List(members) => {
+            Value::Indexed(members) => {
                 let members: Vec<String> =
-                    members.iter().map(|(at, text)| format!("[{at}]={}", in_quotes(text))).collect();
+                    members.iter().map(|(at, text)| format!("[{at}]={}", double_quote(text))).collect();
                 format!("({})", members.join(" "))
             }
-            Value::Named(members) => {
+            Value::Associative(members) => {
                 let member = |((_, name), text): (&(u32, String), &String)| {
                     let plain = name.chars().all(|c| c.is_alphanumeric() || "_-./:@%+,".contains(c));
-                    format!("[{}]={} ", if plain { name.clone() } else { in_quotes(name) }, in_quotes(text))
+                    format!("[{}]={} ", if plain { name.clone() } else { double_quote(name) }, double_quote(text))
                 };
                 format!("({})", members.iter().map(member).collect::<String>())
             }
@@ -342,7 +342,7 @@ impl Variable {
 }
 
 /// A text in double quotes, as `declare -p` writes it.
-pub(super) fn in_quotes(text: &str) -> String {
+pub(super) fn double_quote(text: &str) -> String {
     if text.contains(char::is_control) {
         return escaped(text);
     }
@@ -351,7 +351,7 @@ pub(super) fn in_quotes(text: &str) -> String {
 }
 
 /// Quotes a value as `set` does, only where necessary.
-fn assigned(text: &str) -> String {
+fn quote_if_needed(text: &str) -> String {
     let plain = |c: char| c.is_alphanumeric() || "_-./:=@%+,#~^{}[]".contains(c);
     match text {
         _ if text.contains(char::is_control) => escaped(text),

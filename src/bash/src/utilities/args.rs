@@ -24,15 +24,15 @@ pub fn number_option(args: &[String], letter: char) -> Vec<String> {
     let digits = |a: &String| {
         a.strip_prefix('-').filter(|d| !d.is_empty() && d.bytes().all(|b| b.is_ascii_digit())).map(str::to_owned)
     };
-    // The argument after an option such as `-n` is its value.
-    let free = |at: usize| at == 0 || args[at - 1] != format!("-{letter}");
-    let turned = |(at, a): (usize, &String)| {
-        digits(a).filter(|_| free(at)).map_or_else(|| a.clone(), |d| format!("-{letter}{d}"))
+    // An argument directly after `-{letter}` is its value. Other options are not checked.
+    let is_option = |at: usize| at == 0 || args[at - 1] != format!("-{letter}");
+    let rewrite = |(at, a): (usize, &String)| {
+        digits(a).filter(|_| is_option(at)).map_or_else(|| a.clone(), |d| format!("-{letter}{d}"))
     };
-    args.iter().enumerate().map(turned).collect()
+    args.iter().enumerate().map(rewrite).collect()
 }
 
-/// Parses seconds, with up to six decimals and an optional unit, into microseconds.
+/// Parses a duration with an optional unit (`s`, `m`, `h`, `d`) into microseconds. Decimals after the sixth are truncated.
 pub fn duration_us(text: &str) -> Option<u64> {
     let (number, unit) = match text.char_indices().last()? {
         (at, 's') => (&text[..at], 1),
@@ -41,14 +41,14 @@ pub fn duration_us(text: &str) -> Option<u64> {
         (at, 'd') => (&text[..at], 86_400),
         _ => (text, 1),
     };
-    let (whole, decimals) = number.split_once('.').unwrap_or((number, ""));
+    let (integer, decimals) = number.split_once('.').unwrap_or((number, ""));
     let digits = |t: &str| t.bytes().all(|b| b.is_ascii_digit());
-    if number.is_empty() || number == "." || !digits(whole) || !digits(decimals) {
+    if number.is_empty() || number == "." || !digits(integer) || !digits(decimals) {
         return None;
     }
-    let whole: u64 = if whole.is_empty() { 0 } else { whole.parse().ok()? };
+    let integer: u64 = if integer.is_empty() { 0 } else { integer.parse().ok()? };
     let micros: u64 = format!("{decimals:0<6}").get(..6)?.parse().ok()?;
-    whole.checked_mul(1_000_000)?.checked_add(micros)?.checked_mul(unit)
+    integer.checked_mul(1_000_000)?.checked_add(micros)?.checked_mul(unit)
 }
 
 #[cfg(test)]

@@ -59,8 +59,8 @@ impl Filter for Base64 {
             // Three bytes for each column make four whole lines.
             let lines_bytes = self.wrap.max(1).saturating_mul(3);
             let rest = self.data.split_off(self.data.len() / lines_bytes * lines_bytes);
-            let whole = std::mem::replace(&mut self.data, rest);
-            self.encode(io, &whole);
+            let complete = std::mem::replace(&mut self.data, rest);
+            self.encode(io, &complete);
         }
         None
     }
@@ -68,20 +68,20 @@ impl Filter for Base64 {
     fn end(&mut self, io: &mut Io<'_, '_>) -> u8 {
         let data = std::mem::take(&mut self.data);
         if self.decode {
-            let letter = |byte: &u8| byte.is_ascii_alphanumeric() || b"+/=".contains(byte);
-            let kept = data.into_iter().filter(|byte| if self.ignore { letter(byte) } else { *byte != b'\n' });
-            let text: Vec<u8> = kept.collect();
+            let in_alphabet = |byte: &u8| byte.is_ascii_alphanumeric() || b"+/=".contains(byte);
+            let retained = data.into_iter().filter(|byte| if self.ignore { in_alphabet(byte) } else { *byte != b'\n' });
+            let text: Vec<u8> = retained.collect();
             if let Ok(bytes) = STANDARD.decode(&text) {
                 io.write(&bytes);
                 return 0;
             }
             // Print the valid prefix before reporting the error.
-            let right = text.iter().take_while(|byte| letter(byte) && **byte != b'=').count();
-            let whole = match right % 4 {
-                1 => right - 1,
-                _ => right,
+            let valid = text.iter().take_while(|byte| in_alphabet(byte) && **byte != b'=').count();
+            let complete = match valid % 4 {
+                1 => valid - 1,
+                _ => valid,
             };
-            io.write(&STANDARD_NO_PAD_LENIENT.decode(&text[..whole]).unwrap_or_default());
+            io.write(&STANDARD_NO_PAD_LENIENT.decode(&text[..complete]).unwrap_or_default());
             io.error("invalid input");
             return 1;
         }

@@ -40,7 +40,7 @@ pub struct Bc {
 pub fn bc(args: &[String]) -> Parsed<Bc> {
     let args = args::parse("bc", args).map_err(|message| Failure::new(1, message))?;
     let settings = [("scale", if args.has('l') { 20 } else { 0 }), ("ibase", 10), ("obase", 10)];
-    let variables = settings.into_iter().map(|(name, value)| (name.to_owned(), BigDecimal::whole(value)));
+    let variables = settings.into_iter().map(|(name, value)| (name.to_owned(), BigDecimal::from_int(value)));
     let (variables, library) = (variables.collect(), args.has('l'));
     Ok((Bc { variables, functions: BTreeMap::new(), library, text: String::new(), line: 1 }, args.operands))
 }
@@ -61,12 +61,12 @@ impl From<String> for Stop {
 
 type Result<T> = std::result::Result<T, Stop>;
 
-/// Parses and executes in one pass. Branches that are not taken are parsed with `runs` off.
+/// Parses and executes in one pass. Branches that are not taken are parsed with `executing` off.
 struct Runner<'a> {
     bc: &'a mut Bc,
     text: &'a str,
     at: usize,
-    runs: bool,
+    executing: bool,
     steps: u32,
     depth: u32,
     out: String,
@@ -74,7 +74,7 @@ struct Runner<'a> {
     name: String,
     locals: Vec<Local>,
     /// The span and name of a variable already parsed while looking ahead for an assignment.
-    seen: Option<(usize, usize, String)>,
+    lookahead: Option<(usize, usize, String)>,
     /// Whether the last call was to a void function.
     silent: bool,
 }
@@ -82,13 +82,25 @@ struct Runner<'a> {
 impl<'a> Runner<'a> {
     fn new(bc: &'a mut Bc, text: &'a str) -> Runner<'a> {
         let (name, locals, out) = (String::new(), Vec::new(), String::new());
-        Runner { bc, text, at: 0, runs: true, steps: 0, depth: 0, out, name, locals, seen: None, silent: false }
+        Runner {
+            bc,
+            text,
+            at: 0,
+            executing: true,
+            steps: 0,
+            depth: 0,
+            out,
+            name,
+            locals,
+            lookahead: None,
+            silent: false,
+        }
     }
 }
 
 impl Runner<'_> {
     /// Whether a function is executing.
-    fn is_inside(&self) -> bool {
+    fn in_function(&self) -> bool {
         !self.name.is_empty()
     }
 
@@ -96,12 +108,12 @@ impl Runner<'_> {
         &self.text[self.at..]
     }
 
-    fn syntax(&self) -> Stop {
+    fn syntax_error(&self) -> Stop {
         Stop::Error(format!("(standard_in) {}: syntax error", self.bc.line))
     }
 
     fn error(&self, what: &str) -> Stop {
-        let name = if self.is_inside() { &self.name } else { "(main)" };
+        let name = if self.in_function() { &self.name } else { "(main)" };
         Stop::Error(format!("Runtime error (func={name}, adr=3): {what}"))
     }
 
@@ -133,7 +145,7 @@ impl Runner<'_> {
     }
 
     fn expect(&mut self, what: &str) -> Result<()> {
-        if self.take(what) { Ok(()) } else { Err(self.syntax()) }
+        if self.take(what) { Ok(()) } else { Err(self.syntax_error()) }
     }
 
     fn word(&mut self) -> String {
@@ -154,7 +166,7 @@ impl Runner<'_> {
     }
 
     /// Parses a variable or array element, unless a call is next.
-    fn place(&mut self) -> Result<Option<String>> {
+    fn lvalue(&mut self) -> Result<Option<String>> {
         let (before, name) = (self.at, self.next_word());
         if name.is_empty() || self.take("(") {
             self.at = before;
@@ -181,7 +193,7 @@ impl Runner<'_> {
     }
 
     /// All statements up to the end of the text.
-    fn all(&mut self) -> Result<()> {
+    fn statements(&mut self) -> Result<()> {
         loop {
             self.skip(true);
             if self.rest().is_empty() {
@@ -190,7 +202,7 @@ impl Runner<'_> {
             self.statement()?;
             self.skip(false);
             if !self.rest().is_empty() && !self.rest().starts_with([';', '\n', '}']) {
-                return Err(self.syntax());
+                return Err(self.syntax_error());
             }
         }
     }
@@ -201,12 +213,12 @@ impl Runner<'_> {
         if self.depth > MAX_DEPTH {
             return Err(Stop::Error("statements are nested too deeply".into()));
         }
-        let done = self.statement_inside();
+        let outcome = self.statement_body();
         self.depth -= 1;
-        done
+        outcome
     }
 
-    fn statement_inside(&mut self) -> Result<()> {
+    fn statement_body(&mut self) -> Result<()> {
         if self.take("{") {
             loop {
                 self.skip(true);
@@ -214,14 +226,14 @@ impl Runner<'_> {
                     return Ok(());
                 }
                 if self.rest().is_empty() {
-                    return Err(self.syntax());
+                    return Err(self.syntax_error());
                 }
                 self.statement()?;
             }
         }
         if self.take("\"") {
-            let text = self.text_in_quotes()?;
-            self.out += if self.runs { &text } else { "" };
+            let text = self.string_literal()?;
+            self.out += if self.executing { &text } else { "" };
             return Ok(());
         }
         let word = self.word();
@@ -235,7 +247,7 @@ impl Runner<'_> {
             _ => {
                 self.silent = false;
                 let (value, prints) = self.assignment()?;
-                if prints && self.runs && !self.silent {
+                if prints && self.executing && !self.silent {
                     self.print(&value);
                     self.out.push('\n');
                 }
@@ -246,32 +258,32 @@ impl Runner<'_> {
             "if" => self.if_statement(),
             "while" => self.repeat(false),
             "for" => self.repeat(true),
-            "print" => self.print_all(),
+            "print" => self.print_statement(),
             "define" => self.define(),
             "auto" => self.declare(),
             "return" => self.return_statement(),
-            _ if !self.runs => Ok(()),
+            _ if !self.executing => Ok(()),
             "break" => Err(Stop::Break),
             _ => Err(Stop::Quit),
         }
     }
 
-    fn text_in_quotes(&mut self) -> Result<String> {
-        let end = self.rest().find('"').ok_or_else(|| self.syntax())?;
+    fn string_literal(&mut self) -> Result<String> {
+        let end = self.rest().find('"').ok_or_else(|| self.syntax_error())?;
         let text = self.rest()[..end].to_owned();
         self.at += end + 1;
         Ok(text)
     }
 
-    fn print_all(&mut self) -> Result<()> {
+    fn print_statement(&mut self) -> Result<()> {
         loop {
             if self.take("\"") {
-                let text = self.text_in_quotes()?;
+                let text = self.string_literal()?;
                 let text = String::from_utf8_lossy(&super::escape::plain(&text, super::escape::TR)).into_owned();
-                self.out += if self.runs { &text } else { "" };
+                self.out += if self.executing { &text } else { "" };
             } else {
                 let (value, _) = self.assignment()?;
-                if self.runs {
+                if self.executing {
                     self.print(&value);
                 }
             }
@@ -282,35 +294,35 @@ impl Runner<'_> {
     }
 
     /// Parses `part`, and executes it only if `applies`.
-    fn only_if(&mut self, applies: bool, part: impl FnOnce(&mut Self) -> Result<()>) -> Result<()> {
-        let outer = self.runs;
-        self.runs = outer && applies;
-        let done = part(self);
-        self.runs = outer;
-        done
+    fn execute_if(&mut self, applies: bool, part: impl FnOnce(&mut Self) -> Result<()>) -> Result<()> {
+        let outer = self.executing;
+        self.executing = outer && applies;
+        let outcome = part(self);
+        self.executing = outer;
+        outcome
     }
 
     fn if_statement(&mut self) -> Result<()> {
         self.expect("(")?;
-        let holds = !self.assignment()?.0.is_zero();
+        let is_true = !self.assignment()?.0.is_zero();
         self.expect(")")?;
         self.skip(true);
-        self.only_if(holds, Self::statement)?;
+        self.execute_if(is_true, Self::statement)?;
         let before = self.at;
         self.skip(true);
         if self.word() == "else" {
             self.at += 4;
             self.skip(true);
-            return self.only_if(!holds, Self::statement);
+            return self.execute_if(!is_true, Self::statement);
         }
         self.at = before;
         Ok(())
     }
 
     /// Runs a `while` or `for` loop by reparsing it for each iteration.
-    fn repeat(&mut self, counts: bool) -> Result<()> {
+    fn repeat(&mut self, is_for: bool) -> Result<()> {
         self.expect("(")?;
-        if counts && !self.take(";") {
+        if is_for && !self.take(";") {
             self.assignment()?;
             self.expect(";")?;
         }
@@ -318,37 +330,37 @@ impl Runner<'_> {
         loop {
             self.charge()?;
             self.at = condition;
-            let ends = if counts { ";" } else { ")" };
-            let holds = self.take(ends) || {
-                let holds = !self.assignment()?.0.is_zero();
+            let ends = if is_for { ";" } else { ")" };
+            let is_true = self.take(ends) || {
+                let is_true = !self.assignment()?.0.is_zero();
                 self.expect(ends)?;
-                holds
+                is_true
             };
             let step = self.at;
-            if counts && !self.take(")") {
-                self.only_if(false, |runner| runner.assignment().map(drop))?;
+            if is_for && !self.take(")") {
+                self.execute_if(false, |runner| runner.assignment().map(drop))?;
                 self.expect(")")?;
             }
             self.skip(true);
-            let done = self.only_if(holds, Self::statement);
+            let outcome = self.execute_if(is_true, Self::statement);
             let end = self.at;
-            match done {
+            match outcome {
                 Err(Stop::Break) => {
                     // Skip the body without executing it.
                     self.at = step;
-                    if counts && !self.take(")") {
-                        self.only_if(false, |runner| runner.assignment().map(drop))?;
+                    if is_for && !self.take(")") {
+                        self.execute_if(false, |runner| runner.assignment().map(drop))?;
                         self.expect(")")?;
                     }
                     self.skip(true);
-                    return self.only_if(false, Self::statement);
+                    return self.execute_if(false, Self::statement);
                 }
-                done => done?,
+                outcome => outcome?,
             }
-            if !holds || !self.runs {
+            if !is_true || !self.executing {
                 return Ok(());
             }
-            if counts {
+            if is_for {
                 self.at = step;
                 if !self.take(")") {
                     self.assignment()?;
@@ -362,7 +374,7 @@ impl Runner<'_> {
     fn assignment(&mut self) -> Result<(BigDecimal, bool)> {
         self.skip(false);
         let before = self.at;
-        if let Some(name) = self.place()? {
+        if let Some(name) = self.lvalue()? {
             let end = self.at;
             for operator in ["", "+", "-", "*", "/", "%", "^"] {
                 let start = self.at;
@@ -375,14 +387,14 @@ impl Runner<'_> {
                 }
                 self.at = start;
             }
-            self.seen = Some((before, end, name));
+            self.lookahead = Some((before, end, name));
         }
         self.at = before;
         self.level(0).map(|value| (value, true))
     }
 
     fn store(&mut self, name: &str, value: &BigDecimal) {
-        if self.runs {
+        if self.executing {
             self.bc.variables.insert(name.to_owned(), value.clone());
         }
     }
@@ -406,26 +418,26 @@ impl Runner<'_> {
     fn binary(&mut self, operator: &str, a: &BigDecimal, b: &BigDecimal) -> Result<BigDecimal> {
         self.charge()?;
         let scale = self.setting("scale");
-        let truth = |holds: bool| Some(BigDecimal::whole(i64::from(holds)));
-        let order = a.order(b);
+        let from_bool = |is_true: bool| Some(BigDecimal::from_int(i64::from(is_true)));
+        let order = a.compare(b);
         let result = match operator {
-            _ if !self.runs => Some(BigDecimal::default()),
-            "||" => truth(!a.is_zero() || !b.is_zero()),
-            "&&" => truth(!a.is_zero() && !b.is_zero()),
-            "==" => truth(order.is_eq()),
-            "!=" => truth(order.is_ne()),
-            "<=" => truth(order.is_le()),
-            ">=" => truth(order.is_ge()),
-            "<" => truth(order.is_lt()),
-            ">" => truth(order.is_gt()),
+            _ if !self.executing => Some(BigDecimal::default()),
+            "||" => from_bool(!a.is_zero() || !b.is_zero()),
+            "&&" => from_bool(!a.is_zero() && !b.is_zero()),
+            "==" => from_bool(order.is_eq()),
+            "!=" => from_bool(order.is_ne()),
+            "<=" => from_bool(order.is_le()),
+            ">=" => from_bool(order.is_ge()),
+            "<" => from_bool(order.is_lt()),
+            ">" => from_bool(order.is_gt()),
             "+" => a.plus(b),
             "-" => a.minus(b),
-            "*" => a.times(b).map(|c| c.cut((a.scale + b.scale).min(scale.max(a.scale).max(b.scale)))),
+            "*" => a.times(b).map(|c| c.with_scale((a.scale + b.scale).min(scale.max(a.scale).max(b.scale)))),
             "/" | "%" if b.is_zero() => return Err(self.error("Divide by zero")),
-            "/" => a.over(b, scale),
+            "/" => a.divide(b, scale),
             "%" => {
-                let whole = a.over(b, scale).and_then(|quotient| quotient.times(b));
-                whole.and_then(|whole| a.minus(&whole)).map(|rest| rest.cut((scale + b.scale).max(a.scale)))
+                let whole = a.divide(b, scale).and_then(|quotient| quotient.times(b));
+                whole.and_then(|whole| a.minus(&whole)).map(|rest| rest.with_scale((scale + b.scale).max(a.scale)))
             }
             _ => self.power(a, b, scale),
         };
@@ -434,7 +446,7 @@ impl Runner<'_> {
 
     fn power(&self, base: &BigDecimal, exponent: &BigDecimal, scale: usize) -> Option<BigDecimal> {
         let count = exponent.to_i64().filter(|count| count.unsigned_abs() <= 100_000)?;
-        let (mut result, mut square, mut left) = (BigDecimal::whole(1), base.clone(), count.unsigned_abs());
+        let (mut result, mut square, mut left) = (BigDecimal::from_int(1), base.clone(), count.unsigned_abs());
         while left > 0 {
             if left % 2 == 1 {
                 result = result.times(&square)?;
@@ -445,8 +457,8 @@ impl Runner<'_> {
             }
         }
         match count < 0 {
-            true => BigDecimal::whole(1).over(&result, scale),
-            false => Some(result.cut(result.scale.min(scale.max(base.scale)))),
+            true => BigDecimal::from_int(1).divide(&result, scale),
+            false => Some(result.with_scale(result.scale.min(scale.max(base.scale)))),
         }
     }
 
@@ -455,15 +467,15 @@ impl Runner<'_> {
         if self.depth > MAX_DEPTH {
             return Err(Stop::Error("the expression is nested too deeply".into()));
         }
-        let value = self.term_inside()?;
+        let value = self.primary()?;
         self.depth -= 1;
         Ok(value)
     }
 
-    fn term_inside(&mut self) -> Result<BigDecimal> {
+    fn primary(&mut self) -> Result<BigDecimal> {
         for (sign, step) in [("++", 1), ("--", -1)] {
             if self.take(sign) {
-                let name = self.place()?.ok_or_else(|| self.syntax())?;
+                let name = self.lvalue()?.ok_or_else(|| self.syntax_error())?;
                 return self.count(&name, step).map(|(_, new)| new);
             }
         }
@@ -471,19 +483,19 @@ impl Runner<'_> {
             return self.term().map(|value| value.negated());
         }
         if self.take("!") {
-            return self.level(2).map(|value| BigDecimal::whole(i64::from(value.is_zero())));
+            return self.level(2).map(|value| BigDecimal::from_int(i64::from(value.is_zero())));
         }
         if self.take("(") {
             let (value, _) = self.assignment()?;
             self.expect(")")?;
             return Ok(value);
         }
-        let name = match self.seen.take_if(|(start, ..)| *start == self.at) {
+        let name = match self.lookahead.take_if(|(start, ..)| *start == self.at) {
             Some((_, end, name)) => {
                 self.at = end;
                 Some(name)
             }
-            None => self.place()?,
+            None => self.lvalue()?,
         };
         let Some(name) = name else {
             let name = self.next_word();
@@ -499,7 +511,7 @@ impl Runner<'_> {
 
     fn count(&mut self, name: &str, step: i64) -> Result<(BigDecimal, BigDecimal)> {
         let old = self.bc.variables.get(name).cloned().unwrap_or_default();
-        let new = self.binary("+", &old, &BigDecimal::whole(step))?;
+        let new = self.binary("+", &old, &BigDecimal::from_int(step))?;
         self.store(name, &new);
         Ok((old, new))
     }
@@ -517,15 +529,15 @@ impl Runner<'_> {
         self.at += end;
         let base = self.setting("ibase").clamp(2, 16) as i64;
         if base == 10 && !digits.contains(|c: char| c.is_ascii_uppercase()) {
-            return BigDecimal::parse(&digits).ok_or_else(|| self.syntax());
+            return BigDecimal::parse(&digits).ok_or_else(|| self.syntax_error());
         }
         let mut value = Some(BigDecimal::default());
         for digit in digits.chars() {
-            let digit = digit.to_digit(16).ok_or_else(|| self.syntax())?;
-            value =
-                value.and_then(|value| value.times(&BigDecimal::whole(base))?.plus(&BigDecimal::whole(digit.into())));
+            let digit = digit.to_digit(16).ok_or_else(|| self.syntax_error())?;
+            value = value
+                .and_then(|value| value.times(&BigDecimal::from_int(base))?.plus(&BigDecimal::from_int(digit.into())));
         }
-        value.filter(|_| !digits.is_empty()).ok_or_else(|| self.syntax())
+        value.filter(|_| !digits.is_empty()).ok_or_else(|| self.syntax_error())
     }
 
     fn print(&mut self, value: &BigDecimal) {
@@ -535,20 +547,21 @@ impl Runner<'_> {
             self.out += &value.to_string();
             return;
         }
-        let (mut left, mut digits) = (value.cut(0), Vec::new());
-        let base = BigDecimal::whole(base);
+        let (mut left, mut digits) = (value.with_scale(0), Vec::new());
+        let base = BigDecimal::from_int(base);
         while !left.is_zero() {
-            let next = left.over(&base, 0).unwrap_or_default();
+            let next = left.divide(&base, 0).unwrap_or_default();
             let digit = next.times(&base).and_then(|whole| left.minus(&whole)).and_then(|rest| rest.to_i64());
             digits.push(digit.unwrap_or(0).unsigned_abs() as u32);
             left = next;
         }
-        let letter =
-            |digit: &u32| match char::from_digit(*digit, 16).filter(|_| base.order(&BigDecimal::whole(16)).is_le()) {
-                Some(c) => c.to_ascii_uppercase().to_string(),
-                None => format!(" {digit:02}"),
-            };
-        let text: String = digits.iter().rev().map(letter).collect();
+        let format_digit = |digit: &u32| match char::from_digit(*digit, 16)
+            .filter(|_| base.compare(&BigDecimal::from_int(16)).is_le())
+        {
+            Some(c) => c.to_ascii_uppercase().to_string(),
+            None => format!(" {digit:02}"),
+        };
+        let text: String = digits.iter().rev().map(format_digit).collect();
         self.out += if text.is_empty() { "0" } else { &text };
     }
 }
@@ -565,9 +578,9 @@ impl Filter for Bc {
         }
         let text = std::mem::take(&mut self.text);
         let mut runner = Runner::new(self, &text);
-        let done = runner.all();
+        let outcome = runner.statements();
         io.write(runner.out.as_bytes());
-        match done {
+        match outcome {
             Ok(()) | Err(Stop::Break | Stop::Return(_)) => None,
             Err(Stop::Quit) => Some(0),
             Err(Stop::Error(message)) => {

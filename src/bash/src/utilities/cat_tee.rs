@@ -14,13 +14,13 @@ pub struct Cat {
     /// The number of the next line, where lines are numbered.
     number: Option<u64>,
     /// `-b`: empty lines have no numbers.
-    only_full: bool,
+    number_nonblank: bool,
     /// `-s`: collapses repeated empty lines.
     squeeze: bool,
     /// `-E`, `-T` and `-v`: show line ends, tabs and non-printing characters.
-    ends: bool,
-    tabs: bool,
-    others: bool,
+    show_ends: bool,
+    show_tabs: bool,
+    show_nonprinting: bool,
     line_open: bool,
     last_empty: bool,
 }
@@ -31,11 +31,11 @@ pub fn cat(args: &[String]) -> Parsed<Cat> {
     let all = args.has('A');
     let cat = Cat {
         number: (args.has('n') || args.has('b')).then_some(1),
-        only_full: args.has('b'),
+        number_nonblank: args.has('b'),
         squeeze: args.has('s'),
-        ends: all || args.has('E') || args.has('e'),
-        tabs: all || args.has('T') || args.has('t'),
-        others: all || ['v', 'e', 't'].into_iter().any(|letter| args.has(letter)),
+        show_ends: all || args.has('E') || args.has('e'),
+        show_tabs: all || args.has('T') || args.has('t'),
+        show_nonprinting: all || ['v', 'e', 't'].into_iter().any(|printable| args.has(printable)),
         line_open: false,
         last_empty: false,
     };
@@ -46,29 +46,29 @@ impl Filter for Cat {
     const RAW: bool = true;
 
     fn take(&mut self, io: &mut Io<'_, '_>, data: &[u8]) -> Option<u8> {
-        if self.number.is_none() && !(self.squeeze || self.ends || self.tabs || self.others) {
+        if self.number.is_none() && !(self.squeeze || self.show_ends || self.show_tabs || self.show_nonprinting) {
             io.write(data);
             return None;
         }
         let mut out = Vec::with_capacity(data.len());
         for line in data.split_inclusive(|b| *b == b'\n') {
-            let begins = !std::mem::replace(&mut self.line_open, !line.ends_with(b"\n"));
-            let empty = begins && line == b"\n";
+            let at_start = !std::mem::replace(&mut self.line_open, !line.ends_with(b"\n"));
+            let empty = at_start && line == b"\n";
             if std::mem::replace(&mut self.last_empty, empty) && empty && self.squeeze {
                 continue;
             }
-            if let Some(number) = self.number.as_mut().filter(|_| begins && !(empty && self.only_full)) {
+            if let Some(number) = self.number.as_mut().filter(|_| at_start && !(empty && self.number_nonblank)) {
                 out.extend(format!("{number:>6}\t").bytes());
                 *number += 1;
             }
             for (at, byte) in line.iter().enumerate() {
                 match byte {
-                    b'\n' if self.ends => out.extend(b"$\n"),
+                    b'\n' if self.show_ends => out.extend(b"$\n"),
                     // `-E` shows CRLF as `^M$`.
-                    b'\r' if self.ends && line.get(at + 1) == Some(&b'\n') => out.extend(b"^M"),
-                    b'\t' if self.tabs => out.extend(b"^I"),
+                    b'\r' if self.show_ends && line.get(at + 1) == Some(&b'\n') => out.extend(b"^M"),
+                    b'\t' if self.show_tabs => out.extend(b"^I"),
                     b'\t' | b'\n' => out.push(*byte),
-                    other if self.others => show(*other, &mut out),
+                    other if self.show_nonprinting => push_visible(*other, &mut out),
                     other => out.push(*other),
                 }
             }
@@ -83,13 +83,13 @@ impl Filter for Cat {
 }
 
 /// Adds a byte as `cat -v` shows it.
-fn show(byte: u8, out: &mut Vec<u8>) {
+fn push_visible(byte: u8, out: &mut Vec<u8>) {
     if byte >= 128 {
         out.extend(b"M-");
     }
     match byte & 127 {
         control @ (..32 | 127) => out.extend([b'^', control ^ 64]),
-        letter => out.push(letter),
+        printable => out.push(printable),
     }
 }
 
@@ -100,7 +100,7 @@ pub struct Tee {
     files: Vec<(String, Sink)>,
     cwd: String,
     append: bool,
-    begun: bool,
+    started: bool,
     failed: bool,
 }
 
@@ -108,23 +108,23 @@ pub struct Tee {
 pub fn tee(args: &[String]) -> Parsed<Tee> {
     let args = args::parse("tee", args).map_err(|m| Failure::new(1, m))?;
     let files = args.operands.iter().map(|name| (name.clone(), Sink::Null)).collect();
-    Ok((Tee { files, cwd: String::new(), append: args.has('a'), begun: false, failed: false }, Vec::new()))
+    Ok((Tee { files, cwd: String::new(), append: args.has('a'), started: false, failed: false }, Vec::new()))
 }
 
 impl Tee {
     fn write(&mut self, io: &mut Io<'_, '_>, data: &[u8]) {
-        let begins = !std::mem::replace(&mut self.begun, true);
-        if begins {
+        let at_start = !std::mem::replace(&mut self.started, true);
+        if at_start {
             self.files.iter_mut().for_each(|(name, sink)| *sink = sink_of(io.cx, &self.cwd, name));
         }
-        let empties = begins && !self.append;
+        let truncate = at_start && !self.append;
         self.files.retain(|(name, sink)| {
             let Sink::File(path) = sink else {
                 io.cx.write(Fd::Stdout, sink.clone(), data.to_vec());
                 return true;
             };
             let disk = io.cx.disk();
-            let written = match (has_place(disk, &self.cwd, path), empties) {
+            let written = match (has_place(disk, &self.cwd, path), truncate) {
                 (false, _) => Err("No such file or directory".to_owned()),
                 (true, true) => disk.replace(path, data).map_err(|error| error.to_string()),
                 (true, false) => disk.append(path, data).map_err(|error| error.to_string()),
@@ -152,7 +152,7 @@ impl Filter for Tee {
     }
 
     fn end(&mut self, io: &mut Io<'_, '_>) -> u8 {
-        if !self.begun {
+        if !self.started {
             self.write(io, b"");
         }
         u8::from(self.failed)

@@ -10,50 +10,50 @@ use ottla_command::files::{Files, resolve};
 use sha1::Sha1;
 use sha2::{Digest, Sha256, Sha512};
 
-type Sum = fn(&[u8]) -> Vec<u8>;
+type DigestFn = fn(&[u8]) -> Vec<u8>;
 
 /// The state of a checksum tool.
 #[derive(Clone, Debug)]
-pub struct Sums {
+pub struct Checksum {
     args: Args,
-    sum: super::one_shot::Code<Sum>,
+    sum: super::one_shot::Code<DigestFn>,
     name: Option<String>,
     data: Vec<u8>,
     cwd: String,
-    begun: bool,
+    started: bool,
     /// With `-c`: the counts of mismatched and missing files.
-    wrong: usize,
+    mismatched: usize,
     missing: usize,
 }
 
-fn start(tool: &'static str, args: &[String], sum: Sum) -> Parsed<Sums> {
+fn start(tool: &'static str, args: &[String], sum: DigestFn) -> Parsed<Checksum> {
     let mut args = args::parse(tool, args).map_err(|message| Failure::new(1, message))?;
     let files = std::mem::take(&mut args.operands);
     let (sum, cwd) = (super::one_shot::Code(sum), String::new());
-    Ok((Sums { args, sum, name: None, data: Vec::new(), cwd, begun: false, wrong: 0, missing: 0 }, files))
+    Ok((Checksum { args, sum, name: None, data: Vec::new(), cwd, started: false, mismatched: 0, missing: 0 }, files))
 }
 
 /// Reads the arguments of `md5sum`.
-pub fn md5sum(args: &[String]) -> Parsed<Sums> {
+pub fn md5sum(args: &[String]) -> Parsed<Checksum> {
     start("md5sum", args, |data| Md5::digest(data).to_vec())
 }
 
 /// Reads the arguments of `sha1sum`.
-pub fn sha1sum(args: &[String]) -> Parsed<Sums> {
+pub fn sha1sum(args: &[String]) -> Parsed<Checksum> {
     start("sha1sum", args, |data| Sha1::digest(data).to_vec())
 }
 
 /// Reads the arguments of `sha256sum`.
-pub fn sha256sum(args: &[String]) -> Parsed<Sums> {
+pub fn sha256sum(args: &[String]) -> Parsed<Checksum> {
     start("sha256sum", args, |data| Sha256::digest(data).to_vec())
 }
 
 /// Reads the arguments of `sha512sum`.
-pub fn sha512sum(args: &[String]) -> Parsed<Sums> {
+pub fn sha512sum(args: &[String]) -> Parsed<Checksum> {
     start("sha512sum", args, |data| Sha512::digest(data).to_vec())
 }
 
-impl Sums {
+impl Checksum {
     fn sum(&self, data: &[u8]) -> String {
         (self.sum.0)(data).iter().map(|byte| format!("{byte:02x}")).collect()
     }
@@ -61,21 +61,21 @@ impl Sums {
     /// Prints a file's checksum or, with `-c`, verifies the checksums that it lists.
     fn finish(&mut self, io: &mut Io<'_, '_>) {
         let data = std::mem::take(&mut self.data);
-        if !std::mem::take(&mut self.begun) {
+        if !std::mem::take(&mut self.started) {
             return;
         }
         if !self.args.has('c') {
             return io.line(format!("{}  {}", self.sum(&data), self.name.as_deref().unwrap_or("-")));
         }
         for line in String::from_utf8_lossy(&data).lines() {
-            let Some((wanted, name)) = line.split_once(' ') else { continue };
+            let Some((expected, name)) = line.split_once(' ') else { continue };
             let name = name.trim_start_matches([' ', '*']);
             let file = Files::new(io.cx).read_all(&resolve(&self.cwd, name));
-            let says = match file.map(|file| self.sum(&file) == wanted.to_lowercase()) {
+            let status = match file.map(|file| self.sum(&file) == expected.to_lowercase()) {
                 Some(true) if self.args.has('q') => continue,
                 Some(true) => "OK",
                 Some(false) => {
-                    self.wrong += 1;
+                    self.mismatched += 1;
                     "FAILED"
                 }
                 None => {
@@ -84,12 +84,12 @@ impl Sums {
                     "FAILED open or read"
                 }
             };
-            io.line(format!("{name}: {says}"));
+            io.line(format!("{name}: {status}"));
         }
     }
 }
 
-impl Filter for Sums {
+impl Filter for Checksum {
     const RAW: bool = true;
 
     fn set_cwd(&mut self, cwd: &str) {
@@ -97,12 +97,12 @@ impl Filter for Sums {
     }
 
     fn standard_input(&mut self) {
-        self.begun = true;
+        self.started = true;
     }
 
     fn file(&mut self, io: &mut Io<'_, '_>, name: &str) {
         self.finish(io);
-        (self.name, self.begun) = (Some(name.to_owned()), true);
+        (self.name, self.started) = (Some(name.to_owned()), true);
     }
 
     fn take(&mut self, _: &mut Io<'_, '_>, data: &[u8]) -> Option<u8> {
@@ -117,10 +117,10 @@ impl Filter for Sums {
             let what = plural(self.missing, "listed file", "listed files");
             io.error(format!("WARNING: {} {what} could not be read", self.missing));
         }
-        if self.wrong > 0 {
-            let what = plural(self.wrong, "computed checksum", "computed checksums");
-            io.error(format!("WARNING: {} {what} did NOT match", self.wrong));
+        if self.mismatched > 0 {
+            let what = plural(self.mismatched, "computed checksum", "computed checksums");
+            io.error(format!("WARNING: {} {what} did NOT match", self.mismatched));
         }
-        u8::from(self.missing + self.wrong > 0)
+        u8::from(self.missing + self.mismatched > 0)
     }
 }

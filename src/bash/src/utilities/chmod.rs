@@ -22,16 +22,16 @@ fn apply_mode(mut mode: u32, text: &str) -> Option<u32> {
     for clause in text.split(',') {
         let at = clause.find(['+', '-', '='])?;
         let (who, mut rest) = clause.split_at(at);
-        let named = who.chars().map(|c| match c {
+        let classes = who.chars().map(|c| match c {
             'u' => Some(0o700),
             'g' => Some(0o070),
             'o' => Some(0o007),
             'a' => Some(0o777),
             _ => None,
         });
-        let named: u32 = named.collect::<Option<Vec<u32>>>()?.into_iter().fold(0, |all, one| all | one);
-        let reach = if who.is_empty() { 0o777 & !UMASK } else { named };
-        while let Some(sign) = rest.chars().next() {
+        let classes: u32 = classes.collect::<Option<Vec<u32>>>()?.into_iter().fold(0, |acc, bit| acc | bit);
+        let mask = if who.is_empty() { 0o777 & !UMASK } else { classes };
+        while let Some(operator) = rest.chars().next() {
             let end = rest[1..].find(['+', '-', '=']).map_or(rest.len(), |end| end + 1);
             let bits = rest[1..end].chars().map(|c| match c {
                 'r' => Some(0o444),
@@ -40,11 +40,11 @@ fn apply_mode(mut mode: u32, text: &str) -> Option<u32> {
                 'X' => Some(if mode & 0o111 != 0 { 0o111 } else { 0 }),
                 _ => None,
             });
-            let bits = bits.collect::<Option<Vec<u32>>>()?.into_iter().fold(0, |all, one| all | one) & reach;
-            mode = match sign {
+            let bits = bits.collect::<Option<Vec<u32>>>()?.into_iter().fold(0, |acc, bit| acc | bit) & mask;
+            mode = match operator {
                 '+' => mode | bits,
                 '-' => mode & !bits,
-                _ => mode & !(if who.is_empty() { 0o777 } else { named }) | bits,
+                _ => mode & !(if who.is_empty() { 0o777 } else { classes }) | bits,
             };
             rest = &rest[end..];
         }
@@ -79,18 +79,18 @@ pub fn chmod(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
         io.error(try_help(format!("missing operand after {}", marked(mode)), "chmod"));
         return 1;
     }
-    operands.map(|name| change(io, invocation, &args, name, mode)).max().unwrap_or(0)
+    operands.map(|name| change_mode(io, invocation, &args, name, mode)).max().unwrap_or(0)
 }
 
-fn change(io: &mut Io<'_, '_>, invocation: &Invocation, args: &Args, name: &str, mode: &str) -> u8 {
+fn change_mode(io: &mut Io<'_, '_>, invocation: &Invocation, args: &Args, name: &str, mode: &str) -> u8 {
     let path = resolve(&invocation.cwd, name);
     let files = Files::new(io.cx);
     if !files.exists(&path) {
         if files.is_directory(&path) {
-            let inside = if args.has('R') { files.all_below(&path) } else { Vec::new() };
-            return inside
+            let children = if args.has('R') { files.all_below(&path) } else { Vec::new() };
+            return children
                 .iter()
-                .map(|file| change(io, invocation, args, &format!("{name}/{file}"), mode))
+                .map(|file| change_mode(io, invocation, args, &format!("{name}/{file}"), mode))
                 .max()
                 .unwrap_or(0);
         }
@@ -102,11 +102,11 @@ fn change(io: &mut Io<'_, '_>, invocation: &Invocation, args: &Args, name: &str,
     let before = files.mode(&path);
     let after = apply_mode(before, mode).unwrap_or(before);
     set_mode(io.cx.disk(), &path, after);
-    let shown = |mode: u32| format!("{mode:04o} ({})", permissions(mode));
+    let format_mode = |mode: u32| format!("{mode:04o} ({})", permissions(mode));
     if before != after && (args.has('v') || args.has('c')) {
-        io.line(format!("mode of '{name}' changed from {} to {}", shown(before), shown(after)));
+        io.line(format!("mode of '{name}' changed from {} to {}", format_mode(before), format_mode(after)));
     } else if args.has('v') {
-        io.line(format!("mode of '{name}' retained as {}", shown(before)));
+        io.line(format!("mode of '{name}' retained as {}", format_mode(before)));
     }
     0
 }

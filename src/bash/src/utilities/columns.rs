@@ -19,8 +19,8 @@ pub struct Nl {
 }
 
 fn number(args: &Args, letter: char, default: i64, what: &str) -> Result<i64, Failure> {
-    let wrong = |text: &str| Failure::new(1, format!("invalid {what}: {}", marked(text)));
-    args.value(letter).map_or(Ok(default), |text| text.parse().map_err(|_| wrong(text)))
+    let invalid = |text: &str| Failure::new(1, format!("invalid {what}: {}", marked(text)));
+    args.value(letter).map_or(Ok(default), |text| text.parse().map_err(|_| invalid(text)))
 }
 
 /// Reads the arguments of `nl`.
@@ -43,24 +43,24 @@ pub fn nl(args: &[String]) -> Parsed<Nl> {
 impl Filter for Nl {
     fn take(&mut self, io: &mut Io<'_, '_>, line: &[u8]) -> Option<u8> {
         let (width, number) = (self.width, self.number);
-        let between = self.args.value('s').unwrap_or("\t");
-        let counts = match self.args.value('b').unwrap_or("t") {
+        let output_separator = self.args.value('s').unwrap_or("\t");
+        let is_numbered = match self.args.value('b').unwrap_or("t") {
             "a" => true,
             "n" => false,
             _ => !line.is_empty(),
         };
-        if !counts {
-            let blanks = " ".repeat(width + between.chars().count());
+        if !is_numbered {
+            let blanks = " ".repeat(width + output_separator.chars().count());
             io.line([blanks.as_bytes(), line].concat());
             return None;
         }
-        let shown = match self.args.value('n').unwrap_or("rn") {
+        let label = match self.args.value('n').unwrap_or("rn") {
             "ln" => format!("{number:<width$}"),
             "rz" => format!("{number:0>width$}"),
             _ => format!("{number:>width$}"),
         };
         self.number = number.saturating_add(self.step);
-        io.line([shown.as_bytes(), between.as_bytes(), line].concat());
+        io.line([label.as_bytes(), output_separator.as_bytes(), line].concat());
         None
     }
 
@@ -84,9 +84,9 @@ pub fn fold(args: &[String]) -> Parsed<Fold> {
     let args = args::parse("fold", args).map_err(|message| Failure::new(1, message))?;
     let width = number(&args, 'w', 80, "number of columns")?;
     let width = usize::try_from(width).ok().filter(|width| *width > 0);
-    let wrong =
+    let invalid =
         || Failure::new(1, format!("invalid number of columns: {}", marked(args.value('w').unwrap_or_default())));
-    Ok((Fold { width: width.ok_or_else(wrong)?, blanks: args.has('s'), line: Vec::new() }, args.operands))
+    Ok((Fold { width: width.ok_or_else(invalid)?, blanks: args.has('s'), line: Vec::new() }, args.operands))
 }
 
 /// Wraps as data arrives, because a line may never end.
@@ -94,22 +94,22 @@ impl Filter for Fold {
     const RAW: bool = true;
 
     fn take(&mut self, io: &mut Io<'_, '_>, data: &[u8]) -> Option<u8> {
-        let begins_letter = |byte: &u8| byte & 0xc0 != 0x80;
-        let letters = |line: &[u8]| line.iter().filter(|byte| begins_letter(byte)).count();
-        let mut column = letters(&self.line);
+        let is_char_start = |byte: &u8| byte & 0xc0 != 0x80;
+        let char_count = |line: &[u8]| line.iter().filter(|byte| is_char_start(byte)).count();
+        let mut column = char_count(&self.line);
         for byte in data {
             if *byte == b'\n' {
                 io.line(std::mem::take(&mut self.line));
                 column = 0;
                 continue;
             }
-            if begins_letter(byte) && column == self.width {
+            if is_char_start(byte) && column == self.width {
                 let blank = self.line.iter().rposition(u8::is_ascii_whitespace).filter(|_| self.blanks);
-                let later = self.line.split_off(blank.map_or(self.line.len(), |at| at + 1));
-                io.line(std::mem::replace(&mut self.line, later));
-                column = letters(&self.line);
+                let rest = self.line.split_off(blank.map_or(self.line.len(), |at| at + 1));
+                io.line(std::mem::replace(&mut self.line, rest));
+                column = char_count(&self.line);
             }
-            column += usize::from(begins_letter(byte));
+            column += usize::from(is_char_start(byte));
             self.line.push(*byte);
         }
         None

@@ -18,11 +18,11 @@ pub struct FilePair {
     run: super::one_shot::Code<Compare>,
 }
 
-fn two(tool: &'static str, args: &[String], run: Compare) -> Parsed<FilePair> {
+fn parse_pair(tool: &'static str, args: &[String], run: Compare) -> Parsed<FilePair> {
     let code = if tool == "cmp" { 2 } else { 1 };
     let mut args = args::parse(tool, args).map_err(|message| Failure::new(code, message))?;
     let names = std::mem::take(&mut args.operands);
-    let wrong = match names.as_slice() {
+    let problem = match names.as_slice() {
         [] => "missing operand".to_owned(),
         [one] => format!("missing operand after {}", marked(one)),
         [_, _] => {
@@ -31,22 +31,22 @@ fn two(tool: &'static str, args: &[String], run: Compare) -> Parsed<FilePair> {
         }
         [_, _, extra, ..] => format!("extra operand {}", marked(extra)),
     };
-    Err(Failure::new(code, try_help(wrong, tool)))
+    Err(Failure::new(code, try_help(problem, tool)))
 }
 
 /// Reads the arguments of `comm`.
 pub fn comm(args: &[String]) -> Parsed<FilePair> {
-    two("comm", args, FilePair::comm)
+    parse_pair("comm", args, FilePair::comm)
 }
 
 /// Reads the arguments of `join`.
 pub fn join(args: &[String]) -> Parsed<FilePair> {
-    two("join", args, FilePair::join)
+    parse_pair("join", args, FilePair::join)
 }
 
 /// Reads the arguments of `cmp`.
 pub fn cmp(args: &[String]) -> Parsed<FilePair> {
-    two("cmp", args, FilePair::cmp)
+    parse_pair("cmp", args, FilePair::cmp)
 }
 
 fn lines(data: &[u8]) -> Vec<String> {
@@ -57,7 +57,7 @@ impl FilePair {
     fn comm(&self, io: &mut Io<'_, '_>, first: &[u8], second: &[u8]) -> u8 {
         let (a, b) = (lines(first), lines(second));
         let (mut i, mut j) = (0, 0);
-        let between = self.args.value('O').unwrap_or("\t");
+        let output_separator = self.args.value('O').unwrap_or("\t");
         while i < a.len() || j < b.len() {
             let order = match (a.get(i), b.get(j)) {
                 (Some(x), Some(y)) => x.cmp(y),
@@ -73,7 +73,7 @@ impl FilePair {
             let hidden = |column: usize| self.args.has(char::from(b'0' + column as u8));
             if !hidden(column) {
                 let before = (1..column).filter(|column| !hidden(*column)).count();
-                io.line(format!("{}{line}", between.repeat(before)));
+                io.line(format!("{}{line}", output_separator.repeat(before)));
             }
             i += usize::from(column != 2);
             j += usize::from(column != 1);
@@ -91,7 +91,7 @@ impl FilePair {
     /// An output row of `join`: the key and the other fields, or the fields listed by `-o`.
     fn row(&self, key: &str, first: Option<&[String]>, second: Option<&[String]>, keys: (usize, usize)) -> String {
         let empty = self.args.value('e').unwrap_or_default();
-        let between = self.args.value('t').unwrap_or(" ");
+        let output_separator = self.args.value('t').unwrap_or(" ");
         let cells: Vec<String> = match self.args.value('o') {
             Some(list) => {
                 let cell = |name: &str| {
@@ -115,7 +115,7 @@ impl FilePair {
                 [vec![key.to_owned()], others(first, keys.0), others(second, keys.1)].concat()
             }
         };
-        cells.join(between)
+        cells.join(output_separator)
     }
 
     fn join(&self, io: &mut Io<'_, '_>, first: &[u8], second: &[u8]) -> u8 {
@@ -127,7 +127,8 @@ impl FilePair {
             let key = row.get(at).cloned().unwrap_or_default();
             if self.args.has('i') { key.to_lowercase() } else { key }
         };
-        let only = |file: &str| self.args.values('a').chain(self.args.values('v')).any(|wanted| wanted == file);
+        let prints_unpaired =
+            |file: &str| self.args.values('a').chain(self.args.values('v')).any(|wanted| wanted == file);
         let (mut i, mut j) = (0, 0);
         while i < a.len() || j < b.len() {
             let (x, y) = (a.get(i).map(|row| key(row, keys.0)), b.get(j).map(|row| key(row, keys.1)));
@@ -151,7 +152,7 @@ impl FilePair {
                 if from_first { (&a, &mut i, "1", keys.0) } else { (&b, &mut j, "2", keys.1) };
             let row = &rows[*at];
             *at += 1;
-            if only(file) {
+            if prints_unpaired(file) {
                 let name = row.get(field).map_or("", String::as_str);
                 let (one, other) = if from_first { (Some(row.as_slice()), None) } else { (None, Some(row.as_slice())) };
                 io.line(self.row(name, one, other, keys));

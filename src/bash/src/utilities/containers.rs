@@ -4,7 +4,7 @@ use super::{
     args::Args,
     io::Io,
     launcher,
-    pages::{long, valued},
+    pages::{long, with_value},
     ready, wrappers,
 };
 use crate::messages::msg;
@@ -20,7 +20,7 @@ pub const CONTAINER_REQUEST: &str = "container";
 /// The lab's response code while a broker has not exited yet.
 pub const CONTAINER_STOPPING: u8 = 75;
 
-const FLAGS: &[Flag] = &[valued('t', "timeout", "SECONDS", ""), long('T', "time", "SECONDS", "")];
+const FLAGS: &[Flag] = &[with_value('t', "timeout", "SECONDS", ""), long('T', "time", "SECONDS", "")];
 /// How long Docker waits by default before it kills a container that it stops.
 const TIMEOUT_SECONDS: u32 = 10;
 const POLL_MS: u64 = 100;
@@ -72,7 +72,7 @@ impl Lifecycle {
         }
     }
 
-    fn ask(&mut self, cx: &mut Context<'_>) {
+    fn send_request(&mut self, cx: &mut Context<'_>) {
         let request = match self.action.as_str() {
             "start" => "start",
             "stop" | "restart" if cx.now() < self.kill_at => "stop",
@@ -103,14 +103,14 @@ impl Process for Lifecycle {
     fn handle(&mut self, cx: &mut Context<'_>, input: Input) {
         match input {
             Input::Start => match self.prepare(cx) {
-                Ok(()) => self.ask(cx),
+                Ok(()) => self.send_request(cx),
                 Err(line) => self.exit(cx, Some(&line)),
             },
-            Input::Wake if self.poll_at.is_some() => self.ask(cx),
+            Input::Wake if self.poll_at.is_some() => self.send_request(cx),
             Input::HostAnswered { code: CONTAINER_STOPPING, .. } => self.poll_at = Some(cx.now().plus_millis(POLL_MS)),
             Input::HostAnswered { code: 0, .. } if self.action == "restart" => {
                 "start".clone_into(&mut self.action);
-                self.ask(cx);
+                self.send_request(cx);
             }
             Input::HostAnswered { code, text } => self.exit(cx, (code != 0).then_some(text.as_str())),
             Input::Signal(signal) => cx.exit(128 + signal.number()),

@@ -14,8 +14,8 @@ pub struct Cut {
     delimiter: u8,
     only_delimited: bool,
     complement: bool,
-    between: Option<String>,
-    zeros: bool,
+    output_separator: Option<String>,
+    zero_terminated: bool,
 }
 
 fn ranges(list: &str, fields: bool) -> Result<Vec<(usize, usize)>, String> {
@@ -69,21 +69,24 @@ pub fn cut(args: &[String]) -> Parsed<Cut> {
         _ => return Err(usage("the delimiter must be a single character")),
     };
     let (only_delimited, complement) = (args.has('s'), args.has('C'));
-    let (between, zeros) = (args.value('O').map(str::to_owned), args.has('z'));
-    Ok((Cut { ranges, fields, delimiter, only_delimited, complement, between, zeros }, args.operands))
+    let (output_separator, zero_terminated) = (args.value('O').map(str::to_owned), args.has('z'));
+    Ok((
+        Cut { ranges, fields, delimiter, only_delimited, complement, output_separator, zero_terminated },
+        args.operands,
+    ))
 }
 
 impl Cut {
-    fn wants(&self, at: usize) -> bool {
+    fn is_selected(&self, at: usize) -> bool {
         self.ranges.iter().any(|(first, last)| (*first..=*last).contains(&(at + 1))) != self.complement
     }
 
     /// Selects bytes, with `--output-delimiter` between non-adjacent ranges.
     fn bytes(&self, line: &[u8]) -> Vec<u8> {
         let (mut out, mut last) = (Vec::new(), None);
-        for (at, byte) in line.iter().enumerate().filter(|(at, _)| self.wants(*at)) {
+        for (at, byte) in line.iter().enumerate().filter(|(at, _)| self.is_selected(*at)) {
             if last.is_some_and(|last| last + 1 != at) {
-                out.extend_from_slice(self.between.as_deref().unwrap_or_default().as_bytes());
+                out.extend_from_slice(self.output_separator.as_deref().unwrap_or_default().as_bytes());
             }
             last = Some(at);
             out.push(*byte);
@@ -94,7 +97,7 @@ impl Cut {
 
 impl Filter for Cut {
     fn line_end(&self) -> u8 {
-        if self.zeros { 0 } else { b'\n' }
+        if self.zero_terminated { 0 } else { b'\n' }
     }
 
     fn take(&mut self, io: &mut Io<'_, '_>, line: &[u8]) -> Option<u8> {
@@ -105,9 +108,10 @@ impl Filter for Cut {
             (true, false) => line.to_vec(),
             (true, true) => {
                 let fields = line.split(|byte| *byte == self.delimiter).enumerate();
-                let kept: Vec<&[u8]> = fields.filter(|(at, _)| self.wants(*at)).map(|(_, field)| field).collect();
-                let own = [self.delimiter];
-                kept.join(self.between.as_deref().map_or(&own[..], str::as_bytes))
+                let retained: Vec<&[u8]> =
+                    fields.filter(|(at, _)| self.is_selected(*at)).map(|(_, field)| field).collect();
+                let default_separator = [self.delimiter];
+                retained.join(self.output_separator.as_deref().map_or(&default_separator[..], str::as_bytes))
             }
         };
         out.push(self.line_end());

@@ -17,18 +17,18 @@ struct ParsedDate {
     /// Relative offsets in years, months and milliseconds.
     years: i64,
     months: i64,
-    more: i64,
+    offset_ms: i64,
     /// A weekday and an offset in weeks.
     weekday: Option<(i64, i64)>,
-    dated: bool,
+    has_date: bool,
     now: i64,
 }
 
 /// The index of a name, which may be abbreviated to three letters.
-fn named(word: &str, names: &[&str]) -> Option<i64> {
+fn name_index(word: &str, names: &[&str]) -> Option<i64> {
     let word = word.trim_end_matches(['.', ',']).to_lowercase();
-    let fits = |name: &&str| word.len() >= 3 && name.to_lowercase().starts_with(&word);
-    names.iter().position(fits).map(|at| at as i64)
+    let is_match = |name: &&str| word.len() >= 3 && name.to_lowercase().starts_with(&word);
+    names.iter().position(is_match).map(|at| at as i64)
 }
 
 /// `2026-01-31`, `01/31/2026`, `20260131`
@@ -54,7 +54,7 @@ fn day(word: &str) -> Option<(i64, i64, i64)> {
 }
 
 /// `12:00`, `12:00:30.5`, in milliseconds.
-fn clock(text: &str) -> Option<i64> {
+fn parse_time(text: &str) -> Option<i64> {
     let mut parts = text.split(':');
     let (hour, minute) = (parts.next()?.parse::<i64>().ok()?, parts.next()?.parse::<i64>().ok()?);
     let seconds = float::parse(&parts.next().unwrap_or("0").replace(',', "."))?;
@@ -98,7 +98,7 @@ impl ParsedDate {
             }
             _ => return None,
         };
-        self.more = self.more.checked_add(count.checked_mul(step)?)?;
+        self.offset_ms = self.offset_ms.checked_add(count.checked_mul(step)?)?;
         Some(())
     }
 
@@ -106,23 +106,23 @@ impl ParsedDate {
     fn word(&mut self, word: &str) -> Option<()> {
         match word.to_lowercase().as_str() {
             "now" | "today" => {}
-            "yesterday" => self.more -= DAY,
-            "tomorrow" => self.more += DAY,
+            "yesterday" => self.offset_ms -= DAY,
+            "tomorrow" => self.offset_ms += DAY,
             "noon" => self.time = Some(DAY / 2),
             "midnight" => self.time = Some(0),
-            "ago" => (self.years, self.months, self.more) = (-self.years, -self.months, -self.more),
+            "ago" => (self.years, self.months, self.offset_ms) = (-self.years, -self.months, -self.offset_ms),
             lower => {
                 if let Some(zone) = zone(word) {
                     self.zone = zone;
-                } else if let Some(weekday) = named(word, &DAYS) {
+                } else if let Some(weekday) = name_index(word, &DAYS) {
                     self.weekday = Some((weekday, 0));
                 } else if let Some(date) = day(word) {
-                    (self.date, self.dated) = (date, true);
+                    (self.date, self.has_date) = (date, true);
                 } else if let Some(hour) = lower.strip_suffix("am").or(lower.strip_suffix("pm")) {
-                    return self.half(hour, lower.ends_with("pm"));
+                    return self.parse_12_hour(hour, lower.ends_with("pm"));
                 } else {
                     let at = word.find(['+', '-', 'Z', 'z']).unwrap_or(word.len());
-                    self.time = Some(clock(&word[..at])?);
+                    self.time = Some(parse_time(&word[..at])?);
                     if at < word.len() {
                         self.zone = zone(&word[at..])?;
                     }
@@ -135,23 +135,26 @@ impl ParsedDate {
     /// Parses a phrase that starts with `word`. Returns the number of words consumed.
     fn words(&mut self, word: &str, rest: &[&str]) -> Option<usize> {
         let number = |at: usize| rest.get(at).and_then(|word| word.trim_end_matches(',').parse::<i64>().ok());
-        if let (Some(month), Some(date)) = (named(word, &MONTHS), number(0)) {
+        if let (Some(month), Some(date)) = (name_index(word, &MONTHS), number(0)) {
             // `Jan 31 2026`, or with the year at the end.
             let year = number(1).filter(|year| *year > 99);
             self.date = day(&format!("{}-{}-{date}", year.unwrap_or(self.date.0), month + 1))?;
-            self.dated = true;
+            self.has_date = true;
             return Some(2 + usize::from(year.is_some()));
         }
-        let half = rest.first().map(|half| half.to_lowercase()).filter(|half| half == "am" || half == "pm");
-        match half.filter(|_| word.contains(':')) {
-            Some(half) => self.half(word, half == "pm").map(|()| 2),
+        let meridiem = rest
+            .first()
+            .map(|meridiem| meridiem.to_lowercase())
+            .filter(|meridiem| meridiem == "am" || meridiem == "pm");
+        match meridiem.filter(|_| word.contains(':')) {
+            Some(meridiem) => self.parse_12_hour(word, meridiem == "pm").map(|()| 2),
             None => self.word(word).map(|()| 1),
         }
     }
 
     /// Parses a 12-hour time such as `4` or `4:30`.
-    fn half(&mut self, hour: &str, is_pm: bool) -> Option<()> {
-        let time = if hour.contains(':') { clock(hour)? } else { clock(&format!("{hour}:00"))? };
+    fn parse_12_hour(&mut self, hour: &str, is_pm: bool) -> Option<()> {
+        let time = if hour.contains(':') { parse_time(hour)? } else { parse_time(&format!("{hour}:00"))? };
         let hours = time / 3_600_000;
         if !(1..=12).contains(&hours) {
             return None;
@@ -166,41 +169,41 @@ impl ParsedDate {
         // A date alone means midnight. A relative offset keeps the current time.
         let time = match self.time {
             Some(time) => time,
-            None if self.dated || self.weekday.is_some() => 0,
+            None if self.has_date || self.weekday.is_some() => 0,
             None => self.now.rem_euclid(DAY),
         };
-        let further = self.weekday.map_or(0, |(weekday, weeks)| {
+        let weekday_offset = self.weekday.map_or(0, |(weekday, weeks)| {
             let days = (weekday - i64::from(DateTime::from_millis(start).weekday)).rem_euclid(7);
             // `next friday` never means today.
             (days + 7 * if days > 0 && weeks > 0 { weeks - 1 } else { weeks }) * DAY
         });
-        start + further + time - self.zone + self.more
+        start + weekday_offset + time - self.zone + self.offset_ms
     }
 }
 
 /// `1603987358.147`, in milliseconds.
-fn since_1970(seconds: &str) -> Option<i64> {
-    let (whole, decimals) = seconds.split_once('.').unwrap_or((seconds, ""));
+fn parse_epoch(seconds: &str) -> Option<i64> {
+    let (integer, decimals) = seconds.split_once('.').unwrap_or((seconds, ""));
     let millis: i64 = format!("{decimals:0<3}").get(..3)?.parse().ok()?;
-    let whole: i64 = whole.parse().ok()?;
-    whole.checked_mul(1000)?.checked_add(if seconds.starts_with('-') { -millis } else { millis })
+    let integer: i64 = integer.parse().ok()?;
+    integer.checked_mul(1000)?.checked_add(if seconds.starts_with('-') { -millis } else { millis })
 }
 
 /// Parses a date relative to `now` into Unix milliseconds.
-pub fn moment(text: &str, now: i64) -> Option<i64> {
+pub fn parse_date(text: &str, now: i64) -> Option<i64> {
     if let Some(seconds) = text.trim().strip_prefix('@') {
-        return since_1970(seconds);
+        return parse_epoch(seconds);
     }
     let today = DateTime::from_millis(now);
-    let mut moment = ParsedDate {
+    let mut parsed = ParsedDate {
         date: (today.year, today.month.into(), today.day.into()),
         time: None,
         zone: 0,
         years: 0,
         months: 0,
-        more: 0,
+        offset_ms: 0,
         weekday: None,
-        dated: false,
+        has_date: false,
         now,
     };
     let text = text.strip_prefix("TZ=\"UTC\" ").unwrap_or(text);
@@ -226,34 +229,34 @@ pub fn moment(text: &str, now: i64) -> Option<i64> {
         };
         let signed = *word == "+" || *word == "-";
         let Some(count) = count else {
-            at += moment.words(word, &words[at + 1..])?;
+            at += parsed.words(word, &words[at + 1..])?;
             continue;
         };
-        if !signed && moment.add(count, next).is_some() {
+        if !signed && parsed.add(count, next).is_some() {
             at += 2;
-        } else if signed && moment.add(count, after).is_some() {
+        } else if signed && parsed.add(count, after).is_some() {
             at += 3;
-        } else if let Some(weekday) = named(next, &DAYS).filter(|_| word.parse::<i64>().is_err()) {
-            moment.weekday = Some((weekday, count));
+        } else if let Some(weekday) = name_index(next, &DAYS).filter(|_| word.parse::<i64>().is_err()) {
+            parsed.weekday = Some((weekday, count));
             at += 2;
-        } else if let Some(month) = named(next, &MONTHS).filter(|_| (1..=31).contains(&count)) {
+        } else if let Some(month) = name_index(next, &MONTHS).filter(|_| (1..=31).contains(&count)) {
             // `31 Jan 2026`
             let year = words.get(at + 2).and_then(|year| year.parse().ok());
-            moment.date = day(&format!("{}-{}-{count}", year.unwrap_or(moment.date.0), month + 1))?;
-            (moment.dated, at) = (true, at + 2 + usize::from(year.is_some()));
+            parsed.date = day(&format!("{}-{}-{count}", year.unwrap_or(parsed.date.0), month + 1))?;
+            (parsed.has_date, at) = (true, at + 2 + usize::from(year.is_some()));
         } else if ["am", "pm"].contains(&next.to_lowercase().as_str()) {
-            moment.half(bare, next.to_lowercase() == "pm")?;
+            parsed.parse_12_hour(bare, next.to_lowercase() == "pm")?;
             at += 2;
-        } else if word.len() == 4 && moment.dated {
+        } else if word.len() == 4 && parsed.has_date {
             // `Jan 31 12:00 2026`
-            moment.date.0 = count;
+            parsed.date.0 = count;
             at += 1;
         } else {
-            moment.word(word)?;
+            parsed.word(word)?;
             at += 1;
         }
     }
-    Some(moment.millis())
+    Some(parsed.millis())
 }
 
 #[cfg(test)]
@@ -280,7 +283,7 @@ mod tests {
             ("", Some(now)),
         ];
         for (text, expected) in cases {
-            assert_eq!(moment(text, now), expected, "{text}");
+            assert_eq!(parse_date(text, now), expected, "{text}");
         }
     }
 }

@@ -14,7 +14,7 @@ use ottla_command::files::resolve;
 pub struct Dd {
     block: usize,
     skip: usize,
-    left: usize,
+    remaining: usize,
     copied: usize,
     /// The `of=` file, relative to `cwd`.
     target: Option<String>,
@@ -24,7 +24,7 @@ pub struct Dd {
 
 /// Reads the arguments of `dd`.
 pub fn dd(args: &[String]) -> Parsed<Dd> {
-    let (mut dd, mut files) = (Dd { block: 512, left: usize::MAX, ..Dd::default() }, Vec::new());
+    let (mut dd, mut files) = (Dd { block: 512, remaining: usize::MAX, ..Dd::default() }, Vec::new());
     for arg in args {
         let number = |text: &str, min: usize| {
             let invalid = || Failure::new(1, format!("invalid number: {}", marked(text)));
@@ -34,7 +34,7 @@ pub fn dd(args: &[String]) -> Parsed<Dd> {
             Some(("if", name)) => files = vec![name.to_owned()],
             Some(("of", name)) => dd.target = Some(name.to_owned()),
             Some(("bs", text)) => dd.block = number(text, 1)?,
-            Some(("count", text)) => dd.left = number(text, 0)?,
+            Some(("count", text)) => dd.remaining = number(text, 0)?,
             Some(("skip", text)) => dd.skip = number(text, 0)?,
             Some(("status", level @ ("none" | "noxfer" | "progress"))) => level.clone_into(&mut dd.status),
             Some(("iflag", "fullblock")) => {}
@@ -44,12 +44,12 @@ pub fn dd(args: &[String]) -> Parsed<Dd> {
             _ => return Err(Failure::new(1, try_help(format!("unrecognized operand {}", marked(arg)), "dd"))),
         }
     }
-    (dd.skip, dd.left) = (dd.skip.saturating_mul(dd.block), dd.left.saturating_mul(dd.block));
+    (dd.skip, dd.remaining) = (dd.skip.saturating_mul(dd.block), dd.remaining.saturating_mul(dd.block));
     Ok((dd, files))
 }
 
 impl Dd {
-    /// Writes to the output, truncating it first. Returns an exit code on failure.
+    /// Writes to the output. The first write truncates an output file. Returns an exit code on failure.
     fn write(&self, io: &mut Io<'_, '_>, data: &[u8]) -> Option<u8> {
         let name = match self.target.as_deref() {
             Some("/dev/null") => return None,
@@ -74,13 +74,14 @@ impl Filter for Dd {
     }
 
     fn take(&mut self, io: &mut Io<'_, '_>, data: &[u8]) -> Option<u8> {
-        let passed = data.len().min(self.skip);
-        let now = &data[passed..][..(data.len() - passed).min(self.left)];
-        if let Some(code) = self.write(io, now) {
+        let skipped = data.len().min(self.skip);
+        let chunk = &data[skipped..][..(data.len() - skipped).min(self.remaining)];
+        if let Some(code) = self.write(io, chunk) {
             return Some(code);
         }
-        (self.skip, self.left, self.copied) = (self.skip - passed, self.left - now.len(), self.copied + now.len());
-        (self.left == 0).then(|| self.end(io))
+        (self.skip, self.remaining, self.copied) =
+            (self.skip - skipped, self.remaining - chunk.len(), self.copied + chunk.len());
+        (self.remaining == 0).then(|| self.end(io))
     }
 
     fn end(&mut self, io: &mut Io<'_, '_>) -> u8 {

@@ -32,9 +32,9 @@ fn add(a: &[u8], b: &[u8]) -> Vec<u8> {
 fn subtract(a: &[u8], b: &[u8]) -> Vec<u8> {
     let (mut rest, mut borrowed) = (Vec::new(), 0);
     for (at, digit) in a.iter().enumerate() {
-        let taken = b.get(at).unwrap_or(&0) + borrowed;
-        borrowed = u8::from(*digit < taken);
-        rest.push(digit + borrowed * 10 - taken);
+        let subtrahend = b.get(at).unwrap_or(&0) + borrowed;
+        borrowed = u8::from(*digit < subtrahend);
+        rest.push(digit + borrowed * 10 - subtrahend);
     }
     rest
 }
@@ -47,7 +47,7 @@ fn compare(a: &[u8], b: &[u8]) -> Ordering {
 
 impl BigDecimal {
     /// Converts an integer.
-    pub fn whole(number: i64) -> BigDecimal {
+    pub fn from_int(number: i64) -> BigDecimal {
         BigDecimal::parse(&number.to_string()).unwrap_or_default()
     }
 
@@ -67,8 +67,8 @@ impl BigDecimal {
             Some(rest) => (true, rest),
             None => (false, text.strip_prefix('+').unwrap_or(text)),
         };
-        let (whole, decimals) = text.split_once('.').unwrap_or((text, ""));
-        let digits = [whole, decimals].concat();
+        let (integer, decimals) = text.split_once('.').unwrap_or((text, ""));
+        let digits = [integer, decimals].concat();
         if digits.is_empty() || !digits.bytes().all(|b| b.is_ascii_digit()) {
             return None;
         }
@@ -86,9 +86,9 @@ impl BigDecimal {
     }
 
     /// Truncates or pads to `scale` decimal places.
-    pub fn cut(&self, scale: usize) -> BigDecimal {
+    pub fn with_scale(&self, scale: usize) -> BigDecimal {
         let digits = match scale.checked_sub(self.scale) {
-            Some(more) => [vec![0; more], self.digits.clone()].concat(),
+            Some(padding) => [vec![0; padding], self.digits.clone()].concat(),
             None => self.digits.iter().skip(self.scale - scale).copied().collect(),
         };
         BigDecimal::new(self.negative, digits, scale).unwrap_or_default()
@@ -96,7 +96,7 @@ impl BigDecimal {
 
     /// The integer part, if it fits.
     pub fn to_i64(&self) -> Option<i64> {
-        self.cut(0).to_string().parse().ok()
+        self.with_scale(0).to_string().parse().ok()
     }
 
     /// The negated value.
@@ -107,7 +107,7 @@ impl BigDecimal {
     /// The sum; `None` if it is too long.
     pub fn plus(&self, other: &BigDecimal) -> Option<BigDecimal> {
         let scale = self.scale.max(other.scale);
-        let (a, b) = (self.cut(scale), other.cut(scale));
+        let (a, b) = (self.with_scale(scale), other.with_scale(scale));
         if a.negative == b.negative {
             return BigDecimal::new(a.negative, add(&a.digits, &b.digits), scale);
         }
@@ -132,19 +132,19 @@ impl BigDecimal {
         }
         let mut carry = 0;
         let digits = sums.into_iter().map(|sum| {
-            let all = sum + carry;
-            carry = all / 10;
-            (all % 10) as u8
+            let full = sum + carry;
+            carry = full / 10;
+            (full % 10) as u8
         });
         BigDecimal::new(self.negative != other.negative, digits.collect(), self.scale + other.scale)
     }
 
     /// The quotient, truncated to `scale`; `None` on division by zero.
-    pub fn over(&self, other: &BigDecimal, scale: usize) -> Option<BigDecimal> {
+    pub fn divide(&self, other: &BigDecimal, scale: usize) -> Option<BigDecimal> {
         if other.is_zero() {
             return None;
         }
-        let dividend = self.cut(scale + other.scale).digits;
+        let dividend = self.with_scale(scale + other.scale).digits;
         let (mut rest, mut digits): (Vec<u8>, Vec<u8>) = (Vec::new(), Vec::new());
         for digit in dividend.iter().rev() {
             rest.insert(0, *digit);
@@ -163,29 +163,29 @@ impl BigDecimal {
     }
 
     /// The square root, truncated to `scale`; `None` for a negative number.
-    pub fn root(&self, scale: usize) -> Option<BigDecimal> {
+    pub fn sqrt(&self, scale: usize) -> Option<BigDecimal> {
         if self.negative {
             return None;
         }
-        let two = BigDecimal::whole(2);
-        let mut guess = self.cut(0).plus(&BigDecimal::whole(1))?;
+        let two = BigDecimal::from_int(2);
+        let mut guess = self.with_scale(0).plus(&BigDecimal::from_int(1))?;
         // Newton's method converges from above. Stop when the guess no longer decreases.
         loop {
-            let next = guess.plus(&self.over(&guess, scale + 2)?)?.over(&two, scale + 2)?;
-            if next.order(&guess) != Ordering::Less {
-                return Some(guess.cut(scale));
+            let next = guess.plus(&self.divide(&guess, scale + 2)?)?.divide(&two, scale + 2)?;
+            if next.compare(&guess) != Ordering::Less {
+                return Some(guess.with_scale(scale));
             }
             guess = next;
         }
     }
 
     /// Compares by value.
-    pub fn order(&self, other: &BigDecimal) -> Ordering {
+    pub fn compare(&self, other: &BigDecimal) -> Ordering {
         let scale = self.scale.max(other.scale);
-        let sizes = compare(&self.cut(scale).digits, &other.cut(scale).digits);
+        let magnitude = compare(&self.with_scale(scale).digits, &other.with_scale(scale).digits);
         match (self.negative, other.negative) {
-            (false, false) => sizes,
-            (true, true) => sizes.reverse(),
+            (false, false) => magnitude,
+            (true, true) => magnitude.reverse(),
             (true, false) => Ordering::Less,
             (false, true) => Ordering::Greater,
         }
@@ -200,10 +200,10 @@ impl std::fmt::Display for BigDecimal {
         }
         let min = self.scale.max(self.digits.len());
         let digit = |at: usize| char::from(b'0' + self.digits.get(at).unwrap_or(&0));
-        let all: String = (0..min).rev().map(digit).collect();
-        let (whole, decimals) = all.split_at(min - self.scale);
+        let full: String = (0..min).rev().map(digit).collect();
+        let (integer, decimals) = full.split_at(min - self.scale);
         let point = if decimals.is_empty() { "" } else { "." };
-        write!(f, "{}{whole}{point}{decimals}", if self.negative { "-" } else { "" })
+        write!(f, "{}{integer}{point}{decimals}", if self.negative { "-" } else { "" })
     }
 }
 
@@ -216,11 +216,11 @@ mod tests {
         let big = |text: &str| BigDecimal::parse(text).unwrap();
         let nines = big("99999999999999999999");
         assert_eq!(nines.times(&nines).unwrap().to_string(), "9999999999999999999800000000000000000001");
-        assert_eq!(big("10").over(&big("3"), 4).unwrap().to_string(), "3.3333");
-        assert_eq!(big("-1").over(&big("2"), 3).unwrap().to_string(), "-.500");
+        assert_eq!(big("10").divide(&big("3"), 4).unwrap().to_string(), "3.3333");
+        assert_eq!(big("-1").divide(&big("2"), 3).unwrap().to_string(), "-.500");
         assert_eq!((big("0.1").plus(&big("0.2")), big("1.5").minus(&big("2"))), (Some(big("0.3")), Some(big("-0.5"))));
-        assert_eq!(big("2").root(5).unwrap().to_string(), "1.41421");
-        assert_eq!((big("1").over(&big("0"), 0), big("-2").root(0), BigDecimal::parse("1x")), (None, None, None));
-        assert!(big("-10").order(&big("-9")).is_lt() && big("1.50").order(&big("1.5")).is_eq());
+        assert_eq!(big("2").sqrt(5).unwrap().to_string(), "1.41421");
+        assert_eq!((big("1").divide(&big("0"), 0), big("-2").sqrt(0), BigDecimal::parse("1x")), (None, None, None));
+        assert!(big("-10").compare(&big("-9")).is_lt() && big("1.50").compare(&big("1.5")).is_eq());
     }
 }

@@ -63,11 +63,12 @@ impl Diff {
     fn key(&self, line: &[u8]) -> Vec<u8> {
         let line = if self.ignore_blanks || self.ignore_space_change { line.trim_ascii_end() } else { line };
         let blank = |at: usize| line[at].is_ascii_whitespace();
-        let kept = line.iter().enumerate().filter(|(at, _)| match blank(*at) {
+        let retained = line.iter().enumerate().filter(|(at, _)| match blank(*at) {
             true => !(self.ignore_blanks || (self.ignore_space_change && *at > 0 && blank(at - 1))),
             false => true,
         });
-        kept.map(|(_, byte)| byte)
+        retained
+            .map(|(_, byte)| byte)
             .map(|byte| if self.ignore_case { byte.to_ascii_lowercase() } else { *byte })
             .collect()
     }
@@ -85,7 +86,7 @@ impl Diff {
     }
 }
 
-fn with_mark(io: &mut Io<'_, '_>, mark: &str, lines: &[Vec<u8>]) {
+fn print_prefixed(io: &mut Io<'_, '_>, mark: &str, lines: &[Vec<u8>]) {
     for line in lines {
         io.write(&[mark.as_bytes(), line].concat());
         if !line.ends_with(b"\n") {
@@ -109,11 +110,11 @@ fn normal(io: &mut Io<'_, '_>, op: &DiffOp, (old, new): (&[Vec<u8>], &[Vec<u8>])
         DiffOp::Replace { .. } => 'c',
     };
     io.line(format!("{}{kind}{}", range(&before), range(&after)));
-    with_mark(io, "< ", &old[before]);
+    print_prefixed(io, "< ", &old[before]);
     if kind == 'c' {
         io.line("---");
     }
-    with_mark(io, "> ", &new[after]);
+    print_prefixed(io, "> ", &new[after]);
 }
 
 /// Prints one hunk in unified format.
@@ -128,10 +129,10 @@ fn unified(io: &mut Io<'_, '_>, group: &[DiffOp], (old, new): (&[Vec<u8>], &[Vec
     io.line(format!("@@ -{before} +{} @@", range(first.new_range().start, last.new_range().end)));
     for op in group {
         match op {
-            DiffOp::Equal { .. } => with_mark(io, " ", &old[op.old_range()]),
+            DiffOp::Equal { .. } => print_prefixed(io, " ", &old[op.old_range()]),
             _ => {
-                with_mark(io, "-", &old[op.old_range()]);
-                with_mark(io, "+", &new[op.new_range()]);
+                print_prefixed(io, "-", &old[op.old_range()]);
+                print_prefixed(io, "+", &new[op.new_range()]);
             }
         }
     }
@@ -139,20 +140,20 @@ fn unified(io: &mut Io<'_, '_>, group: &[DiffOp], (old, new): (&[Vec<u8>], &[Vec
 
 /// The edit script from `old` to `new`.
 fn compare(old: &[Vec<u8>], new: &[Vec<u8>]) -> Vec<DiffOp> {
-    let same = old.iter().zip(new).take_while(|(a, b)| a == b).count();
-    let (rest_old, rest_new) = (&old[same..], &new[same..]);
+    let prefix_len = old.iter().zip(new).take_while(|(a, b)| a == b).count();
+    let (rest_old, rest_new) = (&old[prefix_len..], &new[prefix_len..]);
     let tail = rest_old.iter().rev().zip(rest_new.iter().rev()).take_while(|(a, b)| a == b).count();
     let (old_len, new_len) = (rest_old.len() - tail, rest_new.len() - tail);
     if old_len + new_len <= MAX_LINES {
         return capture_diff_slices(Algorithm::Myers, old, new);
     }
     let equal = |old_index, new_index, len| DiffOp::Equal { old_index, new_index, len };
-    let changed = DiffOp::Replace { old_index: same, old_len, new_index: same, new_len };
-    vec![equal(0, 0, same), changed, equal(same + old_len, same + new_len, tail)]
+    let changed = DiffOp::Replace { old_index: prefix_len, old_len, new_index: prefix_len, new_len };
+    vec![equal(0, 0, prefix_len), changed, equal(prefix_len + old_len, prefix_len + new_len, tail)]
 }
 
 impl Filter for Diff {
-    const ENDS: bool = true;
+    const KEEP_TERMINATORS: bool = true;
 
     fn file(&mut self, _: &mut Io<'_, '_>, name: &str) {
         self.files.push(File { name: name.to_owned(), lines: Vec::new() });

@@ -41,7 +41,7 @@ impl Edit {
         if !has_place(cx.own_disk(), &self.invocation.cwd, &self.path) {
             return Err(format!(
                 "Directory '{}' does not exist",
-                file.rsplit_once('/').map_or(".", |(above, _)| above)
+                file.rsplit_once('/').map_or(".", |(parent, _)| parent)
             ));
         }
         let data = files.read_all(&self.path).unwrap_or_default();
@@ -60,7 +60,7 @@ impl Process for Edit {
     }
 
     fn handle(&mut self, cx: &mut Context<'_>, input: Input) {
-        let done = match input {
+        let outcome = match input {
             Input::Start => match self.start(cx) {
                 Ok(()) => return,
                 Err(message) => Err(message),
@@ -75,11 +75,11 @@ impl Process for Edit {
             _ => return,
         };
         let mut io = Io::new(cx, "nano");
-        if let Err(message) = &done {
+        if let Err(message) = &outcome {
             io.error(message);
         }
         io.finish();
-        cx.exit(u8::from(done.is_err()));
+        cx.exit(u8::from(outcome.is_err()));
     }
 
     fn next_wakeup(&self) -> Option<Time> {

@@ -9,28 +9,28 @@
 /// - `c`: Ctrl plus a letter
 /// - `0`: up to three octal digits without a prefix
 /// - `8`: a zero followed by up to three octal digits
-pub type Known = &'static str;
+pub type EscapeSet = &'static str;
 
 /// `sed`.
-pub const SED: Known = "afnrtvxodc";
+pub const SED: EscapeSet = "afnrtvxodc";
 /// `awk` strings and regexes.
-pub const AWK: Known = "abfnrtvx0";
+pub const AWK: EscapeSet = "abfnrtvx0";
 /// `tr`, `paste -d`, `xargs -d`.
-pub const TR: Known = "abfnrtv0";
+pub const TR: EscapeSet = "abfnrtv0";
 /// The format of `printf`.
-pub const PRINTF: Known = "abeEfnrtvxuU0";
+pub const PRINTF: EscapeSet = "abeEfnrtvxuU0";
 /// `echo -e`.
-pub const ECHO: Known = "abeEfnrtvxuU8";
+pub const ECHO: EscapeSet = "abeEfnrtvxuU8";
 /// `printf %b`.
-pub const BOTH: Known = "abeEfnrtvxuU80";
+pub const PRINTF_B: EscapeSet = "abeEfnrtvxuU80";
 /// `$'…'` in the shell.
-pub const QUOTE: Known = "abeEfnrtvxuU0c";
+pub const QUOTE: EscapeSet = "abeEfnrtvxuU0c";
 /// Perl's regular expressions.
-pub const PERL: Known = "aefnrtxc";
+pub const PERL: EscapeSet = "aefnrtxc";
 
 /// Decodes the escape after a backslash. Returns its value, whether that is a byte rather than a code point, and the characters
 /// consumed.
-pub fn escape(rest: &[char], known: Known) -> Option<(u32, bool, usize)> {
+pub fn escape(rest: &[char], supported: EscapeSet) -> Option<(u32, bool, usize)> {
     let letter = *rest.first()?;
     let number = |from: usize, base: u32, max: usize| {
         let digits = rest[from.min(rest.len())..].iter().take(max).map_while(|c| c.to_digit(base));
@@ -38,14 +38,14 @@ pub fn escape(rest: &[char], known: Known) -> Option<(u32, bool, usize)> {
         (count > 0).then_some((value, from + count))
     };
     if letter.is_ascii_digit() {
-        let (from, max) = if letter == '0' && known.contains('8') { (0, 4) } else { (0, 3) };
-        let octal = known.contains('0') || (letter == '0' && known.contains('8'));
-        return number(from, 8, max).filter(|_| octal).map(|(value, taken)| (value & 0xff, true, taken));
+        let (from, max) = if letter == '0' && supported.contains('8') { (0, 4) } else { (0, 3) };
+        let octal = supported.contains('0') || (letter == '0' && supported.contains('8'));
+        return number(from, 8, max).filter(|_| octal).map(|(value, consumed)| (value & 0xff, true, consumed));
     }
-    if !known.contains(letter) {
+    if !supported.contains(letter) {
         return None;
     }
-    let byte = |found: Option<(u32, usize)>| found.map(|(value, taken)| (value & 0xff, true, taken));
+    let byte = |found: Option<(u32, usize)>| found.map(|(value, consumed)| (value & 0xff, true, consumed));
     let code = match letter {
         'a' => 7,
         'b' => 8,
@@ -58,8 +58,8 @@ pub fn escape(rest: &[char], known: Known) -> Option<(u32, bool, usize)> {
         'x' => return byte(number(1, 16, 2)),
         'o' => return byte(number(1, 8, 3)),
         'd' => return byte(number(1, 10, 3)),
-        'u' => return number(1, 16, 4).map(|(value, taken)| (value, false, taken)),
-        'U' => return number(1, 16, 8).map(|(value, taken)| (value, false, taken)),
+        'u' => return number(1, 16, 4).map(|(value, consumed)| (value, false, consumed)),
+        'U' => return number(1, 16, 8).map(|(value, consumed)| (value, false, consumed)),
         _ => return rest.get(1).map(|c| ((c.to_ascii_uppercase() as u32) ^ 64, true, 2)),
     };
     Some((code, true, 1))
@@ -67,7 +67,11 @@ pub fn escape(rest: &[char], known: Known) -> Option<(u32, bool, usize)> {
 
 /// Decodes escapes into bytes. For an unknown escape, `other` gets the text after the backslash and returns how many characters
 /// it consumed, or `None` to stop.
-pub fn bytes(text: &str, known: Known, mut other: impl FnMut(&mut Vec<u8>, &[char]) -> Option<usize>) -> Vec<u8> {
+pub fn bytes(
+    text: &str,
+    supported: EscapeSet,
+    mut other: impl FnMut(&mut Vec<u8>, &[char]) -> Option<usize>,
+) -> Vec<u8> {
     let chars: Vec<char> = text.chars().collect();
     let (mut out, mut at) = (Vec::new(), 0);
     while let Some(c) = chars.get(at) {
@@ -76,17 +80,17 @@ pub fn bytes(text: &str, known: Known, mut other: impl FnMut(&mut Vec<u8>, &[cha
             push(&mut out, *c);
             continue;
         }
-        match escape(&chars[at..], known) {
-            Some((code, true, taken)) => {
+        match escape(&chars[at..], supported) {
+            Some((code, true, consumed)) => {
                 out.push(code as u8);
-                at += taken;
+                at += consumed;
             }
-            Some((code, false, taken)) => {
+            Some((code, false, consumed)) => {
                 push(&mut out, char::from_u32(code).unwrap_or(char::REPLACEMENT_CHARACTER));
-                at += taken;
+                at += consumed;
             }
             None => match other(&mut out, &chars[at..]) {
-                Some(taken) => at += taken,
+                Some(consumed) => at += consumed,
                 None => break,
             },
         }
@@ -100,8 +104,8 @@ pub fn push(out: &mut Vec<u8>, c: char) {
 }
 
 /// Decodes escapes, treating any unknown escaped character as literal.
-pub fn plain(text: &str, known: Known) -> Vec<u8> {
-    bytes(text, known, |out, rest| {
+pub fn plain(text: &str, supported: EscapeSet) -> Vec<u8> {
+    bytes(text, supported, |out, rest| {
         push(out, *rest.first().unwrap_or(&'\\'));
         Some(1)
     })
@@ -113,7 +117,7 @@ mod tests {
 
     #[test]
     fn each_tool_has_its_own_escapes() {
-        let cases: [(&str, Known, &[u8]); 8] = [
+        let cases: [(&str, EscapeSet, &[u8]); 8] = [
             (r"a\tb\r", SED, b"a\tb\r"),
             (r"\x41\o102\d067\cA", SED, b"ABC\x01"),
             (r"\101\x41", AWK, b"AA"),
@@ -123,8 +127,8 @@ mod tests {
             (r"\101", ECHO, b"101"),
             (r"\0\0\3\377", PRINTF, b"\0\0\x03\xff"),
         ];
-        for (text, known, expected) in cases {
-            assert_eq!(plain(text, known), expected, "{text}");
+        for (text, supported, expected) in cases {
+            assert_eq!(plain(text, supported), expected, "{text}");
         }
     }
 }

@@ -17,7 +17,7 @@ const MAX_DEPTH: u32 = 100;
 
 type Result<T> = std::result::Result<T, String>;
 
-struct Words<'a> {
+struct Parser<'a> {
     words: &'a [String],
     at: usize,
     depth: u32,
@@ -32,45 +32,49 @@ fn number(text: &str) -> Result<BigDecimal> {
 }
 
 /// `TEXT : REGEX`: the first capture group, or the length of the match.
-fn found(text: &str, pattern: &str) -> Result<String> {
+fn regex_match(text: &str, pattern: &str) -> Result<String> {
     let regex = Regex::new(&format!("^{pattern}"), Dialect::Basic, Flags::default())?;
-    let found = regex.find(text.as_bytes(), 0)?;
-    let shown = |range: std::ops::Range<usize>| text[range].to_owned();
-    Ok(match (regex.names().is_empty(), found) {
-        (true, found) => found.map_or(0, |found| text[found.range()].chars().count()).to_string(),
-        (false, found) => found.and_then(|found| found.group(1)).map_or(String::new(), shown),
+    let regex_match = regex.find(text.as_bytes(), 0)?;
+    let substring = |range: std::ops::Range<usize>| text[range].to_owned();
+    Ok(match (regex.names().is_empty(), regex_match) {
+        (true, regex_match) => {
+            regex_match.map_or(0, |regex_match| text[regex_match.range()].chars().count()).to_string()
+        }
+        (false, regex_match) => {
+            regex_match.and_then(|regex_match| regex_match.group(1)).map_or(String::new(), substring)
+        }
     })
 }
 
 fn binary(operator: &str, left: &str, right: &str) -> Result<String> {
-    let truth = |holds: bool| Ok(u8::from(holds).to_string());
+    let from_bool = |is_true: bool| Ok(u8::from(is_true).to_string());
     let order = match (BigDecimal::parse(left), BigDecimal::parse(right)) {
-        (Some(a), Some(b)) => a.order(&b),
+        (Some(a), Some(b)) => a.compare(&b),
         _ => left.cmp(right),
     };
     let result = match operator {
         "|" => return Ok(if is_falsy(left) { if is_falsy(right) { "0" } else { right } } else { left }.to_owned()),
         "&" => return Ok(if is_falsy(left) || is_falsy(right) { "0" } else { left }.to_owned()),
-        "<" => return truth(order == Ordering::Less),
-        "<=" => return truth(order != Ordering::Greater),
-        "=" | "==" => return truth(order == Ordering::Equal),
-        "!=" => return truth(order != Ordering::Equal),
-        ">=" => return truth(order != Ordering::Less),
-        ">" => return truth(order == Ordering::Greater),
-        ":" => return found(left, right),
+        "<" => return from_bool(order == Ordering::Less),
+        "<=" => return from_bool(order != Ordering::Greater),
+        "=" | "==" => return from_bool(order == Ordering::Equal),
+        "!=" => return from_bool(order != Ordering::Equal),
+        ">=" => return from_bool(order != Ordering::Less),
+        ">" => return from_bool(order == Ordering::Greater),
+        ":" => return regex_match(left, right),
         "+" => number(left)?.plus(&number(right)?),
         "-" => number(left)?.minus(&number(right)?),
         "*" => number(left)?.times(&number(right)?),
         _ => {
             let (a, b) = (number(left)?, number(right)?);
-            let quotient = a.over(&b, 0).ok_or("division by zero")?;
-            if operator == "/" { Some(quotient) } else { quotient.times(&b).and_then(|whole| a.minus(&whole)) }
+            let quotient = a.divide(&b, 0).ok_or("division by zero")?;
+            if operator == "/" { Some(quotient) } else { quotient.times(&b).and_then(|product| a.minus(&product)) }
         }
     };
     result.map(|number| number.to_string()).ok_or_else(|| "the result is too long".to_owned())
 }
 
-impl Words<'_> {
+impl Parser<'_> {
     fn next(&mut self) -> Result<String> {
         let word = self.words.get(self.at).cloned();
         self.at += 1;
@@ -95,7 +99,7 @@ impl Words<'_> {
             return Err("the expression is nested too deeply".to_owned());
         }
         let word = self.next()?;
-        let more = self.at < self.words.len();
+        let has_operand = self.at < self.words.len();
         let value = match word.as_str() {
             "(" => {
                 let inner = self.level(0)?;
@@ -110,17 +114,17 @@ impl Words<'_> {
                 inner
             }
             ")" => return Err("syntax error: unexpected ')'".to_owned()),
-            "+" if more => self.next()?,
-            "length" if more => self.term()?.chars().count().to_string(),
-            "match" if more => {
+            "+" if has_operand => self.next()?,
+            "length" if has_operand => self.term()?.chars().count().to_string(),
+            "match" if has_operand => {
                 let text = self.term()?;
-                found(&text, &self.term()?)?
+                regex_match(&text, &self.term()?)?
             }
-            "index" if more => {
-                let (text, letters) = (self.term()?, self.term()?);
-                text.chars().position(|c| letters.contains(c)).map_or(0, |at| at + 1).to_string()
+            "index" if has_operand => {
+                let (text, chars) = (self.term()?, self.term()?);
+                text.chars().position(|c| chars.contains(c)).map_or(0, |at| at + 1).to_string()
             }
-            "substr" if more => {
+            "substr" if has_operand => {
                 let (text, start, length) = (self.term()?, self.term()?, self.term()?);
                 let size = |text: &str| text.parse::<usize>().ok().filter(|n| *n > 0);
                 match (size(&start), size(&length)) {
@@ -142,7 +146,7 @@ pub fn expr(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
         io.error(try_help("missing operand", "expr"));
         return 2;
     }
-    let mut words = Words { words: args, at: 0, depth: 0 };
+    let mut words = Parser { words: args, at: 0, depth: 0 };
     let value = words.level(0).and_then(|value| match args.get(words.at) {
         Some(extra) => Err(format!("syntax error: unexpected argument {}", marked(extra))),
         None => Ok(value),

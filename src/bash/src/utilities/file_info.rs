@@ -12,7 +12,7 @@ use ottla_command::{
 };
 
 const MISSING: &str = "No such file or directory";
-const LETTERS: &[u8] = b"0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
+const NAME_CHARS: &[u8] = b"0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 
 /// `mktemp`.
 pub fn mktemp(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
@@ -40,9 +40,9 @@ pub fn mktemp(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
         _ => String::new(),
     };
     let (name, path) = loop {
-        let letter = |_| char::from(LETTERS[io.cx.rng().below(LETTERS.len() as u64) as usize]);
-        let letters: String = (0..count).map(letter).collect();
-        let name = format!("{folder}{stem}{letters}{suffix}");
+        let letter = |_| char::from(NAME_CHARS[io.cx.rng().below(NAME_CHARS.len() as u64) as usize]);
+        let random: String = (0..count).map(letter).collect();
+        let name = format!("{folder}{stem}{random}{suffix}");
         let path = resolve(&invocation.cwd, &name);
         if !Files::new(io.cx).exists(&path) && !Files::new(io.cx).is_directory(&path) {
             break (name, path);
@@ -98,7 +98,7 @@ pub fn truncate(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
 }
 
 /// Expands a `stat -c` format letter.
-fn detail(letter: char, name: &str, length: Option<u64>, date: DateTime) -> Option<String> {
+fn stat_field(letter: char, name: &str, length: Option<u64>, date: DateTime) -> Option<String> {
     let directory = length.is_none();
     let length = length.unwrap_or(4096);
     Some(match letter {
@@ -132,12 +132,12 @@ pub fn stat(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
         io.error(try_help("missing operand", "stat"));
         return 1;
     }
-    let whole = "  File: %n\\n  Size: %s\\tBlocks: %b\\tIO Block: 4096\\t%F\\nAccess: (0%a/%A)  Uid: (%u/%U)   Gid: (%g/%G)\\n\
+    let default_format = "  File: %n\\n  Size: %s\\tBlocks: %b\\tIO Block: 4096\\t%F\\nAccess: (0%a/%A)  Uid: (%u/%U)   Gid: (%g/%G)\\n\
                  Modify: %y";
     let (format, escapes) = match (args.value('P'), args.value('c')) {
         (Some(format), _) => (format.to_owned(), true),
         (None, Some(format)) => (format!("{format}\n"), false),
-        (None, None) => (format!("{whole}\\n"), true),
+        (None, None) => (format!("{default_format}\\n"), true),
     };
     let format = match escapes {
         true => String::from_utf8_lossy(&super::escape::plain(&format, super::escape::PRINTF)).into_owned(),
@@ -159,7 +159,7 @@ pub fn stat(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
             match (c, rest.clone().next()) {
                 ('%', Some(letter)) => {
                     rest.next();
-                    text += &detail(letter, name, length, date).unwrap_or_else(|| "?".to_owned());
+                    text += &stat_field(letter, name, length, date).unwrap_or_else(|| "?".to_owned());
                 }
                 (c, _) => text.push(c),
             }
@@ -179,9 +179,9 @@ pub fn realpath(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     for name in &args.operands {
         let path = resolve(&invocation.cwd, name);
         let files = Files::new(io.cx);
-        let is_there = files.exists(&path) || files.is_directory(&path) || path == invocation.cwd;
-        let above = path.rsplit_once('/').map_or("", |(above, _)| above);
-        match is_there || (io.name == "realpath" && (files.is_directory(above) || above == invocation.cwd)) {
+        let exists = files.exists(&path) || files.is_directory(&path) || path == invocation.cwd;
+        let parent = path.rsplit_once('/').map_or("", |(parent, _)| parent);
+        match exists || (io.name == "realpath" && (files.is_directory(parent) || parent == invocation.cwd)) {
             true => io.line(format!("/{path}")),
             false => {
                 io.error(format!("{name}: {MISSING}"));

@@ -56,7 +56,7 @@ pub fn rmdir(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let mut code = 0;
     for name in &invocation.args {
         let path = resolve(&invocation.cwd, name);
-        let why = match () {
+        let reason = match () {
             () if io.cx.disk().exists(&path) => "Not a directory",
             () if path.is_empty() || !is_directory(io.cx.disk(), &path) => MISSING,
             () if !Files::new(io.cx).entries(&path).is_empty() => "Directory not empty",
@@ -65,7 +65,7 @@ pub fn rmdir(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
                 continue;
             }
         };
-        io.error(format!("failed to remove '{name}': {why}"));
+        io.error(format!("failed to remove '{name}': {reason}"));
         code = 1;
     }
     code
@@ -98,13 +98,13 @@ fn plan(io: &mut Io<'_, '_>, invocation: &Invocation, operands: &[String]) -> Op
         });
         return None;
     }
-    let one = |from: &String| {
+    let resolve_source = |from: &String| {
         let source = resolve(&invocation.cwd, from);
         let name = source.rsplit('/').next().unwrap_or(&source).to_owned();
         let target = if into { resolve(&format!("/{target}"), &name) } else { target.clone() };
         (from.clone(), source, target)
     };
-    Some(sources.iter().map(one).collect())
+    Some(sources.iter().map(resolve_source).collect())
 }
 
 /// Copies or moves a file or directory, calling `copy` for each file.
@@ -129,8 +129,8 @@ fn transfer(
     for directory in Files::new(io.cx).empty_directories_below(source) {
         make_directory(io.cx.disk(), &format!("{target}/{directory}"));
     }
-    let inside = Files::new(io.cx).all_below(source);
-    inside.iter().try_for_each(|file| copy(io, &format!("{source}/{file}"), &format!("{target}/{file}")))
+    let children = Files::new(io.cx).all_below(source);
+    children.iter().try_for_each(|file| copy(io, &format!("{source}/{file}"), &format!("{target}/{file}")))
 }
 
 /// `cp`.
@@ -143,7 +143,8 @@ pub fn cp(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let Some(plan) = plan(io, invocation, &args.operands) else { return 1 };
     let mut code = 0;
     for (from, source, target) in plan {
-        let done = match !recursive && !Files::new(io.cx).exists(&source) && Files::new(io.cx).is_directory(&source) {
+        let outcome = match !recursive && !Files::new(io.cx).exists(&source) && Files::new(io.cx).is_directory(&source)
+        {
             true => Err(format!("-r not specified; omitting directory '{from}'")),
             false => transfer(io, (&from, &source, &target), &mut |io, source, target| {
                 let data = Files::new(io.cx).read_all(source).unwrap_or_default();
@@ -153,7 +154,7 @@ pub fn cp(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
                 copied
             }),
         };
-        code |= report(io, done, args.has('v').then(|| format!("'{from}' -> '/{target}'")));
+        code |= report(io, outcome, args.has('v').then(|| format!("'{from}' -> '/{target}'")));
     }
     code
 }
@@ -171,7 +172,7 @@ pub fn mv(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
             continue;
         }
         let foreign = Files::new(io.cx).is_foreign(source.split('/').next().unwrap_or_default());
-        let done = match foreign {
+        let outcome = match foreign {
             true => Err(format!("cannot move '{from}': Permission denied")),
             false => transfer(io, (&from, &source, &target), &mut |io, source, target| {
                 let mode = Files::new(io.cx).mode(source);
@@ -181,16 +182,16 @@ pub fn mv(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
                 moved
             }),
         };
-        if done.is_ok() && is_directory(io.cx.disk(), &source) {
+        if outcome.is_ok() && is_directory(io.cx.disk(), &source) {
             io.cx.disk().remove_all(&format!("{source}/"));
         }
-        code |= report(io, done, args.has('v').then(|| format!("renamed '{from}' -> '/{target}'")));
+        code |= report(io, outcome, args.has('v').then(|| format!("renamed '{from}' -> '/{target}'")));
     }
     code
 }
 
-fn report(io: &mut Io<'_, '_>, done: Result<(), String>, verbose_line: Option<String>) -> u8 {
-    match done {
+fn report(io: &mut Io<'_, '_>, outcome: Result<(), String>, verbose_line: Option<String>) -> u8 {
+    match outcome {
         Ok(()) => {
             verbose_line.into_iter().for_each(|text| io.line(text));
             0
@@ -219,8 +220,8 @@ pub fn mkdir(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
             }
             continue;
         }
-        let above = path.rsplit_once('/').map_or("", |(above, _)| above);
-        if !args.has('p') && above != invocation.cwd && !is_directory(io.cx.disk(), above) {
+        let parent = path.rsplit_once('/').map_or("", |(parent, _)| parent);
+        if !args.has('p') && parent != invocation.cwd && !is_directory(io.cx.disk(), parent) {
             io.error(format!("cannot create directory {}: {MISSING}", marked(name)));
             code = 1;
             continue;
@@ -242,8 +243,8 @@ pub fn touch(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let mut code = 0;
     for name in &args.operands {
         let path = resolve(&invocation.cwd, name);
-        let there = Files::new(io.cx).exists(&path) || Files::new(io.cx).is_directory(&path);
-        if there || args.has('c') {
+        let exists = Files::new(io.cx).exists(&path) || Files::new(io.cx).is_directory(&path);
+        if exists || args.has('c') {
             continue;
         }
         if !has_place(io.cx.disk(), &invocation.cwd, &path) {

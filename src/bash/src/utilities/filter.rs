@@ -15,12 +15,12 @@ pub trait Filter: Clone + Debug + 'static {
     /// Whether it receives raw chunks instead of lines.
     const RAW: bool = false;
     /// Whether lines include their terminators. The last line may have none.
-    const ENDS: bool = false;
+    const KEEP_TERMINATORS: bool = false;
     /// Files to load before the input, such as a `-f` script; `-` is stdin.
-    fn first_files(&self) -> Vec<String> {
+    fn preload_files(&self) -> Vec<String> {
         Vec::new()
     }
-    /// Receives the contents of `first_files`, with `None` for missing files.
+    /// Receives the contents of `preload_files`, with `None` for missing files.
     ///
     /// # Errors
     /// A file is missing or invalid.
@@ -48,7 +48,7 @@ pub trait Filter: Clone + Debug + 'static {
     /// Called at the start of stdin.
     fn standard_input(&mut self) {}
     /// Called with each chunk before it is split into lines.
-    fn piece(&mut self, data: &[u8]) {
+    fn inspect_chunk(&mut self, data: &[u8]) {
         let _ = data;
     }
     /// Processes a line or raw chunk. `Some` exits with that code.
@@ -64,7 +64,7 @@ pub trait Filter: Clone + Debug + 'static {
         None
     }
     /// Whether to include a file found by recursion; `None` if the tool does not recurse.
-    fn wants(&self, file: &str) -> Option<bool> {
+    fn includes_file(&self, file: &str) -> Option<bool> {
         let _ = file;
         None
     }
@@ -77,19 +77,19 @@ pub trait Filter: Clone + Debug + 'static {
 /// A type-erased [`Filter`]. Sharing one process type keeps the download size small.
 trait Tool: Debug {
     fn is_raw(&self) -> bool;
-    fn wants_ends(&self) -> bool;
-    fn tool_first_files(&self) -> Vec<String>;
+    fn keeps_terminators(&self) -> bool;
+    fn tool_preload_files(&self) -> Vec<String>;
     fn tool_prepare(&mut self, files: Vec<Option<Vec<u8>>>) -> Result<(), Failure>;
     fn tool_line_end(&self) -> u8;
     fn tool_start(&mut self, io: &mut Io<'_, '_>) -> Option<u8>;
     fn tool_file(&mut self, io: &mut Io<'_, '_>, name: &str);
     fn tool_standard_input(&mut self);
-    fn tool_piece(&mut self, data: &[u8]);
+    fn tool_inspect_chunk(&mut self, data: &[u8]);
     fn tool_take(&mut self, io: &mut Io<'_, '_>, line: &[u8]) -> Option<u8>;
     fn tool_end(&mut self, io: &mut Io<'_, '_>) -> u8;
     fn tool_rewinds_stdin(&self) -> bool;
     fn tool_follow_ms(&self) -> Option<u64>;
-    fn tool_wants(&self, file: &str) -> Option<bool>;
+    fn tool_includes_file(&self, file: &str) -> Option<bool>;
     fn tool_is_silent(&self) -> bool;
     fn copy(&self) -> Box<dyn Tool>;
 }
@@ -99,12 +99,12 @@ impl<F: Filter> Tool for F {
         F::RAW
     }
 
-    fn wants_ends(&self) -> bool {
-        F::ENDS
+    fn keeps_terminators(&self) -> bool {
+        F::KEEP_TERMINATORS
     }
 
-    fn tool_first_files(&self) -> Vec<String> {
-        self.first_files()
+    fn tool_preload_files(&self) -> Vec<String> {
+        self.preload_files()
     }
 
     fn tool_prepare(&mut self, files: Vec<Option<Vec<u8>>>) -> Result<(), Failure> {
@@ -127,8 +127,8 @@ impl<F: Filter> Tool for F {
         self.standard_input();
     }
 
-    fn tool_piece(&mut self, data: &[u8]) {
-        self.piece(data);
+    fn tool_inspect_chunk(&mut self, data: &[u8]) {
+        self.inspect_chunk(data);
     }
 
     fn tool_take(&mut self, io: &mut Io<'_, '_>, line: &[u8]) -> Option<u8> {
@@ -147,8 +147,8 @@ impl<F: Filter> Tool for F {
         self.follow_ms()
     }
 
-    fn tool_wants(&self, file: &str) -> Option<bool> {
-        self.wants(file)
+    fn tool_includes_file(&self, file: &str) -> Option<bool> {
+        self.includes_file(file)
     }
 
     fn tool_is_silent(&self) -> bool {
@@ -187,31 +187,31 @@ impl Failure {
 
 /// Each tool's error message for an unreadable file.
 fn unreadable(tool: &str, name: &str, directory: bool) -> String {
-    let why = if directory { "Is a directory" } else { "No such file or directory" };
+    let reason = if directory { "Is a directory" } else { "No such file or directory" };
     match (tool, directory) {
-        ("head" | "tail", false) => format!("cannot open '{name}' for reading: {why}"),
-        ("head" | "tail", true) => format!("error reading '{name}': {why}"),
-        ("dd", false) => format!("failed to open '{name}': {why}"),
-        ("tac", false) => format!("failed to open '{name}' for reading: {why}"),
-        ("rev", _) => format!("cannot open {name}: {why}"),
-        ("sort", false) => format!("cannot read: {name}: {why}"),
-        ("sort", true) => format!("read failed: {name}: {why}"),
-        ("sed", false) => format!("can't read {name}: {why}"),
-        ("sed", true) => format!("read error on {name}: {why}"),
-        ("awk", _) => format!("cannot open {name} ({why})"),
-        ("jq", _) => format!("error: Could not open file {name}: {why}"),
-        ("xxd", _) => why.to_owned(),
-        ("hexdump" | "hd", false) => format!("{name}: {why}\nhexdump: all input file arguments failed"),
-        _ => format!("{name}: {why}"),
+        ("head" | "tail", false) => format!("cannot open '{name}' for reading: {reason}"),
+        ("head" | "tail", true) => format!("error reading '{name}': {reason}"),
+        ("dd", false) => format!("failed to open '{name}': {reason}"),
+        ("tac", false) => format!("failed to open '{name}' for reading: {reason}"),
+        ("rev", _) => format!("cannot open {name}: {reason}"),
+        ("sort", false) => format!("cannot read: {name}: {reason}"),
+        ("sort", true) => format!("read failed: {name}: {reason}"),
+        ("sed", false) => format!("can't read {name}: {reason}"),
+        ("sed", true) => format!("read error on {name}: {reason}"),
+        ("awk", _) => format!("cannot open {name} ({reason})"),
+        ("jq", _) => format!("error: Could not open file {name}: {reason}"),
+        ("xxd", _) => reason.to_owned(),
+        ("hexdump" | "hd", false) => format!("{name}: {reason}\nhexdump: all input file arguments failed"),
+        _ => format!("{name}: {reason}"),
     }
 }
 
 /// A file that may grow.
 #[derive(Clone, Debug)]
-struct Followed {
+struct FollowedFile {
     name: String,
     path: String,
-    seen: u64,
+    offset: u64,
 }
 
 /// A filter as a process.
@@ -226,15 +226,15 @@ struct FilterProcess {
     /// The `<(…)` pipe being read, if any.
     from_pipe: Option<PipeId>,
     /// Stdin data buffered while reading other inputs, and whether stdin has ended.
-    early: (Vec<u8>, bool),
-    /// Whether `first_files` have been loaded.
+    pending_stdin: (Vec<u8>, bool),
+    /// Whether `preload_files` have been loaded.
     prepared: bool,
     cwd: String,
     partial: Vec<u8>,
     failed: bool,
     /// Whether one of the files that failed is a directory.
     directory: bool,
-    followed: Vec<Followed>,
+    followed: Vec<FollowedFile>,
     /// The endless device being read, and the number of blocks so far.
     endless: Option<(String, u32)>,
     wake: Option<Time>,
@@ -263,7 +263,7 @@ fn process(
     invocation: &Invocation,
 ) -> Program {
     if files.is_empty() {
-        let in_directories = filter.as_ref().is_ok_and(|filter| filter.tool_wants("").is_some());
+        let in_directories = filter.as_ref().is_ok_and(|filter| filter.tool_includes_file("").is_some());
         files.push(if in_directories { "" } else { "-" }.to_owned());
     }
     let process = FilterProcess {
@@ -272,7 +272,7 @@ fn process(
         files: files.into(),
         from_stdin: false,
         from_pipe: None,
-        early: (Vec::new(), false),
+        pending_stdin: (Vec::new(), false),
         prepared: false,
         cwd: invocation.cwd.clone(),
         partial: Vec::new(),
@@ -288,15 +288,15 @@ fn process(
 impl FilterProcess {
     fn start(&mut self, io: &mut Io<'_, '_>) -> Option<u8> {
         if let Ok(filter) = &mut self.filter {
-            let names = filter.tool_first_files();
+            let names = filter.tool_preload_files();
             let is_input = |name: &String| name == "-" || name == "/dev/stdin";
-            if names.iter().any(is_input) && !self.early.1 {
+            if names.iter().any(is_input) && !self.pending_stdin.1 {
                 return None;
             }
             self.prepared = true;
-            let (early, cwd) = (&mut self.early.0, &self.cwd);
+            let (pending_stdin, cwd) = (&mut self.pending_stdin.0, &self.cwd);
             let read = |name: &String| match is_input(name) {
-                true => Some(std::mem::take(early)),
+                true => Some(std::mem::take(pending_stdin)),
                 false => Files::new(io.cx).read_all(&resolve(cwd, name)).map(|data| data.to_vec()),
             };
             if let Err(failure) = filter.tool_prepare(names.iter().map(read).collect()) {
@@ -305,7 +305,7 @@ impl FilterProcess {
         }
         self.prepared = true;
         match &mut self.filter {
-            Ok(filter) => filter.tool_start(io).or_else(|| self.proceed(io)),
+            Ok(filter) => filter.tool_start(io).or_else(|| self.read_inputs(io)),
             Err(failure) => {
                 io.failure(&failure.message);
                 Some(failure.code)
@@ -314,7 +314,7 @@ impl FilterProcess {
     }
 
     /// Reads files up to the end, or up to standard input.
-    fn proceed(&mut self, io: &mut Io<'_, '_>) -> Option<u8> {
+    fn read_inputs(&mut self, io: &mut Io<'_, '_>) -> Option<u8> {
         while let Some(name) = self.files.pop_front() {
             if name == "-" || is_stdin(&name) {
                 let filter = self.filter.as_mut().ok()?;
@@ -324,7 +324,7 @@ impl FilterProcess {
                 } else {
                     filter.tool_file(io, &name)
                 }
-                let (data, ended) = (std::mem::take(&mut self.early.0), self.early.1);
+                let (data, ended) = (std::mem::take(&mut self.pending_stdin.0), self.pending_stdin.1);
                 self.from_stdin = !ended;
                 let code = self.feed(io, &data).or_else(|| if ended { self.flush(io) } else { None });
                 if code.is_some() || !ended {
@@ -359,8 +359,8 @@ impl FilterProcess {
 
     fn stdin_ended(&mut self, io: &mut Io<'_, '_>) -> Option<u8> {
         // If stdin is listed again, it is empty.
-        (self.from_stdin, self.early.1) = (false, true);
-        self.flush(io).or_else(|| self.proceed(io))
+        (self.from_stdin, self.pending_stdin.1) = (false, true);
+        self.flush(io).or_else(|| self.read_inputs(io))
     }
 
     fn read(&mut self, io: &mut Io<'_, '_>, name: &str) -> Option<u8> {
@@ -373,12 +373,12 @@ impl FilterProcess {
         let files = Files::new(io.cx);
         let filter = self.filter.as_mut().ok()?;
         let Some(data) = synthetic.or_else(|| files.read_all(&path)) else {
-            if files.is_directory(&path) && filter.tool_wants("").is_some() {
-                let inside = files.all_below(&path);
-                let inside = inside.into_iter().filter(|file| filter.tool_wants(file) == Some(true));
+            if files.is_directory(&path) && filter.tool_includes_file("").is_some() {
+                let children = files.all_below(&path);
+                let children = children.into_iter().filter(|file| filter.tool_includes_file(file) == Some(true));
                 // An empty name means the working directory, with no path prefix.
-                let before = if name.is_empty() { String::new() } else { format!("{}/", name.trim_end_matches('/')) };
-                let names: Vec<String> = inside.map(|file| format!("{before}{file}")).collect();
+                let prefix = if name.is_empty() { String::new() } else { format!("{}/", name.trim_end_matches('/')) };
+                let names: Vec<String> = children.map(|file| format!("{prefix}{file}")).collect();
                 names.into_iter().rev().for_each(|name| self.files.push_front(name));
                 return None;
             }
@@ -391,8 +391,8 @@ impl FilterProcess {
             return ["cmp", "comm", "dd", "join", "paste"].contains(&self.name).then_some(1);
         };
         filter.tool_file(io, name);
-        let seen = io.cx.own_disk().dropped_bytes(&path) + data.len() as u64;
-        self.followed.push(Followed { name: name.to_owned(), path, seen });
+        let offset = io.cx.own_disk().dropped_bytes(&path) + data.len() as u64;
+        self.followed.push(FollowedFile { name: name.to_owned(), path, offset });
         self.feed(io, &data).or_else(|| self.flush(io))
     }
 
@@ -400,8 +400,8 @@ impl FilterProcess {
     fn feed_endless(&mut self, io: &mut Io<'_, '_>) -> Option<u8> {
         let (name, blocks) = self.endless.as_mut()?;
         // `/dev/zero` never completes a line.
-        let waits_for_ever = name == "/dev/zero" && !self.filter.as_ref().ok()?.is_raw();
-        if *blocks == device::MAX_BLOCKS || waits_for_ever {
+        let never_ends_line = name == "/dev/zero" && !self.filter.as_ref().ok()?.is_raw();
+        if *blocks == device::MAX_BLOCKS || never_ends_line {
             io.error(device::read_limit_error(name));
             self.failed = true;
             return self.end(io);
@@ -419,23 +419,23 @@ impl FilterProcess {
             let file = &mut self.followed[at];
             let files = Files::new(io.cx);
             let dropped = io.cx.own_disk().dropped_bytes(&file.path);
-            if files.len(&file.path).is_some_and(|length| dropped + length < file.seen) {
+            if files.len(&file.path).is_some_and(|length| dropped + length < file.offset) {
                 io.error(format!("{}: file truncated", file.name));
-                file.seen = 0;
+                file.offset = 0;
             }
-            file.seen = file.seen.max(dropped);
-            let more = Files::new(io.cx).read_from(&file.path, file.seen - dropped).unwrap_or_default();
-            if more.is_empty() {
+            file.offset = file.offset.max(dropped);
+            let appended = Files::new(io.cx).read_from(&file.path, file.offset - dropped).unwrap_or_default();
+            if appended.is_empty() {
                 continue;
             }
-            file.seen += more.len() as u64;
+            file.offset += appended.len() as u64;
             // The file that printed most recently is last in the list. Only the others need a header.
             if at + 1 < self.followed.len() {
                 filter.tool_file(io, &self.followed[at].name);
                 let file = self.followed.remove(at);
                 self.followed.push(file);
             }
-            io.write(&more);
+            io.write(&appended);
         }
         self.wake = Some(io.cx.now().plus_millis(ms));
         None
@@ -455,13 +455,13 @@ impl FilterProcess {
             let code = filter.tool_take(io, data)?;
             return ended(io, code, &[]);
         }
-        filter.tool_piece(data);
+        filter.tool_inspect_chunk(data);
         self.partial.extend_from_slice(data);
         let buffer = std::mem::take(&mut self.partial);
         let mut rest = buffer.as_slice();
         let line_end = filter.tool_line_end();
         while let Some(end) = rest.iter().position(|b| *b == line_end) {
-            if let Some(code) = filter.tool_take(io, &rest[..end + usize::from(filter.wants_ends())]) {
+            if let Some(code) = filter.tool_take(io, &rest[..end + usize::from(filter.keeps_terminators())]) {
                 return ended(io, code, &rest[end + 1..]);
             }
             rest = &rest[end + 1..];
@@ -491,7 +491,7 @@ impl FilterProcess {
         if self.from_stdin {
             return self.feed(io, data);
         }
-        self.early.0.extend_from_slice(data);
+        self.pending_stdin.0.extend_from_slice(data);
         None
     }
 }
@@ -508,13 +508,13 @@ impl Process for FilterProcess {
             Input::Stdin(data) => self.stdin(&mut io, &data),
             Input::StdinClosed if self.from_stdin => self.stdin_ended(&mut io),
             Input::StdinClosed => {
-                self.early.1 = true;
+                self.pending_stdin.1 = true;
                 if self.prepared { None } else { self.start(&mut io) }
             }
             Input::Piped { pipe, data } if self.from_pipe == Some(pipe) => self.feed(&mut io, &data),
             Input::PipeClosed { pipe } if self.from_pipe == Some(pipe) => {
                 self.from_pipe = None;
-                self.flush(&mut io).or_else(|| self.proceed(&mut io))
+                self.flush(&mut io).or_else(|| self.read_inputs(&mut io))
             }
             Input::Wake if self.endless.is_some() => self.feed_endless(&mut io),
             Input::Wake => self.poll_followed(&mut io),

@@ -46,7 +46,7 @@ enum Test {
     Format(String),
     Delete,
     /// `-exec`: its number, the command, and whether it ends in `+`.
-    Run(usize, Vec<String>, bool),
+    Exec(usize, Vec<String>, bool),
 }
 
 fn size_test(text: &str) -> Option<Test> {
@@ -66,18 +66,18 @@ fn size_test(text: &str) -> Option<Test> {
 }
 
 /// Parses the expression.
-struct Reader<'a> {
+struct Parser<'a> {
     words: &'a [String],
     at: usize,
     depth: u32,
     min: usize,
     max: usize,
     /// Whether the expression has an action. The default is `-print`.
-    acts: bool,
+    has_action: bool,
     commands: usize,
 }
 
-impl Reader<'_> {
+impl Parser<'_> {
     fn value(&mut self, name: &str) -> Result<String, String> {
         self.at += 1;
         self.words.get(self.at - 1).cloned().ok_or(format!("missing argument to `{name}'"))
@@ -110,12 +110,12 @@ impl Reader<'_> {
 
     fn depth_of(&mut self, name: &str) -> Result<usize, String> {
         let text = self.value(name)?;
-        let wanted = format!("Expected a positive decimal integer argument to {name}, but got {}", marked(&text));
-        text.parse().map_err(|_| wanted)
+        let expected = format!("Expected a positive decimal integer argument to {name}, but got {}", marked(&text));
+        text.parse().map_err(|_| expected)
     }
 
     fn test(&mut self, word: &str) -> Result<Option<Test>, String> {
-        self.acts |= matches!(word, "-print" | "-print0" | "-printf" | "-delete" | "-exec");
+        self.has_action |= matches!(word, "-print" | "-print0" | "-printf" | "-delete" | "-exec");
         Ok(Some(match word {
             "!" | "-not" => {
                 let next = self.value(word)?;
@@ -166,7 +166,7 @@ impl Reader<'_> {
                 self.at += 1;
                 self.commands += 1;
                 let command = self.words[start..self.at - 1].to_vec();
-                Test::Run(self.commands, command, self.words[self.at - 1] == "+")
+                Test::Exec(self.commands, command, self.words[self.at - 1] == "+")
             }
             other => return Err(format!("unknown predicate `{other}'")),
         }))
@@ -175,7 +175,7 @@ impl Reader<'_> {
 
 /// A visited file or directory.
 struct Entry {
-    shown: String,
+    display_path: String,
     path: String,
     depth: usize,
     directory: bool,
@@ -186,37 +186,37 @@ struct Entry {
 struct Find {
     invocation: Invocation,
     /// Commands that are still to run, with the number of their `-exec`.
-    runs: VecDeque<(usize, Vec<String>)>,
+    pending_commands: VecDeque<(usize, Vec<String>)>,
     code: u8,
 }
 
 /// The program `find`.
 pub fn start(invocation: &Invocation) -> Program {
-    ready(Find { invocation: invocation.clone(), runs: VecDeque::new(), code: 0 }, false)
+    ready(Find { invocation: invocation.clone(), pending_commands: VecDeque::new(), code: 0 }, false)
 }
 
 impl Find {
-    fn passes(&mut self, io: &mut Io<'_, '_>, test: &Test, entry: &Entry) -> bool {
+    fn evaluate(&mut self, io: &mut Io<'_, '_>, test: &Test, entry: &Entry) -> bool {
         let glob =
             |pattern: &str, text: &str| matches_glob(&pattern.chars().map(|c| (c, false)).collect::<Vec<_>>(), text);
-        let name = entry.shown.rsplit('/').next().unwrap_or(&entry.shown);
+        let name = entry.display_path.rsplit('/').next().unwrap_or(&entry.display_path);
         let files = Files::new(io.cx);
         match test {
             Test::Name(pattern, false) => glob(pattern, name),
             Test::Name(pattern, true) => glob(pattern, &name.to_lowercase()),
-            Test::Path(pattern) => glob(pattern, &entry.shown),
-            Test::Directory(wanted) => *wanted == entry.directory,
+            Test::Path(pattern) => glob(pattern, &entry.display_path),
+            Test::Directory(expected) => *expected == entry.directory,
             Test::Size(sign, count, unit) => {
                 let units = files.len(&entry.path).unwrap_or(4096).div_ceil(*unit);
                 units.cmp(count) as i8 == *sign
             }
             Test::Empty if entry.directory => files.entries(&entry.path).is_empty(),
             Test::Empty => files.len(&entry.path) == Some(0),
-            Test::Not(inner) => !self.passes(io, inner, entry),
-            Test::All(tests) => tests.iter().all(|test| self.passes(io, test, entry)),
-            Test::Any(tests) => tests.iter().any(|test| self.passes(io, test, entry)),
+            Test::Not(inner) => !self.evaluate(io, inner, entry),
+            Test::All(tests) => tests.iter().all(|test| self.evaluate(io, test, entry)),
+            Test::Any(tests) => tests.iter().any(|test| self.evaluate(io, test, entry)),
             Test::Print(end) => {
-                io.write(format!("{}{end}", entry.shown).as_bytes());
+                io.write(format!("{}{end}", entry.display_path).as_bytes());
                 true
             }
             Test::Format(format) => {
@@ -225,19 +225,20 @@ impl Find {
                 true
             }
             Test::Delete => self.delete(io, entry),
-            Test::Run(number, command, true) => {
-                match self.runs.iter_mut().find(|(n, _)| n == number) {
-                    Some((_, words)) => words.push(entry.shown.clone()),
+            Test::Exec(number, command, true) => {
+                match self.pending_commands.iter_mut().find(|(n, _)| n == number) {
+                    Some((_, words)) => words.push(entry.display_path.clone()),
                     None => {
-                        let words = command.iter().filter(|word| *word != "{}").cloned().chain([entry.shown.clone()]);
-                        self.runs.push_back((*number, words.collect()));
+                        let words =
+                            command.iter().filter(|word| *word != "{}").cloned().chain([entry.display_path.clone()]);
+                        self.pending_commands.push_back((*number, words.collect()));
                     }
                 }
                 true
             }
-            Test::Run(_, command, false) => {
-                let words = command.iter().map(|word| word.replace("{}", &entry.shown)).collect();
-                self.runs.push_back((0, words));
+            Test::Exec(_, command, false) => {
+                let words = command.iter().map(|word| word.replace("{}", &entry.display_path)).collect();
+                self.pending_commands.push_back((0, words));
                 true
             }
         }
@@ -245,7 +246,7 @@ impl Find {
 
     fn delete(&mut self, io: &mut Io<'_, '_>, entry: &Entry) -> bool {
         let disk = io.cx.disk();
-        let done = match entry.directory {
+        let outcome = match entry.directory {
             false => disk.remove(&entry.path),
             true => {
                 let empty = Files::new(io.cx).entries(&entry.path).is_empty();
@@ -255,26 +256,27 @@ impl Find {
                 empty
             }
         };
-        if !done {
-            let why = if entry.directory { "Directory not empty" } else { "Permission denied" };
-            io.error(format!("cannot delete {}: {why}", marked(&entry.shown)));
+        if !outcome {
+            let reason = if entry.directory { "Directory not empty" } else { "Permission denied" };
+            io.error(format!("cannot delete {}: {reason}", marked(&entry.display_path)));
             self.code = 1;
         }
-        done
+        outcome
     }
 
-    fn look(&mut self, io: &mut Io<'_, '_>) {
+    fn search(&mut self, io: &mut Io<'_, '_>) {
         let words = self.invocation.args.clone();
         let is_test = |word: &String| word.starts_with('-') || word == "(" || word == "!";
         let first = words.iter().position(is_test).unwrap_or(words.len());
         let (starts, tests) = words.split_at(first);
-        let mut reader = Reader { words: tests, at: 0, depth: 0, min: 0, max: usize::MAX, acts: false, commands: 0 };
-        let read = reader.any().and_then(|test| match reader.words.get(reader.at) {
+        let mut parser =
+            Parser { words: tests, at: 0, depth: 0, min: 0, max: usize::MAX, has_action: false, commands: 0 };
+        let read = parser.any().and_then(|test| match parser.words.get(parser.at) {
             Some(_) => Err("invalid expression; you have too many ')'".to_owned()),
             None => Ok(test),
         });
         let test = match read {
-            Ok(test) if reader.acts => test,
+            Ok(test) if parser.has_action => test,
             Ok(test) => Test::All(vec![test, Test::Print('\n')]),
             Err(message) => {
                 io.error(message);
@@ -291,37 +293,38 @@ impl Find {
                 self.code = 1;
                 continue;
             }
-            self.walk(io, &test, (start, path), (reader.min, reader.max));
+            self.walk(io, &test, (start, path), (parser.min, parser.max));
         }
     }
 
     fn walk(&mut self, io: &mut Io<'_, '_>, test: &Test, start: (&str, String), (min, max): (usize, usize)) {
         let mut found = Vec::new();
-        let mut waiting = vec![(start.0.to_owned(), start.1, 0)];
-        while let Some((shown, path, depth)) = waiting.pop() {
+        let mut stack = vec![(start.0.to_owned(), start.1, 0)];
+        while let Some((display_path, path, depth)) = stack.pop() {
             let files = Files::new(io.cx);
             let directory = !files.exists(&path);
             if directory && depth < max {
-                let below = |(name, _): (String, bool)| {
+                let child = |(name, _): (String, bool)| {
                     let full = resolve(&format!("/{path}"), &name);
-                    (format!("{}/{name}", shown.trim_end_matches('/')), full, depth + 1)
+                    (format!("{}/{name}", display_path.trim_end_matches('/')), full, depth + 1)
                 };
-                let entries = if shown.starts_with('/') { files.all_entries(&path) } else { files.entries(&path) };
-                waiting.extend(entries.into_iter().rev().map(below));
+                let entries =
+                    if display_path.starts_with('/') { files.all_entries(&path) } else { files.entries(&path) };
+                stack.extend(entries.into_iter().rev().map(child));
             }
-            found.push(Entry { shown, path, depth, directory });
+            found.push(Entry { display_path, path, depth, directory });
         }
         // `-delete` visits children before their directory.
         if matches!(test, Test::Any(_)) && format!("{test:?}").contains("Delete") {
             found.reverse();
         }
         for entry in found.iter().filter(|entry| entry.depth >= min) {
-            self.passes(io, test, entry);
+            self.evaluate(io, test, entry);
         }
     }
 
     fn next(&mut self, cx: &mut Context<'_>) {
-        let Some((_, words)) = self.runs.pop_front() else { return cx.exit(self.code) };
+        let Some((_, words)) = self.pending_commands.pop_front() else { return cx.exit(self.code) };
         let Some((name, args)) = words.split_first() else { return self.next(cx) };
         let run = Invocation { name: name.clone(), args: args.to_vec(), ..self.invocation.clone() };
         let stdio = Stdio { stdin: Source::Null, ..cx.stdio().clone() };
@@ -344,8 +347,8 @@ fn formatted(format: &str, entry: &Entry, name: &str, length: u64) -> String {
         }
         match rest.next() {
             Some('f') => out += name,
-            Some('p') => out += &entry.shown,
-            Some('h') => out += entry.shown.rsplit_once('/').map_or(".", |(above, _)| above),
+            Some('p') => out += &entry.display_path,
+            Some('h') => out += entry.display_path.rsplit_once('/').map_or(".", |(parent, _)| parent),
             Some('s') => out += &length.to_string(),
             Some('d') => out += &entry.depth.to_string(),
             Some('y') => out.push(if entry.directory { 'd' } else { 'f' }),
@@ -366,7 +369,7 @@ impl Process for Find {
         match input {
             Input::Start => {
                 let mut io = Io::new(cx, "find");
-                self.look(&mut io);
+                self.search(&mut io);
                 io.finish();
                 self.next(cx);
             }

@@ -15,10 +15,10 @@ pub fn leading(text: &str) -> Option<(f64, usize)> {
             return Some((if bytes[blanks] == b'-' { -value } else { value }, end));
         }
     }
-    let whole = digits(digits_at);
-    let mut end = digits_at + whole;
+    let integer = digits(digits_at);
+    let mut end = digits_at + integer;
     let decimals = if bytes.get(end) == Some(&b'.') { digits(end + 1) } else { 0 };
-    if whole + decimals == 0 {
+    if integer + decimals == 0 {
         return None;
     }
     end += if bytes.get(end) == Some(&b'.') { 1 + decimals } else { 0 };

@@ -23,7 +23,7 @@ pub struct Directive {
     width: usize,
     precision: Option<usize>,
     /// The limit, if the width or precision was clamped to it.
-    cut_to: Option<usize>,
+    clamped_to: Option<usize>,
     /// The conversion letter: `d`, `s`, `f`, …
     pub letter: char,
 }
@@ -51,30 +51,30 @@ impl Directive {
         }
         let width = size(&mut rest, star);
         directive.left |= width < 0;
-        directive.width = directive.bounded(width, max);
+        directive.width = directive.clamp_size(width, max);
         let mut precision = -1;
         if let Some(after) = rest.strip_prefix('.') {
             rest = after;
             precision = size(&mut rest, star);
         }
         rest = rest.trim_start_matches(['l', 'h', 'z', 'j', 't', 'L']);
-        let mut letters = rest.chars();
-        directive.letter = letters.next()?;
+        let mut chars = rest.chars();
+        directive.letter = chars.next()?;
         let max = if directive.is_number() && !directive.is_integer() { MAX_WIDTH } else { max };
-        directive.precision = (precision >= 0).then(|| directive.bounded(precision, max));
-        Some((directive, letters.as_str()))
+        directive.precision = (precision >= 0).then(|| directive.clamp_size(precision, max));
+        Some((directive, chars.as_str()))
     }
 
-    fn bounded(&mut self, number: i64, max: usize) -> usize {
+    fn clamp_size(&mut self, number: i64, max: usize) -> usize {
         usize::try_from(number.unsigned_abs())
             .ok()
             .filter(|size| *size <= max)
-            .unwrap_or_else(|| *self.cut_to.insert(max))
+            .unwrap_or_else(|| *self.clamped_to.insert(max))
     }
 
     /// The error message if the width or precision exceeded its limit.
     pub fn limit_error(&self) -> Option<String> {
-        self.cut_to.map(|max| super::limit_message(max, super::Limit::Columns))
+        self.clamped_to.map(|max| super::limit_message(max, super::Limit::Columns))
     }
 
     /// Whether the conversion is numeric.
@@ -96,7 +96,7 @@ impl Directive {
     }
 
     /// Formats an integer.
-    pub fn whole(&self, number: i128) -> String {
+    pub fn format_integer(&self, number: i128) -> String {
         let digits = |text: String| match self.precision {
             Some(0) if number == 0 => String::new(),
             min => pad::zeros(&text, min.unwrap_or(1)),
@@ -121,7 +121,7 @@ impl Directive {
     }
 
     /// Formats a floating-point number.
-    pub fn real(&self, number: f64) -> String {
+    pub fn format_float(&self, number: f64) -> String {
         let size = number.abs();
         if let Some(text) = float::special(size) {
             let text = text.trim_start_matches('-');
@@ -146,12 +146,12 @@ impl Directive {
         }
     }
 
-    fn fill(&self, text: String, zeros: bool) -> String {
+    fn fill(&self, text: String, pad_zeros: bool) -> String {
         let width = self.width;
         if self.left {
             return pad::left(&text, width);
         }
-        if !(self.zero && zeros) {
+        if !(self.zero && pad_zeros) {
             return pad::right(&text, width);
         }
         let signs = usize::from(text.starts_with(['-', '+', ' ']));
@@ -164,7 +164,7 @@ impl Directive {
 ///
 /// # Errors
 /// A field width exceeds the limit.
-pub fn dated(ms: i64, format: &str) -> Result<String, String> {
+pub fn format_date(ms: i64, format: &str) -> Result<String, String> {
     match calendar::is_too_wide(format) {
         true => Err(super::limit_message(calendar::MAX_WIDTH, super::Limit::Columns)),
         false => Ok(DateTime::from_millis(ms).format(format)),
@@ -211,7 +211,11 @@ mod tests {
         for (format, number, expected) in cases {
             let (directive, _) = Directive::read(format, &mut || 3).unwrap();
             let number: f64 = number.parse().unwrap();
-            let text = if directive.is_integer() { directive.whole(number as i128) } else { directive.real(number) };
+            let text = if directive.is_integer() {
+                directive.format_integer(number as i128)
+            } else {
+                directive.format_float(number)
+            };
             assert_eq!(text, expected, "{format}");
         }
         let (directive, rest) = Directive::read("-5.2s|", &mut || 0).unwrap();

@@ -18,7 +18,7 @@ pub struct Grep {
     /// Patterns as typed.
     texts: Vec<String>,
     args: Args,
-    many: bool,
+    show_names: bool,
     file: Option<String>,
     number: u64,
     /// The current line's byte offset.
@@ -30,7 +30,7 @@ pub struct Grep {
     /// The remaining lines of trailing context.
     after_remaining: usize,
     /// The file operands, excluding files found by recursion.
-    asked: Vec<String>,
+    file_operands: Vec<String>,
     /// Whether a NUL byte has marked the file as binary.
     binary: bool,
     binary_reported: bool,
@@ -77,12 +77,12 @@ pub fn grep(args: &[String]) -> Parsed<Grep> {
         return Err(error("invalid max count".to_owned()));
     }
     let files = std::mem::take(&mut args.operands);
-    let many = (files.len() > 1 || args.has('H')) && !args.has('h');
+    let show_names = (files.len() > 1 || args.has('H')) && !args.has('h');
     let grep = Grep {
         patterns: Vec::new(),
         texts,
         args,
-        many,
+        show_names,
         file: None,
         number: 0,
         offset: 0,
@@ -91,7 +91,7 @@ pub fn grep(args: &[String]) -> Parsed<Grep> {
         before: Context { max: before, ..Context::default() },
         after,
         after_remaining: 0,
-        asked: files.clone(),
+        file_operands: files.clone(),
         binary: false,
         binary_reported: false,
     };
@@ -102,17 +102,17 @@ impl Grep {
     fn pattern(&self, text: &str) -> Result<Regex, String> {
         let args = &self.args;
         let flags = Flags { ignore_case: args.has('i') || args.has('y'), ..Flags::default() };
-        let whole = match (args.has('x'), args.has('w')) {
+        let scope = match (args.has('x'), args.has('w')) {
             (true, _) => MatchScope::Line,
             (false, true) => MatchScope::Word,
             (false, false) => MatchScope::Part,
         };
         // The last syntax option wins.
         match args.letters().filter(|letter| "EFGP".contains(*letter)).last() {
-            Some('F') => Regex::literal(text, flags, whole),
-            Some('P') => Regex::whole(text, Dialect::Perl, flags, whole),
-            Some('E') => Regex::whole(text, Dialect::Extended, flags, whole),
-            _ => Regex::whole(text, Dialect::Basic, flags, whole),
+            Some('F') => Regex::literal(text, flags, scope),
+            Some('P') => Regex::with_scope(text, Dialect::Perl, flags, scope),
+            Some('E') => Regex::with_scope(text, Dialect::Extended, flags, scope),
+            _ => Regex::with_scope(text, Dialect::Basic, flags, scope),
         }
     }
 
@@ -133,7 +133,8 @@ impl Grep {
     /// A line's prefix. `sign` is `:` for matches and `-` for context.
     fn prefix(&self, number: u64, offset: u64, sign: char) -> String {
         let after = if self.args.has('Z') { '\0' } else { sign };
-        let mut text = self.file.as_ref().filter(|_| self.many).map(|f| format!("{f}{after}")).unwrap_or_default();
+        let mut text =
+            self.file.as_ref().filter(|_| self.show_names).map(|f| format!("{f}{after}")).unwrap_or_default();
         if self.args.has('n') {
             text += &format!("{number}{sign}");
         }
@@ -183,7 +184,7 @@ impl Grep {
     }
 
     /// Handles a non-matching line, which may be context.
-    fn pass(&mut self, io: &mut Io<'_, '_>, line: &[u8]) {
+    fn handle_non_match(&mut self, io: &mut Io<'_, '_>, line: &[u8]) {
         if self.args.has('c') || self.args.has('l') || self.args.has('L') || self.args.has('o') {
             return;
         }
@@ -208,11 +209,11 @@ impl Grep {
         let limit = self.limit();
         if limit.is_some_and(|limit| count >= limit) {
             // After the `-m` limit, only trailing context is printed for this file.
-            self.pass(io, line);
+            self.handle_non_match(io, line);
             return Ok(None);
         }
         if self.find(line, 0)?.is_some() == self.args.has('v') {
-            self.pass(io, line);
+            self.handle_non_match(io, line);
             return Ok(None);
         }
         self.matched = true;
@@ -235,9 +236,10 @@ impl Grep {
             }
         } else if !self.args.has('c') && !names {
             self.print(io, line)?;
-            let done = limit.is_some_and(|limit| count + 1 >= limit) && self.after == 0;
-            let alone = self.file.is_none() || (self.asked.len() == 1 && self.wants("").is_none());
-            return Ok((done && alone).then_some(0));
+            let finished = limit.is_some_and(|limit| count + 1 >= limit) && self.after == 0;
+            let single_input =
+                self.file.is_none() || (self.file_operands.len() == 1 && self.includes_file("").is_none());
+            return Ok((finished && single_input).then_some(0));
         }
         Ok(None)
     }
@@ -252,7 +254,7 @@ impl Filter for Grep {
         if self.args.has('z') { 0 } else { b'\n' }
     }
 
-    fn first_files(&self) -> Vec<String> {
+    fn preload_files(&self) -> Vec<String> {
         self.args.values('f').map(str::to_owned).collect()
     }
 
@@ -267,24 +269,24 @@ impl Filter for Grep {
         Ok(())
     }
 
-    fn wants(&self, file: &str) -> Option<bool> {
+    fn includes_file(&self, file: &str) -> Option<bool> {
         let recursive = self.args.has('r') || self.args.has('R');
         let name = file.rsplit('/').next().unwrap_or(file);
-        let fits = |glob: &str| matches_glob(&glob.chars().map(|c| (c, false)).collect::<Vec<_>>(), name);
-        let within = |glob: &str| {
-            let directories = file.rsplit_once('/').map_or("", |(above, _)| above).split('/');
+        let is_match = |glob: &str| matches_glob(&glob.chars().map(|c| (c, false)).collect::<Vec<_>>(), name);
+        let in_directory = |glob: &str| {
+            let directories = file.rsplit_once('/').map_or("", |(parent, _)| parent).split('/');
             let glob: Vec<_> = glob.chars().map(|c| (c, false)).collect();
             directories.into_iter().any(|name| matches_glob(&glob, name))
         };
-        let included = self.args.value('I').is_none() || self.args.values('I').any(fits);
-        recursive.then(|| included && !self.args.values('X').any(fits) && !self.args.values('D').any(within))
+        let included = self.args.value('I').is_none() || self.args.values('I').any(is_match);
+        recursive.then(|| included && !self.args.values('X').any(is_match) && !self.args.values('D').any(in_directory))
     }
 
     fn is_silent(&self) -> bool {
         self.args.has('s')
     }
 
-    fn piece(&mut self, data: &[u8]) {
+    fn inspect_chunk(&mut self, data: &[u8]) {
         self.binary |= data.contains(&0);
     }
 
@@ -292,7 +294,7 @@ impl Filter for Grep {
         self.file = Some(name.to_owned());
         (self.binary, self.binary_reported) = (false, false);
         // Files found by `-r` get a name prefix.
-        self.many |= !self.asked.iter().any(|asked| asked == name) && !self.args.has('h');
+        self.show_names |= !self.file_operands.iter().any(|file_operands| file_operands == name) && !self.args.has('h');
         (self.number, self.offset, self.after_remaining) = (0, 0, 0);
         self.before.lines.clear();
         // Also print `--` between files.
@@ -305,12 +307,12 @@ impl Filter for Grep {
         if self.counts.is_empty() {
             self.counts.push((None, 0));
         }
-        let done = self.process_line(io, line).unwrap_or_else(|message| {
+        let finished = self.process_line(io, line).unwrap_or_else(|message| {
             io.error(message);
             Some(2)
         });
         self.offset += line.len() as u64 + 1;
-        done
+        finished
     }
 
     fn end(&mut self, io: &mut Io<'_, '_>) -> u8 {
@@ -321,7 +323,7 @@ impl Filter for Grep {
             if self.args.has('L') && *count == 0 {
                 self.name(io, file.as_deref());
             } else if self.args.has('c') && !self.args.has('l') && !self.args.has('L') && !self.args.has('q') {
-                match file.as_ref().filter(|_| self.many) {
+                match file.as_ref().filter(|_| self.show_names) {
                     Some(file) => io.line(format!("{file}:{count}")),
                     None => io.line(count.to_string()),
                 }

@@ -12,13 +12,13 @@ use std::collections::VecDeque;
 #[derive(Clone, Debug)]
 pub struct Head {
     lines: u64,
-    left: u64,
+    remaining: u64,
     /// `-n -N`: buffers the lines that may be among the last N.
-    held: Option<VecDeque<Vec<u8>>>,
-    many: bool,
+    withheld: Option<VecDeque<Vec<u8>>>,
+    show_headers: bool,
     /// Whether there is only one input.
-    alone: bool,
-    zeros: bool,
+    single_input: bool,
+    zero_terminated: bool,
     files: u32,
 }
 
@@ -38,13 +38,16 @@ pub fn head(args: &[String]) -> Parsed<Head> {
     let args = args::parse("head", &number_option(args, 'n')).map_err(|m| Failure::new(1, m))?;
     let text = args.value('n').unwrap_or("10");
     let lines = count(text, "lines")?;
-    let many = (args.operands.len() > 1 || args.has('v')) && !args.has('q');
-    let held = text.starts_with('-').then(VecDeque::new);
-    let (alone, zeros) = (args.operands.len() < 2, args.has('z'));
-    Ok((Head { lines, left: lines, held, many, alone, zeros, files: 0 }, args.operands))
+    let show_headers = (args.operands.len() > 1 || args.has('v')) && !args.has('q');
+    let withheld = text.starts_with('-').then(VecDeque::new);
+    let (single_input, zero_terminated) = (args.operands.len() < 2, args.has('z'));
+    Ok((
+        Head { lines, remaining: lines, withheld, show_headers, single_input, zero_terminated, files: 0 },
+        args.operands,
+    ))
 }
 
-fn title(io: &mut Io<'_, '_>, files: &mut u32, name: &str) {
+fn print_header(io: &mut Io<'_, '_>, files: &mut u32, name: &str) {
     if *files > 0 {
         io.line("");
     }
@@ -53,37 +56,37 @@ fn title(io: &mut Io<'_, '_>, files: &mut u32, name: &str) {
 }
 
 impl Filter for Head {
-    const ENDS: bool = true;
+    const KEEP_TERMINATORS: bool = true;
 
     fn rewinds_stdin(&self) -> bool {
         true
     }
 
     fn line_end(&self) -> u8 {
-        if self.zeros { 0 } else { b'\n' }
+        if self.zero_terminated { 0 } else { b'\n' }
     }
 
     fn file(&mut self, io: &mut Io<'_, '_>, name: &str) {
-        self.left = self.lines;
-        self.held.iter_mut().for_each(VecDeque::clear);
-        if self.many {
-            title(io, &mut self.files, name);
+        self.remaining = self.lines;
+        self.withheld.iter_mut().for_each(VecDeque::clear);
+        if self.show_headers {
+            print_header(io, &mut self.files, name);
         }
     }
 
     fn take(&mut self, io: &mut Io<'_, '_>, line: &[u8]) -> Option<u8> {
-        if let Some(held) = &mut self.held {
-            held.push_back(line.to_vec());
-            if held.len() as u64 > self.lines {
-                io.write(&held.pop_front().unwrap_or_default());
+        if let Some(withheld) = &mut self.withheld {
+            withheld.push_back(line.to_vec());
+            if withheld.len() as u64 > self.lines {
+                io.write(&withheld.pop_front().unwrap_or_default());
             }
             return None;
         }
-        if self.left > 0 {
-            self.left -= 1;
+        if self.remaining > 0 {
+            self.remaining -= 1;
             io.write(line);
         }
-        (self.left == 0 && self.alone).then_some(0)
+        (self.remaining == 0 && self.single_input).then_some(0)
     }
 
     fn end(&mut self, _: &mut Io<'_, '_>) -> u8 {
@@ -94,14 +97,14 @@ impl Filter for Head {
 /// `head -c` and `tail -c`: the first or the last bytes.
 #[derive(Clone, Debug)]
 pub struct Bytes {
-    left: usize,
+    remaining: usize,
     last: Option<VecDeque<u8>>,
     /// `tail -c +N`: the bytes left to skip.
     skip: Option<usize>,
     /// `head -c -N`: the number of trailing bytes to omit.
-    held: Option<usize>,
-    many: bool,
-    alone: bool,
+    withheld: Option<usize>,
+    show_headers: bool,
+    single_input: bool,
     files: u32,
     max: usize,
 }
@@ -131,22 +134,29 @@ pub fn start_tail(name: &'static str, invocation: &Invocation) -> Program {
 pub fn head_bytes(args: &[String]) -> Parsed<Bytes> {
     let args = args::parse("head", args).map_err(|m| Failure::new(1, m))?;
     let text = args.value('c').unwrap_or_default();
-    let left = usize::try_from(count(text, "bytes")?).unwrap_or(usize::MAX);
-    let held = text.starts_with('-').then_some(left);
-    let (many, alone) = ((args.operands.len() > 1 || args.has('v')) && !args.has('q'), args.operands.len() < 2);
-    let last = held.map(|_| VecDeque::new());
-    Ok((Bytes { left, last, skip: None, held, many, alone, files: 0, max: left }, args.operands))
+    let remaining = usize::try_from(count(text, "bytes")?).unwrap_or(usize::MAX);
+    let withheld = text.starts_with('-').then_some(remaining);
+    let (show_headers, single_input) =
+        ((args.operands.len() > 1 || args.has('v')) && !args.has('q'), args.operands.len() < 2);
+    let last = withheld.map(|_| VecDeque::new());
+    Ok((
+        Bytes { remaining, last, skip: None, withheld, show_headers, single_input, files: 0, max: remaining },
+        args.operands,
+    ))
 }
 
 /// Reads the arguments of `tail -c`.
 pub fn tail_bytes(args: &[String]) -> Parsed<Bytes> {
     let args = args::parse("tail", args).map_err(|m| Failure::new(1, m))?;
     let text = args.value('c').unwrap_or_default();
-    let left = usize::try_from(count(text, "bytes")?).unwrap_or(usize::MAX);
-    let skip = text.starts_with('+').then(|| left.saturating_sub(1));
-    let (many, alone) = (args.operands.len() > 1 && !args.has('q'), args.operands.len() < 2);
+    let remaining = usize::try_from(count(text, "bytes")?).unwrap_or(usize::MAX);
+    let skip = text.starts_with('+').then(|| remaining.saturating_sub(1));
+    let (show_headers, single_input) = (args.operands.len() > 1 && !args.has('q'), args.operands.len() < 2);
     let last = Some(VecDeque::new());
-    Ok((Bytes { left, last, skip, held: None, many, alone, files: 0, max: left }, args.operands))
+    Ok((
+        Bytes { remaining, last, skip, withheld: None, show_headers, single_input, files: 0, max: remaining },
+        args.operands,
+    ))
 }
 
 impl Filter for Bytes {
@@ -158,39 +168,39 @@ impl Filter for Bytes {
 
     fn file(&mut self, io: &mut Io<'_, '_>, name: &str) {
         self.end(io);
-        self.left = self.max;
-        if self.many {
-            title(io, &mut self.files, name);
+        self.remaining = self.max;
+        if self.show_headers {
+            print_header(io, &mut self.files, name);
         }
     }
 
     fn take(&mut self, io: &mut Io<'_, '_>, data: &[u8]) -> Option<u8> {
         if let Some(skip) = &mut self.skip {
-            let passed = data.len().min(*skip);
-            *skip -= passed;
-            io.write(&data[passed..]);
+            let skipped = data.len().min(*skip);
+            *skip -= skipped;
+            io.write(&data[skipped..]);
             return None;
         }
         if let Some(last) = &mut self.last {
             last.extend(data);
-            let over = last.drain(..last.len().saturating_sub(self.left));
-            if self.held.is_some() {
-                io.write(&over.collect::<Vec<u8>>());
+            let excess = last.drain(..last.len().saturating_sub(self.remaining));
+            if self.withheld.is_some() {
+                io.write(&excess.collect::<Vec<u8>>());
             }
             return None;
         }
-        let (now, rest) = data.split_at(data.len().min(self.left));
-        self.left -= now.len();
-        io.write(now);
+        let (chunk, rest) = data.split_at(data.len().min(self.remaining));
+        self.remaining -= chunk.len();
+        io.write(chunk);
         io.unused = rest.to_vec();
-        (self.left == 0 && self.alone).then_some(0)
+        (self.remaining == 0 && self.single_input).then_some(0)
     }
 
     fn end(&mut self, io: &mut Io<'_, '_>) -> u8 {
         if let Some(last) = &mut self.last {
-            let kept: Vec<u8> = last.drain(..).collect();
-            if self.held.is_none() && self.skip.is_none() {
-                io.write(&kept);
+            let buffered: Vec<u8> = last.drain(..).collect();
+            if self.withheld.is_none() && self.skip.is_none() {
+                io.write(&buffered);
             }
         }
         0
@@ -202,11 +212,11 @@ impl Filter for Bytes {
 pub struct Tail {
     /// `-n +N`: the number of lines to skip.
     skip: Option<u64>,
-    left: Option<u64>,
-    keep: usize,
-    kept: VecDeque<Vec<u8>>,
+    remaining: Option<u64>,
+    max_lines: usize,
+    buffered: VecDeque<Vec<u8>>,
     follow: bool,
-    many: bool,
+    show_headers: bool,
     files: u32,
 }
 
@@ -222,31 +232,34 @@ pub fn tail(args: &[String]) -> Parsed<Tail> {
     let text = args.value('n').unwrap_or("10");
     let number = count(text, "lines")?;
     let skip = text.starts_with('+').then(|| number.saturating_sub(1));
-    let keep = usize::try_from(number).unwrap_or(usize::MAX);
+    let max_lines = usize::try_from(number).unwrap_or(usize::MAX);
     let follow = args.has('f') || args.has('F');
-    let many = args.operands.len() > 1 && !args.has('q');
-    Ok((Tail { skip, left: skip, keep, kept: VecDeque::new(), follow, many, files: 0 }, args.operands))
+    let show_headers = args.operands.len() > 1 && !args.has('q');
+    Ok((
+        Tail { skip, remaining: skip, max_lines, buffered: VecDeque::new(), follow, show_headers, files: 0 },
+        args.operands,
+    ))
 }
 
 impl Filter for Tail {
-    const ENDS: bool = true;
+    const KEEP_TERMINATORS: bool = true;
 
     fn file(&mut self, io: &mut Io<'_, '_>, name: &str) {
         self.end(io);
-        self.left = self.skip;
-        if self.many {
-            title(io, &mut self.files, name);
+        self.remaining = self.skip;
+        if self.show_headers {
+            print_header(io, &mut self.files, name);
         }
     }
 
     fn take(&mut self, io: &mut Io<'_, '_>, line: &[u8]) -> Option<u8> {
-        match &mut self.left {
+        match &mut self.remaining {
             Some(0) => io.write(line),
-            Some(left) => *left -= 1,
+            Some(remaining) => *remaining -= 1,
             None => {
-                self.kept.push_back(line.to_vec());
-                if self.kept.len() > self.keep {
-                    self.kept.pop_front();
+                self.buffered.push_back(line.to_vec());
+                if self.buffered.len() > self.max_lines {
+                    self.buffered.pop_front();
                 }
             }
         }
@@ -254,7 +267,7 @@ impl Filter for Tail {
     }
 
     fn end(&mut self, io: &mut Io<'_, '_>) -> u8 {
-        self.kept.drain(..).for_each(|line| io.write(&line));
+        self.buffered.drain(..).for_each(|line| io.write(&line));
         0
     }
 

@@ -71,7 +71,7 @@ impl<'a, 'w> Io<'a, 'w> {
     }
 
     /// Takes the buffered stdout without printing it.
-    pub fn take_out(&mut self) -> Vec<u8> {
+    pub fn take_stdout(&mut self) -> Vec<u8> {
         std::mem::take(&mut self.out)
     }
 

@@ -20,7 +20,7 @@ pub fn tac(args: &[String]) -> Parsed<Tac> {
 }
 
 impl Filter for Tac {
-    const ENDS: bool = true;
+    const KEEP_TERMINATORS: bool = true;
 
     fn file(&mut self, io: &mut Io<'_, '_>, _: &str) {
         self.end(io);
@@ -69,9 +69,9 @@ pub struct Paste {
 }
 
 fn delimiters(text: &str) -> Vec<Option<char>> {
-    let (mut all, mut chars) = (Vec::new(), text.chars());
+    let (mut result, mut chars) = (Vec::new(), text.chars());
     while let Some(c) = chars.next() {
-        all.push(match (c, chars.clone().next()) {
+        result.push(match (c, chars.clone().next()) {
             ('\\', Some(letter)) => {
                 chars.next();
                 match letter {
@@ -84,7 +84,7 @@ fn delimiters(text: &str) -> Vec<Option<char>> {
             (c, _) => Some(c),
         });
     }
-    all
+    result
 }
 
 /// Reads the arguments of `paste`.
@@ -154,7 +154,7 @@ impl Filter for Paste {
 pub struct Column {
     table: bool,
     separator: Option<String>,
-    between: String,
+    output_separator: String,
     rows: Vec<Vec<String>>,
 }
 
@@ -162,9 +162,9 @@ pub struct Column {
 pub fn column(args: &[String]) -> Parsed<Column> {
     let args = args::parse("column", args).map_err(|m| Failure::new(1, m))?;
     let separator = args.value('s').map(str::to_owned);
-    let between = args.value('o').unwrap_or("  ").to_owned();
+    let output_separator = args.value('o').unwrap_or("  ").to_owned();
     let names = args.value('N').map(|names| names.split(',').map(str::to_owned).collect());
-    Ok((Column { table: args.has('t'), separator, between, rows: names.into_iter().collect() }, args.operands))
+    Ok((Column { table: args.has('t'), separator, output_separator, rows: names.into_iter().collect() }, args.operands))
 }
 
 impl Filter for Column {
@@ -196,7 +196,7 @@ impl Filter for Column {
                 let cell = row.get(at).map_or("", String::as_str);
                 match at + 1 == widths.len() {
                     true => cell.to_owned(),
-                    false => pad::left(cell, *width) + &self.between,
+                    false => pad::left(cell, *width) + &self.output_separator,
                 }
             };
             io.line(widths.iter().enumerate().map(cell).collect::<String>());

@@ -52,7 +52,7 @@ pub fn ls(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
         names.push(".".to_owned());
     }
     let mut code = 0;
-    let many = names.len() > 1 || listing.recursive;
+    let show_headers = names.len() > 1 || listing.recursive;
     let (mut files, mut directories) = (Vec::new(), Vec::new());
     for name in names {
         let path = resolve(&invocation.cwd, &name);
@@ -67,37 +67,37 @@ pub fn ls(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
             code = 2;
         }
     }
-    let mut begun = !files.is_empty();
+    let mut started = !files.is_empty();
     listing.print(io, files);
     directories.reverse();
     while let Some((name, path)) = directories.pop() {
-        if many {
-            if begun {
+        if show_headers {
+            if started {
                 io.line("");
             }
             io.line(format!("{name}:"));
         }
-        begun = true;
+        started = true;
         let disks = Files::new(io.cx);
-        let mut inside = if name.starts_with('/') { disks.all_entries(&path) } else { disks.entries(&path) };
+        let mut listed = if name.starts_with('/') { disks.all_entries(&path) } else { disks.entries(&path) };
         if args.operands.is_empty() {
             // Node directories are listed only when the root is named explicitly.
-            inside.retain(|(file, _)| !(path.is_empty() && disks.is_foreign(file)));
+            listed.retain(|(file, _)| !(path.is_empty() && disks.is_foreign(file)));
         }
-        inside.retain(|(file, _)| listing.all || !file.starts_with('.'));
+        listed.retain(|(file, _)| listing.all || !file.starts_with('.'));
         let entry = |(file, directory): (String, bool)| {
             let full = resolve(&format!("/{path}"), &file);
             (file, full, directory)
         };
-        let mut entries: Vec<(String, String, bool)> = inside.into_iter().map(entry).collect();
+        let mut entries: Vec<(String, String, bool)> = listed.into_iter().map(entry).collect();
         if listing.recursive {
-            let below = entries.iter().filter(|(_, _, directory)| *directory).rev();
+            let dirs = entries.iter().filter(|(_, _, directory)| *directory).rev();
             directories
-                .extend(below.map(|(file, full, _)| (format!("{}/{file}", name.trim_end_matches('/')), full.clone())));
+                .extend(dirs.map(|(file, full, _)| (format!("{}/{file}", name.trim_end_matches('/')), full.clone())));
         }
         if args.has('a') {
-            let above = resolve(&format!("/{path}"), "..");
-            entries.splice(0..0, [(".".to_owned(), path.clone(), true), ("..".to_owned(), above, true)]);
+            let parent = resolve(&format!("/{path}"), "..");
+            entries.splice(0..0, [(".".to_owned(), path.clone(), true), ("..".to_owned(), parent, true)]);
         }
         listing.print(io, entries);
     }
@@ -143,7 +143,7 @@ pub fn du(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     if names.is_empty() {
         names.push(".".to_owned());
     }
-    let shown = |bytes: u64| match (args.has('b'), args.has('h')) {
+    let display = |bytes: u64| match (args.has('b'), args.has('h')) {
         (true, _) => bytes.to_string(),
         (false, true) => human(bytes),
         (false, false) => bytes.div_ceil(1024).to_string(),
@@ -153,7 +153,7 @@ pub fn du(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
         let path = resolve(&invocation.cwd, &name);
         let files = Files::new(io.cx);
         if let Some(bytes) = files.len(&path) {
-            io.line(format!("{}\t{name}", shown(bytes)));
+            io.line(format!("{}\t{name}", display(bytes)));
             continue;
         }
         if !files.is_directory(&path) && path != invocation.cwd {
@@ -162,29 +162,29 @@ pub fn du(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
             continue;
         }
         let mut rows = Vec::new();
-        add_up(files, &path, &name, args.has('a'), &mut rows);
+        sum_sizes(files, &path, &name, args.has('a'), &mut rows);
         if args.has('s') {
             rows.drain(..rows.len() - 1);
         }
-        rows.into_iter().for_each(|(bytes, name)| io.line(format!("{}\t{name}", shown(bytes))));
+        rows.into_iter().for_each(|(bytes, name)| io.line(format!("{}\t{name}", display(bytes))));
     }
     code
 }
 
 /// Adds a row per directory, children first, and returns the total size.
-fn add_up(files: Files<'_>, path: &str, name: &str, all: bool, rows: &mut Vec<(u64, String)>) -> u64 {
+fn sum_sizes(files: Files<'_>, path: &str, name: &str, all: bool, rows: &mut Vec<(u64, String)>) -> u64 {
     let mut sum = 0;
     for (entry, directory) in files.entries(path) {
         let full = resolve(&format!("/{path}"), &entry);
-        let shown = format!("{}/{entry}", name.trim_end_matches('/'));
+        let display = format!("{}/{entry}", name.trim_end_matches('/'));
         if directory {
-            sum += add_up(files, &full, &shown, all, rows);
+            sum += sum_sizes(files, &full, &display, all, rows);
             continue;
         }
         let bytes = files.len(&full).unwrap_or(0);
         sum += bytes;
         if all {
-            rows.push((bytes, shown));
+            rows.push((bytes, display));
         }
     }
     rows.push((sum, name.to_owned()));

@@ -8,9 +8,9 @@ use std::f64::consts::{FRAC_PI_2, PI, SQRT_2};
 /// Enough terms for every series here.
 const TERMS: u32 = 26;
 /// 2^53. Reducing larger angles needs more digits of π than [`HALF_PI`] has.
-const LARGE: f64 = 9_007_199_254_740_992.0;
+const LARGE_ANGLE: f64 = 9_007_199_254_740_992.0;
 /// How many times `exp` halves its argument to speed up convergence.
-const HALVES: u32 = 8;
+const HALVINGS: u32 = 8;
 
 /// An extended-precision number: the unevaluated sum of a high and a low part.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -22,15 +22,15 @@ const HALF_PI: (DoubleDouble, f64) = (DoubleDouble(FRAC_PI_2, 6.123_233_995_736_
 const ONE: DoubleDouble = DoubleDouble(1.0, 0.0);
 
 fn two_sum(a: f64, b: f64) -> DoubleDouble {
-    let all = a + b;
-    let of_b = all - a;
-    DoubleDouble(all, (a - (all - of_b)) + (b - of_b))
+    let sum = a + b;
+    let b_part = sum - a;
+    DoubleDouble(sum, (a - (sum - b_part)) + (b - b_part))
 }
 
 /// Like `two_sum`, but requires `|a| >= |b|`.
 fn fast_two_sum(a: f64, b: f64) -> DoubleDouble {
-    let all = a + b;
-    DoubleDouble(all, b - (all - a))
+    let sum = a + b;
+    DoubleDouble(sum, b - (sum - a))
 }
 
 fn two_product(a: f64, b: f64) -> DoubleDouble {
@@ -40,8 +40,8 @@ fn two_product(a: f64, b: f64) -> DoubleDouble {
         let high = wide - (wide - number);
         (high, number - high)
     };
-    let (all, (a, a_low), (b, b_low)) = (a * b, halves(a), halves(b));
-    DoubleDouble(all, ((a * b - all) + a * b_low + a_low * b) + a_low * b_low)
+    let (product, (a, a_low), (b, b_low)) = (a * b, halves(a), halves(b));
+    DoubleDouble(product, ((a * b - product) + a * b_low + a_low * b) + a_low * b_low)
 }
 
 impl DoubleDouble {
@@ -56,7 +56,7 @@ impl DoubleDouble {
         fast_two_sum(high.0, high.1 + (self.0 * other.1 + self.1 * other.0))
     }
 
-    fn over(self, other: DoubleDouble) -> DoubleDouble {
+    fn divide(self, other: DoubleDouble) -> DoubleDouble {
         let first = self.0 / other.0;
         let rest = self.plus(other.times(DoubleDouble(-first, 0.0)));
         let second = rest.0 / other.0;
@@ -64,7 +64,7 @@ impl DoubleDouble {
         fast_two_sum(first, second).plus(DoubleDouble(rest.0 / other.0, 0.0))
     }
 
-    fn root(self) -> DoubleDouble {
+    fn sqrt(self) -> DoubleDouble {
         let guess = DoubleDouble(self.0.sqrt(), 0.0);
         let rest = self.plus(guess.times(guess).negated());
         guess.plus(DoubleDouble(rest.0 / (2.0 * guess.0), 0.0))
@@ -79,128 +79,129 @@ impl DoubleDouble {
     }
 }
 
-fn whole(number: u32) -> DoubleDouble {
+fn from_int(number: u32) -> DoubleDouble {
     DoubleDouble(f64::from(number), 0.0)
 }
 
 /// Sums a series from `first`. Term n is the previous term times `step / divisor(n)`.
 fn series(first: DoubleDouble, step: DoubleDouble, divisor: impl Fn(u32) -> u32) -> DoubleDouble {
-    let (mut term, mut all) = (first, first);
-    for place in 1..=TERMS {
-        term = term.times(step).over(whole(divisor(place)));
-        all = all.plus(term);
+    let (mut term, mut sum) = (first, first);
+    for n in 1..=TERMS {
+        term = term.times(step).divide(from_int(divisor(n)));
+        sum = sum.plus(term);
     }
-    all
+    sum
 }
 
 /// Sums `first * (1 + square/3 + square²/5 + …)`.
 fn odd_series(first: DoubleDouble, square: DoubleDouble) -> DoubleDouble {
-    let one_over = |place: u32| ONE.over(whole(2 * place + 1));
-    (0..TERMS).rev().fold(one_over(TERMS), |all, place| all.times(square).plus(one_over(place))).times(first)
+    let one_over = |n: u32| ONE.divide(from_int(2 * n + 1));
+    (0..TERMS).rev().fold(one_over(TERMS), |sum, n| sum.times(square).plus(one_over(n))).times(first)
 }
 
 /// 2^`power`, for exponents in the normal range.
-fn two_to(power: i32) -> f64 {
+fn pow2(power: i32) -> f64 {
     f64::from_bits(((power + 1023) as u64) << 52)
 }
 
-fn long_exp(x: DoubleDouble) -> f64 {
+fn extended_exp(x: DoubleDouble) -> f64 {
     if x.0.is_nan() || x.0 > 710.0 || x.0 < -746.0 {
         return if x.0 > 0.0 { f64::INFINITY } else { x.0 * 0.0 };
     }
-    let twos = (x.0 / LN_2.0).round();
-    let rest = x.plus(LN_2.times(DoubleDouble(-twos, 0.0)));
-    let small = 1.0 / f64::from(1u32 << HALVES);
+    let exponent = (x.0 / LN_2.0).round();
+    let rest = x.plus(LN_2.times(DoubleDouble(-exponent, 0.0)));
+    let small = 1.0 / f64::from(1u32 << HALVINGS);
     let rest = DoubleDouble(rest.0 * small, rest.1 * small);
     // Work with e^x - 1 to keep precision while squaring.
-    let mut all = series(rest, rest, |place| place + 1);
-    for _ in 0..HALVES {
-        all = all.plus(all).plus(all.times(all));
+    let mut sum = series(rest, rest, |n| n + 1);
+    for _ in 0..HALVINGS {
+        sum = sum.plus(sum).plus(sum.times(sum));
     }
-    let (all, twos) = (ONE.plus(all).number(), twos as i32);
-    all * two_to(twos / 2) * two_to(twos - twos / 2)
+    let (sum, exponent) = (ONE.plus(sum).number(), exponent as i32);
+    sum * pow2(exponent / 2) * pow2(exponent - exponent / 2)
 }
 
-fn long_log(x: f64) -> DoubleDouble {
+fn extended_log(x: f64) -> DoubleDouble {
     if !(x > 0.0 && x < f64::INFINITY) {
-        let none = if x == 0.0 {
+        let special = if x == 0.0 {
             f64::NEG_INFINITY
         } else if x > 0.0 {
             x
         } else {
             f64::NAN
         };
-        return DoubleDouble(none, 0.0);
+        return DoubleDouble(special, 0.0);
     }
     // Scale subnormal numbers into the normal range.
-    let (x, more) = if x < f64::MIN_POSITIVE { (x * two_to(54), 54) } else { (x, 0) };
+    let (x, shift) = if x < f64::MIN_POSITIVE { (x * pow2(54), 54) } else { (x, 0) };
     let mut power = (x.to_bits() >> 52) as i32 - 1023;
-    let mut part = x * two_to(-power / 2) * two_to(-power - -power / 2);
-    if part > SQRT_2 {
-        (part, power) = (part / 2.0, power + 1);
+    let mut mantissa = x * pow2(-power / 2) * pow2(-power - -power / 2);
+    if mantissa > SQRT_2 {
+        (mantissa, power) = (mantissa / 2.0, power + 1);
     }
-    let ratio = two_sum(part, -1.0).over(two_sum(part, 1.0));
-    let all = odd_series(ratio, ratio.times(ratio));
-    all.plus(all).plus(LN_2.times(DoubleDouble(f64::from(power - more), 0.0)))
+    let ratio = two_sum(mantissa, -1.0).divide(two_sum(mantissa, 1.0));
+    let sum = odd_series(ratio, ratio.times(ratio));
+    sum.plus(sum).plus(LN_2.times(DoubleDouble(f64::from(power - shift), 0.0)))
 }
 
 /// Reduces an angle modulo π/2. Returns the remainder and the quadrant.
-fn quarters(x: f64) -> (DoubleDouble, u32) {
-    if x.abs() >= LARGE {
-        return large_angle(x).unwrap_or((DoubleDouble(0.0, 0.0), 0));
+fn reduce_angle(x: f64) -> (DoubleDouble, u32) {
+    if x.abs() >= LARGE_ANGLE {
+        return reduce_large_angle(x).unwrap_or((DoubleDouble(0.0, 0.0), 0));
     }
     let count = (x / FRAC_PI_2).round();
-    let (max, min) = HALF_PI;
-    let away = two_product(-count, max.0);
-    let rest = two_sum(x, away.0)
-        .plus(DoubleDouble(away.1, 0.0))
-        .plus(two_product(-count, max.1))
-        .plus(DoubleDouble(-count * min, 0.0));
+    let (high, low) = HALF_PI;
+    let product = two_product(-count, high.0);
+    let rest = two_sum(x, product.0)
+        .plus(DoubleDouble(product.1, 0.0))
+        .plus(two_product(-count, high.1))
+        .plus(DoubleDouble(-count * low, 0.0));
     (rest, (count.rem_euclid(4.0)) as u32)
 }
 
 /// Reduces an angle of up to 309 digits with decimal arithmetic.
-fn large_angle(x: f64) -> Option<(DoubleDouble, u32)> {
-    let (x, half_circle) = (BigDecimal::parse(&format!("{x:.0}"))?, BigDecimal::parse(super::decimal::PI)?);
-    let quarter = half_circle.over(&BigDecimal::whole(2), half_circle.scale)?;
-    let count = x.over(&quarter, 0)?;
-    let rest = x.minus(&count.times(&quarter)?)?.cut(60);
+fn reduce_large_angle(x: f64) -> Option<(DoubleDouble, u32)> {
+    let (x, pi) = (BigDecimal::parse(&format!("{x:.0}"))?, BigDecimal::parse(super::decimal::PI)?);
+    let quarter = pi.divide(&BigDecimal::from_int(2), pi.scale)?;
+    let count = x.divide(&quarter, 0)?;
+    let rest = x.minus(&count.times(&quarter)?)?.with_scale(60);
     let number = |big: &BigDecimal| float::parse(&big.to_string());
     let first = number(&rest)?;
     let exact = BigDecimal::parse(&format!("{first:.60}"))?;
-    let quarters = count.minus(&count.over(&BigDecimal::whole(4), 0)?.times(&BigDecimal::whole(4))?)?.to_i64()?;
-    Some((DoubleDouble(first, number(&rest.minus(&exact)?)?), quarters.rem_euclid(4) as u32))
+    let quadrant =
+        count.minus(&count.divide(&BigDecimal::from_int(4), 0)?.times(&BigDecimal::from_int(4))?)?.to_i64()?;
+    Some((DoubleDouble(first, number(&rest.minus(&exact)?)?), quadrant.rem_euclid(4) as u32))
 }
 
-fn shifted_sine(x: f64, ahead: u32) -> f64 {
+fn shifted_sine(x: f64, offset: u32) -> f64 {
     if !x.is_finite() {
         return f64::NAN;
     }
-    let (angle, count) = quarters(x);
+    let (angle, count) = reduce_angle(x);
     let square = angle.times(angle).negated();
-    let count = count + ahead;
-    let all = match count % 2 {
-        0 => series(angle, square, |place| 2 * place * (2 * place + 1)),
-        _ => series(ONE, square, |place| 2 * place * (2 * place - 1)),
+    let count = count + offset;
+    let sum = match count % 2 {
+        0 => series(angle, square, |n| 2 * n * (2 * n + 1)),
+        _ => series(ONE, square, |n| 2 * n * (2 * n - 1)),
     };
-    let all = all.number();
-    if count % 4 > 1 { -all } else { all }
+    let sum = sum.number();
+    if count % 4 > 1 { -sum } else { sum }
 }
 
 /// `e` to a power.
 pub fn exp(x: f64) -> f64 {
-    long_exp(DoubleDouble(x, 0.0))
+    extended_exp(DoubleDouble(x, 0.0))
 }
 
 /// The natural logarithm.
 pub fn log(x: f64) -> f64 {
-    long_log(x).number()
+    extended_log(x).number()
 }
 
 /// The logarithm to another base.
-pub fn log_to(base: f64, x: f64) -> f64 {
-    let all = long_log(x);
-    if all.0.is_finite() { all.over(long_log(base)).number() } else { all.0 }
+pub fn log_base(base: f64, x: f64) -> f64 {
+    let natural = extended_log(x);
+    if natural.0.is_finite() { natural.divide(extended_log(base)).number() } else { natural.0 }
 }
 
 /// The sine of an angle in radians.
@@ -220,9 +221,9 @@ pub fn atan2(y: f64, x: f64) -> f64 {
         return f64::NAN;
     }
     let half = DoubleDouble(PI, 2.0 * HALF_PI.0.1);
-    let ahead = if x.is_sign_negative() { half } else { DoubleDouble(0.0, 0.0) };
+    let offset = if x.is_sign_negative() { half } else { DoubleDouble(0.0, 0.0) };
     let angle = match (y == 0.0 || x.is_infinite(), y.is_infinite()) {
-        (true, false) => ahead,
+        (true, false) => offset,
         (true, true) if x > 0.0 => DoubleDouble(PI / 4.0, 0.0),
         (true, true) => DoubleDouble(3.0 * PI / 4.0, 0.0),
         (false, true) => HALF_PI.0,
@@ -231,17 +232,17 @@ pub fn atan2(y: f64, x: f64) -> f64 {
             let steep = y.abs() > x.abs();
             // Rescale to avoid overflow.
             let size = (y.abs().max(x.abs()).to_bits() >> 52) as i32 - 1023;
-            let near_one = |number: f64| DoubleDouble(number.abs() * two_to((-size).clamp(-1000, 1000)), 0.0);
+            let near_one = |number: f64| DoubleDouble(number.abs() * pow2((-size).clamp(-1000, 1000)), 0.0);
             let (y, x) = (near_one(y), near_one(x));
-            let mut ratio = if steep { x.over(y) } else { y.over(x) };
+            let mut ratio = if steep { x.divide(y) } else { y.divide(x) };
             // Halve the angle twice so that the series converges faster.
             for _ in 0..2 {
-                ratio = ratio.over(ONE.plus(ONE.plus(ratio.times(ratio)).root()));
+                ratio = ratio.divide(ONE.plus(ONE.plus(ratio.times(ratio)).sqrt()));
             }
             let angle = odd_series(ratio, ratio.times(ratio).negated());
             let angle = DoubleDouble(4.0 * angle.0, 4.0 * angle.1);
             let angle = if steep { HALF_PI.0.plus(angle.negated()) } else { angle };
-            if ahead.0 > 0.0 { half.plus(angle.negated()) } else { angle }
+            if offset.0 > 0.0 { half.plus(angle.negated()) } else { angle }
         }
     };
     angle.number().copysign(y)
@@ -255,9 +256,9 @@ pub fn power(base: f64, exponent: f64) -> f64 {
     if base < 0.0 && exponent.trunc() != exponent {
         return f64::NAN;
     }
-    let log = long_log(base.abs());
+    let log = extended_log(base.abs());
     let size = match log.0.is_finite() {
-        true => long_exp(log.times(DoubleDouble(exponent, 0.0))),
+        true => extended_exp(log.times(DoubleDouble(exponent, 0.0))),
         false if log.0.is_nan() => log.0,
         // The base is zero or infinite.
         false if (log.0 > 0.0) == (exponent > 0.0) => f64::INFINITY,
@@ -281,8 +282,8 @@ mod tests {
             (log(10.0), std::f64::consts::LN_10),
             (log(5e-324), -744.440_071_921_381_2),
             (log(1.0), 0.0),
-            (log_to(10.0, 1000.0), 3.0),
-            (log_to(2.0, 0.125), -3.0),
+            (log_base(10.0, 1000.0), 3.0),
+            (log_base(2.0, 0.125), -3.0),
             (sin(1.0), 0.841_470_984_807_896_5),
             (sin(PI), 1.224_646_799_147_353_2e-16),
             (cos(3.0), -0.989_992_496_600_445_4),
@@ -297,8 +298,8 @@ mod tests {
             (power(10.0, 22.0), 1e22),
             (power(10.0, -2.0), 0.01),
         ];
-        for (at, (ours, wanted)) in cases.into_iter().enumerate() {
-            assert_eq!(ours.to_bits(), wanted.to_bits(), "case {at}: {ours:e}, not {wanted:e}");
+        for (at, (actual, expected)) in cases.into_iter().enumerate() {
+            assert_eq!(actual.to_bits(), expected.to_bits(), "case {at}: {actual:e}, not {expected:e}");
         }
         assert!(log(-1.0).is_nan() && sin(f64::INFINITY).is_nan() && power(-2.0, 0.5).is_nan());
     }

@@ -2,10 +2,10 @@
 
 use super::{
     args::{marked, try_help},
-    date_parser::moment,
+    date_parser::parse_date,
     decimal::BigDecimal,
     float,
-    format::{Directive, MAX_PRINTED, dated},
+    format::{Directive, MAX_PRINTED, format_date},
     io::Io,
     one_shot::args,
 };
@@ -58,16 +58,16 @@ pub fn date(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
             return 1;
         }
     }
-    let Some(millis) = args.value('d').map_or(Some(now), |text| moment(text, now)) else {
+    let Some(millis) = args.value('d').map_or(Some(now), |text| parse_date(text, now)) else {
         io.error(format!("invalid date {}", marked(args.value('d').unwrap_or_default())));
         return 1;
     };
     let zone = invocation.env.variables.get("TZ").filter(|zone| !args.has('u') && !is_utc(zone));
-    let shown = match zone {
+    let output = match zone {
         Some(zone) => Err(msg!(unsupported_time_zone, zone)),
-        None => dated(millis, format),
+        None => format_date(millis, format),
     };
-    shown.map(|text| io.line(text)).map_err(|text| io.error(text)).map_or(1, |()| 0)
+    output.map(|text| io.line(text)).map_err(|text| io.error(text)).map_or(1, |()| 0)
 }
 
 fn is_utc(zone: &str) -> bool {
@@ -86,17 +86,17 @@ fn number(text: &str) -> Option<BigDecimal> {
 
 /// Formats with `places` decimals and at least one digit before the point.
 fn fixed(number: &BigDecimal, places: usize) -> String {
-    let text = number.cut(places).to_string();
+    let text = number.with_scale(places).to_string();
     let (sign, digits) = text.strip_prefix('-').map_or(("", text.as_str()), |digits| ("-", digits));
-    let (whole, decimals) = digits.split_once('.').unwrap_or((digits, ""));
+    let (integer, decimals) = digits.split_once('.').unwrap_or((digits, ""));
     let point = if places > 0 { "." } else { "" };
-    format!("{sign}{whole:0>1}{point}{decimals:0<places$}")
+    format!("{sign}{integer:0>1}{point}{decimals:0<places$}")
 }
 
 /// The first number, the step and the last.
 fn bounds(words: &[String]) -> Result<(BigDecimal, BigDecimal, BigDecimal), String> {
     let read = |word: &String| number(word).ok_or_else(|| format!("invalid floating point argument: {}", marked(word)));
-    let one = BigDecimal::whole(1);
+    let one = BigDecimal::from_int(1);
     match words.iter().map(read).collect::<Result<Vec<_>, _>>()?.as_slice() {
         [] => Err("missing operand".to_owned()),
         [last] => Ok((one.clone(), one, last.clone())),
@@ -108,16 +108,16 @@ fn bounds(words: &[String]) -> Result<(BigDecimal, BigDecimal, BigDecimal), Stri
 }
 
 /// The fast path for small integers; `None` if arbitrary precision is needed.
-fn whole_numbers(
+fn integer_sequence(
     first: &BigDecimal,
     step: &BigDecimal,
     last: &BigDecimal,
 ) -> Option<impl Iterator<Item = String> + use<>> {
     let small = |number: &BigDecimal| number.to_i64().filter(|n| number.scale == 0 && n.unsigned_abs() < 1 << 60);
     let (first, step, last) = (small(first)?, small(step)?, small(last)?);
-    let within = move |n: &i64| if step > 0 { *n <= last } else { *n >= last };
-    let all = std::iter::successors(Some(first), move |n| n.checked_add(step)).take_while(within);
-    Some(all.map(|n| n.to_string()))
+    let in_range = move |n: &i64| if step > 0 { *n <= last } else { *n >= last };
+    let sequence = std::iter::successors(Some(first), move |n| n.checked_add(step)).take_while(in_range);
+    Some(sequence.map(|n| n.to_string()))
 }
 
 /// A parsed `-f` format: prefix, directive and suffix.
@@ -139,8 +139,8 @@ fn parse_seq_format(format: Option<&str>) -> Result<SeqFormat<'_>, String> {
 pub fn seq(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     // A negative number is not an option.
     let first = invocation.args.iter().position(|a| !a.starts_with('-') || number(a).is_some());
-    let valued = |a: &String| matches!(a.as_str(), "-s" | "-f");
-    let first = first.map(|at| at + usize::from(at > 0 && valued(&invocation.args[at - 1])));
+    let takes_value = |a: &String| matches!(a.as_str(), "-s" | "-f");
+    let first = first.map(|at| at + usize::from(at > 0 && takes_value(&invocation.args[at - 1])));
     let (options, words) = invocation.args.split_at(first.unwrap_or(invocation.args.len()).min(invocation.args.len()));
     let args = match args(io, &Invocation { args: options.to_vec(), ..invocation.clone() }) {
         Ok(args) => args,
@@ -154,26 +154,27 @@ pub fn seq(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
             return 1;
         }
     };
-    if let (None, false, Some(texts)) = (&format, args.has('w'), whole_numbers(&first, &step, &last)) {
+    if let (None, false, Some(texts)) = (&format, args.has('w'), integer_sequence(&first, &step, &last)) {
         return print_numbers(io, texts, args.value('s').unwrap_or("\n"));
     }
     // Only the first number and the step determine the precision.
     let places = words.iter().take(2.min(words.len().max(2) - 1)).filter_map(|w| number(w)).map(|n| n.scale).max();
     let places = places.unwrap_or(0);
-    let up = step.order(&BigDecimal::default()).is_gt();
-    let within = |n: &BigDecimal| if up { n.order(&last).is_le() } else { n.order(&last).is_ge() };
-    let all = std::iter::successors(Some(first.clone()), |n| n.plus(&step)).take_while(within);
+    let ascending = step.compare(&BigDecimal::default()).is_gt();
+    let in_range = |n: &BigDecimal| if ascending { n.compare(&last).is_le() } else { n.compare(&last).is_ge() };
+    let sequence = std::iter::successors(Some(first.clone()), |n| n.plus(&step)).take_while(in_range);
     // Leading zeros in the arguments count towards the width.
     let width_of = |word: Option<&String>, number: &BigDecimal| {
-        let whole = word.and_then(|word| word.split('.').next()).filter(|whole| !whole.contains(['e', 'E', 'x', '+']));
-        let typed = whole.map_or(0, |whole| whole.len() + places + usize::from(places > 0));
-        fixed(number, places).len().max(typed)
+        let integer =
+            word.and_then(|word| word.split('.').next()).filter(|integer| !integer.contains(['e', 'E', 'x', '+']));
+        let given_width = integer.map_or(0, |integer| integer.len() + places + usize::from(places > 0));
+        fixed(number, places).len().max(given_width)
     };
     let width = if args.has('w') { width_of(words.first(), &first).max(width_of(words.last(), &last)) } else { 0 };
-    let shown = |number: BigDecimal| match &format {
+    let format_number = |number: BigDecimal| match &format {
         Some((before, directive, after)) => {
             let number = fixed(&number, number.scale).parse().unwrap_or_default();
-            format!("{before}{}{after}", directive.real(number))
+            format!("{before}{}{after}", directive.format_float(number))
         }
         None => {
             let text = fixed(&number, places);
@@ -181,10 +182,10 @@ pub fn seq(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
             [sign, &pad::zeros(digits, width.saturating_sub(sign.len()))].concat()
         }
     };
-    print_numbers(io, all.map(shown), args.value('s').unwrap_or("\n"))
+    print_numbers(io, sequence.map(format_number), args.value('s').unwrap_or("\n"))
 }
 
-fn print_numbers(io: &mut Io<'_, '_>, texts: impl Iterator<Item = String>, between: &str) -> u8 {
+fn print_numbers(io: &mut Io<'_, '_>, texts: impl Iterator<Item = String>, output_separator: &str) -> u8 {
     let (mut bytes, mut code) = (0, 0);
     for (nth, text) in texts.enumerate() {
         if nth > MAX_NUMBERS || bytes > MAX_BYTES {
@@ -194,16 +195,16 @@ fn print_numbers(io: &mut Io<'_, '_>, texts: impl Iterator<Item = String>, betwe
             code = 1;
             break;
         }
-        io.write(if nth > 0 { between.as_bytes() } else { b"" });
+        io.write(if nth > 0 { output_separator.as_bytes() } else { b"" });
         io.write(text.as_bytes());
-        bytes += between.len() + text.len();
+        bytes += output_separator.len() + text.len();
     }
     io.write(if bytes > 0 { b"\n" } else { b"" });
     code
 }
 
 /// The last part of a path.
-fn last_part(path: &str) -> &str {
+fn last_component(path: &str) -> &str {
     let bare = path.trim_end_matches('/');
     if bare.is_empty() && !path.is_empty() { "/" } else { bare.rsplit('/').next().unwrap_or(bare) }
 }
@@ -228,7 +229,7 @@ pub fn basename(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
             return 1;
         }
     };
-    for name in names.iter().map(|name| last_part(name)) {
+    for name in names.iter().map(|name| last_component(name)) {
         io.line(name.strip_suffix(suffix).filter(|rest| !rest.is_empty()).unwrap_or(name));
     }
     0
@@ -258,8 +259,8 @@ pub fn uname(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     };
     let parts = [('s', "Linux"), ('n', "laptop"), ('r', "6.1.0"), ('m', "x86_64"), ('o', "GNU/Linux")];
     let wanted = |letter| args.has(letter) || args.has('a') || (letter == 's' && args.letters().next().is_none());
-    let shown: Vec<&str> = parts.into_iter().filter(|(letter, _)| wanted(*letter)).map(|(_, part)| part).collect();
-    io.line(shown.join(" "));
+    let output: Vec<&str> = parts.into_iter().filter(|(letter, _)| wanted(*letter)).map(|(_, part)| part).collect();
+    io.line(output.join(" "));
     0
 }
 

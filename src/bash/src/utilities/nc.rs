@@ -20,15 +20,15 @@ struct Netcat {
     connection: Option<ConnectionId>,
     is_open: bool,
     /// Input buffered until the connection opens.
-    waiting: Vec<Bytes>,
-    has_ended: bool,
+    pending_input: Vec<Bytes>,
+    stdin_ended: bool,
     verbose: bool,
     scan_only: bool,
     /// The delay between EOF on stdin and closing: zero for `-N`, or the value of `-q`.
     closes_after_us: Option<u64>,
     /// `-w`: the idle timeout.
     timeout_us: Option<u64>,
-    until: Option<Time>,
+    deadline: Option<Time>,
 }
 
 /// The program `nc`.
@@ -39,13 +39,13 @@ pub fn start(invocation: &Invocation) -> Program {
         port: 0,
         connection: None,
         is_open: false,
-        waiting: Vec::new(),
-        has_ended: false,
+        pending_input: Vec::new(),
+        stdin_ended: false,
         verbose: false,
         scan_only: false,
         closes_after_us: None,
         timeout_us: None,
-        until: None,
+        deadline: None,
     };
     ready(netcat, true)
 }
@@ -66,7 +66,7 @@ impl Netcat {
         self.port = port.parse().ok().filter(|port| *port > 0).ok_or_else(|| format!("port number invalid: {port}"))?;
         self.host.clone_from(host);
         self.connection = Some(cx.connect(host, self.port));
-        self.until = self.timeout_us.map(|us| cx.now() + us);
+        self.deadline = self.timeout_us.map(|us| cx.now() + us);
         Ok(())
     }
 
@@ -76,7 +76,7 @@ impl Netcat {
         io.finish();
     }
 
-    fn opened(&mut self, cx: &mut Context<'_>, connection: ConnectionId) {
+    fn handle_connected(&mut self, cx: &mut Context<'_>, connection: ConnectionId) {
         self.is_open = true;
         if self.verbose {
             let (host, port) = (&self.host, self.port);
@@ -85,18 +85,18 @@ impl Netcat {
         if self.scan_only {
             return cx.exit(0);
         }
-        std::mem::take(&mut self.waiting).into_iter().for_each(|piece| cx.send(connection, piece));
-        if self.has_ended {
+        std::mem::take(&mut self.pending_input).into_iter().for_each(|piece| cx.send(connection, piece));
+        if self.stdin_ended {
             self.stdin_closed(cx);
         }
     }
 
-    fn failed(&self, cx: &mut Context<'_>, error: ConnectError) {
+    fn handle_connect_error(&self, cx: &mut Context<'_>, error: ConnectError) {
         let Netcat { host, port, .. } = self;
         match error {
             ConnectError::UnknownHost => {
-                let why = "Name or service not known";
-                self.print_stderr(cx, format!("nc: getaddrinfo for host \"{host}\" port {port}: {why}\n"));
+                let reason = "Name or service not known";
+                self.print_stderr(cx, format!("nc: getaddrinfo for host \"{host}\" port {port}: {reason}\n"));
             }
             ConnectError::Refused if self.verbose => {
                 let what = format!("nc: connect to {host} (127.0.0.1) port {port} (tcp) failed");
@@ -109,9 +109,9 @@ impl Netcat {
 
     /// Handles EOF on stdin.
     fn stdin_closed(&mut self, cx: &Context<'_>) {
-        self.has_ended = true;
+        self.stdin_ended = true;
         if let Some(us) = self.closes_after_us.filter(|_| self.is_open) {
-            self.until = Some(cx.now() + us);
+            self.deadline = Some(cx.now() + us);
         }
     }
 }
@@ -122,8 +122,8 @@ impl Process for Netcat {
     }
 
     fn handle(&mut self, cx: &mut Context<'_>, input: Input) {
-        if let (Input::Frame { .. } | Input::Stdin(_), Some(us), false) = (&input, self.timeout_us, self.has_ended) {
-            self.until = Some(cx.now() + us);
+        if let (Input::Frame { .. } | Input::Stdin(_), Some(us), false) = (&input, self.timeout_us, self.stdin_ended) {
+            self.deadline = Some(cx.now() + us);
         }
         match input {
             Input::Start => {
@@ -132,8 +132,8 @@ impl Process for Netcat {
                     cx.exit(1);
                 }
             }
-            Input::Connected { connection } => self.opened(cx, connection),
-            Input::ConnectFailed { error, .. } => self.failed(cx, error),
+            Input::Connected { connection } => self.handle_connected(cx, connection),
+            Input::ConnectFailed { error, .. } => self.handle_connect_error(cx, error),
             Input::Frame { frame, .. } => {
                 let mut io = Io::new(cx, "nc");
                 io.write(&frame);
@@ -141,7 +141,7 @@ impl Process for Netcat {
             }
             Input::Stdin(data) => match self.connection.filter(|_| self.is_open) {
                 Some(connection) => cx.send(connection, data),
-                None => self.waiting.push(data),
+                None => self.pending_input.push(data),
             },
             Input::StdinClosed => self.stdin_closed(cx),
             Input::Closed { .. } | Input::Wake => cx.exit(0),
@@ -151,7 +151,7 @@ impl Process for Netcat {
     }
 
     fn next_wakeup(&self) -> Option<Time> {
-        self.until
+        self.deadline
     }
 
     fn boxed_clone(&self) -> Box<dyn Process> {

@@ -59,8 +59,8 @@ impl Numfmt {
             (Some("si"), "") | (Some("auto"), "") => 1000.0,
             (Some("iec"), "") | (Some("iec-i" | "auto"), "i") => 1024.0,
             (None | Some("none"), _) => {
-                let why = "rejecting suffix in input: ";
-                return Err(format!("{why}{} (consider using --from)", marked(word)));
+                let reason = "rejecting suffix in input: ";
+                return Err(format!("{reason}{} (consider using --from)", marked(word)));
             }
             _ => return Err(format!("invalid suffix in input: {}", marked(word))),
         };
@@ -77,7 +77,7 @@ impl Numfmt {
         }
     }
 
-    fn shown(&self, number: f64) -> String {
+    fn format_number(&self, number: f64) -> String {
         let directive = self.args.value('F').and_then(|format| {
             let (before, rest) = format.split_once('%')?;
             Directive::read(rest, &mut || 0).map(|(directive, after)| (before, directive, after))
@@ -106,7 +106,7 @@ impl Numfmt {
         match directive {
             Some((before, directive, after)) => {
                 let value = if power > 0 { self.rounded(value * 100.0) / 100.0 } else { value };
-                format!("{before}{}{unit}{suffix}{after}", directive.real(value))
+                format!("{before}{}{unit}{suffix}{after}", directive.format_float(value))
             }
             None if power > 0 && digits.abs() < 10.0 => format!("{digits:.1}{unit}{suffix}"),
             None => format!("{digits}{unit}{suffix}"),
@@ -136,7 +136,7 @@ impl Numfmt {
         };
         if let Some(part) = parts.get_mut(field - 1) {
             let word = part.trim_start();
-            let number = self.shown(self.read(word)?);
+            let number = self.format_number(self.read(word)?);
             let blanks = part.len() - word.len();
             let padding = self.args.value('p').and_then(|p| p.parse::<i64>().ok());
             *part = match padding {

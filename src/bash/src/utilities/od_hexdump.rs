@@ -11,7 +11,7 @@ use ottla_command::pad;
 
 /// An output type, as given to `-t`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Kind {
+struct OutputType {
     /// `a`, `c`, `d`, `o`, `u` or `x`.
     letter: char,
     /// The bytes per value.
@@ -33,12 +33,12 @@ struct Address {
 /// `od` and `hexdump`.
 #[derive(Clone, Debug)]
 pub struct Dump {
-    kinds: Vec<Kind>,
+    kinds: Vec<OutputType>,
     address: Address,
     /// Bytes in a row.
     row: usize,
     skip: usize,
-    left: usize,
+    remaining: usize,
     /// `-v`: shows repeated rows.
     all: bool,
     /// `hexdump` pads short rows and prints nothing for empty input.
@@ -50,19 +50,19 @@ pub struct Dump {
     last: Option<Vec<u8>>,
     starred: bool,
     /// Whether any input was opened.
-    begun: bool,
+    started: bool,
 }
 
 /// A format unit of `hexdump -e`: iteration count, byte count and format.
 #[derive(Clone, Debug)]
 struct Format {
-    times: usize,
+    iterations: usize,
     size: usize,
     text: String,
 }
 
 /// The maximum iteration count in `-e`.
-const MAX_TIMES: usize = 4096;
+const MAX_ITERATIONS: usize = 4096;
 
 const NAMES: [&str; 33] = [
     "nul", "soh", "stx", "etx", "eot", "enq", "ack", "bel", "bs", "ht", "nl", "vt", "ff", "cr", "so", "si", "dle",
@@ -80,8 +80,8 @@ fn width(letter: char, size: usize) -> usize {
 }
 
 /// Parses a `-t` value such as `x1`, `d4z` or `x1c`.
-fn kinds(text: &str) -> Result<Vec<Kind>, String> {
-    let (mut all, mut rest) = (Vec::new(), text);
+fn kinds(text: &str) -> Result<Vec<OutputType>, String> {
+    let (mut result, mut rest) = (Vec::new(), text);
     while let Some(letter) = rest.chars().next() {
         if !"acdoux".contains(letter) {
             return Err(format!("invalid character '{letter}' in type string {}", marked(text)));
@@ -104,11 +104,11 @@ fn kinds(text: &str) -> Result<Vec<Kind>, String> {
             ));
         }
         rest = if "ac".contains(letter) { rest } else { &rest[digits..] };
-        let shows = rest.starts_with('z');
-        rest = &rest[usize::from(shows)..];
-        all.push(Kind { letter, size, width: width(letter, size) + 1, text: shows });
+        let show_text = rest.starts_with('z');
+        rest = &rest[usize::from(show_text)..];
+        result.push(OutputType { letter, size, width: width(letter, size) + 1, text: show_text });
     }
-    Ok(all)
+    Ok(result)
 }
 
 fn number(args: &Args, letter: char, default: usize) -> Result<usize, String> {
@@ -130,11 +130,12 @@ fn number(args: &Args, letter: char, default: usize) -> Result<usize, String> {
 const MAX_ROW: usize = 1 << 20;
 
 impl Dump {
-    fn new(args: &Args, kinds: Vec<Kind>, address: Address) -> Result<Dump, String> {
+    fn new(args: &Args, kinds: Vec<OutputType>, address: Address) -> Result<Dump, String> {
         // Align the columns of all output types.
-        let each = kinds.iter().map(|kind| kind.width.div_ceil(kind.size)).max().unwrap_or(0);
+        let byte_width = kinds.iter().map(|kind| kind.width.div_ceil(kind.size)).max().unwrap_or(0);
         let several = kinds.len() > 1;
-        let wide = |kind: Kind| Kind { width: if several { each * kind.size } else { kind.width }, ..kind };
+        let wide =
+            |kind: OutputType| OutputType { width: if several { byte_width * kind.size } else { kind.width }, ..kind };
         let skip = number(args, if args.value('s').is_some() { 's' } else { 'j' }, 0)?;
         let row = number(args, 'w', 16)?.max(1);
         if row > MAX_ROW {
@@ -145,7 +146,7 @@ impl Dump {
             address,
             row,
             skip,
-            left: number(args, if args.value('n').is_some() { 'n' } else { 'N' }, usize::MAX)?,
+            remaining: number(args, if args.value('n').is_some() { 'n' } else { 'N' }, usize::MAX)?,
             all: args.has('v'),
             hexdump: false,
             canonical: false,
@@ -154,20 +155,20 @@ impl Dump {
             data: Vec::new(),
             last: None,
             starred: false,
-            begun: false,
+            started: false,
         })
     }
 }
 
 /// Reads the arguments of `od`.
 pub fn od(args: &[String]) -> Parsed<Dump> {
-    let wrong = |message: String| Failure::new(1, message);
+    let invalid = |message: String| Failure::new(1, message);
     // The value of `-w` is optional.
     let args: Vec<String> = args.iter().map(|a| if a == "-w" { "-w32".to_owned() } else { a.clone() }).collect();
-    let mut args = args::parse("od", &args).map_err(wrong)?;
+    let mut args = args::parse("od", &args).map_err(invalid)?;
     let files = std::mem::take(&mut args.operands);
-    let mut all = Vec::new();
-    let mut typed = args.values('t');
+    let mut result = Vec::new();
+    let mut type_args = args.values('t');
     for letter in args.letters() {
         let short = match letter {
             'a' => "a",
@@ -179,13 +180,13 @@ pub fn od(args: &[String]) -> Parsed<Dump> {
             'o' => "o2",
             's' => "d2",
             'x' => "x2",
-            't' => typed.next().unwrap_or_default(),
+            't' => type_args.next().unwrap_or_default(),
             _ => continue,
         };
-        all.extend(kinds(short).map_err(wrong)?);
+        result.extend(kinds(short).map_err(invalid)?);
     }
-    if all.is_empty() {
-        all.extend(kinds("o2").map_err(wrong)?);
+    if result.is_empty() {
+        result.extend(kinds("o2").map_err(invalid)?);
     }
     let address = match args.value('A').unwrap_or("o") {
         "x" => Address { radix: 'x', width: 6 },
@@ -194,10 +195,10 @@ pub fn od(args: &[String]) -> Parsed<Dump> {
         "n" => Address { radix: 'n', width: 0 },
         other => {
             let what = "it must be one character from [doxn]";
-            return Err(wrong(format!("invalid output address radix '{other}'; {what}")));
+            return Err(invalid(format!("invalid output address radix '{other}'; {what}")));
         }
     };
-    Ok((Dump::new(&args, all, address).map_err(wrong)?, files))
+    Ok((Dump::new(&args, result, address).map_err(invalid)?, files))
 }
 
 /// Reads the arguments of `hd`.
@@ -207,10 +208,10 @@ pub fn hd(args: &[String]) -> Parsed<Dump> {
 
 /// Reads the arguments of `hexdump`.
 pub fn hexdump(args: &[String]) -> Parsed<Dump> {
-    let wrong = |message: String| Failure::new(1, message);
-    let args = args::parse("hexdump", args).map_err(wrong)?;
-    let kind = |letter, size, width| Kind { letter, size, width, text: false };
-    let shown = match args.letters().filter(|letter| "bcdox".contains(*letter)).last() {
+    let invalid = |message: String| Failure::new(1, message);
+    let args = args::parse("hexdump", args).map_err(invalid)?;
+    let kind = |letter, size, width| OutputType { letter, size, width, text: false };
+    let output_type = match args.letters().filter(|letter| "bcdox".contains(*letter)).last() {
         Some('b') => kind('o', 1, 4),
         Some('c') => kind('c', 1, 4),
         Some('d') => kind('u', 2, 8),
@@ -220,8 +221,8 @@ pub fn hexdump(args: &[String]) -> Parsed<Dump> {
     };
     let canonical = args.has('C');
     let address = Address { radix: 'x', width: if canonical { 8 } else { 7 } };
-    let mut dump = Dump::new(&args, vec![shown], address).map_err(wrong)?;
-    let formats = args.values('e').map(formats).collect::<Result<Vec<_>, _>>().map_err(wrong)?;
+    let mut dump = Dump::new(&args, vec![output_type], address).map_err(invalid)?;
+    let formats = args.values('e').map(formats).collect::<Result<Vec<_>, _>>().map_err(invalid)?;
     (dump.hexdump, dump.canonical, dump.formats) = (true, canonical, formats.concat());
     Ok((dump, args.operands))
 }
@@ -229,30 +230,30 @@ pub fn hexdump(args: &[String]) -> Parsed<Dump> {
 /// The parts of `-e`: `16/1 "%02x " "\n"`.
 fn formats(text: &str) -> Result<Vec<Format>, String> {
     let bad = || format!("bad format {{{text}}}");
-    let (mut all, mut rest) = (Vec::new(), text.trim());
+    let (mut result, mut rest) = (Vec::new(), text.trim());
     while !rest.is_empty() {
         let (counts, quoted) = rest.split_once('"').ok_or_else(bad)?;
         let (inner, after) = quoted.split_once('"').ok_or_else(bad)?;
-        let (times, size) = counts.trim().split_once('/').unwrap_or((counts.trim(), "1"));
+        let (iterations, size) = counts.trim().split_once('/').unwrap_or((counts.trim(), "1"));
         let number = |text: &str| if text.is_empty() { Ok(1) } else { text.parse().map_err(|_| bad()) };
         let text = String::from_utf8_lossy(&super::escape::plain(inner, super::escape::TR)).into_owned();
-        let (times, size): (usize, usize) = (number(times)?, number(size)?);
+        let (iterations, size): (usize, usize) = (number(iterations)?, number(size)?);
         if let Some(limit_error) = format_limit_error(&text)
-            .or((times > MAX_TIMES).then(|| super::limit_message(MAX_TIMES, super::Limit::Repetitions)))
+            .or((iterations > MAX_ITERATIONS).then(|| super::limit_message(MAX_ITERATIONS, super::Limit::Repetitions)))
         {
             return Err(limit_error);
         }
         if !(1..=8).contains(&size) {
             return Err(bad());
         }
-        all.push(Format { times, size, text });
+        result.push(Format { iterations, size, text });
         rest = after.trim_start();
     }
-    Ok(all)
+    Ok(result)
 }
 
-impl Kind {
-    fn shown(&self, bytes: &[u8]) -> String {
+impl OutputType {
+    fn format_value(&self, bytes: &[u8]) -> String {
         let value = bytes.iter().rev().fold(0u64, |value, byte| value << 8 | u64::from(*byte));
         let digits = width(self.letter, self.size);
         let text = match self.letter {
@@ -319,7 +320,7 @@ impl Dump {
         }
         let mut before = self.address();
         for kind in &self.kinds {
-            let cells: String = row.chunks(kind.size).map(|bytes| kind.shown(bytes)).collect();
+            let cells: String = row.chunks(kind.size).map(|bytes| kind.format_value(bytes)).collect();
             let full = self.row.div_ceil(kind.size) * kind.width;
             let padded = if kind.text || self.hexdump { pad::left(&cells, full) } else { cells };
             let text = if kind.text { format!("  >{}<", letters(row)) } else { String::new() };
@@ -332,11 +333,11 @@ impl Dump {
     fn print_formats(&self, io: &mut Io<'_, '_>) -> u8 {
         let mut rest = self.data.as_slice();
         // Formats without a directive read nothing.
-        let reads = self.formats.iter().any(|format| format.times > 0 && format.text.contains('%'));
+        let reads = self.formats.iter().any(|format| format.iterations > 0 && format.text.contains('%'));
         while reads && !rest.is_empty() {
             for format in &self.formats {
-                for time in 1..=format.times {
-                    let is_last = time == format.times && time > 1;
+                for iteration in 1..=format.iterations {
+                    let is_last = iteration == format.iterations && iteration > 1;
                     let text =
                         format.text.strip_suffix(char::is_whitespace).filter(|_| is_last).unwrap_or(&format.text);
                     let Some((before, after)) = text.split_once('%') else {
@@ -365,7 +366,7 @@ fn converted(bytes: &[u8], format: &str) -> String {
     let value = bytes.iter().rev().fold(0u64, |value, byte| value << 8 | u64::from(*byte));
     let text = match bytes {
         [] => directive.text(""),
-        _ if directive.is_integer() => directive.whole(value.into()),
+        _ if directive.is_integer() => directive.format_integer(value.into()),
         _ => directive.text(&char::from(value as u8).to_string()),
     };
     text + after
@@ -375,26 +376,26 @@ impl Filter for Dump {
     const RAW: bool = true;
 
     fn standard_input(&mut self) {
-        self.begun = true;
+        self.started = true;
     }
 
     fn file(&mut self, _: &mut Io<'_, '_>, _: &str) {
-        self.begun = true;
+        self.started = true;
     }
 
     fn take(&mut self, io: &mut Io<'_, '_>, data: &[u8]) -> Option<u8> {
-        let passed = data.len().min(self.skip);
-        self.skip -= passed;
-        let now = &data[passed..];
-        let now = &now[..now.len().min(self.left)];
-        self.left -= now.len();
-        self.data.extend_from_slice(now);
+        let skipped = data.len().min(self.skip);
+        self.skip -= skipped;
+        let chunk = &data[skipped..];
+        let chunk = &chunk[..chunk.len().min(self.remaining)];
+        self.remaining -= chunk.len();
+        self.data.extend_from_slice(chunk);
         while self.formats.is_empty() && self.data.len() >= self.row {
             let rest = self.data.split_off(self.row);
             let row = std::mem::replace(&mut self.data, rest);
             self.print(io, row);
         }
-        (self.left == 0).then(|| self.end(io))
+        (self.remaining == 0).then(|| self.end(io))
     }
 
     fn end(&mut self, io: &mut Io<'_, '_>) -> u8 {
@@ -405,7 +406,7 @@ impl Filter for Dump {
         if !row.is_empty() {
             self.print(io, row);
         }
-        if self.begun && self.address.radix != 'n' && !(self.hexdump && self.last.is_none()) {
+        if self.started && self.address.radix != 'n' && !(self.hexdump && self.last.is_none()) {
             io.line(self.address());
         }
         0

@@ -46,7 +46,7 @@ pub fn echo(args: &[String]) -> Vec<u8> {
     }
     let text = words.join(" ");
     let (mut out, ended) = match escapes {
-        true => escaped(&text, escape::ECHO, ""),
+        true => decode_escapes(&text, escape::ECHO, ""),
         false => (text.into_bytes(), false),
     };
     if newline && !ended {
@@ -56,11 +56,11 @@ pub fn echo(args: &[String]) -> Vec<u8> {
 }
 
 /// Decodes escapes and returns whether `\c` ended the text. An unknown escape keeps its backslash unless its character is in
-/// `alone`.
-fn escaped(text: &str, known: escape::Known, alone: &str) -> (Vec<u8>, bool) {
+/// `literals`.
+fn decode_escapes(text: &str, supported: escape::EscapeSet, literals: &str) -> (Vec<u8>, bool) {
     let mut ended = false;
-    let out = escape::bytes(text, known, |out, rest| match rest.first() {
-        Some('c') if known != escape::PRINTF => {
+    let out = escape::bytes(text, supported, |out, rest| match rest.first() {
+        Some('c') if supported != escape::PRINTF => {
             ended = true;
             None
         }
@@ -68,7 +68,7 @@ fn escaped(text: &str, known: escape::Known, alone: &str) -> (Vec<u8>, bool) {
             out.push(b'\\');
             Some(1)
         }
-        Some(c) if alone.contains(*c) => {
+        Some(c) if literals.contains(*c) => {
             push(out, *c);
             Some(1)
         }
@@ -83,11 +83,11 @@ fn escaped(text: &str, known: escape::Known, alone: &str) -> (Vec<u8>, bool) {
 /// The output and errors of `printf`. The format is reused while arguments remain.
 pub fn printf(format: &str, args: &[String], now_ms: i64) -> (Vec<u8>, Vec<String>) {
     let (mut out, mut errors) = (Vec::new(), Vec::new());
-    let mut left = args.iter();
+    let mut remaining = args.iter();
     loop {
-        let before = left.len();
-        let should_continue = push_format(&mut out, &mut errors, format, &mut left, now_ms);
-        if !should_continue || left.len() == 0 || left.len() == before {
+        let before = remaining.len();
+        let should_continue = push_format(&mut out, &mut errors, format, &mut remaining, now_ms);
+        if !should_continue || remaining.len() == 0 || remaining.len() == before {
             return (out, errors);
         }
     }
@@ -99,7 +99,7 @@ fn code(text: &str) -> Option<i64> {
 }
 
 /// Parses an integer argument: decimal, hex, octal or a quoted character.
-fn whole(text: &str, errors: &mut Vec<String>) -> i64 {
+fn parse_integer(text: &str, errors: &mut Vec<String>) -> i64 {
     let trimmed = text.trim_start();
     if let Some(code) = code(trimmed) {
         return code;
@@ -121,7 +121,7 @@ fn whole(text: &str, errors: &mut Vec<String>) -> i64 {
     if trimmed.starts_with('-') { -value } else { value }
 }
 
-fn real_number(text: &str, errors: &mut Vec<String>) -> f64 {
+fn parse_float(text: &str, errors: &mut Vec<String>) -> f64 {
     if let Some(code) = code(text.trim_start()) {
         return code as f64;
     }
@@ -145,7 +145,7 @@ fn push_format(
 ) -> bool {
     let mut rest = format;
     while let Some(at) = rest.find('%') {
-        out.extend(escaped(&rest[..at], escape::PRINTF, "\"'?").0);
+        out.extend(decode_escapes(&rest[..at], escape::PRINTF, "\"'?").0);
         rest = &rest[at + 1..];
         if out.len() > MAX_PRINTED {
             errors.push(super::limit_message(MAX_PRINTED, super::Limit::Bytes));
@@ -157,9 +157,9 @@ fn push_format(
             continue;
         }
         if let Some((format, after)) = rest.strip_prefix('(').and_then(|inner| inner.split_once(")T")) {
-            let seconds = args.next().map_or(-1, |arg| whole(arg, errors));
+            let seconds = args.next().map_or(-1, |arg| parse_integer(arg, errors));
             let ms = if seconds < 0 { now_ms } else { seconds.saturating_mul(1000) };
-            match super::format::dated(ms, format) {
+            match super::format::format_date(ms, format) {
                 Ok(text) => out.extend_from_slice(text.as_bytes()),
                 Err(limit_error) => errors.push(limit_error),
             }
@@ -183,7 +183,7 @@ fn push_format(
         let arg = args.next().map_or("", String::as_str);
         let text = match directive.letter {
             'b' => {
-                let (text, ended) = escaped(arg, escape::BOTH, "\"'?");
+                let (text, ended) = decode_escapes(arg, escape::PRINTF_B, "\"'?");
                 out.extend(text);
                 if ended {
                     return false;
@@ -193,12 +193,12 @@ fn push_format(
             'c' => directive.text(&arg.chars().take(1).collect::<String>()),
             'q' => directive.text(&quoted(arg)),
             's' => directive.text(arg),
-            _ if directive.is_integer() => directive.whole(whole(arg, errors).into()),
-            _ => directive.real(real_number(arg, errors)),
+            _ if directive.is_integer() => directive.format_integer(parse_integer(arg, errors).into()),
+            _ => directive.format_float(parse_float(arg, errors)),
         };
         out.extend_from_slice(text.as_bytes());
     }
-    out.extend(escaped(rest, escape::PRINTF, "\"'?").0);
+    out.extend(decode_escapes(rest, escape::PRINTF, "\"'?").0);
     true
 }
 

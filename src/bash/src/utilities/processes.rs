@@ -63,9 +63,9 @@ impl Row {
 }
 
 /// All processes except the caller, in PID order.
-fn others(io: &Io<'_, '_>, catalogue: Catalogue) -> Vec<Row> {
-    let own = io.cx.pid();
-    io.cx.processes().values().filter(|info| info.pid != own).map(|info| Row::new(io, catalogue, info)).collect()
+fn other_processes(io: &Io<'_, '_>, catalogue: Catalogue) -> Vec<Row> {
+    let own_pid = io.cx.pid();
+    io.cx.processes().values().filter(|info| info.pid != own_pid).map(|info| Row::new(io, catalogue, info)).collect()
 }
 
 /// `jps`.
@@ -75,7 +75,7 @@ pub fn jps(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
         Err(code) => return code,
     };
     let mut lines = Vec::new();
-    for row in others(io, invocation.env.catalogue) {
+    for row in other_processes(io, invocation.env.catalogue) {
         let Some(class) = row.class else { continue };
         let class = if args.has('l') { class.as_str() } else { class.rsplit('.').next().unwrap_or(&class) };
         let arguments = if args.has('m') { row.arguments } else { String::new() };
@@ -101,8 +101,8 @@ pub fn ps(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
         io.error(format!("error: unsupported option {word}"));
         return 1;
     }
-    let asked = numbers.iter().map(String::as_str).chain(args.values('p')).flat_map(|list| list.split(','));
-    let asked: Vec<u32> = asked.filter_map(|pid| pid.parse().ok()).collect();
+    let pids = numbers.iter().map(String::as_str).chain(args.values('p')).flat_map(|list| list.split(','));
+    let pids: Vec<u32> = pids.filter_map(|pid| pid.parse().ok()).collect();
     let by_user = letters.iter().any(|word| word.contains('u'));
     io.line(match () {
         () if by_user => "USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND",
@@ -111,7 +111,7 @@ pub fn ps(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     });
     let row = |info| Row::new(io, invocation.env.catalogue, info);
     let mut rows: Vec<Row> = io.cx.processes().values().map(row).collect();
-    rows.retain(|row| asked.is_empty() || asked.contains(&row.pid.0));
+    rows.retain(|row| pids.is_empty() || pids.contains(&row.pid.0));
     for row in &rows {
         let (pid, state, command) = (row.pid.0, row.state(), row.command());
         let (hours, minutes, seconds) = (row.seconds / 3600, row.seconds / 60, row.seconds % 60);
@@ -147,11 +147,11 @@ fn matching_processes(io: &mut Io<'_, '_>, catalogue: Catalogue, args: &Args) ->
         }
     };
     let flags = Flags { ignore_case: args.has('i'), ..Flags::default() };
-    let whole = if args.has('x') { MatchScope::Line } else { MatchScope::Part };
-    let pattern = Regex::whole(text, Dialect::Extended, flags, whole);
-    let Ok(pattern) = pattern.or_else(|_| Regex::literal(text, flags, whole)) else { return Err(2) };
+    let scope = if args.has('x') { MatchScope::Line } else { MatchScope::Part };
+    let pattern = Regex::with_scope(text, Dialect::Extended, flags, scope);
+    let Ok(pattern) = pattern.or_else(|_| Regex::literal(text, flags, scope)) else { return Err(2) };
     let subject = |row: &Row| if args.has('f') { row.command() } else { row.program.clone() };
-    let mut rows = others(io, catalogue);
+    let mut rows = other_processes(io, catalogue);
     rows.retain(|row| pattern.is_match(subject(row).as_bytes()).unwrap_or(false) != args.has('v'));
     rows.sort_by_key(|row| (row.started_ms, row.pid));
     if args.has('n') {
@@ -172,7 +172,7 @@ pub fn pgrep(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
         Ok(found) => found,
         Err(_) => return 2,
     };
-    let shown = |row: &Row| match () {
+    let format_row = |row: &Row| match () {
         () if args.has('a') => format!("{} {}", row.pid.0, row.command()),
         () if args.has('l') => format!("{} {}", row.pid.0, row.program),
         () => row.pid.0.to_string(),
@@ -180,7 +180,7 @@ pub fn pgrep(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     if args.has('c') {
         io.line(rows.len().to_string());
     } else if !rows.is_empty() {
-        io.line(rows.iter().map(shown).collect::<Vec<_>>().join(args.value('d').unwrap_or("\n")));
+        io.line(rows.iter().map(format_row).collect::<Vec<_>>().join(args.value('d').unwrap_or("\n")));
     }
     u8::from(rows.is_empty())
 }
@@ -188,16 +188,16 @@ pub fn pgrep(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
 /// `pkill`.
 pub fn pkill(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     // getopt cannot parse `-9` or `-KILL`.
-    let named = |word: &String| word.strip_prefix('-').and_then(Signal::parse);
-    let mut signal = invocation.args.iter().find_map(named).unwrap_or(Signal::Terminate);
-    let words = invocation.args.iter().filter(|word| named(word).is_none()).cloned().collect();
+    let parse_signal = |word: &String| word.strip_prefix('-').and_then(Signal::parse);
+    let mut signal = invocation.args.iter().find_map(parse_signal).unwrap_or(Signal::Terminate);
+    let words = invocation.args.iter().filter(|word| parse_signal(word).is_none()).cloned().collect();
     let Ok(args) = args(io, &Invocation { args: words, ..invocation.clone() }) else { return 2 };
     if let Some(name) = args.value('s') {
-        let Some(given) = Signal::parse(name) else {
+        let Some(parsed) = Signal::parse(name) else {
             io.error(format!("Unknown signal \"{name}\"."));
             return 2;
         };
-        signal = given;
+        signal = parsed;
     }
     let rows = match matching_processes(io, invocation.env.catalogue, &args) {
         Ok(rows) => rows,

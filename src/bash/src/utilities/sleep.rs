@@ -12,12 +12,12 @@ use std::any::Any;
 #[derive(Clone, Debug)]
 struct Sleep {
     args: Vec<String>,
-    until: Option<Time>,
+    deadline: Option<Time>,
 }
 
 /// The program `sleep`.
 pub fn start(invocation: &Invocation) -> Program {
-    ready(Sleep { args: invocation.args.clone(), until: None }, false)
+    ready(Sleep { args: invocation.args.clone(), deadline: None }, false)
 }
 
 impl Sleep {
@@ -41,7 +41,7 @@ impl Sleep {
         io.finish();
         match code {
             Some(code) => cx.exit(code),
-            None => self.until = Some(cx.now() + total),
+            None => self.deadline = Some(cx.now() + total),
         }
     }
 }
@@ -61,7 +61,7 @@ impl Process for Sleep {
     }
 
     fn next_wakeup(&self) -> Option<Time> {
-        self.until
+        self.deadline
     }
 
     fn boxed_clone(&self) -> Box<dyn Process> {

@@ -10,7 +10,7 @@ use ottla_command::{calendar::MONTHS, files::resolve};
 use std::cmp::Ordering;
 
 /// The ordering options.
-const ORDERS: &str = "nghVMfdbriR";
+const ORDER_FLAGS: &str = "nghVMfdbriR";
 
 /// `sort`.
 #[derive(Clone, Debug)]
@@ -23,28 +23,28 @@ pub struct Sort {
 }
 
 /// A 1-based field and character position. Character 0 means the end of the field.
-type Place = (usize, usize);
+type KeyPosition = (usize, usize);
 
 /// A sort key: a field range and its ordering options.
 #[derive(Clone, Debug)]
 struct Key {
-    from: Place,
-    to: Option<Place>,
-    letters: String,
+    from: KeyPosition,
+    to: Option<KeyPosition>,
+    modifiers: String,
 }
 
 impl Key {
     fn read(text: &str, common: &str) -> Result<Key, Failure> {
-        let wrong = |message: String| Failure::new(2, message);
+        let failure = |message: String| Failure::new(2, message);
         let field = |part: &str, first: bool| {
             let count = |text: &str| text.bytes().take_while(u8::is_ascii_digit).count();
             let digits = count(part);
             let (number, mut rest) = part.split_at(digits);
             let invalid =
-                || wrong(format!("invalid number at field start: invalid count at start of {}", marked(text)));
+                || failure(format!("invalid number at field start: invalid count at start of {}", marked(text)));
             let number = number.parse::<usize>().map_err(|_| invalid())?;
             if number == 0 {
-                return Err(wrong(format!("field number is zero: invalid field specification {}", marked(text))));
+                return Err(failure(format!("field number is zero: invalid field specification {}", marked(text))));
             }
             let mut character = usize::from(first);
             if let Some(after) = rest.strip_prefix('.') {
@@ -52,9 +52,9 @@ impl Key {
                 character = after[..digits].parse().map_err(|_| invalid())?;
                 rest = &after[digits..];
             }
-            if let Some(letter) = rest.chars().find(|c| !ORDERS.contains(*c)) {
+            if let Some(letter) = rest.chars().find(|c| !ORDER_FLAGS.contains(*c)) {
                 let _ = letter;
-                return Err(wrong(format!(
+                return Err(failure(format!(
                     "stray character in field spec: invalid field specification {}",
                     marked(text)
                 )));
@@ -62,13 +62,13 @@ impl Key {
             Ok(((number, character), rest.to_owned()))
         };
         let (first, second) = text.split_once(',').map_or((text, None), |(f, s)| (f, Some(s)));
-        let (from, mut letters) = field(first, true)?;
+        let (from, mut modifiers) = field(first, true)?;
         let to = second.map(|second| field(second, false)).transpose()?;
-        letters.extend(to.iter().map(|(_, letters)| letters.as_str()));
-        if letters.is_empty() {
-            common.clone_into(&mut letters);
+        modifiers.extend(to.iter().map(|(_, modifiers)| modifiers.as_str()));
+        if modifiers.is_empty() {
+            common.clone_into(&mut modifiers);
         }
-        Ok(Key { from, to: to.map(|(to, _)| to), letters })
+        Ok(Key { from, to: to.map(|(to, _)| to), modifiers })
     }
 }
 
@@ -76,10 +76,10 @@ impl Key {
 pub fn sort(args: &[String]) -> Parsed<Sort> {
     let mut args = args::parse("sort", args).map_err(|m| Failure::new(2, m))?;
     let files = std::mem::take(&mut args.operands);
-    let common: String = ORDERS.chars().filter(|letter| args.has(*letter)).collect();
+    let common: String = ORDER_FLAGS.chars().filter(|letter| args.has(*letter)).collect();
     let mut keys = args.values('k').map(|key| Key::read(key, &common)).collect::<Result<Vec<_>, _>>()?;
     if keys.is_empty() {
-        keys.push(Key { from: (0, 0), to: None, letters: common });
+        keys.push(Key { from: (0, 0), to: None, modifiers: common });
     }
     let separator = match args.value('t') {
         None => None,
@@ -94,44 +94,44 @@ pub fn sort(args: &[String]) -> Parsed<Sort> {
 }
 
 /// A decimal of any length, without a plus sign or exponent.
-struct Digits<'a> {
+struct Decimal<'a> {
     negative: bool,
     /// The integer digits without leading zeros. `decimals` has no trailing zeros.
-    whole: &'a [u8],
+    integer: &'a [u8],
     decimals: &'a [u8],
     /// The unit's rank (K = 1, M = 2, …), or 0 without a unit.
     unit: usize,
 }
 
-impl<'a> Digits<'a> {
-    fn read(text: &'a [u8]) -> Digits<'a> {
+impl<'a> Decimal<'a> {
+    fn read(text: &'a [u8]) -> Decimal<'a> {
         let text = &text[text.iter().take_while(|byte| b" \t\n".contains(byte)).count()..];
         let (negative, text) = text.strip_prefix(b"-").map_or((false, text), |rest| (true, rest));
         let digits = |text: &[u8]| text.iter().take_while(|byte| byte.is_ascii_digit()).count();
-        let (whole, rest) = text.split_at(digits(text));
+        let (integer, rest) = text.split_at(digits(text));
         let (decimals, rest) = match rest.strip_prefix(b".") {
             Some(rest) => rest.split_at(digits(rest)),
             None => (&rest[..0], rest),
         };
-        let first = whole.iter().take_while(|byte| **byte == b'0').count();
+        let first = integer.iter().take_while(|byte| **byte == b'0').count();
         let last = decimals.iter().rposition(|byte| *byte != b'0').map_or(0, |at| at + 1);
-        let (whole, decimals) = (&whole[first..], &decimals[..last]);
+        let (integer, decimals) = (&integer[first..], &decimals[..last]);
         let unit = rest.first().and_then(|unit| "KMGTPEZY".find(char::from(unit.to_ascii_uppercase())));
-        let is_zero = whole.is_empty() && decimals.is_empty();
-        Digits { negative: negative && !is_zero, whole, decimals, unit: unit.map_or(0, |unit| unit + 1) }
+        let is_zero = integer.is_empty() && decimals.is_empty();
+        Decimal { negative: negative && !is_zero, integer, decimals, unit: unit.map_or(0, |unit| unit + 1) }
     }
 
     /// With `human`, units are compared first: 1M is greater than 900K.
-    fn compare(&self, other: &Digits<'_>, human: bool) -> Ordering {
-        let sign = |digits: &Digits<'_>| match (digits.negative, digits.whole.len() + digits.decimals.len()) {
+    fn compare(&self, other: &Decimal<'_>, human: bool) -> Ordering {
+        let sign = |digits: &Decimal<'_>| match (digits.negative, digits.integer.len() + digits.decimals.len()) {
             (true, _) => -1,
             (false, 0) => 0,
             (false, _) => 1,
         };
         let units = if human { self.unit.cmp(&other.unit) } else { Ordering::Equal };
         let size = units
-            .then(self.whole.len().cmp(&other.whole.len()))
-            .then_with(|| self.whole.cmp(other.whole))
+            .then(self.integer.len().cmp(&other.integer.len()))
+            .then_with(|| self.integer.cmp(other.integer))
             .then_with(|| self.decimals.cmp(other.decimals));
         match sign(self).cmp(&sign(other)) {
             Ordering::Equal if self.negative => size.reverse(),
@@ -142,7 +142,7 @@ impl<'a> Digits<'a> {
     }
 }
 
-fn general(a: &[u8], b: &[u8]) -> Ordering {
+fn compare_floats(a: &[u8], b: &[u8]) -> Ordering {
     let value = |text: &[u8]| float::leading(&String::from_utf8_lossy(text)).map(|(number, _)| number);
     // Non-numbers sort first.
     match (value(a), value(b)) {
@@ -157,7 +157,7 @@ fn month(text: &[u8]) -> usize {
 }
 
 /// Version order: digit runs compare numerically, letters precede other characters, and `~` precedes even the end.
-fn version(a: &[u8], b: &[u8]) -> Ordering {
+fn compare_versions(a: &[u8], b: &[u8]) -> Ordering {
     let weight = |byte: Option<&u8>| match byte {
         Some(b'~') => -1,
         None => 0,
@@ -225,7 +225,7 @@ impl Sort {
         let start = |field: usize| starts.get(field - 1).copied().unwrap_or(line.len());
         let after_blanks = |from: usize| {
             let blanks = line[from..].iter().take_while(|byte| byte.is_ascii_whitespace()).count();
-            from + if key.letters.contains('b') { blanks } else { 0 }
+            from + if key.modifiers.contains('b') { blanks } else { 0 }
         };
         let from = (after_blanks(start(key.from.0)) + key.from.1 - 1).min(line.len());
         let to = match key.to {
@@ -241,21 +241,21 @@ impl Sort {
 
     fn compare_by(&self, a: &[u8], b: &[u8], key: &Key) -> Ordering {
         let (mut x, mut y) = (self.part(a, key), self.part(b, key));
-        let has = |letter| key.letters.contains(letter);
+        let has = |letter| key.modifiers.contains(letter);
         if has('b') {
             (x, y) = (x.trim_ascii_start(), y.trim_ascii_start());
         }
-        let shown = |text: &[u8]| -> Vec<u8> {
-            let kept =
+        let normalize = |text: &[u8]| -> Vec<u8> {
+            let retained =
                 text.iter().filter(|byte| !has('d') || byte.is_ascii_alphanumeric() || matches!(byte, b' ' | b'\t'));
-            kept.map(|byte| if has('f') { byte.to_ascii_uppercase() } else { *byte }).collect()
+            retained.map(|byte| if has('f') { byte.to_ascii_uppercase() } else { *byte }).collect()
         };
         let order = match () {
-            () if has('n') || has('h') => Digits::read(x).compare(&Digits::read(y), has('h')),
-            () if has('g') => general(x, y),
+            () if has('n') || has('h') => Decimal::read(x).compare(&Decimal::read(y), has('h')),
+            () if has('g') => compare_floats(x, y),
             () if has('M') => month(x).cmp(&month(y)),
-            () if has('V') => version(stem(x), stem(y)).then_with(|| version(x, y)),
-            () if has('d') || has('f') => shown(x).cmp(&shown(y)),
+            () if has('V') => compare_versions(stem(x), stem(y)).then_with(|| compare_versions(x, y)),
+            () if has('d') || has('f') => normalize(x).cmp(&normalize(y)),
             () => x.cmp(y),
         };
         if has('r') { order.reverse() } else { order }
@@ -273,11 +273,11 @@ impl Sort {
 
     /// `-c` and `-C`: finds the first line that is out of order.
     fn check(&self, io: &mut Io<'_, '_>, lines: &[Vec<u8>]) -> u8 {
-        let wrong = lines.windows(2).position(|pair| {
+        let disorder = lines.windows(2).position(|pair| {
             let order = self.compare(&pair[0], &pair[1]);
             order.is_gt() || (order.is_eq() && self.args.has('u'))
         });
-        match wrong {
+        match disorder {
             None => 0,
             Some(at) => {
                 if self.args.has('c') {

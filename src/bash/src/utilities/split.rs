@@ -8,7 +8,7 @@ use super::{
 use ottla_command::files::resolve;
 
 /// The maximum number of output files.
-const MAX_PIECES: usize = 10_000;
+const MAX_FILES: usize = 10_000;
 
 /// A number of bytes with a unit: `10K`, `1M`, `1MB`.
 pub fn size(text: &str) -> Option<usize> {
@@ -31,7 +31,7 @@ const MAX_NAME: usize = 255;
 
 /// How to split the input.
 #[derive(Clone, Copy, Debug)]
-enum By {
+enum SplitMode {
     Lines(usize),
     Bytes(usize),
     Parts(usize),
@@ -41,7 +41,7 @@ enum By {
 #[derive(Clone, Debug)]
 pub struct Split {
     args: Args,
-    by: By,
+    mode: SplitMode,
     prefix: String,
     /// The suffix length.
     length: usize,
@@ -59,11 +59,11 @@ pub fn split(args: &[String]) -> Parsed<Split> {
             None => Err(Failure::new(1, format!("invalid number of {what}: {}", marked(text)))),
         },
     };
-    let by = match (number('l', "lines")?, number('b', "bytes")?, number('n', "chunks")?) {
-        (None, None, None) => By::Lines(1000),
-        (Some(lines), None, None) => By::Lines(lines),
-        (None, Some(bytes), None) => By::Bytes(bytes),
-        (None, None, Some(parts)) => By::Parts(parts),
+    let mode = match (number('l', "lines")?, number('b', "bytes")?, number('n', "chunks")?) {
+        (None, None, None) => SplitMode::Lines(1000),
+        (Some(lines), None, None) => SplitMode::Lines(lines),
+        (None, Some(bytes), None) => SplitMode::Bytes(bytes),
+        (None, None, Some(parts)) => SplitMode::Parts(parts),
         _ => return Err(Failure::new(1, args::try_help("cannot split in more than one way", "split"))),
     };
     let length = args.value('a').and_then(|a| a.parse().ok()).filter(|length| *length > 0).unwrap_or(2);
@@ -73,7 +73,7 @@ pub fn split(args: &[String]) -> Parsed<Split> {
     let mut operands = std::mem::take(&mut args.operands).into_iter();
     let file = operands.next().into_iter().collect();
     let prefix = operands.next().unwrap_or_else(|| "x".to_owned());
-    Ok((Split { args, by, prefix, length, cwd: String::new(), data: Vec::new() }, file))
+    Ok((Split { args, mode, prefix, length, cwd: String::new(), data: Vec::new() }, file))
 }
 
 impl Split {
@@ -104,20 +104,20 @@ impl Filter for Split {
 
     fn end(&mut self, io: &mut Io<'_, '_>) -> u8 {
         let data = std::mem::take(&mut self.data);
-        let pieces: Vec<Vec<u8>> = match self.by {
-            By::Bytes(size) => data.chunks(size).take(MAX_PIECES + 1).map(<[u8]>::to_vec).collect(),
-            By::Parts(parts) => {
+        let pieces: Vec<Vec<u8>> = match self.mode {
+            SplitMode::Bytes(size) => data.chunks(size).take(MAX_FILES + 1).map(<[u8]>::to_vec).collect(),
+            SplitMode::Parts(parts) => {
                 let size = data.len() / parts;
                 let end = |at: usize| if at + 1 == parts { data.len() } else { (at + 1) * size };
-                (0..parts.min(MAX_PIECES + 1)).map(|at| data[at * size..end(at)].to_vec()).collect()
+                (0..parts.min(MAX_FILES + 1)).map(|at| data[at * size..end(at)].to_vec()).collect()
             }
-            By::Lines(lines) => {
-                let all: Vec<&[u8]> = data.split_inclusive(|byte| *byte == b'\n').collect();
-                all.chunks(lines).map(<[&[u8]]>::concat).collect()
+            SplitMode::Lines(lines) => {
+                let input_lines: Vec<&[u8]> = data.split_inclusive(|byte| *byte == b'\n').collect();
+                input_lines.chunks(lines).map(<[&[u8]]>::concat).collect()
             }
         };
-        if pieces.len() > MAX_PIECES {
-            io.error(super::limit_message(MAX_PIECES, super::Limit::Files));
+        if pieces.len() > MAX_FILES {
+            io.error(super::limit_message(MAX_FILES, super::Limit::Files));
             return 1;
         }
         for (at, piece) in pieces.into_iter().enumerate() {

@@ -14,7 +14,7 @@ struct Timeout {
     invocation: Invocation,
     signal: Signal,
     child: Option<Pid>,
-    until: Option<Time>,
+    deadline: Option<Time>,
     timed_out: bool,
     /// How long after the signal the command is killed.
     kill_after: Option<u64>,
@@ -29,7 +29,7 @@ pub fn start(invocation: &Invocation) -> Program {
             invocation,
             signal: Signal::Terminate,
             child: None,
-            until: None,
+            deadline: None,
             timed_out: false,
             kill_after: None,
             preserve_status: false,
@@ -63,7 +63,7 @@ impl Timeout {
         let missing = (127, format!("failed to run command {}: No such file or directory", marked(&name)));
         let pid = command.spawn(cx, stdio).ok_or(missing)?;
         self.child = Some(pid);
-        self.until = (us > 0).then(|| cx.now() + us);
+        self.deadline = (us > 0).then(|| cx.now() + us);
         if let Some(terminal) = terminal {
             cx.share_foreground(terminal, vec![pid]);
         }
@@ -88,7 +88,7 @@ impl Process for Timeout {
             }
             Input::Wake => {
                 let signal = if self.timed_out { Signal::Kill } else { self.signal };
-                self.until = self.kill_after.take().filter(|us| *us > 0).map(|us| cx.now() + us);
+                self.deadline = self.kill_after.take().filter(|us| *us > 0).map(|us| cx.now() + us);
                 self.timed_out = true;
                 if let Some(child) = self.child {
                     cx.signal(child, signal);
@@ -110,7 +110,7 @@ impl Process for Timeout {
     }
 
     fn next_wakeup(&self) -> Option<Time> {
-        self.until
+        self.deadline
     }
 
     fn boxed_clone(&self) -> Box<dyn Process> {

@@ -37,8 +37,9 @@ pub fn tr(args: &[String]) -> Parsed<Tr> {
     let max = if delete && !squeeze { 1 } else { 2 };
     let min = if squeeze != delete { 1 } else { 2 };
     if let Some(extra) = args.operands.get(max) {
-        let why = if max == 1 { "\nOnly one string may be given when deleting without squeezing repeats." } else { "" };
-        return Err(usage(format!("extra operand {}{why}", marked(extra))));
+        let reason =
+            if max == 1 { "\nOnly one string may be given when deleting without squeezing repeats." } else { "" };
+        return Err(usage(format!("extra operand {}{reason}", marked(extra))));
     }
     if args.operands.len() < min {
         let Some(last) = args.operands.last() else { return Err(usage("missing operand".to_owned())) };
@@ -59,8 +60,9 @@ pub fn tr(args: &[String]) -> Parsed<Tr> {
     }
     let from = if args.has('t') { from.into_iter().take(to.len()).collect() } else { from };
     // Squeeze the last set, or its complement for a single set with `-c`.
-    let all_but = |set: &[u8]| (0..=255).filter(|byte| !set.contains(byte)).collect();
-    let squeezed = squeeze.then(|| second.unwrap_or_else(|| if complement { all_but(&from) } else { from.clone() }));
+    let complement_of = |set: &[u8]| (0..=255).filter(|byte| !set.contains(byte)).collect();
+    let squeezed =
+        squeeze.then(|| second.unwrap_or_else(|| if complement { complement_of(&from) } else { from.clone() }));
     Ok((Tr { from, to, squeezed, delete, complement, last: None }, Vec::new()))
 }
 
@@ -72,8 +74,8 @@ fn parts(set: &str) -> Result<Vec<Part>, String> {
         let c = chars[*at];
         *at += 1;
         match escape(&chars[*at..], escape::TR).filter(|_| c == '\\') {
-            Some((code, _, taken)) => {
-                *at += taken;
+            Some((code, _, consumed)) => {
+                *at += consumed;
                 code as u8
             }
             None if c == '\\' && *at < chars.len() => {
@@ -129,16 +131,16 @@ fn parts(set: &str) -> Result<Vec<Part>, String> {
 /// Expands a set. `[x*]` pads it to `length`.
 fn bytes(parts: &[Part], length: usize) -> Vec<u8> {
     let fixed: usize = parts.iter().map(|part| usize::from(!matches!(part, Part::Repeat(_, 0)))).sum();
-    let mut all = Vec::new();
+    let mut result = Vec::new();
     for part in parts {
         match part {
-            Part::Byte(byte) => all.push(*byte),
-            Part::Repeat(byte, 0) => all.extend(std::iter::repeat_n(*byte, length.saturating_sub(fixed))),
-            Part::Repeat(byte, count) => all.extend(std::iter::repeat_n(*byte, *count)),
-            Part::Class(class) => all.extend((0..=127).filter(|byte| class.has(char::from(*byte)))),
+            Part::Byte(byte) => result.push(*byte),
+            Part::Repeat(byte, 0) => result.extend(std::iter::repeat_n(*byte, length.saturating_sub(fixed))),
+            Part::Repeat(byte, count) => result.extend(std::iter::repeat_n(*byte, *count)),
+            Part::Class(class) => result.extend((0..=127).filter(|byte| class.has(char::from(*byte)))),
         }
     }
-    all
+    result
 }
 
 impl Filter for Tr {

@@ -24,8 +24,8 @@ pub struct Uniq {
 pub fn uniq(args: &[String]) -> Parsed<Uniq> {
     let mut args = args::parse("uniq", args).map_err(|m| Failure::new(1, m))?;
     let number = |letter, default, what: &str| {
-        let wrong = |text: &str| Failure::new(1, format!("{}: invalid number of {what}", marked(text)));
-        args.value(letter).map_or(Ok(default), |text| text.parse::<usize>().map_err(|_| wrong(text)))
+        let invalid = |text: &str| Failure::new(1, format!("{}: invalid number of {what}", marked(text)));
+        args.value(letter).map_or(Ok(default), |text| text.parse::<usize>().map_err(|_| invalid(text)))
     };
     let fields = number('f', 0, "fields to skip")?;
     let (chars, width) = (number('s', 0, "bytes to skip")?, number('w', usize::MAX, "bytes to compare")?);
@@ -46,11 +46,11 @@ impl Uniq {
             let word = rest[blanks..].iter().take_while(|byte| !byte.is_ascii_whitespace()).count();
             rest = &rest[blanks + word..];
         }
-        let kept = rest.iter().skip(self.chars).take(self.width);
-        kept.map(|byte| if self.args.has('i') { byte.to_ascii_lowercase() } else { *byte }).collect()
+        let retained = rest.iter().skip(self.chars).take(self.width);
+        retained.map(|byte| if self.args.has('i') { byte.to_ascii_lowercase() } else { *byte }).collect()
     }
 
-    fn put(&self, io: &mut Io<'_, '_>, line: &[u8]) {
+    fn write_line(&self, io: &mut Io<'_, '_>, line: &[u8]) {
         let text = [line, b"\n"].concat();
         match &self.output {
             None => io.write(&text),
@@ -68,8 +68,8 @@ impl Uniq {
             return;
         }
         match self.args.has('c') {
-            true => self.put(io, &[format!("{count:>7} ").as_bytes(), &line].concat()),
-            false => self.put(io, &line),
+            true => self.write_line(io, &[format!("{count:>7} ").as_bytes(), &line].concat()),
+            false => self.write_line(io, &line),
         }
     }
 }
@@ -95,9 +95,9 @@ impl Filter for Uniq {
             let (last, count) = self.last.take()?;
             if self.args.has('D') {
                 if count == 1 {
-                    self.put(io, &last);
+                    self.write_line(io, &last);
                 }
-                self.put(io, line);
+                self.write_line(io, line);
             }
             self.last = Some((last, count + 1));
             return None;

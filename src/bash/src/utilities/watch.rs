@@ -16,7 +16,7 @@ use std::any::Any;
 /// The minimum interval in microseconds, as in the real `watch`.
 const MIN_INTERVAL_US: u64 = 100_000;
 /// The maximum output per run, in bytes.
-const MAX_SHOWN: usize = 256 * 1024;
+const MAX_OUTPUT_BYTES: usize = 256 * 1024;
 
 #[derive(Clone, Debug)]
 struct Watch {
@@ -55,7 +55,7 @@ impl Watch {
             self.interval_us = interval.max(MIN_INTERVAL_US);
         }
         self.set_alternate_screen(cx, true);
-        self.begin(cx);
+        self.spawn_command(cx);
         Ok(())
     }
 
@@ -65,7 +65,7 @@ impl Watch {
         }
     }
 
-    fn begin(&mut self, cx: &mut Context<'_>) {
+    fn spawn_command(&mut self, cx: &mut Context<'_>) {
         let pipe = cx.pipe();
         cx.read_pipe(pipe);
         let script = self.args.operands.join(" ");
@@ -94,15 +94,15 @@ impl Watch {
         let changed = self.last.as_ref().is_some_and(|last| *last != printed);
         self.last = Some(printed);
         if self.args.has('g') && changed {
-            return self.leave(cx, 0);
+            return self.quit(cx, 0);
         }
         if self.args.has('e') && status.shell_code() != 0 {
-            return self.leave(cx, 8);
+            return self.quit(cx, 8);
         }
         self.wake = Some(cx.now() + self.interval_us);
     }
 
-    fn leave(&mut self, cx: &mut Context<'_>, code: u8) {
+    fn quit(&mut self, cx: &mut Context<'_>, code: u8) {
         if let Some(run) = &self.run {
             cx.signal(run.pid, Signal::Terminate);
         }
@@ -128,15 +128,15 @@ impl Process for Watch {
             }
             Input::Wake => {
                 self.wake = None;
-                self.begin(cx);
+                self.spawn_command(cx);
             }
-            Input::Signal(Signal::Interrupt) => self.leave(cx, 0),
-            Input::Signal(signal) => self.leave(cx, 128 + signal.number()),
+            Input::Signal(Signal::Interrupt) => self.quit(cx, 0),
+            Input::Signal(signal) => self.quit(cx, 128 + signal.number()),
             input => {
                 let Some(run) = &mut self.run else { return };
                 match input {
                     Input::Piped { pipe, data } if pipe == run.pipe => {
-                        let room = MAX_SHOWN.saturating_sub(run.printed.len());
+                        let room = MAX_OUTPUT_BYTES.saturating_sub(run.printed.len());
                         run.printed.extend_from_slice(&data[..data.len().min(room)]);
                     }
                     Input::PipeClosed { pipe } if pipe == run.pipe => run.closed = true,

@@ -6,7 +6,7 @@
 use super::{
     args::{self, Args},
     io::Io,
-    pages::{flag, long, valued},
+    pages::{flag, long, with_value},
 };
 use crate::messages::msg;
 use ottla_command::{
@@ -24,8 +24,8 @@ pub const WRAPPERS: [&str; 4] = ["docker", "docker-compose", "kubectl", "sudo"];
 
 /// The options of `docker compose` that come before `exec`.
 const COMPOSE_FLAGS: &[Flag] = &[
-    valued('f', "file", "FILE", ""),
-    valued('p', "project-name", "NAME", ""),
+    with_value('f', "file", "FILE", ""),
+    with_value('p', "project-name", "NAME", ""),
     long('d', "project-directory", "DIRECTORY", ""),
     long('e', "env-file", "FILE", ""),
     long('P', "profile", "NAME", ""),
@@ -37,14 +37,17 @@ pub fn docker(io: &mut Io<'_, '_>, call: &Invocation) -> Prepared {
     let words = subcommand(io.name, call);
     let Some((_, words)) = words.split_first().filter(|(command, _)| *command == "exec") else {
         let has_containers = io.cx.resolver().has_containers();
-        return Err(refuse(io, if has_containers { msg!(unsupported_docker_lab) } else { msg!(unsupported_docker) }));
+        return Err(fail_unprefixed(
+            io,
+            if has_containers { msg!(unsupported_docker_lab) } else { msg!(unsupported_docker) },
+        ));
     };
     let args = args::before_command("docker", words).map_err(|message| fail(io, &message))?;
     let [container, command @ ..] = args.operands.as_slice() else {
-        return Err(refuse(io, msg!(wrapper_docker_usage)));
+        return Err(fail_unprefixed(io, msg!(wrapper_docker_usage)));
     };
     let command = command.strip_prefix(&["--".to_owned()]).unwrap_or(command);
-    let mut inner = inner_call(call, command).ok_or_else(|| refuse(io, msg!(wrapper_docker_usage)))?;
+    let mut inner = inner_call(call, command).ok_or_else(|| fail_unprefixed(io, msg!(wrapper_docker_usage)))?;
     let variables = args.values('e').filter_map(|pair| pair.split_once('='));
     inner.env.variables.extend(variables.map(|(name, value)| (name.to_owned(), value.to_owned())));
     // Images install Kafka in different places, and its scripts work from any directory here.
@@ -77,13 +80,13 @@ fn without_compose_options(words: &[String]) -> Vec<String> {
 /// `kubectl`.
 pub fn kubectl(io: &mut Io<'_, '_>, call: &Invocation) -> Prepared {
     if !call.args.iter().take_while(|word| *word != "--").any(|word| word == "exec") {
-        return Err(refuse(io, msg!(unsupported_kubectl)));
+        return Err(fail_unprefixed(io, msg!(unsupported_kubectl)));
     }
     let args = args::parse("kubectl", &call.args).map_err(|message| fail(io, &message))?;
     // The operands are `exec`, the pod and the command.
     let pod = args.operands.get(1).map_or("", String::as_str);
     let inner = inner_call(call, args.operands.get(2..).unwrap_or_default());
-    let inner = inner.ok_or_else(|| refuse(io, msg!(wrapper_kubectl_usage)))?;
+    let inner = inner.ok_or_else(|| fail_unprefixed(io, msg!(wrapper_kubectl_usage)))?;
     run_in_container(io, pod, inner)
 }
 
@@ -94,7 +97,7 @@ pub fn sudo(io: &mut Io<'_, '_>, call: &Invocation) -> Prepared {
     let variables: Vec<(String, String)> = assignments.map(|(name, value)| (name.into(), value.into())).collect();
     let shell = (args.has('i') || args.has('s')).then(|| inner_call(call, &["bash".to_owned()])).flatten();
     let inner = inner_call(call, &args.operands[variables.len()..]).or(shell);
-    let mut inner = inner.ok_or_else(|| refuse(io, msg!(wrapper_sudo_usage)))?;
+    let mut inner = inner.ok_or_else(|| fail_unprefixed(io, msg!(wrapper_sudo_usage)))?;
     inner.env.variables.extend(variables);
     if inner.spec(io.cx, Stdio::null()).is_none() {
         return Err(fail(io, &format!("{}: command not found", inner.name)));
@@ -110,11 +113,14 @@ fn inner_call(call: &Invocation, command: &[String]) -> Option<Invocation> {
 fn run_in_container(io: &mut Io<'_, '_>, container: &str, inner: Invocation) -> Prepared {
     let has_containers = io.cx.resolver().has_containers();
     if has_containers && io.cx.containers().all(|name| name != container) {
-        return Err(refuse(io, &format!("Error response from daemon: No such container: {container}")));
+        return Err(fail_unprefixed(io, &format!("Error response from daemon: No such container: {container}")));
     }
     if inner.spec(io.cx, Stdio::null()).is_none() {
         let reason = format!("exec: \"{}\": executable file not found in $PATH", inner.name);
-        refuse(io, &format!("OCI runtime exec failed: exec failed: unable to start container process: {reason}"));
+        fail_unprefixed(
+            io,
+            &format!("OCI runtime exec failed: exec failed: unable to start container process: {reason}"),
+        );
         return Err(127);
     }
     if has_containers {
@@ -142,7 +148,7 @@ fn fail(io: &mut Io<'_, '_>, message: &str) -> u8 {
 }
 
 /// Prints an error as it is, and returns the exit code.
-fn refuse(io: &mut Io<'_, '_>, line: &str) -> u8 {
+fn fail_unprefixed(io: &mut Io<'_, '_>, line: &str) -> u8 {
     io.error_line(line);
     1
 }

@@ -105,19 +105,19 @@ impl Xargs {
             self.runs = lines.map(|line| run(fixed.iter().map(|a| a.replace(mark, line)).collect())).collect();
             return Ok(());
         }
-        let between = if args.has('0') { Some('\0') } else { args.value('d').and_then(delimiter) };
-        let words = match between {
-            Some(between) => {
-                let input = input.strip_suffix(between).unwrap_or(&input);
-                if input.is_empty() { Vec::new() } else { input.split(between).map(str::to_owned).collect() }
+        let separator = if args.has('0') { Some('\0') } else { args.value('d').and_then(delimiter) };
+        let words = match separator {
+            Some(separator) => {
+                let input = input.strip_suffix(separator).unwrap_or(&input);
+                if input.is_empty() { Vec::new() } else { input.split(separator).map(str::to_owned).collect() }
             }
             None => words(&input)?,
         };
         let chunks: Vec<Vec<String>> = match (number('n')?, number('L')?) {
             (Some(size), _) => words.chunks(size).map(<[String]>::to_vec).collect(),
             (None, Some(lines)) => {
-                let all: Vec<&str> = input.lines().filter(|l| !l.trim().is_empty()).collect();
-                all.chunks(lines).map(|lines| self::words(&lines.join("\n"))).collect::<Result<_, _>>()?
+                let input_lines: Vec<&str> = input.lines().filter(|l| !l.trim().is_empty()).collect();
+                input_lines.chunks(lines).map(|lines| self::words(&lines.join("\n"))).collect::<Result<_, _>>()?
             }
             (None, None) if words.is_empty() => Vec::new(),
             (None, None) => vec![words],

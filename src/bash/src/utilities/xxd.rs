@@ -13,11 +13,11 @@ const MAX_COLUMNS: usize = 256;
 #[derive(Clone, Debug)]
 pub struct Xxd {
     skip: usize,
-    left: usize,
+    remaining: usize,
     plain: bool,
     bits: bool,
     /// `-i`: prints a C array.
-    source: bool,
+    c_array: bool,
     uppercase: bool,
     reverse: bool,
     columns: usize,
@@ -45,23 +45,23 @@ pub fn xxd(args: &[String]) -> Parsed<Xxd> {
         }
         .map_err(|_| Failure::new(1, format!("invalid number '{text}'"))),
     };
-    let (plain, bits, source) = (args.has('p'), args.has('b'), args.has('i'));
+    let (plain, bits, c_array) = (args.has('p'), args.has('b'), args.has('i'));
     let columns = match () {
         () if plain => 30,
         () if bits => 6,
-        () if source => 12,
+        () if c_array => 12,
         () => 16,
     };
     let (skip, columns) = (number('s', 0)?, number('c', columns)?);
-    if columns > MAX_COLUMNS && !plain && !source {
+    if columns > MAX_COLUMNS && !plain && !c_array {
         return Err(Failure::new(1, format!("invalid number of columns (max. {MAX_COLUMNS}).")));
     }
     let xxd = Xxd {
         skip,
-        left: number('l', usize::MAX)?,
+        remaining: number('l', usize::MAX)?,
         plain,
         bits,
-        source,
+        c_array,
         uppercase: args.has('u'),
         reverse: args.has('r'),
         columns: if columns == 0 { usize::MAX } else { columns },
@@ -98,22 +98,22 @@ impl Xxd {
     }
 
     /// Parses a hex dump, for `-r`.
-    fn read_back(&self) -> Vec<u8> {
+    fn parse_dump(&self) -> Vec<u8> {
         let text = String::from_utf8_lossy(&self.data).into_owned();
         let digits = |line: &str| line.chars().filter_map(|c| c.to_digit(16)).map(|d| d as u8).collect::<Vec<u8>>();
-        let mut all = Vec::new();
+        let mut result = Vec::new();
         for line in text.lines() {
             // The ASCII column starts after two spaces.
             let numbers = match self.plain {
                 true => line,
                 false => line.split_once(": ").map_or("", |(_, rest)| rest.split("  ").next().unwrap_or_default()),
             };
-            all.extend(digits(numbers).chunks_exact(2).map(|pair| pair[0] << 4 | pair[1]));
+            result.extend(digits(numbers).chunks_exact(2).map(|pair| pair[0] << 4 | pair[1]));
         }
-        all
+        result
     }
 
-    fn print_source(&self, io: &mut Io<'_, '_>) {
+    fn print_c_array(&self, io: &mut Io<'_, '_>) {
         let name: Option<String> = self
             .file
             .as_ref()
@@ -140,25 +140,25 @@ impl Filter for Xxd {
     }
 
     fn take(&mut self, io: &mut Io<'_, '_>, data: &[u8]) -> Option<u8> {
-        let passed = data.len().min(self.skip);
-        self.skip -= passed;
-        let now = &data[passed..];
-        let now = &now[..now.len().min(self.left)];
-        self.left -= now.len();
-        self.data.extend_from_slice(now);
-        while !self.reverse && !self.source && self.data.len() >= self.columns {
+        let skipped = data.len().min(self.skip);
+        self.skip -= skipped;
+        let chunk = &data[skipped..];
+        let chunk = &chunk[..chunk.len().min(self.remaining)];
+        self.remaining -= chunk.len();
+        self.data.extend_from_slice(chunk);
+        while !self.reverse && !self.c_array && self.data.len() >= self.columns {
             let rest = self.data.split_off(self.columns);
             let row = std::mem::replace(&mut self.data, rest);
             self.print(io, &row);
         }
-        (self.left == 0).then(|| self.end(io))
+        (self.remaining == 0).then(|| self.end(io))
     }
 
     fn end(&mut self, io: &mut Io<'_, '_>) -> u8 {
         if self.reverse {
-            io.write(&self.read_back());
-        } else if self.source {
-            self.print_source(io);
+            io.write(&self.parse_dump());
+        } else if self.c_array {
+            self.print_c_array(io);
         } else if !self.data.is_empty() {
             let row = std::mem::take(&mut self.data);
             self.print(io, &row);

@@ -5,9 +5,9 @@ use ottla_command::program::{Invocation, Program};
 use ottla_world::{Context, Input, Process, Time};
 use std::any::Any;
 
-/// The approximate bytes per write, and the interval between writes in microseconds.
-const CHUNK: usize = 4096;
-const CHUNK_US: u64 = 1000;
+/// The approximate number of bytes per write.
+const CHUNK_BYTES: usize = 4096;
+const WRITE_INTERVAL_US: u64 = 1000;
 
 #[derive(Clone, Debug)]
 struct Yes {
@@ -18,7 +18,7 @@ struct Yes {
 /// The program `yes`.
 pub fn start(invocation: &Invocation) -> Program {
     let line = if invocation.args.is_empty() { "y".to_owned() } else { invocation.args.join(" ") } + "\n";
-    ready(Yes { text: line.repeat(CHUNK.div_ceil(line.len())), wake: None }, false)
+    ready(Yes { text: line.repeat(CHUNK_BYTES.div_ceil(line.len())), wake: None }, false)
 }
 
 impl Process for Yes {
@@ -32,7 +32,7 @@ impl Process for Yes {
                 let mut io = Io::new(cx, "yes");
                 io.write(self.text.as_bytes());
                 io.finish();
-                self.wake = Some(cx.now() + CHUNK_US);
+                self.wake = Some(cx.now() + WRITE_INTERVAL_US);
             }
             Input::Signal(signal) => cx.exit(128 + signal.number()),
             _ => {}

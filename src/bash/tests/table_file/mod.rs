@@ -9,15 +9,15 @@ use std::{
 #[derive(Default)]
 pub struct Case {
     /// The blank lines and comments before it.
-    pub before: Vec<String>,
+    pub preamble: Vec<String>,
     pub script: Vec<String>,
     pub input: Vec<String>,
-    pub seen: Vec<String>,
+    pub result_lines: Vec<String>,
 }
 
 impl Case {
     /// Whether it has a script that contains the text in `ONLY`.
-    pub fn is_asked(&self) -> bool {
+    pub fn is_selected(&self) -> bool {
         let only = std::env::var("ONLY").unwrap_or_default();
         !self.script.is_empty() && self.script.join("\n").contains(&only)
     }
@@ -32,7 +32,9 @@ pub fn cases(text: &str) -> Vec<Case> {
     for line in text.lines() {
         let last = cases.last().expect("there is a first");
         let begins = !line.starts_with(['<', '|', '!', '?']);
-        if begins && !(last.seen.is_empty() && last.input.is_empty() && (last.script.is_empty() || !line.is_empty())) {
+        if begins
+            && !(last.result_lines.is_empty() && last.input.is_empty() && (last.script.is_empty() || !line.is_empty()))
+        {
             cases.push(Case::default());
         }
         let case = cases.last_mut().expect("there is a first");
@@ -40,31 +42,31 @@ pub fn cases(text: &str) -> Vec<Case> {
         match line.chars().next() {
             Some('$') => case.script.push(rest),
             Some('<') => case.input.push(rest),
-            Some('|' | '!' | '?') => case.seen.push(line.to_owned()),
-            _ => case.before.push(line.to_owned()),
+            Some('|' | '!' | '?') => case.result_lines.push(line.to_owned()),
+            _ => case.preamble.push(line.to_owned()),
         }
     }
     cases
 }
 
 /// A line of the file, without trailing space if the text is empty.
-pub fn marked(mark: char, line: &str) -> String {
+pub fn prefixed(mark: char, line: &str) -> String {
     if line.is_empty() { mark.to_string() } else { format!("{mark} {line}") }
 }
 
 /// A script's result, as lines of the file.
-pub fn shown(home: &str, out: &[u8], err: &[u8], code: u8) -> Vec<String> {
+pub fn format_result(home: &str, out: &[u8], err: &[u8], code: u8) -> Vec<String> {
     let mut lines = Vec::new();
     for (mark, text) in [('|', out), ('!', err)] {
         let text = String::from_utf8_lossy(text).replace(home, "HOME");
         for line in text.split_inclusive('\n') {
             let end = if line.ends_with('\n') { "" } else { "\\" };
-            let letter = |c: char| match c.is_control() && c != '\t' {
+            let escape = |c: char| match c.is_control() && c != '\t' {
                 true => c.escape_default().to_string(),
                 false => c.to_string(),
             };
-            let line: String = line.trim_end_matches('\n').chars().map(letter).collect();
-            lines.push(marked(mark, &format!("{line}{end}")));
+            let line: String = line.trim_end_matches('\n').chars().map(escape).collect();
+            lines.push(prefixed(mark, &format!("{line}{end}")));
         }
     }
     lines.push(format!("? {code}"));
@@ -80,8 +82,12 @@ pub fn files() -> Vec<PathBuf> {
 }
 
 /// Shows a result beside the recorded one.
-pub fn difference(file: &Path, case: &Case, seen: &[String]) -> String {
+pub fn difference(file: &Path, case: &Case, result_lines: &[String]) -> String {
     let script = case.script.join("\n  $ ");
     let name = file.file_name().unwrap().to_string_lossy();
-    format!("{name}:\n  $ {script}\n  is  {}\n  not {}\n", seen.join("\n      "), case.seen.join("\n      "))
+    format!(
+        "{name}:\n  $ {script}\n  is  {}\n  not {}\n",
+        result_lines.join("\n      "),
+        case.result_lines.join("\n      ")
+    )
 }

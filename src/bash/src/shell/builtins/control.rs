@@ -34,7 +34,7 @@ impl Shell {
         u8::from(!enough)
     }
 
-    pub(super) fn leave(&mut self, cx: &mut Context<'_>, args: &[String]) -> u8 {
+    pub(super) fn exit_builtin(&mut self, cx: &mut Context<'_>, args: &[String]) -> u8 {
         let code = match args.first() {
             None => self.status,
             Some(text) if args.len() > 1 && text.parse::<i64>().is_ok() => {
@@ -69,22 +69,22 @@ impl Shell {
             return;
         }
         let invocation = self.invocation(args.remove(0), args, assignments);
-        if let Some((code, why)) = self.launch_error(cx, &invocation) {
+        if let Some((code, reason)) = self.launch_error(cx, &invocation) {
             let old = std::mem::replace(&mut self.streams, streams);
-            self.print_error(cx, format!("exec: {}", why.replace(": command not found", ": not found")));
+            self.print_error(cx, format!("exec: {}", reason.replace(": command not found", ": not found")));
             self.streams = old;
             self.exiting = (!self.interactive).then_some(code);
             self.status = code;
             return;
         }
-        if !self.has_waited && streams.stdin == self.first_stdin && !self.has_read {
+        if !self.has_waited && streams.stdin == self.initial_stdin && !self.has_read {
             return self.exec(cx, &invocation, &streams);
         }
         self.frames.clear();
         self.traps = Traps::default();
         if let Some(pid) = self.spawn(cx, &invocation, &streams) {
             self.wait_for(cx, vec![pid], None);
-            debug_assert!(self.waiting != Waiting::No);
+            debug_assert!(self.waiting != Waiting::Idle);
         }
     }
 }

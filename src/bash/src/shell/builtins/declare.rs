@@ -12,9 +12,9 @@ fn is_name(text: &str) -> bool {
 
 /// The options of `declare`.
 #[derive(Default)]
-struct Kind {
+struct DeclareOptions {
     list: bool,
-    named: bool,
+    associative: bool,
     attributes: Attributes,
     exported: bool,
     unexported: bool,
@@ -24,50 +24,50 @@ struct Kind {
     functions: Option<bool>,
 }
 
-impl Kind {
+impl DeclareOptions {
     /// Parses the leading options. The error is the first invalid letter.
-    fn read<'a>(name: &str, args: &'a [String]) -> Result<(Kind, &'a [String]), char> {
+    fn parse<'a>(name: &str, args: &'a [String]) -> Result<(DeclareOptions, &'a [String]), char> {
         let attributes = Attributes { readonly: name == "readonly", ..Attributes::default() };
-        let mut kind = Kind { attributes, exported: name == "export", ..Kind::default() };
+        let mut options = DeclareOptions { attributes, exported: name == "export", ..DeclareOptions::default() };
         let mut rest = args;
         while let Some((first, after)) =
             rest.split_first().filter(|(first, _)| first.len() > 1 && first.starts_with(['-', '+']))
         {
             rest = after;
-            if let Some(taken) = first.strip_prefix('+') {
+            if let Some(removed) = first.strip_prefix('+') {
                 // `+` removes an attribute.
-                match taken {
-                    "x" => kind.unexported = true,
+                match removed {
+                    "x" => options.unexported = true,
                     other => return Err(other.chars().next().unwrap_or('+')),
                 }
                 continue;
             }
             for letter in first[1..].chars().filter(|letter| *letter != '-') {
                 match letter {
-                    'a' => kind.list = true,
-                    'A' => kind.named = true,
-                    'r' => kind.attributes.readonly = true,
-                    'i' => kind.attributes.integer = true,
-                    'l' => kind.attributes.uppercase = Some(false),
-                    'u' => kind.attributes.uppercase = Some(true),
-                    'n' if name != "export" => kind.attributes.reference = true,
-                    'f' => kind.functions = Some(false),
-                    'F' => kind.functions = Some(true),
-                    'x' => kind.exported = true,
-                    'n' => kind.unexported = true,
-                    'p' => kind.print = true,
-                    'g' => kind.global = true,
+                    'a' => options.list = true,
+                    'A' => options.associative = true,
+                    'r' => options.attributes.readonly = true,
+                    'i' => options.attributes.integer = true,
+                    'l' => options.attributes.uppercase = Some(false),
+                    'u' => options.attributes.uppercase = Some(true),
+                    'n' if name != "export" => options.attributes.reference = true,
+                    'f' => options.functions = Some(false),
+                    'F' => options.functions = Some(true),
+                    'x' => options.exported = true,
+                    'n' => options.unexported = true,
+                    'p' => options.print = true,
+                    'g' => options.global = true,
                     other => return Err(other),
                 }
             }
         }
-        Ok((kind, rest))
+        Ok((options, rest))
     }
 }
 
 impl Shell {
     pub(super) fn declare(&mut self, cx: &mut Context<'_>, name: &str, args: &[String]) -> u8 {
-        let (kind, names) = match Kind::read(name, args) {
+        let (options, names) = match DeclareOptions::parse(name, args) {
             Ok(read) => read,
             Err(letter) => {
                 self.print_error(cx, format!("{name}: -{letter}: invalid option"));
@@ -79,13 +79,13 @@ impl Shell {
             self.print_error(cx, "local: can only be used in a function");
             return 1;
         }
-        if let Some(only_names) = kind.functions {
-            return self.declare_functions(cx, only_names, kind.exported, names);
+        if let Some(only_names) = options.functions {
+            return self.declare_functions(cx, only_names, options.exported, names);
         }
-        if names.is_empty() || kind.print {
+        if names.is_empty() || options.print {
             return self.print_declared(cx, name, names);
         }
-        let own = in_function && !kind.global && matches!(name, "local" | "declare" | "typeset");
+        let is_local = in_function && !options.global && matches!(name, "local" | "declare" | "typeset");
         let mut code = 0;
         for arg in names {
             let (target, value) = arg.split_once('=').map_or((arg.as_str(), None), |(n, v)| (n, Some(v)));
@@ -95,15 +95,15 @@ impl Shell {
                 code = 1;
                 continue;
             }
-            if own {
+            if is_local {
                 self.make_local(target);
             }
-            if kind.attributes.reference && value.is_some_and(|value| value == target) {
+            if options.attributes.reference && value.is_some_and(|value| value == target) {
                 self.print_error(cx, format!("{name}: {target}: nameref variable self references not allowed"));
                 code = 1;
                 continue;
             }
-            if let Err(message) = self.declare_one(target, value, append, &kind) {
+            if let Err(message) = self.declare_one(target, value, append, &options) {
                 self.print_error(cx, format!("{name}: {message}"));
                 code = 1;
             }
@@ -111,22 +111,28 @@ impl Shell {
         code
     }
 
-    fn declare_one(&mut self, name: &str, value: Option<&str>, append: bool, kind: &Kind) -> Result<(), String> {
-        if kind.list || kind.named {
-            self.variables.make_list(name, kind.named);
+    fn declare_one(
+        &mut self,
+        name: &str,
+        value: Option<&str>,
+        append: bool,
+        options: &DeclareOptions,
+    ) -> Result<(), String> {
+        if options.list || options.associative {
+            self.variables.make_array(name, options.associative);
         }
         // Set the nameref attribute last, or the assignment would follow the reference.
-        let before = Attributes { readonly: false, reference: false, ..kind.attributes };
+        let before = Attributes { readonly: false, reference: false, ..options.attributes };
         self.variables.declare(name, before);
         if let Some(value) = value {
             let before = if append { self.parameter(name).unwrap_or_default() } else { String::new() };
             self.assign(name, before + value)?;
         }
-        self.variables.declare(name, kind.attributes);
-        if kind.exported {
+        self.variables.declare(name, options.attributes);
+        if options.exported {
             self.variables.export(name);
         }
-        if kind.unexported {
+        if options.unexported {
             self.variables.unexport(name);
         }
         Ok(())
@@ -141,7 +147,7 @@ impl Shell {
         });
         if let Some(locals) = call.filter(|locals| locals.iter().all(|(known, _)| known != name)) {
             locals.push((name.to_owned(), before));
-            self.variables.put_back(name, None);
+            self.variables.restore(name, None);
         }
     }
 
@@ -156,11 +162,11 @@ impl Shell {
             self.print(cx, Fd::Stdout, rows);
         }
         let mut code = 0;
-        for wanted in names {
-            match self.variables.declared(Some(wanted), false) {
+        for variable in names {
+            match self.variables.declared(Some(variable), false) {
                 Some(row) => self.print(cx, Fd::Stdout, row),
                 None => {
-                    self.print_error(cx, format!("{name}: {wanted}: not found"));
+                    self.print_error(cx, format!("{name}: {variable}: not found"));
                     code = 1;
                 }
             }
@@ -170,9 +176,9 @@ impl Shell {
 
     /// `declare -f`, `declare -F`, `export -f`.
     fn declare_functions(&mut self, cx: &mut Context<'_>, only_names: bool, export: bool, names: &[String]) -> u8 {
-        let all: Vec<String> = self.functions.keys().cloned().collect();
+        let defined: Vec<String> = self.functions.keys().cloned().collect();
         let mut code = 0;
-        for name in if names.is_empty() { &all } else { names } {
+        for name in if names.is_empty() { &defined } else { names } {
             let Some(function) = self.functions.get_mut(name) else {
                 if export {
                     self.print_error(cx, format!("export: {name}: not a function"));
@@ -206,7 +212,7 @@ impl Shell {
                 code = 1;
             } else if let Some(index) = index.and_then(|rest| rest.strip_suffix(']')) {
                 let index = self.index(list, index).unwrap_or_default();
-                self.variables.unset_member(list, &index);
+                self.variables.unset_element(list, &index);
             } else if functions || self.variables.saved(name).is_none() {
                 self.functions.remove(name);
             } else {

@@ -35,12 +35,12 @@ impl Shell {
     fn change_directory(&mut self, cx: &mut Context<'_>, name: &str, target: &str) -> bool {
         let path = resolve(&self.cwd, target);
         let home = resolve("", self.variables.get("HOME").unwrap_or("/"));
-        let here = path == self.cwd || path == home || home.starts_with(&format!("{path}/"));
-        if !here && !Files::new(cx).is_directory(&path) {
-            let why = if Files::new(cx).exists(&path) { "Not a directory" } else { "No such file or directory" };
+        let current = path == self.cwd || path == home || home.starts_with(&format!("{path}/"));
+        if !current && !Files::new(cx).is_directory(&path) {
+            let reason = if Files::new(cx).exists(&path) { "Not a directory" } else { "No such file or directory" };
             let target =
                 if target.contains(char::is_control) { crate::lang::escaped(target) } else { target.to_owned() };
-            self.print_error(cx, format!("{name}: {target}: {why}"));
+            self.print_error(cx, format!("{name}: {target}: {reason}"));
             return false;
         }
         self.variables.set("OLDPWD", format!("/{}", self.cwd));
@@ -50,7 +50,7 @@ impl Shell {
     }
 
     pub(super) fn directories(&mut self, cx: &mut Context<'_>, name: &str, args: &[String]) -> u8 {
-        let here = format!("/{}", self.cwd);
+        let current = format!("/{}", self.cwd);
         match (name, args) {
             (_, [arg, ..]) if name != "pushd" || arg.starts_with(['-', '+']) => {
                 self.print_error(cx, crate::unsupported(&format!("{name} {arg}")));
@@ -73,23 +73,23 @@ impl Shell {
                 if !self.change_directory(cx, name, &directory) {
                     return 1;
                 }
-                self.directories.push(here);
+                self.directories.push(current);
             }
             ("pushd", [target, ..]) => {
                 if !self.change_directory(cx, name, target) {
                     return 1;
                 }
-                self.directories.push(here);
+                self.directories.push(current);
             }
             _ => {}
         }
         let home = self.variables.get("HOME").unwrap_or_default().to_owned();
-        let short = |path: &str| match path.strip_prefix(&home).filter(|_| !home.is_empty()) {
+        let abbreviate = |path: &str| match path.strip_prefix(&home).filter(|_| !home.is_empty()) {
             Some(rest) if rest.is_empty() || rest.starts_with('/') => format!("~{rest}"),
             _ => path.to_owned(),
         };
-        let all = [format!("/{}", self.cwd)].into_iter().chain(self.directories.iter().rev().cloned());
-        let row: Vec<String> = all.map(|path| short(&path)).collect();
+        let stack = [format!("/{}", self.cwd)].into_iter().chain(self.directories.iter().rev().cloned());
+        let row: Vec<String> = stack.map(|path| abbreviate(&path)).collect();
         self.print(cx, Fd::Stdout, format!("{}\n", row.join(" ")));
         0
     }

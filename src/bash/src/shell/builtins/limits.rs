@@ -41,11 +41,13 @@ impl Shell {
         let letters = args.first().and_then(|arg| arg.strip_prefix('-')).unwrap_or("f");
         let value = args.iter().find(|arg| !arg.starts_with('-'));
         let letter = letters.chars().find(|letter| !"SH".contains(*letter)).unwrap_or('f');
-        let of = |shell: &Shell, letter: char, value: &str| {
+        let current_limit = |shell: &Shell, letter: char, value: &str| {
             shell.limits.get(&letter).cloned().unwrap_or_else(|| value.to_owned())
         };
         if letter == 'a' {
-            let rows = LIMITS.iter().map(|(letter, about, value)| format!("{about} {}\n", of(self, *letter, value)));
+            let rows = LIMITS
+                .iter()
+                .map(|(letter, label, value)| format!("{label} {}\n", current_limit(self, *letter, value)));
             let rows: String = rows.collect();
             self.print(cx, Fd::Stdout, rows);
             return 0;
@@ -62,7 +64,7 @@ impl Shell {
                 self.print_error(cx, format!("ulimit: {value}: invalid number"));
                 return 1;
             }
-            None => self.print(cx, Fd::Stdout, format!("{}\n", of(self, letter, limit))),
+            None => self.print(cx, Fd::Stdout, format!("{}\n", current_limit(self, letter, limit))),
         }
         0
     }

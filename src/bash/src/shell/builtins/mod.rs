@@ -10,7 +10,7 @@ mod read;
 mod test;
 mod variable;
 
-pub(super) use test::{TestContext, evaluate as holds};
+pub(super) use test::{TestContext, evaluate as evaluate_test};
 
 use super::{
     BUILTINS,
@@ -58,12 +58,12 @@ impl Shell {
             "exec" => return self.exec_builtin(cx, args, texts(assignments), streams),
             "command" | "builtin" if !args.first().is_some_and(|a| a.starts_with('-') && a != "--") => {
                 let args = args.strip_prefix(&["--".to_owned()][..]).unwrap_or(&args);
-                let Some((called, rest)) = args.split_first() else { return self.status = 0 };
-                if name == "builtin" && !is_builtin(called) {
-                    self.print_error(cx, format!("builtin: {called}: not a shell builtin"));
+                let Some((command, rest)) = args.split_first() else { return self.status = 0 };
+                if name == "builtin" && !is_builtin(command) {
+                    self.print_error(cx, format!("builtin: {command}: not a shell builtin"));
                     return self.status = 1;
                 }
-                return self.run_program(cx, called.clone(), rest.to_vec(), assignments, streams);
+                return self.run_program(cx, command.clone(), rest.to_vec(), assignments, streams);
             }
             _ => {}
         }
@@ -80,7 +80,7 @@ impl Shell {
         }
         let outer = std::mem::replace(&mut self.streams, streams);
         self.status = self.builtin(cx, name, &args);
-        if self.waiting != Waiting::No && self.streams != outer {
+        if self.waiting != Waiting::Idle && self.streams != outer {
             // Keep the redirections while the builtin is blocked.
             self.frames.push(Frame::Restore(Box::new(outer)));
         } else {
@@ -110,7 +110,7 @@ impl Shell {
             "getopts" => self.getopts(cx, args),
             "hash" => self.hash(cx, args),
             "umask" | "ulimit" | "times" => self.limits(cx, name, args),
-            "exit" => self.leave(cx, args),
+            "exit" => self.exit_builtin(cx, args),
             "break" | "continue" if !self.is_in_loop() => {
                 let message = "only meaningful in a `for', `while', or `until' loop";
                 self.print_error(cx, format!("{name}: {message}"));
@@ -123,16 +123,16 @@ impl Shell {
             }
             "kill" => self.kill(cx, args),
             "jobs" | "disown" => self.list_jobs(cx, name, args),
-            "command" => self.where_is(cx, args),
+            "command" => self.command_lookup(cx, args),
             "eval" if args.is_empty() => 0,
             "eval" => self.begin_eval(cx, &args.join(" ")),
             "." | "source" => self.source(cx, name, args),
-            "let" => self.compute(cx, args),
+            "let" => self.let_builtin(cx, args),
             "return" => self.return_from(cx, args),
             "shift" => self.shift(args),
             "fg" | "bg" => self.resume(cx, name, args),
             "wait" => self.wait(cx, args),
-            "type" => self.type_of(cx, args),
+            "type" => self.type_builtin(cx, args),
             "help" => self.help(cx),
             "history" => self.history_builtin(cx, args),
             "clear" => self.write_out(cx, name, b"\x1b[H\x1b[2J\x1b[3J".to_vec()),
@@ -176,7 +176,7 @@ impl Shell {
             return 2;
         };
         let (out, errors) = utilities::printf(format, rest, cx.wall_ms());
-        self.worked += out.len();
+        self.work_bytes += out.len();
         errors.iter().for_each(|error| self.print_error(cx, format!("printf: {error}")));
         let code = match variable {
             None => self.write_out(cx, "printf", out),
@@ -192,11 +192,11 @@ impl Shell {
     }
 
     /// `command -v`: where a command is, or nothing.
-    fn where_is(&mut self, cx: &mut Context<'_>, args: &[String]) -> u8 {
+    fn command_lookup(&mut self, cx: &mut Context<'_>, args: &[String]) -> u8 {
         let (option, names) = args.split_first().map_or(("", args), |(option, names)| (option.as_str(), names));
         match option {
             "-v" => {}
-            "-V" => return self.type_of(cx, names),
+            "-V" => return self.type_builtin(cx, names),
             "-p" => {
                 self.print_error(cx, crate::unsupported("command -p"));
                 return 2;
@@ -208,9 +208,9 @@ impl Shell {
         }
         let mut code = 1;
         for name in names {
-            let found = match self.kind_of(cx, name) {
-                Some(Kind::Alias(text)) => format!("alias {name}='{text}'"),
-                Some(Kind::File(path)) => path,
+            let found = match self.resolve_command(cx, name) {
+                Some(CommandType::Alias(text)) => format!("alias {name}='{text}'"),
+                Some(CommandType::File(path)) => path,
                 Some(_) => name.clone(),
                 None => continue,
             };
@@ -220,19 +220,19 @@ impl Shell {
         code
     }
 
-    fn kind_of(&self, cx: &Context<'_>, name: &str) -> Option<Kind> {
+    fn resolve_command(&self, cx: &Context<'_>, name: &str) -> Option<CommandType> {
         let alias = self.aliases.get(name).filter(|_| self.interactive || self.options.has("expand_aliases"));
         match () {
-            () if alias.is_some() => alias.cloned().map(Kind::Alias),
-            () if KEYWORDS.contains(&name) => Some(Kind::Keyword),
-            () if self.functions.contains_key(name) => Some(Kind::Function),
-            () if is_builtin(name) => Some(Kind::Builtin),
-            () => self.path_to(cx, name).map(Kind::File),
+            () if alias.is_some() => alias.cloned().map(CommandType::Alias),
+            () if KEYWORDS.contains(&name) => Some(CommandType::Keyword),
+            () if self.functions.contains_key(name) => Some(CommandType::Function),
+            () if is_builtin(name) => Some(CommandType::Builtin),
+            () => self.find_program(cx, name).map(CommandType::File),
         }
     }
 
     /// Resolves a name to the path of a program or script.
-    fn path_to(&self, cx: &Context<'_>, name: &str) -> Option<String> {
+    fn find_program(&self, cx: &Context<'_>, name: &str) -> Option<String> {
         let call = self.invocation(name.to_owned(), Vec::new(), Vec::new());
         match script_of(Files::new(cx), &call) {
             Some(Script::Runs(call)) => call.args.iter().find(|arg| arg.ends_with(name)).cloned(),
@@ -242,12 +242,12 @@ impl Shell {
         }
     }
 
-    fn type_of(&mut self, cx: &mut Context<'_>, args: &[String]) -> u8 {
+    fn type_builtin(&mut self, cx: &mut Context<'_>, args: &[String]) -> u8 {
         let short = args.first().is_some_and(|arg| arg == "-t");
         let paths = args.first().is_some_and(|arg| arg == "-p" || arg == "-P");
         let mut code = 0;
         for name in args.iter().skip(usize::from(short || paths)) {
-            let kind = self.kind_of(cx, name);
+            let kind = self.resolve_command(cx, name);
             let text = match (&kind, short) {
                 (None, true) => String::new(),
                 (None, false) if paths => String::new(),
@@ -255,14 +255,14 @@ impl Shell {
                     self.print_error(cx, format!("type: {name}: not found"));
                     String::new()
                 }
-                (Some(Kind::File(path)), false) if paths => format!("{path}\n"),
+                (Some(CommandType::File(path)), false) if paths => format!("{path}\n"),
                 (Some(_), false) if paths => String::new(),
                 (Some(kind), true) => format!("{}\n", kind.word()),
-                (Some(Kind::Alias(text)), false) => format!("{name} is aliased to `{text}'\n"),
-                (Some(Kind::Keyword), false) => format!("{name} is a shell keyword\n"),
-                (Some(Kind::Function), false) => format!("{name} is a function\n{}", self.function_text(name)),
-                (Some(Kind::Builtin), false) => format!("{name} is a shell builtin\n"),
-                (Some(Kind::File(path)), false) => format!("{name} is {path}\n"),
+                (Some(CommandType::Alias(text)), false) => format!("{name} is aliased to `{text}'\n"),
+                (Some(CommandType::Keyword), false) => format!("{name} is a shell keyword\n"),
+                (Some(CommandType::Function), false) => format!("{name} is a function\n{}", self.function_text(name)),
+                (Some(CommandType::Builtin), false) => format!("{name} is a shell builtin\n"),
+                (Some(CommandType::File(path)), false) => format!("{name} is {path}\n"),
             };
             code |= u8::from(kind.is_none());
             self.print(cx, Fd::Stdout, text);
@@ -293,7 +293,7 @@ impl Shell {
 }
 
 /// What a command name resolves to.
-enum Kind {
+enum CommandType {
     Alias(String),
     Keyword,
     Function,
@@ -301,15 +301,15 @@ enum Kind {
     File(String),
 }
 
-impl Kind {
+impl CommandType {
     /// What `type -t` calls it.
     fn word(&self) -> &'static str {
         match self {
-            Kind::Alias(_) => "alias",
-            Kind::Keyword => "keyword",
-            Kind::Function => "function",
-            Kind::Builtin => "builtin",
-            Kind::File(_) => "file",
+            CommandType::Alias(_) => "alias",
+            CommandType::Keyword => "keyword",
+            CommandType::Function => "function",
+            CommandType::Builtin => "builtin",
+            CommandType::File(_) => "file",
         }
     }
 }

@@ -1,9 +1,9 @@
 //! `kill`, `jobs`, `fg`, `bg` and `wait`. Any process in the lab can be signalled by PID, including brokers.
 
 use super::super::{
-    jobs::{Awaited, with_children},
+    jobs::{WaitRequest, with_children},
     state::{Shell, Waiting},
-    traps::signal_named,
+    traps::lookup_signal,
 };
 use ottla_world::{Context, Fd, Pid, Signal};
 
@@ -15,11 +15,11 @@ impl Shell {
             if id.is_none() {
                 self.print_error(cx, format!("disown: {}: no such job", word.unwrap_or("current")));
             }
-            id.into_iter().for_each(|id| self.jobs.forget(id));
+            id.into_iter().for_each(|id| self.jobs.remove(id));
             return u8::from(id.is_none());
         }
-        let wants = |flag| args.iter().any(|a| a == flag);
-        let table = if wants("-p") { self.jobs.first_pids() } else { self.jobs.table(wants("-l")) };
+        let has_flag = |flag| args.iter().any(|a| a == flag);
+        let table = if has_flag("-p") { self.jobs.first_pids() } else { self.jobs.table(has_flag("-l")) };
         self.print(cx, Fd::Stdout, table);
         self.jobs.take_notifications();
         0
@@ -44,17 +44,17 @@ impl Shell {
             };
             if name == Some("0") {
                 // A child started in this very moment is not in the table yet.
-                let child = |pid| self.jobs.of_pid(pid).is_some_and(|job| job.left.contains(&pid));
-                let is_there = |pid| child(pid) || cx.processes().contains_key(&pid);
-                let there = |pid: &String| pid.parse().is_ok_and(|pid| is_there(Pid(pid)));
-                return u8::from(!rest.iter().all(there));
+                let child = |pid| self.jobs.find_by_pid(pid).is_some_and(|job| job.live_pids.contains(&pid));
+                let exists = |pid| child(pid) || cx.processes().contains_key(&pid);
+                let is_live_pid = |pid: &String| pid.parse().is_ok_and(|pid| exists(Pid(pid)));
+                return u8::from(!rest.iter().all(is_live_pid));
             }
             if let Some(name) = name {
                 let name = if matches!(name, "20" | "TSTP" | "SIGTSTP") { "STOP" } else { name };
                 let Some(parsed) = Signal::parse(name) else {
                     self.print_error(
                         cx,
-                        match signal_named(name) {
+                        match lookup_signal(name) {
                             Some((known, _)) => crate::unsupported(&format!("kill -{known}")),
                             None => format!("kill: {name}: invalid signal specification"),
                         },
@@ -82,7 +82,7 @@ impl Shell {
         let mut code = 0;
         for word in words {
             let number = word.parse::<u32>().ok().map(|number| if number > 128 { number - 128 } else { number });
-            let text = match (number, signal_named(&number.map_or(word.clone(), |number| number.to_string()))) {
+            let text = match (number, lookup_signal(&number.map_or(word.clone(), |number| number.to_string()))) {
                 (Some(_), Some((name, _))) => name.to_owned(),
                 (None, Some((_, number))) => number.to_string(),
                 (_, None) => {
@@ -103,11 +103,11 @@ impl Shell {
                 return 1;
             };
             let needs_continue = job.stopped && matches!(signal, Signal::Terminate | Signal::HangUp);
-            let all = with_children(cx, &job.left);
-            all.iter().for_each(|pid| cx.signal(*pid, signal));
+            let pids = with_children(cx, &job.live_pids);
+            pids.iter().for_each(|pid| cx.signal(*pid, signal));
             if needs_continue {
                 // A stopped process handles the signal only after SIGCONT.
-                all.iter().for_each(|pid| cx.signal(*pid, Signal::Continue));
+                pids.iter().for_each(|pid| cx.signal(*pid, Signal::Continue));
             }
             return 0;
         }
@@ -116,7 +116,7 @@ impl Shell {
             return 1;
         };
         // A child started in this very moment is not in the table yet.
-        let child = self.jobs.of_pid(Pid(number)).is_some_and(|job| job.left.contains(&Pid(number)));
+        let child = self.jobs.find_by_pid(Pid(number)).is_some_and(|job| job.live_pids.contains(&Pid(number)));
         if !child && !cx.processes().contains_key(&Pid(number)) {
             self.print_error(cx, format!("kill: ({number}) - No such process"));
             return 1;
@@ -124,7 +124,7 @@ impl Shell {
         cx.signal(Pid(number), signal);
         if Pid(number) == cx.pid() {
             // Pause until the signal is delivered.
-            self.waiting = Waiting::Rest;
+            self.waiting = Waiting::Timer;
             self.wake = Some(cx.now().plus_millis(1));
         }
         if signal == Signal::Continue {
@@ -139,12 +139,12 @@ impl Shell {
             self.print_error(cx, format!("{name}: no job control"));
             return 1;
         }
-        let Some(job) = self.jobs.find(word).filter(|job| !job.left.is_empty()).cloned() else {
+        let Some(job) = self.jobs.find(word).filter(|job| !job.live_pids.is_empty()).cloned() else {
             self.print_error(cx, format!("{name}: {}: no such job", word.unwrap_or("current")));
             return 1;
         };
-        with_children(cx, &job.left).into_iter().for_each(|pid| cx.signal(pid, Signal::Continue));
-        for pid in &job.left {
+        with_children(cx, &job.live_pids).into_iter().for_each(|pid| cx.signal(pid, Signal::Continue));
+        for pid in &job.live_pids {
             self.jobs.set_stopped(*pid, false);
         }
         if name == "bg" {
@@ -152,13 +152,13 @@ impl Shell {
             return 0;
         }
         self.print(cx, Fd::Stdout, format!("{}\n", job.text));
-        self.wait_for(cx, job.left, Some(job.id));
+        self.wait_for(cx, job.live_pids, Some(job.id));
         0
     }
 
     pub(super) fn wait(&mut self, cx: &mut Context<'_>, args: &[String]) -> u8 {
-        let (mut awaited, mut words) = (Awaited::default(), args.iter());
-        let mut named = Vec::new();
+        let (mut awaited, mut words) = (WaitRequest::default(), args.iter());
+        let mut job_specs = Vec::new();
         while let Some(word) = words.next() {
             match word.as_str() {
                 "-n" => awaited.first = true,
@@ -168,24 +168,24 @@ impl Shell {
                     self.print_error(cx, format!("wait: {option}: invalid option"));
                     return 2;
                 }
-                word => named.push(word),
+                word => job_specs.push(word),
             }
         }
         let mut code = 0;
-        for word in &named {
+        for word in &job_specs {
             match self.awaited_job(cx, word) {
                 Ok(id) => awaited.ids.push(id),
                 Err(status) => code = status,
             }
         }
-        awaited.all = named.is_empty();
+        awaited.all = job_specs.is_empty();
         if awaited.all {
             awaited.ids = if awaited.first { self.jobs.all() } else { self.jobs.running() };
         }
         if awaited.ids.is_empty() {
             return if awaited.first { 127 } else { code };
         }
-        match self.jobs.answer(&awaited, self.interactive) {
+        match self.jobs.poll_wait(&awaited, self.interactive) {
             Some((status, pid)) => {
                 self.store_awaited_pid(awaited, pid);
                 status
@@ -210,7 +210,7 @@ impl Shell {
             self.print_error(cx, format!("wait: `{word}': not a pid or valid job spec"));
             return Err(1);
         };
-        if let Some(job) = self.jobs.of_pid(pid) {
+        if let Some(job) = self.jobs.find_by_pid(pid) {
             return Ok(job.id);
         }
         Err(self.jobs.ended(pid).unwrap_or_else(|| {

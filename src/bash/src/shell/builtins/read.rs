@@ -1,7 +1,7 @@
 //! Option parsing for `read` and `mapfile`. An invalid option consumes no input.
 
 use super::super::{
-    read::{Lines, ReadRequest, Target},
+    read::{Mapfile, ReadRequest, Target},
     state::Shell,
     streams::Stdin,
 };
@@ -10,22 +10,22 @@ use ottla_world::{Context, Fd, Time};
 
 const READ_USAGE: &str = "read: usage: read [-ers] [-a array] [-d delim] [-i text] [-n nchars] [-N nchars] [-p prompt] [-t timeout] [-u fd] [name ...]\n";
 
-/// Parses fractional seconds into microseconds.
+/// Parses fractional seconds into microseconds, truncating further decimals.
 fn seconds(text: &str) -> Option<u64> {
-    let (whole, decimals) = text.split_once('.').unwrap_or((text, ""));
+    let (integer, decimals) = text.split_once('.').unwrap_or((text, ""));
     let digits = |text: &str| text.bytes().all(|b| b.is_ascii_digit());
-    if !digits(whole) || !digits(decimals) || (whole.is_empty() && decimals.is_empty()) {
+    if !digits(integer) || !digits(decimals) || (integer.is_empty() && decimals.is_empty()) {
         return None;
     }
-    let whole: u64 = if whole.is_empty() { 0 } else { whole.parse().ok()? };
+    let integer: u64 = if integer.is_empty() { 0 } else { integer.parse().ok()? };
     let micros: u64 = format!("{decimals:0<6}").get(..6)?.parse().ok()?;
-    whole.checked_mul(1_000_000)?.checked_add(micros)
+    integer.checked_mul(1_000_000)?.checked_add(micros)
 }
 
 /// The options of `read`.
 struct Options {
-    wanted: ReadRequest,
-    until_us: Option<u64>,
+    request: ReadRequest,
+    timeout_us: Option<u64>,
     prompt: Option<String>,
 }
 
@@ -34,7 +34,7 @@ type UsageError = (String, u8);
 
 impl Shell {
     pub(super) fn read(&mut self, cx: &mut Context<'_>, args: &[String]) -> u8 {
-        let Options { wanted, until_us, prompt } = match self.read_options(args) {
+        let Options { request, timeout_us, prompt } = match self.read_options(args) {
             Ok(options) => options,
             Err((message, code)) => {
                 self.print_error(cx, format!("read: {message}"));
@@ -44,21 +44,21 @@ impl Shell {
                 return code;
             }
         };
-        if let (Stdin::Terminal(_), Some(prompt)) = (&wanted.from, prompt) {
+        if let (Stdin::Terminal(_), Some(prompt)) = (&request.from, prompt) {
             self.print(cx, Fd::Stderr, prompt);
         }
-        if until_us == Some(0) {
-            return u8::from(!self.can_read(cx, &wanted.from));
+        if timeout_us == Some(0) {
+            return u8::from(!self.can_read(cx, &request.from));
         }
-        let until = until_us.map(|us| cx.now() + us);
-        self.start_read(cx, wanted, until);
+        let deadline = timeout_us.map(|us| cx.now() + us);
+        self.start_read(cx, request, deadline);
         self.status
     }
 
     fn read_options(&self, args: &[String]) -> Result<Options, UsageError> {
         let ifs = self.separators();
-        let wanted = ReadRequest { from: self.streams.stdin.clone(), end: Some(b'\n'), ifs, ..ReadRequest::default() };
-        let mut options = Options { wanted, until_us: None, prompt: None };
+        let request = ReadRequest { from: self.streams.stdin.clone(), end: Some(b'\n'), ifs, ..ReadRequest::default() };
+        let mut options = Options { request, timeout_us: None, prompt: None };
         let (mut names, mut list) = (args, None);
         while let Some((option, rest)) =
             names.split_first().filter(|(option, _)| option.len() > 1 && option.starts_with('-'))
@@ -71,7 +71,7 @@ impl Shell {
             while let Some(letter) = letters.next() {
                 if "ers".contains(letter) {
                     // `-e` and `-s` have no effect: terminal input is always echoed and editable.
-                    options.wanted.raw |= letter == 'r';
+                    options.request.raw |= letter == 'r';
                     continue;
                 }
                 if !"adinNptu".contains(letter) {
@@ -89,10 +89,10 @@ impl Shell {
                 break;
             }
         }
-        if let Some(wrong) = names.iter().find(|name| !is_variable_name(name.split('[').next().unwrap_or_default())) {
-            return Err((format!("`{wrong}': not a valid identifier"), 1));
+        if let Some(invalid) = names.iter().find(|name| !is_variable_name(name.split('[').next().unwrap_or_default())) {
+            return Err((format!("`{invalid}': not a valid identifier"), 1));
         }
-        options.wanted.target = match (list, names) {
+        options.request.target = match (list, names) {
             (Some(list), _) => Target::Words(list),
             (None, []) => Target::Reply,
             (None, names) => Target::Names(names.to_vec()),
@@ -103,22 +103,22 @@ impl Shell {
     /// An option with its value.
     fn read_option(&self, options: &mut Options, letter: char, value: &str) -> Result<(), UsageError> {
         match letter {
-            'd' => options.wanted.end = Some(value.bytes().next().unwrap_or(0)),
+            'd' => options.request.end = Some(value.bytes().next().unwrap_or(0)),
             'n' | 'N' => {
                 let max = value.parse::<usize>().map_err(|_| (format!("{value}: invalid number"), 1))?;
-                options.wanted.max = Some(max);
+                options.request.max = Some(max);
                 if letter == 'N' {
-                    options.wanted.end = None;
+                    options.request.end = None;
                 }
             }
             'p' => options.prompt = Some(value.to_owned()),
             't' => {
                 let us = seconds(value).ok_or((format!("{value}: invalid timeout specification"), 1))?;
-                options.until_us = Some(us);
+                options.timeout_us = Some(us);
             }
-            'u' => options.wanted.from = self.descriptor(value)?,
+            'u' => options.request.from = self.descriptor(value)?,
             // `-i` cannot prefill the line, because terminals send whole lines.
-            _ if matches!(options.wanted.from, Stdin::Terminal(_)) => {
+            _ if matches!(options.request.from, Stdin::Terminal(_)) => {
                 return Err((crate::unsupported("-i"), 2));
             }
             _ => {}
@@ -128,15 +128,15 @@ impl Shell {
 
     fn descriptor(&self, text: &str) -> Result<Stdin, UsageError> {
         let number = text.parse().map_err(|_| (format!("{text}: invalid file descriptor specification"), 1))?;
-        let end = self.streams.end(number);
+        let end = self.streams.get(number);
         end.map(|end| end.input).ok_or((format!("{text}: invalid file descriptor: Bad file descriptor"), 1))
     }
 
     /// `mapfile` and `readarray`: read input lines into an array.
     pub(super) fn read_lines(&mut self, cx: &mut Context<'_>, name: &str, args: &[String]) -> u8 {
         let (from, end) = (self.streams.stdin.clone(), Some(b'\n'));
-        let mut wanted = ReadRequest { from, end, ..ReadRequest::default() };
-        let mut lines = Lines { name: "MAPFILE".to_owned(), ..Lines::default() };
+        let mut request = ReadRequest { from, end, ..ReadRequest::default() };
+        let mut lines = Mapfile { name: "MAPFILE".to_owned(), ..Mapfile::default() };
         let mut rest = args.iter();
         while let Some(arg) = rest.next() {
             let Some(letter) = arg.strip_prefix('-') else {
@@ -144,7 +144,7 @@ impl Shell {
                 continue;
             };
             if letter == "t" {
-                lines.bare = true;
+                lines.strip_delimiter = true;
                 continue;
             }
             let (letter, inline) = letter.split_at(letter.chars().next().map_or(0, char::len_utf8));
@@ -155,9 +155,9 @@ impl Shell {
                 ("n", Ok(max)) => lines.max = Some(max),
                 ("s", Ok(skip)) => lines.skip = skip,
                 ("O", Ok(origin)) => lines.origin = Some(origin as i64),
-                ("d", _) => wanted.end = Some(value.bytes().next().unwrap_or(0)),
+                ("d", _) => request.end = Some(value.bytes().next().unwrap_or(0)),
                 ("u", _) => match self.descriptor(&value) {
-                    Ok(from) => wanted.from = from,
+                    Ok(from) => request.from = from,
                     Err((message, code)) => {
                         self.print_error(cx, format!("{name}: {message}"));
                         return code;
@@ -173,8 +173,8 @@ impl Shell {
                 }
             }
         }
-        wanted.target = Target::Lines(lines);
-        self.start_read(cx, wanted, None::<Time>);
+        request.target = Target::Mapfile(lines);
+        self.start_read(cx, request, None::<Time>);
         self.status
     }
 }

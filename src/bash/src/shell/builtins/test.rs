@@ -14,7 +14,7 @@ pub(in super::super) struct TestContext<'a> {
     catalogue: Catalogue,
     cwd: &'a str,
     /// Evaluates an arithmetic expression.
-    pub(in super::super) sum: &'a dyn Fn(&str) -> Result<i64, String>,
+    pub(in super::super) arithmetic: &'a dyn Fn(&str) -> Result<i64, String>,
     is_set: &'a dyn Fn(&str) -> bool,
     /// Whether a descriptor is a terminal, or a pipe.
     is_terminal: &'a dyn Fn(&str) -> bool,
@@ -36,7 +36,7 @@ impl Shell {
             _ => args,
         };
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
-        match self.with_test_context(cx, |facts| evaluate(facts, &words)) {
+        match self.with_test_context(cx, |context| evaluate(context, &words)) {
             Ok(true) => 0,
             Ok(false) => 1,
             Err(message) => {
@@ -46,28 +46,28 @@ impl Shell {
         }
     }
 
-    /// Calls `ask` with the current files, variables and streams.
+    /// Calls `query` with the current files, variables and streams.
     pub(in super::super) fn with_test_context<T>(
         &self,
         cx: &Context<'_>,
-        ask: impl FnOnce(&TestContext<'_>) -> T,
+        query: impl FnOnce(&TestContext<'_>) -> T,
     ) -> T {
-        let end = |fd: &str| self.streams.end(fd.trim().parse().ok()?);
+        let descriptor = |fd: &str| self.streams.get(fd.trim().parse().ok()?);
         let is_terminal = |fd: &str| {
-            end(fd).is_some_and(|end| {
-                matches!(end.input, Stdin::Terminal(_)) || matches!(end.output, Some(Sink::Terminal(_)))
+            descriptor(fd).is_some_and(|descriptor| {
+                matches!(descriptor.input, Stdin::Terminal(_)) || matches!(descriptor.output, Some(Sink::Terminal(_)))
             })
         };
         let is_pipe = |fd: &str| {
-            end(fd).is_some_and(|end| {
-                self.inputs.pipe_of(&end.input).is_some() || matches!(end.output, Some(Sink::Pipe(_)))
+            descriptor(fd).is_some_and(|descriptor| {
+                self.inputs.pipe_of(&descriptor.input).is_some() || matches!(descriptor.output, Some(Sink::Pipe(_)))
             })
         };
-        ask(&TestContext {
+        query(&TestContext {
             files: Files::new(cx),
             catalogue: self.catalogue(),
             cwd: &self.cwd,
-            sum: &|text| Ok(evaluate_arithmetic(text, &|name| self.parameter(name).unwrap_or_default())?.value),
+            arithmetic: &|text| Ok(evaluate_arithmetic(text, &|name| self.parameter(name).unwrap_or_default())?.value),
             is_set: &|name| self.parameter(name).is_some() || !self.variables.members(name).is_empty(),
             is_terminal: &is_terminal,
             is_pipe: &is_pipe,
@@ -85,60 +85,60 @@ const BINARY: &[&str] =
     &["=", "==", "!=", "<", ">", "-eq", "-ne", "-lt", "-le", "-gt", "-ge", "-nt", "-ot", "-ef", "=~"];
 
 /// Evaluates an expression. The argument count determines how it is parsed.
-pub(in super::super) fn evaluate(facts: &TestContext<'_>, words: &[&str]) -> Result<bool, String> {
+pub(in super::super) fn evaluate(context: &TestContext<'_>, words: &[&str]) -> Result<bool, String> {
     match words {
         [] => Ok(false),
         [text] => Ok(!text.is_empty()),
         ["!", text] => Ok(text.is_empty()),
-        [operator, text] if UNARY.contains(operator) => unary(facts, operator, text),
+        [operator, text] if UNARY.contains(operator) => unary(context, operator, text),
         [operator, _] => Err(format!("{operator}: unary operator expected")),
-        [left, operator, right] if BINARY.contains(operator) => binary(facts, left, operator, right),
+        [left, operator, right] if BINARY.contains(operator) => binary(context, left, operator, right),
         [left, "-a", right] => Ok(!left.is_empty() && !right.is_empty()),
         [left, "-o", right] => Ok(!left.is_empty() || !right.is_empty()),
-        ["!", rest @ ..] if rest.len() < 4 => Ok(!evaluate(facts, rest)?),
+        ["!", rest @ ..] if rest.len() < 4 => Ok(!evaluate(context, rest)?),
         ["(", text, ")"] => Ok(!text.is_empty()),
         [_, operator, _] => Err(format!("{operator}: binary operator expected")),
         _ if words.len() > MAX_WORDS => Err("too many arguments".to_owned()),
         _ => {
             let mut rest = words;
-            let value = or_expression(facts, &mut rest)?;
+            let value = or_expression(context, &mut rest)?;
             if rest.is_empty() { Ok(value) } else { Err("too many arguments".to_owned()) }
         }
     }
 }
 
-fn or_expression(facts: &TestContext<'_>, rest: &mut &[&str]) -> Result<bool, String> {
-    let mut value = and_expression(facts, rest)?;
+fn or_expression(context: &TestContext<'_>, rest: &mut &[&str]) -> Result<bool, String> {
+    let mut value = and_expression(context, rest)?;
     while let ["-o", after @ ..] = rest {
         *rest = after;
-        value |= and_expression(facts, rest)?;
+        value |= and_expression(context, rest)?;
     }
     Ok(value)
 }
 
-fn and_expression(facts: &TestContext<'_>, rest: &mut &[&str]) -> Result<bool, String> {
-    let mut value = primary(facts, rest)?;
+fn and_expression(context: &TestContext<'_>, rest: &mut &[&str]) -> Result<bool, String> {
+    let mut value = primary(context, rest)?;
     while let ["-a", after @ ..] = rest {
         *rest = after;
-        value &= primary(facts, rest)?;
+        value &= primary(context, rest)?;
     }
     Ok(value)
 }
 
-fn primary(facts: &TestContext<'_>, rest: &mut &[&str]) -> Result<bool, String> {
+fn primary(context: &TestContext<'_>, rest: &mut &[&str]) -> Result<bool, String> {
     let words = *rest;
     match words {
         ["!", after @ ..] => {
             *rest = after;
-            Ok(!primary(facts, rest)?)
+            Ok(!primary(context, rest)?)
         }
         [left, operator, right, after @ ..] if BINARY.contains(operator) => {
             *rest = after;
-            binary(facts, left, operator, right)
+            binary(context, left, operator, right)
         }
         ["(", after @ ..] => {
             *rest = after;
-            let value = or_expression(facts, rest)?;
+            let value = or_expression(context, rest)?;
             match *rest {
                 [")", after @ ..] => *rest = after,
                 _ => return Err("`)' expected".to_owned()),
@@ -147,7 +147,7 @@ fn primary(facts: &TestContext<'_>, rest: &mut &[&str]) -> Result<bool, String> 
         }
         [operator, text, after @ ..] if UNARY.contains(operator) => {
             *rest = after;
-            unary(facts, operator, text)
+            unary(context, operator, text)
         }
         [text, after @ ..] => {
             *rest = after;
@@ -157,20 +157,20 @@ fn primary(facts: &TestContext<'_>, rest: &mut &[&str]) -> Result<bool, String> 
     }
 }
 
-fn unary(facts: &TestContext<'_>, operator: &str, text: &str) -> Result<bool, String> {
-    let (files, path) = (facts.files, resolve(facts.cwd, text));
+fn unary(context: &TestContext<'_>, operator: &str, text: &str) -> Result<bool, String> {
+    let (files, path) = (context.files, resolve(context.cwd, text));
     let is_device = DEVICES.contains(&path.as_str());
     let is_stream = STREAMS.contains(&path.as_str()) || path.starts_with("dev/fd/");
     // The system's programs are files, too.
-    let is_program = !files.exists(&path) && text.starts_with('/') && facts.catalogue.has(text);
-    let is_there = files.exists(&path) || files.is_directory(&path) || is_device || is_stream || is_program;
+    let is_program = !files.exists(&path) && text.starts_with('/') && context.catalogue.has(text);
+    let exists = files.exists(&path) || files.is_directory(&path) || is_device || is_stream || is_program;
     Ok(match operator {
         "-z" => text.is_empty(),
         "-n" => !text.is_empty(),
         _ if text.is_empty() => false,
-        "-v" => (facts.is_set)(text),
-        "-t" => (facts.is_terminal)(text),
-        "-e" | "-a" | "-r" | "-w" | "-O" | "-G" => is_there,
+        "-v" => (context.is_set)(text),
+        "-t" => (context.is_terminal)(text),
+        "-e" | "-a" | "-r" | "-w" | "-O" | "-G" => exists,
         "-f" => (files.exists(&path) || is_program) && !is_device && !is_stream,
         "-x" => files.is_directory(&path) || is_program || (files.exists(&path) && files.mode(&path) & 0o111 != 0),
         "-d" => files.is_directory(&path),
@@ -178,27 +178,27 @@ fn unary(facts: &TestContext<'_>, operator: &str, text: &str) -> Result<bool, St
         "-c" => is_device,
         "-p" if is_stream => {
             let number = ["0", "1", "2"].into_iter().zip(STREAMS).find(|(_, name)| **name == path).map(|(fd, _)| fd);
-            (facts.is_pipe)(number.unwrap_or_else(|| path.trim_start_matches("dev/fd/")))
+            (context.is_pipe)(number.unwrap_or_else(|| path.trim_start_matches("dev/fd/")))
         }
         // Symlinks, sockets, block devices and named pipes are not simulated.
         _ => false,
     })
 }
 
-fn binary(facts: &TestContext<'_>, left: &str, operator: &str, right: &str) -> Result<bool, String> {
+fn binary(context: &TestContext<'_>, left: &str, operator: &str, right: &str) -> Result<bool, String> {
     match operator {
         "=" | "==" => return Ok(left == right),
         "!=" => return Ok(left != right),
         "<" => return Ok(left < right),
         ">" => return Ok(left > right),
-        "-ef" => return Ok(resolve(facts.cwd, left) == resolve(facts.cwd, right)),
+        "-ef" => return Ok(resolve(context.cwd, left) == resolve(context.cwd, right)),
         "-nt" | "-ot" => return Err(msg!(unsupported_file_times, operator)),
         _ => {}
     }
     let number = |text: &str| {
         text.trim_matches([' ', '\t']).parse::<i64>().map_err(|_| format!("{text}: integer expression expected"))
     };
-    let compare = |holds: fn(std::cmp::Ordering) -> bool| Ok(holds(number(left)?.cmp(&number(right)?)));
+    let compare = |predicate: fn(std::cmp::Ordering) -> bool| Ok(predicate(number(left)?.cmp(&number(right)?)));
     match operator {
         "-eq" => compare(|o| o.is_eq()),
         "-ne" => compare(|o| o.is_ne()),

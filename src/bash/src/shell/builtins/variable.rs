@@ -1,7 +1,7 @@
 //! `set`, `shopt`, `alias`, `let` and `source`. Unsupported options are rejected, and a failed `set` changes nothing.
 
 use super::super::{
-    options::{Options, Set},
+    options::{Options, SetOutcome},
     state::Shell,
 };
 use ottla_command::files::{Files, resolve};
@@ -24,36 +24,45 @@ impl Shell {
             let Some(letters) = letters.filter(|letters| *letters != "-") else {
                 // The first non-option, or the word after `--` or `-`, starts the positional parameters.
                 let first = (!matches!(arg.as_str(), "--" | "-")).then(|| arg.clone());
-                let all: Vec<String> = first.into_iter().chain(rest.cloned()).collect();
-                if arg != "-" || !all.is_empty() {
-                    self.variables.positional = all;
+                let positional: Vec<String> = first.into_iter().chain(rest.cloned()).collect();
+                if arg != "-" || !positional.is_empty() {
+                    self.variables.positional = positional;
                 }
                 return 0;
             };
             for letter in letters.chars() {
                 let name = if letter == 'o' { rest.next() } else { None };
-                let done = match (letter, name) {
+                let outcome = match (letter, name) {
                     ('o', Some(name)) => self.options.set_name(name, on),
                     ('o', None) => {
                         let rows = self.options.rows();
                         self.print(cx, Fd::Stdout, rows);
-                        Set::Done
+                        SetOutcome::Done
                     }
                     _ => self.options.set_letter(letter, on),
                 };
-                if done != Set::Done {
+                if outcome != SetOutcome::Done {
                     self.options = before;
-                    return self.option_error(cx, done, &arg[..1], letter, name);
+                    return self.option_error(cx, outcome, &arg[..1], letter, name);
                 }
             }
         }
         0
     }
 
-    fn option_error(&mut self, cx: &mut Context<'_>, why: Set, sign: &str, letter: char, name: Option<&String>) -> u8 {
-        match (why, name) {
-            (Set::Unsupported, Some(name)) => self.print_error(cx, crate::unsupported(&format!("set {sign}o {name}"))),
-            (Set::Unsupported, None) => self.print_error(cx, crate::unsupported(&format!("set {sign}{letter}"))),
+    fn option_error(
+        &mut self,
+        cx: &mut Context<'_>,
+        reason: SetOutcome,
+        sign: &str,
+        letter: char,
+        name: Option<&String>,
+    ) -> u8 {
+        match (reason, name) {
+            (SetOutcome::Unsupported, Some(name)) => {
+                self.print_error(cx, crate::unsupported(&format!("set {sign}o {name}")))
+            }
+            (SetOutcome::Unsupported, None) => self.print_error(cx, crate::unsupported(&format!("set {sign}{letter}"))),
             (_, Some(name)) => self.print_error(cx, format!("set: {name}: invalid option name")),
             (_, None) => {
                 self.print_error(cx, format!("set: {sign}{letter}: invalid option"));
@@ -82,8 +91,8 @@ impl Shell {
         let row =
             |options: &Options, name: &str| format!("{name:<15}\t{}\n", if options.has(name) { "on" } else { "off" });
         if names.is_empty() {
-            let shown = Options::shopt_names().filter(|name| change.is_none_or(|on| self.options.has(name) == on));
-            let rows: String = shown.map(|name| row(&self.options, name)).collect();
+            let selected = Options::shopt_names().filter(|name| change.is_none_or(|on| self.options.has(name) == on));
+            let rows: String = selected.map(|name| row(&self.options, name)).collect();
             self.print(cx, Fd::Stdout, rows);
             return 0;
         }
@@ -91,17 +100,17 @@ impl Shell {
         for name in names {
             let on = change.unwrap_or_else(|| self.options.has(name));
             match self.options.set_shopt(name, on) {
-                Set::Done if change.is_some() => {}
-                Set::Done => {
+                SetOutcome::Done if change.is_some() => {}
+                SetOutcome::Done => {
                     code |= u8::from(!on);
                     let text = if quiet { String::new() } else { row(&self.options, name) };
                     self.print(cx, Fd::Stdout, text);
                 }
-                Set::Unknown => {
+                SetOutcome::Unknown => {
                     self.print_error(cx, format!("shopt: {name}: invalid shell option name"));
                     code = 1;
                 }
-                Set::Unsupported => {
+                SetOutcome::Unsupported => {
                     self.print_error(cx, crate::unsupported(&format!("shopt {name}")));
                     code = 1;
                 }
@@ -144,13 +153,13 @@ impl Shell {
         code
     }
 
-    pub(super) fn compute(&mut self, cx: &mut Context<'_>, sums: &[String]) -> u8 {
-        if sums.is_empty() {
+    pub(super) fn let_builtin(&mut self, cx: &mut Context<'_>, expressions: &[String]) -> u8 {
+        if expressions.is_empty() {
             self.print_error(cx, "let: expression expected");
         }
         let mut code = 1;
-        for sum in sums {
-            match self.arithmetic(sum) {
+        for expression in expressions {
+            match self.arithmetic(expression) {
                 Ok(value) => code = u8::from(value == 0),
                 Err(message) => {
                     self.print_error(cx, format!("let: {message}"));
@@ -174,9 +183,9 @@ impl Shell {
             Some(data) => self.begin_source(cx, file, &String::from_utf8_lossy(&data), args),
             None => {
                 let directory = Files::new(cx).is_directory(&resolve(&self.cwd, file));
-                let why = if directory { "is a directory" } else { "No such file or directory" };
+                let reason = if directory { "is a directory" } else { "No such file or directory" };
                 let name = if directory { format!("{name}: {file}") } else { file.clone() };
-                self.print_error(cx, format!("{name}: {why}"));
+                self.print_error(cx, format!("{name}: {reason}"));
                 1
             }
         }

@@ -12,7 +12,7 @@ const MAX_LOAD: u32 = 12;
 #[derive(Clone, Debug, Default)]
 struct Element {
     value: Value,
-    touched: u64,
+    last_access: u64,
     number: Option<i64>,
 }
 
@@ -20,9 +20,9 @@ struct Element {
 #[derive(Clone, Debug, Default)]
 pub struct Array {
     elements: BTreeMap<String, Element>,
-    touches: u64,
+    access_count: u64,
     /// Whether the array has ever been indexed by a string.
-    by_text: bool,
+    has_string_keys: bool,
 }
 
 fn hash(key: &str) -> u32 {
@@ -37,17 +37,17 @@ impl Array {
 
     /// Whether the key exists.
     pub fn has(&mut self, key: &str) -> bool {
-        self.touches += 1;
-        let touched = self.touches;
-        self.elements.get_mut(key).map(|element| element.touched = touched).is_some()
+        self.access_count += 1;
+        let last_access = self.access_count;
+        self.elements.get_mut(key).map(|element| element.last_access = last_access).is_some()
     }
 
     /// Gets or creates an element. `number` is the key's value if it is an integer.
     pub fn at(&mut self, key: String, number: Option<i64>) -> &mut Value {
-        self.touches += 1;
-        self.by_text |= number.is_none();
+        self.access_count += 1;
+        self.has_string_keys |= number.is_none();
         let element = self.elements.entry(key).or_default();
-        (element.touched, element.number) = (self.touches, number.or(element.number));
+        (element.last_access, element.number) = (self.access_count, number.or(element.number));
         &mut element.value
     }
 
@@ -63,12 +63,13 @@ impl Array {
             buckets *= 2;
         }
         let mask = buckets - 1;
-        let place = |key: &str, element: &Element| match element.number.filter(|_| !self.by_text) {
+        let sort_key = |key: &str, element: &Element| match element.number.filter(|_| !self.has_string_keys) {
             // mawk converts integer keys to strings bucket by bucket, prepending each to its new bucket.
-            Some(number) => (hash(key) & mask, u64::MAX - (number as u64 & u64::from(mask)), element.touched),
-            None => (hash(key) & mask, u64::MAX - element.touched, 0),
+            Some(number) => (hash(key) & mask, u64::MAX - (number as u64 & u64::from(mask)), element.last_access),
+            None => (hash(key) & mask, u64::MAX - element.last_access, 0),
         };
-        let mut keys: Vec<_> = self.elements.iter().map(|(key, element)| (place(key, element), key.clone())).collect();
+        let mut keys: Vec<_> =
+            self.elements.iter().map(|(key, element)| (sort_key(key, element), key.clone())).collect();
         keys.sort();
         keys.into_iter().map(|(_, key)| key).collect()
     }

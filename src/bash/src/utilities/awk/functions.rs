@@ -3,7 +3,7 @@
 use super::{
     io::{IoRequest, IoResult},
     run::{Machine, Result},
-    tree::{Expression, Place},
+    tree::{Expression, Lvalue},
     value::Value,
 };
 use crate::{
@@ -61,7 +61,7 @@ pub fn check(name: &str, count: usize) -> std::result::Result<(), String> {
     }
 }
 
-fn whole(number: usize) -> Value {
+fn integer_value(number: usize) -> Value {
     Value::Number(number as f64)
 }
 
@@ -72,7 +72,11 @@ pub fn number(format: &str, number: f64) -> String {
     });
     match directive {
         Some((before, directive, after)) if directive.is_number() => {
-            let text = if directive.is_integer() { directive.whole(number as i128) } else { directive.real(number) };
+            let text = if directive.is_integer() {
+                directive.format_integer(number as i128)
+            } else {
+                directive.format_float(number)
+            };
             format!("{before}{text}{after}")
         }
         _ => float::special(number).map_or_else(|| float::general(number, 6, false), str::to_owned),
@@ -80,10 +84,10 @@ pub fn number(format: &str, number: f64) -> String {
 }
 
 /// Functions that take an expression or a name rather than a value.
-fn by_name(machine: &mut Machine, name: &str, arguments: &[Expression]) -> Result<Option<Value>> {
+fn call_with_expressions(machine: &mut Machine, name: &str, arguments: &[Expression]) -> Result<Option<Value>> {
     Ok(Some(match (name, arguments) {
         ("sub" | "gsub", [pattern, new, rest @ ..]) => replace(machine, name == "gsub", pattern, new, rest.first())?,
-        ("split", [text, Expression::Get(Place::Variable(array)), rest @ ..]) => {
+        ("split", [text, Expression::Get(Lvalue::Variable(array)), rest @ ..]) => {
             let text = machine.value(text)?;
             let text = machine.text(&text);
             let separator = match rest.first() {
@@ -93,7 +97,7 @@ fn by_name(machine: &mut Machine, name: &str, arguments: &[Expression]) -> Resul
                     let value = machine.value(other)?;
                     machine.text(&value)
                 }
-                None => machine.get("FS").shown(""),
+                None => machine.get("FS").to_text(""),
             };
             machine.charge(text.len() * 4)?;
             let fields = machine.split(&text, &separator)?;
@@ -103,21 +107,21 @@ fn by_name(machine: &mut Machine, name: &str, arguments: &[Expression]) -> Resul
             for (at, field) in fields.into_iter().enumerate() {
                 *array.at((at + 1).to_string(), Some(at as i64 + 1)) = Value::Input(field);
             }
-            whole(count)
+            integer_value(count)
         }
         ("split", _) => return Err("split needs an array".into()),
-        ("length", []) => whole(machine.record.chars().count()),
-        ("length", [Expression::Get(Place::Variable(name))]) if matches!(machine.get(name), Value::Unset) => {
-            whole(machine.array(name).len())
+        ("length", []) => integer_value(machine.record.chars().count()),
+        ("length", [Expression::Get(Lvalue::Variable(name))]) if matches!(machine.get(name), Value::Unset) => {
+            integer_value(machine.array(name).len())
         }
         ("match", [text, pattern]) => {
             let text = machine.value(text)?;
             let text = machine.text(&text);
-            let found = machine.pattern_of(pattern)?.find(text.as_bytes(), 0)?.map(|found| found.range());
+            let found = machine.eval_regex(pattern)?.find(text.as_bytes(), 0)?.map(|found| found.range());
             let count = |range: std::ops::Range<usize>| text[range].chars().count() as f64;
             let (start, length) = found.map_or((0.0, -1.0), |r| (count(0..r.start) + 1.0, count(r)));
             for (name, number) in [("RSTART", start), ("RLENGTH", length)] {
-                machine.store(&Place::Variable(name.to_owned()), Value::Number(number))?;
+                machine.store(&Lvalue::Variable(name.to_owned()), Value::Number(number))?;
             }
             Value::Number(start)
         }
@@ -130,7 +134,7 @@ fn by_name(machine: &mut Machine, name: &str, arguments: &[Expression]) -> Resul
 /// # Errors
 /// A pattern is invalid, the step limit is exceeded, or the call needs I/O.
 pub fn call(machine: &mut Machine, name: &str, arguments: &[Expression]) -> Result<Value> {
-    if let Some(value) = by_name(machine, name, arguments)? {
+    if let Some(value) = call_with_expressions(machine, name, arguments)? {
         return Ok(value);
     }
     let values = arguments.iter().map(|a| machine.value(a)).collect::<Result<Vec<_>>>()?;
@@ -145,12 +149,14 @@ pub fn call(machine: &mut Machine, name: &str, arguments: &[Expression]) -> Resu
         "sin" => Value::Number(math::sin(first)),
         "cos" => Value::Number(math::cos(first)),
         "atan2" => Value::Number(math::atan2(first, values.get(1).map_or(0.0, Value::number))),
-        "length" => whole(text.chars().count()),
+        "length" => integer_value(text.chars().count()),
         "tolower" => Value::Text(text.to_ascii_lowercase()),
         "toupper" => Value::Text(text.to_ascii_uppercase()),
         "index" => {
-            let wanted = values.get(1).map(|value| machine.text(value)).unwrap_or_default();
-            whole(text.find(&wanted).filter(|_| !wanted.is_empty()).map_or(0, |at| text[..at].chars().count() + 1))
+            let needle = values.get(1).map(|value| machine.text(value)).unwrap_or_default();
+            integer_value(
+                text.find(&needle).filter(|_| !needle.is_empty()).map_or(0, |at| text[..at].chars().count() + 1),
+            )
         }
         "substr" => Value::Text(substr(&text, &values[1..])),
         "system" => match machine.request(IoRequest::System(text))? {
@@ -161,9 +167,9 @@ pub fn call(machine: &mut Machine, name: &str, arguments: &[Expression]) -> Resu
         "fflush" => Value::Number(0.0),
         "systime" => Value::Number((machine.now_ms / 1000) as f64),
         "strftime" => {
-            let ms = values.get(1).map_or(machine.now_ms, |seconds| seconds.whole().saturating_mul(1000));
+            let ms = values.get(1).map_or(machine.now_ms, |seconds| seconds.to_integer().saturating_mul(1000));
             let format = if values.is_empty() { "%c".to_owned() } else { text };
-            Value::Text(crate::utilities::format::dated(ms, &format).map_err(|text| machine.runtime_error(text))?)
+            Value::Text(crate::utilities::format::format_date(ms, &format).map_err(|text| machine.runtime_error(text))?)
         }
         "mktime" => {
             let parts: Vec<i64> = text.split_whitespace().filter_map(|part| part.parse().ok()).collect();
@@ -181,9 +187,9 @@ pub fn call(machine: &mut Machine, name: &str, arguments: &[Expression]) -> Resu
             Value::Number((machine.random >> 11) as f64 / (1u64 << 53) as f64)
         }
         _ => {
-            let (text, wrong) = format(machine, &text, &values[1..]);
+            let (text, invalid) = format(machine, &text, &values[1..]);
             machine.charge(text.len())?;
-            match wrong {
+            match invalid {
                 Some(what) => return Err(machine.runtime_error(format!("{what} passed to sprintf"))),
                 None => Value::Text(text),
             }
@@ -192,7 +198,7 @@ pub fn call(machine: &mut Machine, name: &str, arguments: &[Expression]) -> Resu
 }
 
 fn substr(text: &str, bounds: &[Value]) -> String {
-    let number = |at: usize| bounds.get(at).map(Value::whole);
+    let number = |at: usize| bounds.get(at).map(Value::to_integer);
     let (mut start, mut length) = (number(0).unwrap_or(1), number(1).unwrap_or(i64::MAX));
     if start < 1 {
         // Like `mawk`, adjust the length when the start is below 1.
@@ -204,18 +210,18 @@ fn substr(text: &str, bounds: &[Value]) -> String {
 
 fn replace(
     machine: &mut Machine,
-    all: bool,
+    global: bool,
     pattern: &Expression,
     new: &Expression,
     target: Option<&Expression>,
 ) -> Result<Value> {
-    let line = Expression::Get(Place::Field(Box::new(Expression::Number(0.0))));
+    let line = Expression::Get(Lvalue::Field(Box::new(Expression::Number(0.0))));
     let Expression::Get(place) = target.unwrap_or(&line) else { return Err("sub needs a variable or a field".into()) };
-    let pattern = machine.pattern_of(pattern)?;
+    let pattern = machine.eval_regex(pattern)?;
     let new = machine.value(new)?;
     let old = machine.read(place)?;
     let (new, old) = (machine.text(&new), machine.text(&old));
-    let found = match all {
+    let found = match global {
         true => pattern.find_all(old.as_bytes())?,
         false => pattern.find(old.as_bytes(), 0)?.into_iter().collect(),
     };
@@ -230,7 +236,7 @@ fn replace(
     if !found.is_empty() {
         machine.store(place, Value::Text(out))?;
     }
-    Ok(whole(found.len()))
+    Ok(integer_value(found.len()))
 }
 
 /// `&` expands to the match; `\&` is a literal ampersand.
@@ -247,7 +253,7 @@ fn push_replacement(out: &mut String, new: &str, found: &str) {
 
 /// Formats values as `printf` does. Returns the output and any error.
 pub fn format(machine: &Machine, format: &str, values: &[Value]) -> (String, Option<&'static str>) {
-    let mut left = values.iter();
+    let mut remaining = values.iter();
     let mut out = String::new();
     let mut rest = format;
     while let Some(at) = rest.find('%') {
@@ -258,7 +264,7 @@ pub fn format(machine: &Machine, format: &str, values: &[Value]) -> (String, Opt
             rest = after;
             continue;
         }
-        let mut star = || left.next().map_or(0, Value::whole);
+        let mut star = || remaining.next().map_or(0, Value::to_integer);
         let Some((directive, after)) = Directive::read_up_to(MAX_PRINTED, rest, &mut star) else {
             out.push('%');
             return (out + rest, None);
@@ -267,7 +273,7 @@ pub fn format(machine: &Machine, format: &str, values: &[Value]) -> (String, Opt
         if directive.limit_error().is_some() || out.len() > MAX_PRINTED {
             return (out, Some(msg!(unsupported_awk_width)));
         }
-        let Some(value) = left.next() else { return (out, Some("not enough arguments")) };
+        let Some(value) = remaining.next() else { return (out, Some("not enough arguments")) };
         match (directive.letter, value) {
             ('c', Value::Number(number)) => {
                 out.push_str(&directive.text(&char::from(*number as i64 as u8).to_string()));
@@ -278,9 +284,9 @@ pub fn format(machine: &Machine, format: &str, values: &[Value]) -> (String, Opt
                 // `mawk` clamps integers to 32 bits.
                 let number = value.number() as i64;
                 let max = if "di".contains(directive.letter) { i64::from(i32::MAX) } else { i64::from(u32::MAX) };
-                out.push_str(&directive.whole(i128::from(number.clamp(-i64::from(i32::MAX) - 1, max))));
+                out.push_str(&directive.format_integer(i128::from(number.clamp(-i64::from(i32::MAX) - 1, max))));
             }
-            _ if directive.is_number() => out.push_str(&directive.real(value.number())),
+            _ if directive.is_number() => out.push_str(&directive.format_float(value.number())),
             _ => return (out, Some("bad conversion")),
         }
     }

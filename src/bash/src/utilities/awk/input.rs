@@ -17,10 +17,10 @@ pub struct Input {
     /// Whether the current source is stdin, so more data may arrive.
     open: bool,
     /// Data that arrived on stdin while it was not the current source.
-    pub early: Vec<u8>,
+    pub pending_stdin: Vec<u8>,
     /// Whether standard input has ended.
     pub ended: bool,
-    begun: bool,
+    started: bool,
 }
 
 /// The result of reading a record.
@@ -41,7 +41,7 @@ impl Input {
 
     /// Buffers data from stdin.
     pub fn add(&mut self, data: &[u8]) {
-        if self.open { self.data.extend_from_slice(data) } else { self.early.extend_from_slice(data) }
+        if self.open { self.data.extend_from_slice(data) } else { self.pending_stdin.extend_from_slice(data) }
     }
 
     /// Discards the rest of the current file.
@@ -55,18 +55,18 @@ impl Input {
     /// A file is missing, or `RS` is an invalid regex.
     pub fn next(&mut self, io: &Io<'_, '_>, machine: &mut Machine) -> Result<Next, Stop> {
         loop {
-            let whole = !self.open || self.ended;
-            if let Some((record, taken)) = self.split(machine, whole)? {
-                self.data.drain(..taken);
+            let at_eof = !self.open || self.ended;
+            if let Some((record, consumed)) = self.split(machine, at_eof)? {
+                self.data.drain(..consumed);
                 return Ok(Next::Record(record));
             }
-            if !whole {
+            if !at_eof {
                 return Ok(Next::Wait);
             }
             self.skip_file();
             let name = match self.files.pop_front() {
                 Some(name) => name,
-                None if self.begun => return Ok(Next::End),
+                None if self.started => return Ok(Next::End),
                 None => "-".to_owned(),
             };
             let is_name = |name: &str| name.starts_with(|c: char| c == '_' || c.is_ascii_alphabetic());
@@ -76,9 +76,9 @@ impl Input {
                 machine.set(variable, &super::parse::unescaped(&text_of(value.as_bytes())));
                 continue;
             }
-            self.begun = true;
+            self.started = true;
             if name == "-" || name == "/dev/stdin" {
-                (self.data, self.open) = (std::mem::take(&mut self.early), true);
+                (self.data, self.open) = (std::mem::take(&mut self.pending_stdin), true);
                 continue;
             }
             machine.begin_file(&name);
@@ -90,8 +90,8 @@ impl Input {
     }
 
     /// The first buffered record and the number of bytes it consumes.
-    fn split(&mut self, machine: &mut Machine, whole: bool) -> Result<Option<(String, usize)>, Stop> {
-        let separator = machine.setting("RS");
+    fn split(&mut self, machine: &mut Machine, at_eof: bool) -> Result<Option<(String, usize)>, Stop> {
+        let separator = machine.global_string("RS");
         if separator.is_empty() {
             let blank = self.data.iter().take_while(|byte| **byte == b'\n').count();
             self.data.drain(..blank);
@@ -99,8 +99,8 @@ impl Input {
         let data = &self.data;
         let found = match separator.chars().count() {
             0 => data.windows(2).position(|pair| pair == b"\n\n").map(|at| {
-                let more = data[at..].iter().take_while(|byte| **byte == b'\n').count();
-                (at, at + more)
+                let newlines = data[at..].iter().take_while(|byte| **byte == b'\n').count();
+                (at, at + newlines)
             }),
             1 => {
                 let end = separator.chars().next().map_or(b'\n', |c| c as u8);
@@ -109,15 +109,15 @@ impl Input {
             _ => {
                 let text = text_of(data);
                 let found = machine.pattern(&separator)?.find(text.as_bytes(), 0)?.map(|found| found.range());
-                let place = |at: usize| text[..at].chars().count();
+                let char_offset = |at: usize| text[..at].chars().count();
                 found
-                    .filter(|range| !range.is_empty() && (whole || range.end < text.len()))
-                    .map(|r| (place(r.start), place(r.end)))
+                    .filter(|range| !range.is_empty() && (at_eof || range.end < text.len()))
+                    .map(|r| (char_offset(r.start), char_offset(r.end)))
             }
         };
         Ok(match found {
-            Some((end, taken)) => Some((text_of(&data[..end]), taken)),
-            None if whole && !data.is_empty() => {
+            Some((end, consumed)) => Some((text_of(&data[..end]), consumed)),
+            None if at_eof && !data.is_empty() => {
                 let end = if separator.is_empty() { data.strip_suffix(b"\n").unwrap_or(data) } else { data };
                 Some((text_of(end), data.len()))
             }

@@ -13,7 +13,7 @@ pub enum IoRequest {
     /// Run a command and capture its output.
     Command(String),
     /// Run a command with this input.
-    Feed(String, Vec<u8>),
+    PipeTo(String, Vec<u8>),
     /// Read a file.
     File(String),
     /// The next line of the input.
@@ -54,9 +54,9 @@ impl From<&str> for Stop {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Output {
     /// Standard output.
-    Out,
+    Stdout,
     /// Standard error.
-    Err,
+    Stderr,
     /// A file, and whether to truncate it first.
     File(String, bool),
 }
@@ -65,7 +65,7 @@ pub enum Output {
 #[derive(Clone, Debug, Default)]
 pub struct Streams {
     results: Vec<IoResult>,
-    asked: usize,
+    request_count: usize,
     /// The current record's output, in order.
     pub printed: Vec<(Output, Vec<u8>)>,
     /// Files that were written to.
@@ -79,13 +79,13 @@ pub struct Streams {
 impl Streams {
     /// Starts or replays a record with the results so far.
     pub fn begin(&mut self, results: Vec<IoResult>) {
-        (self.results, self.asked) = (results, 0);
+        (self.results, self.request_count) = (results, 0);
         self.printed.clear();
     }
 
     /// Returns the recorded result, or stops to wait for it.
     pub fn request(&mut self, request: IoRequest) -> Result<IoResult, Stop> {
-        self.asked += 1;
-        self.results.get(self.asked - 1).cloned().ok_or(Stop::Wait(request))
+        self.request_count += 1;
+        self.results.get(self.request_count - 1).cloned().ok_or(Stop::Wait(request))
     }
 }

@@ -20,13 +20,13 @@ use input::{Input, Next};
 use io::{IoRequest, IoResult, Output, Stop};
 use ottla_command::{
     files::{Files, resolve},
-    program::{Invocation, Program as Started},
+    program::{Invocation, Program as ToolProgram},
 };
 use ottla_world::{Context, ExitStatus, Input as Event, Pid, PipeId, Process, Sink, Source, SpawnSpec, Stdio, Time};
 use run::Machine;
 use statements::Flow;
 use std::{any::Any, sync::Arc};
-use tree::{Program, When};
+use tree::{Pattern, Program};
 use value::{bytes_of, text_of};
 
 /// The current phase of execution.
@@ -62,7 +62,7 @@ struct Awk {
     input: Input,
     phase: Phase,
     /// Which range patterns (`/a/,/b/`) are active, by rule index.
-    open: Vec<bool>,
+    active_ranges: Vec<bool>,
     /// The current record's I/O results. `printed` counts its writes so far.
     results: Vec<IoResult>,
     printed: usize,
@@ -71,27 +71,27 @@ struct Awk {
 }
 
 /// The program `awk`.
-pub fn start(invocation: &Invocation) -> Started {
+pub fn start(invocation: &Invocation) -> ToolProgram {
     let awk = Awk {
         invocation: invocation.clone(),
         program: Arc::default(),
         machine: Machine::default(),
         input: Input::new(&invocation.cwd),
         phase: Phase::Begin,
-        open: Vec::new(),
+        active_ranges: Vec::new(),
         results: Vec::new(),
         printed: 0,
         child: None,
         code: 0,
     };
     // A program with only `BEGIN` rules does not consume stdin.
-    let typed = args::before_command("awk", &invocation.args).ok().filter(|args| !args.has('f'));
-    let program = typed.and_then(|args| parse::program(args.operands.first()?).ok());
+    let inline_args = args::before_command("awk", &invocation.args).ok().filter(|args| !args.has('f'));
+    let program = inline_args.and_then(|args| parse::program(args.operands.first()?).ok());
     ready(awk, program.is_none_or(|program| reads(&program)))
 }
 
 fn reads(program: &Program) -> bool {
-    program.reads || program.rules.iter().any(|rule| !matches!(rule.when, When::Begin))
+    program.reads || program.rules.iter().any(|rule| !matches!(rule.pattern_kind, Pattern::Begin))
 }
 
 impl Awk {
@@ -117,7 +117,7 @@ impl Awk {
             texts.push(args.operands.remove(0));
         }
         self.program = Arc::new(parse::program(&texts.join("\n"))?);
-        self.open = vec![false; self.program.rules.len()];
+        self.active_ranges = vec![false; self.program.rules.len()];
         self.machine = Machine::new(self.program.clone());
         self.machine.random = io.cx.pid().0.into();
         self.set_variables(&args);
@@ -152,7 +152,7 @@ impl Awk {
                     return Some(self.code);
                 }
                 let (command, data) = self.machine.streams.output_commands.remove(0);
-                self.answer(io, IoRequest::Feed(command, data));
+                self.perform_request(io, IoRequest::PipeTo(command, data));
                 continue;
             }
             if matches!(self.phase, Phase::Line(None)) {
@@ -164,7 +164,7 @@ impl Awk {
                     Err(Stop::Wait(_)) => return None,
                 }
             }
-            let saved = self.program.waits.then(|| (self.machine.clone(), self.open.clone()));
+            let saved = self.program.may_block.then(|| (self.machine.clone(), self.active_ranges.clone()));
             self.machine.now_ms = io.cx.wall_ms();
             self.machine.begin(self.results.clone());
             let flow = self.rules();
@@ -176,9 +176,9 @@ impl Awk {
                 }
                 Err(Stop::Error(message)) => return self.fail(io, &message),
                 Err(Stop::Wait(request)) => {
-                    (self.machine, self.open) = saved?;
-                    match self.answer(io, request) {
-                        Some(answer) => self.results.push(answer),
+                    (self.machine, self.active_ranges) = saved?;
+                    match self.perform_request(io, request) {
+                        Some(result) => self.results.push(result),
                         None => return None,
                     }
                 }
@@ -216,36 +216,36 @@ impl Awk {
         }
         let program = self.program.clone();
         for (index, rule) in program.rules.iter().enumerate() {
-            let selected = match (&rule.when, &self.phase) {
-                (When::Begin, Phase::Begin) | (When::End, Phase::End) | (When::Always, Phase::Line(_)) => true,
-                (When::If(expression), Phase::Line(_)) => self.machine.is_true(expression)?,
-                (When::Range(from, to), Phase::Line(_)) => {
-                    let inside = self.open[index] || self.machine.is_true(from)?;
-                    self.open[index] = inside && !self.machine.is_true(to)?;
+            let selected = match (&rule.pattern_kind, &self.phase) {
+                (Pattern::Begin, Phase::Begin) | (Pattern::End, Phase::End) | (Pattern::Always, Phase::Line(_)) => true,
+                (Pattern::If(expression), Phase::Line(_)) => self.machine.is_true(expression)?,
+                (Pattern::Range(from, to), Phase::Line(_)) => {
+                    let inside = self.active_ranges[index] || self.machine.is_true(from)?;
+                    self.active_ranges[index] = inside && !self.machine.is_true(to)?;
                     inside
                 }
                 _ => false,
             };
-            let flow = if selected { self.machine.run(&rule.body)? } else { Flow::On };
+            let flow = if selected { self.machine.run(&rule.body)? } else { Flow::Normal };
             if matches!(flow, Flow::Next | Flow::NextFile | Flow::Exit(_)) {
                 return Ok(flow);
             }
         }
-        Ok(Flow::On)
+        Ok(Flow::Normal)
     }
 
     /// Flushes output, skipping writes from before a replay.
     fn print(&mut self, io: &mut Io<'_, '_>) {
-        let all = std::mem::take(&mut self.machine.streams.printed);
-        let done = std::mem::replace(&mut self.printed, all.len());
-        for (output, text) in all.into_iter().skip(done) {
+        let writes = std::mem::take(&mut self.machine.streams.printed);
+        let flushed = std::mem::replace(&mut self.printed, writes.len());
+        for (output, text) in writes.into_iter().skip(flushed) {
             match output {
-                Output::Out => io.write(&text),
-                Output::Err => io.write_stderr(&text),
-                Output::File(name, empty) => {
+                Output::Stdout => io.write(&text),
+                Output::Stderr => io.write_stderr(&text),
+                Output::File(name, truncate) => {
                     let path = resolve(&self.invocation.cwd, &String::from_utf8_lossy(&bytes_of(&name)));
                     let disk = io.cx.disk();
-                    let written = if empty { disk.replace(&path, &text) } else { disk.append(&path, &text) };
+                    let written = if truncate { disk.replace(&path, &text) } else { disk.append(&path, &text) };
                     if let Err(error) = written {
                         io.error(error.to_string());
                     }
@@ -255,7 +255,7 @@ impl Awk {
     }
 
     /// Performs a request; `None` if it completes asynchronously.
-    fn answer(&mut self, io: &mut Io<'_, '_>, request: IoRequest) -> Option<IoResult> {
+    fn perform_request(&mut self, io: &mut Io<'_, '_>, request: IoRequest) -> Option<IoResult> {
         let (script, stdin, piped) = match request {
             IoRequest::Line => {
                 return match self.input.next(io, &mut self.machine) {
@@ -272,7 +272,7 @@ impl Awk {
             }
             IoRequest::System(script) => (script, Source::Null, false),
             IoRequest::Command(script) => (script, Source::Null, true),
-            IoRequest::Feed(script, data) => (script, Source::Bytes(data.into()), false),
+            IoRequest::PipeTo(script, data) => (script, Source::Bytes(data.into()), false),
         };
         io.flush();
         let script = String::from_utf8_lossy(&bytes_of(&script)).into_owned();
@@ -280,12 +280,12 @@ impl Awk {
         let (cwd, env) = (self.invocation.cwd.clone(), self.invocation.env.clone());
         let process = shell_process(ShellOptions { script: Some(script), cwd, env, ..ShellOptions::default() });
         let pipe = piped.then(|| io.cx.pipe());
-        let own = io.cx.stdio().clone();
-        let stdout = pipe.map_or(own.stdout, Sink::Pipe);
+        let parent_stdio = io.cx.stdio().clone();
+        let stdout = pipe.map_or(parent_stdio.stdout, Sink::Pipe);
         if let Some(pipe) = pipe {
             io.cx.read_pipe(pipe);
         }
-        let (host, stdio) = (io.cx.host(), Stdio { stdin, stdout, stderr: own.stderr });
+        let (host, stdio) = (io.cx.host(), Stdio { stdin, stdout, stderr: parent_stdio.stderr });
         let pid = io.cx.spawn(SpawnSpec { process, host, stdio, command, reads_stdin: true, delay_us: 0 });
         self.child = Some(Child { pid, pipe, piped, printed: Vec::new(), status: None });
         None

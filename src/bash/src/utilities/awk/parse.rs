@@ -2,7 +2,7 @@
 
 use super::{
     functions,
-    tree::{Expression, Function, Place, Program, Rule, Source, Statement, Target, When},
+    tree::{Expression, Function, Lvalue, Pattern, Program, Rule, Source, Statement, Target},
     value::text_of,
 };
 use crate::utilities::{
@@ -37,7 +37,7 @@ type Result<T> = std::result::Result<T, String>;
 pub fn program(text: &str) -> Result<Program> {
     let text = &text_of(text.as_bytes());
     let mut parser =
-        Parser { text, rest: text, depth: 0, in_print: false, called: Vec::new(), waits: false, reads: false };
+        Parser { text, rest: text, depth: 0, in_print: false, called: Vec::new(), may_block: false, reads: false };
     let mut program = Program::default();
     loop {
         parser.skip_lines();
@@ -49,26 +49,26 @@ pub fn program(text: &str) -> Result<Program> {
             program.functions.insert(name, Arc::new(function));
             continue;
         }
-        let when = match () {
-            () if parser.keyword("BEGIN") => When::Begin,
-            () if parser.keyword("END") => When::End,
-            () if parser.at("{") => When::Always,
+        let pattern_kind = match () {
+            () if parser.keyword("BEGIN") => Pattern::Begin,
+            () if parser.keyword("END") => Pattern::End,
+            () if parser.at("{") => Pattern::Always,
             () => {
                 let from = parser.expression()?;
                 match parser.take(",") {
-                    true => When::Range(from, parser.expression()?),
-                    false => When::If(from),
+                    true => Pattern::Range(from, parser.expression()?),
+                    false => Pattern::If(from),
                 }
             }
         };
         let body = match parser.at("{") {
             true => parser.statement()?,
-            false if matches!(when, When::Begin | When::End) => return Err(parser.error()),
+            false if matches!(pattern_kind, Pattern::Begin | Pattern::End) => return Err(parser.error()),
             false => Statement::Print { values: Vec::new(), format: false, to: None },
         };
-        program.rules.push(Rule { when, body });
+        program.rules.push(Rule { pattern_kind, body });
     }
-    (program.waits, program.reads) = (parser.waits, parser.reads);
+    (program.may_block, program.reads) = (parser.may_block, parser.reads);
     match parser.called.iter().find(|name| !program.functions.contains_key(*name)) {
         Some(name) => Err(format!("line {}: function {name} never defined", text.lines().count() + 1)),
         None => Ok(program),
@@ -83,7 +83,7 @@ struct Parser<'a> {
     in_print: bool,
     /// The user-defined functions that are called.
     called: Vec<String>,
-    waits: bool,
+    may_block: bool,
     reads: bool,
 }
 
@@ -128,21 +128,21 @@ impl<'a> Parser<'a> {
         }
     }
 
-    fn at(&mut self, what: &str) -> bool {
+    fn at(&mut self, token: &str) -> bool {
         self.skip();
-        self.rest.starts_with(what)
+        self.rest.starts_with(token)
     }
 
-    fn take(&mut self, what: &str) -> bool {
-        let found = self.at(what);
+    fn take(&mut self, token: &str) -> bool {
+        let found = self.at(token);
         if found {
-            self.rest = &self.rest[what.len()..];
+            self.rest = &self.rest[token.len()..];
         }
         found
     }
 
-    fn expect(&mut self, what: &str) -> Result<()> {
-        if self.take(what) { Ok(()) } else { Err(self.error()) }
+    fn expect(&mut self, token: &str) -> Result<()> {
+        if self.take(token) { Ok(()) } else { Err(self.error()) }
     }
 
     fn word(&mut self) -> &'a str {
@@ -151,10 +151,10 @@ impl<'a> Parser<'a> {
         &self.rest[..end]
     }
 
-    fn keyword(&mut self, wanted: &str) -> bool {
-        let found = self.word() == wanted;
+    fn keyword(&mut self, expected: &str) -> bool {
+        let found = self.word() == expected;
         if found {
-            self.rest = &self.rest[wanted.len()..];
+            self.rest = &self.rest[expected.len()..];
         }
         found
     }
@@ -168,12 +168,12 @@ impl<'a> Parser<'a> {
         Ok(word.to_owned())
     }
 
-    fn deeper<T>(&mut self, inside: impl FnOnce(&mut Self) -> Result<T>) -> Result<T> {
+    fn nested<T>(&mut self, parse: impl FnOnce(&mut Self) -> Result<T>) -> Result<T> {
         self.depth += 1;
         if self.depth > MAX_DEPTH {
             return Err("the program is nested too deeply".into());
         }
-        let result = inside(self);
+        let result = parse(self);
         self.depth -= 1;
         result
     }
@@ -198,10 +198,10 @@ impl<'a> Parser<'a> {
     }
 
     fn statement(&mut self) -> Result<Statement> {
-        self.deeper(Self::statement_inside)
+        self.nested(Self::statement_body)
     }
 
-    fn statement_inside(&mut self) -> Result<Statement> {
+    fn statement_body(&mut self) -> Result<Statement> {
         if self.take("{") {
             let mut block = Vec::new();
             loop {
@@ -288,16 +288,16 @@ impl<'a> Parser<'a> {
             return Ok(Statement::ForIn { variable, array, body: self.body()? });
         }
         self.rest = before;
-        let first = self.unless(";")?;
+        let first = self.optional_expression(";")?;
         self.expect(";")?;
-        let condition = self.unless(";")?;
+        let condition = self.optional_expression(";")?;
         self.expect(";")?;
-        let step = self.unless(")")?;
+        let step = self.optional_expression(")")?;
         self.expect(")")?;
         Ok(Statement::For { first, condition, step, body: self.body()? })
     }
 
-    fn unless(&mut self, end: &str) -> Result<Option<Expression>> {
+    fn optional_expression(&mut self, end: &str) -> Result<Option<Expression>> {
         if self.at(end) { Ok(None) } else { self.expression().map(Some) }
     }
 
@@ -309,8 +309,8 @@ impl<'a> Parser<'a> {
             () if self.keyword("next") => Ok(Statement::Next),
             () if self.keyword("break") => Ok(Statement::Break),
             () if self.keyword("continue") => Ok(Statement::Continue),
-            () if self.keyword("exit") => self.value_if().map(Statement::Exit),
-            () if self.keyword("return") => self.value_if().map(Statement::Return),
+            () if self.keyword("exit") => self.optional_value().map(Statement::Exit),
+            () if self.keyword("return") => self.optional_value().map(Statement::Return),
             () if self.keyword("delete") => {
                 let name = self.name()?;
                 let keys = if self.take("[") { Some(self.list("]")?) } else { None };
@@ -321,7 +321,7 @@ impl<'a> Parser<'a> {
     }
 
     /// An expression, unless the statement ends here.
-    fn value_if(&mut self) -> Result<Option<Expression>> {
+    fn optional_value(&mut self) -> Result<Option<Expression>> {
         self.skip();
         let ends = self.rest.is_empty() || self.rest.starts_with([';', '\n', '}']);
         if ends { Ok(None) } else { self.expression().map(Some) }
@@ -354,7 +354,7 @@ impl<'a> Parser<'a> {
             () if self.take("|") => Some(Target::Command),
             () => None,
         };
-        self.waits |= target == Some(Target::Command);
+        self.may_block |= target == Some(Target::Command);
         let outer = std::mem::replace(&mut self.in_print, true);
         let to = target.map(|target| self.expression().map(|to| (target, to))).transpose()?;
         self.in_print = outer;
@@ -362,9 +362,9 @@ impl<'a> Parser<'a> {
     }
 
     /// Parses inside parentheses, where `>` is a comparison.
-    fn in_parentheses<T>(&mut self, inside: impl FnOnce(&mut Self) -> Result<T>) -> Result<T> {
+    fn in_parentheses<T>(&mut self, parse: impl FnOnce(&mut Self) -> Result<T>) -> Result<T> {
         let outer = std::mem::replace(&mut self.in_print, false);
-        let result = inside(self);
+        let result = parse(self);
         self.in_print = outer;
         result
     }
@@ -386,7 +386,7 @@ impl<'a> Parser<'a> {
     }
 
     fn expression(&mut self) -> Result<Expression> {
-        self.deeper(Self::ternary)
+        self.nested(Self::ternary)
     }
 
     fn ternary(&mut self) -> Result<Expression> {
@@ -414,7 +414,7 @@ impl<'a> Parser<'a> {
         self.expect(":")?;
         self.skip_newlines();
         let no = self.expression()?;
-        Ok(Expression::Choice(Box::new(left), Box::new(yes), Box::new(no)))
+        Ok(Expression::Ternary(Box::new(left), Box::new(yes), Box::new(no)))
     }
 
     fn or(&mut self) -> Result<Expression> {
@@ -460,8 +460,8 @@ impl<'a> Parser<'a> {
         while self.at("|") && self.rest[1..].trim_start().starts_with("getline") {
             self.expect("|")?;
             self.keyword("getline");
-            self.waits = true;
-            left = Expression::Getline(self.place_if()?, Source::Command(Box::new(left)));
+            self.may_block = true;
+            left = Expression::Getline(self.optional_lvalue()?, Source::Command(Box::new(left)));
         }
         let to_file = self.in_print && self.at(">") && !self.at(">=");
         match COMPARISONS.iter().find(|operator| !to_file && self.take(operator)) {
@@ -476,9 +476,9 @@ impl<'a> Parser<'a> {
             self.skip();
             let next = self.rest.chars().next();
             let begins = next.is_some_and(|c| "$\"(._".contains(c) || c.is_ascii_alphanumeric());
-            let counts = self.rest.starts_with("++") || self.rest.starts_with("--");
+            let is_increment = self.rest.starts_with("++") || self.rest.starts_with("--");
             let ends = KEYWORDS.contains(&self.word()) && self.word() != "getline";
-            if !(begins || counts) || ends {
+            if !(begins || is_increment) || ends {
                 return Ok(left);
             }
             left = Expression::Binary(" ", Box::new(left), Box::new(self.sum()?));
@@ -513,13 +513,13 @@ impl<'a> Parser<'a> {
     }
 
     fn unary(&mut self) -> Result<Expression> {
-        self.deeper(|parser| {
+        self.nested(|parser| {
             parser.skip();
-            let counts = parser.rest.starts_with("++") || parser.rest.starts_with("--");
+            let is_increment = parser.rest.starts_with("++") || parser.rest.starts_with("--");
             match () {
-                () if !counts && parser.take("!") => Ok(Expression::Not(Box::new(parser.unary()?))),
-                () if !counts && parser.take("-") => Ok(Expression::Negative(Box::new(parser.unary()?))),
-                () if !counts && parser.take("+") => {
+                () if !is_increment && parser.take("!") => Ok(Expression::Not(Box::new(parser.unary()?))),
+                () if !is_increment && parser.take("-") => Ok(Expression::Negative(Box::new(parser.unary()?))),
+                () if !is_increment && parser.take("+") => {
                     let zero = Box::new(Expression::Number(0.0));
                     Ok(Expression::Binary("+", zero, Box::new(parser.unary()?)))
                 }
@@ -540,7 +540,7 @@ impl<'a> Parser<'a> {
         for (sign, up) in [("++", true), ("--", false)] {
             if self.take(sign) {
                 return match self.operand()? {
-                    Expression::Get(place) => Ok(Expression::Count { place, up, before: true }),
+                    Expression::Get(place) => Ok(Expression::Increment { place, up, before: true }),
                     _ => Err(self.error()),
                 };
             }
@@ -548,8 +548,8 @@ impl<'a> Parser<'a> {
         let operand = self.operand()?;
         let Expression::Get(place) = operand else { return Ok(operand) };
         match () {
-            () if self.take("++") => Ok(Expression::Count { place, up: true, before: false }),
-            () if self.take("--") => Ok(Expression::Count { place, up: false, before: false }),
+            () if self.take("++") => Ok(Expression::Increment { place, up: true, before: false }),
+            () if self.take("--") => Ok(Expression::Increment { place, up: false, before: false }),
             () => Ok(Expression::Get(place)),
         }
     }
@@ -561,12 +561,12 @@ impl<'a> Parser<'a> {
             Some('"') => self.text().map(Expression::Text),
             Some('$') => {
                 self.rest = &self.rest[1..];
-                let index = self.deeper(Self::field_index)?;
-                Ok(Expression::Get(Place::Field(Box::new(index))))
+                let index = self.nested(Self::field_index)?;
+                Ok(Expression::Get(Lvalue::Field(Box::new(index))))
             }
             Some('(') => {
                 self.rest = &self.rest[1..];
-                let mut list = self.deeper(|parser| parser.list(")"))?;
+                let mut list = self.nested(|parser| parser.list(")"))?;
                 match list.len() {
                     0 => Err(self.error()),
                     1 => Ok(Expression::Group(Box::new(list.remove(0)))),
@@ -578,7 +578,7 @@ impl<'a> Parser<'a> {
                 self.rest = &self.rest[end..];
                 Ok(Expression::Number(number))
             }
-            _ => self.named(),
+            _ => self.identifier(),
         }
     }
 
@@ -590,14 +590,14 @@ impl<'a> Parser<'a> {
         for (sign, up) in [("++", true), ("--", false)] {
             if self.take(sign) {
                 let Expression::Get(place) = self.operand()? else { return Err(self.error()) };
-                return Ok(Expression::Count { place, up, before: true });
+                return Ok(Expression::Increment { place, up, before: true });
             }
         }
         self.operand()
     }
 
     /// The optional target of `getline`.
-    fn place_if(&mut self) -> Result<Option<Place>> {
+    fn optional_lvalue(&mut self) -> Result<Option<Lvalue>> {
         self.skip();
         let named = self.rest.starts_with(|c: char| c == '$' || c == '_' || c.is_ascii_alphabetic());
         if !named || KEYWORDS.contains(&self.word()) {
@@ -610,8 +610,8 @@ impl<'a> Parser<'a> {
     }
 
     fn getline(&mut self) -> Result<Expression> {
-        (self.waits, self.reads) = (true, true);
-        let place = self.place_if()?;
+        (self.may_block, self.reads) = (true, true);
+        let place = self.optional_lvalue()?;
         let source = match self.take("<") {
             true => Source::File(Box::new(self.operand()?)),
             false => Source::Input,
@@ -619,19 +619,19 @@ impl<'a> Parser<'a> {
         Ok(Expression::Getline(place, source))
     }
 
-    fn named(&mut self) -> Result<Expression> {
+    fn identifier(&mut self) -> Result<Expression> {
         if self.keyword("getline") {
             return self.getline();
         }
         let name = self.name()?;
-        let known = functions::exists(&name);
-        if self.rest.starts_with('(') || (known && self.at("(")) {
+        let is_builtin = functions::exists(&name);
+        if self.rest.starts_with('(') || (is_builtin && self.at("(")) {
             self.rest = &self.rest[1..];
-            let arguments = self.deeper(|parser| parser.list(")"))?;
-            if known {
+            let arguments = self.nested(|parser| parser.list(")"))?;
+            if is_builtin {
                 let line = self.text[..self.text.len() - self.rest.len()].matches('\n').count() + 1;
                 functions::check(&name, arguments.len()).map_err(|message| format!("line {line}: {message}"))?;
-                self.waits |= matches!(name.as_str(), "system" | "close");
+                self.may_block |= matches!(name.as_str(), "system" | "close");
             } else {
                 self.called.push(name.clone());
             }
@@ -642,10 +642,10 @@ impl<'a> Parser<'a> {
         }
         if self.rest.starts_with('[') {
             self.rest = &self.rest[1..];
-            let keys = self.deeper(|parser| parser.list("]"))?;
-            return Ok(Expression::Get(Place::Element(name, keys)));
+            let keys = self.nested(|parser| parser.list("]"))?;
+            return Ok(Expression::Get(Lvalue::Element(name, keys)));
         }
-        Ok(Expression::Get(Place::Variable(name)))
+        Ok(Expression::Get(Lvalue::Variable(name)))
     }
 
     fn regex(&mut self) -> Result<Regex> {
@@ -705,9 +705,9 @@ pub fn unescaped(raw: &str) -> String {
     while let Some(c) = chars.get(at) {
         at += 1;
         match (c, escape::escape(&chars[at..], escape::AWK)) {
-            ('\\', Some((code, _, taken))) => {
+            ('\\', Some((code, _, consumed))) => {
                 out.push(char::from(code as u8));
-                at += taken;
+                at += consumed;
             }
             ('\\', None) => {
                 match chars.get(at) {

@@ -4,7 +4,7 @@ use super::{
     array::Array,
     functions,
     io::{IoRequest, IoResult, Stop, Streams},
-    tree::{Expression, Place, Program},
+    tree::{Expression, Lvalue, Program},
     value::Value,
 };
 use crate::{
@@ -106,8 +106,9 @@ impl Machine {
 
     /// A runtime error with the current input position.
     pub fn runtime_error(&self, message: impl std::fmt::Display) -> Stop {
-        let number = |name| self.get(name).shown("%.6g");
-        let place = format!("FILENAME=\"{}\" FNR={} NR={}", self.setting("FILENAME"), number("FNR"), number("NR"));
+        let number = |name| self.get(name).to_text("%.6g");
+        let place =
+            format!("FILENAME=\"{}\" FNR={} NR={}", self.global_string("FILENAME"), number("FNR"), number("NR"));
         Stop::Error(format!("run time error: {message}\n\t{place}"))
     }
 
@@ -130,15 +131,15 @@ impl Machine {
     }
 
     /// A global variable as a string.
-    pub fn setting(&self, name: &str) -> String {
-        self.variables.get(name).map_or_else(String::new, |value| value.shown("%.6g"))
+    pub fn global_string(&self, name: &str) -> String {
+        self.variables.get(name).map_or_else(String::new, |value| value.to_text("%.6g"))
     }
 
     /// Converts a value to a string with `CONVFMT`.
     pub fn text(&self, value: &Value) -> String {
         match value {
-            Value::Number(_) => value.shown(&self.setting("CONVFMT")),
-            other => other.shown(""),
+            Value::Number(_) => value.to_text(&self.global_string("CONVFMT")),
+            other => other.to_text(""),
         }
     }
 
@@ -160,8 +161,8 @@ impl Machine {
             return Ok(Vec::new());
         }
         let blank = |c: char| matches!(c, ' ' | '\t' | '\n');
-        let mut letters = separator.chars();
-        Ok(match (letters.next(), letters.next()) {
+        let mut chars = separator.chars();
+        Ok(match (chars.next(), chars.next()) {
             (None, _) => text.chars().map(String::from).collect(),
             (Some(' '), None) => text.split(blank).filter(|part| !part.is_empty()).map(str::to_owned).collect(),
             (Some(one), None) => text.split(one).map(str::to_owned).collect(),
@@ -187,8 +188,8 @@ impl Machine {
 
     /// Sets `$0` and splits it. In paragraph mode, newlines also separate fields.
     pub fn set_record(&mut self, record: String) -> Result<()> {
-        let separator = self.setting("FS");
-        self.fields = match self.setting("RS").is_empty() && separator != " " && separator != "\n" {
+        let separator = self.global_string("FS");
+        self.fields = match self.global_string("RS").is_empty() && separator != " " && separator != "\n" {
             false => self.split(&record, &separator)?,
             true => {
                 let lines: Result<Vec<_>> = record.split('\n').map(|line| self.split(line, &separator)).collect();
@@ -200,7 +201,7 @@ impl Machine {
     }
 
     fn join_record(&mut self) {
-        self.record = self.fields.join(&self.setting("OFS"));
+        self.record = self.fields.join(&self.global_string("OFS"));
     }
 
     /// A subscript as a string, and as an integer if it is one.
@@ -215,11 +216,11 @@ impl Machine {
         }
         let values = keys.iter().map(|key| self.value(key)).collect::<Result<Vec<_>>>()?;
         let texts: Vec<String> = values.iter().map(|value| self.text(value)).collect();
-        Ok((texts.join(&self.setting("SUBSEP")), None))
+        Ok((texts.join(&self.global_string("SUBSEP")), None))
     }
 
     fn field_index(&mut self, index: &Expression) -> Result<usize> {
-        let number = self.value(index)?.whole();
+        let number = self.value(index)?.to_integer();
         match number {
             ..0 => Err(self.runtime_error(format!("negative field index ${number}"))),
             0..=MAX_FIELDS => Ok(number as usize),
@@ -227,14 +228,14 @@ impl Machine {
         }
     }
 
-    pub(super) fn read(&mut self, place: &Place) -> Result<Value> {
+    pub(super) fn read(&mut self, place: &Lvalue) -> Result<Value> {
         Ok(match place {
-            Place::Variable(name) => self.get(name),
-            Place::Field(index) => match self.field_index(index)? {
+            Lvalue::Variable(name) => self.get(name),
+            Lvalue::Field(index) => match self.field_index(index)? {
                 0 => Value::Input(self.record.clone()),
                 index => self.fields.get(index - 1).map_or(Value::Unset, |field| Value::Input(field.clone())),
             },
-            Place::Element(array, keys) => {
+            Lvalue::Element(array, keys) => {
                 let (key, number) = self.key(keys)?;
                 self.array(array).at(key, number).clone()
             }
@@ -242,21 +243,21 @@ impl Machine {
     }
 
     /// Assigns a value.
-    pub fn store(&mut self, place: &Place, value: Value) -> Result<()> {
+    pub fn store(&mut self, place: &Lvalue, value: Value) -> Result<()> {
         if let Value::Text(text) | Value::Input(text) = &value {
             self.charge(text.len())?;
         }
         match place {
-            Place::Variable(name) if name == "NF" => {
-                let count = value.whole().clamp(0, MAX_FIELDS) as usize;
+            Lvalue::Variable(name) if name == "NF" => {
+                let count = value.to_integer().clamp(0, MAX_FIELDS) as usize;
                 self.fields.resize(count, String::new());
                 self.join_record();
             }
-            Place::Variable(name) => match self.calls.last_mut().and_then(|call| call.get_mut(name)) {
+            Lvalue::Variable(name) => match self.calls.last_mut().and_then(|call| call.get_mut(name)) {
                 Some(local) => local.value = value,
                 None => drop(self.variables.insert(name.clone(), value)),
             },
-            Place::Field(index) => match self.field_index(index)? {
+            Lvalue::Field(index) => match self.field_index(index)? {
                 0 => self.set_record(self.text(&value))?,
                 index => {
                     if self.fields.len() < index {
@@ -267,7 +268,7 @@ impl Machine {
                     self.join_record();
                 }
             },
-            Place::Element(array, keys) => {
+            Lvalue::Element(array, keys) => {
                 let (key, number) = self.key(keys)?;
                 *self.array(array).at(key, number) = value;
             }
@@ -286,11 +287,11 @@ impl Machine {
         Ok(match expression {
             Expression::Text(text) => Value::Text(text.clone()),
             Expression::Number(number) => Value::Number(*number),
-            Expression::Regex(regex) => Value::truth(regex.is_match(self.record.as_bytes())?),
+            Expression::Regex(regex) => Value::from_bool(regex.is_match(self.record.as_bytes())?),
             Expression::Get(place) => self.read(place)?,
             Expression::Group(inner) => self.value(inner)?,
             Expression::List(list) => Value::Text(self.key(list)?.0),
-            Expression::Not(inner) => Value::truth(!self.is_true(inner)?),
+            Expression::Not(inner) => Value::from_bool(!self.is_true(inner)?),
             Expression::Negative(inner) => Value::Number(-self.value(inner)?.number()),
             Expression::Assign(place, operator, value) => {
                 let mut value = self.value(value)?;
@@ -301,29 +302,29 @@ impl Machine {
                 self.store(place, value.clone())?;
                 value
             }
-            Expression::Count { place, up, before } => {
+            Expression::Increment { place, up, before } => {
                 let old = self.read(place)?.number();
                 let new = old + if *up { 1.0 } else { -1.0 };
                 self.store(place, Value::Number(new))?;
                 Value::Number(if *before { new } else { old })
             }
             Expression::Binary(operator, left, right) => self.binary(operator, left, right)?,
-            Expression::Choice(condition, yes, no) => {
+            Expression::Ternary(condition, yes, no) => {
                 let chosen = if self.is_true(condition)? { yes } else { no };
                 self.value(chosen)?
             }
             Expression::Match { text, pattern, negated } => {
                 let value = self.value(text)?;
-                let (text, pattern) = (self.text(&value), self.pattern_of(pattern)?);
+                let (text, pattern) = (self.text(&value), self.eval_regex(pattern)?);
                 self.charge(text.len())?;
-                Value::truth(pattern.is_match(text.as_bytes())? != *negated)
+                Value::from_bool(pattern.is_match(text.as_bytes())? != *negated)
             }
             Expression::In(key, array) => {
                 let key = match &**key {
                     Expression::List(keys) => self.key(keys)?.0,
                     key => self.key(std::slice::from_ref(key))?.0,
                 };
-                Value::truth(self.array(array).has(&key))
+                Value::from_bool(self.array(array).has(&key))
             }
             Expression::Getline(place, source) => self.getline(place.as_ref(), source)?,
             Expression::Call(name, arguments) => match self.program.functions.contains_key(name) {
@@ -343,26 +344,26 @@ impl Machine {
         let mut locals = BTreeMap::new();
         for (at, name) in function.names.iter().enumerate() {
             // Local arrays are named by call depth and dropped on return.
-            let own = format!("{depth} {name}");
+            let local_array = format!("{depth} {name}");
             let local = match arguments.get(at) {
-                Some(Expression::Get(Place::Variable(outer))) => {
+                Some(Expression::Get(Lvalue::Variable(outer))) => {
                     Local { value: self.get(outer), array: self.array_name(outer) }
                 }
-                Some(argument) => Local { value: self.value(argument)?, array: own },
-                None => Local { value: Value::Unset, array: own },
+                Some(argument) => Local { value: self.value(argument)?, array: local_array },
+                None => Local { value: Value::Unset, array: local_array },
             };
             locals.insert(name.clone(), local);
         }
         self.calls.push(locals);
-        let done = self.run(&function.body);
+        let outcome = self.run(&function.body);
         self.calls.pop();
         self.arrays.retain(|name, _| !name.starts_with(&format!("{depth} ")));
-        done?;
+        outcome?;
         Ok(std::mem::take(&mut self.return_value))
     }
 
     /// A regex literal, or an expression's value compiled as a regex.
-    pub fn pattern_of(&mut self, expression: &Expression) -> Result<Regex> {
+    pub fn eval_regex(&mut self, expression: &Expression) -> Result<Regex> {
         match expression {
             Expression::Regex(regex) => Ok(regex.clone()),
             other => {
@@ -375,8 +376,8 @@ impl Machine {
 
     fn binary(&mut self, operator: &str, left: &Expression, right: &Expression) -> Result<Value> {
         match operator {
-            "||" => return Ok(Value::truth(self.is_true(left)? || self.is_true(right)?)),
-            "&&" => return Ok(Value::truth(self.is_true(left)? && self.is_true(right)?)),
+            "||" => return Ok(Value::from_bool(self.is_true(left)? || self.is_true(right)?)),
+            "&&" => return Ok(Value::from_bool(self.is_true(left)? && self.is_true(right)?)),
             _ => {}
         }
         let (left, right) = (self.value(left)?, self.value(right)?);
@@ -385,15 +386,15 @@ impl Machine {
             self.charge(text.len())?;
             return Ok(Value::Text(text));
         }
-        let order = left.compare(&right, &self.setting("CONVFMT"));
-        let holds = |holds: fn(std::cmp::Ordering) -> bool| Ok(Value::truth(order.is_some_and(holds)));
+        let order = left.compare(&right, &self.global_string("CONVFMT"));
+        let test = |test: fn(std::cmp::Ordering) -> bool| Ok(Value::from_bool(order.is_some_and(test)));
         match operator {
-            "==" => holds(|o| o.is_eq()),
-            "!=" => Ok(Value::truth(!order.is_some_and(|o| o.is_eq()))),
-            "<" => holds(|o| o.is_lt()),
-            "<=" => holds(|o| o.is_le()),
-            ">" => holds(|o| o.is_gt()),
-            ">=" => holds(|o| o.is_ge()),
+            "==" => test(|o| o.is_eq()),
+            "!=" => Ok(Value::from_bool(!order.is_some_and(|o| o.is_eq()))),
+            "<" => test(|o| o.is_lt()),
+            "<=" => test(|o| o.is_le()),
+            ">" => test(|o| o.is_gt()),
+            ">=" => test(|o| o.is_ge()),
             _ => arithmetic(operator, left.number(), right.number()),
         }
     }

@@ -4,7 +4,7 @@ use super::{
     functions,
     io::{IoRequest, IoResult, Output},
     run::{Machine, Result},
-    tree::{Expression, Place, Source, Statement, Target},
+    tree::{Expression, Lvalue, Source, Statement, Target},
     value::{Value, bytes_of, text_of},
 };
 
@@ -12,7 +12,7 @@ use super::{
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Flow {
     /// Continue with the next statement.
-    On,
+    Normal,
     /// `next`.
     Next,
     /// `nextfile`.
@@ -30,8 +30,8 @@ pub enum Flow {
 /// The flow that ends a loop, or `None` to keep iterating.
 fn after_iteration(flow: Flow) -> Option<Flow> {
     match flow {
-        Flow::On | Flow::Continue => None,
-        Flow::Break => Some(Flow::On),
+        Flow::Normal | Flow::Continue => None,
+        Flow::Break => Some(Flow::Normal),
         other => Some(other),
     }
 }
@@ -55,7 +55,7 @@ impl Machine {
             Statement::Block(list) => {
                 for statement in list {
                     match self.run(statement)? {
-                        Flow::On => {}
+                        Flow::Normal => {}
                         other => return Ok(other),
                     }
                 }
@@ -77,17 +77,17 @@ impl Machine {
                 }
             }
             Statement::For { first, condition, step, body } => {
-                self.value_if(first)?;
+                self.optional_value(first)?;
                 while condition.as_ref().map_or(Ok(true), |c| self.is_true(c))? {
                     if let Some(flow) = after_iteration(self.run(body)?) {
                         return Ok(flow);
                     }
-                    self.value_if(step)?;
+                    self.optional_value(step)?;
                 }
             }
             Statement::ForIn { variable, array, body } => {
                 for key in self.array(array).keys() {
-                    self.store(&Place::Variable(variable.clone()), Value::Input(key))?;
+                    self.store(&Lvalue::Variable(variable.clone()), Value::Input(key))?;
                     if let Some(flow) = after_iteration(self.run(body)?) {
                         return Ok(flow);
                     }
@@ -109,44 +109,44 @@ impl Machine {
             }
             Statement::Exit(code) => {
                 let code = code.as_ref().map(|code| self.value(code)).transpose()?;
-                return Ok(Flow::Exit(code.map(|code| code.whole().rem_euclid(256) as u8)));
+                return Ok(Flow::Exit(code.map(|code| code.to_integer().rem_euclid(256) as u8)));
             }
         }
-        Ok(Flow::On)
+        Ok(Flow::Normal)
     }
 
-    fn value_if(&mut self, expression: &Option<Expression>) -> Result<()> {
+    fn optional_value(&mut self, expression: &Option<Expression>) -> Result<()> {
         expression.as_ref().map_or(Ok(()), |expression| self.value(expression).map(drop))
     }
 
     fn print(&mut self, values: &[Expression], format: bool, to: Option<&(Target, Expression)>) -> Result<()> {
         let values = values.iter().map(|value| self.value(value)).collect::<Result<Vec<_>>>()?;
-        let mut wrong = None;
+        let mut error = None;
         let text = if format {
             let (format, rest) = values.split_first().ok_or("printf without a format")?;
             let format = self.text(format);
-            let (text, complaint) = functions::format(self, &format, rest);
-            wrong = complaint.map(|what| self.runtime_error(format!("{what} passed to printf(\"{format}\")")));
+            let (text, format_error) = functions::format(self, &format, rest);
+            error = format_error.map(|what| self.runtime_error(format!("{what} passed to printf(\"{format}\")")));
             text
         } else if values.is_empty() {
-            self.record.clone() + &self.setting("ORS")
+            self.record.clone() + &self.global_string("ORS")
         } else {
-            let format = self.setting("OFMT");
-            wrong = crate::utilities::format::format_limit_error(&format).map(|text| self.runtime_error(text));
-            let texts: Vec<String> = values.iter().map(|value| value.shown(&format)).collect();
-            texts.join(&self.setting("OFS")) + &self.setting("ORS")
+            let format = self.global_string("OFMT");
+            error = crate::utilities::format::format_limit_error(&format).map(|text| self.runtime_error(text));
+            let texts: Vec<String> = values.iter().map(|value| value.to_text(&format)).collect();
+            texts.join(&self.global_string("OFS")) + &self.global_string("ORS")
         };
         self.charge(text.len())?;
         let text = bytes_of(&text);
         match to {
-            None => self.streams.printed.push((Output::Out, text)),
+            None => self.streams.printed.push((Output::Stdout, text)),
             Some((target, to)) => {
                 let to = self.value(to)?;
                 let name = self.text(&to);
                 self.print_to(*target, name, text);
             }
         }
-        wrong.map_or(Ok(()), Err)
+        error.map_or(Ok(()), Err)
     }
 
     fn print_to(&mut self, target: Target, name: String, text: Vec<u8>) {
@@ -156,8 +156,8 @@ impl Machine {
                 Some((_, data)) => data.extend(text),
                 None => streams.output_commands.push((name, text)),
             },
-            (_, "/dev/stdout" | "-") => streams.printed.push((Output::Out, text)),
-            (_, "/dev/stderr") => streams.printed.push((Output::Err, text)),
+            (_, "/dev/stdout" | "-") => streams.printed.push((Output::Stdout, text)),
+            (_, "/dev/stderr") => streams.printed.push((Output::Stderr, text)),
             (_, "/dev/null") => {}
             (target, _) => {
                 let is_open = streams.opened.contains(&name);
@@ -170,8 +170,8 @@ impl Machine {
     }
 
     /// `getline`: returns 1 on success, 0 at EOF and -1 on error.
-    pub(super) fn getline(&mut self, place: Option<&Place>, source: &Source) -> Result<Value> {
-        let counts = !matches!(source, Source::File(_));
+    pub(super) fn getline(&mut self, place: Option<&Lvalue>, source: &Source) -> Result<Value> {
+        let updates_nr = !matches!(source, Source::File(_));
         let line = match source {
             Source::Input => match self.request(IoRequest::Line)? {
                 IoResult::Data(data) => Ok(data.map(|data| text_of(&data))),
@@ -180,12 +180,12 @@ impl Machine {
             Source::File(name) => {
                 let name = self.value(name)?;
                 let name = self.text(&name);
-                self.line_of(name.clone(), IoRequest::File(name))?
+                self.read_line(name.clone(), IoRequest::File(name))?
             }
             Source::Command(command) => {
                 let command = self.value(command)?;
                 let command = self.text(&command);
-                self.line_of(command.clone(), IoRequest::Command(command))?
+                self.read_line(command.clone(), IoRequest::Command(command))?
             }
         };
         let line = match line {
@@ -193,7 +193,7 @@ impl Machine {
             Ok(None) => return Ok(Value::Number(0.0)),
             Err(()) => return Ok(Value::Number(-1.0)),
         };
-        if counts {
+        if updates_nr {
             self.count_line();
         }
         match place {
@@ -203,7 +203,7 @@ impl Machine {
         Ok(Value::Number(1.0))
     }
 
-    fn line_of(&mut self, name: String, request: IoRequest) -> Result<std::result::Result<Option<String>, ()>> {
+    fn read_line(&mut self, name: String, request: IoRequest) -> Result<std::result::Result<Option<String>, ()>> {
         if !self.streams.read.contains_key(&name) {
             let IoResult::Data(data) = self.request(request)? else { return Ok(Err(())) };
             self.streams.read.insert(name.clone(), data);
@@ -221,7 +221,7 @@ impl Machine {
         self.streams.opened.retain(|open| open != name);
         if let Some(at) = self.streams.output_commands.iter().position(|(command, _)| command == name) {
             let (command, data) = self.streams.output_commands.remove(at);
-            return match self.request(IoRequest::Feed(command, data))? {
+            return match self.request(IoRequest::PipeTo(command, data))? {
                 IoResult::Code(code) => Ok(f64::from(code)),
                 IoResult::Data(_) => Ok(0.0),
             };

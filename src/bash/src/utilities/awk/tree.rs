@@ -11,7 +11,7 @@ pub struct Program {
     /// User-defined functions by name.
     pub functions: BTreeMap<String, Arc<Function>>,
     /// Whether it may have to wait for a command or a line.
-    pub waits: bool,
+    pub may_block: bool,
     /// Whether it reads input with `getline`.
     pub reads: bool,
 }
@@ -29,7 +29,7 @@ pub struct Function {
 #[derive(Clone, Debug)]
 pub struct Rule {
     /// The pattern.
-    pub when: When,
+    pub pattern_kind: Pattern,
     /// The action.
     pub body: Statement,
 }
@@ -37,7 +37,7 @@ pub struct Rule {
 /// When a rule applies.
 #[derive(Clone, Debug)]
 #[allow(missing_docs, reason = "the names are awk's")]
-pub enum When {
+pub enum Pattern {
     Begin,
     End,
     Always,
@@ -79,7 +79,7 @@ pub enum Statement {
 /// An assignment target.
 #[derive(Clone, Debug)]
 #[allow(missing_docs, reason = "the names are awk's")]
-pub enum Place {
+pub enum Lvalue {
     Variable(String),
     Field(Box<Expression>),
     Element(String, Vec<Expression>),
@@ -104,18 +104,18 @@ pub enum Expression {
     Number(f64),
     /// A regular expression by itself: whether the line matches.
     Regex(Regex),
-    Get(Place),
-    Assign(Place, Option<&'static str>, Box<Expression>),
+    Get(Lvalue),
+    Assign(Lvalue, Option<&'static str>, Box<Expression>),
     /// Prefix or postfix `++` and `--`.
-    Count {
-        place: Place,
+    Increment {
+        place: Lvalue,
         up: bool,
         before: bool,
     },
     Not(Box<Expression>),
     Negative(Box<Expression>),
     Binary(&'static str, Box<Expression>, Box<Expression>),
-    Choice(Box<Expression>, Box<Expression>, Box<Expression>),
+    Ternary(Box<Expression>, Box<Expression>, Box<Expression>),
     Match {
         text: Box<Expression>,
         pattern: Box<Expression>,
@@ -123,7 +123,7 @@ pub enum Expression {
     },
     In(Box<Expression>, String),
     Call(String, Vec<Expression>),
-    Getline(Option<Place>, Source),
+    Getline(Option<Lvalue>, Source),
     /// A parenthesized expression, which is not assignable.
     Group(Box<Expression>),
     /// `(a, b) in c`

@@ -4,7 +4,7 @@ use crate::utilities::float;
 use std::cmp::Ordering;
 
 /// The largest integer that is printed in full.
-const MAX_WHOLE: f64 = 2_147_483_647.0;
+const MAX_INTEGER: f64 = 2_147_483_647.0;
 
 /// A value.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -32,7 +32,7 @@ pub fn bytes_of(text: &str) -> Vec<u8> {
 
 impl Value {
     /// 1 or 0.
-    pub fn truth(value: bool) -> Value {
+    pub fn from_bool(value: bool) -> Value {
         Value::Number(f64::from(u8::from(value)))
     }
 
@@ -46,15 +46,15 @@ impl Value {
     }
 
     /// Converts to an integer.
-    pub fn whole(&self) -> i64 {
+    pub fn to_integer(&self) -> i64 {
         self.number() as i64
     }
 
     /// Converts to a string. Small integers are exact; other numbers use `format`.
-    pub fn shown(&self, format: &str) -> String {
+    pub fn to_text(&self, format: &str) -> String {
         match self {
             Value::Unset => String::new(),
-            Value::Number(number) if number.trunc() == *number && number.abs() <= MAX_WHOLE => {
+            Value::Number(number) if number.trunc() == *number && number.abs() <= MAX_INTEGER => {
                 (*number as i64).to_string()
             }
             Value::Number(number) => super::functions::number(format, *number),
@@ -85,7 +85,7 @@ impl Value {
     pub fn compare(&self, other: &Value, format: &str) -> Option<Ordering> {
         match (self.numeric(), other.numeric()) {
             (Some(a), Some(b)) => a.partial_cmp(&b),
-            _ => Some(self.shown(format).cmp(&other.shown(format))),
+            _ => Some(self.to_text(format).cmp(&other.to_text(format))),
         }
     }
 }

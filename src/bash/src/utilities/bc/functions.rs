@@ -41,8 +41,9 @@ impl Runner<'_> {
         let parameters = self.names()?;
         self.expect(")")?;
         self.skip(true);
-        let end =
-            block_end(self.rest()).filter(|_| !name.is_empty() && !self.is_inside()).ok_or_else(|| self.syntax())?;
+        let end = block_end(self.rest())
+            .filter(|_| !name.is_empty() && !self.in_function())
+            .ok_or_else(|| self.syntax_error())?;
         let body = self.rest()[..end].into();
         self.at += end;
         self.bc.functions.insert(name, Function { parameters, body, void });
@@ -55,7 +56,7 @@ impl Runner<'_> {
         loop {
             let name = self.next_word();
             if name.is_empty() {
-                return if names.is_empty() { Ok(names) } else { Err(self.syntax()) };
+                return if names.is_empty() { Ok(names) } else { Err(self.syntax_error()) };
             }
             let array = self.take("[");
             if array {
@@ -71,8 +72,8 @@ impl Runner<'_> {
     /// `auto a, b[]`
     pub(super) fn declare(&mut self) -> Result<()> {
         for (name, array) in self.names()? {
-            if self.runs {
-                self.hide(name, array);
+            if self.executing {
+                self.shadow(name, array);
             }
         }
         Ok(())
@@ -83,24 +84,24 @@ impl Runner<'_> {
         self.skip(false);
         let bare = self.rest().is_empty() || self.rest().starts_with([';', '\n', '}']);
         let value = if bare { BigDecimal::default() } else { self.assignment()?.0 };
-        match (self.runs, self.is_inside()) {
+        match (self.executing, self.in_function()) {
             (true, true) => Err(Stop::Return(value)),
-            (true, false) => Err(self.syntax()),
+            (true, false) => Err(self.syntax_error()),
             (false, _) => Ok(()),
         }
     }
 
     /// Removes and returns a scalar, or all elements of an array.
-    fn take_out(&mut self, name: &str, array: bool) -> Vec<(String, BigDecimal)> {
+    fn remove_variable(&mut self, name: &str, array: bool) -> Vec<(String, BigDecimal)> {
         let start = if array { format!("{name}[") } else { name.to_owned() };
         let range = self.bc.variables.range(start.clone()..).map(|(key, _)| key.clone());
-        let is_it = |key: &String| if array { key.starts_with(&start) } else { *key == start };
-        let keys: Vec<String> = range.take_while(is_it).collect();
+        let is_match = |key: &String| if array { key.starts_with(&start) } else { *key == start };
+        let keys: Vec<String> = range.take_while(is_match).collect();
         keys.iter().filter_map(|key| self.bc.variables.remove_entry(key)).collect()
     }
 
-    fn hide(&mut self, name: String, array: bool) {
-        let before = self.take_out(&name, array);
+    fn shadow(&mut self, name: String, array: bool) {
+        let before = self.remove_variable(&name, array);
         self.locals.push(Local { name, array, before });
     }
 
@@ -113,11 +114,11 @@ impl Runner<'_> {
             }
             arguments.push(self.argument()?);
         }
-        let own = self.bc.functions.get(name).cloned();
-        match (arguments.as_slice(), own) {
-            _ if !self.runs => Ok(BigDecimal::default()),
+        let defined = self.bc.functions.get(name).cloned();
+        match (arguments.as_slice(), defined) {
+            _ if !self.executing => Ok(BigDecimal::default()),
             (_, Some(function)) => self.call(name, &function, arguments),
-            ([Argument::Number(value)], None) => self.known_function(name, value),
+            ([Argument::Number(value)], None) => self.call_builtin(name, value),
             _ => Err(self.error(&format!("Function {name} not defined."))),
         }
     }
@@ -132,12 +133,12 @@ impl Runner<'_> {
         self.assignment().map(|(value, _)| Argument::Number(value))
     }
 
-    fn known_function(&mut self, name: &str, value: &BigDecimal) -> Result<BigDecimal> {
+    fn call_builtin(&mut self, name: &str, value: &BigDecimal) -> Result<BigDecimal> {
         let scale = self.setting("scale");
         let result = match name {
-            "length" => Some(BigDecimal::whole(value.length() as i64)),
-            "scale" => Some(BigDecimal::whole(value.scale as i64)),
-            "sqrt" => match value.root(scale.max(value.scale)) {
+            "length" => Some(BigDecimal::from_int(value.length() as i64)),
+            "scale" => Some(BigDecimal::from_int(value.scale as i64)),
+            "sqrt" => match value.sqrt(scale.max(value.scale)) {
                 None => return Err(self.error("Square root of a negative number")),
                 root => root,
             },
@@ -157,20 +158,24 @@ impl Runner<'_> {
         let (steps, depth, out) = (self.steps, self.depth, std::mem::take(&mut self.out));
         let text = function.body.clone();
         let mut inner = Runner { out, steps, depth, name: name.to_owned(), ..Runner::new(self.bc, &text) };
-        let given: Vec<Vec<(String, BigDecimal)>> = arguments.iter().map(|argument| inner.given(argument)).collect();
-        for ((name, array), members) in function.parameters.iter().zip(given) {
-            inner.hide(name.clone(), *array);
+        let argument_values: Vec<Vec<(String, BigDecimal)>> =
+            arguments.iter().map(|argument| inner.argument_values(argument)).collect();
+        for ((name, array), members) in function.parameters.iter().zip(argument_values) {
+            inner.shadow(name.clone(), *array);
             // Bind the values under the parameter's name, keeping their subscripts.
-            inner.bc.variables.extend(members.into_iter().map(|(place, value)| (format!("{name}{place}"), value)));
+            inner
+                .bc
+                .variables
+                .extend(members.into_iter().map(|(subscript, value)| (format!("{name}{subscript}"), value)));
         }
-        let done = inner.statement();
+        let outcome = inner.statement();
         for Local { name, array, before } in std::mem::take(&mut inner.locals).into_iter().rev() {
-            inner.take_out(&name, array);
+            inner.remove_variable(&name, array);
             inner.bc.variables.extend(before);
         }
         (self.steps, self.out) = (inner.steps, std::mem::take(&mut inner.out));
         self.silent = function.void;
-        match done {
+        match outcome {
             Ok(()) => Ok(BigDecimal::default()),
             Err(Stop::Return(value)) => Ok(value),
             Err(stop) => Err(stop),
@@ -178,7 +183,7 @@ impl Runner<'_> {
     }
 
     /// An argument's values, each with its subscript (empty for a scalar).
-    fn given(&self, argument: &Argument) -> Vec<(String, BigDecimal)> {
+    fn argument_values(&self, argument: &Argument) -> Vec<(String, BigDecimal)> {
         match argument {
             Argument::Number(value) => vec![(String::new(), value.clone())],
             Argument::Array(array) => {

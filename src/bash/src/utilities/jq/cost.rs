@@ -1,4 +1,4 @@
-//! Estimates, in steps, of the work that jq's step limit does not count. See [`super::run::Run::meter`].
+//! Estimates, in steps, of the work that jq's step limit does not count. See [`super::run::Interpreter::meter`].
 
 use super::json::Json;
 

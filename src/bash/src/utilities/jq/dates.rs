@@ -11,15 +11,15 @@ type Result<T> = std::result::Result<T, Stop>;
 /// The input is not a number.
 pub fn broken_down(value: &Json) -> Result<Json> {
     let Json::Number(seconds) = value else { return Err("gmtime() requires numeric inputs".into()) };
-    let whole = seconds.floor();
-    let date = DateTime::from_millis((whole as i64).saturating_mul(1000));
-    Ok(list(date, f64::from(date.second) + (seconds - whole)))
+    let integral = seconds.floor();
+    let date = DateTime::from_millis((integral as i64).saturating_mul(1000));
+    Ok(to_array(date, f64::from(date.second) + (seconds - integral)))
 }
 
-fn list(date: DateTime, second: f64) -> Json {
-    let whole = [date.month - 1, date.day, date.hour, date.minute].map(f64::from);
+fn to_array(date: DateTime, second: f64) -> Json {
+    let integral = [date.month - 1, date.day, date.hour, date.minute].map(f64::from);
     let rest = [second, f64::from(date.weekday), date.day_of_year() as f64 - 1.0];
-    Json::Array([date.year as f64].into_iter().chain(whole).chain(rest).map(Json::Number).collect())
+    Json::Array([date.year as f64].into_iter().chain(integral).chain(rest).map(Json::Number).collect())
 }
 
 /// `mktime`
@@ -40,14 +40,14 @@ pub fn seconds(value: &Json) -> Result<i64> {
 ///
 /// # Errors
 /// The input is not a date, or the format is not a string.
-pub fn shown(value: &Json, format: &Json, name: &str) -> Result<Json> {
+pub fn strftime(value: &Json, format: &Json, name: &str) -> Result<Json> {
     let seconds = match value {
         Json::Number(seconds) => seconds.floor() as i64,
         Json::Array(_) => seconds(value)?,
         _ => return Err(format!("{name}/1 requires parsed datetime inputs").into()),
     };
     let Json::Text(format) = format else { return Err(format!("{name}/1 requires a string format").into()) };
-    Ok(Json::Text(crate::utilities::format::dated(seconds.saturating_mul(1000), format)?))
+    Ok(Json::Text(crate::utilities::format::format_date(seconds.saturating_mul(1000), format)?))
 }
 
 /// What `strptime` has read so far.
@@ -55,7 +55,7 @@ pub fn shown(value: &Json, format: &Json, name: &str) -> Result<Json> {
 struct Parts {
     /// Year, month, day, hour, minute, second.
     date: [i64; 6],
-    afternoon: bool,
+    is_pm: bool,
     seconds: Option<i64>,
 }
 
@@ -68,16 +68,16 @@ fn number(text: &str, max: usize) -> Option<(i64, &str)> {
 
 /// Parses a full or three-letter name. Returns its index and the remaining text.
 fn name<'t>(text: &'t str, names: &[&str]) -> Option<(i64, &'t str)> {
-    let fits = |name: &str| text.get(..name.len()).is_some_and(|begin| begin.eq_ignore_ascii_case(name));
-    let at = names.iter().position(|name| fits(&name[..3]))?;
-    let length = if fits(names[at]) { names[at].len() } else { 3 };
+    let is_match = |name: &str| text.get(..name.len()).is_some_and(|begin| begin.eq_ignore_ascii_case(name));
+    let at = names.iter().position(|name| is_match(&name[..3]))?;
+    let length = if is_match(names[at]) { names[at].len() } else { 3 };
     Some((at as i64, &text[length..]))
 }
 
 impl Parts {
-    fn read<'t>(&mut self, mut text: &'t str, format: &str) -> Option<&'t str> {
-        let mut letters = format.chars();
-        while let Some(c) = letters.next() {
+    fn strptime<'t>(&mut self, mut text: &'t str, format: &str) -> Option<&'t str> {
+        let mut chars = format.chars();
+        while let Some(c) = chars.next() {
             if c.is_whitespace() {
                 text = text.trim_start();
                 continue;
@@ -86,7 +86,7 @@ impl Parts {
                 text = text.strip_prefix(c)?;
                 continue;
             }
-            let letter = letters.next()?;
+            let letter = chars.next()?;
             let field = "YmdHMS".find(match letter {
                 'e' => 'd',
                 'I' | 'k' | 'l' => 'H',
@@ -110,7 +110,7 @@ impl Parts {
                 }
                 'a' | 'A' => name(text, &DAYS)?.1,
                 'p' => {
-                    self.afternoon = text.get(..2)?.eq_ignore_ascii_case("pm");
+                    self.is_pm = text.get(..2)?.eq_ignore_ascii_case("pm");
                     &text[2..]
                 }
                 's' => {
@@ -119,10 +119,10 @@ impl Parts {
                     rest
                 }
                 'j' => number(text, 3)?.1,
-                'F' => self.read(text, "%Y-%m-%d")?,
-                'T' => self.read(text, "%H:%M:%S")?,
-                'R' => self.read(text, "%H:%M")?,
-                'D' => self.read(text, "%m/%d/%y")?,
+                'F' => self.strptime(text, "%Y-%m-%d")?,
+                'T' => self.strptime(text, "%H:%M:%S")?,
+                'R' => self.strptime(text, "%H:%M")?,
+                'D' => self.strptime(text, "%m/%d/%y")?,
                 'Z' => text.trim_start_matches(|c: char| c.is_ascii_alphabetic()),
                 'z' => {
                     let rest = text.trim_start().strip_prefix(['+', '-', 'Z'])?;
@@ -141,18 +141,18 @@ impl Parts {
 ///
 /// # Errors
 /// The input does not match the format.
-pub fn read(value: &Json, format: &Json) -> Result<Json> {
+pub fn strptime(value: &Json, format: &Json) -> Result<Json> {
     let (Json::Text(text), Json::Text(format)) = (value, format) else {
         return Err("strptime/1 requires string inputs and arguments".into());
     };
     let mut parts = Parts { date: [1900, 1, 1, 0, 0, 0], ..Parts::default() };
-    if parts.read(text, format) != Some("") {
+    if parts.strptime(text, format) != Some("") {
         return Err(format!("date \"{text}\" does not match format \"{format}\"").into());
     }
-    if parts.afternoon {
+    if parts.is_pm {
         parts.date[3] = parts.date[3] % 12 + 12;
     }
     let seconds = parts.seconds.unwrap_or_else(|| DateTime::seconds_of(parts.date));
     let date = DateTime::from_millis(seconds.saturating_mul(1000));
-    Ok(list(date, f64::from(date.second)))
+    Ok(to_array(date, f64::from(date.second)))
 }

@@ -5,14 +5,14 @@ use super::{
     json::Json,
     matching, paths,
     reader::Reader,
-    run::{Done, Item, Out, Place, Run, Scope, Stop},
+    run::{Emit, EvalResult, Interpreter, Item, Scope, Stop, ValuePath},
     tree::Filter,
 };
 use crate::{messages::msg, utilities::math};
 use std::cmp::Ordering;
 
 /// Functions that take filters, with their arities.
-const WITH_FILTERS: &[(&str, usize)] = &[
+const FILTER_FUNCTIONS: &[(&str, usize)] = &[
     ("empty", 0),
     ("error", 1),
     ("getpath", 1),
@@ -33,7 +33,7 @@ const WITH_FILTERS: &[(&str, usize)] = &[
     ("while", 2),
 ];
 /// Functions that take values, with their arities.
-const OF_VALUES: &[(&str, usize)] = &[
+const VALUE_FUNCTIONS: &[(&str, usize)] = &[
     ("ascii_downcase", 0),
     ("ascii_upcase", 0),
     ("atan", 0),
@@ -108,15 +108,15 @@ type Result<T> = std::result::Result<T, Stop>;
 
 /// Whether a function with this name and arity exists.
 pub fn exists(name: &str, arguments: usize) -> bool {
-    WITH_FILTERS.contains(&(name, arguments)) || OF_VALUES.contains(&(name, arguments))
+    FILTER_FUNCTIONS.contains(&(name, arguments)) || VALUE_FUNCTIONS.contains(&(name, arguments))
 }
 
 fn error<T>(message: String) -> Result<T> {
     Err(Stop::from(message))
 }
 
-fn cannot<T>(a: &Json, b: &Json, what: &str) -> Result<T> {
-    error(format!("{} and {} cannot be {what}", a.named(), b.named()))
+fn operand_error<T>(a: &Json, b: &Json, what: &str) -> Result<T> {
+    error(format!("{} and {} cannot be {what}", a.describe(), b.describe()))
 }
 
 /// Applies a comparison or arithmetic operator.
@@ -124,7 +124,7 @@ fn cannot<T>(a: &Json, b: &Json, what: &str) -> Result<T> {
 /// # Errors
 /// The operands are invalid for the operator.
 pub fn binary(operator: &str, left: &Json, right: &Json) -> Result<Json> {
-    let order = |holds: fn(Ordering) -> bool| Ok(Json::Bool(holds(left.order(right))));
+    let order = |test: fn(Ordering) -> bool| Ok(Json::Bool(test(left.compare(right))));
     match (operator, left, right) {
         ("==", ..) => order(Ordering::is_eq),
         ("!=", ..) => order(Ordering::is_ne),
@@ -133,9 +133,9 @@ pub fn binary(operator: &str, left: &Json, right: &Json) -> Result<Json> {
         (">", ..) => order(Ordering::is_gt),
         (">=", ..) => order(Ordering::is_ge),
         ("+", Json::Null, other) | ("+", other, Json::Null) => Ok(other.clone()),
-        ("/", Json::Number(_), Json::Number(0.0)) => cannot(left, right, "divided because the divisor is zero"),
+        ("/", Json::Number(_), Json::Number(0.0)) => operand_error(left, right, "divided because the divisor is zero"),
         ("%", Json::Number(a), Json::Number(b)) => match (*a as i64, *b as i64) {
-            (_, 0) => cannot(left, right, "divided (remainder) because the divisor is zero"),
+            (_, 0) => operand_error(left, right, "divided (remainder) because the divisor is zero"),
             (a, b) => Ok(Json::Number(a.wrapping_rem(b) as f64)),
         },
         ("+", Json::Number(a), Json::Number(b)) => Ok(Json::Number(a + b)),
@@ -150,8 +150,8 @@ pub fn binary(operator: &str, left: &Json, right: &Json) -> Result<Json> {
             Ok(Json::Object(sum))
         }
         ("-", Json::Array(a), Json::Array(b)) => {
-            let kept = |value: &&Json| !b.iter().any(|other| other.order(value).is_eq());
-            Ok(Json::Array(a.iter().filter(kept).cloned().collect()))
+            let retained = |value: &&Json| !b.iter().any(|other| other.compare(value).is_eq());
+            Ok(Json::Array(a.iter().filter(retained).cloned().collect()))
         }
         ("*", Json::Text(text), Json::Number(times)) | ("*", Json::Number(times), Json::Text(text)) => {
             let times = times.ceil();
@@ -173,10 +173,10 @@ pub fn binary(operator: &str, left: &Json, right: &Json) -> Result<Json> {
             Ok(Json::Object(merged))
         }
         ("/", Json::Text(a), Json::Text(b)) => Ok(split(a, b)),
-        ("+", ..) => cannot(left, right, "added"),
-        ("-", ..) => cannot(left, right, "subtracted"),
-        ("*", ..) => cannot(left, right, "multiplied"),
-        _ => cannot(left, right, "divided"),
+        ("+", ..) => operand_error(left, right, "added"),
+        ("-", ..) => operand_error(left, right, "subtracted"),
+        ("*", ..) => operand_error(left, right, "multiplied"),
+        _ => operand_error(left, right, "divided"),
     }
 }
 
@@ -194,9 +194,9 @@ pub fn indices_of(values: &[Json], part: &[Json]) -> Json {
     if part.is_empty() {
         return Json::Null;
     }
-    let same = |window: &[Json]| window.iter().zip(part).all(|(a, b)| a.order(b).is_eq());
-    let places = values.windows(part.len()).enumerate().filter(|(_, window)| same(window));
-    Json::Array(places.map(|(at, _)| Json::from(at)).collect())
+    let same = |window: &[Json]| window.iter().zip(part).all(|(a, b)| a.compare(b).is_eq());
+    let positions = values.windows(part.len()).enumerate().filter(|(_, window)| same(window));
+    Json::Array(positions.map(|(at, _)| Json::from(at)).collect())
 }
 
 /// Calls a function.
@@ -204,27 +204,27 @@ pub fn indices_of(values: &[Json], part: &[Json]) -> Json {
 /// # Errors
 /// The input is invalid, or the consumer stops early.
 pub fn call<'p>(
-    run: &mut Run<'p>,
+    run: &mut Interpreter<'p>,
     name: &str,
     arguments: &'p [Filter],
-    names: &Scope<'p>,
+    bindings: &Scope<'p>,
     input: Item,
-    out: Out<'_, 'p>,
-) -> Done {
+    out: Emit<'_, 'p>,
+) -> EvalResult {
     match (name, arguments) {
         ("empty", _) => Ok(()),
-        ("error", [message]) => match run.all(message, names, &input.value)?.into_iter().next() {
+        ("error", [message]) => match run.eval_all(message, bindings, &input.value)?.into_iter().next() {
             Some(message) => Err(Stop::Error(message)),
             None => Ok(()),
         },
         ("path", [filter]) => {
-            let paths = paths::paths(run, filter, names, &input.value)?;
+            let paths = paths::paths(run, filter, bindings, &input.value)?;
             paths.into_iter().try_for_each(|path| out(run, input.derived(Json::Array(path))))
         }
-        ("getpath", [path]) => getpath(run, path, names, input, out),
-        ("limit", [count, filter]) => limit(run, (count, filter), names, input, out),
-        ("recurse" | "while" | "until", _) => iterate(run, name, arguments, names, input, out),
-        ("range", [from, to, by @ ..]) => range(run, (from, to, by.first()), names, input, out),
+        ("getpath", [path]) => getpath(run, path, bindings, input, out),
+        ("limit", [count, filter]) => limit(run, (count, filter), bindings, input, out),
+        ("recurse" | "while" | "until", _) => iterate(run, name, arguments, bindings, input, out),
+        ("range", [from, to, by @ ..]) => range(run, (from, to, by.first()), bindings, input, out),
         ("input", _) => match run.input() {
             Some(value) => out(run, input.derived(value)),
             None => Err("break".into()),
@@ -236,35 +236,36 @@ pub fn call<'p>(
             Ok(())
         }
         ("sub", [pattern, new, flags]) => {
-            let (patterns, flags) = (run.all(pattern, names, &input.value)?, run.all(flags, names, &input.value)?);
+            let (patterns, flags) =
+                (run.eval_all(pattern, bindings, &input.value)?, run.eval_all(flags, bindings, &input.value)?);
             for (pattern, flags) in patterns.iter().flat_map(|p| flags.iter().map(move |f| (p, f))) {
                 run.meter(|| cost::regex(&input.value, pattern, flags))?;
-                for text in matching::replaced(run, &input.value, (pattern, flags), new, names)? {
+                for text in matching::substitute(run, &input.value, (pattern, flags), new, bindings)? {
                     out(run, input.derived(text))?;
                 }
             }
             Ok(())
         }
         ("sort_by" | "group_by" | "unique_by" | "min_by" | "max_by", [key]) => {
-            let value = by_key(run, name, key, names, &input.value)?;
+            let value = by_key(run, name, key, bindings, &input.value)?;
             out(run, input.derived(value))
         }
-        _ => with_values(run, name, arguments, names, input, out),
+        _ => with_values(run, name, arguments, bindings, input, out),
     }
 }
 
 /// Calls a function for every combination of argument values. The last argument varies slowest.
 fn with_values<'p>(
-    run: &mut Run<'p>,
+    run: &mut Interpreter<'p>,
     name: &str,
     arguments: &'p [Filter],
-    names: &Scope<'p>,
+    bindings: &Scope<'p>,
     input: Item,
-    out: Out<'_, 'p>,
-) -> Done {
+    out: Emit<'_, 'p>,
+) -> EvalResult {
     let mut rows: Vec<Vec<Json>> = vec![Vec::new()];
     for argument in arguments.iter().rev() {
-        let values = run.all(argument, names, &input.value)?;
+        let values = run.eval_all(argument, bindings, &input.value)?;
         run.meter(|| {
             let total = |values: &[Json]| values.iter().map(cost::copy).sum::<u64>();
             let earlier: u64 = rows.iter().map(|row| total(row)).sum();
@@ -276,10 +277,10 @@ fn with_values<'p>(
     for row in rows {
         run.charge(input.value.size())?;
         run.meter(|| cost::function(name, &input.value, &row))?;
-        match (name, of_values(run, name, &input.value, &row)?) {
+        match (name, call_native(run, name, &input.value, &row)?) {
             // These produce multiple outputs.
-            ("match" | "tostream", Json::Array(all)) => {
-                all.into_iter().try_for_each(|value| out(run, input.derived(value)))?;
+            ("match" | "tostream", Json::Array(results)) => {
+                results.into_iter().try_for_each(|value| out(run, input.derived(value)))?;
             }
             (_, value) => out(run, input.derived(value))?,
         }
@@ -287,55 +288,61 @@ fn with_values<'p>(
     Ok(())
 }
 
-fn getpath<'p>(run: &mut Run<'p>, path: &'p Filter, names: &Scope<'p>, input: Item, out: Out<'_, 'p>) -> Done {
-    for path in run.all(path, names, &input.value)? {
+fn getpath<'p>(
+    run: &mut Interpreter<'p>,
+    path: &'p Filter,
+    bindings: &Scope<'p>,
+    input: Item,
+    out: Emit<'_, 'p>,
+) -> EvalResult {
+    for path in run.eval_all(path, bindings, &input.value)? {
         let Json::Array(path) = path else { return Err("Path must be specified as an array".into()) };
         run.meter(|| cost::copy(&input.value))?;
         let value = paths::get(&input.value, &path)?;
-        let place = match &input.place {
-            Place::At(above) => Place::At([above.as_slice(), &path].concat()),
+        let location = match &input.location {
+            ValuePath::At(parent) => ValuePath::At([parent.as_slice(), &path].concat()),
             other => other.clone(),
         };
-        out(run, Item { value, place })?;
+        out(run, Item { value, location })?;
     }
     Ok(())
 }
 
 fn limit<'p>(
-    run: &mut Run<'p>,
+    run: &mut Interpreter<'p>,
     (count, filter): (&'p Filter, &'p Filter),
-    names: &Scope<'p>,
+    bindings: &Scope<'p>,
     input: Item,
-    out: Out<'_, 'p>,
-) -> Done {
-    for count in run.all(count, names, &input.value)? {
+    out: Emit<'_, 'p>,
+) -> EvalResult {
+    for count in run.eval_all(count, bindings, &input.value)? {
         let Json::Number(mut left) = count else { return Err("Invalid arguments".into()) };
         if left < 1.0 {
             continue;
         }
         let label = run.label();
-        let done = run.run(filter, names, input.clone(), &mut |run, item| {
+        let outcome = run.run(filter, bindings, input.clone(), &mut |run, item| {
             left -= 1.0;
             out(run, item)?;
             if left < 1.0 { Err(Stop::Break(label)) } else { Ok(()) }
         });
-        match done {
+        match outcome {
             Err(Stop::Break(id)) if id == label => {}
-            done => done?,
+            outcome => outcome?,
         }
     }
     Ok(())
 }
 
 fn range<'p>(
-    run: &mut Run<'p>,
+    run: &mut Interpreter<'p>,
     (from, to, by): (&'p Filter, &'p Filter, Option<&'p Filter>),
-    names: &Scope<'p>,
+    bindings: &Scope<'p>,
     input: Item,
-    out: Out<'_, 'p>,
-) -> Done {
-    let numbers = |run: &mut Run<'p>, filter| {
-        let values = run.all(filter, names, &input.value)?.into_iter();
+    out: Emit<'_, 'p>,
+) -> EvalResult {
+    let numbers = |run: &mut Interpreter<'p>, filter| {
+        let values = run.eval_all(filter, bindings, &input.value)?.into_iter();
         let number = |value| match value {
             Json::Number(number) => Ok(number),
             _ => Err(Stop::from("Range bounds must be numeric")),
@@ -360,18 +367,20 @@ fn range<'p>(
 
 /// The looping functions: `recurse(f)`, `while(c; f)` and `until(c; f)`.
 fn iterate<'p>(
-    run: &mut Run<'p>,
+    run: &mut Interpreter<'p>,
     name: &str,
     arguments: &'p [Filter],
-    names: &Scope<'p>,
+    bindings: &Scope<'p>,
     input: Item,
-    out: Out<'_, 'p>,
-) -> Done {
-    let mut waiting = vec![input];
-    while let Some(item) = waiting.pop() {
+    out: Emit<'_, 'p>,
+) -> EvalResult {
+    let mut stack = vec![input];
+    while let Some(item) = stack.pop() {
         run.charge(0)?;
         let (condition, next) = match arguments {
-            [condition, next] => (run.all(condition, names, &item.value)?.pop().is_some_and(|v| v.is_true()), next),
+            [condition, next] => {
+                (run.eval_all(condition, bindings, &item.value)?.pop().is_some_and(|v| v.is_true()), next)
+            }
             [next, ..] => (true, next),
             [] => return Ok(()),
         };
@@ -385,30 +394,36 @@ fn iterate<'p>(
             _ => out(run, item.clone())?,
         }
         let mut found = Vec::new();
-        run.run(next, names, item, &mut |run, item| {
+        run.run(next, bindings, item, &mut |run, item| {
             run.charge(item.value.size())?;
             found.push(item);
             Ok(())
         })?;
-        waiting.extend(found.into_iter().rev());
+        stack.extend(found.into_iter().rev());
     }
     Ok(())
 }
 
-fn by_key<'p>(run: &mut Run<'p>, name: &str, key: &'p Filter, names: &Scope<'p>, input: &Json) -> Result<Json> {
+fn by_key<'p>(
+    run: &mut Interpreter<'p>,
+    name: &str,
+    key: &'p Filter,
+    bindings: &Scope<'p>,
+    input: &Json,
+) -> Result<Json> {
     let what = if name == "group_by" { "grouped" } else { "sorted" };
     let Json::Array(values) = input else {
-        return error(format!("{} cannot be {what}, as it is not an array", input.named()));
+        return error(format!("{} cannot be {what}, as it is not an array", input.describe()));
     };
     let mut keyed = Vec::new();
     for value in values {
-        keyed.push((Json::Array(run.all(key, names, value)?), value.clone()));
+        keyed.push((Json::Array(run.eval_all(key, bindings, value)?), value.clone()));
     }
-    keyed.sort_by(|(a, _), (b, _)| a.order(b));
+    keyed.sort_by(|(a, _), (b, _)| a.compare(b));
     let mut groups: Vec<(Json, Vec<Json>)> = Vec::new();
     for (key, value) in keyed {
         match groups.last_mut() {
-            Some((last, group)) if last.order(&key).is_eq() => group.push(value),
+            Some((last, group)) if last.compare(&key).is_eq() => group.push(value),
             _ => groups.push((key, vec![value])),
         }
     }
@@ -431,54 +446,54 @@ fn contains(value: &Json, part: &Json) -> Result<bool> {
         (Json::Object(object), Json::Object(parts)) => {
             parts.iter().all(|(key, part)| object.get(key).is_some_and(|value| contains(value, part).unwrap_or(false)))
         }
-        (a, b) if a.kind() == b.kind() => a.order(b).is_eq(),
-        (a, b) => return error(format!("{} and {} cannot have their containment checked", a.named(), b.named())),
+        (a, b) if a.kind() == b.kind() => a.compare(b).is_eq(),
+        (a, b) => return error(format!("{} and {} cannot have their containment checked", a.describe(), b.describe())),
     })
 }
 
-fn flat(values: &[Json], depth: f64) -> Vec<Json> {
+fn flatten_values(values: &[Json], depth: f64) -> Vec<Json> {
     let part = |value: &Json| match value {
-        Json::Array(inner) if depth > 0.0 => flat(inner, depth - 1.0),
+        Json::Array(inner) if depth > 0.0 => flatten_values(inner, depth - 1.0),
         other => vec![other.clone()],
     };
     values.iter().flat_map(part).collect()
 }
 
 /// Collects the `tostream` events: each leaf with its path, and the end of each container.
-fn events(value: &Json, path: &[Json], all: &mut Vec<Json>) {
+fn events(value: &Json, path: &[Json], results: &mut Vec<Json>) {
     let parts: Vec<(Json, &Json)> = match value {
         Json::Array(values) => values.iter().enumerate().map(|(at, value)| (Json::from(at), value)).collect(),
         Json::Object(object) => object.iter().map(|(key, value)| (Json::Text(key.clone()), value)).collect(),
         _ => Vec::new(),
     };
     if parts.is_empty() {
-        return all.push(Json::Array(vec![Json::Array(path.to_vec()), value.clone()]));
+        return results.push(Json::Array(vec![Json::Array(path.to_vec()), value.clone()]));
     }
     for (key, part) in &parts {
-        events(part, &[path, std::slice::from_ref(key)].concat(), all);
+        events(part, &[path, std::slice::from_ref(key)].concat(), results);
     }
     let last = parts.last().map(|(key, _)| key.clone());
-    all.push(Json::Array(vec![Json::Array(path.iter().cloned().chain(last).collect())]));
+    results.push(Json::Array(vec![Json::Array(path.iter().cloned().chain(last).collect())]));
 }
 
 /// A value as the events of a stream.
 pub fn stream(value: &Json) -> Vec<Json> {
-    let mut all = Vec::new();
-    events(value, &[], &mut all);
-    all
+    let mut results = Vec::new();
+    events(value, &[], &mut results);
+    results
 }
 
 fn round(number: f64) -> f64 {
     number.trunc() + if number.fract().abs() >= 0.5 { number.signum() } else { 0.0 }
 }
 
-fn parsed(text: &str) -> Result<Json> {
-    let values = Reader::all(text).map_err(|why| Stop::from(format!("{why} (while parsing '{text}')")))?;
+fn parse_json(text: &str) -> Result<Json> {
+    let values = Reader::parse_all(text).map_err(|reason| Stop::from(format!("{reason} (while parsing '{text}')")))?;
     Ok(values.into_iter().next().unwrap_or(Json::Null))
 }
 
 /// Numeric functions.
-fn of_number(name: &str, number: f64, arguments: &[Json]) -> Result<Json> {
+fn call_on_number(name: &str, number: f64, arguments: &[Json]) -> Result<Json> {
     Ok(Json::Number(match (name, arguments) {
         ("floor", _) => number.floor(),
         ("ceil", _) => number.ceil(),
@@ -490,8 +505,8 @@ fn of_number(name: &str, number: f64, arguments: &[Json]) -> Result<Json> {
         ("exp2", _) => math::power(2.0, number),
         ("exp10", _) => math::power(10.0, number),
         ("log", _) => math::log(number),
-        ("log2", _) => math::log_to(2.0, number),
-        ("log10", _) => math::log_to(10.0, number),
+        ("log2", _) => math::log_base(2.0, number),
+        ("log10", _) => math::log_base(10.0, number),
         ("sin", _) => math::sin(number),
         ("cos", _) => math::cos(number),
         ("atan", _) => math::atan2(number, 1.0),
@@ -503,7 +518,7 @@ fn of_number(name: &str, number: f64, arguments: &[Json]) -> Result<Json> {
 }
 
 /// String functions.
-fn of_text(name: &str, text: &str, arguments: &[Json]) -> Result<Json> {
+fn call_on_string(name: &str, text: &str, arguments: &[Json]) -> Result<Json> {
     Ok(match (name, arguments) {
         ("length", _) => Json::from(text.chars().count()),
         ("utf8bytelength", _) => Json::from(text.len()),
@@ -514,10 +529,10 @@ fn of_text(name: &str, text: &str, arguments: &[Json]) -> Result<Json> {
         ("trim", _) => Json::from(text.trim()),
         ("ltrim", _) => Json::from(text.trim_start()),
         ("rtrim", _) => Json::from(text.trim_end()),
-        ("fromjson", _) => parsed(text)?,
-        ("tonumber", _) => match parsed(text)? {
+        ("fromjson", _) => parse_json(text)?,
+        ("tonumber", _) => match parse_json(text)? {
             number @ Json::Number(_) => number,
-            _ => return error(format!("{} cannot be parsed as a number", Json::from(text).named())),
+            _ => return error(format!("{} cannot be parsed as a number", Json::from(text).describe())),
         },
         ("startswith", [Json::Text(part)]) => Json::Bool(text.starts_with(part.as_str())),
         ("endswith", [Json::Text(part)]) => Json::Bool(text.ends_with(part.as_str())),
@@ -530,12 +545,12 @@ fn of_text(name: &str, text: &str, arguments: &[Json]) -> Result<Json> {
                 (0..text.len()).filter(|at| text.is_char_boundary(*at) && text[*at..].starts_with(part.as_str()));
             Json::Array(starts.map(|at| Json::from(text[..at].chars().count())).collect())
         }
-        _ => return of_any(name, &Json::from(text), arguments),
+        _ => return call_on_any(name, &Json::from(text), arguments),
     })
 }
 
 /// Array functions.
-fn of_array(name: &str, values: &[Json], arguments: &[Json]) -> Result<Json> {
+fn call_on_array(name: &str, values: &[Json], arguments: &[Json]) -> Result<Json> {
     Ok(match (name, arguments) {
         ("length", _) => Json::from(values.len()),
         ("keys" | "keys_unsorted", _) => Json::Array((0..values.len()).map(Json::from).collect()),
@@ -544,13 +559,13 @@ fn of_array(name: &str, values: &[Json], arguments: &[Json]) -> Result<Json> {
         ("flatten", [Json::Number(depth)]) if *depth < 0.0 => {
             return Err("flatten depth must not be negative".into());
         }
-        ("flatten", [Json::Number(depth)]) => Json::Array(flat(values, *depth)),
+        ("flatten", [Json::Number(depth)]) => Json::Array(flatten_values(values, *depth)),
         ("implode", _) => {
-            let letter = |value: &Json| match value {
+            let to_char = |value: &Json| match value {
                 Json::Number(code) => char::from_u32(*code as u32).ok_or("Invalid codepoint literal"),
                 _ => Err("Unicode codepoint must be numeric"),
             };
-            Json::Text(values.iter().map(letter).collect::<std::result::Result<_, _>>()?)
+            Json::Text(values.iter().map(to_char).collect::<std::result::Result<_, _>>()?)
         }
         ("indices", [Json::Array(part)]) => indices_of(values, part),
         ("indices", [value]) => indices_of(values, std::slice::from_ref(value)),
@@ -567,12 +582,12 @@ fn of_array(name: &str, values: &[Json], arguments: &[Json]) -> Result<Json> {
             }
             if sum == Json::Null { Json::from("") } else { sum }
         }
-        _ => return of_any(name, &Json::Array(values.to_vec()), arguments),
+        _ => return call_on_any(name, &Json::Array(values.to_vec()), arguments),
     })
 }
 
 /// The remaining functions, and the errors for wrong input types.
-fn of_any(name: &str, input: &Json, arguments: &[Json]) -> Result<Json> {
+fn call_on_any(name: &str, input: &Json, arguments: &[Json]) -> Result<Json> {
     Ok(match (name, input, arguments) {
         ("not", ..) => Json::Bool(!input.is_true()),
         ("type", ..) => Json::from(input.kind()),
@@ -582,7 +597,7 @@ fn of_any(name: &str, input: &Json, arguments: &[Json]) -> Result<Json> {
         ("ltrimstr" | "rtrimstr", ..) => input.clone(),
         ("length", Json::Null, _) => Json::Number(0.0),
         ("length", Json::Object(object), _) => Json::from(object.len()),
-        ("length", ..) => return error(format!("{} has no length", input.named())),
+        ("length", ..) => return error(format!("{} has no length", input.describe())),
         ("keys" | "keys_unsorted", Json::Object(object), _) => {
             let mut keys: Vec<String> = object.keys().cloned().collect();
             if name == "keys" {
@@ -590,7 +605,7 @@ fn of_any(name: &str, input: &Json, arguments: &[Json]) -> Result<Json> {
             }
             Json::Array(keys.into_iter().map(Json::Text).collect())
         }
-        ("keys" | "keys_unsorted", ..) => return error(format!("{} has no keys", input.named())),
+        ("keys" | "keys_unsorted", ..) => return error(format!("{} has no keys", input.describe())),
         ("has", Json::Object(object), [Json::Text(key)]) => Json::Bool(object.contains_key(key)),
         ("has", _, [key]) => {
             return error(format!("Cannot check whether {} has a {} key", input.kind(), key.kind()));
@@ -598,12 +613,12 @@ fn of_any(name: &str, input: &Json, arguments: &[Json]) -> Result<Json> {
         ("contains", _, [part]) => Json::Bool(contains(input, part)?),
         ("setpath", _, [Json::Array(path), value]) => paths::set(input.clone(), path, value.clone())?,
         ("setpath", ..) => return Err("Path must be specified as an array".into()),
-        ("delpaths", _, [Json::Array(all)]) => {
+        ("delpaths", _, [Json::Array(results)]) => {
             let path = |path: &Json| match path {
                 Json::Array(path) => Ok(path.clone()),
                 _ => Err(Stop::from("Path must be specified as an array")),
             };
-            paths::without(input.clone(), all.iter().map(path).collect::<Result<_>>()?)?
+            paths::delete_paths(input.clone(), results.iter().map(path).collect::<Result<_>>()?)?
         }
         ("delpaths", ..) => return Err("Paths must be specified as an array".into()),
         ("reverse", Json::Null, _) => Json::Array(Vec::new()),
@@ -611,8 +626,8 @@ fn of_any(name: &str, input: &Json, arguments: &[Json]) -> Result<Json> {
         ("tostream", ..) => Json::Array(stream(input)),
         ("mktime", ..) => Json::Number(dates::seconds(input)? as f64),
         ("gmtime" | "localtime", ..) => dates::broken_down(input)?,
-        ("strftime" | "strflocaltime", _, [format]) => dates::shown(input, format, name)?,
-        ("strptime", _, [format]) => dates::read(input, format)?,
+        ("strftime" | "strflocaltime", _, [format]) => dates::strftime(input, format, name)?,
+        ("strptime", _, [format]) => dates::strptime(input, format)?,
         ("match", _, [pattern, flags]) => Json::Array(matching::matches(input, pattern, flags)?),
         ("test", _, [pattern, flags]) => Json::Bool(matching::test(input, pattern, flags)?),
         ("pow", _, [Json::Number(base), Json::Number(exponent)]) => Json::Number(math::power(*base, *exponent)),
@@ -623,16 +638,16 @@ fn of_any(name: &str, input: &Json, arguments: &[Json]) -> Result<Json> {
         ("split", ..) => return Err("split input and separator must be strings".into()),
         ("ascii_downcase" | "ascii_upcase" | "explode", ..) => return Err("explode input must be a string".into()),
         ("implode", ..) => return Err("implode input must be an array".into()),
-        ("tonumber", ..) => return error(format!("{} cannot be parsed as a number", input.named())),
-        ("fromjson", ..) => return error(format!("{} cannot be parsed, as it is not a string", input.named())),
-        ("trim" | "ltrim" | "rtrim", ..) => return error(format!("{} cannot be trimmed", input.named())),
-        ("utf8bytelength", ..) => return error(format!("{} only strings have UTF-8 byte length", input.named())),
-        ("flatten" | "join", ..) => return error(format!("Cannot iterate over {}", input.named())),
-        _ => return error(format!("{} number required", input.named())),
+        ("tonumber", ..) => return error(format!("{} cannot be parsed as a number", input.describe())),
+        ("fromjson", ..) => return error(format!("{} cannot be parsed, as it is not a string", input.describe())),
+        ("trim" | "ltrim" | "rtrim", ..) => return error(format!("{} cannot be trimmed", input.describe())),
+        ("utf8bytelength", ..) => return error(format!("{} only strings have UTF-8 byte length", input.describe())),
+        ("flatten" | "join", ..) => return error(format!("Cannot iterate over {}", input.describe())),
+        _ => return error(format!("{} number required", input.describe())),
     })
 }
 
-fn of_values(run: &mut Run<'_>, name: &str, input: &Json, arguments: &[Json]) -> Result<Json> {
+fn call_native(run: &mut Interpreter<'_>, name: &str, input: &Json, arguments: &[Json]) -> Result<Json> {
     match (name, arguments) {
         ("now", _) => return Ok(Json::Number(run.now_ms as f64 / 1000.0)),
         ("input_line_number", _) => return Ok(Json::Number(run.line as f64)),
@@ -657,14 +672,14 @@ fn of_values(run: &mut Run<'_>, name: &str, input: &Json, arguments: &[Json]) ->
         _ => {}
     }
     match input {
-        Json::Number(number) if OF_NUMBERS.contains(&name) => of_number(name, *number, arguments),
-        Json::Text(text) => of_text(name, text, arguments),
-        Json::Array(values) => of_array(name, values, arguments),
-        other => of_any(name, other, arguments),
+        Json::Number(number) if NUMBER_FUNCTIONS.contains(&name) => call_on_number(name, *number, arguments),
+        Json::Text(text) => call_on_string(name, text, arguments),
+        Json::Array(values) => call_on_array(name, values, arguments),
+        other => call_on_any(name, other, arguments),
     }
 }
 
-const OF_NUMBERS: &[&str] = &[
+const NUMBER_FUNCTIONS: &[&str] = &[
     "atan",
     "ceil",
     "cos",

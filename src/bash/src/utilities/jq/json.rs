@@ -110,13 +110,13 @@ impl Json {
     }
 
     /// The order of `sort`: null, false, true, numbers, strings, arrays, objects.
-    pub fn order(&self, other: &Json) -> Ordering {
+    pub fn compare(&self, other: &Json) -> Ordering {
         match (self, other) {
             // Any comparison with NaN yields `Less`.
             (Json::Number(a), Json::Number(b)) => a.partial_cmp(b).unwrap_or(Ordering::Less),
             (Json::Text(a), Json::Text(b)) => a.cmp(b),
             (Json::Array(a), Json::Array(b)) => {
-                let unequal = a.iter().zip(b).map(|(a, b)| a.order(b)).find(|o| o.is_ne());
+                let unequal = a.iter().zip(b).map(|(a, b)| a.compare(b)).find(|o| o.is_ne());
                 unequal.unwrap_or_else(|| a.len().cmp(&b.len()))
             }
             (Json::Object(a), Json::Object(b)) => {
@@ -127,7 +127,7 @@ impl Json {
                 };
                 let keys = sorted(a);
                 keys.cmp(&sorted(b)).then_with(|| {
-                    let orders = keys.iter().map(|key| a[key].order(&b[key]));
+                    let orders = keys.iter().map(|key| a[key].compare(&b[key]));
                     orders.into_iter().find(|o| o.is_ne()).unwrap_or(Ordering::Equal)
                 })
             }
@@ -137,18 +137,18 @@ impl Json {
 
     /// The value on one line.
     pub fn line(&self) -> String {
-        self.shown(Style::default())
+        self.render(Style::default())
     }
 
     /// The value as text.
-    pub fn shown(&self, style: Style) -> String {
+    pub fn render(&self, style: Style) -> String {
         let mut out = String::new();
         self.push(&mut out, style, 0);
         out
     }
 
     /// The type and truncated value, for error messages.
-    pub fn named(&self) -> String {
+    pub fn describe(&self) -> String {
         let text = self.line();
         let shown = match text.len() > 14 {
             true => {

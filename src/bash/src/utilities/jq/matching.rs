@@ -2,18 +2,18 @@
 
 use super::{
     json::Json,
-    run::{Run, Scope, Stop},
+    run::{Interpreter, Scope, Stop},
     tree::Filter,
 };
 use crate::{
     messages::msg,
-    utilities::regex::{Dialect, Flags, Found, Regex},
+    utilities::regex::{Dialect, Flags, Match, Regex},
 };
 
 type Result<T> = std::result::Result<T, Stop>;
 
 /// Compiles a regex. Also returns whether the `g` flag is set.
-fn compiled(pattern: &Json, flags: &Json) -> Result<(Regex, bool)> {
+fn compile(pattern: &Json, flags: &Json) -> Result<(Regex, bool)> {
     // `test(["a", "i"])` passes pattern and flags in one array.
     let (pattern, flags) = match pattern {
         Json::Array(both) => (both.first().unwrap_or(&Json::Null), both.get(1).unwrap_or(flags)),
@@ -25,7 +25,7 @@ fn compiled(pattern: &Json, flags: &Json) -> Result<(Regex, bool)> {
     let letters = match flags {
         Json::Null => "",
         Json::Text(letters) => letters,
-        other => return Err(format!("{} is not a string", other.named()).into()),
+        other => return Err(format!("{} is not a string", other.describe()).into()),
     };
     let mut options = Flags::default();
     for letter in letters.chars() {
@@ -55,14 +55,14 @@ fn compiled(pattern: &Json, flags: &Json) -> Result<(Regex, bool)> {
 fn text_of(input: &Json) -> Result<&str> {
     match input {
         Json::Text(text) => Ok(text),
-        other => Err(format!("{} cannot be matched, as it is not a string", other.named()).into()),
+        other => Err(format!("{} cannot be matched, as it is not a string", other.describe()).into()),
     }
 }
 
-fn search(input: &Json, pattern: &Json, flags: &Json) -> Result<(Regex, Vec<Found>)> {
+fn search(input: &Json, pattern: &Json, flags: &Json) -> Result<(Regex, Vec<Match>)> {
     let text = text_of(input)?.as_bytes();
-    let (regex, all) = compiled(pattern, flags)?;
-    let found = if all { regex.find_all(text)? } else { regex.find(text, 0)?.into_iter().collect() };
+    let (regex, global) = compile(pattern, flags)?;
+    let found = if global { regex.find_all(text)? } else { regex.find(text, 0)?.into_iter().collect() };
     Ok((regex, found))
 }
 
@@ -83,9 +83,9 @@ fn object(entries: Vec<(&str, Json)>) -> Json {
 /// # Errors
 /// The input is not a string, or the pattern is invalid.
 pub fn matches(input: &Json, pattern: &Json, flags: &Json) -> Result<Vec<Json>> {
-    let (regex, all) = search(input, pattern, flags)?;
+    let (regex, results) = search(input, pattern, flags)?;
     let text = text_of(input)?;
-    let place = |range: Option<std::ops::Range<usize>>| match range {
+    let span = |range: Option<std::ops::Range<usize>>| match range {
         Some(range) => (
             Json::from(text[..range.start].chars().count()),
             Json::from(text[range.clone()].chars().count()),
@@ -93,8 +93,8 @@ pub fn matches(input: &Json, pattern: &Json, flags: &Json) -> Result<Vec<Json>> 
         ),
         None => (Json::Number(-1.0), Json::Number(0.0), Json::Null),
     };
-    let capture = |(found, at): (&Found, usize)| {
-        let (offset, length, string) = place(found.group(at));
+    let capture = |(found, at): (&Match, usize)| {
+        let (offset, length, string) = span(found.group(at));
         let name = regex.names()[at - 1].clone().map_or(Json::Null, Json::Text);
         // As in jq, an unmatched group lists `string` before `length`.
         match string {
@@ -102,40 +102,42 @@ pub fn matches(input: &Json, pattern: &Json, flags: &Json) -> Result<Vec<Json>> 
             _ => object(vec![("offset", offset), ("length", length), ("string", string), ("name", name)]),
         }
     };
-    let one = |found: &Found| {
-        let (offset, length, string) = place(Some(found.range()));
+    let to_object = |found: &Match| {
+        let (offset, length, string) = span(Some(found.range()));
         let captures = (1..=regex.names().len()).map(|at| capture((found, at))).collect();
         object(vec![("offset", offset), ("length", length), ("string", string), ("captures", Json::Array(captures))])
     };
-    Ok(all.iter().map(one).collect())
+    Ok(results.iter().map(to_object).collect())
 }
 
 /// `sub` and `gsub`: one string for each combination of replacement values.
 ///
 /// # Errors
 /// The input or a replacement is not a string, or the pattern is invalid.
-pub fn replaced<'p>(
-    run: &mut Run<'p>,
+pub fn substitute<'p>(
+    run: &mut Interpreter<'p>,
     input: &Json,
     (pattern, flags): (&Json, &Json),
     new: &'p Filter,
-    names: &Scope<'p>,
+    bindings: &Scope<'p>,
 ) -> Result<Vec<Json>> {
-    let (regex, all) = search(input, pattern, flags)?;
+    let (regex, results) = search(input, pattern, flags)?;
     let text = text_of(input)?;
     let (mut texts, mut copied) = (vec![String::new()], 0);
-    for found in &all {
+    for found in &results {
         let range = found.range();
         let groups = regex.names().iter().enumerate().filter_map(|(at, name)| {
             let value = found.group(at + 1).map_or(Json::Null, |range| Json::from(&text[range]));
             name.clone().map(|name| (name, value))
         });
         let mut next = Vec::new();
-        for value in run.all(new, names, &Json::Object(groups.collect()))? {
+        for value in run.eval_all(new, bindings, &Json::Object(groups.collect()))? {
             for before in &texts {
                 let before = format!("{before}{}", &text[copied..range.start]);
                 let Json::Text(value) = &value else {
-                    return Err(format!("{} and {} cannot be added", Json::Text(before).named(), value.named()).into());
+                    return Err(
+                        format!("{} and {} cannot be added", Json::Text(before).describe(), value.describe()).into()
+                    );
                 };
                 run.charge(before.len() / 16)?;
                 next.push(before + value);

@@ -25,9 +25,9 @@ use super::{
 };
 use json::Json;
 use options::Options;
-use ottla_command::program::{Invocation, Program as Started};
+use ottla_command::program::{Invocation, Program as ToolProgram};
 use reader::Reader;
-use run::{Item, Place, Run, Scope, Stop};
+use run::{Interpreter, Item, Scope, Stop, ValuePath};
 use std::sync::Arc;
 use tree::Program;
 
@@ -49,7 +49,7 @@ pub struct Jq {
 }
 
 /// The program `jq`.
-pub fn start(invocation: &Invocation) -> Started {
+pub fn start(invocation: &Invocation) -> ToolProgram {
     filter::start_with("jq", jq(&invocation.args, options::environment(&invocation.env.variables)), invocation)
 }
 
@@ -77,24 +77,24 @@ impl Jq {
     fn apply(&mut self, io: &mut Io<'_, '_>, value: Option<Json>) -> Option<u8> {
         let program = self.program.clone()?;
         let (options, variables) = (self.options.clone(), self.options.variables.clone());
-        let mut run = Run::new(&program, self.env.clone(), io.cx.wall_ms());
+        let mut run = Interpreter::new(&program, self.env.clone(), io.cx.wall_ms());
         run.inputs = std::mem::take(&mut self.buffered).into();
         (run.file, run.line) = (self.file.clone(), self.line);
         let names = variables.iter().fold(Scope::default(), |names, (name, value)| names.set(name, value.clone()));
-        let names = names.set("ARGS", options.all());
+        let names = names.set("ARGS", options.args_object());
         let mut next = value.or_else(|| run.input());
         let mut halted = None;
         while let Some(value) = next {
-            let item = Item { value, place: Place::Untracked };
+            let item = Item { value, location: ValuePath::Untracked };
             let last = &mut self.last;
-            let done = run.run(&program.main, &names, item, &mut |_, item| {
+            let outcome = run.run(&program.main, &names, item, &mut |_, item| {
                 print(io, &options, &item.value);
                 *last = Some(item.value);
                 Ok(())
             });
             io.write_stderr(std::mem::take(&mut run.stderr));
             self.code = 0;
-            match done {
+            match outcome {
                 Ok(()) => {}
                 Err(Stop::Halt(code, text)) => {
                     io.write_stderr(text.unwrap_or_default());
@@ -109,7 +109,7 @@ impl Jq {
     }
 
     fn fail(&mut self, io: &mut Io<'_, '_>, stop: Stop) {
-        let place =
+        let location =
             match (&self.file, self.options.has('n') && self.program.as_ref().is_some_and(|program| !program.reads)) {
                 (_, true) => "<unknown>".to_owned(),
                 (Some(file), _) => format!("{file}:{}", self.line),
@@ -117,10 +117,10 @@ impl Jq {
             };
         let message = match stop {
             Stop::Error(Json::Null) => return,
-            Stop::Error(Json::Text(message)) => format!("error (at {place}): {message}"),
-            Stop::Error(other) => format!("error (at {place}) (not a string): {}", other.line()),
-            Stop::Fatal(message) => format!("error (at {place}): {message}"),
-            _ => format!("error (at {place}): break"),
+            Stop::Error(Json::Text(message)) => format!("error (at {location}): {message}"),
+            Stop::Error(other) => format!("error (at {location}) (not a string): {}", other.line()),
+            Stop::Fatal(message) => format!("error (at {location}): {message}"),
+            _ => format!("error (at {location}): break"),
         };
         io.error(message);
         self.code = 5;
@@ -149,7 +149,7 @@ fn print(io: &mut Io<'_, '_>, options: &Options, value: &Json) {
     }
     match value {
         Json::Text(text) if options.has('r') || options.has('j') => io.write(text.as_bytes()),
-        other => io.write(other.shown(options.style()).as_bytes()),
+        other => io.write(other.render(options.style()).as_bytes()),
     }
     if !options.has('j') {
         io.write(b"\n");
@@ -157,16 +157,16 @@ fn print(io: &mut Io<'_, '_>, options: &Options, value: &Json) {
 }
 
 impl Filter for Jq {
-    const ENDS: bool = true;
+    const KEEP_TERMINATORS: bool = true;
 
-    fn first_files(&self) -> Vec<String> {
+    fn preload_files(&self) -> Vec<String> {
         let program = self.options.operands.first().filter(|_| self.options.has('f'));
         program.into_iter().chain(self.options.files.iter().map(|(_, file, _)| file)).cloned().collect()
     }
 
     fn prepare(&mut self, files: Vec<Option<Vec<u8>>>) -> Result<(), Failure> {
         let mut texts = Vec::new();
-        for (data, name) in files.into_iter().zip(self.first_files()) {
+        for (data, name) in files.into_iter().zip(self.preload_files()) {
             let missing = || Failure::new(2, format!("error: Could not open {name}: No such file or directory"));
             texts.push(String::from_utf8_lossy(&data.ok_or_else(missing)?).into_owned());
         }
@@ -176,8 +176,9 @@ impl Filter for Jq {
             false => self.options.operands.first().cloned(),
         };
         for ((name, _, is_json), text) in std::mem::take(&mut self.options.files).into_iter().zip(texts) {
-            let wrong = |why| Failure::new(2, format!("Bad JSON in --slurpfile {name}: {why}"));
-            let value = if is_json { Json::Array(Reader::all(&text).map_err(wrong)?) } else { Json::Text(text) };
+            let json_error = |reason| Failure::new(2, format!("Bad JSON in --slurpfile {name}: {reason}"));
+            let value =
+                if is_json { Json::Array(Reader::parse_all(&text).map_err(json_error)?) } else { Json::Text(text) };
             self.options.variables.push((name, value));
         }
         let names: Vec<String> = self.options.variables.iter().map(|(name, _)| name.clone()).collect();
@@ -216,7 +217,7 @@ impl Filter for Jq {
         let mut values = Vec::new();
         let read = self.reader.read(&line, &mut |value| values.push(value));
         let code = self.values(io, values);
-        code.or_else(|| read.err().map(|why| wrong(io, &why)))
+        code.or_else(|| read.err().map(|reason| json_error(io, &reason)))
     }
 
     fn end(&mut self, io: &mut Io<'_, '_>) -> u8 {
@@ -226,7 +227,7 @@ impl Filter for Jq {
                     return code;
                 }
             }
-            Err(why) => return wrong(io, &why),
+            Err(reason) => return json_error(io, &reason),
         }
         let code = match (self.options.has('s'), self.options.has('n')) {
             (_, true) => self.apply(io, Some(Json::Null)),
@@ -235,8 +236,8 @@ impl Filter for Jq {
                 self.apply(io, Some(Json::Text(text)))
             }
             (true, _) => {
-                let all = Json::Array(std::mem::take(&mut self.buffered));
-                self.apply(io, Some(all))
+                let results = Json::Array(std::mem::take(&mut self.buffered));
+                self.apply(io, Some(results))
             }
             _ if self.buffered.is_empty() => None,
             _ => self.apply(io, None),
@@ -246,8 +247,8 @@ impl Filter for Jq {
 }
 
 /// Reports invalid JSON and returns the exit code.
-fn wrong(io: &mut Io<'_, '_>, why: &str) -> u8 {
-    io.write_stderr(format!("parse error: {why}\n"));
+fn json_error(io: &mut Io<'_, '_>, reason: &str) -> u8 {
+    io.write_stderr(format!("parse error: {reason}\n"));
     4
 }
 

@@ -25,16 +25,16 @@ pub struct Options {
 }
 
 /// The footer of usage errors.
-const MANUAL: &str = "Use jq --help for help with command-line options,\nor see the jq manpage, or online docs  at \
+const USAGE_FOOTER: &str = "Use jq --help for help with command-line options,\nor see the jq manpage, or online docs  at \
                       https://stedolan.github.io/jq";
 
 fn failure(what: &str) -> Failure {
-    Failure::new(2, format!("{what}\n{MANUAL}"))
+    Failure::new(2, format!("{what}\n{USAGE_FOOTER}"))
 }
 
 /// A value of `--argjson` and `--jsonargs`.
 fn json(text: &str, option: &str) -> Result<Json, Failure> {
-    let values = Reader::all(text).ok().filter(|values| values.len() == 1);
+    let values = Reader::parse_all(text).ok().filter(|values| values.len() == 1);
     let value = values.and_then(|mut values| values.pop());
     value.ok_or_else(|| failure(&format!("invalid JSON text passed to --{option}")))
 }
@@ -46,7 +46,7 @@ impl Options {
     /// An option is unknown or has missing or invalid values.
     pub fn read(args: &[String]) -> Result<Options, Failure> {
         let mut options = Options::default();
-        let (mut rest, mut lists) = (args.iter(), None);
+        let (mut rest, mut json_args) = (args.iter(), None);
         while let Some(arg) = rest.next() {
             if let Some(name) = arg.strip_prefix("--").filter(|name| !name.is_empty()) {
                 let unknown = || failure(&format!("Unknown option --{name}"));
@@ -60,7 +60,7 @@ impl Options {
                     }));
                 }
                 match name {
-                    "args" | "jsonargs" => lists = Some(name == "jsonargs"),
+                    "args" | "jsonargs" => json_args = Some(name == "jsonargs"),
                     _ => options.take(name, flag.letter, &values)?,
                 }
                 continue;
@@ -76,7 +76,7 @@ impl Options {
                     }
                 }
                 None if arg == "--" => {}
-                None => match lists.filter(|_| !options.operands.is_empty()) {
+                None => match json_args.filter(|_| !options.operands.is_empty()) {
                     Some(true) => options.positional.push(json(arg, "jsonargs")?),
                     Some(false) => options.positional.push(Json::from(arg.as_str())),
                     None => options.operands.push(arg.clone()),
@@ -95,8 +95,8 @@ impl Options {
             }
             ("indent", [text]) => {
                 let number = text.parse().ok().filter(|n| *n <= 7);
-                let wrong = || failure("Cannot indent more than 7 characters");
-                self.indent = Some(number.ok_or_else(wrong)?);
+                let invalid = || failure("Cannot indent more than 7 characters");
+                self.indent = Some(number.ok_or_else(invalid)?);
             }
             _ => self.letters.push(letter),
         }
@@ -120,7 +120,7 @@ impl Options {
     }
 
     /// `$ARGS`
-    pub fn all(&self) -> Json {
+    pub fn args_object(&self) -> Json {
         let named = Json::Object(self.variables.iter().cloned().collect());
         let entries = [("positional", Json::Array(self.positional.clone())), ("named", named)];
         Json::Object(entries.into_iter().map(|(key, value)| (key.to_owned(), value)).collect())

@@ -2,7 +2,7 @@
 
 use super::{
     functions, prelude, reader,
-    tree::{Filter, Function, Pattern, Piece, Program},
+    tree::{Filter, Function, Pattern, Program, StringPart},
 };
 use crate::{
     messages::msg,
@@ -30,8 +30,8 @@ type Result<T> = std::result::Result<T, (String, usize)>;
 /// jq's compile error message.
 pub fn program(text: &str, variables: &[String]) -> std::result::Result<Program, String> {
     let mut parser = Parser::new(text, variables);
-    let read = parser.whole();
-    read.map(|main| Program { main, functions: parser.known, reads: parser.reads }).map_err(|(message, at)| {
+    let read = parser.parse_program();
+    read.map(|main| Program { main, functions: parser.loaded, reads: parser.reads }).map_err(|(message, at)| {
         let before = &text[..text.floor_char_boundary(at)];
         let start = before.rfind('\n').map_or(0, |at| at + 1);
         let line = text[start..].lines().next().unwrap_or_default();
@@ -49,20 +49,20 @@ struct Parser<'a> {
     labels: Vec<String>,
     /// The user-defined functions in scope.
     scope: Vec<(String, usize)>,
-    /// The prelude functions parsed so far. `reading` lists those still being parsed.
-    known: BTreeMap<(String, usize), Arc<Function>>,
-    reading: Vec<(String, usize)>,
+    /// The prelude functions parsed so far. `loading` lists those still being parsed.
+    loaded: BTreeMap<(String, usize), Arc<Function>>,
+    loading: Vec<(String, usize)>,
     reads: bool,
 }
 
 impl<'a> Parser<'a> {
     fn new(text: &'a str, variables: &[String]) -> Parser<'a> {
         let variables = variables.to_vec();
-        let (labels, scope, known, reading) = (Vec::new(), Vec::new(), BTreeMap::new(), Vec::new());
-        Parser { text, at: 0, depth: 0, variables, labels, scope, known, reading, reads: false }
+        let (labels, scope, loaded, loading) = (Vec::new(), Vec::new(), BTreeMap::new(), Vec::new());
+        Parser { text, at: 0, depth: 0, variables, labels, scope, loaded, loading, reads: false }
     }
 
-    fn whole(&mut self) -> Result<Filter> {
+    fn parse_program(&mut self) -> Result<Filter> {
         self.skip();
         if self.rest().is_empty() {
             return Ok(Filter::Identity);
@@ -118,27 +118,27 @@ impl<'a> Parser<'a> {
         if rest.starts_with(|c: char| c.is_ascii_digit()) { "" } else { &rest[..end] }
     }
 
-    fn deeper<T>(&mut self, inside: impl FnOnce(&mut Self) -> Result<T>) -> Result<T> {
+    fn nested<T>(&mut self, parse: impl FnOnce(&mut Self) -> Result<T>) -> Result<T> {
         self.depth += 1;
         if self.depth > MAX_DEPTH {
             return Err(("the filter is nested too deeply".into(), self.at));
         }
-        let result = inside(self);
+        let result = parse(self);
         self.depth -= 1;
         result
     }
 
     /// Parses with additional variables in scope.
-    fn with<T>(&mut self, names: &[String], inside: impl FnOnce(&mut Self) -> Result<T>) -> Result<T> {
+    fn with_variables<T>(&mut self, names: &[String], parse: impl FnOnce(&mut Self) -> Result<T>) -> Result<T> {
         let before = self.variables.len();
         self.variables.extend_from_slice(names);
-        let result = inside(self);
+        let result = parse(self);
         self.variables.truncate(before);
         result
     }
 
     fn pipe(&mut self) -> Result<Filter> {
-        self.deeper(|parser| {
+        self.nested(|parser| {
             if parser.take("def") {
                 let function = Arc::new(parser.function()?);
                 parser.scope.push((function.name.clone(), function.arguments.len()));
@@ -197,7 +197,7 @@ impl<'a> Parser<'a> {
         self.scope.extend(arguments.iter().map(|name| (name.trim_start_matches('$').to_owned(), 0)));
         let values: Vec<String> =
             arguments.iter().filter_map(|name| name.strip_prefix('$')).map(str::to_owned).collect();
-        let body = self.with(&values, Self::pipe);
+        let body = self.with_variables(&values, Self::pipe);
         self.scope.truncate(before);
         body
     }
@@ -214,14 +214,15 @@ impl<'a> Parser<'a> {
     fn operator(&mut self, min: usize) -> Option<(&'static str, usize)> {
         self.skip();
         let rest = self.rest();
-        let all = LEVELS.iter().enumerate().flat_map(|(level, operators)| operators.iter().map(move |o| (*o, level)));
+        let candidates =
+            LEVELS.iter().enumerate().flat_map(|(level, operators)| operators.iter().map(move |o| (*o, level)));
         let word = self.word();
         let is_next = |operator: &str| match operator {
             "or" | "and" => word == operator,
             _ => rest.starts_with(operator),
         };
         // The longest match wins: `//` over `/`, and `+=` over `+`.
-        let found = all.filter(|(operator, _)| is_next(operator)).max_by_key(|(operator, _)| operator.len())?;
+        let found = candidates.filter(|(operator, _)| is_next(operator)).max_by_key(|(operator, _)| operator.len())?;
         if found.1 < min || rest.starts_with("?//") {
             return None;
         }
@@ -236,7 +237,7 @@ impl<'a> Parser<'a> {
         while let Some((operator, level)) = self.operator(min) {
             // `//` is right-associative: a // b // c is a // (b // c).
             let next = if operator == "//" { level } else { level + 1 };
-            let right = self.deeper(|parser| parser.binary(next))?;
+            let right = self.nested(|parser| parser.binary(next))?;
             if let ("/" | "%", Filter::Literal(Json::Number(_)), Filter::Literal(Json::Number(0.0))) =
                 (operator, &left, &right)
             {
@@ -262,7 +263,7 @@ impl<'a> Parser<'a> {
         }
         self.expect("|")?;
         let names: Vec<String> = patterns.iter().flat_map(Pattern::names).collect();
-        let body = self.with(&names, Self::pipe)?;
+        let body = self.with_variables(&names, Self::pipe)?;
         Ok(Filter::Bind(Box::new(source), patterns, Box::new(body)))
     }
 
@@ -275,7 +276,7 @@ impl<'a> Parser<'a> {
     }
 
     fn pattern(&mut self) -> Result<Pattern> {
-        self.deeper(|parser| {
+        self.nested(|parser| {
             if parser.take("[") {
                 let mut parts = vec![parser.pattern()?];
                 while !parser.take("]") {
@@ -306,7 +307,7 @@ impl<'a> Parser<'a> {
     }
 
     /// Parses `reduce` or `foreach` after the keyword.
-    fn fold(&mut self, each: bool) -> Result<Filter> {
+    fn fold(&mut self, is_foreach: bool) -> Result<Filter> {
         let source = Box::new(self.plain_postfix()?);
         self.expect("as")?;
         let pattern = self.pattern()?;
@@ -314,14 +315,14 @@ impl<'a> Parser<'a> {
         let first = Box::new(self.pipe()?);
         self.expect(";")?;
         let names = pattern.names();
-        let next = Box::new(self.with(&names, Self::pipe)?);
-        let shown = match each && self.take(";") {
-            true => Some(Box::new(self.with(&names, Self::pipe)?)),
+        let next = Box::new(self.with_variables(&names, Self::pipe)?);
+        let extract = match is_foreach && self.take(";") {
+            true => Some(Box::new(self.with_variables(&names, Self::pipe)?)),
             false => None,
         };
         self.expect(")")?;
-        Ok(match each {
-            true => Filter::Foreach(source, pattern, first, next, shown),
+        Ok(match is_foreach {
+            true => Filter::Foreach(source, pattern, first, next, extract),
             false => Filter::Reduce(source, pattern, first, next),
         })
     }
@@ -423,7 +424,7 @@ impl<'a> Parser<'a> {
             }
             '-' => {
                 self.at += 1;
-                let inner = self.deeper(Self::postfix)?;
+                let inner = self.nested(Self::postfix)?;
                 Ok(Filter::Negative(Box::new(inner)))
             }
             '$' => {
@@ -431,8 +432,9 @@ impl<'a> Parser<'a> {
                 let name = self.variable()?;
                 if name == "__loc__" {
                     let line = self.text[..start].matches('\n').count() + 1;
-                    let place = [("file".to_owned(), Json::from("<top-level>")), ("line".to_owned(), Json::from(line))];
-                    return Ok(Filter::Literal(Json::Object(place.into_iter().collect())));
+                    let location =
+                        [("file".to_owned(), Json::from("<top-level>")), ("line".to_owned(), Json::from(line))];
+                    return Ok(Filter::Literal(Json::Object(location.into_iter().collect())));
                 }
                 match name == "ENV" || self.variables.contains(&name) {
                     true => Ok(Filter::Variable(name)),
@@ -440,7 +442,7 @@ impl<'a> Parser<'a> {
                 }
             }
             c if c.is_ascii_digit() => self.number(),
-            _ => self.named(),
+            _ => self.keyword_or_call(),
         }
     }
 
@@ -450,22 +452,22 @@ impl<'a> Parser<'a> {
         Ok(Filter::Literal(Json::Number(number)))
     }
 
-    fn named(&mut self) -> Result<Filter> {
+    fn keyword_or_call(&mut self) -> Result<Filter> {
         let (word, start) = (self.word(), self.at);
         if word.is_empty() {
             return Err(self.error(""));
         }
         self.at += word.len();
         match word {
-            "reduce" | "foreach" => return self.deeper(|parser| parser.fold(word == "foreach")),
+            "reduce" | "foreach" => return self.nested(|parser| parser.fold(word == "foreach")),
             "null" => return Ok(Filter::Literal(Json::Null)),
             "true" => return Ok(Filter::Literal(Json::Bool(true))),
             "false" => return Ok(Filter::Literal(Json::Bool(false))),
             "if" => return self.condition(),
             "try" => {
-                let body = Box::new(self.deeper(Self::plain_postfix)?);
+                let body = Box::new(self.nested(Self::plain_postfix)?);
                 let handler = match self.take("catch") {
-                    true => Some(Box::new(self.deeper(Self::plain_postfix)?)),
+                    true => Some(Box::new(self.nested(Self::plain_postfix)?)),
                     false => None,
                 };
                 return Ok(Filter::Try(body, handler));
@@ -502,23 +504,23 @@ impl<'a> Parser<'a> {
         let key = (name.to_owned(), arguments.len());
         let call = Filter::Call(name.to_owned(), arguments);
         self.reads |= matches!(name, "input" | "inputs");
-        let is_there = self.scope.contains(&key) || self.reading.contains(&key) || self.known.contains_key(&key);
-        if is_there || functions::exists(name, key.1) {
+        let is_defined = self.scope.contains(&key) || self.loading.contains(&key) || self.loaded.contains_key(&key);
+        if is_defined || functions::exists(name, key.1) {
             return Ok(call);
         }
         let Some((arguments, text)) = prelude::find(name, key.1) else {
             return Err((format!("{name}/{} is not defined", key.1), start));
         };
         // Prelude functions are parsed on first use, in their own scope.
-        self.reading.push(key.clone());
+        self.loading.push(key.clone());
         let mut inner = Parser::new(text, &[]);
-        inner.known = std::mem::take(&mut self.known);
-        inner.reading = std::mem::take(&mut self.reading);
+        inner.loaded = std::mem::take(&mut self.loaded);
+        inner.loading = std::mem::take(&mut self.loading);
         let body = inner.body(name, &arguments);
-        (self.known, self.reading) = (inner.known, inner.reading);
-        self.reading.pop();
+        (self.loaded, self.loading) = (inner.loaded, inner.loading);
+        self.loading.pop();
         let body = body.map_err(|(message, _)| (message, start))?;
-        self.known.insert(key, Arc::new(Function { name: name.to_owned(), arguments, body }));
+        self.loaded.insert(key, Arc::new(Function { name: name.to_owned(), arguments, body }));
         Ok(call)
     }
 
@@ -527,7 +529,7 @@ impl<'a> Parser<'a> {
         self.expect("then")?;
         let yes = Box::new(self.pipe()?);
         if self.take("elif") {
-            let no = self.deeper(Self::condition)?;
+            let no = self.nested(Self::condition)?;
             return Ok(Filter::If(condition, yes, Some(Box::new(no))));
         }
         let no = if self.take("else") { Some(Box::new(self.pipe()?)) } else { None };
@@ -580,7 +582,7 @@ impl<'a> Parser<'a> {
             let key = self.key()?;
             let value = match self.take(":") {
                 // A comma ends the entry: `{a: 1, b: 2}`.
-                true => self.deeper(|parser| {
+                true => self.nested(|parser| {
                     let mut value = parser.binary(0)?;
                     while parser.take("|") {
                         value = Filter::Pipe(Box::new(value), Box::new(parser.binary(0)?));
@@ -602,7 +604,8 @@ impl<'a> Parser<'a> {
             let expecting = "expecting QQSTRING_TEXT or QQSTRING_INTERP_START or QQSTRING_END";
             (format!("syntax error, unexpected $end, {expecting} (Unix shell quoting issues?)"), at)
         };
-        let plain = |raw: &mut String| reader::unescaped(&std::mem::take(raw)).map_err(|why| (why.to_owned(), start));
+        let plain =
+            |raw: &mut String| reader::unescaped(&std::mem::take(raw)).map_err(|reason| (reason.to_owned(), start));
         loop {
             let end = self.text.trim_end().len().saturating_sub(1);
             let c = self.rest().chars().next().ok_or_else(|| open(end))?;
@@ -611,8 +614,8 @@ impl<'a> Parser<'a> {
                 '"' => break,
                 '\\' if self.rest().starts_with('(') => {
                     self.at += 1;
-                    pieces.push(Piece::Plain(plain(&mut raw)?));
-                    pieces.push(Piece::Interpolated(self.pipe()?));
+                    pieces.push(StringPart::Plain(plain(&mut raw)?));
+                    pieces.push(StringPart::Interpolated(self.pipe()?));
                     self.expect(")")?;
                 }
                 '\\' => {
@@ -628,7 +631,7 @@ impl<'a> Parser<'a> {
         if pieces.is_empty() {
             return Ok(Filter::Literal(Json::Text(last)));
         }
-        pieces.push(Piece::Plain(last));
+        pieces.push(StringPart::Plain(last));
         Ok(Filter::Text(pieces, format.to_owned()))
     }
 }

@@ -3,7 +3,7 @@
 use super::{
     cost, functions,
     json::Json,
-    run::{Item, Place, Run, Scope, Stop},
+    run::{Interpreter, Item, Scope, Stop, ValuePath},
     tree::Filter,
 };
 
@@ -30,7 +30,7 @@ fn bounds(key: &indexmap::IndexMap<String, Json>, length: usize) -> Result<(usiz
     Ok((start, bound("end", length, true)?.max(start)))
 }
 
-fn place(at: f64, length: usize) -> Option<usize> {
+fn resolve_index(at: f64, length: usize) -> Option<usize> {
     let at = at.floor();
     let at = if at < 0.0 { at + length as f64 } else { at };
     (at >= 0.0).then_some(at as usize)
@@ -44,7 +44,7 @@ pub fn index(target: &Json, key: &Json) -> Result<Json> {
     match (target, key) {
         (Json::Object(object), Json::Text(key)) => Ok(object.get(key).cloned().unwrap_or(Json::Null)),
         (Json::Array(values), Json::Number(at)) => {
-            Ok(place(*at, values.len()).and_then(|at| values.get(at)).cloned().unwrap_or(Json::Null))
+            Ok(resolve_index(*at, values.len()).and_then(|at| values.get(at)).cloned().unwrap_or(Json::Null))
         }
         (Json::Array(values), Json::Object(key)) => {
             let (start, end) = bounds(key, values.len())?;
@@ -65,19 +65,19 @@ pub fn index(target: &Json, key: &Json) -> Result<Json> {
 ///
 /// # Errors
 /// The key is invalid, or a path is required and the item has none.
-pub fn below(item: Item, key: &Json) -> Result<Item> {
-    let place = match item.place {
-        Place::Untracked => Place::Untracked,
-        Place::At(mut path) => {
+pub fn index_item(item: Item, key: &Json) -> Result<Item> {
+    let location = match item.location {
+        ValuePath::Untracked => ValuePath::Untracked,
+        ValuePath::At(mut path) => {
             path.push(key.clone());
-            Place::At(path)
+            ValuePath::At(path)
         }
-        Place::Computed => {
+        ValuePath::Computed => {
             let (key, value) = (key.line(), item.value.line());
             return error(format!("Invalid path expression near attempt to access element {key} of {value}"));
         }
     };
-    Ok(Item { value: index(&item.value, key)?, place })
+    Ok(Item { value: index(&item.value, key)?, location })
 }
 
 /// The elements of an array or object.
@@ -88,36 +88,41 @@ pub fn parts(item: Item) -> Result<Vec<Item>> {
     let (keys, values): (Vec<Json>, Vec<Json>) = match item.value {
         Json::Array(values) => (0..values.len()).map(Json::from).zip(values).unzip(),
         Json::Object(object) => object.into_iter().map(|(key, value)| (Json::Text(key), value)).unzip(),
-        other => return error(format!("Cannot iterate over {}", other.named())),
+        other => return error(format!("Cannot iterate over {}", other.describe())),
     };
-    if item.place == Place::Computed {
+    if item.location == ValuePath::Computed {
         let value = Json::Array(values).line();
         return error(format!("Invalid path expression near attempt to iterate through {value}"));
     }
-    let place = |key: Json| match &item.place {
-        Place::At(path) => Place::At(path.iter().cloned().chain([key]).collect()),
+    let location = |key: Json| match &item.location {
+        ValuePath::At(path) => ValuePath::At(path.iter().cloned().chain([key]).collect()),
         other => other.clone(),
     };
-    Ok(keys.into_iter().zip(values).map(|(key, value)| Item { value, place: place(key) }).collect())
+    Ok(keys.into_iter().zip(values).map(|(key, value)| Item { value, location: location(key) }).collect())
 }
 
 /// The paths that a filter points to.
 ///
 /// # Errors
 /// The filter fails or is not a path expression.
-pub fn paths<'p>(run: &mut Run<'p>, filter: &'p Filter, names: &Scope<'p>, input: &Json) -> Result<Vec<Vec<Json>>> {
-    let mut all = Vec::new();
-    run.run(filter, names, Item { value: input.clone(), place: Place::At(Vec::new()) }, &mut |run, item| match item
-        .place
-    {
-        Place::At(path) => {
-            run.charge(path.len())?;
-            all.push(path);
-            Ok(())
+pub fn paths<'p>(
+    run: &mut Interpreter<'p>,
+    filter: &'p Filter,
+    bindings: &Scope<'p>,
+    input: &Json,
+) -> Result<Vec<Vec<Json>>> {
+    let mut results = Vec::new();
+    run.run(filter, bindings, Item { value: input.clone(), location: ValuePath::At(Vec::new()) }, &mut |run, item| {
+        match item.location {
+            ValuePath::At(path) => {
+                run.charge(path.len())?;
+                results.push(path);
+                Ok(())
+            }
+            _ => error(format!("Invalid path expression with result {}", item.value.line())),
         }
-        _ => error(format!("Invalid path expression with result {}", item.value.line())),
     })?;
-    Ok(all)
+    Ok(results)
 }
 
 /// The value at a path, or null if it is missing.
@@ -150,7 +155,7 @@ fn set_in(value: Json, key: &Json, new: Json) -> Result<Json> {
             Ok(Json::Object(object))
         }
         (Json::Array(mut values), Json::Number(at)) => {
-            let at = place(*at, values.len()).ok_or("Out of bounds negative array index")?;
+            let at = resolve_index(*at, values.len()).ok_or("Out of bounds negative array index")?;
             if at > MAX_LENGTH {
                 return error("Array index too large".to_owned());
             }
@@ -174,19 +179,19 @@ fn set_in(value: Json, key: &Json, new: Json) -> Result<Json> {
 ///
 /// # Errors
 /// A path is invalid.
-pub fn without(mut value: Json, mut paths: Vec<Vec<Json>>) -> Result<Json> {
+pub fn delete_paths(mut value: Json, mut paths: Vec<Vec<Json>>) -> Result<Json> {
     // Delete from the end, so that earlier indices stay valid.
-    paths.sort_by(|a, b| Json::Array(b.clone()).order(&Json::Array(a.clone())));
+    paths.sort_by(|a, b| Json::Array(b.clone()).compare(&Json::Array(a.clone())));
     for path in paths {
-        let Some((key, above)) = path.split_last() else { return Ok(Json::Null) };
-        let rest = match (get(&value, above)?, key) {
+        let Some((key, parent)) = path.split_last() else { return Ok(Json::Null) };
+        let rest = match (get(&value, parent)?, key) {
             (Json::Null, _) => continue,
             (Json::Object(mut object), Json::Text(key)) => {
                 object.shift_remove(key);
                 Json::Object(object)
             }
             (Json::Array(mut values), Json::Number(at)) => {
-                if let Some(at) = place(*at, values.len()).filter(|at| *at < values.len()) {
+                if let Some(at) = resolve_index(*at, values.len()).filter(|at| *at < values.len()) {
                     values.remove(at);
                 }
                 Json::Array(values)
@@ -199,7 +204,7 @@ pub fn without(mut value: Json, mut paths: Vec<Vec<Json>>) -> Result<Json> {
             (Json::Object(_), key) => return error(format!("Cannot delete field at object index of {}", key.kind())),
             (other, key) => return error(format!("Cannot delete field at {} index of {}", key.kind(), other.kind())),
         };
-        value = set(value, above, rest)?;
+        value = set(value, parent, rest)?;
     }
     Ok(value)
 }
@@ -209,29 +214,29 @@ pub fn without(mut value: Json, mut paths: Vec<Vec<Json>>) -> Result<Json> {
 /// # Errors
 /// The target is not a path, or the operands are invalid.
 pub fn update<'p>(
-    run: &mut Run<'p>,
+    run: &mut Interpreter<'p>,
     operator: &str,
     target: &'p Filter,
     new: &'p Filter,
-    names: &Scope<'p>,
+    bindings: &Scope<'p>,
     input: &Json,
 ) -> Result<Vec<Json>> {
     if operator == "|=" {
         let mut value = input.clone();
-        for path in paths(run, target, names, input)? {
+        for path in paths(run, target, bindings, input)? {
             run.meter(|| cost::copy(&value))?;
             let old = get(&value, &path)?;
-            value = match run.all(new, names, &old)?.into_iter().next() {
+            value = match run.eval_all(new, bindings, &old)?.into_iter().next() {
                 Some(new) => set(value, &path, new)?,
-                None => without(value, vec![path])?,
+                None => delete_paths(value, vec![path])?,
             };
         }
         return Ok(vec![value]);
     }
-    let mut all = Vec::new();
-    for right in run.all(new, names, input)? {
+    let mut results = Vec::new();
+    for right in run.eval_all(new, bindings, input)? {
         let mut value = input.clone();
-        for path in paths(run, target, names, input)? {
+        for path in paths(run, target, bindings, input)? {
             let old = get(&value, &path)?;
             run.meter(|| {
                 cost::binary(operator.trim_end_matches('='), &old, &right).saturating_add(cost::copy(&value))
@@ -249,7 +254,7 @@ pub fn update<'p>(
             };
             value = set(value, &path, new)?;
         }
-        all.push(value);
+        results.push(value);
     }
-    Ok(all)
+    Ok(results)
 }

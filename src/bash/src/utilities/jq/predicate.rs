@@ -4,7 +4,7 @@ use super::{
     json::Json,
     parse,
     reader::Reader,
-    run::{Item, Place, Run, Scope, Stop},
+    run::{Interpreter, Item, Scope, Stop, ValuePath},
     tree::Program,
 };
 
@@ -37,11 +37,11 @@ impl JqPredicate {
     /// # Errors
     /// jq's message, if the filter exceeds a limit.
     pub fn evaluate(&self, text: &str) -> Result<(bool, u64), String> {
-        let Ok(Ok([value])) = Reader::all(text).map(<[Json; 1]>::try_from) else { return Ok((false, 0)) };
-        let mut run = Run::new(&self.program, Json::Null, self.now_ms);
+        let Ok(Ok([value])) = Reader::parse_all(text).map(<[Json; 1]>::try_from) else { return Ok((false, 0)) };
+        let mut run = Interpreter::new(&self.program, Json::Null, self.now_ms);
         run.work = Some(0);
         let mut is_match = false;
-        let item = Item { value, place: Place::Untracked };
+        let item = Item { value, location: ValuePath::Untracked };
         let outcome = run.run(&self.program.main, &Scope::default(), item, &mut |_, item| {
             is_match |= item.value.is_true();
             Ok(())

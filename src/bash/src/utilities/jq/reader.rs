@@ -36,22 +36,22 @@ pub struct Reader {
     column: u64,
 }
 
-type Step = Result<(), &'static str>;
+type StepResult = Result<(), &'static str>;
 
 impl Reader {
     /// Parses all values in `text`.
     ///
     /// # Errors
     /// The syntax error and its position.
-    pub fn all(text: &str) -> Result<Vec<Json>, String> {
+    pub fn parse_all(text: &str) -> Result<Vec<Json>, String> {
         let (mut reader, mut values) = (Reader::default(), Vec::new());
         reader.read(text, &mut |value| values.push(value))?;
         values.extend(reader.end()?);
         Ok(values)
     }
 
-    fn place(&self, why: &str) -> String {
-        format!("{why} at line {}, column {}", self.line + 1, self.column)
+    fn with_position(&self, reason: &str) -> String {
+        format!("{reason} at line {}, column {}", self.line + 1, self.column)
     }
 
     /// Parses a chunk and passes each completed value to `take`.
@@ -65,7 +65,7 @@ impl Reader {
             if c == '\n' {
                 (self.line, self.column) = (self.line + 1, 0);
             }
-            self.step(c).map_err(|why| self.place(why))?;
+            self.step(c).map_err(|reason| self.with_position(reason))?;
             if self.parts.is_empty()
                 && let Some(value) = self.next.take()
             {
@@ -80,17 +80,17 @@ impl Reader {
     /// # Errors
     /// The last value is incomplete or invalid.
     pub fn end(&mut self) -> Result<Option<Json>, String> {
-        let wrong = match self.state {
+        let error = match self.state {
             State::Plain => self.literal().err().or((!self.parts.is_empty()).then_some("Unfinished JSON term")),
             _ => Some("Unfinished string"),
         };
-        match wrong {
-            Some(why) => Err(self.place(&format!("{why} at EOF"))),
+        match error {
+            Some(reason) => Err(self.with_position(&format!("{reason} at EOF"))),
             None => Ok(self.next.take()),
         }
     }
 
-    fn step(&mut self, c: char) -> Step {
+    fn step(&mut self, c: char) -> StepResult {
         match (self.state, c) {
             (State::Escape, c) => {
                 self.token.push(c);
@@ -126,7 +126,7 @@ impl Reader {
         }
     }
 
-    fn value(&mut self, value: Json) -> Step {
+    fn value(&mut self, value: Json) -> StepResult {
         match self.next.replace(value) {
             Some(_) => Err("Expected separator between values"),
             None => Ok(()),
@@ -134,7 +134,7 @@ impl Reader {
     }
 
     /// Finishes the pending number or keyword.
-    fn literal(&mut self) -> Step {
+    fn literal(&mut self) -> StepResult {
         let token = std::mem::take(&mut self.token);
         let value = match token.as_str() {
             "" => return Ok(()),
@@ -153,7 +153,7 @@ impl Reader {
         self.value(value)
     }
 
-    fn punctuation(&mut self, punctuation: char) -> Step {
+    fn punctuation(&mut self, punctuation: char) -> StepResult {
         match punctuation {
             '[' | '{' => {
                 if self.parts.len() >= MAX_DEPTH {
@@ -206,7 +206,7 @@ impl Reader {
     }
 
     /// Adds a value to the enclosing array or object.
-    fn add(&mut self, value: Json) -> Step {
+    fn add(&mut self, value: Json) -> StepResult {
         match self.parts.pop() {
             Some(Part::Array(mut values)) => {
                 values.push(value);

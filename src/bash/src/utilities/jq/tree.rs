@@ -12,7 +12,7 @@ pub enum Filter {
     Recurse,
     Literal(Json),
     /// `"a \(…) b"`, with a format such as `@csv` for what is inside.
-    Text(Vec<Piece>, String),
+    Text(Vec<StringPart>, String),
     /// `@csv` by itself.
     Format(String),
     /// `.a`, `.[0]`, `.["a"]`
@@ -48,7 +48,7 @@ pub enum Filter {
 
 /// A part of a string literal.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Piece {
+pub enum StringPart {
     /// Literal text.
     Plain(String),
     /// An interpolated filter.
@@ -95,10 +95,10 @@ impl Pattern {
             Pattern::Name(name) => vec![name.clone()],
             Pattern::Array(patterns) => patterns.iter().flat_map(Pattern::names).collect(),
             Pattern::Object(entries) => {
-                let of = |(name, _, pattern): &(Option<String>, Filter, Option<Pattern>)| {
+                let entry_names = |(name, _, pattern): &(Option<String>, Filter, Option<Pattern>)| {
                     name.iter().cloned().chain(pattern.iter().flat_map(Pattern::names)).collect::<Vec<_>>()
                 };
-                entries.iter().flat_map(of).collect()
+                entries.iter().flat_map(entry_names).collect()
             }
         }
     }

@@ -23,7 +23,7 @@ pub(super) const fn flag(letter: char, long: &'static str, about: &'static str) 
     Flag { letter, long, value: "", about, long_only: false }
 }
 
-pub(super) const fn valued(letter: char, long: &'static str, value: &'static str, about: &'static str) -> Flag {
+pub(super) const fn with_value(letter: char, long: &'static str, value: &'static str, about: &'static str) -> Flag {
     Flag { letter, long, value, about, long_only: false }
 }
 

@@ -11,7 +11,7 @@ mod set;
 mod tests;
 
 use program::Program;
-use run::Run;
+use run::Matcher;
 pub use set::Class;
 use std::{fmt, ops::Range, sync::Arc};
 
@@ -68,14 +68,14 @@ impl fmt::Debug for Regex {
 
 /// The spans of a match and its groups.
 #[derive(Clone, Debug)]
-pub struct Found {
+pub struct Match {
     slots: Vec<usize>,
 }
 
 /// The value of an unset capture slot.
 const UNSET: usize = usize::MAX;
 
-impl Found {
+impl Match {
     /// The whole match.
     pub fn range(&self) -> Range<usize> {
         self.slots[0]..self.slots[1]
@@ -99,16 +99,16 @@ impl Regex {
     /// # Errors
     /// The pattern is invalid. The message follows the dialect's own tools.
     pub fn new(text: &str, dialect: Dialect, flags: Flags) -> Result<Regex, String> {
-        Regex::whole(text, dialect, flags, MatchScope::Part)
+        Regex::with_scope(text, dialect, flags, MatchScope::Part)
     }
 
     /// Compiles an expression for words or lines.
     ///
     /// # Errors
     /// The pattern is invalid.
-    pub fn whole(text: &str, dialect: Dialect, flags: Flags, whole: MatchScope) -> Result<Regex, String> {
-        let parsed = parse::parse(text, dialect, flags).map_err(|wrong| wrong.to_message(text, dialect))?;
-        let program = Program::new(parsed, dialect, whole).map_err(|wrong| wrong.to_message(text, dialect))?;
+    pub fn with_scope(text: &str, dialect: Dialect, flags: Flags, scope: MatchScope) -> Result<Regex, String> {
+        let parsed = parse::parse(text, dialect, flags).map_err(|error| error.to_message(text, dialect))?;
+        let program = Program::new(parsed, dialect, scope).map_err(|error| error.to_message(text, dialect))?;
         Ok(Regex { text: text.into(), program: Arc::new(program) })
     }
 
@@ -116,9 +116,9 @@ impl Regex {
     ///
     /// # Errors
     /// It is too long.
-    pub fn literal(text: &str, flags: Flags, whole: MatchScope) -> Result<Regex, String> {
-        let program = Program::new(parse::literal(text, flags), Dialect::Extended, whole);
-        let program = program.map_err(|wrong| wrong.to_message(text, Dialect::Extended))?;
+    pub fn literal(text: &str, flags: Flags, scope: MatchScope) -> Result<Regex, String> {
+        let program = Program::new(parse::literal(text, flags), Dialect::Extended, scope);
+        let program = program.map_err(|error| error.to_message(text, Dialect::Extended))?;
         Ok(Regex { text: text.into(), program: Arc::new(program) })
     }
 
@@ -144,16 +144,16 @@ impl Regex {
     ///
     /// # Errors
     /// The search exceeded the step limit.
-    pub fn find(&self, text: &[u8], from: usize) -> Result<Option<Found>, String> {
-        Run::new(&self.program, text, from).find().map(|slots| slots.map(|slots| Found { slots }))
+    pub fn find(&self, text: &[u8], from: usize) -> Result<Option<Match>, String> {
+        Matcher::new(&self.program, text, from).find().map(|slots| slots.map(|slots| Match { slots }))
     }
 
     /// All non-overlapping matches, except empty ones directly after another match.
     ///
     /// # Errors
     /// The search exceeded the step limit.
-    pub fn find_all(&self, text: &[u8]) -> Result<Vec<Found>, String> {
-        let (mut all, mut at, mut last) = (Vec::new(), 0, None);
+    pub fn find_all(&self, text: &[u8]) -> Result<Vec<Match>, String> {
+        let (mut result, mut at, mut last) = (Vec::new(), 0, None);
         while let Some(found) = if at <= text.len() { self.find(text, at)? } else { None } {
             let range = found.range();
             at = range.end;
@@ -164,8 +164,8 @@ impl Regex {
                 }
             }
             last = Some(range.end);
-            all.push(found);
+            result.push(found);
         }
-        Ok(all)
+        Ok(result)
     }
 }

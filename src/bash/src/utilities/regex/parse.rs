@@ -23,7 +23,7 @@ pub enum Assert {
     LineStart,
     LineEnd,
     /// The end of the text, or before a final newline.
-    LastEnd,
+    EndBeforeNewline,
     WordBoundary,
     NotWordBoundary,
     WordStart,
@@ -52,14 +52,14 @@ pub enum Node {
         lazy: bool,
     },
     Backreference(usize, bool),
-    Look {
+    LookAround {
         node: Box<Node>,
         behind: bool,
         negative: bool,
     },
     Atomic(Box<Node>),
     /// `\K`: the match begins here.
-    Keep,
+    ResetStart,
 }
 
 impl Node {
@@ -71,7 +71,7 @@ impl Node {
             Node::Concat(nodes) => nodes.iter().all(Node::may_be_empty),
             Node::Alternation(nodes) => nodes.iter().any(Node::may_be_empty),
             Node::Repeat { node, min, .. } => *min == 0 || node.may_be_empty(),
-            Node::Assert(_) | Node::Backreference(..) | Node::Look { .. } | Node::Keep => true,
+            Node::Assert(_) | Node::Backreference(..) | Node::LookAround { .. } | Node::ResetStart => true,
         }
     }
 }
@@ -95,14 +95,14 @@ pub enum ParseError {
     ClassName,
     ClassSyntax,
     Brace,
-    Content,
+    InvalidInterval,
     Operand,
     Backslash,
     Reference,
     Range,
-    Big,
+    TooBig,
     /// Valid but unsupported syntax.
-    Unknown(String),
+    Unsupported(String),
 }
 
 impl ParseError {
@@ -115,13 +115,13 @@ impl ParseError {
             ParseError::ClassName => "Invalid character class name",
             ParseError::ClassSyntax => "character class syntax is [[:space:]], not [:space:]",
             ParseError::Brace => r"Unmatched \{",
-            ParseError::Content => r"Invalid content of \{\}",
+            ParseError::InvalidInterval => r"Invalid content of \{\}",
             ParseError::Operand => "Invalid preceding regular expression",
             ParseError::Backslash => "Trailing backslash",
             ParseError::Reference => "Invalid back reference",
             ParseError::Range => "Invalid range end",
-            ParseError::Big => "Regular expression too big",
-            ParseError::Unknown(what) => return msg!(unsupported_regex, syntax = what),
+            ParseError::TooBig => "Regular expression too big",
+            ParseError::Unsupported(what) => return msg!(unsupported_regex, syntax = what),
         };
         match (dialect, self) {
             (Dialect::Perl, ParseError::Group) => "missing closing parenthesis".to_owned(),
@@ -131,14 +131,14 @@ impl ParseError {
             (Dialect::Perl, ParseError::Reference) => "reference to non-existent subpattern".to_owned(),
             (Dialect::Perl, ParseError::Backslash) => "\\ at end of pattern".to_owned(),
             (Dialect::Awk, _) => {
-                let why = match self {
+                let reason = match self {
                     ParseError::Group => "missing ')'",
                     ParseError::Close => "missing '('",
                     ParseError::Operand => "missing operand",
                     ParseError::Bracket => "bad class -- [], [^] or [",
                     _ => "syntax error",
                 };
-                format!("regular expression compile failed ({why})\n{text}")
+                format!("regular expression compile failed ({reason})\n{text}")
             }
             _ => posix.to_owned(),
         }
@@ -157,13 +157,20 @@ pub fn literal(text: &str, flags: Flags) -> Parsed {
 /// # Errors
 /// The pattern is invalid.
 pub fn parse(text: &str, dialect: Dialect, flags: Flags) -> Result<Parsed> {
-    let mut parser =
-        Parser { chars: text.chars().collect(), at: 0, dialect, flags, names: Vec::new(), depth: 0, back: 0 };
+    let mut parser = Parser {
+        chars: text.chars().collect(),
+        at: 0,
+        dialect,
+        flags,
+        names: Vec::new(),
+        depth: 0,
+        max_backreference: 0,
+    };
     let node = parser.alternation()?;
     if parser.at < parser.chars.len() {
         return Err(ParseError::Close);
     }
-    match parser.back > parser.names.len() {
+    match parser.max_backreference > parser.names.len() {
         true => Err(ParseError::Reference),
         false => Ok(Parsed { node, names: parser.names }),
     }
@@ -177,7 +184,7 @@ pub(super) struct Parser {
     pub(super) names: Vec<Option<String>>,
     pub(super) depth: u32,
     /// The highest group number in a backreference.
-    pub(super) back: usize,
+    pub(super) max_backreference: usize,
 }
 
 impl Parser {
@@ -208,12 +215,12 @@ impl Parser {
     pub(super) fn alternation(&mut self) -> Result<Node> {
         self.depth += 1;
         if self.depth > MAX_DEPTH {
-            return Err(ParseError::Big);
+            return Err(ParseError::TooBig);
         }
         let flags = self.flags;
-        let mut nodes = vec![self.row()?];
+        let mut nodes = vec![self.concatenation()?];
         while self.operator('|') {
-            nodes.push(self.row()?);
+            nodes.push(self.concatenation()?);
         }
         // Inline flags such as `(?i)` last until the end of their group.
         self.flags = flags;
@@ -226,11 +233,11 @@ impl Parser {
         self.is_at(')') && (self.depth > 1 || self.dialect != Dialect::Extended)
     }
 
-    fn row(&mut self) -> Result<Node> {
+    fn concatenation(&mut self) -> Result<Node> {
         let start = self.at;
         let mut nodes: Vec<Node> = Vec::new();
         while self.at < self.chars.len() && !self.is_at('|') && !self.closes() {
-            if self.flags.verbose && self.skips() {
+            if self.flags.verbose && self.skip_verbose() {
                 continue;
             }
             let Some(atom) = self.atom(start)? else { continue };
@@ -244,7 +251,7 @@ impl Parser {
     }
 
     /// Skips whitespace or a comment in Perl's `x` mode.
-    fn skips(&mut self) -> bool {
+    fn skip_verbose(&mut self) -> bool {
         let Some(c) = self.peek() else { return false };
         if c == '#' {
             while self.peek().is_some_and(|c| c != '\n') {
@@ -294,15 +301,15 @@ impl Parser {
         let is_count = min.is_some() || (comma && (max.is_some() || self.dialect != Dialect::Perl));
         if !is_count || !self.operator('}') {
             if self.dialect == Dialect::Basic {
-                return Err(if self.at >= self.chars.len() { ParseError::Brace } else { ParseError::Content });
+                return Err(if self.at >= self.chars.len() { ParseError::Brace } else { ParseError::InvalidInterval });
             }
             self.at = before;
             return Ok(None);
         }
         let min = min.unwrap_or(0);
         match max {
-            Some(max) if max < min => Err(ParseError::Content),
-            _ if min.max(max.unwrap_or(0)) > MAX_REPEATS => Err(ParseError::Big),
+            Some(max) if max < min => Err(ParseError::InvalidInterval),
+            _ if min.max(max.unwrap_or(0)) > MAX_REPEATS => Err(ParseError::TooBig),
             max => Ok(Some((min, max))),
         }
     }
@@ -325,9 +332,9 @@ impl Parser {
     }
 
     /// Parses an atom; `None` for syntax without a node, such as inline flags.
-    fn atom(&mut self, row: usize) -> Result<Option<Node>> {
+    fn atom(&mut self, branch_start: usize) -> Result<Option<Node>> {
         let basic = self.dialect == Dialect::Basic;
-        let begins = self.at == row;
+        let begins = self.at == branch_start;
         if self.operator('(') {
             return match self.dialect {
                 Dialect::Perl => self.perl_group(),
@@ -344,7 +351,7 @@ impl Parser {
             '^' if !basic || begins => Node::Assert(if self.flags.lines { Assert::LineStart } else { Assert::Start }),
             '$' if !basic || ends() => Node::Assert(match (self.flags.lines, self.dialect) {
                 (true, _) => Assert::LineEnd,
-                (false, Dialect::Perl) => Assert::LastEnd,
+                (false, Dialect::Perl) => Assert::EndBeforeNewline,
                 (false, _) => Assert::End,
             }),
             // In basic syntax, `*` is literal at the start or after `^`.
@@ -369,8 +376,8 @@ impl Parser {
             return self.perl_escape(c);
         }
         if self.dialect == Dialect::Awk {
-            if let Some((code, _, taken)) = escape(&self.chars[self.at..], escape::AWK) {
-                self.at += taken;
+            if let Some((code, _, consumed)) = escape(&self.chars[self.at..], escape::AWK) {
+                self.at += consumed;
                 return Ok(Some(self.char(char::from_u32(code).unwrap_or_default())));
             }
             self.at += 1;
@@ -388,7 +395,7 @@ impl Parser {
             '\'' => Node::Assert(Assert::End),
             '1'..='9' => {
                 let number = c as usize - '0' as usize;
-                self.back = self.back.max(number);
+                self.max_backreference = self.max_backreference.max(number);
                 Node::Backreference(number, self.flags.ignore_case)
             }
             // A quantifier without an operand is literal.
@@ -451,8 +458,8 @@ impl Parser {
         if self.dialect == Dialect::Perl {
             return self.perl_in_bracket(set);
         }
-        if let Some((code, _, taken)) = escape(&self.chars[self.at..], escape::AWK) {
-            self.at += taken;
+        if let Some((code, _, consumed)) = escape(&self.chars[self.at..], escape::AWK) {
+            self.at += consumed;
             return Ok(char::from_u32(code));
         }
         let c = self.peek().ok_or(ParseError::Bracket)?;

@@ -37,12 +37,12 @@ impl Parser {
             [("=", false, false), ("!", false, true), ("<=", true, false), ("<!", true, true)]
         {
             if self.take(sign) {
-                let node = Box::new(self.closed()?);
-                return Ok(Some(Node::Look { node, behind, negative }));
+                let node = Box::new(self.group_body()?);
+                return Ok(Some(Node::LookAround { node, behind, negative }));
             }
         }
         if self.take(">") {
-            return self.closed().map(|node| Some(Node::Atomic(Box::new(node))));
+            return self.group_body().map(|node| Some(Node::Atomic(Box::new(node))));
         }
         if self.take("#") {
             return self.until(')').map(|_| None);
@@ -65,17 +65,17 @@ impl Parser {
                 'x' => self.flags.verbose = on,
                 ')' => return Ok(None),
                 ':' => {
-                    let node = self.closed()?;
+                    let node = self.group_body()?;
                     self.flags = outer;
                     return Ok(Some(node));
                 }
-                other => return Err(ParseError::Unknown(format!("(?{other}"))),
+                other => return Err(ParseError::Unsupported(format!("(?{other}"))),
             }
         }
     }
 
     /// Parses up to and including the closing parenthesis.
-    fn closed(&mut self) -> Result<Node> {
+    fn group_body(&mut self) -> Result<Node> {
         let node = self.alternation()?;
         if self.take(")") { Ok(node) } else { Err(ParseError::Group) }
     }
@@ -86,8 +86,8 @@ impl Parser {
             let code = u32::from_str_radix(&self.until('}').ok()?, 16).ok()?;
             return char::from_u32(code);
         }
-        let (code, _, taken) = escape(&self.chars[self.at..], escape::PERL)?;
-        self.at += taken;
+        let (code, _, consumed) = escape(&self.chars[self.at..], escape::PERL)?;
+        self.at += consumed;
         char::from_u32(code)
     }
 
@@ -102,7 +102,7 @@ impl Parser {
             'B' => Some(Assert::NotWordBoundary),
             'A' => Some(Assert::Start),
             'z' => Some(Assert::End),
-            'Z' => Some(Assert::LastEnd),
+            'Z' => Some(Assert::EndBeforeNewline),
             _ => None,
         };
         if let Some(assert) = assert {
@@ -114,7 +114,7 @@ impl Parser {
         }
         self.at += 1;
         Ok(Some(match c {
-            'K' => Node::Keep,
+            'K' => Node::ResetStart,
             'N' => Node::Any(false),
             'R' => {
                 let both = Node::Concat(vec![self.char('\r'), self.char('\n')]);
@@ -135,7 +135,7 @@ impl Parser {
                     self.at += 1;
                 }
                 let digits: String = self.chars[start..self.at].iter().collect();
-                self.refer(digits.parse().unwrap_or(usize::MAX / 4))
+                self.backreference(digits.parse().unwrap_or(usize::MAX / 4))
             }
             'k' => {
                 let close = match self.peek() {
@@ -146,15 +146,15 @@ impl Parser {
                 self.at += 1;
                 let name = self.until(close)?;
                 let number = self.names.iter().position(|n| n.as_ref() == Some(&name)).ok_or(ParseError::Reference)?;
-                self.refer(number + 1)
+                self.backreference(number + 1)
             }
-            c if c.is_ascii_alphanumeric() => return Err(ParseError::Unknown(format!("\\{c}"))),
+            c if c.is_ascii_alphanumeric() => return Err(ParseError::Unsupported(format!("\\{c}"))),
             c => self.char(c),
         }))
     }
 
-    fn refer(&mut self, number: usize) -> Node {
-        self.back = self.back.max(number);
+    fn backreference(&mut self, number: usize) -> Node {
+        self.max_backreference = self.max_backreference.max(number);
         Node::Backreference(number, self.flags.ignore_case)
     }
 

@@ -7,11 +7,11 @@ use super::{
 };
 
 /// The maximum number of instructions.
-const MAX_STEPS: usize = 50_000;
+const MAX_INSTRUCTIONS: usize = 50_000;
 
 /// An instruction.
 #[derive(Clone, Debug)]
-pub enum Step {
+pub enum Instruction {
     /// Matches a character, optionally ignoring case.
     Char(char, bool),
     /// Matches any character. The flag includes newlines.
@@ -25,13 +25,13 @@ pub enum Step {
     /// Saves the position in a slot.
     Save(usize),
     /// Fails if no input was consumed since the slot was saved.
-    Moved(usize),
+    CheckProgress(usize),
     /// A zero-width assertion.
     Assert(Assert),
     /// A backreference, optionally ignoring case.
     Backreference(usize, bool),
     /// A look-ahead or look-behind whose body extends to `end`.
-    Look { behind: bool, negative: bool, end: usize },
+    LookAround { behind: bool, negative: bool, end: usize },
     /// An atomic group whose body extends to this index.
     Atomic(usize),
     /// The end of the regex, a look-around or an atomic group.
@@ -42,7 +42,7 @@ pub enum Step {
 #[derive(Clone, Debug)]
 pub struct Program {
     /// The instructions. Execution starts at index 0.
-    pub steps: Vec<Step>,
+    pub instructions: Vec<Instruction>,
     /// The number of slots: two per group, plus those for empty-loop checks.
     pub slots: usize,
     /// The names of the groups.
@@ -62,10 +62,10 @@ impl Program {
     ///
     /// # Errors
     /// It is too large.
-    pub fn new(parsed: Parsed, dialect: Dialect, whole: MatchScope) -> Result<Program, ParseError> {
+    pub fn new(parsed: Parsed, dialect: Dialect, scope: MatchScope) -> Result<Program, ParseError> {
         let groups = parsed.names.len();
         let mut program = Program {
-            steps: Vec::new(),
+            instructions: Vec::new(),
             slots: groups * 2 + 2,
             names: parsed.names,
             longest: false,
@@ -73,60 +73,65 @@ impl Program {
             anchored: false,
             first: None,
         };
-        let (before, behind) = match whole {
+        let (before, after) = match scope {
             MatchScope::Part => (None, None),
             MatchScope::Word => (Some(Assert::NoWordBefore), Some(Assert::NoWordAfter)),
             MatchScope::Line => (Some(Assert::Start), Some(Assert::End)),
         };
-        program.steps.extend(before.map(Step::Assert));
+        program.instructions.extend(before.map(Instruction::Assert));
         program.add(&parsed.node)?;
-        program.steps.extend(behind.map(Step::Assert));
-        program.steps.push(Step::End);
+        program.instructions.extend(after.map(Instruction::Assert));
+        program.instructions.push(Instruction::End);
         program.longest &= dialect != Dialect::Perl;
-        let begins = program.steps.iter().find(|step| !matches!(step, Step::Save(_)));
-        program.anchored = matches!(begins, Some(Step::Assert(Assert::Start)));
+        let begins = program.instructions.iter().find(|step| !matches!(step, Instruction::Save(_)));
+        program.anchored = matches!(begins, Some(Instruction::Assert(Assert::Start)));
         let mut first = [false; 256];
-        program.first = program.begins(0, &mut first, &mut vec![false; program.steps.len()]).then_some(first);
+        program.first =
+            program.mark_first_bytes(0, &mut first, &mut vec![false; program.instructions.len()]).then_some(first);
         Ok(program)
     }
 
-    fn push(&mut self, step: Step) -> Result<usize, ParseError> {
-        self.steps.push(step);
-        if self.steps.len() > MAX_STEPS { Err(ParseError::Big) } else { Ok(self.steps.len() - 1) }
+    fn push(&mut self, step: Instruction) -> Result<usize, ParseError> {
+        self.instructions.push(step);
+        if self.instructions.len() > MAX_INSTRUCTIONS {
+            Err(ParseError::TooBig)
+        } else {
+            Ok(self.instructions.len() - 1)
+        }
     }
 
     fn add(&mut self, node: &Node) -> Result<(), ParseError> {
         match node {
-            Node::Char(c, fold) => drop(self.push(Step::Char(*c, *fold))?),
-            Node::Any(all) => drop(self.push(Step::Any(*all))?),
-            Node::Set(set) => drop(self.push(Step::Set(set.clone()))?),
-            Node::Assert(assert) => drop(self.push(Step::Assert(*assert))?),
-            Node::Keep => drop(self.push(Step::Save(0))?),
+            Node::Char(c, fold) => drop(self.push(Instruction::Char(*c, *fold))?),
+            Node::Any(all) => drop(self.push(Instruction::Any(*all))?),
+            Node::Set(set) => drop(self.push(Instruction::Set(set.clone()))?),
+            Node::Assert(assert) => drop(self.push(Instruction::Assert(*assert))?),
+            Node::ResetStart => drop(self.push(Instruction::Save(0))?),
             Node::Backreference(group, fold) => {
                 self.memoize = false;
-                self.push(Step::Backreference(*group, *fold))?;
+                self.push(Instruction::Backreference(*group, *fold))?;
             }
             Node::Group(number, inner) => {
-                self.push(Step::Save(number * 2))?;
+                self.push(Instruction::Save(number * 2))?;
                 self.add(inner)?;
-                self.push(Step::Save(number * 2 + 1))?;
+                self.push(Instruction::Save(number * 2 + 1))?;
             }
             Node::Concat(nodes) => nodes.iter().try_for_each(|node| self.add(node))?,
             Node::Alternation(nodes) => self.alternation(nodes)?,
             Node::Repeat { node, min, max, lazy } => self.repeat(node, *min, *max, *lazy)?,
             Node::Atomic(inner) => {
                 self.memoize = false;
-                let start = self.push(Step::Atomic(0))?;
+                let start = self.push(Instruction::Atomic(0))?;
                 self.add(inner)?;
-                let end = self.push(Step::End)?;
-                self.steps[start] = Step::Atomic(end + 1);
+                let end = self.push(Instruction::End)?;
+                self.instructions[start] = Instruction::Atomic(end + 1);
             }
-            Node::Look { node, behind, negative } => {
+            Node::LookAround { node, behind, negative } => {
                 self.memoize = false;
-                let start = self.push(Step::End)?;
+                let start = self.push(Instruction::End)?;
                 self.add(node)?;
-                let end = self.push(Step::End)? + 1;
-                self.steps[start] = Step::Look { behind: *behind, negative: *negative, end };
+                let end = self.push(Instruction::End)? + 1;
+                self.instructions[start] = Instruction::LookAround { behind: *behind, negative: *negative, end };
             }
         }
         Ok(())
@@ -140,13 +145,13 @@ impl Program {
                 self.add(node)?;
                 break;
             }
-            let split = self.push(Step::End)?;
+            let split = self.push(Instruction::End)?;
             self.add(node)?;
-            ends.push(self.push(Step::End)?);
-            self.steps[split] = Step::Split(split + 1, self.steps.len());
+            ends.push(self.push(Instruction::End)?);
+            self.instructions[split] = Instruction::Split(split + 1, self.instructions.len());
         }
-        let end = self.steps.len();
-        ends.into_iter().for_each(|at| self.steps[at] = Step::Jump(end));
+        let end = self.instructions.len();
+        ends.into_iter().for_each(|at| self.instructions[at] = Instruction::Jump(end));
         Ok(())
     }
 
@@ -155,57 +160,62 @@ impl Program {
         for _ in 0..min {
             self.add(node)?;
         }
-        let split = |once: usize, on: usize| if lazy { Step::Split(on, once) } else { Step::Split(once, on) };
+        let split =
+            |once: usize, on: usize| if lazy { Instruction::Split(on, once) } else { Instruction::Split(once, on) };
         let Some(max) = max else {
-            let start = self.push(Step::End)?;
+            let start = self.push(Instruction::End)?;
             let empty = node.may_be_empty().then_some(self.slots);
             self.slots += usize::from(empty.is_some());
             if let Some(slot) = empty {
-                self.push(Step::Save(slot))?;
+                self.push(Instruction::Save(slot))?;
             }
             self.add(node)?;
             if let Some(slot) = empty {
-                self.push(Step::Moved(slot))?;
+                self.push(Instruction::CheckProgress(slot))?;
             }
-            let end = self.push(Step::Jump(start))? + 1;
-            self.steps[start] = split(start + 1, end);
+            let end = self.push(Instruction::Jump(start))? + 1;
+            self.instructions[start] = split(start + 1, end);
             return Ok(());
         };
         let mut splits = Vec::new();
         for _ in min..max {
-            splits.push(self.push(Step::End)?);
+            splits.push(self.push(Instruction::End)?);
             self.add(node)?;
         }
-        let end = self.steps.len();
-        splits.into_iter().for_each(|at| self.steps[at] = split(at + 1, end));
+        let end = self.instructions.len();
+        splits.into_iter().for_each(|at| self.instructions[at] = split(at + 1, end));
         Ok(())
     }
 
     /// Marks the possible first bytes from instruction `from`. Returns false if they cannot be determined.
-    fn begins(&self, from: usize, first: &mut [bool; 256], seen: &mut [bool]) -> bool {
+    fn mark_first_bytes(&self, from: usize, first: &mut [bool; 256], seen: &mut [bool]) -> bool {
         if std::mem::replace(&mut seen[from], true) {
             return true;
         }
-        let mut mark = |holds: &dyn Fn(char) -> bool, all: bool| {
+        let mut mark = |predicate: &dyn Fn(char) -> bool, all: bool| {
             for byte in 0..=255u8 {
-                first[usize::from(byte)] |= if byte < 128 { holds(char::from(byte)) } else { all };
+                first[usize::from(byte)] |= if byte < 128 { predicate(char::from(byte)) } else { all };
             }
             true
         };
-        match &self.steps[from] {
-            Step::Char(c, fold) => mark(&|other| same(*c, other, *fold), !c.is_ascii() || *fold),
-            Step::Any(_) => false,
-            Step::Set(set) => mark(&|c| set.has(c), true),
-            Step::Split(one, other) => self.begins(*one, first, seen) && self.begins(*other, first, seen),
-            Step::Jump(to) => self.begins(*to, first, seen),
-            Step::Save(_) | Step::Moved(_) | Step::Assert(_) => self.begins(from + 1, first, seen),
-            Step::Look { end, .. } => self.begins(*end, first, seen),
-            Step::Atomic(_) | Step::Backreference(..) | Step::End => false,
+        match &self.instructions[from] {
+            Instruction::Char(c, fold) => mark(&|other| chars_equal(*c, other, *fold), !c.is_ascii() || *fold),
+            Instruction::Any(_) => false,
+            Instruction::Set(set) => mark(&|c| set.has(c), true),
+            Instruction::Split(one, other) => {
+                self.mark_first_bytes(*one, first, seen) && self.mark_first_bytes(*other, first, seen)
+            }
+            Instruction::Jump(to) => self.mark_first_bytes(*to, first, seen),
+            Instruction::Save(_) | Instruction::CheckProgress(_) | Instruction::Assert(_) => {
+                self.mark_first_bytes(from + 1, first, seen)
+            }
+            Instruction::LookAround { end, .. } => self.mark_first_bytes(*end, first, seen),
+            Instruction::Atomic(_) | Instruction::Backreference(..) | Instruction::End => false,
         }
     }
 }
 
 /// Compares two characters, ignoring case if `fold`.
-pub fn same(one: char, other: char, fold: bool) -> bool {
+pub fn chars_equal(one: char, other: char, fold: bool) -> bool {
     one == other || (fold && super::set::lower(one) == super::set::lower(other))
 }

@@ -4,7 +4,7 @@
 use super::{
     UNSET,
     parse::Assert,
-    program::{Program, Step, same},
+    program::{Instruction, Program, chars_equal},
     set::Class,
 };
 use crate::messages::msg;
@@ -15,7 +15,7 @@ const MAX_TRIES: u64 = 20_000_000;
 const MAX_BEHIND: usize = 255;
 
 /// An entry on the backtracking stack.
-enum Job {
+enum Backtrack {
     /// An instruction and a position to try.
     Try(usize, usize),
     /// A slot and the value to restore.
@@ -23,13 +23,13 @@ enum Job {
 }
 
 /// A search.
-pub struct Run<'r> {
+pub struct Matcher<'r> {
     program: &'r Program,
     text: &'r [u8],
     from: usize,
     slots: Vec<usize>,
     /// A bitset of the visited (instruction, position) pairs.
-    tried: Vec<u64>,
+    visited: Vec<u64>,
     tries: u64,
 }
 
@@ -54,10 +54,10 @@ pub fn width(text: &[u8], at: usize) -> usize {
     character(text, at).map_or(usize::from(at < text.len()), |(_, length)| length)
 }
 
-impl<'r> Run<'r> {
+impl<'r> Matcher<'r> {
     /// Creates a search that starts at `from`.
-    pub fn new(program: &'r Program, text: &'r [u8], from: usize) -> Run<'r> {
-        Run { program, text, from, slots: vec![UNSET; program.slots], tried: Vec::new(), tries: 0 }
+    pub fn new(program: &'r Program, text: &'r [u8], from: usize) -> Matcher<'r> {
+        Matcher { program, text, from, slots: vec![UNSET; program.slots], visited: Vec::new(), tries: 0 }
     }
 
     /// The capture slots of the first match.
@@ -76,7 +76,7 @@ impl<'r> Run<'r> {
             if self.program.anchored && at > 0 {
                 return Ok(None);
             }
-            if self.tried.is_empty() {
+            if self.visited.is_empty() {
                 self.from = at;
             }
             self.slots.fill(UNSET);
@@ -98,13 +98,13 @@ impl<'r> Run<'r> {
             self.tries += 1;
             return if self.tries > MAX_TRIES { Err(msg!(unsupported_regex_work).into()) } else { Ok(true) };
         }
-        let bit = (at - self.from) * self.program.steps.len() + step;
+        let bit = (at - self.from) * self.program.instructions.len() + step;
         let (word, mask) = (bit / 64, 1 << (bit % 64));
-        if word >= self.tried.len() {
-            self.tried.resize(word + 1 + word / 2, 0);
+        if word >= self.visited.len() {
+            self.visited.resize(word + 1 + word / 2, 0);
         }
-        let is_new = self.tried[word] & mask == 0;
-        self.tried[word] |= mask;
+        let is_new = self.visited[word] & mask == 0;
+        self.visited[word] |= mask;
         Ok(is_new)
     }
 
@@ -112,32 +112,32 @@ impl<'r> Run<'r> {
     fn run(&mut self, step: usize, at: usize, longest: bool) -> Result<Option<usize>, String> {
         let program = self.program;
         let mut best: Option<(usize, Vec<usize>)> = None;
-        let mut jobs = vec![Job::Try(step, at)];
+        let mut jobs = vec![Backtrack::Try(step, at)];
         while let Some(job) = jobs.pop() {
             let (mut step, mut at) = match job {
-                Job::Try(step, at) => (step, at),
-                Job::Restore(slot, old) => {
+                Backtrack::Try(step, at) => (step, at),
+                Backtrack::Restore(slot, old) => {
                     self.slots[slot] = old;
                     continue;
                 }
             };
             loop {
-                match &program.steps[step] {
-                    Step::Jump(to) => step = *to,
-                    Step::Split(first, second) => {
+                match &program.instructions[step] {
+                    Instruction::Jump(to) => step = *to,
+                    Instruction::Split(first, second) => {
                         if !self.first_visit(step, at)? {
                             break;
                         }
-                        jobs.push(Job::Try(*second, at));
+                        jobs.push(Backtrack::Try(*second, at));
                         step = *first;
                     }
-                    Step::Save(slot) => {
-                        jobs.push(Job::Restore(*slot, self.slots[*slot]));
+                    Instruction::Save(slot) => {
+                        jobs.push(Backtrack::Restore(*slot, self.slots[*slot]));
                         self.slots[*slot] = at;
                         step += 1;
                     }
-                    Step::End if !longest => return Ok(Some(at)),
-                    Step::End => {
+                    Instruction::End if !longest => return Ok(Some(at)),
+                    Instruction::End => {
                         if best.as_ref().is_none_or(|(end, _)| at > *end) {
                             best = Some((at, self.slots.clone()));
                         }
@@ -146,11 +146,13 @@ impl<'r> Run<'r> {
                         }
                         break;
                     }
-                    Step::Look { .. } | Step::Atomic(_) => match self.run_submatch(step, at, &mut jobs)? {
-                        Some(next) => (step, at) = next,
-                        None => break,
-                    },
-                    other => match self.eat(other, at) {
+                    Instruction::LookAround { .. } | Instruction::Atomic(_) => {
+                        match self.run_submatch(step, at, &mut jobs)? {
+                            Some(next) => (step, at) = next,
+                            None => break,
+                        }
+                    }
+                    other => match self.consume(other, at) {
                         Some(next) => (step, at) = (step + 1, next),
                         None => break,
                     },
@@ -164,38 +166,44 @@ impl<'r> Run<'r> {
     }
 
     /// Runs a consuming instruction or an assertion, and returns the next position.
-    fn eat(&self, step: &Step, at: usize) -> Option<usize> {
+    fn consume(&self, step: &Instruction, at: usize) -> Option<usize> {
         let next = || character(self.text, at);
-        let read = |holds: &dyn Fn(char) -> bool| next().filter(|(c, _)| holds(*c)).map(|(_, length)| at + length);
+        let read =
+            |predicate: &dyn Fn(char) -> bool| next().filter(|(c, _)| predicate(*c)).map(|(_, length)| at + length);
         match step {
-            Step::Char(wanted, fold) => read(&|c| same(*wanted, c, *fold)),
-            Step::Any(all) => read(&|c| *all || c != '\n'),
-            Step::Set(set) => read(&|c| set.has(c)),
-            Step::Assert(assert) => self.holds(*assert, at).then_some(at),
-            Step::Moved(slot) => (self.program.memoize || self.slots[*slot] != at).then_some(at),
-            Step::Backreference(group, fold) => {
+            Instruction::Char(expected, fold) => read(&|c| chars_equal(*expected, c, *fold)),
+            Instruction::Any(all) => read(&|c| *all || c != '\n'),
+            Instruction::Set(set) => read(&|c| set.has(c)),
+            Instruction::Assert(assert) => self.check_assertion(*assert, at).then_some(at),
+            Instruction::CheckProgress(slot) => (self.program.memoize || self.slots[*slot] != at).then_some(at),
+            Instruction::Backreference(group, fold) => {
                 let (start, end) = (self.slots[group * 2], self.slots[group * 2 + 1]);
                 if start == UNSET || end == UNSET {
                     return None;
                 }
-                let wanted = self.text.get(start..end)?;
-                let found = self.text.get(at..at + wanted.len())?;
-                (found == wanted || (*fold && found.eq_ignore_ascii_case(wanted))).then_some(at + wanted.len())
+                let expected = self.text.get(start..end)?;
+                let found = self.text.get(at..at + expected.len())?;
+                (found == expected || (*fold && found.eq_ignore_ascii_case(expected))).then_some(at + expected.len())
             }
             _ => None,
         }
     }
 
     /// Runs a look-around or atomic group as a separate match.
-    fn run_submatch(&mut self, step: usize, at: usize, jobs: &mut Vec<Job>) -> Result<Option<(usize, usize)>, String> {
+    fn run_submatch(
+        &mut self,
+        step: usize,
+        at: usize,
+        jobs: &mut Vec<Backtrack>,
+    ) -> Result<Option<(usize, usize)>, String> {
         let before = self.slots.clone();
-        let (found, next) = match self.program.steps[step] {
-            Step::Atomic(next) => (self.run(step + 1, at, false)?, next),
-            Step::Look { behind: false, negative, end } => {
+        let (found, next) = match self.program.instructions[step] {
+            Instruction::Atomic(next) => (self.run(step + 1, at, false)?, next),
+            Instruction::LookAround { behind: false, negative, end } => {
                 let found = self.run(step + 1, at, false)?.is_some() != negative;
                 (found.then_some(at), end)
             }
-            Step::Look { negative, end, .. } => {
+            Instruction::LookAround { negative, end, .. } => {
                 let mut found = false;
                 for start in (at.saturating_sub(MAX_BEHIND)..=at).rev() {
                     found = found || self.run(step + 1, start, false)? == Some(at);
@@ -205,13 +213,13 @@ impl<'r> Run<'r> {
             _ => return Ok(None),
         };
         let changed = before.into_iter().enumerate().filter(|(slot, old)| self.slots[*slot] != *old);
-        jobs.extend(changed.map(|(slot, old)| Job::Restore(slot, old)));
+        jobs.extend(changed.map(|(slot, old)| Backtrack::Restore(slot, old)));
         Ok(found.map(|at| (next, at)))
     }
 
-    fn holds(&self, assert: Assert, at: usize) -> bool {
+    fn check_assertion(&self, assert: Assert, at: usize) -> bool {
         let word = |c: Option<char>| c.is_some_and(|c| Class::Word.has(c));
-        let behind = || word(character(self.text, at).map(|(c, _)| c));
+        let after = || word(character(self.text, at).map(|(c, _)| c));
         let before = || {
             let start = (1..=at.min(4)).map(|back| at - back).find(|start| self.text[*start] & 0xc0 != 0x80);
             word(start.and_then(|start| character(self.text, start)).map(|(c, _)| c))
@@ -221,13 +229,13 @@ impl<'r> Run<'r> {
             Assert::End => at == self.text.len(),
             Assert::LineStart => at == 0 || self.text[at - 1] == b'\n',
             Assert::LineEnd => self.text.get(at).is_none_or(|byte| *byte == b'\n'),
-            Assert::LastEnd => self.text[at..] == *b"\n" || at == self.text.len(),
-            Assert::WordBoundary => before() != behind(),
-            Assert::NotWordBoundary => before() == behind(),
-            Assert::WordStart => !before() && behind(),
-            Assert::WordEnd => before() && !behind(),
+            Assert::EndBeforeNewline => self.text[at..] == *b"\n" || at == self.text.len(),
+            Assert::WordBoundary => before() != after(),
+            Assert::NotWordBoundary => before() == after(),
+            Assert::WordStart => !before() && after(),
+            Assert::WordEnd => before() && !after(),
             Assert::NoWordBefore => !before(),
-            Assert::NoWordAfter => !behind(),
+            Assert::NoWordAfter => !after(),
         }
     }
 }

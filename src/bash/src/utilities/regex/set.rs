@@ -81,26 +81,26 @@ impl Set {
         Set { classes: vec![(class, negative)], ..Set::default() }
     }
 
-    fn names(&self, c: char) -> bool {
+    fn includes(&self, c: char) -> bool {
         self.ranges.iter().any(|(first, last)| (*first..=*last).contains(&c))
             || self.classes.iter().any(|(class, negative)| class.has(c) != *negative)
     }
 
     /// Whether a character is in it.
     pub fn has(&self, c: char) -> bool {
-        let named = self.names(c) || (self.fold && (self.names(lower(c)) || self.names(upper(c))));
-        named != self.negative
+        let included = self.includes(c) || (self.fold && (self.includes(lower(c)) || self.includes(upper(c))));
+        included != self.negative
     }
 }
 
 /// The lowercase form if it is a single character, otherwise `c`.
 pub fn lower(c: char) -> char {
-    let mut all = c.to_lowercase();
-    all.next().filter(|_| all.len() == 0).unwrap_or(c)
+    let mut chars = c.to_lowercase();
+    chars.next().filter(|_| chars.len() == 0).unwrap_or(c)
 }
 
 /// The uppercase form if it is a single character, otherwise `c`.
 pub fn upper(c: char) -> char {
-    let mut all = c.to_uppercase();
-    all.next().filter(|_| all.len() == 0).unwrap_or(c)
+    let mut chars = c.to_uppercase();
+    chars.next().filter(|_| chars.len() == 0).unwrap_or(c)
 }

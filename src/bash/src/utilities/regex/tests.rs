@@ -7,8 +7,8 @@ fn found(pattern: &str, dialect: Dialect, text: &str) -> String {
         Ok(regex) => regex,
         Err(message) => return format!("! {message}"),
     };
-    let all = regex.find_all(text.as_bytes()).unwrap();
-    all.iter().map(|found| &text[found.range()]).collect::<Vec<_>>().join("|")
+    let result = regex.find_all(text.as_bytes()).unwrap();
+    result.iter().map(|found| &text[found.range()]).collect::<Vec<_>>().join("|")
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use super::script::{Action, Address, Command, Part, Substitute};
 use crate::utilities::{
     io::Io,
-    regex::{Found, Regex},
+    regex::{Match, Regex},
 };
 use ottla_command::files::{Files, resolve};
 use ottla_world::Fd;
@@ -18,7 +18,7 @@ const LIST_WIDTH: usize = 69;
 
 /// Output queued for the end of the cycle.
 #[derive(Clone, Debug)]
-enum After {
+enum QueuedOutput {
     Text(Vec<u8>),
     File(String),
 }
@@ -26,11 +26,11 @@ enum After {
 /// How a cycle ends.
 enum CycleEnd {
     /// Print the pattern space, unless `-n` is set.
-    Line,
+    Print,
     /// Discard the pattern space.
-    Nothing,
+    Discard,
     /// `D`: restart with the remaining pattern space.
-    Rest,
+    Restart,
     /// `n` or `N` waits for another line.
     Waiting,
 }
@@ -49,7 +49,7 @@ pub struct Machine {
     hold: Vec<u8>,
     /// The pattern space and command index at which to resume after `n` or `N`.
     suspended: Option<(Vec<u8>, usize)>,
-    after: Vec<After>,
+    after: Vec<QueuedOutput>,
     /// How much `R` has read of its files.
     read: BTreeMap<String, usize>,
     /// Whether a substitution succeeded since the last input line or conditional branch.
@@ -76,7 +76,7 @@ fn first_line(line: &[u8]) -> &[u8] {
 }
 
 /// A line as `l` shows it.
-fn shown(line: &[u8]) -> Vec<u8> {
+fn escape_line(line: &[u8]) -> Vec<u8> {
     let mut out = String::new();
     let mut column = 0;
     for byte in line {
@@ -97,7 +97,7 @@ fn shown(line: &[u8]) -> Vec<u8> {
 }
 
 /// Builds the replacement for a match, applying `\U`, `\L`, `\u`, `\l` and `\E`.
-fn replacement(new: &[Part], line: &[u8], found: &Found) -> Vec<u8> {
+fn replacement(new: &[Part], line: &[u8], found: &Match) -> Vec<u8> {
     let (mut out, mut all, mut next) = (Vec::new(), None, None);
     for part in new {
         let piece: &[u8] = match part {
@@ -135,32 +135,32 @@ impl Command {
     fn applies(&mut self, number: u64, line: &[u8], last: bool, regex: &mut Option<Regex>) -> Result<bool, String> {
         let mut hits = |address: &Address| {
             Ok::<bool, String>(match address {
-                Address::Line(wanted) => *wanted == number,
+                Address::Line(expected) => *expected == number,
                 Address::Step(first, 0) => *first == number,
                 Address::Step(first, step) => number >= *first && (number - first).is_multiple_of(*step),
-                Address::More(_) | Address::Multiple(_) => false,
+                Address::Relative(_) | Address::Multiple(_) => false,
                 Address::Last => last,
                 Address::Match(given) => resolve_regex(given, regex)?.is_match(line)?,
             })
         };
-        let selected = match (&self.from, &self.to, self.inside) {
+        let selected = match (&self.from, &self.to, self.range_end) {
             (None, ..) => true,
             (Some(from), None, _) => hits(from)?,
             (Some(_), Some(to), Some(end)) => {
-                self.inside = (number < end && !hits(to)?).then_some(end);
+                self.range_end = (number < end && !hits(to)?).then_some(end);
                 // If the range's end was skipped, this line is outside it.
                 number <= end
             }
             (Some(from), Some(to), None) => {
                 let begins = hits(from)?;
                 let end = match to {
-                    Address::Line(wanted) => *wanted,
-                    Address::More(more) => number.saturating_add(*more),
-                    Address::Multiple(of) => (number + 1).next_multiple_of((*of).max(1)),
+                    Address::Line(expected) => *expected,
+                    Address::Relative(count) => number.saturating_add(*count),
+                    Address::Multiple(divisor) => (number + 1).next_multiple_of((*divisor).max(1)),
                     Address::Last if last => number,
                     _ => u64::MAX,
                 };
-                self.inside = (begins && number < end).then_some(end);
+                self.range_end = (begins && number < end).then_some(end);
                 begins
             }
         };
@@ -199,7 +199,7 @@ impl Machine {
     }
 
     /// Prints a line, with a terminator if `ended`.
-    fn put(&mut self, io: &mut Io<'_, '_>, line: &[u8], ended: bool) {
+    fn print_line(&mut self, io: &mut Io<'_, '_>, line: &[u8], ended: bool) {
         if std::mem::replace(&mut self.missing_newline, !ended) {
             io.write(&[self.end]);
         }
@@ -212,7 +212,7 @@ impl Machine {
     fn write_file(&mut self, io: &mut Io<'_, '_>, name: &str, line: &[u8]) {
         let text = [line, &[self.end]].concat();
         match name {
-            "/dev/stdout" => self.put(io, line, true),
+            "/dev/stdout" => self.print_line(io, line, true),
             "/dev/stderr" => io.cx.print(Fd::Stderr, text),
             name => {
                 if let Err(error) = io.cx.disk().append(&resolve(&self.cwd, name), &text) {
@@ -236,15 +236,15 @@ impl Machine {
     fn finish_line(&mut self, io: &mut Io<'_, '_>) {
         for after in std::mem::take(&mut self.after) {
             let text = match after {
-                After::Text(text) => text,
-                After::File(name) => {
+                QueuedOutput::Text(text) => text,
+                QueuedOutput::File(name) => {
                     Files::new(io.cx).read_all(&resolve(&self.cwd, &name)).map(|data| data.to_vec()).unwrap_or_default()
                 }
             };
             match text.strip_suffix(b"\n") {
-                Some(line) => self.put(io, line, true),
+                Some(line) => self.print_line(io, line, true),
                 None if text.is_empty() => {}
-                None => self.put(io, &text, false),
+                None => self.print_line(io, &text, false),
             }
         }
     }
@@ -268,16 +268,16 @@ impl Machine {
         }
         let mut steps = 0;
         loop {
-            let left = self.script(io, &mut line, start, last, &mut steps).unwrap_or_else(|message| {
+            let cycle_end = self.script(io, &mut line, start, last, &mut steps).unwrap_or_else(|message| {
                 io.error(message);
                 self.code = Some(1);
-                CycleEnd::Nothing
+                CycleEnd::Discard
             });
-            if matches!(left, CycleEnd::Line) && !self.silent {
-                self.put(io, &line, self.ended);
+            if matches!(cycle_end, CycleEnd::Print) && !self.silent {
+                self.print_line(io, &line, self.ended);
             }
             self.finish_line(io);
-            if !matches!(left, CycleEnd::Rest) || self.code.is_some() {
+            if !matches!(cycle_end, CycleEnd::Restart) || self.code.is_some() {
                 return self.code;
             }
             start = 0;
@@ -300,13 +300,13 @@ impl Machine {
                 return Err("a loop without end".to_owned());
             }
             let applies = command.applies(self.number, line, last, &mut self.regex)?;
-            let ranges = command.inside.is_some() && !command.negated;
+            let ranges = command.range_end.is_some() && !command.negated;
             match &command.action {
                 Action::Block(end) if !applies => at = *end,
                 _ if !applies => {}
                 Action::Branch { to, replaced } => {
                     let (to, replaced) = (to.clone(), *replaced);
-                    if replaced.is_none_or(|wanted| wanted == self.replaced) {
+                    if replaced.is_none_or(|expected| expected == self.replaced) {
                         let is_label = |c: &Command| matches!(&c.action, Action::Label(name) if *name == to);
                         at = self.commands.iter().position(is_label).unwrap_or(usize::MAX);
                     }
@@ -314,7 +314,7 @@ impl Machine {
                 }
                 Action::Next { .. } if last => {
                     self.code = Some(0);
-                    return Ok(CycleEnd::Line);
+                    return Ok(CycleEnd::Print);
                 }
                 Action::Next { add } => {
                     let add = *add;
@@ -322,50 +322,50 @@ impl Machine {
                 }
                 Action::DeleteFirst if line.contains(&b'\n') => {
                     line.drain(..=first_line(line).len());
-                    return Ok(CycleEnd::Rest);
+                    return Ok(CycleEnd::Restart);
                 }
-                Action::Delete | Action::DeleteFirst => return Ok(CycleEnd::Nothing),
+                Action::Delete | Action::DeleteFirst => return Ok(CycleEnd::Discard),
                 Action::Change(text) => {
                     // For a range, print the text only once, at its last line.
                     if !ranges {
                         let text = text.clone();
-                        self.put(io, text.strip_suffix(b"\n").unwrap_or(&text), true);
+                        self.print_line(io, text.strip_suffix(b"\n").unwrap_or(&text), true);
                     }
-                    return Ok(CycleEnd::Nothing);
+                    return Ok(CycleEnd::Discard);
                 }
                 Action::Quit(code, prints) => {
                     self.code = Some(*code);
-                    return Ok(if *prints { CycleEnd::Line } else { CycleEnd::Nothing });
+                    return Ok(if *prints { CycleEnd::Print } else { CycleEnd::Discard });
                 }
                 action => {
                     let action = action.clone();
-                    self.act(io, line, &action)?;
+                    self.execute(io, line, &action)?;
                 }
             }
         }
-        Ok(CycleEnd::Line)
+        Ok(CycleEnd::Print)
     }
 
     /// Runs a command that does not affect control flow.
-    fn act(&mut self, io: &mut Io<'_, '_>, line: &mut Vec<u8>, action: &Action) -> Result<(), String> {
+    fn execute(&mut self, io: &mut Io<'_, '_>, line: &mut Vec<u8>, action: &Action) -> Result<(), String> {
         match action {
             Action::Substitute(substitute) => return self.substitute(io, line, substitute),
             Action::Transliterate(pairs) => {
                 let map = |c| pairs.iter().find(|(from, _)| *from == c).map_or(c, |(_, to)| *to);
                 *line = String::from_utf8_lossy(line).chars().map(map).collect::<String>().into_bytes();
             }
-            Action::Print => self.put(io, line, self.ended),
-            Action::Show => self.put(io, &shown(line), true),
-            Action::PrintFirst => self.put(io, first_line(line), true),
-            Action::LineNumber => self.put(io, self.number.to_string().as_bytes(), true),
-            Action::FileName => self.put(io, self.file.clone().as_bytes(), true),
-            Action::Append(text) => self.after.push(After::Text(text.clone())),
-            Action::Read(name) => self.after.push(After::File(name.clone())),
+            Action::Print => self.print_line(io, line, self.ended),
+            Action::List => self.print_line(io, &escape_line(line), true),
+            Action::PrintFirst => self.print_line(io, first_line(line), true),
+            Action::LineNumber => self.print_line(io, self.number.to_string().as_bytes(), true),
+            Action::FileName => self.print_line(io, self.file.clone().as_bytes(), true),
+            Action::Append(text) => self.after.push(QueuedOutput::Text(text.clone())),
+            Action::Read(name) => self.after.push(QueuedOutput::File(name.clone())),
             Action::ReadLine(name) => {
-                let line = self.next_line(io, name).map(After::Text);
+                let line = self.next_line(io, name).map(QueuedOutput::Text);
                 self.after.extend(line);
             }
-            Action::Insert(text) => self.put(io, text.strip_suffix(b"\n").unwrap_or(text), true),
+            Action::Insert(text) => self.print_line(io, text.strip_suffix(b"\n").unwrap_or(text), true),
             Action::Write(name) => self.write_file(io, name, line),
             Action::WriteFirst(name) => self.write_file(io, name, first_line(line)),
             Action::Hold { add: false } => self.hold.clone_from(line),
@@ -379,31 +379,31 @@ impl Machine {
         Ok(())
     }
 
-    fn substitute(&mut self, io: &mut Io<'_, '_>, line: &mut Vec<u8>, how: &Substitute) -> Result<(), String> {
-        let regex = resolve_regex(&how.regex, &mut self.regex)?;
-        let all = match how.global || how.nth > 1 {
+    fn substitute(&mut self, io: &mut Io<'_, '_>, line: &mut Vec<u8>, command: &Substitute) -> Result<(), String> {
+        let regex = resolve_regex(&command.regex, &mut self.regex)?;
+        let all = match command.global || command.nth > 1 {
             true => regex.find_all(line)?,
             false => regex.find(line, 0)?.into_iter().collect(),
         };
         let (mut out, mut copied) = (Vec::new(), 0);
-        let wanted = if how.global { usize::MAX } else { 1 };
-        let mut hits = all.iter().skip(how.nth - 1).take(wanted).peekable();
+        let expected = if command.global { usize::MAX } else { 1 };
+        let mut hits = all.iter().skip(command.nth - 1).take(expected).peekable();
         if hits.peek().is_none() {
             return Ok(());
         }
         for found in hits {
             let range = found.range();
             out.extend_from_slice(&line[copied..range.start]);
-            out.extend(replacement(&how.new, line, found));
+            out.extend(replacement(&command.new, line, found));
             copied = range.end;
         }
         out.extend_from_slice(&line[copied..]);
         *line = out;
         self.replaced = true;
-        if how.print {
-            self.put(io, line, self.ended);
+        if command.print {
+            self.print_line(io, line, self.ended);
         }
-        if let Some(name) = &how.file {
+        if let Some(name) = &command.file {
             self.write_file(io, name, line);
         }
         Ok(())
@@ -416,7 +416,7 @@ impl Machine {
             self.suspended = Some((std::mem::take(line), at));
         } else {
             if !self.silent {
-                self.put(io, line, self.ended);
+                self.print_line(io, line, self.ended);
             }
             self.suspended = Some((Vec::new(), at));
         }

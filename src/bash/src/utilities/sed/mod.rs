@@ -20,7 +20,7 @@ pub struct Sed {
     args: Args,
     machine: Machine,
     /// One line of look-ahead, to detect the last line.
-    waiting: Option<Vec<u8>>,
+    lookahead: Option<Vec<u8>>,
     /// Whether the script needs look-ahead.
     looks_ahead: bool,
     /// `-i`: the backup suffix.
@@ -63,7 +63,7 @@ pub fn sed(args: &[String]) -> Parsed<Sed> {
     }
     let in_place = args.value('I').map(str::to_owned);
     let (machine, cwd) = (Machine::default(), String::new());
-    Ok((Sed { args, machine, waiting: None, looks_ahead: false, in_place, file: None, cwd }, files))
+    Ok((Sed { args, machine, lookahead: None, looks_ahead: false, in_place, file: None, cwd }, files))
 }
 
 /// Whether a script has to know which line is the last.
@@ -79,13 +79,14 @@ impl Sed {
 
     /// Processes the buffered last line and, with `-i`, writes the file.
     fn finish(&mut self, io: &mut Io<'_, '_>) -> Option<u8> {
-        let code = self.waiting.take().and_then(|line| self.machine.run(io, &line, true));
+        let code = self.lookahead.take().and_then(|line| self.machine.run(io, &line, true));
         if let (Some(suffix), Some(file)) = (&self.in_place, self.file.take()) {
             let path = resolve(&self.cwd, &file);
-            let new = io.take_out();
+            let new = io.take_stdout();
             let old = io.cx.disk().read_all(&path).unwrap_or_default();
-            let kept = if suffix.is_empty() { Ok(()) } else { io.cx.disk().replace(&format!("{path}{suffix}"), &old) };
-            if let Err(error) = kept.and_then(|()| io.cx.disk().replace(&path, &new)) {
+            let backup =
+                if suffix.is_empty() { Ok(()) } else { io.cx.disk().replace(&format!("{path}{suffix}"), &old) };
+            if let Err(error) = backup.and_then(|()| io.cx.disk().replace(&path, &new)) {
                 io.error(format!("couldn't edit {file}: {error}"));
             }
             self.machine.missing_newline = false;
@@ -95,7 +96,7 @@ impl Sed {
 }
 
 impl Filter for Sed {
-    const ENDS: bool = true;
+    const KEEP_TERMINATORS: bool = true;
 
     fn rewinds_stdin(&self) -> bool {
         true
@@ -109,16 +110,16 @@ impl Filter for Sed {
         cwd.clone_into(&mut self.cwd);
     }
 
-    fn first_files(&self) -> Vec<String> {
+    fn preload_files(&self) -> Vec<String> {
         self.args.values('f').map(str::to_owned).collect()
     }
 
     fn prepare(&mut self, files: Vec<Option<Vec<u8>>>) -> Result<(), Failure> {
         let mut scripts: Vec<String> = std::mem::take(&mut self.args.operands);
-        let (mut typed, mut files) = (self.args.values('e'), files.into_iter().zip(self.args.values('f')));
+        let (mut expressions, mut files) = (self.args.values('e'), files.into_iter().zip(self.args.values('f')));
         for letter in self.args.letters() {
             match letter {
-                'e' => scripts.extend(typed.next().map(str::to_owned)),
+                'e' => scripts.extend(expressions.next().map(str::to_owned)),
                 'f' => {
                     let Some((data, name)) = files.next() else { continue };
                     let missing = || Failure::new(4, format!("couldn't open file {name}: No such file or directory"));
@@ -166,16 +167,16 @@ impl Filter for Sed {
     fn take(&mut self, io: &mut Io<'_, '_>, line: &[u8]) -> Option<u8> {
         // A shell loop could double the file each time. Over the limit, leave it unchanged.
         if self.in_place.is_some() && io.is_full() {
-            io.take_out();
+            io.take_stdout();
             return Some(4);
         }
         let (line, ahead) = match self.looks_ahead {
-            true => (self.waiting.replace(line.to_vec())?, line),
+            true => (self.lookahead.replace(line.to_vec())?, line),
             false => (line.to_vec(), &[][..]),
         };
         let code = self.machine.run(io, &line, false)?;
         io.unused = ahead.to_vec();
-        self.waiting = None;
+        self.lookahead = None;
         self.finish(io);
         Some(code)
     }

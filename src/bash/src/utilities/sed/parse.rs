@@ -32,12 +32,12 @@ fn unescaped(pattern: &str) -> String {
             continue;
         }
         match escape(&chars[at..], escape::SED) {
-            Some((code, _, taken)) => {
+            Some((code, _, consumed)) => {
                 let c = char::from_u32(code).unwrap_or_default();
                 // A bracket or backslash from a numeric escape is literal.
                 out.extend(['[', '\\'].contains(&c).then_some('\\'));
                 out.push(c);
-                at += taken;
+                at += consumed;
             }
             None => {
                 out.push('\\');
@@ -54,8 +54,8 @@ impl Parser {
         self.text.get(self.at).copied()
     }
 
-    fn take(&mut self, wanted: char) -> bool {
-        let found = self.peek() == Some(wanted);
+    fn take(&mut self, expected: char) -> bool {
+        let found = self.peek() == Some(expected);
         self.at += usize::from(found);
         found
     }
@@ -133,7 +133,7 @@ impl Parser {
             self.skip(&[' ', '\t']);
             let number = |parser: &mut Parser| parser.number().ok_or("expected number");
             to = Some(match () {
-                () if self.take('+') => Address::More(number(self)?),
+                () if self.take('+') => Address::Relative(number(self)?),
                 () if self.take('~') => Address::Multiple(number(self)?),
                 () => match self.address()? {
                     Some(address) => address,
@@ -153,7 +153,7 @@ impl Parser {
             return Err("invalid usage of line address 0".into());
         }
         // `0,/x/` may end on the first line.
-        Ok(Command { from, to, negated, inside: zero.then_some(u64::MAX), action: Action::Print })
+        Ok(Command { from, to, negated, range_end: zero.then_some(u64::MAX), action: Action::Print })
     }
 
     fn number(&mut self) -> Option<u64> {
@@ -249,7 +249,7 @@ impl Parser {
             'l' => {
                 self.skip(&[' ']);
                 self.number();
-                Action::Show
+                Action::List
             }
             'd' => Action::Delete,
             'q' | 'Q' if command.to.is_some() => return Err("command only uses one address".into()),
@@ -397,9 +397,9 @@ fn parts(new: &str) -> Vec<Part> {
             ('\\', Some(case @ ('U' | 'L' | 'E' | 'u' | 'l'))) => Part::Case(*case),
             ('\\', Some(next)) => {
                 match escape(&chars[at..], escape::SED) {
-                    Some((code, _, taken)) => {
+                    Some((code, _, consumed)) => {
                         text.push(code as u8);
-                        at += taken;
+                        at += consumed;
                     }
                     None => {
                         escape::push(&mut text, *next);

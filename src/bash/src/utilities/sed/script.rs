@@ -10,7 +10,7 @@ pub enum Address {
     /// `FIRST~STEP`
     Step(u64, u64),
     /// `,+N`: the next N lines.
-    More(u64),
+    Relative(u64),
     /// `,~N`: up to the next multiple of N.
     Multiple(u64),
     Last,
@@ -54,7 +54,7 @@ pub enum Action {
     Transliterate(Vec<(char, char)>),
     Print,
     /// `l`
-    Show,
+    List,
     Delete,
     /// The exit code, and whether the line is printed first.
     Quit(u8, bool),
@@ -106,7 +106,7 @@ pub struct Command {
     /// Whether `!` negates the address.
     pub negated: bool,
     /// The last line of the active range; `u64::MAX` if not yet known.
-    pub inside: Option<u64>,
+    pub range_end: Option<u64>,
     /// The action.
     pub action: Action,
 }
