@@ -19,7 +19,9 @@ pub(super) const QUIET_MS: u64 = 2500;
 pub(super) const QUIET_AFTER_START_MS: u64 = 4000;
 /// The timeout for a terminal to settle, or for its program to exit.
 pub(super) const LIMIT_MS: u64 = 60_000;
+/// The timeout for a script to exit.
 pub(super) const RUN_LIMIT_MS: u64 = 120_000;
+/// The timeout for `@ until`.
 pub(super) const UNTIL_LIMIT_MS: u64 = 90_000;
 
 struct Runner {
