@@ -1,4 +1,4 @@
-//! Containers on a bridge network, as Docker has them, and how names resolve inside and outside of them.
+//! Docker-style containers on a bridge network, and name resolution inside and outside them.
 //!
 //! A world without containers has one network, on which `localhost:PORT` reaches the host that the port is assigned to. With
 //! containers, an assigned port is a published port, `localhost` in a container is that container, and container names resolve
@@ -9,14 +9,14 @@ use std::{collections::BTreeMap, net::Ipv4Addr};
 
 /// The name by which containers reach the machine that runs them.
 const DOCKER_HOST: &str = "host.docker.internal";
-/// The address of that machine on the bridge network. The containers' addresses follow it.
+/// The Docker host's address on the bridge network. Container addresses are allocated after it.
 const GATEWAY: Ipv4Addr = Ipv4Addr::new(172, 18, 0, 1);
 
 #[derive(Clone, Debug)]
 pub(crate) struct Container {
     name: String,
     address: Ipv4Addr,
-    /// The host whose processes run in it. A container without one has only clients.
+    /// The host whose processes run in this container. A container without a host runs only clients.
     host: Option<HostId>,
 }
 
@@ -24,7 +24,7 @@ pub(crate) struct Container {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Containers {
     entries: Vec<Container>,
-    /// Processes that entered a container, with its index.
+    /// The container index of each process that entered a container.
     entered: BTreeMap<Pid, usize>,
 }
 
@@ -63,7 +63,7 @@ impl Containers {
     }
 }
 
-/// What a name refers to.
+/// The destination that a host name resolves to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Target {
     /// The machine outside the containers, with its assigned ports.
@@ -81,7 +81,7 @@ pub(crate) enum Interface {
     Bridge,
 }
 
-/// Name resolution as one process sees it. The default is that of a world without containers.
+/// A name resolver for one process. The default resolver has no containers.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Resolver<'a> {
     entries: &'a [Container],
@@ -128,7 +128,8 @@ impl<'a> Resolver<'a> {
         }
     }
 
-    /// The only interface on which a listener that is bound to `name` accepts connections, if it is restricted to one.
+    /// The interface that binding to `name` restricts a listener to. Returns `None` for a wildcard address or outside a
+    /// container.
     pub(crate) fn interface(self, name: &str) -> Option<Interface> {
         self.current?;
         match name {

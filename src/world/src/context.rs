@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 
 /// An effect of a process on its world.
 #[derive(Clone, Debug)]
-#[allow(missing_docs, reason = "the fields are named for what they are")]
+#[allow(missing_docs, reason = "the field names are self-explanatory")]
 pub enum Output {
     /// Open a connection. The result is `Connected` or `ConnectFailed`; none arrives while the peer is unreachable.
     Connect { connection: ConnectionId, host: String, port: u16 },
@@ -67,7 +67,7 @@ pub enum Output {
     Bind { host: String, port: u16 },
     /// Move a process into a container's network.
     EnterContainer { pid: Pid, name: String },
-    /// An entry for the process's log file.
+    /// Write an entry to the process's log file.
     Log { entry: Note },
 }
 
@@ -82,13 +82,13 @@ pub struct SpawnSpec {
     pub stdio: Stdio,
     /// The command line that `ps` shows.
     pub command: String,
-    /// Whether it reads its standard input; a terminal keeps typed lines for the next reader otherwise.
+    /// Whether the process reads standard input. If not, a terminal buffers typed lines for the next reader.
     pub reads_stdin: bool,
     /// The startup delay before `Start` is delivered, in microseconds.
     pub delay_us: u64,
 }
 
-/// The world as one process sees it while it handles one input.
+/// A process's interface to the world while it handles one input.
 #[derive(Debug)]
 pub struct Context<'a> {
     pub(crate) now: Time,
@@ -163,7 +163,7 @@ impl<'a> Context<'a> {
         self.outputs.push(output);
     }
 
-    /// Virtual time.
+    /// The current virtual time.
     pub fn now(&self) -> Time {
         self.now
     }
@@ -178,7 +178,7 @@ impl<'a> Context<'a> {
         self.pid
     }
 
-    /// The host it runs on.
+    /// The host that the process runs on.
     pub fn host(&self) -> HostId {
         self.host
     }
@@ -203,7 +203,7 @@ impl<'a> Context<'a> {
         self.rng
     }
 
-    /// All processes, as `ps` sees them.
+    /// The process table.
     pub fn processes(&self) -> &BTreeMap<Pid, ProcessInfo> {
         self.processes
     }
@@ -235,7 +235,7 @@ impl<'a> Context<'a> {
         self.outputs.push(Output::Bind { host: host.to_owned(), port });
     }
 
-    /// Name resolution as this process sees it.
+    /// The name resolver for this process.
     pub fn resolver(&self) -> Resolver<'a> {
         self.containers.resolver(self.pid, self.host)
     }
@@ -255,7 +255,8 @@ impl<'a> Context<'a> {
         self.outputs.push(Output::Send { connection, frame });
     }
 
-    /// Sends a frame once `flush` is on the disk. If the process or its host dies before, it is never sent.
+    /// Sends a frame once `flush` completes. The frame is dropped if the pending flush fails, or if the process or its host
+    /// dies first.
     pub fn send_after(&mut self, flush: FlushId, connection: ConnectionId, frame: Bytes) {
         self.outputs.push(Output::SendAfter { flush, connection, frame });
     }
@@ -331,7 +332,7 @@ impl<'a> Context<'a> {
         pid
     }
 
-    /// A new pipe, for [`Stdio`]s of processes to be started.
+    /// Allocates a pipe ID, for use in the [`Stdio`] of a new process.
     pub fn pipe(&mut self) -> crate::PipeId {
         self.ids.pipe()
     }
@@ -369,8 +370,8 @@ impl<'a> Context<'a> {
         self.outputs.push(Output::ReadStdin);
     }
 
-    /// Gives back a line read from a terminal: the next reader in the foreground gets it. If that is this process itself, the line
-    /// waits until the foreground changes or [`Context::read_stdin`] is called.
+    /// Pushes a line back to a terminal for the next foreground reader. If that reader is this process, the line stays buffered
+    /// until more input is typed, the foreground changes or [`Context::read_stdin`] is called.
     pub fn give_back(&mut self, terminal: TerminalId, data: Bytes) {
         self.outputs.push(Output::GiveBack { terminal, data });
     }

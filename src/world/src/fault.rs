@@ -1,6 +1,6 @@
 //! Faults that can be injected into hosts, links and processes.
 //!
-//! A fault is plain data, so it can be journaled. It is undone only by the opposite fault or by rewinding.
+//! A fault is plain data, so it can be journaled. Healing a fault is also expressed as a [`Fault`].
 
 use crate::{HostId, Pid, Signal};
 use serde::{Deserialize, Serialize};
@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 /// A fault to inject or heal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Fault {
-    /// A signal: SIGKILL kills, SIGTERM stops, SIGSTOP pauses, SIGCONT resumes.
+    /// Sends a signal to a process: SIGKILL kills it, SIGTERM asks it to shut down, SIGSTOP pauses it and SIGCONT resumes it.
     Signal {
         /// The target process.
         pid: Pid,
@@ -57,7 +57,7 @@ pub enum Fault {
         /// The loss rate in percent.
         percent: u8,
     },
-    /// The next segments are lost once each and sent again by TCP.
+    /// Drops each of the next segments once. TCP retransmits them.
     LoseNext {
         /// The sending host.
         from: HostId,

@@ -1,7 +1,7 @@
 //! Encodes inputs and faults for the history hash.
 //!
-//! Saved labs, journals and links store that hash, so this encoding is a stored format. Its strings do not follow a renamed
-//! variant or field. Encode a new field only when it has a value that earlier releases could not produce.
+//! Saved labs, journals and links store that hash, so this encoding is a stored format. Do not change its strings when a
+//! variant or field is renamed. Encode a new field only when it has a value that earlier releases could not produce.
 
 use crate::{ConnectError, Digest, ExitStatus, Fault, HostId, Input, Pid, Signal};
 

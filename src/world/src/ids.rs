@@ -10,9 +10,9 @@ macro_rules! id {
     };
 }
 
-id!(/// A machine: a disk, a clock, processes.
+id!(/// A host: a machine with its own disk, clock and processes.
     HostId, u32);
-id!(/// A process, as `ps` numbers it.
+id!(/// A process ID, as shown by `ps`.
     Pid, u32);
 id!(/// A connection between two processes.
     ConnectionId, u64);
@@ -41,31 +41,31 @@ impl Default for Ids {
 }
 
 impl Ids {
-    /// A new process id.
+    /// Allocates a process ID.
     pub fn pid(&mut self) -> Pid {
         self.next_pid += 1;
         Pid(self.next_pid - 1)
     }
 
-    /// A new connection id.
+    /// Allocates a connection ID.
     pub fn connection(&mut self) -> ConnectionId {
         self.next_connection += 1;
         ConnectionId(self.next_connection - 1)
     }
 
-    /// A new flush id.
+    /// Allocates a flush ID.
     pub fn flush(&mut self) -> FlushId {
         self.next_flush += 1;
         FlushId(self.next_flush - 1)
     }
 
-    /// A new pipe id.
+    /// Allocates a pipe ID.
     pub fn pipe(&mut self) -> PipeId {
         self.next_pipe_or_capture += 1;
         PipeId(self.next_pipe_or_capture - 1)
     }
 
-    /// A new capture id.
+    /// Allocates a capture ID.
     pub fn capture(&mut self) -> CaptureId {
         self.next_pipe_or_capture += 1;
         CaptureId(self.next_pipe_or_capture - 1)

@@ -23,7 +23,7 @@ pub struct JournalHeader {
     pub lab: serde_json::Value,
 }
 
-/// One input.
+/// A timestamped input.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct JournalEntry<I> {
@@ -33,7 +33,7 @@ pub struct JournalEntry<I> {
     pub input: I,
 }
 
-/// A header and its inputs in order of time.
+/// A header and its inputs in chronological order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Journal<I> {
     /// The initial conditions.
@@ -42,7 +42,7 @@ pub struct Journal<I> {
     pub entries: Vec<JournalEntry<I>>,
 }
 
-/// Why a journal can't be read.
+/// An error from parsing a journal.
 #[derive(Debug, Error)]
 pub enum JournalError {
     /// A line is malformed.
@@ -82,12 +82,12 @@ impl JournalHeader {
 
     /// Converts the JSON error for a line into a [`JournalError`].
     pub fn blame(&self, line: usize, error: &serde_json::Error) -> JournalError {
-        blame(self.other_version(), line, error)
+        classify_error(self.other_version(), line, error)
     }
 }
 
 /// Classifies a JSON error. Valid JSON with an unexpected schema is not corruption if another version wrote it.
-fn blame(other_version: Option<&str>, line: usize, error: &serde_json::Error) -> JournalError {
+fn classify_error(other_version: Option<&str>, line: usize, error: &serde_json::Error) -> JournalError {
     // Each line is parsed separately, so serde's position would be misleading. Errors from a `Value` have no position.
     let (position, message) = (format!(" at line {} column {}", error.line(), error.column()), error.to_string());
     let reason = message.strip_suffix(&position).unwrap_or(&message).to_owned();
@@ -115,7 +115,7 @@ impl<I: Serialize + DeserializeOwned> Journal<I> {
         text
     }
 
-    /// Parses a journal written by any version.
+    /// Parses a journal. A different engine version in the header is not an error in itself.
     ///
     /// # Errors
     /// Fails if a line is invalid, the header is missing or the entries are out of order.
@@ -123,8 +123,8 @@ impl<I: Serialize + DeserializeOwned> Journal<I> {
         let text = plain(text);
         let mut lines = text.lines().enumerate().filter(|(_, l)| !l.trim().is_empty());
         let (n, first) = lines.next().ok_or(JournalError::Empty)?;
-        let header: JournalHeader =
-            serde_json::from_str(first).map_err(|e| blame(parse_other_version(first).as_deref(), n + 1, &e))?;
+        let header: JournalHeader = serde_json::from_str(first)
+            .map_err(|e| classify_error(parse_other_version(first).as_deref(), n + 1, &e))?;
         let mut entries: Vec<JournalEntry<I>> = Vec::new();
         for (n, line) in lines {
             let entry: JournalEntry<I> = serde_json::from_str(line).map_err(|e| header.blame(n + 1, &e))?;

@@ -21,7 +21,7 @@ const RTO_SYN_US: u64 = 1_000_000;
 /// The longest retransmission timeout, in microseconds: Linux's `TCP_RTO_MAX`.
 const RTO_MAX_US: u64 = 120_000_000;
 
-/// One direction between two hosts.
+/// A one-way link between two hosts.
 #[derive(Clone, Debug)]
 pub struct Link {
     /// The minimum latency in microseconds.

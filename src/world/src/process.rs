@@ -25,15 +25,15 @@ pub trait Process {
     fn handle(&mut self, cx: &mut Context<'_>, input: Input);
     /// The time at which to deliver the next [`Input::Wake`], if any.
     fn next_wakeup(&self) -> Option<Time>;
-    /// Whether it ignores Ctrl-Z, as an interactive shell does.
+    /// Whether the process ignores Ctrl-Z, as an interactive shell does.
     fn ignores_suspend(&self) -> bool {
         false
     }
-    /// Whether it survives a write to a pipe that has no reader, as the JVM does. The data is discarded.
+    /// Whether the process survives a write to a broken pipe, as the JVM does. The data is discarded.
     fn ignores_sigpipe(&self) -> bool {
         false
     }
-    /// A copy, for checkpoints.
+    /// Clones the process, so that a world can be cloned.
     fn boxed_clone(&self) -> Box<dyn Process>;
     /// Allows read-only views to downcast to the concrete type.
     fn as_any(&self) -> &dyn Any;
@@ -77,7 +77,7 @@ pub enum Input {
     Frame {
         /// The connection.
         connection: ConnectionId,
-        /// Its bytes, without the length prefix of a byte stream.
+        /// The payload, without a length prefix.
         frame: Bytes,
     },
     /// The peer closed the connection, or the connection was lost.
@@ -85,7 +85,7 @@ pub enum Input {
         /// The connection.
         connection: ConnectionId,
     },
-    /// Bytes on standard input; a terminal gives whole lines with their line end.
+    /// Data arrived on standard input. A terminal delivers whole lines, including the newline.
     Stdin(Bytes),
     /// Standard input ended.
     StdinClosed,
@@ -101,7 +101,7 @@ pub enum Input {
         /// The pipe.
         pipe: PipeId,
     },
-    /// A signal that can be handled ([`Signal::Kill`], `Stop` and `Continue` never get here).
+    /// A catchable signal arrived. [`Signal::Kill`], `Stop` and `Continue` are never delivered as inputs.
     Signal(Signal),
     /// A flush completed.
     Flushed(FlushId),
@@ -157,7 +157,7 @@ pub enum Signal {
 }
 
 impl Signal {
-    /// The number on Linux.
+    /// The signal number on Linux.
     pub const fn number(self) -> u8 {
         match self {
             Signal::HangUp => 1,
@@ -186,17 +186,17 @@ impl Signal {
     }
 }
 
-/// How a process ended.
+/// The exit status of a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ExitStatus {
-    /// It returned this code.
+    /// The process exited with this code.
     Code(u8),
-    /// A signal ended it.
+    /// The process was terminated by this signal.
     Signal(Signal),
 }
 
 impl ExitStatus {
-    /// What a shell shows as `$?`: the code, or 128 plus the signal's number.
+    /// The value of `$?` in a shell: the exit code, or 128 plus the signal number.
     pub const fn shell_code(self) -> u8 {
         match self {
             ExitStatus::Code(code) => code,
@@ -208,7 +208,7 @@ impl ExitStatus {
 /// The scheduling state of a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ProcessState {
-    /// Handling inputs.
+    /// The process handles inputs as they arrive.
     Running,
     /// Paused by SIGSTOP. Inputs are queued.
     Stopped,
@@ -221,14 +221,14 @@ pub struct ProcessInfo {
     pub pid: Pid,
     /// The parent process, if any.
     pub parent: Option<Pid>,
-    /// The host that it runs on.
+    /// The host that the process runs on.
     pub host: HostId,
-    /// Its name, as [`Process::name`] gave it at the start.
+    /// The program's [`Process::name`] at the time of the spawn or the latest exec.
     pub name: String,
-    /// Its command line.
+    /// The command line.
     pub command: String,
-    /// When it started.
+    /// The start time.
     pub started: Time,
-    /// Whether it is running or stopped.
+    /// Whether the process is running or stopped.
     pub state: ProcessState,
 }

@@ -15,7 +15,7 @@ impl Rng {
         Rng { state: seed }
     }
 
-    /// The stream for one purpose of a run: `label` names the purpose, `n` the instance.
+    /// Derives a stream from a run's seed. `label` names the stream's purpose, and `n` is the instance number.
     pub fn stream(seed: u64, label: &str, n: u64) -> Rng {
         let mut state = seed ^ 0x9e37_79b9_7f4a_7c15;
         for byte in label.bytes() {
@@ -30,17 +30,17 @@ impl Rng {
         mix(self.state)
     }
 
-    /// A number in `0..bound`; 0 if `bound` is 0.
+    /// Returns a random number in `0..bound`, or 0 if `bound` is 0.
     pub fn below(&mut self, bound: u64) -> u64 {
         ((u128::from(self.next_u64()) * u128::from(bound)) >> 64) as u64
     }
 
-    /// A number in `low..=high`.
+    /// Returns a random number in `low..=high`.
     pub fn between(&mut self, low: u64, high: u64) -> u64 {
         low + self.below(high.saturating_sub(low).saturating_add(1))
     }
 
-    /// True `numerator` times out of `denominator`.
+    /// Returns true with probability `numerator / denominator`.
     pub fn chance(&mut self, numerator: u64, denominator: u64) -> bool {
         self.below(denominator) < numerator
     }

@@ -12,7 +12,7 @@ pub enum Fd {
     Stderr,
 }
 
-/// Where standard input comes from.
+/// The source of standard input.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Source {
     /// Immediate EOF, like `/dev/null`.
@@ -25,7 +25,7 @@ pub enum Source {
     Bytes(bytes::Bytes),
 }
 
-/// Where an output stream goes.
+/// The destination of an output stream.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Sink {
     /// Discards the output, like `/dev/null`.

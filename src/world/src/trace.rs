@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 /// A traced event.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the fields are named for what they are")]
+#[allow(missing_docs, reason = "the field names are self-explanatory")]
 pub enum TraceEvent {
     /// A process connected to another; requests go from `client` to `server`.
     Opened { at: Time, connection: ConnectionId, client: Pid, server: Pid, port: u16 },
@@ -20,7 +20,7 @@ pub enum TraceEvent {
     Closed { at: Time, connection: ConnectionId },
     /// A process started.
     Started { at: Time, pid: Pid, host: HostId, name: String, command: String },
-    /// A process ended; `None` if its host lost power.
+    /// A process ended. `status` is `None` if its host lost power.
     Exited { at: Time, pid: Pid, status: Option<ExitStatus> },
     /// A process wrote to a stream.
     Printed { at: Time, pid: Pid, fd: Fd, sink: Sink, data: Bytes },
@@ -30,7 +30,8 @@ pub enum TraceEvent {
     Cut { at: Time, host: HostId, path: Arc<str>, data: Bytes },
     /// A fault was injected.
     Fault { at: Time, fault: Fault },
-    /// A process connects to `HOST:PORT`; `error` says why that will fail. Only worlds with containers report this.
+    /// A process started connecting to `HOST:PORT`. `error` is set if the attempt is expected to fail. Only worlds with
+    /// containers report this event.
     Connecting { at: Time, pid: Pid, address: String, error: Option<ConnectError> },
     /// A process got a signal that was not injected as a fault.
     Signalled { at: Time, pid: Pid, signal: crate::Signal },

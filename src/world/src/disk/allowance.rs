@@ -19,7 +19,7 @@ pub(crate) struct Allowance {
 }
 
 impl Allowance {
-    /// Deducts `bytes` from the allowance. Returns false if they do not fit.
+    /// Deducts `bytes` from the allowance. Returns false, and deducts nothing, if the allowance is too small.
     pub(super) fn take(&mut self, path: &str, bytes: u64) -> bool {
         let reserve = if (self.is_essential)(path) { self.reserve } else { 0 };
         if bytes > self.left + reserve {

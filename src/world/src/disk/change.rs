@@ -1,4 +1,4 @@
-//! The changes that a host stores in order to restore a disk. Applied in order, they reproduce the flushed part or, with
+//! The changes that are saved in order to restore a disk. Applied in order, they reproduce the flushed data or, with
 //! [`super::Disk::track_writes`], the page cache.
 
 use super::{
@@ -65,7 +65,7 @@ impl DiskChange {
         }
     }
 
-    /// The file's path after the change.
+    /// The path of the affected file. For a rename, this is the new path.
     pub fn path(&self) -> &Arc<str> {
         match self {
             DiskChange::Written { path, .. } | DiskChange::Removed { path } | DiskChange::Renamed { to: path, .. } => {

@@ -18,7 +18,7 @@ pub struct Content {
 }
 
 impl Content {
-    /// Its length in bytes.
+    /// The length in bytes.
     pub fn len(&self) -> u64 {
         self.full.len() as u64 * EXTENT_BYTES + self.tail.len() as u64
     }
@@ -78,7 +78,7 @@ impl Content {
         }
     }
 
-    /// Up to `len` bytes from `offset`; within one extent they are not copied.
+    /// Reads up to `len` bytes from `offset`. A range within one full extent is returned without copying.
     pub fn read(&self, offset: u64, len: u64) -> Bytes {
         let end = offset.saturating_add(len).min(self.len());
         if offset >= end {

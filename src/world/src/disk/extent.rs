@@ -1,7 +1,7 @@
 //! Deduplicated storage for full extents.
 //!
-//! Live extents with equal bytes share memory across files, hosts and cloned worlds, so all replicas of a log use the memory of
-//! one.
+//! Live extents with equal bytes share memory across files, hosts and cloned worlds, so identical replicas of a log are stored
+//! only once.
 
 use bytes::Bytes;
 use std::{cell::RefCell, collections::BTreeMap};
@@ -25,7 +25,7 @@ impl Extent {
         POOL.with_borrow_mut(|pool| Extent { hash, bytes: pool.get_or_insert(hash, bytes) })
     }
 
-    /// Its bytes.
+    /// The extent's data.
     pub fn bytes(&self) -> &Bytes {
         &self.bytes
     }
@@ -41,7 +41,7 @@ thread_local! {
     static POOL: RefCell<Pool> = RefCell::default();
 }
 
-/// The minimum number of changes between two searches for unused extents.
+/// The minimum number of changes between two automatic scans for unused extents.
 const MIN_CHANGES: usize = 64;
 
 #[derive(Debug, Default)]
@@ -61,7 +61,8 @@ impl Pool {
         bytes
     }
 
-    /// Counts changes, and frees unused extents once the count reaches a quarter of the pool size. This amortizes the scan.
+    /// Counts changes, and frees unused extents once the count reaches a quarter of the pool size and at least `MIN_CHANGES`.
+    /// This amortizes the scan.
     fn count_changes(&mut self, extents: usize) {
         self.changes += extents;
         if self.changes >= MIN_CHANGES.max(self.by_hash.len() / 4) {

@@ -41,7 +41,7 @@ impl File {
         }
     }
 
-    /// The flushed part, if there is one.
+    /// The flushed contents, or `None` if the file has never been flushed.
     pub(super) fn durable(&self) -> Option<Content> {
         match &self.durable {
             Durable::Unflushed => None,

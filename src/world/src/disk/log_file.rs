@@ -3,7 +3,8 @@
 use super::{Content, Disk, DiskChange, extent, file::File};
 
 impl Disk {
-    /// Appends lines to a log file. Once it exceeds `max_bytes`, only the newest lines that fit in half of that remain.
+    /// Appends lines to a log file. When the file exceeds `max_bytes`, it is trimmed to the newest lines that fit in `max_bytes
+    /// / 2`.
     ///
     /// An ordinary file at this path is the user's data, and is left alone unless it is empty.
     pub fn append_log(&mut self, path: &str, lines: &str, max_bytes: u64) {
@@ -26,7 +27,7 @@ impl Disk {
         }
     }
 
-    /// How many bytes [`Disk::append_log`] has dropped from the start of a file.
+    /// The number of bytes that [`Disk::append_log`] has dropped from the start of a file.
     pub fn dropped_bytes(&self, path: &str) -> u64 {
         self.files.get(path).map_or(0, |file| file.dropped_bytes)
     }

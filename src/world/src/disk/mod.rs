@@ -3,7 +3,8 @@
 //! Processes read from the page cache. Only flushed data survives a power cut, possibly followed by a torn write. Removals and
 //! renames are durable immediately, as on a journaling file system.
 //!
-//! A failing disk behaves like a file system that was remounted read-only: reads succeed, but every change and flush fails.
+//! A failing disk behaves like a file system that was remounted read-only: reads succeed, but writes, renames, removals and
+//! flushes fail.
 
 mod allowance;
 mod change;
@@ -34,16 +35,16 @@ pub enum DiskError {
     /// No space left (ENOSPC).
     #[error("{0}: no space left on device")]
     Full(String),
-    /// The device fails (EIO).
+    /// The device has failed (EIO).
     #[error("{0}: input/output error")]
     Failed(String),
 }
 
-/// The disk of one host. Paths are absolute or relative to the host's one root, with `/` between names.
+/// The disk of one host. Paths are `/`-separated, and are either absolute or relative to the host's root directory.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
     files: BTreeMap<Arc<str>, File>,
-    /// Bytes in all files.
+    /// The total size of all files that are not preinstalled.
     used_bytes: u64,
     /// The number of files with unflushed changes.
     dirty_files: u64,
@@ -53,7 +54,7 @@ pub struct Disk {
     failing: bool,
     first_error: Option<DiskError>,
     changes: Option<Vec<DiskChange>>,
-    /// Whether `changes` follows the page cache instead of the flushed part.
+    /// Whether `changes` records every write instead of only flushed data.
     tracks_writes: bool,
     memory_error: Option<Arc<str>>,
     /// The paths and data that were truncated or removed since the last `take_truncations`.
@@ -69,7 +70,8 @@ impl Disk {
         self.changes.get_or_insert_with(Vec::new);
     }
 
-    /// Starts recording every write when it happens, so that the changes reproduce the page cache instead of the flushed part.
+    /// Flushes the disk and starts recording each write as it happens, so that the changes reproduce the page cache instead of
+    /// only the flushed data.
     pub fn track_writes(&mut self) {
         self.track_changes();
         self.write_back();
@@ -96,7 +98,7 @@ impl Disk {
         self.capacity_bytes
     }
 
-    /// Reports that the real memory behind this disk is nearly used up, or with `None` that it no longer is. Writes still succeed.
+    /// Sets or clears the error which signals that the real memory behind this disk is nearly exhausted. Writes still succeed.
     pub fn set_memory_error(&mut self, message: Option<Arc<str>>) {
         self.memory_error = message;
     }
@@ -106,12 +108,12 @@ impl Disk {
         self.memory_error.as_deref()
     }
 
-    /// Makes every write, flush, rename and removal fail (EIO), or work again.
+    /// Sets whether writes, flushes, renames and removals fail with EIO.
     pub fn set_failing(&mut self, failing: bool) {
         self.failing = failing;
     }
 
-    /// Whether the device fails.
+    /// Whether the disk is failing.
     pub fn is_failing(&self) -> bool {
         self.failing
     }
@@ -135,12 +137,12 @@ impl Disk {
         self.files.values().filter(|file| !file.is_preinstalled).map(|file| &file.data)
     }
 
-    /// Bytes in all files.
+    /// The total size of all files that are not preinstalled.
     pub fn used_bytes(&self) -> u64 {
         self.used_bytes
     }
 
-    /// The bytes that still fit, if the disk has a capacity or its shared budget is almost used up.
+    /// The free space in bytes. Returns `None` unless the disk has a capacity or its shared budget is almost used up.
     pub fn free_bytes(&self) -> Option<u64> {
         let budget_left = self.allowance.as_ref().map(|allowance| allowance.left).filter(|left| *left < LOW_BYTES);
         self.capacity_bytes.map(|limit| limit.saturating_sub(self.used_bytes)).into_iter().chain(budget_left).min()
@@ -174,8 +176,7 @@ impl Disk {
         Ok(())
     }
 
-    /// Replaces a whole file, as writing a temporary file, flushing it and renaming it over the old one does: a power cut
-    /// leaves the old or the new content, and the new one is durable.
+    /// Replaces a file atomically and durably, like writing a temporary file, flushing it and renaming it over the old one.
     ///
     /// # Errors
     /// Fails and keeps the old contents if the disk is full or failing.
@@ -213,7 +214,7 @@ impl Disk {
         self.files.get(path).map(|f| f.data.read(offset, len))
     }
 
-    /// The whole file.
+    /// Reads a whole file. Returns `None` if the file does not exist.
     pub fn read_all(&self, path: &str) -> Option<Bytes> {
         self.read(path, 0, u64::MAX)
     }
@@ -241,7 +242,7 @@ impl Disk {
             .take_while(move |path| path.starts_with(prefix))
     }
 
-    /// Removes a file; false if there was none, or if the disk fails.
+    /// Removes a file. Returns false if the file does not exist or the disk is failing.
     pub fn remove(&mut self, path: &str) -> bool {
         let Some(file) = self.check_writable(path, 0).ok().and_then(|()| self.remove_entry(path)) else { return false };
         self.truncations.push((path.into(), file.data.read(0, MAX_REPORTED_BYTES)));
@@ -249,7 +250,7 @@ impl Disk {
         true
     }
 
-    /// Removes every file whose path begins with `prefix`; none if the disk fails.
+    /// Removes every file whose path begins with `prefix`. Removes nothing if the disk is failing.
     pub fn remove_all(&mut self, prefix: &str) {
         let paths: Vec<String> = self.list(prefix).map(str::to_owned).collect();
         for path in paths {
@@ -257,10 +258,10 @@ impl Disk {
         }
     }
 
-    /// Renames a file, replacing the one at `to`; its content becomes durable.
+    /// Flushes a file and renames it, replacing any file at `to`.
     ///
     /// # Errors
-    /// No such file, or a failing disk.
+    /// Fails if the file does not exist or the disk is failing.
     pub fn rename(&mut self, from: &str, to: &str) -> Result<(), DiskError> {
         self.check_writable(from, 0)?;
         self.copy_up(from);
@@ -293,7 +294,7 @@ impl Disk {
     /// Flushes all files, like `sync`.
     ///
     /// # Errors
-    /// Fails if the disk is failing. The files stay dirty.
+    /// Fails if there are dirty files and the disk is failing. The files stay dirty.
     pub fn flush_all(&mut self) -> Result<(), DiskError> {
         if !self.is_dirty() {
             return Ok(());
@@ -309,7 +310,7 @@ impl Disk {
         }
     }
 
-    /// Whether some file has bytes that are not flushed.
+    /// Whether any file has unflushed changes.
     pub fn is_dirty(&self) -> bool {
         self.dirty_files > 0
     }
@@ -334,12 +335,12 @@ impl Disk {
         }
     }
 
-    /// The flushed part of every file.
+    /// The path and flushed bytes of each file that has been flushed.
     pub fn durable_files(&self) -> impl Iterator<Item = (&str, Bytes)> {
         self.durable_contents().map(|(path, content)| (path.as_ref(), content.read(0, u64::MAX)))
     }
 
-    /// The flushed contents of every file, without copying.
+    /// Like [`Disk::durable_files`], but shares the contents instead of copying them.
     pub fn durable_contents(&self) -> impl Iterator<Item = (&Arc<str>, Content)> {
         self.files.iter().filter_map(|(path, file)| Some((path, file.durable()?)))
     }
@@ -378,7 +379,7 @@ impl Disk {
         self.restore_content(path, data);
     }
 
-    /// Feeds names and contents to a digest.
+    /// Adds the path, contents and dirty offset of each file to a digest. Preinstalled files are skipped.
     pub fn digest(&self, digest: &mut Digest) {
         for (path, file) in self.files.iter().filter(|(_, file)| !file.is_preinstalled) {
             digest.bytes(path.as_bytes());

@@ -17,7 +17,7 @@ fn flushed_bytes_survive_a_power_cut() {
 }
 
 #[test]
-fn unflushed_data_may_survive_as_a_torn_write() {
+fn a_power_cut_keeps_the_flushed_prefix_of_a_dirty_file() {
     let mut disk = Disk::default();
     disk.append("a", b"one").unwrap();
     disk.flush("a").unwrap();
@@ -27,7 +27,7 @@ fn unflushed_data_may_survive_as_a_torn_write() {
 }
 
 #[test]
-fn replace_is_atomic_and_durable() {
+fn a_replaced_file_survives_a_power_cut() {
     let mut disk = Disk::default();
     disk.replace("a", b"old").unwrap();
     disk.replace("a", b"new!").unwrap();
@@ -166,7 +166,7 @@ fn a_failing_disk_is_read_only() {
     assert_eq!(disk.rename("a", "b"), failed("a"));
     assert!(!disk.remove("a"));
     disk.write_back();
-    assert_eq!(disk.take_refusal(), Some(DiskError::Failed("b".into())), "the first one");
+    assert_eq!(disk.take_refusal(), Some(DiskError::Failed("b".into())), "only the first error is reported");
     assert_eq!(disk.read_all("a").unwrap(), &b"one"[..]);
     assert!(disk.is_dirty());
     disk.set_failing(false);
@@ -207,7 +207,7 @@ fn truncated_data_is_reported_once() {
 }
 
 #[test]
-fn a_preinstalled_file_becomes_data_when_it_is_written() {
+fn writing_a_preinstalled_file_makes_it_an_ordinary_file() {
     let mut disk = Disk::default();
     disk.track_changes();
     ["appended", "renamed", "removed", "untouched"].into_iter().for_each(|path| disk.preinstall(path, b"one"));

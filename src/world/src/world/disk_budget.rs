@@ -39,7 +39,7 @@ impl World {
         self.hosts.iter_mut().for_each(|host| host.disk.set_allowance(None));
     }
 
-    /// Grants part of the reserve to a host that is out of space, so that a program starting there can free some.
+    /// Grants part of the reserve to a host that is almost out of space, so that a program can start there and free space.
     pub fn grant_room(&mut self, host: HostId) {
         if let Some(allowance) =
             self.hosts[host.0 as usize].disk.allowance_mut().filter(|allowance| allowance.left < LOW_BYTES)
@@ -49,7 +49,8 @@ impl World {
         }
     }
 
-    /// Recomputes the allowances if this host's is almost used up. Called after a process handles an input.
+    /// Recomputes the allowances if this host's allowance is low and disk usage has changed significantly. Called after a
+    /// process handles an input.
     pub(super) fn refresh_allowance_if_low(&mut self, host: HostId) {
         let disk = &mut self.hosts[host.0 as usize].disk;
         if disk.allowance_mut().is_none_or(|allowance| allowance.left >= LOW_BYTES) {

@@ -21,7 +21,8 @@ pub(super) struct ExternalClients {
 }
 
 impl ExternalClients {
-    /// Queues an input for an external client. Inputs for processes that have exited are dropped.
+    /// Queues an input if it is addressed to `EXTERNAL_PID`. Any other PID belongs to a process that has exited, so its input
+    /// is dropped.
     pub(super) fn receive(&mut self, pid: Pid, input: Input) {
         if pid != EXTERNAL_PID {
             return;

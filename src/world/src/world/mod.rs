@@ -41,15 +41,15 @@ pub struct WorldConfig {
     pub seed: u64,
     /// The wall clock at the start, in milliseconds since 1970.
     pub start_ms: i64,
-    /// The virtual time at the start: later than zero when disks of an earlier run are restored.
+    /// The initial virtual time. It is greater than zero when the disks of an earlier run are restored.
     pub start: Time,
     /// The minimum latency between two hosts, in microseconds.
     pub latency_us: u64,
     /// The maximum random delay added to the latency, in microseconds.
     pub jitter_us: u64,
-    /// How long a flush takes, in microseconds.
+    /// The duration of a flush, in microseconds.
     pub flush_us: u64,
-    /// How long written bytes stay in the page cache before the operating system flushes them, in microseconds.
+    /// The delay before the operating system flushes dirty pages, in microseconds.
     pub writeback_us: u64,
 }
 
@@ -82,10 +82,10 @@ struct Host {
 struct Slot {
     process: Box<dyn Process>,
     host: HostId,
-    /// The host whose disk has the files that its output is redirected to.
+    /// The host whose disk receives the process's output when it is redirected to a file.
     output_host: HostId,
     stdio: crate::Stdio,
-    /// The pipe ends that it holds in addition to its standard streams.
+    /// The pipe ends that the process holds in addition to its standard streams.
     ends: Ends,
     reads_stdin: bool,
     started: bool,
@@ -95,7 +95,7 @@ struct Slot {
     wake: Option<Time>,
     /// The time of the earliest queued `Wake` event. If that is before `wake`, the event is rescheduled when it fires.
     queued_wake: Option<Time>,
-    /// Inputs that arrived while it was stopped or still starting.
+    /// Inputs that arrived while the process was stopped or still starting.
     backlog: VecDeque<Input>,
 }
 
@@ -145,7 +145,7 @@ pub struct World {
 const MAX_EVENTS_PER_INSTANT: u32 = 2_000_000;
 
 impl World {
-    /// An empty world.
+    /// Creates an empty world.
     pub fn new(config: WorldConfig) -> World {
         // Another world has usually just been dropped, so free its extents.
         crate::disk::free_unused();
@@ -179,7 +179,7 @@ impl World {
         }
     }
 
-    /// Adds a machine with an empty disk.
+    /// Adds a host with an empty disk.
     pub fn add_host(&mut self, name: &str) -> HostId {
         let id = HostId(self.hosts.len() as u32);
         self.hosts.push(Host {
@@ -199,12 +199,12 @@ impl World {
         self.ports.insert(port, host);
     }
 
-    /// All machines.
+    /// The IDs of all hosts.
     pub fn hosts(&self) -> impl Iterator<Item = HostId> + use<> {
         (0..self.hosts.len() as u32).map(HostId)
     }
 
-    /// Flushes every host's page cache, like `sync`.
+    /// Flushes each host's page cache, like `sync`. Failing disks are skipped.
     pub fn sync(&mut self) {
         self.hosts.iter_mut().for_each(|host| host.disk.write_back());
     }
@@ -224,7 +224,7 @@ impl World {
         &self.hosts[host.0 as usize].disk
     }
 
-    /// The host's disk, to restore or prepare it before its processes start.
+    /// Mutable access to the host's disk, for example to restore it before the host's processes start.
     pub fn disk_mut(&mut self, host: HostId) -> &mut Disk {
         &mut self.hosts[host.0 as usize].disk
     }
@@ -234,7 +234,7 @@ impl World {
         self.queue.count()
     }
 
-    /// Virtual time.
+    /// The current virtual time.
     pub fn now(&self) -> Time {
         self.now
     }
@@ -298,7 +298,7 @@ impl World {
 
     /// Like [`World::take_trace`], but swaps in an empty vector to reuse its allocation.
     pub fn swap_trace(&mut self, emptied: &mut Vec<TraceEvent>) {
-        assert!(emptied.is_empty(), "a trace is taken whole");
+        assert!(emptied.is_empty(), "the replacement trace buffer must be empty");
         if let Some(trace) = &mut self.trace {
             std::mem::swap(trace, emptied);
         }
@@ -314,7 +314,7 @@ impl World {
         self.schedule(self.now, Event::Input { pid, input: Input::HostAnswered { code, text } });
     }
 
-    /// When the next event is due.
+    /// The time of the next event, if any.
     pub fn next_event_at(&self) -> Option<Time> {
         self.queue.next_at()
     }

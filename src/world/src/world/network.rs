@@ -16,13 +16,13 @@ const LOOPBACK_LATENCY_US: u64 = 20;
 /// A TCP segment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Segment {
-    /// The client asks for a connection.
+    /// A connection request from the client.
     Syn,
-    /// The server's host accepted.
+    /// The server accepted the connection.
     SynAck,
-    /// The server's host has no listener, or no such connection any more.
+    /// No process listens on the port, or the sender's end of the connection no longer exists.
     Reset,
-    /// A frame.
+    /// A frame of application data.
     Frame(Bytes),
     /// The sender closed the connection.
     Fin,
@@ -54,7 +54,7 @@ impl Endpoint {
     }
 }
 
-/// A connection; `client` opened it.
+/// A TCP connection from `client` to `server`.
 #[derive(Clone, Debug)]
 pub(super) struct Connection {
     port: u16,
@@ -298,7 +298,7 @@ impl World {
         self.deliver(pid, input);
     }
 
-    /// Closes one end. The peer receives a FIN after the frames already sent.
+    /// Closes one end. If the peer's end is open, it receives a FIN after the frames already sent.
     pub(super) fn close(&mut self, pid: Pid, id: ConnectionId) {
         let Some(connection) = self.connections.get_mut(&id) else { return };
         let is_client = connection.client.pid == Some(pid);

@@ -5,7 +5,7 @@
 use super::{Host, World};
 use crate::{Disk, HostId};
 
-/// The disks of all hosts but one, in the hosts' order.
+/// The disks of all hosts except one, ordered by host ID.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct OtherDisks<'a> {
     before: &'a [Host],
@@ -16,14 +16,14 @@ impl<'a> OtherDisks<'a> {
     /// Splits `hosts` into the mutable disk of `host` and the other disks.
     pub(super) fn split_mut(hosts: &'a mut [Host], host: HostId) -> (&'a mut Disk, OtherDisks<'a>) {
         let (before, rest) = hosts.split_at_mut(host.0 as usize);
-        let [own, after @ ..] = rest else { panic!("a process runs on a host that is there") };
+        let [own, after @ ..] = rest else { panic!("unknown host") };
         (&mut own.disk, OtherDisks { before, after })
     }
 
     /// The immutable version of `split_mut`.
     fn split(hosts: &'a [Host], host: HostId) -> (&'a Disk, OtherDisks<'a>) {
         let (before, rest) = hosts.split_at(host.0 as usize);
-        let [own, after @ ..] = rest else { panic!("somebody looks from a host that is there") };
+        let [own, after @ ..] = rest else { panic!("unknown host") };
         (&own.disk, OtherDisks { before, after })
     }
 

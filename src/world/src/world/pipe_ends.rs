@@ -49,7 +49,7 @@ impl World {
         }
     }
 
-    /// Makes a process the reader of a pipe that it holds: its standard input, or another.
+    /// Makes a process the reader of a pipe that it holds. The pipe may be the process's standard input.
     pub(super) fn claim_pipe(&mut self, pid: Pid, id: PipeId) {
         let Some(slot) = self.slots.get(&pid) else { return };
         let reader = PipeReader { pid, as_stdin: slot.stdio.stdin == Source::Pipe(id) };

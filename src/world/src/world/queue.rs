@@ -16,7 +16,7 @@ pub(super) struct Queue {
 }
 
 impl Queue {
-    /// When the first event is due.
+    /// The time of the earliest event, if any.
     pub(super) fn next_at(&self) -> Option<Time> {
         self.heap.peek().map(|Reverse((at, ..))| *at)
     }
@@ -31,7 +31,7 @@ impl Queue {
             }
             None => {
                 self.events.push(Some(event));
-                u32::try_from(self.events.len() - 1).expect("fewer events than four billion")
+                u32::try_from(self.events.len() - 1).expect("the slab index fits in a u32")
             }
         };
         self.heap.push(Reverse((at, self.sequence, slot)));
@@ -48,7 +48,7 @@ impl Queue {
             return None;
         }
         let Reverse((at, sequence, slot)) = self.heap.pop()?;
-        let event = self.events[slot as usize].take().expect("each key has its event");
+        let event = self.events[slot as usize].take().expect("every heap key has an event");
         self.free.push(slot);
         Some((at, sequence, event))
     }

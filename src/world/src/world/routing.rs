@@ -10,7 +10,7 @@ use crate::{
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Listener {
     pid: Pid,
-    /// `None` for all interfaces.
+    /// The interface that the listener is bound to, or `None` for all interfaces.
     interface: Option<Interface>,
 }
 
@@ -25,7 +25,7 @@ impl World {
         self.containers.for_host(host).is_some()
     }
 
-    /// Name resolution as a running process sees it.
+    /// The name resolver for a process. An unknown PID gets the default resolver.
     pub fn resolver(&self, pid: Pid) -> Resolver<'_> {
         self.infos.get(&pid).map(|info| self.containers.resolver(pid, info.host)).unwrap_or_default()
     }
@@ -35,7 +35,7 @@ impl World {
         self.listeners.keys().filter(move |(_, owner)| *owner == host).map(|(port, _)| *port)
     }
 
-    /// Reports the address that a process connects to, and whether a listener is there.
+    /// Traces a connection attempt and its expected error, if any. Does nothing in a world without containers.
     pub(super) fn trace_connecting(&mut self, pid: Pid, name: &str, port: u16) {
         if !self.resolver(pid).has_containers() {
             return;
@@ -75,12 +75,13 @@ impl World {
         listener.interface.is_none_or(|own| own == interface).then_some(listener.pid)
     }
 
-    /// Where a connection to a port of the machine's `localhost` goes. Docker forwards a published port over the bridge.
+    /// Resolves a `localhost` port outside the containers to a host and interface. Docker forwards a published port over the
+    /// bridge.
     pub(super) fn route_to_machine(&self, from: HostId, port: u16) -> (HostId, Interface) {
         (self.ports.get(&port).copied().unwrap_or(from), Interface::Bridge)
     }
 
-    /// Where a process's connection to `name:port` goes.
+    /// Resolves `name:port` to the host and interface that a connection from `pid` reaches.
     pub(super) fn route(&self, pid: Pid, name: &str, port: u16) -> Result<(HostId, Interface), ConnectError> {
         let from = self.infos.get(&pid).ok_or(ConnectError::Refused)?.host;
         let is_container = |host| self.is_container(host);
@@ -90,7 +91,8 @@ impl World {
             Target::Machine if is_container(from) && !self.ports.contains_key(&port) => Err(ConnectError::Refused),
             Target::Machine => Ok(self.route_to_machine(from, port)),
             Target::Loopback(own) => {
-                // Controllers and ZooKeeper have no containers: a server reaches them as if they ran in its own.
+                // Controllers and ZooKeeper have no containers. A server in a container reaches them on `localhost`, like
+                // sidecars.
                 let sidecar = self.ports.get(&port).copied().filter(|host| is_container(from) && !is_container(*host));
                 Ok((sidecar.or(own).ok_or(ConnectError::Refused)?, Interface::Loopback))
             }

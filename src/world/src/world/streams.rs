@@ -27,7 +27,8 @@ impl Terminal {
     }
 }
 
-/// A pipe: one reader, any number of writers and of processes that merely hold its reading end for a child.
+/// A pipe with at most one active reader and any number of writers. Other processes may hold the read end without reading, for
+/// example to pass it to a child.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Pipe {
     pub(super) reader: Option<PipeReader>,
@@ -43,7 +44,7 @@ pub(super) struct Pipe {
 }
 
 impl Pipe {
-    /// Whether every process that held the reading end has exited.
+    /// Whether the read end has been closed by every process that held it.
     pub(super) fn is_broken(&self) -> bool {
         self.had_holder && self.holders == 0
     }
@@ -97,13 +98,13 @@ impl World {
         self.deliver_typed_input(id);
     }
 
-    /// Ctrl-D on an empty line.
+    /// Sends EOF to a terminal's reader, like Ctrl-D on an empty line.
     pub fn type_end_of_input(&mut self, id: TerminalId) {
         self.terminals[id.0 as usize].typed.push_back(TerminalInput::EndOfInput);
         self.deliver_typed_input(id);
     }
 
-    /// Ctrl-C: sends SIGINT to the foreground processes.
+    /// Handles Ctrl-C: discards buffered input and sends SIGINT to the foreground processes.
     pub fn type_interrupt(&mut self, id: TerminalId) {
         let terminal = &mut self.terminals[id.0 as usize];
         terminal.typed.clear();
@@ -112,7 +113,7 @@ impl World {
         }
     }
 
-    /// Ctrl-Z: stops the foreground processes that do not ignore SIGTSTP.
+    /// Handles Ctrl-Z: stops the foreground processes that do not ignore SIGTSTP.
     pub fn type_suspend(&mut self, id: TerminalId) {
         for pid in self.terminals[id.0 as usize].foreground.clone() {
             if self.slots.get(&pid).is_some_and(|slot| !slot.process.ignores_suspend()) {
@@ -297,7 +298,7 @@ impl World {
             }
             Sink::Capture(id) => self.captures.entry(*id).or_default().extend_from_slice(&data),
             Sink::Pipe(id) => {
-                // A broken pipe ends the process, and its output must come before its exit.
+                // Trace the output first, because writing to a broken pipe may terminate the process.
                 self.record(|| TraceEvent::Printed { at, pid, fd, sink: sink.clone(), data: data.clone() });
                 return self.write_pipe(pid, *id, data);
             }

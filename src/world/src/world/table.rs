@@ -120,7 +120,7 @@ impl World {
         self.slots.contains_key(&pid)
     }
 
-    /// A process's state, for views: `None` if it is gone or of another type.
+    /// Read-only access to a process's state. Returns `None` if the process has exited or is not a `T`.
     pub fn process<T: 'static>(&self, pid: Pid) -> Option<&T> {
         self.slots.get(&pid)?.process.as_any().downcast_ref()
     }
@@ -206,7 +206,7 @@ impl World {
         }
     }
 
-    /// Sends a signal from outside, as `kill` does.
+    /// Sends a signal to a process, as `kill` does.
     pub fn signal(&mut self, pid: Pid, signal: Signal) {
         let at = self.now;
         if self.infos.contains_key(&pid) {
@@ -226,7 +226,7 @@ impl World {
                 let was_running = info.state == ProcessState::Running;
                 info.state = ProcessState::Stopped;
                 let parent = info.parent;
-                self.slots.get_mut(&pid).expect("a process with its information").stopped = true;
+                self.slots.get_mut(&pid).expect("every process has a slot").stopped = true;
                 if let Some(parent) = parent.filter(|_| was_running) {
                     self.schedule(self.now, Event::Input { pid: parent, input: Input::ChildStopped { pid } });
                 }
@@ -235,7 +235,7 @@ impl World {
                 let was_stopped = info.state == ProcessState::Stopped;
                 info.state = ProcessState::Running;
                 if was_stopped {
-                    self.slots.get_mut(&pid).expect("a process with its information").stopped = false;
+                    self.slots.get_mut(&pid).expect("every process has a slot").stopped = false;
                     self.deliver_backlog(pid);
                 }
             }

@@ -1,4 +1,4 @@
-//! Tests of the world: an echo server, its clients and what faults do to them.
+//! Tests of connections, pipes and faults, mostly with an echo server and its clients.
 
 use super::*;
 use crate::{ConnectError, Context, Fault, Fd, Output, Signal, Sink, Source, SpawnSpec, Stdio};
@@ -39,7 +39,7 @@ impl Process for Echo {
     }
 }
 
-/// Sends a number every 100 ms and prints what it sees.
+/// Sends a digit every 100 ms, and prints the responses and connection errors.
 #[derive(Clone, Debug, Default)]
 struct Client {
     connection: ConnectionId,
@@ -128,7 +128,7 @@ fn reruns_and_clones_have_the_same_hash() {
 }
 
 #[test]
-fn a_killed_server_resets_its_connections_and_refuses_new_ones() {
+fn killing_a_server_closes_its_connections_and_new_ones_are_refused() {
     let mut b = fixture(false);
     b.until_ms(150);
     b.world.cause(&Fault::Signal { pid: b.server, signal: Signal::Kill });
@@ -241,7 +241,7 @@ plain_process!(Parent, "Parent", |self, cx, input| match input {
 });
 
 #[test]
-fn a_process_reads_a_pipe_of_its_own_and_an_exec_keeps_the_process() {
+fn a_parent_reads_child_output_and_exit_status_across_exec() {
     let mut world = World::new(WorldConfig::default());
     let host = world.add_host("a");
     let capture = world.new_capture();
@@ -252,7 +252,7 @@ fn a_process_reads_a_pipe_of_its_own_and_an_exec_keeps_the_process() {
 }
 
 #[test]
-fn a_lossy_link_delays_and_keeps_the_order() {
+fn a_lossy_link_delays_frames_without_reordering() {
     let mut b = fixture(false);
     let [server, laptop] = b.hosts;
     b.until_ms(1);
@@ -281,12 +281,12 @@ fn a_healed_link_delivers_the_next_retransmission() {
 }
 
 #[test]
-fn a_segment_lost_once_comes_after_the_retransmission_timeout() {
+fn a_lost_segment_arrives_after_the_retransmission_timeout() {
     let mut b = fixture(false);
     let [server, laptop] = b.hosts;
     assert_eq!(b.until_ms(50), "1");
     b.world.cause(&Fault::LoseNext { from: laptop, to: server, segments: 1 });
-    assert_eq!(b.until_ms(290), "", "the second waits for its retransmission, the third for the second");
+    assert_eq!(b.until_ms(290), "", "frame 2 awaits retransmission and blocks frame 3");
     assert_eq!(b.until_ms(310), "234");
 }
 
