@@ -13,7 +13,7 @@ pub struct BrokerConfig {
     pub version: KafkaVersion,
     /// `node.id`.
     pub node_id: i32,
-    /// The port of its listener, `PLAINTEXT://localhost:PORT`, unless `settings` has `listeners`.
+    /// The port of the broker's listener, `PLAINTEXT://localhost:PORT`, unless `settings` has `listeners`.
     pub port: u16,
     /// The cluster's id, 22 characters.
     pub cluster_id: String,
@@ -21,7 +21,7 @@ pub struct BrokerConfig {
     pub voters: Vec<(i32, u16)>,
     /// `log.dirs`: one directory, such as `node-1`, without a slash at the end.
     pub log_dir: String,
-    /// Settings of `server.properties` that differ from Kafka's defaults.
+    /// The settings from `server.properties`, which override Kafka's defaults.
     pub settings: BTreeMap<String, String>,
 }
 
@@ -31,7 +31,7 @@ impl BrokerConfig {
         self.settings.get(key).map(String::as_str).or_else(|| BrokerConfig::default_of(key))
     }
 
-    /// Kafka's default of a setting.
+    /// Returns Kafka's default value for a setting.
     pub fn default_of(key: &str) -> Option<&'static str> {
         config_key(ConfigKind::Broker, key)?.default
     }

@@ -28,7 +28,7 @@ pub(crate) struct InFlightRequest {
     pub(crate) client_id: String,
     /// The size of the request.
     pub(crate) size_bytes: u64,
-    /// When the broker read it.
+    /// The time at which the broker read the request.
     pub(crate) started: Time,
     /// For a fetch, whether a consumer or a follower sent it.
     pub(crate) fetch_type: Option<RequestType>,
@@ -45,7 +45,7 @@ struct Peer {
 /// The maximum number of queued frames per connection. A connection that exceeds it is closed.
 const MAX_QUEUED_FRAMES: usize = 1000;
 
-/// All connections.
+/// The broker's inbound connections and their pending requests.
 #[derive(Clone, Debug)]
 pub(crate) struct Connections {
     /// `socket.request.max.bytes`.
@@ -85,7 +85,7 @@ impl Connections {
         self.peers.insert(connection, Peer { other_port, ..Peer::default() });
     }
 
-    /// The port that a pending request came in on; `None` for a request of the broker to itself.
+    /// The port on which a pending request arrived, or `None` if the broker sent the request to itself.
     pub(crate) fn local_port(&self, id: RequestId, main_port: u16) -> Option<u16> {
         Some(self.peers.get(&self.connection_of(id)?)?.other_port.unwrap_or(main_port))
     }
@@ -131,7 +131,7 @@ impl Connections {
         !self.ready.is_empty()
     }
 
-    /// The next frame to work on.
+    /// Takes the next frame from a connection that has no request in progress.
     pub(crate) fn next_frame(&mut self) -> Option<(ConnectionId, Bytes)> {
         while let Some(connection) = self.ready.pop_front() {
             let Some(peer) = self.peers.get_mut(&connection) else { continue };

@@ -47,7 +47,7 @@ pub(crate) struct ControllerChannel {
     retry_at: Option<Time>,
 }
 
-/// Pause before a controller that could not be reached is tried again, in milliseconds (`retry.backoff.ms`).
+/// The backoff after a lost connection or a `NOT_CONTROLLER` error, in milliseconds (`retry.backoff.ms`).
 const BACKOFF_MS: u64 = 50;
 
 impl ControllerChannel {
@@ -55,7 +55,7 @@ impl ControllerChannel {
         ControllerChannel { client_id: format!("broker-{node_id}"), ..ControllerChannel::default() }
     }
 
-    /// Sends a request as soon as a controller is known; after `timeout_ms` it fails.
+    /// Queues a request for the active controller. The request times out after `timeout_ms`.
     pub(crate) fn call(&mut self, now: Time, purpose: Purpose, version: i16, body: RequestKind, timeout_ms: u64) {
         self.queue.push_back(Call { purpose, version, body, deadline: now.plus_millis(timeout_ms) });
     }

@@ -22,7 +22,7 @@ use ottla_world::{Context, Time};
 const ALTER_PARTITION_VERSION: i16 = 3;
 /// The timeout after which a proposal is resent, in milliseconds.
 const TIMEOUT_MS: u64 = 30_000;
-/// Pause before a proposal is sent again, in milliseconds (`AlterPartitionManager`).
+/// The backoff before a proposal is resent, in milliseconds (`AlterPartitionManager`).
 const RETRY_MS: u64 = 50;
 
 impl Broker {

@@ -1,4 +1,5 @@
-//! Broker registration, heartbeats and controlled shutdown (`BrokerLifecycleManager`). A broker registers once per incarnation.
+//! Broker registration, heartbeats and controlled shutdown (`BrokerLifecycleManager`). In KRaft mode, a broker registers once
+//! per incarnation.
 
 use crate::{
     BrokerConfig, BrokerStateName,
@@ -16,7 +17,7 @@ use ottla_wire::{
 };
 use ottla_world::{Context, Time};
 
-/// Features of a 4.3 broker: name, first and last supported level.
+/// The features that a Kafka 4.3 broker supports, as (name, minimum level, maximum level).
 const FEATURES: [(&str, i16, i16); 7] = [
     ("eligible.leader.replicas.version", 0, 1),
     ("group.version", 0, 1),
@@ -86,7 +87,7 @@ impl Lifecycle {
         self.state
     }
 
-    /// The id of its log directory.
+    /// The ID of the broker's log directory.
     pub(crate) fn directory_id(&self) -> Uuid {
         self.directory_id
     }
@@ -111,7 +112,7 @@ impl Lifecycle {
         self.register_until
     }
 
-    /// Whether no controller registered it in time (`RegistrationTimeoutEvent`).
+    /// Whether the broker has missed its registration deadline (`RegistrationTimeoutEvent`).
     pub(crate) fn is_registration_late(&self, now: Time) -> bool {
         self.register_until.is_some_and(|until| until <= now)
     }
@@ -125,7 +126,7 @@ impl Lifecycle {
         self.shutdown_deadline.is_some_and(|at| at <= now)
     }
 
-    /// Whether the metadata up to `offset` holds this registration.
+    /// Whether the metadata log up to `offset` includes this broker's registration record.
     pub(crate) fn is_caught_up(&self, offset: i64) -> bool {
         self.epoch >= 0 && offset >= self.epoch
     }

@@ -4,7 +4,7 @@ use crate::{BrokerConfig, connections::RequestId, node::Broker};
 use ottla_controller::{MetadataImage, record::Endpoint};
 use ottla_world::Context;
 
-/// The name of the listener of a broker that sets no `listeners`.
+/// The listener name to use if none is configured.
 const DEFAULT_NAME: &str = "PLAINTEXT";
 
 /// Parses one entry such as `INTERNAL://kafka:19092`. The host may be empty, or an IPv6 address in brackets.
@@ -16,7 +16,7 @@ fn parse(text: &str) -> Option<Endpoint> {
 }
 
 impl BrokerConfig {
-    /// The entries of `listeners` that are not controller listeners. Without any, `PLAINTEXT` on [`BrokerConfig::port`].
+    /// The entries of `listeners` that are not controller listeners. Defaults to `PLAINTEXT` on [`BrokerConfig::port`].
     pub fn listeners(&self) -> Vec<Endpoint> {
         let default =
             || Endpoint { name: DEFAULT_NAME.to_owned(), host: String::new(), port: self.port, security_protocol: 0 };
@@ -32,7 +32,7 @@ impl BrokerConfig {
         endpoints
     }
 
-    /// The name of the listener on which the broker connects to other brokers, in the case in which it was configured.
+    /// The name of the inter-broker listener (`inter.broker.listener.name`). It is not converted to upper case.
     pub fn inter_broker_listener(&self) -> &str {
         let name = self.settings.get("inter.broker.listener.name").map(|name| name.trim());
         name.filter(|name| !name.is_empty()).unwrap_or(DEFAULT_NAME)

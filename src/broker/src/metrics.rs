@@ -9,7 +9,8 @@ use ottla_wire::{ErrorCode, Uuid};
 use ottla_world::Time;
 use std::collections::BTreeMap;
 
-/// A meter of Kafka's `BrokerTopicMetrics`. Each exists for the whole broker, and for a topic from its first event on.
+/// A meter of Kafka's `BrokerTopicMetrics`. Each meter has a broker-wide instance, and a per-topic instance that is created on
+/// the topic's first event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum TopicMeter {
     /// Records appended as leader.
@@ -18,15 +19,15 @@ pub enum TopicMeter {
     BytesIn,
     /// Bytes of records sent to consumers.
     BytesOut,
-    /// Bytes of batches that were too large.
+    /// Bytes of batches that were rejected with `MESSAGE_TOO_LARGE`.
     BytesRejected,
     /// Attempts to append to a partition.
     TotalProduceRequests,
-    /// Attempts to append that failed.
+    /// Failed append attempts, excluding expected errors such as `NOT_LEADER_OR_FOLLOWER`.
     FailedProduceRequests,
 }
 
-/// The meters of a broker since its start.
+/// A broker's meters, which count events since it started.
 #[derive(Clone, Debug)]
 pub struct BrokerMeters {
     all_topics: [Meter; 6],
@@ -39,9 +40,9 @@ pub struct BrokerMeters {
     pub isr_shrinks: Meter,
     /// ISR changes by this leader that added a follower.
     pub isr_expands: Meter,
-    /// Marked while this broker is the ZooKeeper controller.
+    /// Unclean leader elections that this broker performed as the ZooKeeper controller.
     pub(crate) unclean_elections: Meter,
-    /// How far each follower replica was behind its leader's high watermark after its last fetch, if at all.
+    /// The lag of each follower replica behind its leader's high watermark at its last fetch. Replicas with no lag are omitted.
     follower_lag: BTreeMap<TopicIdPartition, i64>,
 }
 
@@ -60,12 +61,12 @@ impl BrokerMeters {
         }
     }
 
-    /// A meter for all topics together.
+    /// Returns the broker-wide instance of a meter.
     pub fn all_topics(&self, meter: TopicMeter) -> Meter {
         self.all_topics[meter as usize]
     }
 
-    /// A meter for each topic that has one, by topic ID.
+    /// Returns the per-topic instances of a meter, with their topic IDs.
     pub fn by_topic(&self, meter: TopicMeter) -> impl Iterator<Item = (Uuid, Meter)> {
         self.by_topic.iter().filter(move |((_, kind), _)| *kind == meter).map(|((topic, _), meter)| (*topic, *meter))
     }
@@ -75,7 +76,7 @@ impl BrokerMeters {
         self.by_topic.entry((topic, meter)).or_insert_with(|| Meter::new(now)).mark(now, events);
     }
 
-    /// Counts an attempt to append `bytes` as leader, which gave a number of records or an error.
+    /// Records an attempt to append `bytes` as leader. `outcome` is the number of records appended, or the error.
     pub(crate) fn record_append(&mut self, now: Time, topic: Uuid, bytes: u64, outcome: Result<i64, ErrorCode>) {
         self.mark(now, topic, TopicMeter::TotalProduceRequests, 1);
         match outcome {
@@ -96,7 +97,7 @@ impl BrokerMeters {
         }
     }
 
-    /// Counts a response to this broker's replica fetcher.
+    /// Records the bytes that the replica fetcher received for a partition, and the remaining lag.
     pub(crate) fn record_replication(&mut self, now: Time, topic_partition: TopicIdPartition, bytes: u64, lag: i64) {
         self.replication_bytes_in.mark(now, bytes);
         if lag > 0 {
@@ -106,7 +107,8 @@ impl BrokerMeters {
         }
     }
 
-    /// Counts the leader's pending ISR change if `isr` is its result. Changes by the controller alone are not counted.
+    /// Counts an ISR change if `isr` matches the leader's pending proposal. Changes initiated by the controller are not
+    /// counted.
     pub(crate) fn record_isr(&mut self, now: Time, partition: &Partition, isr: &[i32]) {
         let Role::Leader(leader_state) = &partition.role else { return };
         let Some(proposed) = leader_state.proposal.as_ref().map(|proposal| &proposal.isr) else { return };
@@ -125,11 +127,11 @@ impl BrokerMeters {
 /// The current values of a broker's metrics.
 #[derive(Clone, Copy, Debug)]
 pub struct BrokerMetrics<'a> {
-    /// Its meters.
+    /// The broker's meters.
     pub meters: &'a BrokerMeters,
-    /// Its replicas.
+    /// The number of replicas on the broker.
     pub partitions: u64,
-    /// The partitions that it leads. The next four fields count only these.
+    /// The number of partitions that the broker leads. The next four fields count only these partitions.
     pub leaders: u64,
     /// Partitions with fewer in-sync replicas than their replication factor.
     pub under_replicated: u64,
@@ -139,7 +141,7 @@ pub struct BrokerMetrics<'a> {
     pub at_min_isr: u64,
     /// Partitions that are being reassigned.
     pub reassigning: u64,
-    /// The largest lag of its follower replicas, in records.
+    /// The largest lag among the broker's follower replicas, in records.
     pub max_follower_lag: u64,
 }
 

@@ -1,4 +1,4 @@
-//! The broker process and its event loop. All its state comes from the network or its own disk.
+//! The broker process and its event loop. Its state comes from its configuration, the network and its own disk.
 
 use crate::{
     BrokerConfig, BrokerStateName, BrokerView, GroupView, ReplicaMarks,
@@ -42,14 +42,14 @@ use std::{
     sync::Arc,
 };
 
-/// A broker.
+/// A Kafka broker, as a process in a simulated world.
 #[derive(Clone, Debug)]
 pub struct BrokerNode {
     config: BrokerConfig,
     running: Option<Box<Broker>>,
 }
 
-/// A broker that has started.
+/// The state of a running broker.
 #[derive(Clone, Debug)]
 pub(crate) struct Broker {
     pub(crate) config: BrokerConfig,
@@ -73,12 +73,12 @@ pub(crate) struct Broker {
     /// The local results of configuration changes that are awaiting the controller's response.
     pub(crate) preprocessed_configs: BTreeMap<RequestId, Preprocessed>,
     pub(crate) loggers: Loggers,
-    /// Proposed ISRs to send again, by the partition epoch they build on.
+    /// The retry time of each ISR proposal, by partition and the partition epoch on which the proposal is based.
     pub(crate) isr_retries: BTreeMap<(TopicIdPartition, i32), Time>,
     pub(crate) log_tasks: LogTasks,
     next_checkpoint: Time,
     next_shrink: Time,
-    /// Set once a round of work has found nothing to do.
+    /// Set when a round of work produced no output other than log lines.
     idle: Option<Idle>,
     /// Whether the broker has caught up and applied the metadata. Until then, the image may be older than the local logs.
     serving: bool,
@@ -94,12 +94,12 @@ struct Idle {
 }
 
 impl BrokerNode {
-    /// A broker that has not started yet.
+    /// Creates a broker that has not started yet.
     pub fn new(config: BrokerConfig) -> BrokerNode {
         BrokerNode { config, running: None }
     }
 
-    /// The configuration that it was started with.
+    /// The broker's startup configuration.
     pub fn config(&self) -> &BrokerConfig {
         &self.config
     }
@@ -120,7 +120,7 @@ impl BrokerNode {
         self.running.iter().flat_map(|running| running.marks())
     }
 
-    /// The offsets that groups it coordinates have committed: group, topic and partition, next offset to read.
+    /// The committed offsets of the groups that this broker coordinates, as (group ID, topic partition, offset).
     pub fn committed_offsets(&self) -> impl Iterator<Item = (&str, &(String, i32), i64)> {
         self.running.iter().flat_map(|running| running.groups.committed_offsets())
     }
@@ -136,7 +136,7 @@ impl BrokerNode {
         self.running.as_ref()?.coordinates(group)
     }
 
-    /// The broker's replica of the metadata log; `None` before startup or after a disk error.
+    /// The broker's replica of the metadata log. Returns `None` in ZooKeeper mode, before startup or after a disk error.
     pub fn raft(&self) -> Option<&ottla_controller::raft::Raft> {
         self.running.as_ref()?.observer.raft()
     }
@@ -167,17 +167,17 @@ impl BrokerNode {
         self.running.as_ref().map_or(0, |running| running.connections.queued(connection))
     }
 
-    /// Its metrics, once it has started.
+    /// The broker's metrics, or `None` before startup.
     pub fn metrics(&self) -> Option<crate::BrokerMetrics<'_>> {
         self.running.as_ref().map(|running| running.metrics())
     }
 
-    /// The metrics of its requests, once it has started.
+    /// The broker's request metrics, or `None` before startup.
     pub fn request_metrics(&self) -> Option<&crate::RequestMetrics> {
         self.running.as_ref().map(|running| &running.connections.metrics)
     }
 
-    /// The controller's metrics, which every broker of a ZooKeeper cluster reports.
+    /// The controller metrics that each broker reports in ZooKeeper mode. Returns `None` in KRaft mode or before startup.
     pub fn controller_metrics(&self) -> Option<ottla_controller::ControllerMetrics> {
         self.running.as_ref()?.controller_metrics()
     }
@@ -248,7 +248,7 @@ impl Broker {
         let clean = format!("{dir}/{CLEAN_SHUTDOWN_FILE}");
         let shutdown_marker = cx.disk().read_all(&clean);
         server_log::starting(cx, config, shutdown_marker.is_some());
-        let previous_epoch = shutdown_marker.as_ref().and_then(|text| epoch_in(text)).unwrap_or(-1);
+        let previous_epoch = shutdown_marker.as_ref().and_then(|text| parse_shutdown_epoch(text)).unwrap_or(-1);
         // In combined mode, the controller uses the same node ID and log directory. The broker observes anonymously in a
         // subdirectory.
         let is_voter = config.voters.iter().any(|(id, _)| *id == config.node_id);
@@ -486,7 +486,7 @@ impl Broker {
         self.poll_zookeeper(cx);
     }
 
-    /// Sends queued requests to the controller.
+    /// Sends queued requests to the controller, and returns the purposes of those that timed out.
     fn poll_controller_client(&mut self, cx: &mut Context<'_>, controller: Option<ControllerAddress>) -> Vec<Purpose> {
         let (config, image) = (&self.config, &self.image);
         self.controller_client.poll(cx, controller, |controller| config.controller_host(image, controller))
@@ -743,13 +743,14 @@ impl Broker {
     }
 }
 
-/// The broker epoch in the marker of a clean shutdown.
-fn epoch_in(text: &[u8]) -> Option<i64> {
+/// Parses the broker epoch from the clean shutdown marker.
+fn parse_shutdown_epoch(text: &[u8]) -> Option<i64> {
     let text = std::str::from_utf8(text).ok()?;
     text.rsplit_once(':')?.1.trim_end_matches('}').trim().parse().ok()
 }
 
-/// The directory's id in `meta.properties`, which is written at the first start.
+/// Reads the log directory's ID from `meta.properties`, creating that file on the first start. In ZooKeeper mode, returns a
+/// random ID.
 fn directory_id(cx: &mut Context<'_>, config: &BrokerConfig) -> Uuid {
     let path = format!("{}/meta.properties", config.log_dir);
     let text = cx.disk().read_all(&path).unwrap_or_default();
@@ -767,7 +768,7 @@ fn directory_id(cx: &mut Context<'_>, config: &BrokerConfig) -> Uuid {
     });
     stored_id.unwrap_or_else(|| match format_directory(cx, &config.log_dir, config.node_id, &config.cluster_id) {
         Ok(id) => id,
-        // The disk error surfaces when the first log is written.
+        // Disk errors are left to `halt_on_disk_error`.
         Err(_) => Uuid::from_bytes(cx.rng().uuid_bytes()),
     })
 }

@@ -1,7 +1,7 @@
 //! Inter-broker requests other than replica fetches (`InterBrokerSendThread`): transaction markers and verification, share
 //! partition state, and end offsets. Each instance has its own connections.
 //!
-//! A request completes once, with a response or with `None` after a disconnect or timeout.
+//! A request completes with its response, or with `None` if it fails, for example after a disconnect or timeout.
 
 use crate::connections::RequestId;
 use bytes::Bytes;
@@ -58,7 +58,7 @@ impl<E> Peers<E> {
         }
     }
 
-    /// Sends a request to a broker.
+    /// Queues a request for a broker, which may be this one.
     pub(crate) fn call(&mut self, now: Time, broker: i32, purpose: E, version: i16, body: RequestKind) {
         if broker == self.me {
             return self.local_queue.push_back((purpose, version, body));
@@ -67,12 +67,12 @@ impl<E> Peers<E> {
         self.peers.entry(broker).or_insert_with(Peer::new).queue.push_back(Call { purpose, version, body, deadline });
     }
 
-    /// Whether a request to `broker` is queued or in flight.
+    /// Whether a request to the given remote broker is queued or in flight.
     pub(crate) fn is_busy(&self, broker: i32) -> bool {
         self.peers.get(&broker).is_some_and(|peer| !peer.queue.is_empty() || !peer.in_flight.is_empty())
     }
 
-    /// The next request of this broker to itself.
+    /// Takes the next request that this broker has addressed to itself.
     pub(crate) fn next_local(&mut self) -> Option<(E, i16, RequestKind)> {
         self.local_queue.pop_front()
     }
@@ -113,7 +113,7 @@ impl<E> Peers<E> {
         true
     }
 
-    /// Opens connections, sends queued requests and fails those that timed out.
+    /// Opens connections and sends queued requests. If a request has timed out, all requests to that broker fail.
     pub(crate) fn poll(&mut self, cx: &mut Context<'_>, image: &MetadataImage, listener: &str) {
         for (broker, peer) in &mut self.peers {
             let timed_out = peer.queue.iter().chain(peer.in_flight.values()).any(|call| call.deadline <= cx.now());

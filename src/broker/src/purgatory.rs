@@ -21,7 +21,7 @@ pub(crate) struct DelayedProduce {
     pub(crate) slots: BTreeMap<TopicIdPartition, (usize, usize)>,
 }
 
-/// A fetch that waits for bytes.
+/// A fetch that is waiting for `min_bytes` of data.
 #[derive(Clone, Debug)]
 pub(crate) struct DelayedFetch {
     pub(crate) deadline: Time,
@@ -33,7 +33,7 @@ pub(crate) struct DelayedFetch {
 #[derive(Clone, Debug)]
 pub(crate) struct DelayedDelete {
     pub(crate) deadline: Time,
-    /// The log start offset each partition has to reach, with topic and partition in the response.
+    /// The log start offset that each partition must reach, and its topic index and partition index in the response.
     pub(crate) pending_partitions: BTreeMap<TopicIdPartition, (i64, usize, usize)>,
     pub(crate) response: DeleteRecordsResponse,
 }

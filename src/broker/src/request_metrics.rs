@@ -1,13 +1,13 @@
-//! How long the broker's requests take, in virtual time (Kafka's `RequestMetrics`).
+//! The broker's request rates and latencies, in virtual time (Kafka's `RequestMetrics`).
 
 use ottla_controller::Meter;
 use ottla_wire::{ApiKey, RequestKind};
 use ottla_world::Time;
 
-/// The number of samples for percentiles. Every checkpoint copies them.
+/// The number of samples kept for percentiles. It is small because every checkpoint of the simulation copies them.
 const MAX_SAMPLES: usize = 128;
 
-/// The `request` key of a metric. A fetch counts as `Fetch` and as one of the other two.
+/// The `request` tag of a metric. A fetch is counted under `Fetch` and also under `FetchConsumer` or `FetchFollower`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RequestType {
     /// Any request of this API.
@@ -19,7 +19,7 @@ pub enum RequestType {
 }
 
 impl RequestType {
-    /// The second type of a fetch. `None` for other requests.
+    /// Returns `FetchConsumer` or `FetchFollower` for a Fetch request, and `None` for other requests.
     pub(crate) fn for_fetch(request: &RequestKind) -> Option<RequestType> {
         let RequestKind::Fetch(fetch) = request else { return None };
         let is_follower = fetch.replica_id.0 >= 0 || fetch.replica_state.replica_id.0 >= 0;
@@ -27,19 +27,19 @@ impl RequestType {
     }
 }
 
-/// Durations in whole milliseconds, since the broker started.
+/// A histogram of the durations recorded since the broker started, in whole milliseconds.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Histogram {
     /// The number of values.
     pub count: u64,
-    /// The smallest value, or 0.
+    /// The smallest value, or 0 if the histogram is empty.
     pub min: u32,
-    /// The largest value, or 0.
+    /// The largest value, or 0 if the histogram is empty.
     pub max: u32,
     /// The sum of the values.
     pub sum: f64,
-    /// The sum of their squares.
+    /// The sum of the squared values.
     pub sum_of_squares: f64,
     /// The latest values, in no particular order.
     pub recent: Vec<u32>,
@@ -68,7 +68,7 @@ pub struct RequestTimes {
     pub total: Histogram,
     /// The time for which a quota muted the connection afterwards.
     pub throttle: Histogram,
-    /// The requests of each API version.
+    /// The request rate for each API version.
     pub by_version: Vec<(i16, Meter)>,
 }
 
@@ -79,7 +79,7 @@ pub struct RequestMetrics {
 }
 
 impl RequestMetrics {
-    /// The types that have had a request.
+    /// The metrics of each request type that has at least one completed request.
     pub fn by_type(&self) -> &[(RequestType, RequestTimes)] {
         &self.by_type
     }

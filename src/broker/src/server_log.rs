@@ -1,6 +1,7 @@
-//! The broker's lines for `server.log` that need more than a fact contains. The lab renders the others from facts.
+//! Writes the `server.log` lines that need more detail than a `Fact` contains. The lab generates the other lines from facts.
 //!
-//! The wording is Kafka 4.3's. `...` replaces fields that the engine does not have.
+//! The messages follow Kafka 4.3, except for startup and shutdown in ZooKeeper mode. `...` replaces fields that the engine does
+//! not have.
 
 use crate::{
     BrokerConfig,
@@ -20,7 +21,7 @@ fn join_ids(ids: &[i32]) -> String {
     ids.iter().map(i32::to_string).collect::<Vec<_>>().join(",")
 }
 
-/// A step of startup or shutdown.
+/// Logs a startup or shutdown message.
 pub(crate) fn server(cx: &mut Context<'_>, config: &BrokerConfig, text: &str) {
     let logger = if config.version.has_zookeeper() { "kafka.server.KafkaServer" } else { "kafka.server.BrokerServer" };
     let class = logger.trim_start_matches("kafka.server.");
@@ -118,7 +119,7 @@ pub(crate) fn isr_updated(cx: &mut Context<'_>, config: &BrokerConfig, partition
     cx.log(LogLine::info(PARTITION, text));
 }
 
-/// Logs the new segment, if an append started one.
+/// Logs a segment roll. `base_offset` is the new segment's base offset, or `None` if the log did not roll.
 pub(crate) fn rolled(cx: &mut Context<'_>, log: &PartitionLog, base_offset: Option<i64>) {
     let Some(offset) = base_offset else { return };
     let (name, dir) = (log.name(), log.dir());
@@ -134,7 +135,7 @@ pub(crate) fn append_failed(
     reason: &dyn Display,
 ) {
     use ErrorCode::{CorruptMessage, KafkaStorageError, MessageTooLarge, RecordListTooLarge};
-    // Kafka only returns these errors to the producer.
+    // Kafka returns these errors to the producer without logging them.
     if matches!(code, MessageTooLarge | RecordListTooLarge | CorruptMessage | KafkaStorageError) {
         return;
     }
@@ -144,7 +145,7 @@ pub(crate) fn append_failed(
     cx.log(LogLine::error("kafka.server.ReplicaManager", text).with_exception(exception));
 }
 
-/// How a follower lost its connection to a leader.
+/// The reason why a follower's connection to its leader failed.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum FetchFailure {
     NotConnected,

@@ -5,7 +5,7 @@ use crate::zookeeper::ZkBroker;
 use ottla_controller::{ControllerAddress, MetadataImage, MetadataObserver, MetadataUpdate, raft::Raft};
 use ottla_world::{Context, Input, Time};
 
-/// Where records come from.
+/// The source of a broker's metadata records.
 #[derive(Clone, Debug)]
 pub(crate) enum MetadataSource {
     Quorum(Box<MetadataObserver>),
@@ -56,7 +56,7 @@ impl MetadataSource {
         }
     }
 
-    /// The offset of the last record taken, or -1.
+    /// The offset up to which the broker has metadata, or -1 if it has none.
     pub(crate) fn metadata_offset(&self) -> i64 {
         match self {
             MetadataSource::Quorum(observer) => observer.metadata_offset(),

@@ -7,35 +7,35 @@ use uuid::Uuid;
 /// A broker's own view of its lifecycle state (`BrokerState`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BrokerStateName {
-    /// Reads its logs, catches up with the metadata log; not registered.
+    /// The broker has not registered yet.
     Starting,
-    /// Registered, but fenced.
+    /// The broker is registered but fenced.
     Fenced,
-    /// Registered and unfenced.
+    /// The broker is registered and unfenced.
     Running,
-    /// Transferring leadership before it stops.
+    /// The broker is transferring its partition leadership before it stops.
     ControlledShutdown,
 }
 
 /// A replica's role in its partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReplicaRole {
-    /// Accepts writes.
+    /// The replica accepts writes.
     Leader,
-    /// Fetches from the leader.
+    /// The replica fetches from the leader.
     Follower,
-    /// Knows no leader, or its disk failed.
+    /// The partition has no known leader, or the replica's log has failed.
     Offline,
 }
 
 /// A follower's replication progress, as seen by the leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FollowerProgress {
-    /// Its log end offset, -1 before its first fetch.
+    /// The follower's log end offset, or -1 before its first fetch.
     pub log_end_offset: i64,
-    /// Its log start offset, -1 before its first fetch.
+    /// The follower's log start offset, or -1 before its first fetch.
     pub log_start_offset: i64,
-    /// When it last had all of the leader's log, in microseconds of virtual time; 0 for never.
+    /// The last time at which the follower was caught up, in microseconds of virtual time, or 0 if unknown.
     pub last_caught_up_us: u64,
 }
 
@@ -50,31 +50,31 @@ pub struct PartitionView {
     pub partition: i32,
     /// The replica's role.
     pub role: ReplicaRole,
-    /// Leader as this broker knows it, -1 for none.
+    /// The leader according to this broker, or -1 if there is none.
     pub leader: i32,
-    /// Leader epoch as this broker knows it.
+    /// The leader epoch according to this broker.
     pub leader_epoch: i32,
-    /// Partition epoch as this broker knows it.
+    /// The partition epoch according to this broker.
     pub partition_epoch: i32,
-    /// Replicas, preferred leader first.
+    /// The replicas, with the preferred leader first.
     pub replicas: Vec<i32>,
-    /// In-sync replicas, as committed.
+    /// The ISR that the controller has committed.
     pub isr: Vec<i32>,
     /// The ISR plus any replicas that the leader has proposed to add.
     pub maximal_isr: Vec<i32>,
-    /// First offset that can be read.
+    /// The first offset that can be read.
     pub log_start_offset: i64,
     /// The offset up to which consumers can read.
     pub high_watermark: i64,
     /// The offset up to which `read_committed` consumers can read.
     pub last_stable_offset: i64,
-    /// Offset of the next record.
+    /// The offset of the next record to be appended.
     pub log_end_offset: i64,
-    /// Bytes of the log.
+    /// The size of the log in bytes.
     pub size_bytes: u64,
-    /// Base offsets and sizes of its segments, oldest first.
+    /// The base offset and size of each segment, oldest first.
     pub segments: Vec<(i64, u64)>,
-    /// The other replicas' progress; known to the leader only.
+    /// The progress of each follower. It is empty unless this replica is the leader.
     pub followers: BTreeMap<i32, FollowerProgress>,
 }
 
@@ -89,13 +89,13 @@ pub struct ReplicaMarks<'a> {
     pub partition: i32,
     /// Whether this broker believes itself to be the leader.
     pub is_leader: bool,
-    /// Leader epoch as this broker knows it.
+    /// The leader epoch according to this broker.
     pub leader_epoch: i32,
     /// Whether this broker sees all replicas in the ISR and has not proposed shrinking it.
     pub is_whole: bool,
     /// The offset up to which consumers can read.
     pub high_watermark: i64,
-    /// Offset of the next record.
+    /// The offset of the next record to be appended.
     pub log_end_offset: i64,
     /// The replica's log.
     pub log: &'a ottla_log::PartitionLog,
@@ -108,12 +108,12 @@ pub enum GroupKind {
     Classic,
     /// The coordinator computes the assignment (KIP-848).
     Consumer,
-    /// Members share partitions, record by record (KIP-932).
+    /// Members consume from the same partitions and acknowledge records individually (KIP-932).
     Share,
 }
 
 impl GroupKind {
-    /// Its name in requests and responses.
+    /// The group type's name in requests and responses.
     pub fn name(self) -> &'static str {
         match self {
             GroupKind::Classic => "classic",
@@ -126,13 +126,13 @@ impl GroupKind {
 /// A group member.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MemberView {
-    /// Member id.
+    /// The member ID.
     pub member_id: String,
     /// `client.id`.
     pub client_id: String,
     /// `group.instance.id`, for static members.
     pub instance_id: Option<String>,
-    /// Member epoch; classic members have none.
+    /// The member epoch, or `None` in a classic group.
     pub epoch: Option<i32>,
     /// The current assignment.
     pub assignment: BTreeMap<String, Vec<i32>>,
@@ -143,17 +143,17 @@ pub struct MemberView {
 /// A group this broker coordinates.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GroupView {
-    /// Group id.
+    /// The group ID.
     pub group_id: String,
     /// The group type.
     pub kind: GroupKind,
-    /// Such as `Stable`.
+    /// The name of the group's state, such as `Stable`.
     pub state: String,
-    /// Generation (classic) or group epoch (the others).
+    /// The generation of a classic group, or the group epoch of a consumer or share group.
     pub generation: i32,
-    /// The group epoch that the target assignment was made for; classic groups have none.
+    /// The group epoch for which the target assignment was computed, or `None` for a classic group.
     pub assignment_epoch: Option<i32>,
-    /// Its members.
+    /// The group's members.
     pub members: Vec<MemberView>,
     /// Committed offsets by topic and partition.
     pub offsets: BTreeMap<(String, i32), i64>,
@@ -168,7 +168,7 @@ pub enum ShareRecordState {
     Acquired,
     /// Processed successfully.
     Acknowledged,
-    /// Rejected or at the delivery limit, and never delivered again.
+    /// Not eligible for further delivery, for example after being rejected or reaching the delivery limit.
     Archived,
 }
 
@@ -208,33 +208,33 @@ pub struct SharePartitionView {
     pub topic: String,
     /// The partition index.
     pub partition: i32,
-    /// The first offset whose delivery is not complete.
+    /// The share partition start offset (SPSO). No record before it will be delivered again.
     pub start_offset: i64,
     /// The first offset after the in-flight records.
     pub next_offset: i64,
-    /// The records between the two.
+    /// The in-flight records from `start_offset` up to `next_offset`.
     pub runs: Vec<ShareRunView>,
 }
 
 /// A snapshot of a broker.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BrokerView {
-    /// Node id.
+    /// The broker's node ID.
     pub node_id: i32,
     /// The lifecycle state.
     pub state: BrokerStateName,
-    /// Broker epoch of its registration, -1 before.
+    /// The broker epoch, or -1 before the broker has registered.
     pub epoch: i64,
-    /// The active controller it knows.
+    /// The ID of the active controller, if the broker knows it.
     pub controller_id: Option<i32>,
-    /// Offset of the last metadata record it replayed, -1 for none.
+    /// The offset up to which the broker has replayed metadata, or -1 if it has none.
     pub metadata_offset: i64,
     /// The broker's metadata image.
     pub metadata: Arc<MetadataImage>,
-    /// Its replicas, by topic name and partition.
+    /// The broker's replicas, sorted by topic name and partition.
     pub partitions: Vec<PartitionView>,
-    /// The groups it coordinates, by id.
+    /// The groups that the broker coordinates, sorted by `__consumer_offsets` partition and then by group ID.
     pub groups: Vec<GroupView>,
-    /// The share partitions that it leads.
+    /// The share partitions that the broker leads and has loaded.
     pub shares: Vec<SharePartitionView>,
 }

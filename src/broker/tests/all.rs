@@ -1,6 +1,6 @@
 //! Builds all suites in this folder as one binary, to link only once. Each also runs alone, such as `--test compaction_storm`.
 
-#![allow(clippy::duplicate_mod, reason = "each suite brings what it shares with others")]
+#![allow(clippy::duplicate_mod, reason = "each suite declares the shared modules")]
 
 #[path = "beside_zookeeper.rs"]
 mod beside_zookeeper;

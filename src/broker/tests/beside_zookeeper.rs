@@ -21,16 +21,16 @@ const VERSIONS: [KafkaVersion; 2] = [KafkaVersion::V2_8, KafkaVersion::V3_9];
 
 /// The data of a znode.
 fn node(c: &Cluster, path: &str) -> Option<Vec<u8>> {
-    let server = c.world.process::<ServerNode>(c.pids[&ZOOKEEPER]).expect("it runs");
+    let server = c.world.process::<ServerNode>(c.pids[&ZOOKEEPER]).expect("the node is running");
     server.tree()?.node(path).map(|node| node.data.clone().unwrap_or_default().to_vec())
 }
 
 fn state(c: &Cluster, topic: &str, partition: i32) -> PartitionNode {
     let data = node(c, &state_path(topic, partition)).expect("the partition has a state");
-    PartitionNode::from_json(&data).expect("it can be read")
+    PartitionNode::from_json(&data).expect("valid JSON")
 }
 
-/// The values from the start of a partition, fetched by name.
+/// Fetches a partition from offset 0 by topic name, and returns the record values.
 fn values(c: &mut Cluster, broker: i32, topic: &str, partition: i32) -> Vec<String> {
     let requested = FetchPartition::default().with_partition(partition).with_partition_max_bytes(1 << 20);
     let request = FetchRequest::default()
@@ -67,11 +67,11 @@ fn cluster_survives_controller_failure() {
         c.signal(first, Signal::Kill);
         c.run_ms(5000);
         let alive = others(&c, first);
-        assert!(alive.iter().all(|id| controller(&c, *id) == first), "its session outlives it");
+        assert!(alive.iter().all(|id| controller(&c, *id) == first), "the session has not expired yet");
         c.until("there is another controller", 40_000, |c| {
             alive.iter().all(|id| controller(c, *id) != first && alive.contains(&controller(c, *id)))
         });
-        c.until("the others lead everything", 10_000, |c| (0..3).all(|p| alive.contains(&c.leader("orders", p))));
+        c.until("all leaders have moved", 10_000, |c| (0..3).all(|p| alive.contains(&c.leader("orders", p))));
         assert_eq!(node(&c, "/controller_epoch").as_deref(), Some(&b"2"[..]));
         for partition in 0..3 {
             let state = state(&c, "orders", partition);
@@ -84,7 +84,7 @@ fn cluster_survives_controller_failure() {
         c.create("payments", 2, 2, &[]);
 
         c.start_node(first);
-        c.until("it is in sync again", 60_000, |c| {
+        c.until("the broker rejoins the ISR", 60_000, |c| {
             (0..3).all(|partition| state(c, "orders", partition).isr.len() == 3)
         });
         assert_eq!(node(&c, "/controller_epoch").as_deref(), Some(&b"2"[..]));
@@ -92,7 +92,7 @@ fn cluster_survives_controller_failure() {
 }
 
 #[test]
-fn a_topic_that_is_deleted_leaves_nothing() {
+fn deleting_a_topic_removes_its_znodes_and_replicas() {
     for version in VERSIONS {
         let mut c = Cluster::start_with_zookeeper(version, 2, &[]);
         c.create("gone", 2, 2, &[]);
@@ -120,13 +120,13 @@ fn topic_deletion_waits_for_offline_replicas() {
     c.create("payments", 1, 3, &[]);
     let offline = (2..=3).find(|id| *id != controller(&c, 1)).unwrap();
     c.signal(offline, Signal::Terminate);
-    c.until("it ends", 3000, |c| !c.world.is_alive(c.pids[&offline]));
+    c.until("the broker exits", 3000, |c| !c.world.is_alive(c.pids[&offline]));
     c.run_ms(500);
     assert_eq!(delete(&mut c, "payments"), ErrorCode::None);
     c.run_ms(3000);
     assert!(node(&c, "/brokers/topics/payments").is_some() && node(&c, "/admin/delete_topics/payments").is_some());
     c.start_node(offline);
-    c.until("it is gone", 10_000, |c| node(c, "/brokers/topics/payments").is_none());
+    c.until("the deletion completes", 10_000, |c| node(c, "/brokers/topics/payments").is_none());
     c.run_ms(1000);
     assert_eq!(node(&c, "/admin/delete_topics/payments"), None);
     assert!((1..=3).all(|id| c.view(id).is_some_and(|view| view.partitions.is_empty())));
@@ -135,7 +135,7 @@ fn topic_deletion_waits_for_offline_replicas() {
 /// As recorded from 2.8.2: the leader epoch rises by one when the reassignment starts, and by two when the old replica is
 /// removed.
 #[test]
-fn a_partition_moves() {
+fn reassignment_moves_a_replica_and_bumps_the_leader_epoch() {
     let mut c = Cluster::start_with_zookeeper(KafkaVersion::V2_8, 3, &[]);
     c.create_at("orders", &[1, 2]);
     let replicas = Some(vec![3.into(), 1.into()]);
@@ -145,7 +145,7 @@ fn a_partition_moves() {
     let to = controller(&c, 1);
     c.call(to, 0, &RequestKind::AlterPartitionReassignments(request));
     let moved = |c: &Cluster| TopicNode::from_json(&node(c, &topic_path("orders")).unwrap()).unwrap();
-    c.until("it has moved", 10_000, |c| moved(c).partitions[&0] == [3, 1]);
+    c.until("the reassignment completes", 10_000, |c| moved(c).partitions[&0] == [3, 1]);
     c.run_ms(1000);
     let state = state(&c, "orders", 0);
     assert_eq!((state.leader, state.leader_epoch, &state.isr[..]), (1, 3, &[1, 3][..]));
@@ -154,15 +154,15 @@ fn a_partition_moves() {
 }
 
 #[test]
-fn a_broker_that_stops_hands_over_first() {
+fn controlled_shutdown_moves_leadership_and_shrinks_the_isr() {
     for version in VERSIONS {
         let mut c = Cluster::start_with_zookeeper(version, 3, &[]);
         c.create("orders", 3, 3, &[]);
         let stopping = (1..=3).find(|id| *id != controller(&c, 1)).unwrap();
         c.signal(stopping, Signal::Terminate);
-        c.until("it ends", 3000, |c| !c.world.is_alive(c.pids[&stopping]));
+        c.until("the broker exits", 3000, |c| !c.world.is_alive(c.pids[&stopping]));
         c.run_ms(500);
-        assert_eq!(node(&c, &format!("/brokers/ids/{stopping}")), None, "its session ended with it");
+        assert_eq!(node(&c, &format!("/brokers/ids/{stopping}")), None, "the session was closed");
         for partition in 0..3 {
             let state = state(&c, "orders", partition);
             assert!(state.leader != stopping && !state.isr.contains(&stopping), "{state:?}");
@@ -181,7 +181,7 @@ fn broker_applies_controller_updates_after_session_expiry() {
         c.create_at("orders", &[offline]);
         c.run_ms(15_000);
         links.iter().for_each(|(from, to)| c.world.cause(&Fault::HealLink { from: *from, to: *to }));
-        c.until("it leads the topic", 30_000, |c| {
+        c.until("the broker hosts the topic", 30_000, |c| {
             c.view(offline).is_some_and(|view| view.partitions.iter().any(|partition| partition.topic == "orders"))
         });
         assert_eq!(c.leader("orders", 0), offline);
@@ -194,18 +194,19 @@ fn a_broker_is_ready_once_it_knows_its_topics() {
         let mut c = Cluster::start_with_zookeeper(version, 1, &[]);
         c.create("orders", 1, 1, &[]);
         c.signal(1, Signal::Terminate);
-        c.until("it ends", 3000, |c| !c.world.is_alive(c.pids[&1]));
+        c.until("the broker exits", 3000, |c| !c.world.is_alive(c.pids[&1]));
         c.start_node(1);
         let broker = |c: &Cluster| c.world.process::<BrokerNode>(c.pids[&1]).cloned();
         while !broker(&c).is_some_and(|broker| broker.is_ready()) {
             c.run_ms(1);
         }
-        let known = broker(&c).and_then(|broker| broker.metadata().cloned()).expect("it works with some");
+        let known = broker(&c).and_then(|broker| broker.metadata().cloned()).expect("a ready broker has metadata");
         assert!(known.topic("orders").is_some(), "{version:?}");
     }
 }
 
-/// The controller may never learn a write's outcome, and sees all other changes at once when it reconnects.
+/// After a ZooKeeper restart, the controller may not know whether its last write succeeded, and it sees all other changes at
+/// once.
 #[test]
 fn controller_recovers_from_a_zookeeper_restart() {
     let mut c = Cluster::start_with_zookeeper(KafkaVersion::V2_8, 3, &[("zookeeper.session.timeout.ms", "6000")]);
@@ -223,11 +224,11 @@ fn controller_recovers_from_a_zookeeper_restart() {
         c.signal(ZOOKEEPER, Signal::Kill);
         c.run_ms(500);
         c.start_node(ZOOKEEPER);
-        c.until("it ends", 60_000, |c| !c.world.is_alive(c.pids[&stopping]));
+        c.until("the broker exits", 60_000, |c| !c.world.is_alive(c.pids[&stopping]));
         // Wait for the previous incarnation's ephemeral znode to expire.
         c.run_ms(10_000);
         c.start_node(stopping);
-        c.until("it is in sync again", 60_000, |c| (0..3).all(|partition| members(c, partition) == 3));
+        c.until("the broker rejoins the ISR", 60_000, |c| (0..3).all(|partition| members(c, partition) == 3));
     }
 }
 
@@ -261,7 +262,7 @@ fn responses_match_the_recorded_broker() {
         c.run_ms(100);
     }
     let (mut name, mut failures, mut response) = (String::new(), String::new(), None);
-    for line in recording.expect("the file is there").lines() {
+    for line in recording.expect("the recording exists").lines() {
         match line.split_once(' ') {
             Some(("#", text)) => text.clone_into(&mut name),
             Some((">", frame)) => response = c.send_frame(1, bytes_of(frame).into()),

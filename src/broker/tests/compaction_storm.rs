@@ -24,13 +24,13 @@ fn table(cluster: &Cluster, id: i32) -> (BTreeMap<String, u64>, u64) {
     for path in disk.list(&prefix).filter(|path| path.ends_with(".log")) {
         for batch in Batches::strict(disk.read_all(path).unwrap_or_default()) {
             let batch = batch.expect("whole batches");
-            batch.verify_crc().expect("sound batches");
-            for record in batch.records(&Limits::default()).expect("sound records") {
+            batch.verify_crc().expect("a valid CRC");
+            for record in batch.records(&Limits::default()).expect("valid records") {
                 assert!(record.offset > offset, "offsets increase in {path}");
                 offset = record.offset;
                 let text =
-                    |bytes: Option<Bytes>| String::from_utf8(bytes.expect("is there").to_vec()).expect("is text");
-                table.insert(text(record.key), text(record.value).parse().expect("is a number"));
+                    |bytes: Option<Bytes>| String::from_utf8(bytes.expect("not null").to_vec()).expect("valid UTF-8");
+                table.insert(text(record.key), text(record.value).parse().expect("a number"));
                 count += 1;
             }
         }
@@ -89,7 +89,7 @@ fn storm(seed: u64) {
             // Unacknowledged records may also be present.
             assert!(found.get(key).is_some_and(|last| last >= value), "seed {seed}, broker {id}: {key} in {found:?}");
         }
-        assert!(count < written, "seed {seed}, broker {id}: nothing was compacted of {written}");
+        assert!(count < written, "seed {seed}, broker {id}: none of {written} records was compacted");
         assert_eq!(found, table(&cluster, 1).0, "seed {seed}, broker {id}");
     }
 }

@@ -66,7 +66,7 @@ fn other_requests(value: i64) -> Vec<(i16, RequestKind)> {
 }
 
 #[test]
-fn odd_values_do_no_harm() {
+fn edge_values_leave_the_log_and_isr_intact() {
     let mut cluster = Cluster::start(1, 2, &[]);
     let topic = cluster.create("orders", 1, 2, &[]);
     let leader = cluster.leader("orders", 0);
@@ -77,7 +77,7 @@ fn odd_values_do_no_harm() {
             requests.push((17, fetch(topic, value, replica)));
         }
         for (version, request) in requests {
-            let frame = encode_request(version, 1, None, &request).expect("it can be written");
+            let frame = encode_request(version, 1, None, &request).expect("the request encodes");
             for broker in [1, 2] {
                 cluster.send_frame(broker, frame.clone());
             }

@@ -20,7 +20,7 @@ fn error(code: i16) -> ErrorCode {
     ErrorCode::from_code(code)
 }
 
-/// One record with a key, at the world's time.
+/// Builds a batch with one keyed record, timestamped with the current simulated time.
 fn keyed_batch(cluster: &Cluster, key: &str, value: Option<&str>) -> Bytes {
     let mut builder = BatchBuilder::new(Compression::None, None, TimestampType::CreateTime);
     let timestamp = cluster.world.wall_ms(cluster.host(1));
@@ -61,13 +61,13 @@ fn retention_runs_on_every_replica_and_delays_file_deletion() {
         cluster.run_ms(10_000);
     }
     assert_eq!(cluster.partition(leader, "clicks", 0).segments.len(), 2);
-    cluster.until("the first segment goes everywhere", 5000, |c| {
+    cluster.until("every replica deletes the first segment", 5000, |c| {
         (1..=3).all(|id| c.partition(id, "clicks", 0).log_start_offset == 1)
     });
     assert_eq!(error(cluster.fetch(leader, topic, 0, 0).error_code), ErrorCode::OffsetOutOfRange);
     let deleted = |c: &Cluster, id| files(c, id, "clicks-0/").iter().any(|path| path.ends_with(".deleted"));
     assert!((1..=3).all(|id| deleted(&cluster, id)));
-    cluster.until("the files go", 6000, |c| (1..=3).all(|id| !deleted(c, id)));
+    cluster.until("the files are deleted", 6000, |c| (1..=3).all(|id| !deleted(c, id)));
     // The active segment is eventually deleted too, and offsets continue from its end.
     cluster.until("the log is empty", 20_000, |c| (1..=3).all(|id| c.partition(id, "clicks", 0).log_start_offset == 2));
     assert_eq!(cluster.produce(leader, "clicks", 0, &["c"], -1).base_offset, 2);
@@ -82,7 +82,7 @@ fn changed_retention_applies_at_the_next_check() {
     cluster.run_ms(5000);
     assert_eq!(cluster.partition(1, "clicks", 0).log_start_offset, 0);
     alter(&mut cluster, "clicks", "retention.ms", "3000");
-    cluster.until("it is in force", 2100, |c| c.partition(1, "clicks", 0).log_start_offset == 1);
+    cluster.until("the new retention applies", 2100, |c| c.partition(1, "clicks", 0).log_start_offset == 1);
 }
 
 #[test]
@@ -108,7 +108,7 @@ fn every_replica_compacts_and_checkpoints_independently() {
     let batch = keyed_batch(&cluster, "zoe", Some("1"));
     cluster.produce_batch(leader, "salaries", 0, batch, -1);
     let one = keyed_batch(&cluster, "mark", Some("1")).len() as u64;
-    cluster.until("it is clean everywhere", 3000, |c| {
+    cluster.until("every replica is compacted", 3000, |c| {
         (1..=2).all(|id| c.partition(id, "salaries", 0).size_bytes == before - 2 * one + one - 1)
     });
     for id in 1..=2 {
@@ -122,7 +122,7 @@ fn every_replica_compacts_and_checkpoints_independently() {
     cluster.signal(leader, Signal::Kill);
     cluster.start_node(leader);
     let size = before - 2 * one + one - 1;
-    cluster.until("it is back", 15_000, |c| {
+    cluster.until("the broker rejoins", 15_000, |c| {
         c.view(leader).is_some_and(|view| view.partitions.iter().any(|p| p.topic == "salaries" && p.size_bytes == size))
     });
 }
@@ -138,19 +138,19 @@ fn deleted_topic_name_is_reusable_before_its_files_are_removed() {
         cluster.call(1, 6, &RequestKind::DeleteTopics(request));
     };
     delete(&mut cluster);
-    cluster.until("it is renamed", 1000, |c| files(c, 1, "orders-0/").is_empty());
+    cluster.until("the directory is renamed", 1000, |c| files(c, 1, "orders-0/").is_empty());
     let removed = files(&cluster, 1, "orders-0.");
     assert!(removed.iter().any(|path| path.ends_with("-delete/00000000000000000000.log")), "{removed:?}");
     let new = cluster.create("orders", 1, 1, &[]);
     assert_ne!(old, new);
     assert_eq!(cluster.partition(1, "orders", 0).log_end_offset, 0);
-    cluster.until("the files go", 6000, |c| files(c, 1, "orders-0.").is_empty());
+    cluster.until("the files are deleted", 6000, |c| files(c, 1, "orders-0.").is_empty());
     // Files left behind by a crash are deleted too.
     delete(&mut cluster);
-    cluster.until("it is renamed", 1000, |c| !files(c, 1, "orders-0.").is_empty());
+    cluster.until("the directory is renamed", 1000, |c| !files(c, 1, "orders-0.").is_empty());
     cluster.signal(1, Signal::Kill);
     cluster.start_node(1);
-    cluster.until("the files go", 20_000, |c| files(c, 1, "orders-0.").is_empty());
+    cluster.until("the files are deleted", 20_000, |c| files(c, 1, "orders-0.").is_empty());
 }
 
 #[test]
@@ -183,7 +183,7 @@ fn shutdown_before_loading_logs_leaves_the_marker_unchanged() {
         let stop = |c: &mut Cluster, signal: Signal| {
             let pid = c.pids[&1];
             c.signal(1, signal);
-            c.until("it ended", 20_000, |c| !c.world.is_alive(pid));
+            c.until("the broker exits", 20_000, |c| !c.world.is_alive(pid));
             c.world.disk(c.host(1)).read_all("node-1/.kafka_cleanshutdown")
         };
         let marker = stop(&mut cluster, signal);

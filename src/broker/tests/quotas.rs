@@ -63,7 +63,7 @@ fn fetch(topic: Uuid) -> RequestKind {
     request.with_topics(vec![topic]).into()
 }
 
-/// Compares times, allowing for network latency.
+/// Whether the latencies and throttle times match the expected values, allowing for network latency.
 fn approx_eq(found: &[(u64, i32)], expected: &[(u64, i32)]) -> bool {
     let near = |a: i64, b: i64| (a - b).abs() <= 20 + b / 50;
     found.len() == expected.len()

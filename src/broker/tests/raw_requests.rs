@@ -51,7 +51,7 @@ fn check(name: &str) {
             failures.push_str(&format!("{}\n{}", request.line, lines.concat()));
         }
     }
-    assert!(count == 0, "{count} answers of {name} are not Kafka's:\n{failures}");
+    assert!(count == 0, "{count} responses in {name} differ from Kafka's:\n{failures}");
 }
 
 macro_rules! files {

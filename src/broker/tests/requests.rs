@@ -58,18 +58,18 @@ fn pipelined_request_starts_right_after_the_previous_response() {
     // The first request creates `__consumer_offsets`.
     cluster.call(1, 4, &find);
     cluster.run_ms(2000);
-    let ResponseKind::FindCoordinator(found) = cluster.call(1, 4, &find) else { panic!("another answer") };
+    let ResponseKind::FindCoordinator(found) = cluster.call(1, 4, &find) else { panic!("unexpected response") };
     assert_eq!(found.coordinators[0].error_code, 0);
     let coordinator = found.coordinators[0].node_id.0;
     let partition = OffsetCommitRequestPartition::default().with_committed_offset(3);
     let topic = OffsetCommitRequestTopic::default().with_name(topic_name("orders")).with_partitions(vec![partition]);
     let commit = OffsetCommitRequest::default().with_group_id(str_bytes("g").into()).with_topics(vec![topic]);
-    let commit = encode_request(8, 1, None, &RequestKind::OffsetCommit(commit)).expect("it can be written");
+    let commit = encode_request(8, 1, None, &RequestKind::OffsetCommit(commit)).expect("the request encodes");
     let next = ApiVersionsRequest::default();
-    let next = encode_request(0, 2, None, &RequestKind::ApiVersions(next)).expect("it can be written");
+    let next = encode_request(0, 2, None, &RequestKind::ApiVersions(next)).expect("the request encodes");
     let responses = cluster.send_pipelined(coordinator, vec![commit, next]);
     let [(first, _), (second, _)] = responses[..] else { panic!("{responses:?}") };
-    // Less than one network hop, so no other frame can have triggered the second response.
+    // The gap is shorter than one network hop, so no other frame can have triggered the second response.
     assert!(second.since(first) < 200, "{first:?}, {second:?}");
 }
 
@@ -116,9 +116,9 @@ fn api_versions_are_reported_and_invalid_requests_disconnect() {
     // An ApiVersions request of an unknown version is answered in version 0 (KIP-511).
     let mut frame = encode_request(3, 5, None, &request).unwrap().to_vec();
     frame[3] = 99;
-    let result = cluster.send_frame(1, frame.into()).expect("answered");
+    let result = cluster.send_frame(1, frame.into()).expect("a response");
     assert_eq!(&result[..6], &[0, 0, 0, 5, 0, 35]);
-    // Anything else closes the connection: a controller API, garbage or a truncated request.
+    // A controller API, garbage or a truncated request closes the connection.
     let heartbeat = ottla_wire::messages::BrokerHeartbeatRequest::default();
     let frame = encode_request(0, 1, None, &RequestKind::BrokerHeartbeat(heartbeat)).unwrap();
     assert_eq!(cluster.send_frame(1, frame), None);
@@ -153,7 +153,7 @@ fn missing_topic_is_auto_created() {
 }
 
 #[test]
-fn acks_0_gets_no_answer_and_a_failed_one_loses_its_connection() {
+fn failed_acks_0_produce_closes_the_connection() {
     use ottla_wire::messages::{
         ProduceRequest,
         produce_request::{PartitionProduceData, TopicProduceData},

@@ -60,7 +60,7 @@ fn list_offsets(cluster: &mut Cluster, node: i32, leader_epoch: i32) -> i16 {
     }
 }
 
-/// Error, epoch and end offset.
+/// Sends OffsetForLeaderEpoch, and returns the error code, leader epoch and end offset.
 fn epoch_end(cluster: &mut Cluster, node: i32, known: i32, requested: i32) -> (i16, i32, i64) {
     let requested = OffsetForLeaderPartition::default().with_current_leader_epoch(known).with_leader_epoch(requested);
     let topic = OffsetForLeaderTopic::default().with_topic(topic_name("orders")).with_partitions(vec![requested]);
@@ -81,7 +81,7 @@ fn epochs_are_validated() {
     let first = cluster.leader("orders", 0);
     cluster.produce(first, "orders", 0, &["a", "b"], -1);
     cluster.signal(first, Signal::Terminate);
-    cluster.until("another leads", 5000, |c| ![first, -1].contains(&c.leader("orders", 0)));
+    cluster.until("leadership moves", 5000, |c| ![first, -1].contains(&c.leader("orders", 0)));
     let leader = cluster.leader("orders", 0);
     cluster.start_node(first);
     cluster.until("both are in sync", 10_000, |c| c.partition(leader, "orders", 0).isr.len() == 2);
@@ -94,18 +94,18 @@ fn epochs_are_validated() {
     let consumer = (None, "");
     let follower = (Some((first, broker_epoch)), "");
     let fetches = [
-        ("as it is", leader, topic, from(3, epoch), consumer, ErrorCode::None),
+        ("the current epoch", leader, topic, from(3, epoch), consumer, ErrorCode::None),
         ("no epoch at all", leader, topic, from(3, -1), consumer, ErrorCode::None),
         ("an old epoch", leader, topic, from(3, epoch - 1), consumer, ErrorCode::FencedLeaderEpoch),
-        ("an epoch to come", leader, topic, from(3, epoch + 1), consumer, ErrorCode::UnknownLeaderEpoch),
-        ("behind the end", leader, topic, from(4, epoch), consumer, ErrorCode::OffsetOutOfRange),
+        ("a future epoch", leader, topic, from(3, epoch + 1), consumer, ErrorCode::UnknownLeaderEpoch),
+        ("past the log end", leader, topic, from(4, epoch), consumer, ErrorCode::OffsetOutOfRange),
         ("no such partition", leader, topic, no_partition, consumer, ErrorCode::UnknownTopicOrPartition),
         ("no such topic", leader, Uuid::from_u128(1), from(0, epoch), consumer, ErrorCode::UnknownTopicId),
         ("no replica there", outsider, topic, from(0, epoch), consumer, ErrorCode::NotLeaderOrFollower),
         ("a follower of the leader", leader, topic, from(3, epoch), follower, ErrorCode::None),
         ("a follower of a follower", first, topic, from(3, epoch), follower, ErrorCode::NotLeaderOrFollower),
         (
-            "no follower of this partition",
+            "not a replica of this partition",
             leader,
             topic,
             from(0, epoch),
@@ -113,7 +113,7 @@ fn epochs_are_validated() {
             ErrorCode::UnknownLeaderEpoch,
         ),
         (
-            "an earlier life of the follower",
+            "a stale broker epoch",
             leader,
             topic,
             from(3, epoch),
@@ -148,9 +148,9 @@ fn diverging_follower_gets_the_diverging_epoch() {
     let old = cluster.leader("orders", 0);
     cluster.produce(old, "orders", 0, &["a", "b"], -1);
     cluster.signal(old, Signal::Terminate);
-    cluster.until("the other leads", 5000, |c| c.leader("orders", 0) == 3 - old);
+    cluster.until("leadership moves", 5000, |c| c.leader("orders", 0) == 3 - old);
     let leader = 3 - old;
-    cluster.until("it knows", 1000, |c| c.partition(leader, "orders", 0).role == ReplicaRole::Leader);
+    cluster.until("the broker is the leader", 1000, |c| c.partition(leader, "orders", 0).role == ReplicaRole::Leader);
     cluster.produce(leader, "orders", 0, &["c"], 1);
     let epoch = cluster.partition(leader, "orders", 0).leader_epoch;
     let broker_epoch = cluster.view(leader).unwrap().metadata.broker(old).unwrap().epoch;
@@ -177,12 +177,12 @@ fn diverging_follower_gets_the_diverging_epoch() {
 }
 
 #[test]
-fn a_lower_min_insync_replicas_moves_nothing_by_itself() {
+fn lowering_min_isr_alone_does_not_advance_the_high_watermark() {
     let mut cluster = Cluster::start(1, 3, &[]);
     cluster.create("orders", 1, 3, &[("min.insync.replicas", "3")]);
     let leader = cluster.leader("orders", 0);
     cluster.signal(leader % 3 + 1, Signal::Kill);
-    cluster.until("two are left", 12_000, |c| c.partition(leader, "orders", 0).isr.len() == 2);
+    cluster.until("the ISR shrinks", 12_000, |c| c.partition(leader, "orders", 0).isr.len() == 2);
     assert_eq!(cluster.produce(leader, "orders", 0, &["a"], 1).error_code, 0);
     cluster.run_ms(2000);
     assert_eq!(cluster.offset(leader, "orders", 0, -1), Ok(0));
@@ -197,9 +197,9 @@ fn a_lower_min_insync_replicas_moves_nothing_by_itself() {
     let request = IncrementalAlterConfigsRequest::default().with_resources(vec![resource]);
     cluster.call(leader, 1, &RequestKind::IncrementalAlterConfigs(request));
     cluster.run_ms(90_000);
-    assert_eq!(cluster.offset(leader, "orders", 0, -1), Ok(0), "followers that stand still move nothing");
+    assert_eq!(cluster.offset(leader, "orders", 0, -1), Ok(0), "the high watermark is unchanged");
     assert_eq!(cluster.produce(leader, "orders", 0, &["b"], -1).error_code, 0);
-    assert_eq!(cluster.offset(leader, "orders", 0, -1), Ok(2), "the next append moves it past both");
+    assert_eq!(cluster.offset(leader, "orders", 0, -1), Ok(2), "the next append advances the high watermark");
 }
 
 #[test]
@@ -219,12 +219,12 @@ fn rack_aware_selector_prefers_a_replica_in_the_same_rack() {
     assert_eq!(common::values_of(near.records.unwrap_or_default()), ["x"]);
     // A replica outside the ISR is never preferred.
     cluster.signal(3, Signal::Kill);
-    cluster.until("it is out", 12_000, |c| c.partition(1, "orders", 0).isr == [1, 2]);
+    cluster.until("the broker is removed", 12_000, |c| c.partition(1, "orders", 0).isr == [1, 2]);
     assert_eq!(fetch(&mut cluster, 1, topic, from(0, -1), (None, "b")).preferred_read_replica.0, 2);
 }
 
 #[test]
-fn a_deleted_topics_directory_is_renamed_and_goes_a_minute_later() {
+fn deleted_topic_directory_is_renamed_and_removed_after_a_delay() {
     let mut cluster = Cluster::start(1, 1, &[]);
     cluster.create("orders", 1, 1, &[]);
     cluster.produce(1, "orders", 0, &["a"], -1);
@@ -236,7 +236,7 @@ fn a_deleted_topics_directory_is_renamed_and_goes_a_minute_later() {
         let dirs = disk.list("node-1/orders-0").filter_map(|path| path.split('/').nth(1));
         dirs.map(str::to_owned).collect::<std::collections::BTreeSet<_>>()
     };
-    cluster.until("it is renamed", 2000, |c| !dirs(c).contains("orders-0"));
+    cluster.until("the directory is renamed", 2000, |c| !dirs(c).contains("orders-0"));
     let left = dirs(&cluster);
     assert!(left.len() == 1 && left.iter().all(|dir| dir.ends_with("-delete")), "{left:?}");
     // The directory is still deleted after a restart.
@@ -245,5 +245,5 @@ fn a_deleted_topics_directory_is_renamed_and_goes_a_minute_later() {
     cluster.start_node(1);
     cluster.run_ms(40_000);
     assert_eq!(dirs(&cluster), left);
-    cluster.until("it is gone", 40_000, |c| dirs(c).is_empty());
+    cluster.until("the deletion completes", 40_000, |c| dirs(c).is_empty());
 }

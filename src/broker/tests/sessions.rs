@@ -68,7 +68,7 @@ fn idle_follower_is_caught_up_as_of_its_last_fetch() {
     cluster.run_ms(8000);
     cluster.produce(leader, "orders", 0, &["a"], 1);
     assert_eq!(cluster.partition(leader, "orders", 0).isr.len(), 2);
-    cluster.until("it is out", 20_000, |c| c.partition(leader, "orders", 0).isr == [leader]);
+    cluster.until("the broker is removed", 20_000, |c| c.partition(leader, "orders", 0).isr == [leader]);
     // The lag limit is ten seconds, checked every five.
     let lag_ms = cluster.world.now().millis_since(silent_since);
     assert!((9_400..=15_100).contains(&lag_ms), "{lag_ms}");
@@ -105,7 +105,7 @@ fn rows(response: &FetchResponse) -> Vec<(i32, i16, i64)> {
 }
 
 #[test]
-fn a_consumers_session_step_by_step() {
+fn consumer_fetch_session_lifecycle() {
     let mut cluster = Cluster::start(1, 1, &[]);
     let topic = cluster.create("orders", 3, 1, &[]);
     let at = (1, topic);
@@ -117,13 +117,14 @@ fn a_consumers_session_step_by_step() {
     assert_eq!(rows(&fetch(&mut cluster, at, (id, 1), (vec![], vec![]))), []);
     cluster.produce(1, "orders", 1, &["a"], -1);
     assert_eq!(rows(&fetch(&mut cluster, at, (id, 2), (vec![], vec![]))), [(1, 0, 1)]);
-    // The fetch offset did not advance, so the records are returned again, and last. An unknown partition fails every time.
+    // The fetch offset did not advance, so partition 1 returns its records again and moves to the end of the read order. An
+    // unknown partition fails every time.
     let unknown = (vec![fetch_partition(9, 0)], vec![]);
     assert_eq!(rows(&fetch(&mut cluster, at, (id, 3), unknown)), [(1, 0, 1), (9, 3, -1)]);
     assert_eq!(rows(&fetch(&mut cluster, at, (id, 4), (vec![], vec![]))), [(9, 3, -1), (1, 0, 1)]);
     let moved_on = (vec![fetch_partition(1, 1)], vec![9]);
     assert_eq!(rows(&fetch(&mut cluster, at, (id, 5), moved_on)), []);
-    // A stale epoch and an unknown session ID.
+    // A stale epoch and an unknown session ID are both rejected.
     let old = fetch(&mut cluster, at, (id, 5), (vec![], vec![]));
     assert_eq!(ErrorCode::from_code(old.error_code), ErrorCode::InvalidFetchSessionEpoch);
     let other = fetch(&mut cluster, at, (id ^ 1, 6), (vec![], vec![]));

@@ -1,5 +1,5 @@
-//! As in Kafka 2.8.2 and 3.9.1, brokers read topic configurations and quotas from ZooKeeper for every request, but describe
-//! broker configurations from memory.
+//! Tests for config and quota requests in ZooKeeper mode. As in Kafka 2.8.2 and 3.9.1, brokers read topic configurations and
+//! quotas from ZooKeeper for each such request, but describe broker configurations from memory.
 
 mod common;
 
@@ -20,12 +20,12 @@ use ottla_world::Fault;
 
 const VERSIONS: [KafkaVersion; 2] = [KafkaVersion::V2_8, KafkaVersion::V3_9];
 
-/// A kind of resource, and a name.
+/// A config resource's type and name.
 type Resource = (i8, &'static str);
 const ORDERS: Resource = (2, "orders");
 const ALL_BROKERS: Resource = (4, "");
 
-/// The broker with a slow link from ZooKeeper, and the link's delay.
+/// The broker whose link from ZooKeeper is delayed by `DELAY_MS`.
 const SLOW_BROKER: i32 = 2;
 const DELAY_MS: u64 = 500;
 
@@ -51,7 +51,7 @@ fn set(c: &mut Cluster, broker: i32, (kind, name): Resource, key: &str, value: &
 fn settings(c: &mut Cluster, broker: i32, (kind, name): Resource) -> Vec<String> {
     let resource = DescribeConfigsResource::default().with_resource_type(kind).with_resource_name(str_bytes(name));
     let request = DescribeConfigsRequest::default().with_resources(vec![resource.with_configuration_keys(None)]);
-    let ResponseKind::DescribeConfigs(r) = c.call(broker, 4, &request.into()) else { panic!("no description") };
+    let ResponseKind::DescribeConfigs(r) = c.call(broker, 4, &request.into()) else { panic!("unexpected response") };
     assert_eq!(r.results[0].error_code, 0, "{r:?}");
     let set = r.results[0].configs.iter().filter(|config| config.config_source <= 3);
     let mut set: Vec<_> = set.map(|it| format!("{}={}", it.name, it.value.as_deref().unwrap_or_default())).collect();
@@ -74,7 +74,7 @@ fn set_quota(c: &mut Cluster, broker: i32, entity: &[(&str, &str)], key: &str, v
 /// All quotas, as `key=value`.
 fn quotas(c: &mut Cluster, broker: i32) -> Vec<String> {
     let request = RequestKind::DescribeClientQuotas(DescribeClientQuotasRequest::default());
-    let ResponseKind::DescribeClientQuotas(r) = c.call(broker, 1, &request) else { panic!("no description") };
+    let ResponseKind::DescribeClientQuotas(r) = c.call(broker, 1, &request) else { panic!("unexpected response") };
     let values = r.entries.iter().flatten().flat_map(|entry| &entry.values);
     values.map(|it| format!("{}={}", it.key, it.value)).collect()
 }

@@ -1,4 +1,4 @@
-//! Checks that a throttled reassignment runs at the configured rate and does not slow in-sync replicas.
+//! Checks that a throttled reassignment runs at the configured rate and does not block the replication of another topic.
 
 mod common;
 
@@ -67,11 +67,11 @@ fn reassignment_ms(leader_rate: &str, follower_rate: &str) -> u64 {
     let from = cluster.world.now();
     cluster.call(1, 0, &RequestKind::AlterPartitionReassignments(request));
     cluster.run_ms(200);
-    // An in-sync replica is not throttled.
+    // Another topic's replicas are not throttled.
     let sent_at = cluster.world.now();
     assert_eq!(cluster.produce(1, "others", 0, &["a"], -1).error_code, 0);
     assert!(cluster.world.now().millis_since(sent_at) < 1000);
-    cluster.until("it has moved", 60_000, |c| c.partition(1, "orders", 0).isr == [1, 2]);
+    cluster.until("the reassignment completes", 60_000, |c| c.partition(1, "orders", 0).isr == [1, 2]);
     cluster.world.now().millis_since(from)
 }
 
@@ -81,7 +81,7 @@ fn throttled_reassignment_runs_at_the_configured_rate() {
     assert!(unthrottled < 1500, "{unthrottled}");
     for rates in [("500000", ""), ("", "500000"), ("500000", "500000")] {
         let took = reassignment_ms(rates.0, rates.1);
-        // About 16 seconds, or slightly less because no throttling follows the last fetch.
+        // The reassignment takes about 16 seconds, or slightly less because no throttling follows the last fetch.
         assert!((13_600..=17_600).contains(&took), "{rates:?}: {took}");
     }
 }

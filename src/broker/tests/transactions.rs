@@ -17,7 +17,7 @@ use ottla_wire::{
 };
 use ottla_world::{Fault, Signal};
 
-/// One broker, or three with replicated coordinators.
+/// Starts a cluster whose transaction and offsets topics are replicated to every broker.
 fn cluster(brokers: i32) -> Cluster {
     let replicas = brokers.to_string();
     let settings = [
@@ -50,7 +50,7 @@ fn a_transaction_is_stable_once_its_marker_is_written() {
     assert_eq!(producer.epoch, 1);
     cluster.run_ms(50);
     assert_eq!(committed(&mut cluster, "payments"), (4, 4, 0));
-    // The next one is aborted.
+    // The next transaction is aborted.
     assert_eq!(producer.send(&mut cluster, (1, 12), ("payments", 0), &["d"]), Ok(4));
     producer.end(&mut cluster, false).unwrap();
     cluster.run_ms(50);
@@ -94,7 +94,7 @@ fn a_transaction_that_takes_too_long_is_aborted() {
 }
 
 #[test]
-fn transactions_outlive_their_coordinator() {
+fn transaction_survives_coordinator_failover() {
     let mut cluster = cluster(3);
     cluster.create("payments", 1, 3, &[]);
     let mut producer = TransactionalProducer::begin(&mut cluster, "bank", 60_000);
@@ -171,14 +171,14 @@ fn stable_offset_fetch_waits_for_replication() {
         .with_generation_id_or_member_epoch(-1)
         .with_topics(vec![topic]);
     let ResponseKind::OffsetCommit(response) = cluster.call(leader, 8, &RequestKind::OffsetCommit(commit)) else {
-        panic!("another answer")
+        panic!("unexpected response")
     };
     let unavailable = ErrorCode::CoordinatorNotAvailable.code();
     assert_eq!(response.topics[0].partitions[0].error_code, unavailable);
     let group = OffsetFetchRequestGroup::default().with_group_id(group_id("shop")).with_topics(None);
     let fetch = OffsetFetchRequest::default().with_groups(vec![group]).with_require_stable(true);
     let ResponseKind::OffsetFetch(response) = cluster.call(leader, 8, &RequestKind::OffsetFetch(fetch)) else {
-        panic!("another answer")
+        panic!("unexpected response")
     };
     assert_eq!((response.groups[0].error_code, response.groups[0].topics.len()), (unavailable, 0));
 }
@@ -196,14 +196,14 @@ fn heartbeat_does_not_return_an_uncommitted_epoch() {
     for _ in 0..2 {
         let body = RequestKind::ConsumerGroupHeartbeat(heartbeat.clone());
         let ResponseKind::ConsumerGroupHeartbeat(response) = cluster.call(leader, 1, &body) else {
-            panic!("another answer")
+            panic!("unexpected response")
         };
         assert_eq!(response.error_code, ErrorCode::CoordinatorNotAvailable.code());
     }
 }
 
-/// A cluster of two whose coordinators are all on broker 1, with a topic on each broker.
-fn near_and_far(setting: (&str, &str)) -> Cluster {
+/// Starts two brokers, with the transaction coordinator and the topic `near` on broker 1 and the topic `far` on broker 2.
+fn two_broker_cluster(setting: (&str, &str)) -> Cluster {
     let settings = [("transaction.state.log.num.partitions", "1"), setting];
     let mut cluster = Cluster::start(1, 2, &settings);
     for (topic, broker) in [("__transaction_state", 1), ("near", 1), ("far", 2)] {
@@ -216,13 +216,13 @@ fn near_and_far(setting: (&str, &str)) -> Cluster {
 fn produce_retries_while_the_previous_transaction_completes() {
     let (max, pause) = ("add.partitions.to.txn.retry.backoff.max.ms", "add.partitions.to.txn.retry.backoff.ms");
     for (name, value, waits_ms) in [(max, "100", 100..130), (max, "1000", 1000..1030), (pause, "300", 300..310)] {
-        let mut cluster = near_and_far((name, value));
+        let mut cluster = two_broker_cluster((name, value));
         let mut producer = TransactionalProducer::begin(&mut cluster, "bank", 60_000);
         for (topic, broker) in [("near", 1), ("far", 2)] {
             producer.sequence = 0;
             producer.send(&mut cluster, (broker, 12), (topic, 0), &["a"]).unwrap();
         }
-        // One of the markers can't be written.
+        // Pause broker 2, so that its marker cannot be written.
         cluster.signal(2, Signal::Stop);
         producer.end(&mut cluster, true).unwrap();
         let from = cluster.world.now();
@@ -236,7 +236,7 @@ fn produce_retries_while_the_previous_transaction_completes() {
 #[test]
 fn verification_rejects_partitions_that_were_not_added() {
     for (verifies, outcome) in [("true", Err(ErrorCode::TransactionAbortable)), ("false", Ok(0))] {
-        let mut cluster = near_and_far(("transaction.partition.verification.enable", verifies));
+        let mut cluster = two_broker_cluster(("transaction.partition.verification.enable", verifies));
         let mut producer = TransactionalProducer::begin(&mut cluster, "bank", 60_000);
         assert_eq!(producer.send(&mut cluster, (1, 11), ("near", 0), &["a"]), outcome, "{verifies}");
     }

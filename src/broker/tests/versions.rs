@@ -1,5 +1,5 @@
-//! Checks that every supported request version gets a response. A response that cannot be encoded in an old version would
-//! disconnect only old clients, and is easy to miss.
+//! Checks that every supported version of the common APIs gets a response. A response that cannot be encoded in an old version
+//! would disconnect only old clients, and is easy to miss.
 
 mod common;
 
@@ -46,7 +46,7 @@ fn batch(timestamp: i64) -> Bytes {
     builder.build(0, -1)
 }
 
-/// Builds a valid request for an API version. The topic `orders` must exist.
+/// Builds a request for an API version, or returns `None` if this suite does not cover the API. The topic `orders` must exist.
 fn request(api_key: ApiKey, version: i16, topic: Uuid) -> Option<RequestKind> {
     record_request(api_key, version, topic)
         .or_else(|| group_request(api_key, version, topic))
@@ -209,7 +209,7 @@ fn cluster_request(api_key: ApiKey, version: i16) -> Option<RequestKind> {
 }
 
 #[test]
-fn every_version_is_answered() {
+fn every_version_of_the_covered_apis_gets_a_response() {
     let mut cluster = Cluster::start(1, 2, &[("offsets.topic.replication.factor", "1")]);
     let topic = cluster.create_at("orders", &[1]);
     // A compacted topic rejects the keyless test records.
@@ -218,7 +218,7 @@ fn every_version_is_answered() {
     for &(api_key, first, last) in api::table(Role::Broker) {
         for version in first..=last {
             let Some(request) = request(api_key, version, topic) else { continue };
-            let frame = encode_request(version, 5, Some("old"), &request).expect("it can be written");
+            let frame = encode_request(version, 5, Some("old"), &request).expect("the request encodes");
             // Send to both the leader and a non-leader.
             for broker in [1, 2] {
                 cluster.notes();
@@ -234,12 +234,12 @@ fn every_version_is_answered() {
 }
 
 #[test]
-fn streams_groups_are_refused() {
+fn streams_group_requests_get_a_response() {
     let mut cluster = Cluster::start(1, 1, &[("offsets.topic.replication.factor", "1")]);
     for api_key in [88, 89] {
-        // Version 0, correlation ID 5, no client ID and no tagged fields, then a list with the group `g`.
+        // The frame has version 0, correlation ID 5, no client ID and no tagged fields, followed by a list with the group `g`.
         let frame = Bytes::from(vec![0, api_key, 0, 0, 0, 0, 0, 5, 255, 255, 0, 2, 2, b'g', 0, 0]);
-        let response = cluster.send_frame(1, frame).expect("an answer, not a closed connection");
+        let response = cluster.send_frame(1, frame).expect("a response, not a closed connection");
         assert_eq!(response[..4], [0, 0, 0, 5]);
     }
 }

@@ -20,9 +20,9 @@ const MIN_EVICTION_MS: u64 = 120_000;
 /// How a fetch request uses the cache.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Kind {
-    /// The request lists all partitions and creates no session.
+    /// The request lists all partitions and does not create a session.
     Sessionless,
-    /// The request lists all partitions and creates a session.
+    /// The request lists all partitions and creates a session if a slot is available.
     Full,
     /// The request lists only the partitions that changed.
     Incremental(i32),
@@ -91,7 +91,7 @@ impl FetchSessions {
         assert!(before.is_none(), "fetch session {before:?} was not detached");
     }
 
-    /// The session that was used last on a connection.
+    /// The ID of the session that is attached to a connection.
     pub(crate) fn attached_to(&self, connection: ConnectionId) -> Option<i32> {
         self.attached.get(&connection).copied()
     }
@@ -117,7 +117,8 @@ impl FetchSessions {
         self.sessions.remove(&id)
     }
 
-    /// Creates a session if a slot is available. Returns its ID and the evicted session, if any.
+    /// Creates a session, evicting another if necessary. Returns its ID, or `NO_SESSION` if no slot can be freed, and the
+    /// evicted session.
     pub(crate) fn begin(
         &mut self,
         rng: &mut Rng,

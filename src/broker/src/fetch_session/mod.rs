@@ -19,7 +19,7 @@ use std::collections::BTreeMap;
 pub(crate) struct CachedPartition {
     /// The most recent fetch parameters.
     pub(crate) fetch_params: FetchPartition,
-    /// Whether its topic was ever known here.
+    /// Whether this broker has seen the partition's topic in its metadata during the session.
     known: bool,
     /// The high watermark and log start offset last sent to the fetcher; `None` after an error.
     last_sent: Option<(i64, i64)>,
@@ -31,12 +31,12 @@ pub(crate) struct CachedPartition {
 #[derive(Clone, Debug)]
 pub(crate) struct Session {
     pub(crate) id: i32,
-    /// The epoch its next request must have.
+    /// The session epoch that the next request must have.
     pub(crate) epoch: i32,
     /// The replica ID, if the fetcher is a follower.
     pub(crate) follower: Option<i32>,
     created: Time,
-    /// When its last request came.
+    /// The time of the session's last fetch request.
     pub(crate) last_fetch: Time,
     partitions: BTreeMap<TopicIdPartition, CachedPartition>,
     /// The partitions that are not idle, in read order.
@@ -153,7 +153,7 @@ impl Session {
         }
     }
 
-    /// How many partitions it has.
+    /// The number of partitions in the session.
     fn len(&self) -> usize {
         self.partitions.len()
     }

@@ -28,14 +28,14 @@ fn requests_are_full_incremental_or_rejected() {
     sessions.advance(id);
     let table = [
         ("no session wanted", (0, -1), true, Ok(Kind::Sessionless)),
-        ("an end", (id, -1), true, Ok(Kind::Sessionless)),
-        ("a beginning", (0, 0), true, Ok(Kind::Full)),
-        ("a beginning instead of another", (id, 0), true, Ok(Kind::Full)),
-        ("a beginning by names", (0, 0), false, Ok(Kind::Sessionless)),
-        ("the next", (id, 2), true, Ok(Kind::Incremental(id))),
-        ("the next by names", (id, 2), false, Err(ErrorCode::FetchSessionTopicIdError)),
-        ("the same again", (id, 1), true, Err(ErrorCode::InvalidFetchSessionEpoch)),
-        ("one too far", (id, 3), true, Err(ErrorCode::InvalidFetchSessionEpoch)),
+        ("closing a session", (id, -1), true, Ok(Kind::Sessionless)),
+        ("a new session", (0, 0), true, Ok(Kind::Full)),
+        ("replacing a session", (id, 0), true, Ok(Kind::Full)),
+        ("a new session without topic IDs", (0, 0), false, Ok(Kind::Sessionless)),
+        ("the next epoch", (id, 2), true, Ok(Kind::Incremental(id))),
+        ("the next epoch without topic IDs", (id, 2), false, Err(ErrorCode::FetchSessionTopicIdError)),
+        ("a repeated epoch", (id, 1), true, Err(ErrorCode::InvalidFetchSessionEpoch)),
+        ("a skipped epoch", (id, 3), true, Err(ErrorCode::InvalidFetchSessionEpoch)),
         ("another session", (id ^ 1, 2), true, Err(ErrorCode::FetchSessionIdNotFound)),
     ];
     for (what, (session_id, epoch), by_id, expected) in table {
@@ -49,11 +49,11 @@ fn requests_are_full_incremental_or_rejected() {
 fn slots_go_to_followers_and_to_larger_sessions() {
     // Columns: the existing session (follower, size), seconds elapsed, the new session, and whether it gets the slot.
     let table = [
-        ("a consumer's for a follower's", (None, 5), 1, (Some(2), 1), true),
-        ("a follower's not for a consumer's", (Some(2), 5), 119, (None, 50), false),
-        ("an equal one", (None, 5), 119, (None, 5), false),
-        ("a larger one, too early", (None, 5), 119, (None, 6), false),
-        ("one that was silent for two minutes", (Some(2), 5), 121, (None, 1), true),
+        ("a follower evicts a consumer", (None, 5), 1, (Some(2), 1), true),
+        ("a consumer does not evict a follower", (Some(2), 5), 119, (None, 50), false),
+        ("a session of equal size", (None, 5), 119, (None, 5), false),
+        ("a larger session, too early", (None, 5), 119, (None, 6), false),
+        ("a session unused for two minutes", (Some(2), 5), 121, (None, 1), true),
     ];
     for (what, (follower, size), secs, (newcomer, new_size), expected) in table {
         let (mut sessions, mut rng) = (FetchSessions::new(1), Rng::new(1));
@@ -77,7 +77,7 @@ fn only_changes_are_sent_and_unchanged_partitions_go_idle() {
     let mut session = Session::new(1, Some(2), Time::ZERO);
     (0..3).for_each(|n| session.update_partition(topic_partition(n), fetch_partition(n, 0), true));
     for n in 0..3 {
-        assert!(session.has_changes(topic_partition(n), &row(0, b"")), "said for the first time");
+        assert!(session.has_changes(topic_partition(n), &row(0, b"")), "the offsets were never sent");
         session.mark_sent(topic_partition(n), &row(0, b""));
         assert!(!session.has_changes(topic_partition(n), &row(0, b"")));
         session.mark_idle(topic_partition(n), &row(0, b""));
@@ -93,7 +93,7 @@ fn only_changes_are_sent_and_unchanged_partitions_go_idle() {
     // A changed partition wakes only once and stays active.
     assert!(session.wake(topic_partition(1)) && !session.wake(topic_partition(1)) && !session.wake(topic_partition(9)));
     session.mark_idle(topic_partition(1), &row(5, b""));
-    assert_eq!(session.active().len(), 1, "there is news of it");
+    assert_eq!(session.active().len(), 1, "the partition has changed");
 }
 
 #[test]
@@ -127,7 +127,7 @@ fn detached_sessions_stay_active_and_are_not_woken() {
     session.mark_sent(topic_partition(0), &row(0, b""));
     session.mark_idle(topic_partition(0), &row(0, b""));
     assert!(sessions.wake(topic_partition(1)).is_empty() && !sessions.is_woken(id));
-    // Its connection is gone: the follower was caught up at its last fetch.
+    // When the connection closes, the follower counts as caught up at its last fetch.
     assert_eq!(sessions.detach(first), [(topic_partition(0), 2, Time::from_millis(7))]);
     assert_eq!(sessions.get_mut(id).unwrap().active().len(), 1);
     assert!(sessions.wake(topic_partition(0)).is_empty() && !sessions.is_woken(id));

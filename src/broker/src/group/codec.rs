@@ -5,7 +5,7 @@ use bytes::{Buf, BufMut, Bytes, BytesMut};
 use ottla_wire::Uuid;
 use thiserror::Error;
 
-/// Why bytes could not be read.
+/// An error in decoding a record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub(crate) enum RecordError {
     /// The bytes end before the field does.

@@ -8,9 +8,9 @@ use bytes::{BufMut, Bytes, BytesMut};
 use ottla_wire::Uuid;
 use std::collections::BTreeMap;
 
-/// The version that holds the topic's id.
+/// The `OffsetCommitValue` version that includes the topic ID.
 const OFFSET_VALUE: i16 = 4;
-/// The one version that holds an expire timestamp.
+/// The only `OffsetCommitValue` version that includes an expiry timestamp.
 const EXPIRING_OFFSET_VALUE: i16 = 1;
 
 /// A committed offset (`OffsetCommitValue`).

@@ -49,12 +49,12 @@ pub(crate) struct ConsumerGroupConfig {
     pub(crate) migration: MigrationPolicy,
 }
 
-/// Whether groups with members change their protocol (`group.consumer.migration.policy`).
+/// The directions in which a non-empty group may migrate between protocols (`group.consumer.migration.policy`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct MigrationPolicy {
-    /// From classic to consumer.
+    /// Whether a classic group may become a consumer group.
     pub(crate) upgrades: bool,
-    /// From consumer to classic.
+    /// Whether a consumer group may become a classic group.
     pub(crate) downgrades: bool,
 }
 

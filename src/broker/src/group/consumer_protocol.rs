@@ -56,7 +56,7 @@ pub(crate) fn version(metadata: Option<&Bytes>) -> i16 {
     metadata.and_then(|metadata| get_i16(&mut metadata.clone()).ok()).unwrap_or(0)
 }
 
-/// The topics of a subscription: the prefix that all versions share.
+/// Reads only the topics of a subscription, which come first in every version.
 pub(crate) fn subscribed(bytes: &Bytes) -> Result<Vec<String>, RecordError> {
     let from = &mut bytes.clone();
     get_i16(from)?;

@@ -16,7 +16,7 @@ pub(crate) struct Decision {
     /// The partition of `__consumer_offsets`.
     pub(crate) partition: i32,
     pub(crate) records: Vec<GroupRecord>,
-    /// To be sent once the records are committed; at once if there are none.
+    /// The responses to send once the records are committed, or immediately if there are no records.
     pub(crate) replies: Vec<(RequestId, ResponseKind)>,
     /// A follow-up action to run when the write commits or fails.
     pub(crate) after_write: Option<AfterWrite>,
@@ -62,7 +62,8 @@ impl Outcome {
         self.replies.push((id, response));
     }
 
-    /// Converts this into a decision for a partition of `__consumer_offsets`, or `None` if there is nothing to do.
+    /// Converts the outcome into a decision for a partition of `__consumer_offsets`. Returns `None` if it has no records,
+    /// responses or log messages.
     pub(super) fn decision(self, partition: i32) -> Option<Decision> {
         let Outcome { records, replies, after_write, log, .. } = self;
         let has_effects = !records.is_empty() || !replies.is_empty() || !log.is_empty();

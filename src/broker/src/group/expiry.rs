@@ -18,7 +18,8 @@ impl GroupCoordinator {
         self.shards.values().filter_map(for_shard).min()
     }
 
-    /// Runs expired timers, and adds members that missed a deadline to `missed_deadlines`.
+    /// Runs expired timers, and adds members that missed a deadline to `missed_deadlines`. Each call runs at most one consumer
+    /// or share group timer per shard.
     pub(crate) fn on_timer(
         &mut self,
         (now, wall_ms): (Time, i64),
@@ -49,7 +50,7 @@ impl GroupCoordinator {
         decisions
     }
 
-    /// Deletes the committed offsets of deleted topics (`onPartitionsDeleted`).
+    /// Returns decisions with tombstones for the committed offsets of deleted topics (`onPartitionsDeleted`).
     pub(crate) fn topics_deleted(&self, topics: &BTreeSet<String>) -> Vec<Decision> {
         let for_shard = |(&partition, shard): (&i32, &Shard)| {
             let mut records = Vec::new();

@@ -19,12 +19,12 @@ pub(super) enum Group {
     Classic(ClassicGroup),
     /// The coordinator computes the assignment (KIP-848).
     Consumer(ConsumerGroup),
-    /// Members share partitions, record by record (KIP-932).
+    /// Members consume from the same partitions and acknowledge records individually (KIP-932).
     Share(ShareGroup),
 }
 
 impl Group {
-    /// `GroupType`.
+    /// The group's type (`GroupType`).
     pub(super) fn kind(&self) -> GroupKind {
         match self {
             Group::Classic(_) => GroupKind::Classic,
@@ -33,7 +33,7 @@ impl Group {
         }
     }
 
-    /// Such as `Stable`.
+    /// The name of the group's state, such as `Stable`.
     pub(super) fn state_name(&self) -> &'static str {
         match self {
             Group::Classic(group) => group.state.name(),
@@ -42,7 +42,7 @@ impl Group {
         }
     }
 
-    /// Such as `consumer`; empty if no member ever joined.
+    /// The protocol type, such as `consumer`. It is empty for a classic group that has never had a member.
     pub(super) fn protocol_type(&self) -> &str {
         match self {
             Group::Classic(group) => &group.protocol_type,
@@ -51,7 +51,7 @@ impl Group {
         }
     }
 
-    /// Whether a topic's offsets are in use (`isSubscribedToTopic`).
+    /// Whether the group subscribes to a topic (`isSubscribedToTopic`).
     pub(super) fn is_subscribed(&self, topic: &str) -> bool {
         match self {
             Group::Classic(group) => group.is_subscribed(topic),
@@ -60,7 +60,7 @@ impl Group {
         }
     }
 
-    /// Whether the group may be deleted (`validateDeleteGroup`).
+    /// Checks that the group is empty and so may be deleted (`validateDeleteGroup`).
     pub(super) fn check_delete(&self) -> Result<(), ErrorCode> {
         let empty = match self {
             Group::Classic(group) => group.is_empty(),
@@ -75,7 +75,7 @@ impl Group {
         !matches!(self, Group::Share(_)) && self.check_delete().is_ok()
     }
 
-    /// Whether offsets of unsubscribed topics may be deleted (`validateOffsetDelete`).
+    /// Checks that the group allows OffsetDelete (`validateOffsetDelete`).
     pub(super) fn check_offset_delete(&self) -> Result<(), ErrorCode> {
         match self {
             Group::Classic(group) if !group.is_empty() && !group.is_consumer_type() => Err(ErrorCode::NonEmptyGroup),
@@ -99,7 +99,7 @@ impl Group {
         }
     }
 
-    /// The earliest timer deadline.
+    /// A classic group's earliest timer deadline. The shard holds the timers of other group types.
     pub(super) fn next_deadline(&self) -> Option<Time> {
         match self {
             Group::Classic(group) => group.next_deadline(),
@@ -107,7 +107,7 @@ impl Group {
         }
     }
 
-    /// Runs expired timers.
+    /// Runs a classic group's expired timers.
     pub(super) fn expire(&mut self, clock: Clock, config: &GroupConfig, out: &mut Outcome) {
         match self {
             Group::Classic(group) => group.expire(clock, config.initial_rebalance_delay_ms, out),

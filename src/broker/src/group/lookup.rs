@@ -3,22 +3,22 @@
 use ottla_controller::{MetadataImage, image::ConfigResource};
 use ottla_wire::Uuid;
 
-/// The type id of a group's settings (`ConfigResource.Type.GROUP`).
+/// The config resource type for groups (`ConfigResource.Type.GROUP`).
 const GROUP_RESOURCE: i8 = 32;
 
-/// Topics, racks and settings of groups.
+/// Looks up topics, replica racks and group configurations.
 pub(crate) trait TopicLookup {
-    /// The id of a topic, if there is such a topic.
+    /// The ID of a topic, if it exists.
     fn topic_id(&self, topic: &str) -> Option<Uuid>;
-    /// The name of a topic, if there is such a topic.
+    /// The name of a topic, if it exists.
     fn topic_name(&self, id: Uuid) -> Option<String>;
-    /// Whether there is such a partition.
+    /// Whether the partition exists.
     fn has_partition(&self, topic: &str, partition: i32) -> bool;
-    /// How many partitions a topic has; 0 if there is no such topic.
+    /// A topic's partition count, or 0 if the topic does not exist.
     fn partition_count(&self, id: Uuid) -> i32;
-    /// The names of all topics, in order.
+    /// The names of all topics, sorted.
     fn topic_names(&self) -> Vec<String>;
-    /// The racks of a partition's replicas, in order.
+    /// The racks of a partition's replicas, sorted by name.
     fn racks(&self, id: Uuid, partition: i32) -> Vec<String>;
     /// The metadata offset.
     fn version(&self) -> i64;

@@ -6,7 +6,7 @@ use ottla_wire::Uuid;
 use std::collections::BTreeSet;
 use twox_hash::XxHash3_64;
 
-/// Returns 0 if none of the topics exists.
+/// Hashes the metadata of the given topics. Returns 0 if none of them exists.
 pub(super) fn metadata_hash(topics: &BTreeSet<String>, lookup: &dyn TopicLookup) -> i64 {
     let known = topics.iter().filter_map(|name| Some((name, lookup.topic_id(name)?)));
     let bytes: Vec<u8> = known.flat_map(|(name, id)| topic_hash(name, id, lookup).to_le_bytes()).collect();
@@ -15,7 +15,7 @@ pub(super) fn metadata_hash(topics: &BTreeSet<String>, lookup: &dyn TopicLookup)
 
 fn topic_hash(name: &str, id: Uuid, lookup: &dyn TopicLookup) -> u64 {
     let (high, low) = id.as_u64_pair();
-    // The version of this scheme.
+    // The first byte is the version of the hash format.
     let mut bytes = vec![0];
     bytes.extend(high.to_le_bytes());
     bytes.extend(low.to_le_bytes());

@@ -84,7 +84,7 @@ impl UpdateContext<'_> {
     }
 }
 
-/// The coordinator.
+/// The group coordinator, with one shard for each `__consumer_offsets` partition that this broker leads.
 #[derive(Clone, Debug)]
 pub(crate) struct GroupCoordinator {
     config: GroupConfig,
@@ -154,7 +154,7 @@ impl GroupCoordinator {
         })
     }
 
-    /// The error for describing a streams group, since none exist here.
+    /// The error to return for StreamsGroupDescribe, because streams groups are not implemented.
     pub(crate) fn streams_group_error(&self, group: &str) -> (ErrorCode, Option<String>) {
         match self.shards.get(&self.partition_for(group)) {
             _ if group.is_empty() => (ErrorCode::InvalidGroupId, None),

@@ -31,7 +31,7 @@ struct Pending {
     is_superseded: bool,
 }
 
-/// A group, and the partition of which it committed an offset.
+/// A group ID and a topic partition.
 type GroupPartition = (String, (String, i32));
 
 /// The offsets of open transactions in a partition of `__consumer_offsets`, by producer.

@@ -40,12 +40,12 @@ pub(super) struct Shard {
 }
 
 impl Shard {
-    /// Whether all its records are replayed.
+    /// Whether the shard has finished replaying its log.
     pub(super) fn is_loaded(&self) -> bool {
         self.next_cleanup.is_some()
     }
 
-    /// The group if it is a classic one.
+    /// Looks up a classic group by ID.
     pub(super) fn classic_mut(&mut self, id: &str) -> Option<&mut ClassicGroup> {
         match self.groups.get_mut(id) {
             Some(Group::Classic(group)) => Some(group),
@@ -74,7 +74,7 @@ impl Shard {
         }
     }
 
-    /// Whether it is a consumer group.
+    /// Whether the group with this ID is a consumer group.
     pub(super) fn is_consumer_type(&self, id: &str) -> bool {
         matches!(self.groups.get(id), Some(Group::Consumer(_)))
     }
@@ -90,8 +90,8 @@ impl Shard {
         Ok(out.replies)
     }
 
-    /// Applies a record. Classic group records apply only during loading or a downgrade, because the in-memory group is
-    /// otherwise more current.
+    /// Applies a record. A classic group's metadata is applied only during loading or if the group does not exist, as after a
+    /// downgrade. Otherwise the in-memory group is more current.
     pub(super) fn replay(&mut self, record: GroupRecord, loading: bool) {
         match record {
             GroupRecord::Offset { .. } if loading && mutation::is(Mutation::OffsetsNotLoaded) => {}
@@ -111,7 +111,7 @@ impl Shard {
                 self.groups.insert(group, Group::Classic(restored));
             }
             GroupRecord::Classic { value: Some(_), .. } => {}
-            // A group of another kind may have taken its place already.
+            // A group of another type may already have replaced the classic group.
             GroupRecord::Classic { group, value: None } => {
                 if self.classic_mut(&group).is_some() {
                     self.groups.remove(&group);
@@ -122,7 +122,7 @@ impl Shard {
                     self.groups.remove(&group);
                 }
             }
-            GroupRecord::Share { group, record } => self.replay_shares(group, record),
+            GroupRecord::Share { group, record } => self.replay_share_record(group, record),
             GroupRecord::Consumer { group, record } => {
                 if let Some(consumers) = self.consumer_group(&group, !record.is_tombstone()) {
                     consumers.replay(record);
@@ -139,7 +139,7 @@ impl Shard {
     }
 
     /// Applies a share group record.
-    fn replay_shares(&mut self, id: String, record: ShareGroupRecord) {
+    fn replay_share_record(&mut self, id: String, record: ShareGroupRecord) {
         let is_share = matches!(self.groups.get(&id), Some(Group::Share(_)));
         if record == ShareGroupRecord::Group(None) {
             if is_share {

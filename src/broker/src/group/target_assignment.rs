@@ -6,9 +6,9 @@ use std::collections::BTreeMap;
 /// The partitions that each member should have.
 #[derive(Clone, Debug)]
 pub(crate) struct TargetAssignment {
-    /// The group epoch that it was computed for.
+    /// The group epoch for which the assignment was computed.
     pub(crate) epoch: i32,
-    /// When it was computed, or 0 if it never was.
+    /// The wall-clock time at which the assignment was computed, or 0 if unknown.
     computed_at_ms: i64,
     pub(crate) members: BTreeMap<String, Partitions>,
 }
@@ -33,7 +33,7 @@ impl TargetAssignment {
         };
     }
 
-    /// Whether it is behind the group epoch, and the assignment interval has passed.
+    /// Whether a new assignment is due: this one is behind the group epoch, and the assignment interval has passed.
     pub(super) fn is_due(&self, group_epoch: i32, interval_ms: i32, wall_ms: i64) -> bool {
         let is_recent =
             self.computed_at_ms != 0 && wall_ms < self.computed_at_ms.saturating_add(i64::from(interval_ms));

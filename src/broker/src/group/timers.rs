@@ -21,7 +21,7 @@ pub(crate) enum TimerKind {
 }
 
 impl TimerKind {
-    /// Timers of one kind replace each other.
+    /// The variant's part of the timer key. It ignores the epoch, so that timers of the same kind replace each other.
     fn kind(self) -> u8 {
         match self {
             TimerKind::Session => 0,

@@ -153,7 +153,7 @@ impl Broker {
     }
 }
 
-/// Rejects duplicate keys and null values.
+/// Rejects duplicate keys, and null values for operations other than DELETE.
 fn check_changes(changes: &[Change<'_>]) -> Result<(), String> {
     if changes.iter().enumerate().any(|(at, change)| changes[..at].iter().any(|other| other.0 == change.0)) {
         return Err("Error due to duplicate config keys".to_owned());

@@ -19,7 +19,7 @@ use ottla_wire::{
 use ottla_world::Context;
 use std::collections::BTreeMap;
 
-/// "Up to the high watermark" (`DeleteRecordsRequest.HIGH_WATERMARK`).
+/// The special offset that means "delete up to the high watermark" (`DeleteRecordsRequest.HIGH_WATERMARK`).
 const HIGH_WATERMARK: i64 = -1;
 
 impl Broker {
@@ -78,7 +78,7 @@ impl Broker {
         Ok((topic_partition, offset))
     }
 
-    /// Completes the request if all live replicas have caught up or it has timed out.
+    /// Completes the request once every partition has reached its required low watermark, failed or timed out.
     pub(crate) fn try_delete(&mut self, cx: &mut Context<'_>, id: RequestId) {
         let Some(mut delayed) = self.purgatory.deletes.remove(&id) else { return };
         let timed_out = delayed.deadline <= cx.now();

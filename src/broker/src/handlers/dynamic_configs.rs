@@ -1,4 +1,4 @@
-//! Validates dynamic broker configuration (`DynamicBrokerConfig.validate`). Any accepted value is also valid at startup.
+//! Validates dynamic broker configuration (`DynamicBrokerConfig.validate`).
 
 use crate::{BrokerConfig, node::Broker};
 use ottla_controller::image::ConfigResource;
@@ -118,7 +118,7 @@ fn check_each(version: KafkaVersion, configs: &Settings, per_broker: bool) -> Re
     })
 }
 
-/// Key and trust stores: each listener has its own (`DynamicSecurityConfigs`).
+/// Whether this is a keystore or truststore setting, which can be updated only per listener (`DynamicSecurityConfigs`).
 fn is_ssl_store_config(name: &str) -> bool {
     ["ssl.keystore.", "ssl.truststore.", "ssl.key.password"].iter().any(|prefix| name.starts_with(prefix))
 }

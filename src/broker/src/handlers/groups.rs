@@ -27,7 +27,7 @@ use ottla_world::{Context, Time};
 use std::collections::BTreeSet;
 
 pub(crate) const OFFSETS_TOPIC: &str = "__consumer_offsets";
-/// The kind of coordinator that keeps share partitions' states (`CoordinatorType.SHARE`).
+/// The FindCoordinator key type for share coordinators (`CoordinatorType.SHARE`).
 pub(crate) const SHARE_KEY_TYPE: i8 = 2;
 /// The replication timeout for a response created with `PendingReplies::one`.
 const COMMIT_TIMEOUT_MS: u64 = 5000;
@@ -172,7 +172,8 @@ impl Broker {
         self.respond(cx, id, ResponseKind::FindCoordinator(response));
     }
 
-    /// The broker that coordinates a group (type 0), a transactional id (type 1) or a share partition (type 2).
+    /// Finds the broker that coordinates a group (type 0), a transactional ID (type 1) or a share partition (type 2). If the
+    /// coordinator's internal topic does not exist, requests its creation.
     pub(crate) fn coordinator(&mut self, now: Time, key_type: i8, key: &str) -> Result<i32, ErrorCode> {
         let (name, partition) = match key_type {
             0 => (OFFSETS_TOPIC, self.groups.partition_for(key)),

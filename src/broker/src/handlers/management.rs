@@ -24,7 +24,7 @@ type Entity = [(String, Option<String>)];
 const CLIENT_METRICS: i8 = 16;
 
 impl Broker {
-    /// `ClientQuotaCache.describeClientQuotas`.
+    /// Handles DescribeClientQuotas (`ClientQuotaCache.describeClientQuotas`).
     pub(crate) fn describe_client_quotas(
         &mut self,
         cx: &mut Context<'_>,
@@ -89,13 +89,13 @@ impl Broker {
                 Some(infos) => result.clone().with_credential_infos(infos.clone()),
             }
         };
-        // Java gathers the users in a hash map.
+        // Match Kafka's order: it collects the users in a Java hash map.
         let results = java::unsized_hash_map_order(users).into_iter().map(result).collect();
         let response = DescribeUserScramCredentialsResponse::default().with_results(results);
         self.respond(cx, id, ResponseKind::DescribeUserScramCredentials(response));
     }
 
-    /// `KafkaApis.handleListConfigResources`.
+    /// Handles ListConfigResources (`KafkaApis.handleListConfigResources`).
     pub(crate) fn list_config_resources(
         &mut self,
         cx: &mut Context<'_>,

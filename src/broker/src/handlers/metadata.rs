@@ -1,4 +1,4 @@
-//! Handles Metadata requests and automatic topic creation. Responses list only unfenced brokers.
+//! Handles Metadata requests and automatic topic creation. The broker list in a response omits fenced brokers.
 
 use super::transactions::TRANSACTION_TOPIC;
 use crate::{connections::RequestId, controller_channel::Purpose, node::Broker};
@@ -30,7 +30,7 @@ pub(crate) fn is_valid_name(name: &str) -> bool {
     !name.is_empty() && name != "." && name != ".." && name.len() <= 249 && name.chars().all(is_legal)
 }
 
-/// The first version whose clients know the error `LISTENER_NOT_FOUND`.
+/// The first Metadata version that supports the error `LISTENER_NOT_FOUND`.
 const LISTENER_NOT_FOUND_VERSION: i16 = 6;
 
 /// The first version that supports topic IDs in the request.
@@ -284,7 +284,7 @@ impl Broker {
         }
     }
 
-    /// Reports why the controller did not create a topic, unless another broker's request created it first.
+    /// Handles the response to automatic topic creation, and reports any error other than `TOPIC_ALREADY_EXISTS`.
     pub(crate) fn handle_auto_create_response(&mut self, cx: &mut Context<'_>, response: &ResponseKind) {
         self.creating.clear();
         let ResponseKind::Envelope(envelope) = response else { return };

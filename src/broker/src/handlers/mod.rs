@@ -1,5 +1,4 @@
-//! The broker's request handlers (`KafkaApis`). They use only the broker's own state, its metadata image, ZooKeeper, or the
-//! controller's response to a forwarded request.
+//! The broker's request handlers (`KafkaApis`), and the routing of requests to them.
 
 mod alter_configs;
 mod cluster;

@@ -126,7 +126,7 @@ impl Broker {
     }
 }
 
-/// The replica id of consumers; followers and debugging consumers see the whole log.
+/// The replica ID that consumers send. Requests with any other ID can see offsets up to the log end offset.
 const CONSUMER: i32 = -1;
 /// The replica ID that allows querying followers too (`ListOffsetsRequest.DEBUGGING_REPLICA_ID`).
 const DEBUGGING: i32 = -2;
@@ -144,13 +144,14 @@ fn is_supported_timestamp(timestamp: i64, version: i16) -> bool {
     }
 }
 
-/// The base offset of the last segment with no records after `time`, or -1 (`legacyFetchOffsetsBefore`).
+/// The base offset of the last non-empty segment with no records after `time`, or -1 (`legacyFetchOffsetsBefore`).
 fn last_segment_before(p: &Partition, time: i64) -> i64 {
     let is_before = |segment: &SegmentView| segment.size_bytes > 0 && segment.max_timestamp <= time;
     p.log.segments().filter(is_before).last().map_or(-1, |segment| segment.base_offset)
 }
 
-/// Timestamp, offset and leader epoch; -1 where there is none (`Partition.fetchOffsetForTimestamp`).
+/// Looks up an offset by timestamp (`Partition.fetchOffsetForTimestamp`). Returns the timestamp, offset and leader epoch, using
+/// -1 for missing values.
 fn lookup(
     cx: &mut Context<'_>,
     p: &Partition,

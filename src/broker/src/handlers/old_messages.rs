@@ -7,7 +7,7 @@ use ottla_wire::{
     messages::{FetchResponse, ProduceRequest},
 };
 
-/// The first Produce and Fetch versions that use record batches.
+/// The first Produce version that uses record batches.
 const PRODUCE_BATCH_VERSION: i16 = 3;
 const FETCH_BATCH_VERSION: i16 = 4;
 /// The first Fetch version that supports timestamps.

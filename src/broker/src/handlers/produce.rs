@@ -271,11 +271,11 @@ impl Broker {
 
 /// The first Produce version that supports zstd (KIP-110).
 const ZSTD_VERSION: i16 = 7;
-/// The byte positions of the length, magic and compression codec in a batch.
+/// The byte position of the length field in a batch.
 const SIZE_AT: usize = 8;
 const MAGIC_AT: usize = 16;
 const CODEC_AT: usize = 22;
-/// The size of the offset and length fields, and the minimum size of the rest.
+/// The combined size of a batch's offset and length fields.
 const LOG_OVERHEAD: usize = 12;
 const MIN_MESSAGE_SIZE: i32 = 14;
 

@@ -28,7 +28,7 @@ impl Broker {
         self.respond(cx, id, init_response(error, next_id, if error.is_none() { 0 } else { -1 }));
     }
 
-    /// Asks the controller, or ZooKeeper, for a block of ids when none is left.
+    /// Requests a new block of producer IDs from the controller or ZooKeeper if the current block is used up.
     pub(crate) fn request_producer_ids(&mut self, now: Time) {
         if self.observer.zookeeper().is_some() {
             return if self.producer_ids.is_empty() {

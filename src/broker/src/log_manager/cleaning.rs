@@ -6,7 +6,7 @@ use ottla_fact::{Fact, LogFact};
 use ottla_log::{Cleaned, LogError};
 use ottla_world::{Context, Time};
 
-/// Bytes that a key takes in Kafka's map: an MD5 sum and an offset (`SkimpyOffsetMap.bytesPerEntry`).
+/// The size of an entry in Kafka's offset map: an MD5 hash and an offset (`SkimpyOffsetMap.bytesPerEntry`).
 const BYTES_PER_KEY: u64 = 24;
 
 impl Broker {

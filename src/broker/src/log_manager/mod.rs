@@ -8,13 +8,13 @@ use crate::{BrokerConfig, node::Broker, replica::TopicIdPartition};
 use ottla_world::{Context, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// When each task is due next.
+/// The schedule of the periodic log tasks.
 #[derive(Clone, Debug)]
 pub(crate) struct LogTasks {
     next_retention: Time,
     next_checkpoint: Time,
     next_expiry: Time,
-    /// `None` while there are no compacted logs.
+    /// The time of the cleaner's next run, or `None` if the cleaner is disabled or there are no compacted logs.
     next_cleaning: Option<Time>,
     /// The value of `log.cleaner.backoff.ms` when the cleaner was scheduled.
     backoff_ms: u64,
@@ -39,7 +39,7 @@ impl LogTasks {
         }
     }
 
-    /// When the next task is due.
+    /// The time at which the next task is due.
     pub(crate) fn next_wakeup(&self) -> Option<Time> {
         let removal = self.files_to_delete.first_key_value().map(|(at, _)| *at);
         [Some(self.next_retention), Some(self.next_checkpoint), Some(self.next_expiry), self.next_cleaning, removal]

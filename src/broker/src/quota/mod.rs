@@ -96,8 +96,8 @@ impl Broker {
         }
     }
 
-    /// Charges a request to its quotas and sets the response's throttle time. A longer throttle time from the controller takes
-    /// precedence.
+    /// Charges a request to its quotas, sets the response's throttle time and mutes the connection. A longer throttle time from
+    /// the controller takes precedence. WriteTxnMarkers is exempt, and `throttled_fetch` handles Fetch.
     pub(crate) fn charge(&mut self, cx: &mut Context<'_>, id: RequestId, response: &mut ResponseKind) {
         let is_exempt = matches!(response, ResponseKind::Fetch(_) | ResponseKind::WriteTxnMarkers(_));
         let Some(waiting) = self.connections.waiting(id).filter(|_| !is_exempt) else { return };

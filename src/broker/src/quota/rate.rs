@@ -46,7 +46,7 @@ impl Rate {
         if rate > limit { ((rate - limit) / limit * measured_ms + 0.5) as u64 } else { 0 }
     }
 
-    /// When something was recorded last.
+    /// The time of the most recent call to `record`.
     pub(crate) fn last(&self) -> Time {
         self.0.back().map_or(Time::ZERO, |sample| sample.last)
     }

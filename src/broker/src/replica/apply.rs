@@ -130,7 +130,7 @@ impl ReplicaManager {
         let found = PartitionMetadata::load(cx.disk(), &dir).ok().flatten();
         let is_same_topic = found.as_ref().is_some_and(|found| found.topic_id == id);
         if found.is_some() && !is_same_topic {
-            // A deleted topic of the same name.
+            // The directory belongs to a deleted topic with the same name.
             cx.disk().remove_all(&format!("{dir}/"));
         }
         let key = (name.to_owned(), topic_partition.1);

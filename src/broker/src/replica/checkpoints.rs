@@ -1,6 +1,7 @@
 //! The offset checkpoint files in the log directory (`OffsetCheckpointFile`).
 //!
-//! A file is rewritten only when its contents change, and never before the logs are loaded, which would lose their offsets.
+//! A file is rewritten only when its contents change. Checkpointing waits until the logs are loaded, because it would otherwise
+//! erase their offsets.
 
 use super::{Partition, ReplicaManager};
 use ottla_log::{CleanerOffsets, HighWatermarks, LogError, LogStartOffsets, PartitionOffsets, RecoveryPoints};

@@ -8,7 +8,7 @@ use ottla_records::{Batch, Batches};
 use ottla_wire::ErrorCode;
 use ottla_world::Context;
 
-/// Bytes read at once while loading (`offsets.load.buffer.size` is larger).
+/// The size of each read while loading a log. It is smaller than Kafka's `offsets.load.buffer.size`.
 const LOAD_BYTES: u64 = 1 << 20;
 
 impl ReplicaManager {
@@ -55,7 +55,7 @@ impl ReplicaManager {
         Ok(info.last_offset + 1)
     }
 
-    /// Calls `visit` for every batch, in order, up to the log end offset.
+    /// Calls `visit` for each batch, in order, until the log end offset or a read error.
     pub(crate) fn read_coordinator_log(
         &self,
         cx: &mut Context<'_>,

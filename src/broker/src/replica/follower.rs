@@ -6,13 +6,13 @@ use ottla_world::Time;
 /// A follower's replication progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct FollowerState {
-    /// -1 before its first fetch.
+    /// The follower's log end offset, or -1 before its first fetch.
     pub(crate) log_end_offset: i64,
-    /// -1 before its first fetch.
+    /// The follower's log start offset, or -1 before its first fetch.
     pub(crate) log_start_offset: i64,
-    /// When it last had all of the leader's log.
+    /// The last time at which the follower was caught up with the leader.
     pub(crate) last_caught_up: Time,
-    /// Epoch of the broker that fetched last, -1 before its first fetch (KIP-903).
+    /// The broker epoch in the follower's last fetch, or -1 if unknown (KIP-903).
     pub(crate) broker_epoch: i64,
     last_fetch: Time,
     leader_end_at_last_fetch: i64,
@@ -47,7 +47,7 @@ impl FollowerState {
         self.leader_end_at_last_fetch = leader_end;
     }
 
-    /// Whether it had all of the leader's log within the last `lag_ms`.
+    /// Whether the follower is at the leader's log end offset or was caught up within the last `lag_ms`.
     pub(crate) fn is_caught_up(&self, leader_end: i64, lag_ms: u64, now: Time) -> bool {
         self.log_end_offset == leader_end || now.millis_since(self.last_caught_up) <= lag_ms
     }
@@ -81,18 +81,18 @@ mod tests {
 
     /// Each case lists fetches as (time in ms, fetch offset, leader's end offset), then the expected last caught-up time.
     #[test]
-    fn last_caught_up_follows_the_rules() {
+    fn fetches_update_the_last_caught_up_time() {
         let fetch = |offset| FollowerFetch { offset, log_start_offset: 0, broker_epoch: 5 };
         type Fetches = &'static [(u64, i64, i64)];
         let table: [(&str, Fetches, u64); 8] = [
             ("never fetched", &[], 0),
             ("at the end", &[(100, 7, 7)], 100),
             ("behind", &[(100, 3, 7)], 0),
-            ("now where the leader was at the fetch before", &[(100, 3, 7), (200, 7, 9)], 100),
-            ("not even there", &[(100, 3, 7), (200, 5, 9)], 0),
+            ("reached the leader's previous end offset", &[(100, 3, 7), (200, 7, 9)], 100),
+            ("behind the leader's previous end offset", &[(100, 3, 7), (200, 5, 9)], 0),
             ("always one fetch behind", &[(100, 3, 7), (200, 7, 9), (300, 9, 12)], 200),
             ("caught up and then nothing new", &[(100, 7, 7), (600, 7, 7)], 600),
-            ("thrown back by an unclean election elsewhere", &[(100, 7, 7), (200, 2, 7)], 100),
+            ("truncated after an unclean election", &[(100, 7, 7), (200, 2, 7)], 100),
         ];
         for (fact, fetches, expected) in table {
             let mut state = FollowerState::new(Time::ZERO);
@@ -121,9 +121,9 @@ mod tests {
         let mut state = FollowerState::new(Time::ZERO);
         state.fetched(FollowerFetch { offset: 7, log_start_offset: 0, broker_epoch: 5 }, 7, at(1000));
         assert!(state.is_caught_up(7, 30_000, at(900_000)), "nothing is missing");
-        assert!(state.is_caught_up(8, 30_000, at(31_000)), "missing, not long enough");
+        assert!(state.is_caught_up(8, 30_000, at(31_000)), "behind, but within the lag limit");
         assert!(!state.is_caught_up(8, 30_000, at(31_001)));
-        // Another epoch of the same leader.
+        // The same leader starts a new epoch.
         state.reset(8, true, at(40_000));
         assert!(state.is_caught_up(8, 30_000, at(70_000)));
         state.reset(8, false, at(80_000));

@@ -28,7 +28,7 @@ use ottla_world::{Context, Disk, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use throttle::Throttles;
 
-/// All partitions.
+/// The partitions that have a replica on this broker, with their checkpoints, quotas and meters.
 #[derive(Clone, Debug)]
 pub(crate) struct ReplicaManager {
     pub(crate) me: i32,
@@ -48,7 +48,7 @@ pub(crate) struct ReplicaManager {
     pub(crate) throttles: Throttles,
     /// Whether the metadata has configuration changes that are not yet applied.
     pub(crate) reconfigured: bool,
-    /// Whether an image was applied since the start.
+    /// Whether the first metadata image has been applied.
     started: bool,
     pub(crate) meters: BrokerMeters,
 }
@@ -110,7 +110,7 @@ impl ReplicaManager {
     pub(crate) fn log_config(&self, image: &MetadataImage, topic: &str) -> LogConfig {
         let mut configs = self.broker_defaults.clone();
         for key in config_keys_in(self.eligible.version, ConfigKind::Topic) {
-            // A broker setting in the metadata, in the unit of the topic setting.
+            // Apply dynamic broker settings, converted to the unit of the topic setting.
             for synonym in key.synonyms.iter().rev() {
                 if let Some((value, _)) = image.broker_config(self.me, synonym.name) {
                     configs.insert(key.name.to_owned(), synonym.convert(value));
@@ -149,7 +149,7 @@ impl ReplicaManager {
         cx.note(format!("{name}: {error}"));
     }
 
-    /// Returns a smaller ISR to propose for each partition with out-of-sync followers.
+    /// Logs out-of-sync followers, and returns a smaller ISR to propose for each affected partition.
     pub(crate) fn shrink(&self, cx: &mut Context<'_>, allowed_ms: u64) -> Vec<(TopicIdPartition, Vec<i32>)> {
         let mut proposals = Vec::new();
         for (topic_partition, partition) in &self.partitions {

@@ -13,7 +13,8 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Proposal {
     pub(crate) isr: Vec<i32>,
-    /// The partition epoch that it is based on. The proposal is pending until that epoch changes or it has definitely failed.
+    /// The partition epoch on which the proposal is based. The proposal stays pending until that epoch changes or the
+    /// controller gives a definite result.
     pub(crate) partition_epoch: i32,
 }
 
@@ -23,7 +24,7 @@ pub(crate) struct LeaderState {
     pub(crate) followers: BTreeMap<i32, FollowerState>,
     /// The proposed ISR, which the controller may already have committed.
     pub(crate) proposal: Option<Proposal>,
-    /// Where this leader's epoch began.
+    /// The offset at which the current leader epoch starts.
     pub(crate) epoch_start_offset: i64,
     /// The last high watermark seen in this epoch, used to assert that it never decreases.
     high_watermark: i64,
@@ -34,11 +35,11 @@ pub(crate) struct LeaderState {
 pub(crate) enum Role {
     Leader(LeaderState),
     Follower,
-    /// Its disk failed.
+    /// The replica is offline because of a log error.
     Offline,
 }
 
-/// A partition.
+/// A partition's replica on this broker.
 #[derive(Clone, Debug)]
 pub(crate) struct Partition {
     pub(crate) topic: String,
@@ -128,12 +129,12 @@ impl Partition {
         leader_state.followers.get_mut(&follower)
     }
 
-    /// Whether this replica leads and has such a follower.
+    /// Whether this replica is the leader and the given broker is one of its followers.
     pub(crate) fn has_follower(&self, follower: i32) -> bool {
         matches!(&self.role, Role::Leader(leader_state) if leader_state.followers.contains_key(&follower))
     }
 
-    /// Where a follower's log ends and starts, if this replica leads and has such a follower.
+    /// A follower's log end offset and log start offset, or `None` if this replica is not that follower's leader.
     pub(crate) fn progress_of(&self, follower: i32) -> Option<(i64, i64)> {
         let Role::Leader(leader_state) = &self.role else { return None };
         leader_state.followers.get(&follower).map(|f| (f.log_end_offset, f.log_start_offset))
@@ -162,8 +163,8 @@ impl Partition {
             && leader_state.followers.get(&follower).is_some_and(|f| f.log_end_offset == self.log.log_end_offset())
     }
 
-    /// Whether a follower may join the ISR: it has reached both the high watermark and the start of this leader epoch, and its
-    /// broker is eligible (`isFollowerInSync`, `isReplicaIsrEligible`).
+    /// Whether a follower can be added to the ISR: no ISR change is pending, it has reached both the high watermark and the
+    /// start of this leader epoch, and its broker is eligible (`isFollowerInSync`, `isReplicaIsrEligible`).
     pub(crate) fn may_join_isr(&self, follower: i32, eligible: &Eligible) -> bool {
         let Role::Leader(leader_state) = &self.role else { return false };
         let Some(state) = leader_state.followers.get(&follower) else { return false };
@@ -174,12 +175,13 @@ impl Partition {
             && eligible.allows(follower, state.broker_epoch)
     }
 
-    /// The display name.
+    /// The topic name and partition index, for messages.
     pub(crate) fn name(&self) -> PartitionName {
         PartitionName::new(&self.topic, self.index)
     }
 
-    /// ISR members that have not caught up within `lag_ms`, each with its lag in milliseconds.
+    /// The ISR members that have not caught up within `lag_ms`, each with its lag in milliseconds. The list is empty on a
+    /// follower or while an ISR change is pending.
     pub(crate) fn out_of_sync_followers(&self, me: i32, lag_ms: u64, now: Time) -> Vec<(i32, u64)> {
         let Role::Leader(leader_state) = &self.role else { return Vec::new() };
         if leader_state.proposal.is_some() {
@@ -232,7 +234,7 @@ impl Partition {
     }
 }
 
-/// The brokers whose replicas may be in sync, with their epochs: unfenced and not shutting down.
+/// The epochs of the brokers that are eligible for the ISR, meaning that they are unfenced and not shutting down.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Eligible {
     pub(crate) epochs: BTreeMap<i32, i64>,

@@ -18,9 +18,9 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 struct Window {
     /// The number of samples in the window.
     max_samples: u64,
-    /// How long a sample is.
+    /// The duration of a sample.
     sample_ms: u64,
-    /// When each sample began, and its bytes.
+    /// The start time and byte count of each sample.
     samples: VecDeque<(Time, u64)>,
 }
 
@@ -55,7 +55,7 @@ impl Window {
     }
 }
 
-/// Which partitions of a topic are throttled here.
+/// The partitions of a topic that are throttled on this broker.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum ThrottledReplicas {
     All,
@@ -85,7 +85,7 @@ impl ReplicationQuota {
         }
     }
 
-    /// Whether a replica that is not in sync has to wait.
+    /// Whether the partition is throttled and the quota is exceeded. The caller exempts in-sync replicas.
     pub(crate) fn should_throttle(&self, topic_partition: TopicIdPartition, now: Time) -> bool {
         self.is_throttled(topic_partition) && self.rate.is_some_and(|rate| self.window.exceeds(rate, now))
     }
@@ -129,7 +129,7 @@ pub(crate) struct Throttles {
 }
 
 impl Throttles {
-    /// Nothing is throttled yet; `settings` are those of the broker.
+    /// Creates quotas with no limits. The window size comes from the broker's `settings`.
     pub(crate) fn new(settings: &BTreeMap<String, String>) -> Throttles {
         Throttles { leader: ReplicationQuota::new(settings), follower: ReplicationQuota::new(settings) }
     }
@@ -150,7 +150,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lists_name_partitions_of_brokers() {
+    fn parses_throttled_replica_lists() {
         let some = |partitions: &[i32]| ThrottledReplicas::Some(partitions.iter().copied().collect());
         let table = [
             ("*", ThrottledReplicas::All),
@@ -179,8 +179,8 @@ mod tests {
     fn rate_uses_a_sliding_window() {
         let at = Time::from_millis;
         let mut window = Window::new(&BTreeMap::new());
-        assert!(!window.exceeds(0, at(0)), "nothing came");
-        // A million bytes at once, at a limit of a hundred thousand a second.
+        assert!(!window.exceeds(0, at(0)), "nothing was recorded");
+        // A burst of 1,000,000 bytes takes 10 seconds to fall to a limit of 100,000 bytes per second.
         window.record(1_000_000, at(500));
         let allowed_again = (0..30_000).step_by(100).find(|ms| !window.exceeds(100_000, at(500 + ms)));
         assert_eq!(allowed_again, Some(10_000));

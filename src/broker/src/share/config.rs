@@ -9,7 +9,7 @@ use ottla_wire::{config::group_config, java::parse_duration_ms};
 /// The configuration resource type of groups.
 const GROUP: i8 = 32;
 
-/// Where a share partition with no start offset begins (`ShareGroupAutoOffsetResetStrategy`).
+/// The policy that chooses a new share partition's start offset (`ShareGroupAutoOffsetResetStrategy`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum AutoOffsetReset {
     Earliest,
@@ -53,7 +53,7 @@ impl ShareConfig<'_> {
         }
     }
 
-    /// Whether records of open and aborted transactions are hidden.
+    /// Whether `share.isolation.level` is `read_committed`.
     pub(crate) fn reads_committed(&self) -> bool {
         self.text("share.isolation.level") == Some("read_committed")
     }

@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug)]
 struct StoredState {
     snapshot: Snapshot,
-    /// Updates since the snapshot.
+    /// The number of update records that count towards the next snapshot.
     updates: u64,
 }
 
@@ -28,7 +28,7 @@ struct Shard {
     offsets: BTreeMap<ShareKey, i64>,
 }
 
-/// The coordinator.
+/// The share coordinator, with one shard for each `__share_group_state` partition that this broker leads.
 #[derive(Clone, Debug)]
 pub(crate) struct ShareCoordinator {
     partitions: i32,
@@ -56,7 +56,7 @@ impl ShareCoordinator {
         }
     }
 
-    /// The partition whose leader keeps a share partition's state.
+    /// The `__share_group_state` partition that stores a share partition's state.
     pub(crate) fn partition_for(&self, key: &ShareKey) -> i32 {
         java::partition_for(&key.coordinator_key(), self.partitions)
     }
@@ -72,7 +72,8 @@ impl ShareCoordinator {
         self.shards.remove(&partition);
     }
 
-    /// Decides on a request about one share partition; `exists` says whether its topic has such a partition.
+    /// Validates an operation on one share partition and computes its outcome. `exists` is whether the topic partition is in
+    /// the cluster metadata.
     pub(crate) fn decide(&self, key: &ShareKey, op: &StateOp, exists: bool, wall_ms: i64) -> OpOutcome {
         let shard = self.shards.get(&self.partition_for(key)).ok_or(ErrorCode::NotCoordinator)?;
         if key.topic_partition.1 < 0 {
@@ -164,8 +165,9 @@ impl ShareCoordinator {
         self.next_snapshot_at.filter(|_| !self.shards.is_empty())
     }
 
-    /// Snapshots cold share partitions so that the log can be pruned, unless all of a shard's are already cold
-    /// (`snapshotColdPartitions`). Returns each shard's records and the offset before which its log is redundant.
+    /// If the snapshot interval has passed, snapshots inactive share partitions so that the log can be pruned
+    /// (`snapshotColdPartitions`). A shard gets no snapshots if all its share partitions already have a cold snapshot. Returns
+    /// each shard's records and the offset before which its log is redundant.
     pub(crate) fn snapshot_cold_partitions(&mut self, now: Time, wall_ms: i64) -> Vec<(i32, Records, i64)> {
         if self.next_snapshot_at().is_none_or(|at| at > now) {
             return Vec::new();

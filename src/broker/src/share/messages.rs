@@ -69,7 +69,7 @@ fn by_topic<T, P, M>(
     topics.into_iter().map(|(id, rows)| topic(id, rows)).collect()
 }
 
-/// A request of one kind about share partitions of a group; `ops` are all of that kind.
+/// Builds a state request for a group's share partitions. All of `ops` must belong to `api`.
 pub(crate) fn request(api: StateApi, group: &str, ops: StateOps) -> RequestKind {
     let group = str_bytes(group);
     match api {

@@ -1,7 +1,7 @@
 //! Record delivery for share groups (KIP-932): the share coordinator, the share partitions that this broker leads, and share
 //! sessions. Membership is in `group`, and the ShareFetch handlers are in `handlers`.
 //!
-//! An acknowledgement succeeds only after it is stored in `__share_group_state`.
+//! An acknowledgement that changes a record's delivery state succeeds only after it is stored in `__share_group_state`.
 
 mod config;
 mod coordinator;
@@ -38,7 +38,7 @@ use tasks::StateTasks;
 /// The topic that share coordinators write to.
 pub(crate) const STATE_TOPIC: &str = "__share_group_state";
 
-/// The settings of that topic (`ShareCoordinatorService.shareGroupStateTopicConfigs`).
+/// The topic configuration of `__share_group_state` (`ShareCoordinatorService.shareGroupStateTopicConfigs`).
 pub(crate) fn topic_settings(config: &BrokerConfig) -> [(&'static str, String); 5] {
     let setting = |key: &str| config.setting(key).unwrap_or_default().to_owned();
     [
@@ -59,7 +59,7 @@ pub(crate) struct Shares {
     persister: Persister,
     pub(crate) partitions: SharePartitions,
     pub(crate) sessions: ShareSessions,
-    /// Share fetches and acknowledgements that are not answered yet.
+    /// Pending ShareFetch and ShareAcknowledge requests.
     pub(crate) requests: BTreeMap<RequestId, ShareRequest>,
     /// Whether pending requests should be retried.
     pub(crate) needs_retry: bool,

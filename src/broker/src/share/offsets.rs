@@ -23,7 +23,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The ListOffsets version sent to other brokers.
 const LIST_OFFSETS_VERSION: i16 = 10;
-/// The end of a partition (`ListOffsetsRequest.LATEST_TIMESTAMP`).
+/// The special timestamp that requests a partition's end offset (`ListOffsetsRequest.LATEST_TIMESTAMP`).
 const LATEST: i64 = -1;
 /// From this version on, the response includes the lag (KIP-1226).
 const LAG_VERSION: i16 = 1;

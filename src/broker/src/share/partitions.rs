@@ -17,12 +17,12 @@ use std::collections::BTreeMap;
 /// A share partition that is loading or ready.
 #[derive(Clone, Debug)]
 pub(crate) enum Entry {
-    /// Its state is being read, for this leader epoch.
+    /// The state is being read from the share coordinator, with this leader epoch.
     Loading(i32),
     Ready(SharePartition),
 }
 
-/// All share partitions.
+/// The share partitions that this broker has loaded or is loading.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct SharePartitions {
     pub(crate) entries: BTreeMap<ShareKey, Entry>,

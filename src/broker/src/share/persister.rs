@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The initial and maximum backoff (`REQUEST_BACKOFF_MS`, `REQUEST_BACKOFF_MAX_MS`).
 const BACKOFF_MS: (u64, u64) = (1000, 30_000);
-/// `MAX_FIND_COORD_ATTEMPTS`.
+/// The maximum number of attempts to reach a coordinator (`MAX_FIND_COORD_ATTEMPTS`).
 const MAX_ATTEMPTS: u32 = 5;
 const TIMEOUT_MS: u64 = 30_000;
 
@@ -181,7 +181,7 @@ impl Broker {
         (!group.is_empty()).then(|| self.shares.coordinator.partition_for(&ShareKey::new(group, topic_partition)))
     }
 
-    /// The broker whose share coordinator keeps a share partition's state.
+    /// Finds the broker that is the share coordinator for a share partition.
     fn find_share_coordinator(&mut self, now: Time, key: &ShareKey) -> Result<i32, ErrorCode> {
         self.coordinator(now, SHARE_KEY_TYPE, &key.coordinator_key())
     }

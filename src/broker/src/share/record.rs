@@ -61,7 +61,7 @@ impl ShareRecord {
         (key.freeze(), Some(value.freeze()))
     }
 
-    /// Reads a record of the topic.
+    /// Decodes the key and value of a `__share_group_state` record.
     pub(crate) fn decode(key: &Bytes, value: Option<&Bytes>) -> Result<(ShareKey, ShareRecord), RecordError> {
         let mut key = key.clone();
         let kind = get_i16(&mut key)?;

@@ -26,7 +26,7 @@ struct Session {
     connection: Option<ConnectionId>,
 }
 
-/// All sessions.
+/// A broker's share sessions, by member.
 #[derive(Clone, Debug)]
 pub(crate) struct ShareSessions {
     max_sessions: u64,
@@ -85,7 +85,7 @@ impl ShareSessions {
         }
     }
 
-    /// A session's partitions. The one that most recently returned records is last.
+    /// A session's partitions, in fetch order.
     pub(crate) fn partitions(&self, member: &Member) -> &[TopicIdPartition] {
         self.sessions.get(member).map_or(&[], |session| &session.partitions)
     }
@@ -105,7 +105,7 @@ impl ShareSessions {
         self.sessions.remove(member).map(|session| session.partitions).unwrap_or_default()
     }
 
-    /// The members whose sessions were begun on a connection.
+    /// The members whose sessions were opened on a connection.
     pub(crate) fn members_on(&self, connection: ConnectionId) -> Vec<Member> {
         let matching = self.sessions.iter().filter(|(_, session)| session.connection == Some(connection));
         matching.map(|(member, _)| member.clone()).collect()

@@ -7,7 +7,7 @@ use crate::replica::TopicIdPartition;
 use ottla_wire::java::uuid_text;
 use std::collections::BTreeSet;
 
-/// A partition as one share group sees it (`SharePartitionKey`).
+/// Identifies a share partition by its group and topic partition (`SharePartitionKey`).
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct ShareKey {
     pub(crate) group: String,
@@ -61,10 +61,10 @@ pub(crate) const UNKNOWN: i64 = -1;
 /// A share partition's state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ShareState {
-    /// Increases when the state is reinitialized.
+    /// The group epoch at which the state was last initialized.
     pub(crate) state_epoch: i32,
     pub(crate) leader_epoch: i32,
-    /// -1 until a start offset has been set.
+    /// The share partition start offset, or -1 until it has been set.
     pub(crate) start_offset: i64,
     /// The number of acknowledged or archived records from the start offset on, or -1 if unknown.
     pub(crate) complete: i32,
@@ -85,14 +85,14 @@ pub(crate) enum StateOp {
         state_epoch: i32,
         start_offset: i64,
     },
-    /// Reads it for the leader of this epoch.
+    /// Reads the state on behalf of the partition leader with this leader epoch.
     Read {
         leader_epoch: i32,
     },
     /// Applies an update.
     Write(ShareState),
     Delete,
-    /// Reads it without the batches.
+    /// Reads the state without its batches.
     Summary,
 }
 
@@ -136,7 +136,7 @@ mod tests {
     }
 
     #[test]
-    fn states_are_joined() {
+    fn overlapping_state_batches_are_combined() {
         use DeliveryState::{Acknowledged, Archived, Available};
         let known = [batch(0, 9, Available, 1), batch(10, 19, Acknowledged, 1)];
         let new = [batch(5, 12, Available, 2), batch(20, 24, Acknowledged, 1)];

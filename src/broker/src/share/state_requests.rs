@@ -44,7 +44,7 @@ pub(super) struct PendingStateResponse {
 }
 
 impl Broker {
-    /// Handles another broker's state request. Returns false for any other request.
+    /// Handles another broker's state request. Returns false for any other request, or if a delivery state in it is invalid.
     pub(crate) fn state_request(&mut self, cx: &mut Context<'_>, id: RequestId, body: &RequestKind) -> bool {
         let Some((api, group, ops)) = read_request(body) else { return false };
         let ops = ops.into_iter().map(|(topic_partition, op)| (ShareKey::new(&group, topic_partition), op)).collect();
@@ -180,7 +180,7 @@ impl Broker {
                 self.replicas.note_error(cx, STATE_TOPIC, &error);
             }
             if !records.is_empty() {
-                // If it fails it is tried again in the next round.
+                // A failed write is retried at the next snapshot interval.
                 let _ = self.write_states(cx, partition, records);
             }
         }

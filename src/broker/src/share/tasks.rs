@@ -10,7 +10,7 @@ use ottla_wire::ErrorCode;
 use ottla_world::Context;
 use std::collections::BTreeMap;
 
-/// What to do with a task's results.
+/// The purpose of a task, which determines how its results are handled.
 #[derive(Clone, Debug)]
 pub(super) enum TaskPurpose {
     Group(Continuation),

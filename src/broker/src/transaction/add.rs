@@ -9,7 +9,7 @@ use ottla_wire::{ErrorCode, TopicPartition};
 use std::collections::BTreeSet;
 
 impl TransactionCoordinator {
-    /// Adds partitions; the transaction begins with the first.
+    /// Adds partitions to the transaction, starting a new transaction if none is ongoing.
     pub(crate) fn add_partitions(
         &mut self,
         wall_ms: i64,

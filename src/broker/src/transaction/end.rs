@@ -1,5 +1,5 @@
 //! Handles EndTxn, and aborts after a timeout or fencing (`endTransaction`, `endTransactionWithTV1`; KIP-890). The outcome is
-//! decided once, and a retry gets the same result.
+//! decided once, and a retry cannot change it.
 
 use super::{
     DecisionContext, Step, TransactionCoordinator, Write,

@@ -63,7 +63,7 @@ impl TransactionCoordinator {
         writes
     }
 
-    /// The transactional IDs that match the predicate and have no pending write.
+    /// The transactional IDs that match the predicate and have no pending write, with their `__transaction_state` partitions.
     fn idle_where(&self, predicate: impl Fn(&Metadata) -> bool) -> Vec<(i32, String)> {
         let for_shard = |(partition, shard): (&i32, &super::Shard)| {
             let found = shard.transactions.iter().filter(|(_, t)| !t.is_writing && predicate(&t.current));

@@ -1,5 +1,5 @@
 //! Completes prepared transactions (`TransactionMarkerChannelManager`). The final record is written once every partition has
-//! its marker or has been deleted.
+//! its marker or no longer needs one.
 
 use super::{
     TransactionCoordinator, Write,
@@ -9,7 +9,7 @@ use ottla_wire::{ErrorCode, TopicPartition};
 use ottla_world::Time;
 use std::collections::BTreeMap;
 
-/// Where to send a partition's marker.
+/// The destination of a partition's marker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum MarkerDestination {
     /// The partition was deleted.

@@ -34,7 +34,7 @@ use std::ops::Range;
 pub(crate) struct Write {
     /// The partition of `__transaction_state`.
     pub(crate) partition: i32,
-    /// The leader epoch in which it was decided.
+    /// The coordinator epoch in which the record was generated.
     pub(crate) coordinator_epoch: i32,
     pub(crate) transactional_id: String,
     /// The new state; `None` is a tombstone.
@@ -66,10 +66,10 @@ impl DecisionContext<'_> {
     }
 }
 
-/// One transactional id.
+/// The committed state and pending work of one transactional ID.
 #[derive(Clone, Debug)]
 struct Transaction {
-    /// The last committed state.
+    /// The last committed state, or the initial state if the ID has no committed record yet.
     current: Metadata,
     /// Whether a write is pending.
     is_writing: bool,
@@ -105,7 +105,7 @@ struct Settings {
     expiry_interval_ms: u64,
 }
 
-/// The coordinator.
+/// The transaction coordinator, with one shard for each `__transaction_state` partition that this broker leads.
 #[derive(Clone, Debug)]
 pub(crate) struct TransactionCoordinator {
     settings: Settings,
@@ -115,7 +115,7 @@ pub(crate) struct TransactionCoordinator {
     /// Prepared transactions that are backing off until `retry_at`.
     backing_off: BTreeSet<(i32, String)>,
     retry_at: Option<Time>,
-    /// When to next check for timed-out transactions and expired IDs; `None` while there is nothing to check.
+    /// The time of the next check for timed-out transactions, if one is scheduled.
     next_abort: Option<Time>,
     next_expiry: Option<Time>,
 }

@@ -68,7 +68,7 @@ fn value(state: &Metadata, flexible: bool) -> Bytes {
     out.freeze()
 }
 
-/// Tagged fields; those with their defaults are left out.
+/// Writes the tagged fields, omitting those that have their default values.
 fn put_tags(out: &mut BytesMut, state: &Metadata) {
     let mut tags: Vec<(u32, Vec<u8>)> = Vec::new();
     if state.previous_producer_id != -1 {

@@ -28,7 +28,7 @@ impl TransactionState {
         TransactionState::CompleteAbort,
     ];
 
-    /// Kafka's name.
+    /// Kafka's name for the state.
     pub(crate) fn name(self) -> &'static str {
         match self {
             TransactionState::Empty => "Empty",
@@ -46,10 +46,10 @@ impl TransactionState {
     }
 }
 
-/// How the epoch of a producer changes (`transaction.version`, KIP-890).
+/// The version of the transaction protocol (`transaction.version`, KIP-890).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum TransactionVersion {
-    /// InitProducerId bumps the epoch.
+    /// A producer keeps its epoch when it commits or aborts a transaction.
     V0,
     /// Like `V0`, with flexible state records.
     V1,
@@ -96,14 +96,14 @@ pub(crate) struct Metadata {
     pub(crate) producer: Producer,
     /// The producer id before the last change of state.
     pub(crate) previous_producer_id: i64,
-    /// The producer id that follows once the transaction has ended, because the epochs are used up; -1 for none.
+    /// The producer ID to switch to after this transaction because the epochs are exhausted, or -1.
     pub(crate) next_producer_id: i64,
     /// The previous epoch, used to recognize retries, or -1. It is not stored.
     pub(crate) last_epoch: i16,
     pub(crate) timeout_ms: i32,
     pub(crate) state: TransactionState,
     pub(crate) partitions: BTreeSet<TopicPartition>,
-    /// When the transaction began; -1 without one.
+    /// The start time of the current or most recent transaction, or -1 if there is none.
     pub(crate) start_ms: i64,
     pub(crate) last_update_ms: i64,
     /// The transaction protocol version of the client that caused this state.
@@ -132,7 +132,7 @@ impl Metadata {
         self.producer.epoch >= LAST_EPOCH
     }
 
-    /// A copy in the given state.
+    /// Returns a copy with the given state and update time, and records the current producer ID as the previous one.
     fn step(&self, state: TransactionState, wall_ms: i64) -> Metadata {
         let previous_producer_id = self.producer.id;
         Metadata { state, previous_producer_id, last_update_ms: wall_ms, ..self.clone() }
@@ -159,7 +159,7 @@ impl Metadata {
         Ok(Metadata { producer, last_epoch, ..self.reinitialized(timeout_ms, wall_ms) })
     }
 
-    /// Another producer id, because the epochs of this one are used up (`prepareProducerIdRotation`).
+    /// Switches to a new producer ID because the current one has exhausted its epochs (`prepareProducerIdRotation`).
     pub(crate) fn with_producer_id(&self, id: i64, timeout_ms: i32, keeps_last: bool, wall_ms: i64) -> Metadata {
         let last_epoch = if keeps_last { self.producer.epoch } else { -1 };
         Metadata { producer: Producer { id, epoch: 0 }, last_epoch, ..self.reinitialized(timeout_ms, wall_ms) }

@@ -22,7 +22,7 @@ struct Fixture {
 }
 
 impl Fixture {
-    /// A coordinator of all transactional ids.
+    /// Creates a coordinator with a single partition, so that it coordinates every transactional ID.
     fn new() -> Fixture {
         let settings = BTreeMap::from([("transaction.state.log.num.partitions".to_owned(), "1".to_owned())]);
         let (cluster_id, log_dir) = ("MkU3OEVBNTcwNTJENDM2Qk".to_owned(), "node-1".to_owned());
@@ -115,7 +115,7 @@ fn end_txn_outcome_is_decided_once() {
 }
 
 #[test]
-fn epochs_that_are_used_up_lead_to_another_producer_id() {
+fn epoch_exhaustion_rotates_the_producer_id() {
     let mut fixture = Fixture::with(TransactionState::Ongoing, LAST_EPOCH);
     let producer = Producer { id: 1, epoch: LAST_EPOCH };
     let version = TransactionVersion::V2;

@@ -1,9 +1,8 @@
-//! Admin requests that change topics or configs (`ZkAdminManager`). The broker validates a request against its own
-//! metadata image, with freshly read configs, and writes the result to ZooKeeper. The controller sees the change there
-//! and completes it.
+//! Admin requests that change topics or configs (`ZkAdminManager`). The broker validates a request against its own metadata
+//! image and writes the result to ZooKeeper. For a config change, it first reads the current configs from ZooKeeper. For a
+//! topic change, the controller sees the new znodes and completes the change.
 //!
-//! A request that creates a topic gets its response once this broker knows the topic's leaders, or when the request
-//! times out.
+//! A successful CreateTopics gets its response once this broker knows the topic's leaders.
 
 use super::{
     PendingRequest, controller::ControllerRequest, error_messages, offsets, placement, to_controller::ControllerCall,
@@ -56,7 +55,7 @@ pub(super) struct Task {
 const DEFAULT_TIMEOUT_MS: u64 = 30_000;
 
 impl Broker {
-    /// Handles an admin request that changes the cluster.
+    /// Handles a request that a KRaft broker would leave to the controller, such as CreateTopics or AlterPartition.
     pub(crate) fn handle_zk_admin_request(&mut self, cx: &mut Context<'_>, id: RequestId, request: Request) {
         let body = request.body;
         let is_settings = matches!(
@@ -285,7 +284,7 @@ impl Broker {
                 zk_controller
                     .is_some_and(|zk_controller| zk_controller.cache.names(DELETED_TOPICS).any(|name| name == topic))
             };
-            error_messages::name_existing_topics(self.config.version, response, &is_marked);
+            error_messages::set_topic_exists_messages(self.config.version, response, &is_marked);
         }
         let response = self.with_preprocessed(id, failed_response.unwrap_or(task.response));
         self.respond(cx, id, response);
@@ -302,8 +301,8 @@ impl Broker {
     }
 }
 
-/// The resources whose configs were altered, including those with unchanged values. Brokers are notified in either
-/// case.
+/// The resources that an IncrementalAlterConfigs request altered, including those whose values are unchanged. Brokers are
+/// notified in either case. The list is empty for other requests.
 fn altered(request: &RequestKind, response: &ResponseKind) -> Vec<Entity> {
     let done: Vec<(i8, &str)> = match (request, response) {
         (RequestKind::IncrementalAlterConfigs(request), ResponseKind::IncrementalAlterConfigs(response))

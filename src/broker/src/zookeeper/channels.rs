@@ -48,7 +48,7 @@ impl<E> Channels<E> {
         Channels { version, client_id: me.to_string(), channels: BTreeMap::new() }
     }
 
-    /// Sends a request to the broker that listens at this address.
+    /// Queues a request for the broker that listens at this address.
     pub(super) fn call(&mut self, broker: i32, (host, port): (&str, u16), purpose: E, request: Request) {
         let new = Channel {
             host: String::new(),
@@ -78,8 +78,8 @@ impl<E> Channels<E> {
         dropped
     }
 
-    /// Handles an input. Returns `None` if it is not for one of these connections, and otherwise the response if it was
-    /// one.
+    /// Handles an input. Returns `None` if it is not for one of these connections, and `Some(Some(_))` if it completes a
+    /// request.
     pub(super) fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> Option<Option<(E, Response)>> {
         let (Input::Connected { connection }
         | Input::ConnectFailed { connection, .. }

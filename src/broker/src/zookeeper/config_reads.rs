@@ -1,8 +1,8 @@
 //! Config and quota requests, for which a broker first reads ZooKeeper (`ZkConfigRepository`, `ZkAdminManager`).
 //!
-//! These requests use the contents of `/config` rather than the broker's cached configs. A change is therefore visible
-//! through every broker at once, and there is no response without ZooKeeper. Values read here do not take effect; only
-//! a change notification applies them (see `metadata_updates`).
+//! These requests use the contents of `/config` rather than the broker's cached configs, except when they describe broker
+//! configs. A change is therefore visible through every broker at once, and the requests wait while ZooKeeper is unavailable.
+//! Reading a value here does not apply it to the broker; `metadata_updates` does that.
 
 use super::PendingRequest;
 use crate::{connections::RequestId, node::Broker};

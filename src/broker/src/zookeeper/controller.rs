@@ -52,7 +52,7 @@ pub(super) enum ControllerRequest {
 #[derive(Clone, Debug)]
 enum Reply {
     Kafka(Box<ResponseKind>),
-    /// The partitions that this broker still leads.
+    /// A ControlledShutdown response with the partitions that the given broker still leads.
     Remaining(i32),
 }
 
@@ -96,7 +96,7 @@ pub(super) struct ZkController {
     queue: VecDeque<(Requester, ControllerRequest)>,
     step: Option<Step>,
     pub(super) channels: Channels<()>,
-    /// The pending requests to its own broker.
+    /// Pending requests from the controller to the broker in which it runs.
     local_requests: Vec<zk::Request>,
     /// Topics that brokers were told are deleted but that are still in ZooKeeper.
     pending_deletions: BTreeSet<Uuid>,
@@ -145,7 +145,7 @@ impl ZkController {
         self.channels.next_wakeup().into_iter().chain(next_rebalance.map(|(at, _)| at)).min()
     }
 
-    /// Whether no ZooKeeper read or write is pending.
+    /// Whether no step is being written and the znode cache is loaded.
     fn is_idle(&self) -> bool {
         self.step.is_none() && self.cache.is_loaded()
     }
@@ -210,7 +210,7 @@ impl ZkController {
     }
 }
 
-/// The error of a failed write, if any. Its first operation is always the epoch check.
+/// The error of a failed write, if any. Deleting a znode that does not exist counts as success.
 fn write_error(request: &Request, result: &Result<Answer, ZkError>) -> Option<ZkError> {
     let error = match result {
         Ok(Answer::Multi(parts)) => {

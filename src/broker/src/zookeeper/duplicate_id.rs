@@ -1,8 +1,8 @@
-//! The note of a broker whose `broker.id` is already registered in ZooKeeper.
+//! The error that a broker reports if its `broker.id` is already registered in ZooKeeper.
 
 use std::fmt;
 
-/// Another session owns `/brokers/ids/<id>`. The broker notes this directly before it exits.
+/// Reports that another session owns `/brokers/ids/<id>`. The broker emits this just before it exits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct DuplicateBrokerId {
     /// The session that owns the znode.

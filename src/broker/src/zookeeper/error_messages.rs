@@ -78,8 +78,9 @@ fn add_resource_name(version: KafkaVersion, row: &mut AlterConfigsResourceRespon
     }
 }
 
-/// Words the errors of topics whose znode exists. Since 3.x the message says when such a topic is being deleted.
-pub(super) fn name_existing_topics(
+/// Sets the messages of `TOPIC_ALREADY_EXISTS` errors. Versions after 2.8 use a different message for a topic that is marked
+/// for deletion.
+pub(super) fn set_topic_exists_messages(
     version: KafkaVersion,
     response: &mut CreateTopicsResponse,
     is_marked: &dyn Fn(&str) -> bool,

@@ -129,7 +129,7 @@ impl ZkBroker {
         self.updates.pop_front_if(|updates| !matches!(updates, MetadataChange::Settings { read: None, .. }))
     }
 
-    /// Checks a request's controller epoch and broker epoch for staleness.
+    /// Rejects a stale controller epoch or broker epoch. Otherwise, records the request's controller epoch as the latest.
     fn check(&mut self, controller_epoch: i32, broker_epoch: i64) -> ErrorCode {
         if controller_epoch < self.controller_epoch {
             return ErrorCode::StaleControllerEpoch;

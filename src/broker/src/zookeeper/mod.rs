@@ -2,8 +2,8 @@
 //! session, learns about topics and brokers from the controller, and becomes the controller if it is the first to
 //! create `/controller`.
 //!
-//! All knowledge of the cluster arrives over the network, from ZooKeeper or the controller. As in Kafka, no decision is
-//! made while a ZooKeeper request is pending.
+//! The broker gets its metadata from ZooKeeper and the controller. As in Kafka, the controller waits for its pending ZooKeeper
+//! requests before it makes the next decision.
 //!
 //! - `register`: broker registration and controller election.
 //! - `metadata_updates`: converts controller requests and config changes to metadata records.
@@ -47,7 +47,7 @@ use std::{
 };
 use to_controller::ControllerClient;
 
-/// `zookeeper.session.timeout.ms`.
+/// The default of `zookeeper.session.timeout.ms`.
 const SESSION_MS: u64 = 18_000;
 
 /// The purpose of a pending ZooKeeper request.
@@ -99,7 +99,7 @@ pub(crate) struct ZkBroker {
     has_metadata: bool,
     /// The broker epoch, which is the zxid that created the broker's znode.
     broker_epoch: i64,
-    /// The controller's broker id and, once known, its address.
+    /// The controller's broker ID, if known.
     controller_id: Option<i32>,
     controller: Option<ControllerAddress>,
     /// The highest controller epoch seen.

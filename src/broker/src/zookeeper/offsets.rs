@@ -17,7 +17,7 @@ use ottla_wire::{
 use ottla_world::Context;
 use ottla_zookeeper::Request as ZkRequest;
 
-/// `ConsumerOffset.path`.
+/// The path of the znode that stores a group's offset for a partition (`ConsumerOffset.path`).
 fn path_of(group: &str, topic: &str, partition: i32) -> String {
     format!("/consumers/{group}/offsets/{topic}/{partition}")
 }

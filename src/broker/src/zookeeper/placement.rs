@@ -26,7 +26,7 @@ pub(super) fn assign(image: &MetadataImage, request: &mut CreatePartitionsReques
     }
 }
 
-/// The replicas of each new partition; `first` are those of partition 0.
+/// Computes the replicas of each new partition. `first` holds the replicas of partition 0.
 fn added(brokers: &[i32], first: &[i32], partitions: std::ops::Range<usize>) -> Vec<Vec<i32>> {
     let size = brokers.len();
     let start = brokers.iter().position(|id| first.first().is_some_and(|first| id >= first)).unwrap_or(0);

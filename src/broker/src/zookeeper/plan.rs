@@ -71,7 +71,8 @@ fn broker_startup(controller: &Controller, cache: &ZnodeCache) -> Option<Plan> {
     Plan::from_records(Reason::Broker, controller.broker_came(broker))
 }
 
-/// Deletes a topic that is marked for deletion once all its replicas' brokers are alive (`TopicDeletionManager`).
+/// Deletes a topic that is marked for deletion once all its replicas are online and none is being reassigned
+/// (`TopicDeletionManager`). Also removes the deletion marker of a topic that does not exist.
 fn deletion(controller: &Controller, cache: &ZnodeCache) -> Option<Plan> {
     let image = controller.image();
     let is_online =
@@ -90,8 +91,8 @@ fn deletion(controller: &Controller, cache: &ZnodeCache) -> Option<Plan> {
     })
 }
 
-/// Finds a topic that is marked for deletion while some of its brokers are down. Clients see it as deleted immediately,
-/// but it remains in ZooKeeper until those brokers return.
+/// Finds a topic that is marked for deletion but cannot be deleted yet, and is not in `announced`. Clients see it as deleted
+/// immediately, but it remains in ZooKeeper until its brokers are back and its reassignments have finished.
 pub(super) fn next_pending_deletion(
     controller: &Controller,
     cache: &ZnodeCache,
@@ -105,7 +106,7 @@ fn is_marked_for_deletion(cache: &ZnodeCache, topic: &TopicImage) -> bool {
     cache.names(DELETED_TOPICS).any(|name| *name == topic.name)
 }
 
-/// Leaders for the partitions that have none, unless their topic is marked for deletion.
+/// Elects leaders for partitions that have none, unless their topic is marked for deletion.
 fn elections(controller: &Controller, cache: &ZnodeCache) -> Vec<MetadataRecord> {
     let mut records = controller.elect_missing();
     records.retain(|record| {
@@ -115,7 +116,8 @@ fn elections(controller: &Controller, cache: &ZnodeCache) -> Vec<MetadataRecord>
     records
 }
 
-/// Takes the replicas of topics whose deletion is pending offline: no leader remains, and the ISR keeps only its last member.
+/// Takes partitions offline while their topic's deletion is pending, except those being reassigned. Each loses its leader, and
+/// its ISR keeps only the last member.
 pub(super) fn take_offline(controller: &Controller, cache: &ZnodeCache, pending: &BTreeSet<Uuid>) -> Option<Plan> {
     let topics = pending.iter().filter_map(|id| controller.image().topic_by_id(*id));
     let mut records = Vec::new();

@@ -84,7 +84,8 @@ impl Broker {
             }
             (PendingRequest::CheckRegistration, Err(ZkError::NoNode)) => self.register_in_zookeeper(cx),
             (PendingRequest::Register | PendingRequest::CheckRegistration, other) => {
-                // The znode belongs to a previous incarnation whose session has not expired yet.
+                // Registration failed. Usually the znode belongs to another broker with this ID, or to a previous incarnation
+                // whose session has not expired yet.
                 if let Ok(Answer::Data { stat, .. }) = &other {
                     cx.note(crate::DuplicateBrokerId { owner: stat.ephemeral_owner, session });
                 }
@@ -167,7 +168,7 @@ impl Broker {
         self.watch_controller(cx);
     }
 
-    /// Looks up the controller's address in the metadata.
+    /// Updates the controller's address from the metadata.
     pub(super) fn find_controller(&mut self) {
         let Some(zk) = self.observer.zookeeper_mut() else { return };
         let port = zk.controller_id.and_then(|id| match id == zk.me {

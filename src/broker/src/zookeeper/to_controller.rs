@@ -1,6 +1,7 @@
 //! A broker's own requests in ZooKeeper mode: ISR changes, controlled shutdown and producer id blocks.
 //!
-//! A request to a controller that has gone is retried with the next one.
+//! If the controller changes, pending ISR changes are retried with the new one. Controlled shutdown has a limited number of
+//! attempts.
 
 use super::{Channels, PendingRequest, ZkBroker, admin::Requester, controller::ControllerRequest};
 use crate::{BrokerConfig, BrokerStateName, node::Broker, replica::TopicIdPartition};
@@ -36,7 +37,7 @@ pub(super) enum ControllerCall {
 #[derive(Clone, Debug)]
 pub(super) struct ControllerClient {
     pub(super) channels: Channels<ControllerCall>,
-    /// The remaining controlled shutdown attempts (`controlled.shutdown.max.retries`), and the time of the next one.
+    /// The number of remaining controlled shutdown attempts (`controlled.shutdown.max.retries`).
     attempts_left: u64,
     next_shutdown_attempt: Option<Time>,
     backoff_ms: u64,
@@ -107,7 +108,7 @@ impl Broker {
         None
     }
 
-    /// Tracks controller changes and sends controlled shutdown requests.
+    /// Tracks controller changes and sends controlled shutdown requests. Shuts down when no attempts remain.
     pub(super) fn poll_controller_link(&mut self, cx: &mut Context<'_>) {
         let (now, is_shutting_down) = (cx.now(), self.lifecycle.state() == BrokerStateName::ControlledShutdown);
         let Some(zk_broker) = self.observer.zookeeper_mut() else { return };
@@ -164,7 +165,7 @@ impl Broker {
         }
     }
 
-    /// Allocates the next block of producer ids (`ZkProducerIdManager`).
+    /// Starts allocating the next block of producer IDs, unless an allocation is in progress (`ZkProducerIdManager`).
     pub(crate) fn allocate_zk_producer_ids(&mut self) {
         let Some(zk_broker) = self.observer.zookeeper_mut() else { return };
         let is_requested = |purpose: &PendingRequest| {

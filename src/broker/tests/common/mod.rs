@@ -2,7 +2,7 @@
 //!
 //! All requests use the wire protocol.
 
-#![allow(dead_code, reason = "each suite uses its part")]
+#![allow(dead_code, reason = "each suite uses only some of these helpers")]
 
 pub mod producer;
 
@@ -72,14 +72,14 @@ pub struct Cluster {
     pub pids: BTreeMap<i32, Pid>,
     voters: Vec<(i32, u16)>,
     settings: BTreeMap<String, String>,
-    /// `broker.rack` of brokers 1, 2, 3…
+    /// The `broker.rack` of each broker, starting with broker 1.
     racks: Vec<String>,
 }
 
-/// The ZooKeeper server, where there is one.
+/// The node ID of the ZooKeeper server in ZooKeeper mode.
 pub const ZOOKEEPER: i32 = 21;
 
-/// Node 1 listens on 9092, node 11 on 9192, and so on.
+/// A node's port. Brokers start at 9092, controllers start at 9192, and ZooKeeper uses 2181.
 pub fn port(node_id: i32) -> u16 {
     match node_id {
         ZOOKEEPER => 2181,
@@ -89,7 +89,7 @@ pub fn port(node_id: i32) -> u16 {
 }
 
 impl Cluster {
-    /// A running cluster; `settings` are those of its brokers and controllers.
+    /// Starts a KRaft cluster. `settings` applies to both brokers and controllers.
     pub fn start(controllers: i32, brokers: i32, settings: &[(&str, &str)]) -> Cluster {
         Cluster::start_with(KafkaVersion::default(), (11..11 + controllers).collect(), brokers, settings, &[])
     }
@@ -201,7 +201,7 @@ impl Cluster {
         self.world.run_until(until);
     }
 
-    /// Runs until a condition holds.
+    /// Runs until a condition holds, and panics if that takes longer than `limit_ms`.
     pub fn until(&mut self, what: &str, limit_ms: u64, condition: impl Fn(&Cluster) -> bool) {
         let limit = self.world.now().plus_millis(limit_ms);
         while !condition(self) {
@@ -254,27 +254,27 @@ impl Cluster {
         let limit = self.world.now().plus_millis(60_000);
         loop {
             self.run_ms(1);
-            let client = self.world.process::<TestClient>(pid).expect("it never ends");
+            let client = self.world.process::<TestClient>(pid).expect("the client is running");
             if client.received.len() == count || client.closed {
                 let received = client.received.clone();
                 self.world.signal(pid, Signal::Kill);
                 return received;
             }
-            assert!(self.world.now() < limit, "no answer in a minute");
+            assert!(self.world.now() < limit, "no response within a minute");
         }
     }
 
-    /// Sends a request.
+    /// Sends a request and waits for its response.
     pub fn call(&mut self, node_id: i32, version: i16, body: &RequestKind) -> ResponseKind {
-        let frame = encode_request(version, 5, Some("test"), body).expect("it can be written");
-        let result = self.send_frame(node_id, frame).expect("it is answered");
+        let frame = encode_request(version, 5, Some("test"), body).expect("the request encodes");
+        let result = self.send_frame(node_id, frame).expect("a response");
         let (correlation_id, response) =
-            decode_response(request_api_key(body), version, &result).expect("the answer can be read");
+            decode_response(request_api_key(body), version, &result).expect("a valid response");
         assert_eq!(correlation_id, 5);
         response
     }
 
-    /// Creates a topic and waits until all its leaders lead.
+    /// Creates a topic and waits until every partition has a leader.
     pub fn create(&mut self, name: &str, partitions: i32, replicas: i16, configs: &[(&str, &str)]) -> Uuid {
         let config = |(key, value): &(&str, &str)| {
             CreatableTopicConfig::default().with_name(str_bytes(key)).with_value(Some(str_bytes(value)))
@@ -300,7 +300,7 @@ impl Cluster {
         id
     }
 
-    /// Creates a topic with one partition on these brokers, and waits until the first leads.
+    /// Creates a topic with one partition on these brokers, and waits until the first broker is its leader.
     pub fn create_at(&mut self, name: &str, replicas: &[i32]) -> Uuid {
         let ids = replicas.iter().map(|id| (*id).into()).collect();
         let assignment = CreatableReplicaAssignment::default().with_broker_ids(ids);
@@ -313,7 +313,7 @@ impl Cluster {
         let response = self.call(self.admin_broker(), 7, &RequestKind::CreateTopics(request));
         let ResponseKind::CreateTopics(response) = response else { panic!("{response:?}") };
         assert_eq!(ErrorCode::from_code(response.topics[0].error_code), ErrorCode::None, "{response:?}");
-        self.until("it leads", 5000, |c| c.leader(name, 0) == replicas[0]);
+        self.until("the broker is the leader", 5000, |c| c.leader(name, 0) == replicas[0]);
         self.run_ms(600);
         response.topics[0].topic_id
     }
@@ -329,9 +329,9 @@ impl Cluster {
         if self.version.has_zookeeper() { controller().unwrap_or(first) } else { first }
     }
 
-    /// The leader of a partition, as the brokers' metadata has it.
+    /// A partition's leader according to the admin broker's metadata, or -1.
     pub fn leader(&self, topic: &str, partition: i32) -> i32 {
-        let view = self.view(self.admin_broker()).expect("it runs");
+        let view = self.view(self.admin_broker()).expect("the node is running");
         view.metadata.partition(topic, partition).map_or(-1, |p| p.leader)
     }
 
@@ -385,14 +385,14 @@ impl Cluster {
         response.responses[0].partitions[0].clone()
     }
 
-    /// The values from the start of a partition.
+    /// Fetches a partition from offset 0 and returns the record values.
     pub fn values(&mut self, node_id: i32, topic: Uuid, partition: i32) -> Vec<String> {
         let data = self.fetch(node_id, topic, partition, 0);
         assert_eq!(ErrorCode::from_code(data.error_code), ErrorCode::None);
         values_of(data.records.unwrap_or_default())
     }
 
-    /// An offset by timestamp, -1 for the latest.
+    /// Looks up an offset with ListOffsets. A timestamp of -1 requests the latest offset.
     pub fn offset(&mut self, node_id: i32, topic: &str, partition: i32, timestamp: i64) -> Result<i64, ErrorCode> {
         let requested = ListOffsetsPartition::default().with_partition_index(partition).with_timestamp(timestamp);
         let topic = ListOffsetsTopic::default().with_name(topic_name(topic)).with_partitions(vec![requested]);
@@ -405,9 +405,9 @@ impl Cluster {
     }
 }
 
-/// The values of some batches.
+/// Decodes record batches and returns the record values.
 pub fn values_of(records: Bytes) -> Vec<String> {
     let batches = Batches::new(records).map(|batch| batch.expect("whole batches"));
-    let records = batches.flat_map(|batch| batch.records(&Limits::default()).expect("sound records"));
+    let records = batches.flat_map(|batch| batch.records(&Limits::default()).expect("valid records"));
     records.map(|r| String::from_utf8(r.value.unwrap_or_default().to_vec()).expect("text")).collect()
 }

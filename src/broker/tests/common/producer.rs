@@ -1,6 +1,6 @@
 //! A transactional test producer that sends raw requests without validating them.
 
-#![allow(dead_code, reason = "each suite uses its part")]
+#![allow(dead_code, reason = "each suite uses only some of these helpers")]
 
 use super::Cluster;
 use bytes::Bytes;
@@ -82,7 +82,7 @@ impl TransactionalProducer {
         }
     }
 
-    /// One transactional batch of values.
+    /// Builds a transactional batch with these values and advances the sequence number.
     pub fn batch(&mut self, values: &[&str]) -> Bytes {
         let mut builder = BatchBuilder::new(Compression::None, None, TimestampType::CreateTime);
         builder.set_producer(self.id, self.epoch, self.sequence);
@@ -92,7 +92,7 @@ impl TransactionalProducer {
         builder.build(0, -1)
     }
 
-    /// Sends values to a partition, in this version of Produce.
+    /// Sends values to a partition, using the given broker and Produce version.
     pub fn send(
         &mut self,
         cluster: &mut Cluster,
@@ -117,7 +117,7 @@ impl TransactionalProducer {
         }
     }
 
-    /// Commits an offset of partition 0 for a group, in this version of TxnOffsetCommit.
+    /// Commits a group's offset for partition 0, using the given broker and TxnOffsetCommit version.
     pub fn commit_offset(
         &mut self,
         cluster: &mut Cluster,

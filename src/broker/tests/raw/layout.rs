@@ -57,7 +57,7 @@ impl Field {
     }
 }
 
-/// The first flexible version of a message (`request Fetch`), and its fields.
+/// Looks up a message such as `request Fetch`, and returns its first flexible version and its fields.
 pub fn find(message: &str) -> (i16, Vec<Field>) {
     let mut lines = LAYOUTS.lines();
     let first = lines.by_ref().find_map(|line| line.strip_prefix(message)?.strip_prefix(' '));
@@ -73,7 +73,7 @@ fn nested(lines: &mut &[&str], depth: usize) -> Vec<Field> {
             indent if indent < depth => break,
             indent if indent > depth => {
                 let inner = nested(lines, indent);
-                fields.last_mut().expect("a field that holds them").fields = inner;
+                fields.last_mut().expect("a parent field").fields = inner;
             }
             _ => {
                 fields.push(Field::parse(line));

@@ -20,7 +20,7 @@ const TIMEOUT_MS: u64 = 7_000;
 /// How long to wait after an `acks=0` produce request, which is enough to detect a disconnect.
 const NO_RESPONSE_MS: u64 = 300;
 
-/// Sends a script's requests in their order.
+/// Sends a script's requests in order and collects the responses.
 pub struct Session<'a> {
     target: &'a mut dyn Target,
     names: BTreeMap<String, String>,

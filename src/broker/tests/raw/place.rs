@@ -20,7 +20,7 @@ pub enum Outcome {
     NoResponse,
 }
 
-/// Node and label of a connection.
+/// Identifies a connection by its node number and label.
 pub type Destination = (usize, String);
 
 pub trait Target {
@@ -102,7 +102,7 @@ impl Target for Simulated {
     }
 }
 
-/// A cluster on this machine: three brokers and a controller by their ports.
+/// A real cluster on this machine. `ports` lists the ports of three brokers and a controller.
 pub struct Real {
     pub ports: Vec<u16>,
     pub connections: BTreeMap<Destination, TcpStream>,
@@ -115,7 +115,7 @@ impl Target for Real {
 
     fn send(&mut self, to: &Destination, frame: Bytes) {
         let port = self.ports[to.0 - 1];
-        let connect = || TcpStream::connect(("127.0.0.1", port)).expect("somebody listens");
+        let connect = || TcpStream::connect(("127.0.0.1", port)).expect("the node is listening");
         let stream = self.connections.entry(to.clone()).or_insert_with(connect);
         // A closed connection is detected when the response is read.
         drop(stream.write_all(&ottla_wire::length_prefixed(&frame)));

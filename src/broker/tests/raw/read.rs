@@ -29,7 +29,7 @@ pub fn response(api: &str, version: i16, correlation_id: i32, frame: &[u8]) -> R
     let value = reader.structure(&fields)?;
     match reader.cursor.rest.len() {
         0 => Ok(value),
-        left => Err(format!("{left} bytes behind {value}")),
+        left => Err(format!("{left} bytes after {value}")),
     }
 }
 

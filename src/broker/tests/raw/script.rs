@@ -4,11 +4,11 @@
 use super::value::Value;
 use std::path::PathBuf;
 
-/// A request.
+/// A scripted request and its recorded response.
 #[derive(Clone, Debug, Default)]
 pub struct Request {
     pub line: String,
-    /// Broker 1 to 3, 4 for the controller, or a `$NAME$` variable.
+    /// The destination: 1 to 3 for a broker, 4 for the controller, or a `$NAME$` variable.
     pub node: String,
     /// Requests with different labels use separate connections.
     pub label: String,
@@ -42,7 +42,7 @@ pub struct Script {
     pub any: Vec<String>,
     /// Fields with IDs that vary between runs but are consistent within one.
     pub ids: Vec<String>,
-    /// Lists whose order is an accident of Java's hash tables.
+    /// Lists whose order is ignored, because it depends on Java's hash tables.
     pub unordered: Vec<String>,
 }
 
@@ -50,7 +50,7 @@ fn path(name: &str) -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../tests/requests").join(name)
 }
 
-/// The names of all files.
+/// The names of all scripts, sorted and without the `.txt` extension.
 pub fn names() -> Vec<String> {
     let files = std::fs::read_dir(path("")).expect("the folder").map(|file| file.expect("a file").file_name());
     let mut names: Vec<String> =
@@ -115,12 +115,12 @@ impl Script {
                 }
             }
         }
-        std::fs::write(path(&format!("{name}.txt")), text).expect("it can be written");
+        std::fs::write(path(&format!("{name}.txt")), text).expect("the script is writable");
     }
 }
 
 impl Request {
-    /// `[@NODE] [%LABEL] [&] Api VERSION {fields} [=> NAME=path …]`
+    /// Parses a line of the form `[@NODE] [%LABEL] [&] Api VERSION {fields} [=> NAME=path …]`.
     fn parse(line: &str) -> Request {
         let mut request = Request { line: line.to_owned(), node: "1".to_owned(), ..Request::default() };
         let mut rest = line;

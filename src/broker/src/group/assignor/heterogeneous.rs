@@ -9,7 +9,7 @@ use std::{
     collections::{BTreeMap, BTreeSet},
 };
 
-/// Overlapping subscriptions can take long to settle; Kafka stops here, too.
+/// The maximum number of balancing rounds. Overlapping subscriptions can be slow to converge, so Kafka also has a limit.
 const ROUNDS: usize = 16;
 
 /// An assignment in progress. Members are indexed in member ID order.
@@ -27,7 +27,7 @@ pub(super) fn assign(spec: &GroupSpec) -> BTreeMap<String, Partitions> {
         balance.assign_unowned(*topic);
     }
     for _ in 0..ROUNDS {
-        // All topics have to be tried, not only those before the first that moved.
+        // Use `count` rather than `any`, so that every topic is balanced in each round.
         let moved = topics.iter().filter(|topic| balance.balance_topic(**topic)).count();
         if moved == 0 {
             break;

@@ -10,7 +10,7 @@ use super::partitions::Partitions;
 use ottla_wire::Uuid;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The names that clients and settings use; the first is the default (`group.consumer.assignors`).
+/// The names of the built-in assignors. The first is the default (`group.consumer.assignors`).
 pub(crate) const BUILT_IN: &[&str] = &["uniform", "range"];
 
 /// The assignor's input for one member (`MemberSubscription`).
@@ -27,7 +27,7 @@ pub(crate) struct MemberSubscription {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct GroupSpec {
     pub(crate) members: BTreeMap<String, MemberSubscription>,
-    /// How many partitions each subscribed topic has.
+    /// The partition count of each subscribed topic.
     pub(crate) counts: BTreeMap<Uuid, i32>,
 }
 

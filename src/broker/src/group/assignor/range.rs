@@ -12,7 +12,7 @@ struct RemainingPartitions {
     extra: i32,
 }
 
-/// Static members come first, by their instance ids.
+/// Assigns ranges to static members first, in instance ID order, and then to dynamic members, in member ID order.
 pub(super) fn assign(spec: &GroupSpec) -> BTreeMap<String, Partitions> {
     let mut members: Vec<_> = spec.members.iter().collect();
     members.sort_by_key(|(id, m)| (m.instance_id.is_none(), m.instance_id.as_ref(), *id));

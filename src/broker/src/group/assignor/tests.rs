@@ -8,7 +8,7 @@ fn topic(name: char) -> Uuid {
     Uuid::from_u128(name as u128)
 }
 
-/// `a012b3` is partitions 0, 1, 2 of topic a and 3 of b.
+/// Parses an assignment. For example, `a012b3` is partitions 0, 1 and 2 of topic `a` and partition 3 of topic `b`.
 fn parse(text: &str) -> BTreeMap<Uuid, BTreeSet<i32>> {
     let (mut all_partitions, mut current) = (BTreeMap::new(), Uuid::nil());
     for ch in text.chars() {
@@ -29,8 +29,8 @@ fn show(all_partitions: &BTreeMap<Uuid, BTreeSet<i32>>) -> String {
     all_partitions.iter().map(format_topic).collect()
 }
 
-/// A member is written `topics` or `topics:previous assignment`; the prefix `name=` makes it static. In `counts`, `a3` is topic
-/// a with three partitions.
+/// Runs an assignor and checks the result. A member is written `topics` or `topics:previous assignment`; the prefix `name=`
+/// makes it static. In `counts`, `a3` is topic `a` with three partitions.
 fn check(assignor: &str, counts: &str, members: &[&str], expected: &[&str]) {
     let pairs: Vec<char> = counts.chars().collect();
     let counts = pairs.chunks(2).map(|pair| (topic(pair[0]), pair[1].to_digit(10).unwrap() as i32)).collect();
@@ -58,7 +58,7 @@ fn ranges_of_each_topic() {
 }
 
 #[test]
-fn uniform_is_balanced_and_keeps_what_it_can() {
+fn uniform_is_balanced_and_sticky() {
     check("uniform", "a3b3", &["ab", "ab"], &["a012", "b012"]);
     check("uniform", "a6", &["a:a012345", "a"], &["a012", "a345"]);
     check("uniform", "a6", &["a:a012", "a:a345", "a"], &["a01", "a34", "a25"]);

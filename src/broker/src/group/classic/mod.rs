@@ -43,7 +43,7 @@ impl ClassicGroupState {
     }
 }
 
-/// A member.
+/// A member of a classic group.
 #[derive(Clone, Debug)]
 pub(crate) struct Member {
     pub(crate) id: String,
@@ -52,7 +52,7 @@ pub(crate) struct Member {
     pub(crate) client_host: String,
     pub(crate) session_timeout_ms: i32,
     pub(crate) rebalance_timeout_ms: i32,
-    /// Protocols by preference, with the member's metadata for each.
+    /// The supported protocols in order of preference, with the member's metadata for each.
     pub(crate) protocols: Vec<(String, Bytes)>,
     pub(crate) assignment: Bytes,
     /// The JoinGroup request that is waiting for the join phase to complete.
@@ -122,13 +122,13 @@ pub(crate) struct JoinTimer {
     pub(crate) initial: Option<(u64, u64)>,
 }
 
-/// A group.
+/// The state of a classic group.
 #[derive(Clone, Debug)]
 pub(crate) struct ClassicGroup {
     pub(crate) id: String,
     pub(crate) state: ClassicGroupState,
     pub(crate) previous: ClassicGroupState,
-    /// Such as `consumer`; empty if no member ever joined.
+    /// The protocol type, such as `consumer`. It is empty if no member has ever joined.
     pub(crate) protocol_type: String,
     pub(crate) protocol: Option<String>,
     pub(crate) generation: i32,
@@ -197,7 +197,7 @@ impl ClassicGroup {
         removed
     }
 
-    /// The id of the static member of this instance.
+    /// The member ID of the static member with this instance ID.
     pub(crate) fn static_member(&self, instance_id: &str) -> Option<&str> {
         let has_instance = |m: &&Member| m.instance_id.as_deref() == Some(instance_id);
         self.members.values().find(has_instance).map(|m| m.id.as_str())
@@ -279,7 +279,7 @@ impl ClassicGroup {
         self.pending_members.is_empty() && self.members.values().all(|m| m.joining.is_some())
     }
 
-    /// Whether its members, past or present, are consumers.
+    /// Whether the group's protocol type is `consumer`.
     pub(in crate::group) fn is_consumer_type(&self) -> bool {
         self.protocol_type == consumer_protocol::PROTOCOL_TYPE
     }
@@ -349,7 +349,7 @@ impl ClassicGroup {
         group
     }
 
-    /// Whether the group only stores offsets: it has never had a member and has no metadata record (`isSimpleGroup`).
+    /// Whether the group only stores offsets: it is empty and has no protocol type or pending members (`isSimpleGroup`).
     pub(in crate::group) fn is_simple(&self) -> bool {
         self.protocol_type.is_empty() && self.is_empty() && self.pending_members.is_empty()
     }

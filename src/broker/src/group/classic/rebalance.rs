@@ -1,5 +1,5 @@
-//! The join phase of a classic rebalance. A new generation starts only when all known members have joined or the rebalance
-//! timeout has expired.
+//! The join phase of a classic rebalance. It ends when all known members have joined, or when the initial rebalance delay or
+//! the rebalance timeout expires.
 
 use super::{
     super::{Clock, Outcome},
@@ -61,7 +61,7 @@ impl ClassicGroup {
         }
     }
 
-    /// Completes the join phase if all members have joined. An initial rebalance always waits for its delay.
+    /// Completes the join phase if all members have joined. Does nothing during a group's initial rebalance.
     pub(super) fn maybe_complete_join(&mut self, clock: Clock, out: &mut Outcome) {
         let can_complete =
             self.state == ClassicGroupState::PreparingRebalance && self.previous != ClassicGroupState::Empty;

@@ -114,7 +114,7 @@ impl ClassicGroup {
             Err(error) => {
                 self.fail_pending_syncs(clock, error, out);
                 let (name, leader) = (error.name(), self.leader.as_deref().unwrap_or_default());
-                // The missing space is Kafka's.
+                // Kafka's message also lacks the space before "during".
                 let reason = format!("Error {name} when storing group assignmentduring SyncGroup (member: {leader}).");
                 self.rebalance(clock, delay_ms, &reason, out);
             }

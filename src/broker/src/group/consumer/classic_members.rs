@@ -230,7 +230,7 @@ impl GroupUpdate<'_> {
         }
         // A member that is revoking partitions is already rebalancing, so it may continue.
         if self.target.epoch > member.current.epoch && member.current.state != MemberState::UnrevokedPartitions {
-            // The timer runs although the request is refused.
+            // Start the join timeout even though the request fails.
             let id = r.member_id.to_string();
             self.wait_for_join(&id);
             return Ok(sync_error(ErrorCode::RebalanceInProgress));

@@ -5,7 +5,7 @@
 use super::{ConsumerGroup, record::Owned};
 use ottla_wire::{ErrorCode, Uuid};
 
-/// Members of the consumer protocol have to commit with this version at least.
+/// The minimum OffsetCommit version for members that use the consumer protocol.
 const MEMBER_EPOCH_VERSION: i16 = 9;
 
 /// The partitions for which a member may commit.

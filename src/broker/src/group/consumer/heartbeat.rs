@@ -1,5 +1,5 @@
 //! Handles ConsumerGroupHeartbeat (`consumerGroupHeartbeat`), which members use to join, subscribe, acknowledge assignments and
-//! leave. A rejected request changes nothing.
+//! leave. A rejected request writes no records.
 
 use super::{
     super::{
@@ -165,7 +165,7 @@ impl GroupUpdate<'_> {
             .with_assignment(sends_assignment.then(|| assignment(&current.assigned))))
     }
 
-    /// `throwIfConsumerGroupIsFull`.
+    /// Rejects a new member if the group has reached `group.consumer.max.size` (`throwIfConsumerGroupIsFull`).
     pub(super) fn check_capacity(&self, id: &str) -> Result<(), RequestError> {
         let max = self.env.config.consumer.max_size;
         if (self.members.len() as u64) < max || self.members.contains_key(id) {
@@ -175,7 +175,8 @@ impl GroupUpdate<'_> {
         Err(RequestError::new(ErrorCode::GroupMaxSizeReached, text))
     }
 
-    /// Checks that the sender is a member or may join (`getOrMaybeSubscribe…ConsumerGroupMember`).
+    /// Checks that the sender is a member or may join (`getOrMaybeSubscribe…ConsumerGroupMember`). A rejoining static member
+    /// replaces the previous member with its instance ID.
     fn validate_sender(
         &mut self,
         id: &str,
@@ -226,7 +227,8 @@ impl GroupUpdate<'_> {
         Err(RequestError::new(ErrorCode::FencedMemberEpoch, text))
     }
 
-    /// Stores a member's subscription. Returns whether it changed, and whether a new target assignment is needed.
+    /// Stores a member's subscription. Returns whether its topics or regex changed, and whether a new target assignment is
+    /// needed.
     pub(super) fn subscribe(
         &mut self,
         id: &str,

@@ -64,7 +64,7 @@ impl GroupUpdate<'_> {
         }
     }
 
-    /// A static member keeps its partitions while it is away, until its session ends.
+    /// Marks a static member as having left temporarily. It keeps its partitions until its session expires.
     fn leave_temporarily(&mut self, id: &str) {
         let Some(member) = self.members.get(id) else { return };
         let mut current =
@@ -126,7 +126,7 @@ impl GroupUpdate<'_> {
     pub(in crate::group) fn on_timeout(&mut self, partition: i32, id: &str, due: TimerKind) {
         match due {
             TimerKind::Patterns => self.resolve_patterns(),
-            // The member has already left that epoch.
+            // The timer is stale: the member was removed or has moved to another epoch.
             TimerKind::Rebalance { epoch } if self.members.get(id).is_none_or(|m| m.current.epoch != epoch) => {}
             _ => {
                 let Some(member) = self.members.get(id) else { return };

@@ -22,7 +22,7 @@ fn upgrade_error(group: &str, reason: &str) -> RequestError {
     RequestError::new(ErrorCode::GroupIdNotFound, text)
 }
 
-/// Whether a group with members may become a consumer group (`validateOnlineUpgrade`).
+/// Checks that a non-empty classic group may be upgraded to a consumer group (`validateOnlineUpgrade`).
 pub(in crate::group) fn check_upgrade(group: &ClassicGroup, config: &GroupConfig) -> Result<(), RequestError> {
     if !config.consumer.migration.upgrades {
         Err(upgrade_error(&group.id, "online upgrade is disabled"))

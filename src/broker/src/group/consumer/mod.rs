@@ -71,13 +71,13 @@ impl ConsumerMember {
         self.subscription.classic.is_some()
     }
 
-    /// Whether it has all of its target assignment (`isReconciledTo`).
+    /// Whether the member is stable at the given target assignment epoch (`isReconciledTo`).
     pub(crate) fn is_reconciled_to(&self, epoch: i32) -> bool {
         self.current.state == MemberState::Stable && self.current.epoch == epoch
     }
 }
 
-/// A group.
+/// The state of a consumer group.
 #[derive(Clone, Debug)]
 pub(crate) struct ConsumerGroup {
     pub(crate) id: String,
@@ -163,7 +163,7 @@ impl ConsumerGroup {
         subscription.topics.iter().chain(by_pattern).filter_map(|name| lookup.topic_id(name)).collect()
     }
 
-    /// The id of the static member of this instance.
+    /// The member ID of the static member with this instance ID.
     pub(crate) fn static_member(&self, instance_id: &str) -> Option<&str> {
         let has_instance =
             |(_, m): &(&String, &ConsumerMember)| m.subscription.instance_id.as_deref() == Some(instance_id);

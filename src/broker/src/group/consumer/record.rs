@@ -14,7 +14,7 @@ use ottla_wire::Uuid;
 use std::collections::{BTreeMap, BTreeSet};
 
 const GROUP: i16 = 3;
-/// Written by Kafka before 4.1 only; the hash in the group's record replaced it.
+/// The key type of a record that only Kafka versions before 4.1 write. The group's metadata hash replaced it.
 const PARTITION_METADATA: i16 = 4;
 const MEMBER: i16 = 5;
 const TARGET_EPOCH: i16 = 6;
@@ -41,7 +41,7 @@ pub(crate) struct Subscription {
     pub(crate) client_id: String,
     pub(crate) client_host: String,
     pub(crate) topics: BTreeSet<String>,
-    /// Empty if the member subscribes only by topic name.
+    /// The subscription regex. It is empty if the member subscribes only by topic name.
     pub(crate) regex: String,
     pub(crate) rebalance_timeout_ms: i32,
     pub(crate) assignor: Option<String>,
@@ -53,7 +53,7 @@ pub(crate) struct Subscription {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct ClassicMetadata {
     pub(crate) session_timeout_ms: i32,
-    /// Names and metadata, by preference.
+    /// The name and metadata of each supported protocol, in order of preference.
     pub(crate) protocols: Vec<(String, Bytes)>,
 }
 
@@ -83,7 +83,7 @@ pub(crate) struct CurrentAssignment {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Resolved {
     pub(crate) topics: BTreeSet<String>,
-    /// Offset of the metadata it was resolved against.
+    /// The metadata offset at which the regex was resolved.
     pub(crate) version: i64,
     pub(crate) timestamp_ms: i64,
 }
@@ -95,7 +95,7 @@ pub(crate) enum ConsumerRecord {
     /// An obsolete record type whose value is ignored.
     PartitionMetadata,
     Member(String, Option<Subscription>),
-    /// Epoch of the target assignment, and when it was made.
+    /// The epoch and timestamp of the target assignment.
     TargetEpoch(Option<(i32, i64)>),
     Target(String, Option<Partitions>),
     Current(String, Option<CurrentAssignment>),
@@ -171,7 +171,7 @@ impl ConsumerRecord {
         Some(out.freeze())
     }
 
-    /// Reads what follows type and group in a key, and the value.
+    /// Decodes a record. The caller has already read the type and group ID from `key`.
     pub(crate) fn decode(key_type: i16, key: &mut Bytes, value: Option<&Bytes>) -> Result<ConsumerRecord, RecordError> {
         let mut value = value.cloned();
         if let Some(value) = &mut value {
@@ -326,7 +326,7 @@ fn put_owned(out: &mut BytesMut, by_topic: &Owned) {
     });
 }
 
-/// Records before 4.3 have no assignment epochs, so the member epoch is used instead.
+/// Reads partitions with their assignment epochs. Records before Kafka 4.3 have none, so the member epoch is used instead.
 fn get_owned(from: &mut Bytes, member_epoch: i32) -> Result<Owned, RecordError> {
     let topics = get_list(from, |from| {
         let (topic, partitions) = (get_uuid(from)?, get_list(from, get_i32)?);

@@ -8,7 +8,7 @@ use ottla_wire::Uuid;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Assigned partitions by member ID.
-type Shares<'a> = BTreeMap<&'a str, BTreeSet<TopicIdPartition>>;
+type Assignments<'a> = BTreeMap<&'a str, BTreeSet<TopicIdPartition>>;
 
 /// Computes each member's target assignment. Only partitions with initialized state are assigned.
 pub(crate) fn assign(group: &ShareGroup, lookup: &dyn TopicLookup) -> BTreeMap<String, Partitions> {
@@ -46,61 +46,62 @@ pub(crate) fn assign(group: &ShareGroup, lookup: &dyn TopicLookup) -> BTreeMap<S
     target
 }
 
-/// Distributes partitions so that each has the same number of members.
+/// Distributes partitions over members, aiming for the same number of members on each partition.
 fn distribute<'a>(
     members: &[&'a str],
     partitions: &[TopicIdPartition],
     previous: &BTreeMap<String, Partitions>,
-) -> Shares<'a> {
+) -> Assignments<'a> {
     if members.is_empty() || partitions.is_empty() {
-        return Shares::new();
+        return Assignments::new();
     }
-    let sharing = members.len().div_ceil(partitions.len());
+    let members_per_partition = members.len().div_ceil(partitions.len());
     let quota = |index: usize| {
-        let until = |index: usize| (sharing * partitions.len() * index).div_ceil(members.len());
-        until(index + 1) - until(index)
+        let cumulative_quota =
+            |index: usize| (members_per_partition * partitions.len() * index).div_ceil(members.len());
+        cumulative_quota(index + 1) - cumulative_quota(index)
     };
     let quota: BTreeMap<&str, usize> = members.iter().enumerate().map(|(index, id)| (*id, quota(index))).collect();
     let mut count: BTreeMap<TopicIdPartition, usize> =
         partitions.iter().map(|topic_partition| (*topic_partition, 0)).collect();
-    let mut shares = Shares::new();
+    let mut assignments = Assignments::new();
     // Keep previous assignments while both the member and the partition are within their quotas.
     for id in members {
-        let share = shares.entry(id).or_default();
+        let assignment = assignments.entry(id).or_default();
         let old =
             previous.get(*id).into_iter().flatten().flat_map(|(topic, entries)| entries.iter().map(|p| (*topic, *p)));
         for topic_partition in old {
-            if let Some(count) = count.get_mut(&topic_partition).filter(|count| **count < sharing)
-                && share.len() < quota[id]
+            if let Some(count) = count.get_mut(&topic_partition).filter(|count| **count < members_per_partition)
+                && assignment.len() < quota[id]
             {
                 *count += 1;
-                share.insert(topic_partition);
+                assignment.insert(topic_partition);
             }
         }
     }
     // Assign the rest round-robin.
     let mut cursor = 0;
     for (topic_partition, count) in &mut count {
-        let mut passed = 0;
-        while *count < sharing && passed < members.len() {
+        let mut members_tried = 0;
+        while *count < members_per_partition && members_tried < members.len() {
             let id = members[cursor % members.len()];
             cursor += 1;
-            passed += 1;
-            let share = shares.entry(id).or_default();
-            if share.len() < quota[id] && share.insert(*topic_partition) {
+            members_tried += 1;
+            let assignment = assignments.entry(id).or_default();
+            if assignment.len() < quota[id] && assignment.insert(*topic_partition) {
                 *count += 1;
-                passed = 0;
+                members_tried = 0;
             }
         }
     }
-    shares
+    assignments
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn shares(members: &[&str], partitions: i32, previous: &[(&str, &[i32])]) -> Vec<(String, Vec<i32>)> {
+    fn assignments(members: &[&str], partitions: i32, previous: &[(&str, &[i32])]) -> Vec<(String, Vec<i32>)> {
         let topic = Uuid::from_u128(7);
         let topic_partitions: Vec<TopicIdPartition> = (0..partitions).map(|partition| (topic, partition)).collect();
         let old = |(id, partitions): &(&str, &[i32])| {
@@ -118,11 +119,11 @@ mod tests {
         let expected = |rows: &[(&str, &[i32])]| -> Vec<(String, Vec<i32>)> {
             rows.iter().map(|(id, partitions)| ((*id).to_owned(), partitions.to_vec())).collect()
         };
-        assert_eq!(shares(&["a"], 3, &[]), expected(&[("a", &[0, 1, 2])]));
-        assert_eq!(shares(&["a", "b"], 2, &[]), expected(&[("a", &[0]), ("b", &[1])]));
-        // More members than partitions: all get one, and partitions have several members.
-        assert_eq!(shares(&["a", "b", "c"], 1, &[]), expected(&[("a", &[0]), ("b", &[0]), ("c", &[0])]));
+        assert_eq!(assignments(&["a"], 3, &[]), expected(&[("a", &[0, 1, 2])]));
+        assert_eq!(assignments(&["a", "b"], 2, &[]), expected(&[("a", &[0]), ("b", &[1])]));
+        // With more members than partitions, several members share a partition.
+        assert_eq!(assignments(&["a", "b", "c"], 1, &[]), expected(&[("a", &[0]), ("b", &[0]), ("c", &[0])]));
         // A new member takes partitions from a member that is over its quota.
-        assert_eq!(shares(&["a", "b"], 2, &[("b", &[0, 1])]), expected(&[("a", &[1]), ("b", &[0])]));
+        assert_eq!(assignments(&["a", "b"], 2, &[("b", &[0, 1])]), expected(&[("a", &[1]), ("b", &[0])]));
     }
 }

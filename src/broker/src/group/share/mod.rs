@@ -32,7 +32,7 @@ pub(crate) struct ShareMember {
     pub(crate) current: CurrentAssignment,
 }
 
-/// A group.
+/// The state of a share group.
 #[derive(Clone, Debug)]
 pub(crate) struct ShareGroup {
     pub(crate) id: String,
@@ -88,7 +88,8 @@ impl ShareGroup {
         self.members.values().flat_map(|member| &member.metadata.topics).cloned().collect()
     }
 
-    /// Whether any initialized partitions are still unassigned (`initializedAssignmentPending`).
+    /// Whether a subscribed topic's initialized partitions differ from those in the target assignment
+    /// (`initializedAssignmentPending`).
     fn has_unassigned(&self) -> bool {
         let subscribed = self.subscribed_topics();
         let read = self.states.initialized.iter().filter(|(_, topic)| subscribed.contains(&topic.name));

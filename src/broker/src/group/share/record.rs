@@ -43,7 +43,7 @@ pub(crate) struct CurrentAssignment {
 pub(crate) enum ShareGroupRecord {
     Member(String, Option<MemberMetadata>),
     Group(Option<StoredEpoch>),
-    /// Epoch of the target assignment, and when it was made.
+    /// The epoch and timestamp of the target assignment.
     TargetEpoch(Option<(i32, i64)>),
     Target(String, Option<Partitions>),
     Current(String, Option<CurrentAssignment>),
@@ -94,7 +94,7 @@ impl ShareGroupRecord {
         out.put_i16(0);
         let mut tag = None;
         match self {
-            ShareGroupRecord::Member(_, value) => value.iter().for_each(|reader| reader.put(&mut out)),
+            ShareGroupRecord::Member(_, value) => value.iter().for_each(|metadata| metadata.put(&mut out)),
             ShareGroupRecord::Group(value) => value.iter().for_each(|stored| {
                 out.put_i32(stored.epoch);
                 out.put_i64(stored.metadata_hash);
@@ -117,7 +117,7 @@ impl ShareGroupRecord {
         Some(out.freeze())
     }
 
-    /// Reads the rest of a key and the value.
+    /// Decodes a record. The caller has already read the type and group ID from `key`.
     pub(crate) fn decode(key_type: i16, key: &mut Bytes, value: Option<&Bytes>) -> Result<Self, RecordError> {
         let mut value = value.cloned();
         if let Some(value) = &mut value {

@@ -5,14 +5,14 @@ use crate::{group::TopicLookup, replica::TopicIdPartition};
 use ottla_wire::Uuid;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Partitions of a topic.
+/// A topic's name and a set of its partitions.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Topic {
     pub(crate) name: String,
     pub(crate) partitions: BTreeSet<i32>,
 }
 
-/// Partitions by their topics' ids.
+/// Partitions by topic ID.
 pub(crate) type Topics = BTreeMap<Uuid, Topic>;
 
 /// The partitions whose state is initializing, initialized or being deleted.

@@ -103,8 +103,8 @@ impl<'a> ShareGroupUpdate<'a> {
         }
     }
 
-    /// Requests initialization of missing share partition state, and returns whether there was any. `retries` includes
-    /// partitions that are already initializing.
+    /// Requests initialization for partitions that have no share state, and returns whether there were any. With `retries`,
+    /// this includes partitions that are already initializing.
     pub(super) fn initialize_states(&mut self, retries: bool) -> bool {
         let missing = self.states.missing(&self.subscribed_topics(), self.env.topics, retries);
         if missing.is_empty() {

@@ -1,6 +1,6 @@
 //! Operations that the broker sends to share coordinators on behalf of a share group.
 //!
-//! They are sent only after the group's records for the change are committed.
+//! They are sent after the group coordinator has written its records for the change.
 
 use crate::{
     connections::RequestId,
@@ -18,7 +18,7 @@ pub(crate) struct StateWork {
     pub(crate) then: Continuation,
 }
 
-/// What to do once the share coordinators have responded.
+/// The action to take once the share coordinators have responded.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Continuation {
     /// Mark the partitions as initialized, so that they can be assigned.

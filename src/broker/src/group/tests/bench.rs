@@ -98,7 +98,7 @@ fn config(settings: &[(&str, &str)]) -> BrokerConfig {
     }
 }
 
-/// The bytes of a consumer's subscription, version 0.
+/// Encodes a version 0 consumer subscription.
 pub(super) fn subscription(topics: &[&str]) -> Bytes {
     let mut out = BytesMut::new();
     out.put_i16(0);
@@ -111,7 +111,7 @@ pub(super) fn subscription(topics: &[&str]) -> Bytes {
     out.freeze()
 }
 
-/// The bytes of a consumer's assignment, version 0, of partitions of `orders`.
+/// Encodes a version 0 consumer assignment for the given partitions of `orders`.
 pub(super) fn assignment(partitions: &[i32]) -> Bytes {
     let mut out = BytesMut::new();
     out.put_i16(0);
@@ -159,7 +159,7 @@ impl Harness {
             self.responses.extend(decision.replies.into_iter().map(|(id, reply)| (id.0, reply)));
             if let Some(after_write) = decision.after_write {
                 let follow_ups = match after_write {
-                    // Simulate share coordinators that accept every operation.
+                    // Simulate the share coordinators. Their operations succeed unless the append failed.
                     AfterWrite::States(work) => {
                         let responses =
                             work.ops.into_iter().map(|(key, _)| (key, result.map_err(RequestError::from))).collect();
@@ -186,7 +186,7 @@ impl Harness {
             kafka: ottla_wire::KafkaVersion::default(),
             topics: &self.topics,
         };
-        let decisions = self.coordinator.handle(ctx, &request).expect("an API of the coordinator");
+        let decisions = self.coordinator.handle(ctx, &request).expect("a group coordinator API");
         let id = self.next;
         self.apply_decisions(decisions);
         id
@@ -194,7 +194,7 @@ impl Harness {
 
     pub(super) fn call(&mut self, version: i16, request: RequestKind) -> ResponseKind {
         let id = self.send("admin", version, request);
-        self.responses.remove(&id).expect("an answer at once")
+        self.responses.remove(&id).expect("an immediate response")
     }
 
     /// Advances time, firing each timer at its deadline.
@@ -216,7 +216,7 @@ impl Harness {
     pub(super) fn joined(&mut self, id: u64) -> JoinGroupResponse {
         match self.responses.remove(&id) {
             Some(ResponseKind::JoinGroup(response)) => response,
-            other => panic!("no JoinGroup answer but {other:?}"),
+            other => panic!("expected a JoinGroup response, got {other:?}"),
         }
     }
 
@@ -245,7 +245,7 @@ impl Harness {
     pub(super) fn synced(&mut self, id: u64) -> SyncGroupResponse {
         match self.responses.remove(&id) {
             Some(ResponseKind::SyncGroup(response)) => response,
-            other => panic!("no SyncGroup answer but {other:?}"),
+            other => panic!("expected a SyncGroup response, got {other:?}"),
         }
     }
 
@@ -297,8 +297,8 @@ impl Harness {
         assert_eq!(self.joined(first_join).members.len(), 2);
         assert!(self.joined(second_join).members.is_empty());
         let waiting = self.send_sync(&second, 1, &[]);
-        let leads = self.send_sync(&first, 1, &[(&first, &[0, 1]), (&second, &[2, 3])]);
-        assert_eq!(self.synced(leads).assignment, assignment(&[0, 1]));
+        let leader_sync = self.send_sync(&first, 1, &[(&first, &[0, 1]), (&second, &[2, 3])]);
+        assert_eq!(self.synced(leader_sync).assignment, assignment(&[0, 1]));
         assert_eq!(self.synced(waiting).assignment, assignment(&[2, 3]));
         (first, second)
     }
@@ -311,7 +311,7 @@ impl Harness {
         self.views().first().map_or_else(|| "none".to_owned(), |group| group.state.clone())
     }
 
-    /// Another coordinator that has read the log.
+    /// Simulates a failover by loading the log into a new coordinator with default settings.
     pub(super) fn failover(&self) -> Harness {
         let mut other = Harness::new(&[]);
         let partition = other.coordinator.partition_for(GROUP);

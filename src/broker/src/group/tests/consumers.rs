@@ -1,4 +1,4 @@
-//! Consumer groups (KIP-848): epochs, reconciliation, fencing.
+//! Tests for consumer groups (KIP-848): epochs, reconciliation and fencing.
 
 use super::{
     bench::{GROUP, Harness},
@@ -7,10 +7,10 @@ use super::{
 use ottla_wire::{ErrorCode, RequestKind, ResponseKind, group_id, messages::*, str_bytes};
 
 #[test]
-fn the_first_member_gets_everything_at_once() {
+fn first_member_is_assigned_all_partitions_immediately() {
     let mut bench = Harness::new(&[]);
     let one = bench.join_consumer("a", None);
-    // An empty group is in epoch 1.
+    // An empty group starts at epoch 1, so the first member gets epoch 2.
     assert_eq!((one.epoch, one.owned.as_slice()), (2, &[0, 1, 2, 3][..]));
     let view = &bench.views()[0];
     assert_eq!((view.state.as_str(), view.generation, view.assignment_epoch), ("Stable", 2, Some(2)));
@@ -22,7 +22,7 @@ fn partitions_are_revoked_before_reassignment() {
     let mut one = bench.join_consumer("a", None);
     bench.advance_ms(5000);
     let mut two = bench.join_consumer("b", None);
-    // Its two partitions must first be revoked by the first member.
+    // The second member has no partitions until the first member has revoked them.
     assert_eq!((two.epoch, two.owned.as_slice(), bench.state().as_str()), (3, &[][..], "Reconciling"));
     assert_eq!((bench.reconcile(&mut one), one.epoch), (vec![0, 1], 2));
     assert_eq!(bench.reconcile(&mut two), [0; 0]);
@@ -81,7 +81,7 @@ fn member_that_does_not_revoke_in_time_is_fenced() {
 }
 
 #[test]
-fn epochs_fence() {
+fn wrong_member_epoch_is_fenced() {
     let mut bench = Harness::new(&[]);
     let mut one = bench.join_consumer("a", None);
     let (error, text) = bench.heartbeat_error(heartbeat_request("a", 9));
@@ -122,7 +122,7 @@ fn stale_epoch_can_commit_for_partitions_owned_since_then() {
 }
 
 #[test]
-fn requests_that_are_refused() {
+fn invalid_requests_are_rejected() {
     let mut bench = Harness::new(&[("group.consumer.max.size", "1")]);
     let invalid = ErrorCode::InvalidRequest;
     let pattern = |text: &str| join_request("a", &[]).with_subscribed_topic_regex(Some(str_bytes(text)));
@@ -199,7 +199,7 @@ fn patterns_are_resolved_between_heartbeats() {
 }
 
 #[test]
-fn new_partitions_and_topics_are_noticed_with_the_next_heartbeat() {
+fn heartbeats_detect_new_partitions_and_deleted_topics() {
     let mut bench = Harness::new(&[]);
     let mut one = bench.join_consumer("a", None);
     bench.topics.0.insert("orders".into(), 6);
@@ -228,7 +228,7 @@ fn failover_keeps_epochs_and_assignments_and_restarts_sessions() {
 }
 
 #[test]
-fn descriptions() {
+fn describes_a_consumer_group() {
     let mut bench = Harness::new(&[]);
     bench.join_consumer("a", Some("till-1"));
     let request = ConsumerGroupDescribeRequest::default().with_group_ids(vec![group_id(GROUP)]);

@@ -11,7 +11,7 @@ use ottla_wire::{
     str_bytes, topic_name,
 };
 
-/// A consumer with its epoch and the partitions of `orders` that it has.
+/// A consumer with its member epoch and the partitions of `orders` that it owns.
 #[derive(Clone, Debug)]
 pub(super) struct Consumer {
     pub(super) id: String,
@@ -20,7 +20,7 @@ pub(super) struct Consumer {
     pub(super) instance: Option<String>,
 }
 
-/// A heartbeat that changes nothing.
+/// Builds a heartbeat with only the group ID, member ID and member epoch.
 pub(super) fn heartbeat_request(id: &str, epoch: i32) -> ConsumerGroupHeartbeatRequest {
     ConsumerGroupHeartbeatRequest::default()
         .with_group_id(group_id(GROUP))
@@ -28,7 +28,7 @@ pub(super) fn heartbeat_request(id: &str, epoch: i32) -> ConsumerGroupHeartbeatR
         .with_member_epoch(epoch)
 }
 
-/// The first heartbeat of a member that reads these topics.
+/// Builds the first heartbeat of a member that subscribes to these topics.
 pub(super) fn join_request(id: &str, topics: &[&str]) -> ConsumerGroupHeartbeatRequest {
     heartbeat_request(id, 0)
         .with_rebalance_timeout_ms(60_000)
@@ -52,7 +52,7 @@ impl Harness {
         )
     }
 
-    /// A consumer of `orders` joins.
+    /// Adds a consumer that subscribes to `orders` to the group.
     pub(super) fn join_consumer(&mut self, id: &str, instance: Option<&str>) -> Consumer {
         let mut consumer =
             Consumer { id: id.into(), epoch: 0, owned: Vec::new(), instance: instance.map(str::to_owned) };
@@ -83,7 +83,7 @@ impl Harness {
                 return;
             }
         }
-        panic!("still {}", self.state());
+        panic!("the group is still {}", self.state());
     }
 }
 

@@ -4,7 +4,7 @@ use super::bench::{GROUP, Harness, join, protocols};
 use ottla_wire::{ErrorCode, RequestKind, ResponseKind, group_id, messages::*, str_bytes};
 
 #[test]
-fn the_first_rebalance_waits_for_newcomers() {
+fn new_member_extends_the_initial_rebalance_delay() {
     let mut bench = Harness::new(&[]);
     let (first, first_join) = bench.join_new_member("c1");
     bench.advance_ms(2000);
@@ -20,7 +20,7 @@ fn the_first_rebalance_waits_for_newcomers() {
 }
 
 #[test]
-fn one_member_alone_waits_once() {
+fn single_member_waits_for_one_initial_delay() {
     let mut bench = Harness::new(&[]);
     let (id, pending) = bench.join_new_member("c1");
     bench.advance_ms(2999);
@@ -29,12 +29,12 @@ fn one_member_alone_waits_once() {
     assert_eq!(bench.joined(pending).generation_id, 1);
     assert_eq!(bench.state(), "CompletingRebalance");
     assert_eq!(bench.classic_heartbeat(&id, 1), ErrorCode::None);
-    // The first record says that there is a group; it has no members yet.
+    // So far the log holds only the record that created the empty group.
     assert_eq!(bench.log.len(), 1);
 }
 
 #[test]
-fn a_third_member_makes_the_others_join_again() {
+fn third_member_triggers_a_rebalance() {
     let mut bench = Harness::new(&[]);
     let (first, second) = bench.two_members();
     let (third, third_join) = bench.join_new_member("c3");
@@ -136,7 +136,7 @@ fn an_assignment_that_cannot_be_written_is_not_sent() {
 }
 
 #[test]
-fn requests_that_are_refused() {
+fn invalid_requests_are_rejected() {
     let mut bench = Harness::new(&[("group.max.size", "2")]);
     let (first, _) = bench.two_members();
     let rows: [(JoinGroupRequest, ErrorCode); 7] = [
@@ -156,7 +156,7 @@ fn requests_that_are_refused() {
 }
 
 #[test]
-fn rejoining_unchanged_changes_nothing_unless_the_leader_does() {
+fn follower_rejoin_rebalances_only_if_its_metadata_changed() {
     let mut bench = Harness::new(&[]);
     let (first, second) = bench.two_members();
     let retry = bench.send_join("c2", 9, join(&second));
@@ -169,7 +169,7 @@ fn rejoining_unchanged_changes_nothing_unless_the_leader_does() {
 }
 
 #[test]
-fn most_votes_choose_the_protocol() {
+fn protocol_with_most_votes_is_selected() {
     let mut bench = Harness::new(&[]);
     let mut pending = 0;
     for names in [["range", "sticky"], ["sticky", "range"], ["sticky", "range"]] {
@@ -207,13 +207,13 @@ fn pending_joins_fail_when_the_coordinator_moves() {
 }
 
 #[test]
-fn descriptions() {
+fn describes_and_lists_a_rebalancing_group() {
     let mut bench = Harness::new(&[]);
     bench.two_members();
     bench.join_new_member("c3");
     let request = |name| DescribeGroupsRequest::default().with_groups(vec![group_id(name)]);
     let ResponseKind::DescribeGroups(mut r) = bench.call(6, RequestKind::DescribeGroups(request(GROUP))) else {
-        panic!("another answer")
+        panic!("unexpected response")
     };
     let group = r.groups.remove(0);
     // Members keep their assignments during a rebalance; the new member has none.
@@ -222,7 +222,7 @@ fn descriptions() {
     assert!(group.protocol_data.is_empty() && group.members.iter().all(|m| m.member_metadata.is_empty()));
     let request = ConsumerGroupDescribeRequest::default().with_group_ids(vec![group_id(GROUP)]);
     let ResponseKind::ConsumerGroupDescribe(r) = bench.call(1, RequestKind::ConsumerGroupDescribe(request)) else {
-        panic!("another answer")
+        panic!("unexpected response")
     };
     assert_eq!(r.groups[0].error_message.as_deref(), Some("Group billing is not a consumer group."));
     let states = |names: &[&str]| {
@@ -231,7 +231,7 @@ fn descriptions() {
         )
     };
     for (filter, count) in [(&["preparingrebalance"][..], 1), (&["Stable", "Empty"], 0), (&[], 1)] {
-        let ResponseKind::ListGroups(r) = bench.call(5, states(filter)) else { panic!("another answer") };
+        let ResponseKind::ListGroups(r) = bench.call(5, states(filter)) else { panic!("unexpected response") };
         assert_eq!(r.groups.len(), count, "{filter:?}");
     }
 }

@@ -54,7 +54,7 @@ fn group_downgrades_when_the_last_consumer_protocol_member_leaves() {
 }
 
 #[test]
-fn empty_groups_change_their_kind_whatever_the_policy() {
+fn empty_groups_change_type_even_if_migration_is_disabled() {
     let mut bench = Harness::new(&[("group.consumer.migration.policy", "disabled")]);
     bench.commit(8, "", -1, "orders", 5);
     bench.join_consumer("n", None);

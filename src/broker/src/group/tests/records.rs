@@ -140,7 +140,8 @@ fn member_encoding_matches_kafka() {
     let subscription = Subscription { client_id: "c".into(), client_host: "h".into(), ..Subscription::default() };
     let (key, value) = consumer_record(ConsumerRecord::Member("m".into(), Some(subscription))).encode();
     assert_eq!(&key[..], b"\0\x05\0\x01g\0\x01m");
-    // No instance, no rack, client id, host, no topics, no pattern, timeout, no assignor; tag 0: no classic metadata.
+    // The fields are a null instance ID and rack, the client ID and host, an empty topic list and regex, the rebalance timeout,
+    // a null assignor, and null classic metadata in tag 0.
     assert_eq!(value.as_deref(), Some(&b"\0\0\0\0\x02c\x02h\x01\x01\0\0\0\0\0\x01\0\x01\0"[..]));
 }
 

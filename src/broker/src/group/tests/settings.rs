@@ -24,7 +24,7 @@ fn until(bench: &mut Harness, step_ms: u64, condition: impl Fn(&mut Harness) -> 
         }
         bench.advance_ms(step_ms);
     }
-    panic!("never");
+    panic!("the condition was never met");
 }
 
 fn is_empty(bench: &mut Harness) -> bool {
@@ -87,7 +87,7 @@ fn regex_refreshes(bench: &mut Harness) -> u64 {
     (bench.log.len() - before) as u64
 }
 
-/// The partitions of one of two members that read two topics with three partitions each.
+/// The number of partitions assigned to one of two members that subscribe to two topics with three partitions each.
 fn target_size(bench: &mut Harness) -> u64 {
     bench.topics.0.extend([("orders".to_owned(), 3), ("payments".to_owned(), 3)]);
     for id in ["a", "b"] {
@@ -150,7 +150,7 @@ fn each_setting_has_its_effect() {
     ];
     let mut failures = Vec::new();
     for (name, value, measure, default_value, other) in rows {
-        // Offsets are usually kept for a week.
+        // Shorten the offset retention from its default of one week.
         let retention = ("offsets.retention.minutes", "1");
         let mut changed = Harness::new(&[retention, (name, value)]);
         if group_config(name).is_some() {

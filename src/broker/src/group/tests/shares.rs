@@ -72,7 +72,7 @@ fn more_members_than_partitions_share_them() {
 }
 
 #[test]
-fn a_share_group_outlives_its_coordinator_and_is_deleted_with_its_states() {
+fn share_group_survives_failover_and_can_be_deleted_when_empty() {
     let mut bench = Harness::new(&[]);
     share_heartbeat(&mut bench, "a", 0, Some(&["orders"]));
     bench.advance_ms(5000);

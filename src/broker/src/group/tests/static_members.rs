@@ -1,4 +1,4 @@
-//! Members with a group.instance.id (KIP-345).
+//! Tests for static members, which have a `group.instance.id` (KIP-345).
 
 use super::bench::{Harness, assignment, join, protocols, static_join};
 use ottla_wire::ErrorCode;
@@ -34,7 +34,7 @@ fn a_restart_within_the_session_keeps_the_assignment() {
 }
 
 #[test]
-fn an_older_client_is_not_told_that_it_leads() {
+fn older_client_gets_the_previous_leader_id() {
     let mut bench = Harness::new(&[]);
     let old = single_static_member(&mut bench);
     let rejoin = bench.send_join("c1", 5, static_join("", "till-1"));
@@ -56,7 +56,7 @@ fn replaced_member_is_fenced() {
 }
 
 #[test]
-fn another_protocol_rebalances() {
+fn protocol_change_triggers_a_rebalance() {
     let mut bench = Harness::new(&[]);
     single_static_member(&mut bench);
     let request = static_join("", "till-1").with_protocols(protocols(&["cooperative-sticky", "range"], &["orders"]));

@@ -20,7 +20,7 @@ use ottla_world::{ConnectionId, Context};
 /// The fetcher's identity and isolation level (`FetchParams`).
 #[derive(Clone, Debug)]
 pub(crate) struct FetchClient {
-    /// A follower: its id and the epoch of its broker (-1 where the request has none).
+    /// The replica ID and broker epoch if the fetcher is a follower. The epoch is -1 if the request has none.
     pub(crate) follower: Option<(i32, i64)>,
     /// Whether the isolation level is `read_committed`.
     pub(crate) committed: bool,
@@ -188,7 +188,7 @@ impl Broker {
         }
     }
 
-    /// The session ID for a throttled response. A session that this fetch just created is closed.
+    /// Returns the session ID for a throttled response. If this fetch created the session, closes it and returns `NO_SESSION`.
     pub(super) fn throttled_session_id(&mut self, scope: &FetchScope) -> i32 {
         let FetchScope::Session(id) = scope else { return NO_SESSION };
         let is_incremental = self.sessions.get_mut(*id).is_some_and(|session| session.epoch > 1);

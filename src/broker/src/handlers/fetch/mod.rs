@@ -1,7 +1,8 @@
 //! Handles Fetch (`ReplicaManager.fetchMessages`). Consumers read up to the high watermark or last stable offset, and followers
 //! up to the log end offset.
 //!
-//! A fetch waits in purgatory until it has `min_bytes`, has a result that cannot wait, or times out.
+//! A fetch waits in purgatory until it has `min_bytes` or times out. An error, a diverging epoch or a preferred read replica
+//! completes it immediately.
 
 mod context;
 mod read;
@@ -211,7 +212,7 @@ impl Broker {
         self.respond(cx, id, ResponseKind::Fetch(response));
     }
 
-    /// Counts a partition of a response in the broker's metrics.
+    /// Adds the size of a partition's fetched records to the broker's outgoing byte metrics.
     fn record_bytes_out(&mut self, cx: &Context<'_>, client: &FetchClient, row: &PartitionResult) {
         let Some(topic_partition) = row.topic_partition.filter(|_| row.data.error_code == 0) else { return };
         let bytes = row.data.records.as_ref().map_or(0, |records| records.len() as u64);

@@ -52,7 +52,8 @@ impl Broker {
         (row, at_end && caught_up)
     }
 
-    /// Returns the partition's data and the offset up to which this fetcher may read.
+    /// Reads the partition, and records a follower's progress on the first attempt. Returns the data and the offset up to which
+    /// this fetcher may read.
     fn read(
         &mut self,
         cx: &mut Context<'_>,
@@ -146,7 +147,8 @@ impl Broker {
         }
     }
 
-    /// Notes a follower's progress (`Partition.updateFollowerFetchState`).
+    /// Records a follower's progress, which may expand the ISR and advance the high watermark
+    /// (`Partition.updateFollowerFetchState`).
     fn follower_fetched(
         &mut self,
         cx: &mut Context<'_>,

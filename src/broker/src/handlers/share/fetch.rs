@@ -248,7 +248,7 @@ fn partitions_of(request: &ShareFetchRequest) -> (Vec<TopicIdPartition>, Acknowl
     (requested, all_acks)
 }
 
-/// A request that renews locks must not fetch, because the locks could expire again while it waits (KIP-1222).
+/// Checks that a request that renews locks does not also fetch, because the locks could expire while it waits (KIP-1222).
 fn check_renewal(request: &ShareFetchRequest) -> Result<(), RequestError> {
     let fields = [
         ("maxBytes", request.max_bytes),

@@ -1,5 +1,5 @@
 //! Pending ShareFetch and ShareAcknowledge requests (`DelayedShareFetch`). A request completes once its acknowledgement writes
-//! have finished and its fetch has records or has timed out.
+//! have finished and its fetch has read enough data, failed or timed out.
 
 use crate::{
     connections::RequestId,
@@ -57,7 +57,7 @@ pub(crate) struct PartitionResult {
 /// The request type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Kind {
-    /// A session's first response includes empty results; later ones omit them.
+    /// A ShareFetch request. A session's first response includes empty results; later responses omit them.
     Fetch {
         is_first: bool,
     },
@@ -72,7 +72,7 @@ pub(crate) struct ShareRequest {
     pub(crate) member: Member,
     pub(crate) epoch: i32,
     pub(crate) acks: BTreeMap<TopicIdPartition, AcknowledgeStatus>,
-    /// `None` if the fetch has completed or there is nothing to fetch.
+    /// The pending fetch, or `None` if it has completed or there is nothing to fetch.
     pub(crate) fetch: Option<Fetch>,
     pub(crate) result: BTreeMap<TopicIdPartition, PartitionResult>,
 }
@@ -82,7 +82,7 @@ impl ShareRequest {
         self.fetch.as_ref().map(|fetch| fetch.deadline)
     }
 
-    /// The partitions it waits for.
+    /// The partitions for which the request is waiting for records.
     pub(crate) fn topic_partitions(&self) -> impl Iterator<Item = TopicIdPartition> {
         self.fetch.iter().flat_map(|fetch| fetch.topic_partitions.iter().copied())
     }

@@ -37,7 +37,7 @@ pub(crate) const TRANSACTION_TOPIC: &str = "__transaction_state";
 /// The purpose of a request to another broker.
 #[derive(Clone, Debug)]
 pub(crate) enum PeerRequest {
-    /// Markers of these transactions.
+    /// Writes the markers of these transactions.
     Markers(Vec<crate::transaction::TxnMarkers>),
     /// Verifies a transaction's partitions for this pending request.
     Verification(RequestId),
@@ -50,7 +50,7 @@ pub(crate) struct Transactions {
     pub(crate) peers: Peers<PeerRequest>,
     /// Records that are not committed yet.
     writes: Vec<PendingWrite>,
-    /// AddPartitionsToTxn requests of which some transactions are not decided yet.
+    /// AddPartitionsToTxn requests that are still waiting for the results of some transactions.
     pending_adds: BTreeMap<RequestId, PendingAddPartitions>,
     /// Requests that are waiting for partition verification.
     verifying: BTreeMap<RequestId, Verification>,

@@ -25,9 +25,9 @@ use ottla_wire::{
 };
 use ottla_world::Context;
 
-/// The first version whose clients leave adding the partition to the broker.
+/// The first TxnOffsetCommit version in which the broker adds the partition to the transaction.
 const ADDS_PARTITIONS_VERSION: i16 = 5;
-/// The first version whose clients know TRANSACTION_ABORTABLE.
+/// The first TxnOffsetCommit version that supports `TRANSACTION_ABORTABLE`.
 const NEW_ERRORS_VERSION: i16 = 4;
 
 impl Broker {

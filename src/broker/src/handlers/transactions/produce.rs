@@ -1,5 +1,5 @@
-//! The transactional checks of a Produce request (`ReplicaManager.handleProduceAppend`). Before the append, each partition is
-//! verified with the coordinator or added to the transaction.
+//! The transactional checks of a Produce request (`ReplicaManager.handleProduceAppend`). Depending on the request version and
+//! configuration, the broker verifies partitions with the coordinator or adds them to the transaction before the append.
 
 use super::verify::{DeferredRequest, SupportedOperation, Unverified};
 use crate::{connections::RequestId, node::Broker, transaction::state::Producer};
@@ -8,9 +8,9 @@ use ottla_records::Batches;
 use ottla_wire::{ErrorCode, TopicPartition, messages::ProduceRequest};
 use ottla_world::Context;
 
-/// The first version whose clients leave adding partitions to the broker.
+/// The first Produce version in which the broker adds partitions to the transaction.
 const ADDS_PARTITIONS_VERSION: i16 = 12;
-/// The first version whose clients know TRANSACTION_ABORTABLE.
+/// The first Produce version that supports `TRANSACTION_ABORTABLE`.
 const NEW_ERRORS_VERSION: i16 = 11;
 
 /// The position of a batch's magic byte. Transactions require magic 2.

@@ -32,14 +32,14 @@ pub(crate) enum Waiter {
     InitProducerId(RequestId),
     /// An InitProducerId that must abort a transaction first. The client then retries.
     Fencing(RequestId),
-    /// A transaction of an AddPartitionsToTxn request, with its partitions.
+    /// One transaction in an AddPartitionsToTxn request, with its partitions.
     AddPartitions(RequestId, TransactionalId, BTreeSet<TopicPartition>),
     AddOffsets(RequestId),
     EndTransaction(RequestId),
     NoRequest,
 }
 
-/// An AddPartitionsToTxn request with several transactions.
+/// Collects the results of an AddPartitionsToTxn request, which may contain several transactions.
 #[derive(Clone, Debug)]
 pub(crate) struct PendingAddPartitions {
     expected_results: usize,
@@ -50,7 +50,7 @@ pub(crate) struct PendingAddPartitions {
 const BROKERS_VERSION: i16 = 4;
 
 impl Broker {
-    /// InitProducerId of a transactional producer.
+    /// Handles InitProducerId for a transactional producer.
     pub(crate) fn init_transactional(
         &mut self,
         cx: &mut Context<'_>,
@@ -115,7 +115,7 @@ impl Broker {
         self.respond(cx, response.0, response.1);
     }
 
-    /// Clients that are too old to know PRODUCER_FENCED are told INVALID_PRODUCER_EPOCH.
+    /// Maps `PRODUCER_FENCED` to `INVALID_PRODUCER_EPOCH` if the request's version is below `known_since`.
     fn error_for_version(&self, id: RequestId, known_since: i16, error: ErrorCode) -> ErrorCode {
         let is_old = self.connections.version_of(id).is_some_and(|version| version < known_since);
         if is_old && error == ErrorCode::ProducerFenced { ErrorCode::InvalidProducerEpoch } else { error }
@@ -226,7 +226,7 @@ impl Broker {
 
     pub(crate) fn end_txn(&mut self, cx: &mut Context<'_>, id: RequestId, version: i16, r: &EndTxnRequest) {
         let producer = Producer { id: r.producer_id.0, epoch: r.producer_epoch };
-        // From version 5, every EndTxn bumps the producer epoch and the client adopts it (KIP-890).
+        // From version 5, ending a transaction bumps the producer epoch, and the client adopts the new epoch (KIP-890).
         let version = if version >= 5 { TransactionVersion::V2 } else { TransactionVersion::V0 };
         let step = self.with_decision_context(cx, |coordinator, context| {
             coordinator.end(context, &r.transactional_id, producer, r.committed, version)

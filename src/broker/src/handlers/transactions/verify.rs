@@ -1,7 +1,7 @@
 //! Verifies or adds a partition with the transaction coordinator before a transaction's first append to it
 //! (`AddPartitionsToTxnManager`, KIP-890).
 //!
-//! The waiting request resumes once, with the coordinator's result or a retriable error.
+//! The waiting request resumes with the coordinator's result, or with a retriable error if the coordinator is unavailable.
 
 use super::PeerRequest;
 use crate::{connections::RequestId, node::Broker, replica::TopicIdPartition, transaction::state::Producer};
@@ -30,7 +30,7 @@ pub(crate) enum SupportedOperation {
     OldErrors,
     /// The client adds partitions itself.
     Verify,
-    /// The broker adds its partitions (`transaction.version` 2).
+    /// The broker adds partitions to the transaction on the client's behalf (`transaction.version` 2).
     Add,
 }
 
@@ -63,7 +63,7 @@ pub(crate) struct Verified {
     pub(crate) errors: BTreeMap<TopicIdPartition, ErrorCode>,
 }
 
-/// A request's first transactional batch of a partition.
+/// The first transactional batch that a request has for a partition.
 #[derive(Clone, Debug)]
 pub(crate) struct Unverified {
     pub(crate) topic_partition: TopicIdPartition,

@@ -152,7 +152,7 @@ impl LeaderFetcher {
         }
     }
 
-    /// Sends the next fetch unless one is in flight.
+    /// Sends the next fetch if the connection is open and no fetch is in flight.
     pub(super) fn send(&mut self, cx: &mut Context<'_>, replicas: &ReplicaManager, context: &FetchContext<'_>) {
         let (true, None, Some(connection)) = (self.open, self.pending_since, self.connection) else { return };
         let (now, quota) = (cx.now(), &replicas.throttles.follower);
@@ -160,7 +160,7 @@ impl LeaderFetcher {
         let waiting: BTreeSet<TopicIdPartition> =
             self.throttled.iter().filter(|topic_partition| is_delayed(topic_partition)).copied().collect();
         if waiting.len() == self.assigned.len() {
-            // Nothing may be fetched now (`AbstractFetcherThread.maybeFetch`).
+            // Every partition is throttled, so back off (`AbstractFetcherThread.maybeFetch`).
             self.not_before = Some(now.plus_millis(context.settings.backoff_ms));
             return;
         }

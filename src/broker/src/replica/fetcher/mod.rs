@@ -16,7 +16,7 @@ use ottla_world::{Context, Input, Time};
 use process::ProcessError;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The first version that names topics by their ids.
+/// The first Fetch version that uses topic IDs.
 pub(super) const BY_ID: i16 = 13;
 
 /// The Fetch version that followers use.
@@ -44,7 +44,7 @@ pub(crate) struct Fetchers {
     settings: FetchSettings,
     client_id: String,
     by_leader: BTreeMap<i32, LeaderFetcher>,
-    /// From which leader each partition is fetched.
+    /// The leader from which each partition is fetched.
     leader_of: BTreeMap<TopicIdPartition, i32>,
     /// Partitions that are backing off after an error, with the retry time and the error's leader epoch.
     delayed: BTreeMap<TopicIdPartition, (Time, i32)>,
@@ -102,7 +102,7 @@ impl Fetchers {
         true
     }
 
-    /// Sends a fetch to every leader that has none in flight.
+    /// Updates the fetchers' partitions, handles timeouts, opens connections and sends the fetches that are due.
     pub(crate) fn poll(
         &mut self,
         cx: &mut Context<'_>,

@@ -6,7 +6,7 @@ use crate::share::state::{DeliveryState, RequestError, StateBatch};
 use ottla_wire::ErrorCode;
 use ottla_world::Time;
 
-/// The `AcknowledgeType` IDs. A gap is an offset with no record.
+/// The `AcknowledgeType` ID of a gap, which is an offset with no record.
 const GAP: i8 = 0;
 const ACCEPT: i8 = 1;
 const RELEASE: i8 = 2;
@@ -23,7 +23,7 @@ pub(crate) struct Acknowledgement {
 }
 
 impl Acknowledgement {
-    /// Runs of records of the same type.
+    /// Splits the acknowledgement into ranges of the same type, as (first offset, last offset, type).
     fn ranges(&self) -> Vec<(i64, i64, i8)> {
         if let [only] = self.types[..] {
             return vec![(self.first, self.last, only)];

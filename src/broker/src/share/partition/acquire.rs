@@ -16,7 +16,7 @@ pub(crate) struct Acquired {
 /// The parameters of an acquisition.
 #[derive(Clone, Debug)]
 pub(crate) struct AcquireParams {
-    /// The member, and when its lock would end.
+    /// The lock to place on the acquired records.
     pub(crate) lock: AcquisitionLock,
     /// The record limit. Unless `exact` is set, it is rounded up to a batch boundary.
     pub(crate) records: i64,
@@ -189,8 +189,9 @@ impl Acquisition<'_> {
     }
 }
 
-/// Selects which of a batch's available records to redeliver together (`acquireSubsetBatchRecords`). From half the delivery
-/// limit on, the batch size halves with each delivery. A record's final delivery contains only that record.
+/// Selects which of a batch's available records to redeliver together (`acquireSubsetBatchRecords`). From the delivery count
+/// given by `throttled_from`, the batch size halves with each delivery. If the delivery limit is above 2, a record is sent
+/// alone on its final delivery.
 fn redelivery_ranges(ready: &[(i64, i64, i16)], batch: (i64, i64), progress: &Acquisition<'_>) -> Vec<(i64, i64, i16)> {
     let (limit, throttled) = (progress.limits.deliveries, throttled_from(progress.limits.deliveries));
     let (mut out, mut taken, mut max) = (Vec::new(), 0, i64::MAX);

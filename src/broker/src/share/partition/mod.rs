@@ -31,13 +31,13 @@ pub(crate) struct DeliveryLimits {
     pub(crate) may_renew: bool,
 }
 
-/// A share partition.
+/// The delivery state of one partition for one share group.
 #[derive(Clone, Debug)]
 pub(crate) struct SharePartition {
     /// The leader epoch for which the state was read.
     pub(crate) leader_epoch: i32,
     state_epoch: i32,
-    /// The first offset whose delivery is not complete.
+    /// The share partition start offset (SPSO). No record before it will be delivered again.
     start_offset: i64,
     /// The first offset after the in-flight records.
     next_offset: i64,
@@ -154,7 +154,7 @@ impl SharePartition {
         self.runs.range_mut(range).map(|(first, run)| (*first, run))
     }
 
-    /// Merges adjacent runs that have the same state.
+    /// Merges adjacent runs of the same batch that have the same state and delivery count.
     fn join(&mut self) {
         let mut joined: Vec<(i64, Run)> = Vec::new();
         for (first, run) in std::mem::take(&mut self.runs) {

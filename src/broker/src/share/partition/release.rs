@@ -5,7 +5,8 @@ use crate::share::state::StateBatch;
 use ottla_world::Time;
 
 impl SharePartition {
-    /// Releases a departed member's records. They become available once the write succeeds (`releaseAcquiredRecords`).
+    /// Releases a departed member's records (`releaseAcquiredRecords`). Once the write succeeds, they become available, or are
+    /// archived if they have reached the delivery limit.
     pub(crate) fn release(&mut self, member: &str, limits: &DeliveryLimits, write: u64) -> Vec<StateBatch> {
         let mut changed = Vec::new();
         for (first, run) in &mut self.runs {

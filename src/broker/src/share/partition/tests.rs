@@ -62,7 +62,7 @@ fn format_runs(p: &SharePartition) -> String {
 #[test]
 fn members_share_a_partition() {
     let mut p = partition(0);
-    assert_eq!(get(&mut p, "a", 3, &[(0, 3), (4, 9)]), [(0, 3, 1)], "the batch comes whole");
+    assert_eq!(get(&mut p, "a", 3, &[(0, 3), (4, 9)]), [(0, 3, 1)], "the whole batch is acquired");
     assert_eq!(get(&mut p, "b", 3, &[(4, 9)]), [(4, 9, 1)]);
     ack(&mut p, "b", 4, 9, &[1]).unwrap();
     assert_eq!(format_runs(&p), "0..10: 0-3 a 1, 4-9 done 1");
@@ -85,9 +85,9 @@ fn only_the_lock_holder_can_acknowledge() {
     assert_eq!(ack(&mut p, "a", 0, 3, &[9]), Err(ErrorCode::InvalidRequest));
     let twice = [(0, 3), (2, 2)].map(|(first, last)| Acknowledgement { first, last, types: vec![1] });
     assert!(p.acknowledge("a", &twice, (&LIMITS, Time::ZERO, 1)).is_err());
-    assert_eq!(format_runs(&p), before, "nothing of a wrong request counts");
+    assert_eq!(format_runs(&p), before, "an invalid request changes nothing");
     ack(&mut p, "a", 0, 1, &[1]).unwrap();
-    assert_eq!(ack(&mut p, "a", 0, 1, &[1]), Ok(vec![]), "what is done with is passed over");
+    assert_eq!(ack(&mut p, "a", 0, 1, &[1]), Ok(vec![]), "completed records are ignored");
 }
 
 #[test]
