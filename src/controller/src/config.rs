@@ -6,13 +6,13 @@ use std::collections::BTreeMap;
 /// The configuration of a KRaft controller.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ControllerConfig {
-    /// `node.id`.
+    /// The controller's `node.id`.
     pub node_id: i32,
-    /// The cluster's id, 22 characters.
+    /// The 22-character cluster ID.
     pub cluster_id: String,
-    /// `controller.quorum.voters`: (node id, port), this node among them. All listen on `localhost`.
+    /// The node ID and port of each voter, including this node (`controller.quorum.voters`). Voters listen on `localhost`.
     pub voters: Vec<(i32, u16)>,
-    /// `metadata.log.dir`, such as `node-11`, without a slash at the end.
+    /// The metadata log directory (`metadata.log.dir`), such as `node-11`, without a trailing slash.
     pub log_dir: String,
     /// Settings of `server.properties` that differ from Kafka's defaults.
     pub settings: BTreeMap<String, String>,
@@ -58,13 +58,13 @@ impl ControllerConfig {
 pub struct ObserverConfig {
     /// The broker's `node.id`.
     pub node_id: i32,
-    /// The cluster's id, 22 characters.
+    /// The 22-character cluster ID.
     pub cluster_id: String,
-    /// Id of the broker's log directory, as in its `meta.properties`.
+    /// The ID of the broker's log directory, from its `meta.properties`.
     pub directory_id: uuid::Uuid,
-    /// `controller.quorum.voters`: (node id, port). All listen on `localhost`.
+    /// The node ID and port of each voter (`controller.quorum.voters`). Voters listen on `localhost`.
     pub voters: Vec<(i32, u16)>,
-    /// `metadata.log.dir`, such as `node-1`, without a slash at the end.
+    /// The metadata log directory (`metadata.log.dir`), such as `node-1`, without a trailing slash.
     pub log_dir: String,
     /// Settings of `server.properties` that differ from Kafka's defaults.
     pub settings: BTreeMap<String, String>,

@@ -9,7 +9,7 @@ use ottla_wire::Uuid;
 use ottla_wire::java::uuid_text;
 use ottla_world::{Context, Disk, DiskError};
 
-/// The snapshot's name.
+/// The file name of the bootstrap snapshot.
 const BOOTSTRAP_FILE: &str = "bootstrap.checkpoint";
 
 /// Formats a node's log directory, such as `node-1`, and returns the new directory ID.

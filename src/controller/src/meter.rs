@@ -2,37 +2,37 @@
 
 use ottla_world::Time;
 
-/// The moving averages are updated this often, counted from the meter's creation.
+/// The interval at which the moving averages are updated, starting when the meter is created.
 const TICK_MS: u64 = 5_000;
-/// The share of the 1, 5 and 15 minute averages that survives a tick: `exp(-5 / 60)`, `exp(-5 / 300)` and `exp(-5 / 900)`.
-/// They are constants because `exp` may differ between platforms.
+/// The decay factors per tick of the 1, 5 and 15 minute averages: `exp(-5 / 60)`, `exp(-5 / 300)` and `exp(-5 / 900)`. They are
+/// constants because `exp` may differ between platforms.
 const DECAY: [f64; 3] = [0.920_044_414_629_323_3, 0.983_471_453_821_617_5, 0.994_459_848_004_896_7];
 
-/// Counts events. It needs no timer: ticks that have passed are applied when it is marked or read.
+/// Measures the count and rate of events. It needs no timer, because `mark` and `rates` apply the elapsed ticks.
 #[derive(Clone, Copy, Debug)]
 pub struct Meter {
     created: Time,
     count: u64,
-    /// Events since the last tick.
+    /// The number of events since the last tick.
     pending: u64,
     ticks: u64,
     rates: [f64; 3],
 }
 
 impl Meter {
-    /// A meter without events.
+    /// Creates a meter with a count of zero.
     pub fn new(now: Time) -> Meter {
         Meter { created: now, count: 0, pending: 0, ticks: 0, rates: [0.0; 3] }
     }
 
-    /// Counts `events`.
+    /// Records `events` events at time `now`.
     pub fn mark(&mut self, now: Time, events: u64) {
         self.tick(now);
         self.count += events;
         self.pending += events;
     }
 
-    /// All events so far.
+    /// The total number of events recorded.
     pub fn count(&self) -> u64 {
         self.count
     }
@@ -62,7 +62,7 @@ impl Meter {
     }
 }
 
-/// `rate * decay ^ ticks`, by squaring.
+/// Computes `rate * decay ^ ticks` using exponentiation by squaring.
 fn decayed(mut rate: f64, mut decay: f64, mut ticks: u64) -> f64 {
     while ticks > 0 && rate > 0.0 {
         if ticks % 2 == 1 {
@@ -93,7 +93,7 @@ mod tests {
     }
 
     #[test]
-    fn a_steady_load_is_approached_from_below() {
+    fn one_minute_rate_reaches_63_percent_after_a_minute() {
         let mut meter = Meter::new(Time::ZERO);
         (5..65).for_each(|second| meter.mark(Time::from_millis(second * 1000), 100));
         let rate = meter.rates(Time::from_millis(65_000))[0];

@@ -7,24 +7,25 @@ use crate::{MetadataImage, MetadataRecord, Meter};
 pub struct ControllerMetrics {
     /// Whether this is the active controller.
     pub is_active: bool,
-    /// Registered brokers that are not fenced.
+    /// The number of unfenced brokers.
     pub active_brokers: u64,
-    /// Registered brokers that are fenced.
+    /// The number of fenced brokers.
     pub fenced_brokers: u64,
-    /// All topics.
+    /// The number of topics in the cluster.
     pub topics: u64,
-    /// All partitions.
+    /// The number of partitions in the cluster.
     pub partitions: u64,
-    /// Partitions without a leader.
+    /// The number of partitions without a leader.
     pub offline_partitions: u64,
-    /// Partitions that their preferred replica does not lead.
+    /// The number of partitions whose leader is not the preferred replica.
     pub imbalanced_partitions: u64,
-    /// Elections of a replica that may lack committed records.
+    /// The count and rate of unclean leader elections.
     pub unclean_elections: Meter,
 }
 
 impl ControllerMetrics {
-    /// Counts what an image holds. A broker that is not the ZooKeeper controller has no image, and reports zeros.
+    /// Computes the metrics from a metadata image. In ZooKeeper mode, a broker that is not the controller passes `None`, and
+    /// its gauges are zero.
     pub fn new(is_active: bool, image: Option<&MetadataImage>, unclean_elections: Meter) -> ControllerMetrics {
         let mut metrics = ControllerMetrics {
             is_active,
@@ -53,7 +54,8 @@ impl ControllerMetrics {
     }
 }
 
-/// Whether a record elects a leader from outside the ISR and the eligible leader replicas. `image` is the state before it.
+/// Whether a record elects a leader from outside the ISR and the eligible leader replicas, other than by completing a
+/// reassignment. `image` is the state before the record.
 pub fn is_unclean_election(image: &MetadataImage, record: &MetadataRecord) -> bool {
     let MetadataRecord::PartitionChange(change) = record else { return false };
     let Some(before) = image.partition_by_id(change.topic_id, change.partition_id) else { return false };

@@ -1,6 +1,6 @@
 //! The Raft observer with which a broker replicates the metadata log.
 //!
-//! It delivers only records below the leader's high watermark, exactly once and in order.
+//! It delivers only committed records, in order. A snapshot takes the place of the records that it covers.
 
 use crate::config::ObserverConfig;
 use crate::image::MetadataImage;
@@ -10,12 +10,12 @@ use crate::record::{BatchContent, MetadataRecord};
 use ottla_wire::config::{ConfigKind, number_of};
 use ottla_world::{Context, Input, Time};
 
-/// The active controller, as a broker knows it.
+/// The address of the last known active controller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ControllerAddress {
-    /// Node id.
+    /// The controller's node ID.
     pub node_id: i32,
-    /// Its port on `localhost`.
+    /// The controller's port on `localhost`.
     pub port: u16,
     /// The quorum's epoch.
     pub epoch: i32,
@@ -32,11 +32,11 @@ pub struct MetadataUpdate {
 
 /// Maintains a broker's replica of `__cluster_metadata-0`.
 ///
-/// The owner passes it every input, calls [`MetadataObserver::poll`] after each, and takes the committed records.
+/// The broker passes every input to the observer, calls [`MetadataObserver::poll`] after each, and takes the committed records.
 #[derive(Clone, Debug)]
 pub struct MetadataObserver {
     config: ObserverConfig,
-    /// `None` if the log could not be opened and the process is exiting.
+    /// The quorum member, or `None` if the log could not be opened and the process is exiting.
     quorum: Option<Quorum>,
     metadata_offset: i64,
 }
@@ -86,12 +86,12 @@ impl MetadataObserver {
         self.quorum.as_ref().and_then(Quorum::next_wakeup)
     }
 
-    /// The newly committed records with their offsets, for the owner to replay.
+    /// Takes the records committed since the last call, with their offsets, for the broker to replay.
     pub fn take_committed(&mut self, cx: &mut Context<'_>) -> MetadataUpdate {
         let mut update = MetadataUpdate::default();
         let Some(quorum) = &mut self.quorum else { return update };
         for batch in quorum.take_committed(cx) {
-            assert!(batch.last_offset > self.metadata_offset, "what is committed is handed out in order");
+            assert!(batch.last_offset > self.metadata_offset, "committed batches must be in order");
             self.metadata_offset = batch.last_offset;
             match batch.content {
                 Committed::Batch(BatchContent::Records(records)) => update.records.extend(records),

@@ -7,39 +7,39 @@ use std::sync::Arc;
 /// A quorum member's replication progress, as tracked by the leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReplicaProgress {
-    /// Node id.
+    /// The replica's node ID.
     pub node_id: i32,
-    /// Its log end offset; -1 before its first fetch.
+    /// The replica's log end offset, or -1 if unknown.
     pub log_end_offset: i64,
-    /// The time of its last fetch in Unix milliseconds, or -1.
+    /// The time of the replica's last fetch in Unix milliseconds, or -1 if unknown.
     pub last_fetch_ms: i64,
-    /// When it was last caught up with the leader in Unix milliseconds, or -1.
+    /// The last time that the replica was caught up with the leader in Unix milliseconds, or -1 if unknown.
     pub last_caught_up_ms: i64,
 }
 
 /// A controller's state as shown in the diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ControllerView {
-    /// Node id.
+    /// The controller's node ID.
     pub node_id: i32,
-    /// Its Raft role.
+    /// The controller's Raft role.
     pub role: RoleName,
-    /// Its epoch.
+    /// The current leader epoch.
     pub epoch: i32,
     /// The current leader, if known.
     pub leader_id: Option<i32>,
-    /// The candidate that it voted for in this epoch.
+    /// The candidate that this node voted for in the current epoch.
     pub voted_for: Option<i32>,
-    /// Its log end offset.
+    /// The end offset of the local metadata log.
     pub log_end_offset: i64,
-    /// Its high watermark; -1 if unknown.
+    /// The high watermark, or -1 if unknown.
     pub high_watermark: i64,
-    /// The voters, this node among them; progress is known to the leader only.
+    /// The voters, including this node. Only the leader knows the other voters' progress.
     pub voters: Vec<ReplicaProgress>,
-    /// Brokers that fetch the metadata log; known to the leader only.
+    /// The brokers that fetch the metadata log. The list is empty unless this node is the leader.
     pub observers: Vec<ReplicaProgress>,
     /// The metadata as of the last committed record this node has replayed.
     pub committed: Arc<MetadataImage>,
-    /// The active controller's metadata, uncommitted records included.
+    /// The metadata including uncommitted records, or `None` if this is not the active controller.
     pub active: Option<Arc<MetadataImage>>,
 }

@@ -295,7 +295,7 @@ fn in_hash_order(
     others
 }
 
-/// A logger with its level.
+/// Builds the config entry for a logger and its level.
 fn logger((name, level): (&str, &str)) -> DescribeConfigsResourceResult {
     entry(name, Some(level.to_owned()), BROKER_LOGGER).with_documentation(Some(StrBytes::default()))
 }
@@ -324,7 +324,7 @@ const THROTTLES: [&str; 3] = [
     "replica.alter.log.dirs.io.max.bytes.per.second",
 ];
 
-/// Describes one broker config. Unknown keys are treated as sensitive (`KafkaConfig.maybeSensitive`).
+/// Describes one broker config. Unknown keys other than [`THROTTLES`] are treated as sensitive (`KafkaConfig.maybeSensitive`).
 fn broker_config(
     version: KafkaVersion,
     name: &str,
@@ -379,7 +379,7 @@ fn redact(entry: DescribeConfigsResourceResult) -> DescribeConfigsResourceResult
     entry.with_is_sensitive(true).with_value(None).with_synonyms(synonyms)
 }
 
-/// `DescribeConfigsResponse.ConfigType`.
+/// The protocol ID of a config type (`DescribeConfigsResponse.ConfigType`).
 fn type_id(ty: ConfigType) -> i8 {
     match ty {
         ConfigType::Boolean => 1,

@@ -10,7 +10,8 @@ const ROOT: &str = "root";
 const ROOT_LEVEL: &str = "INFO";
 const LEVELS: [&str; 6] = ["DEBUG", "ERROR", "FATAL", "INFO", "TRACE", "WARN"];
 
-/// Whether a logger exists. Every Kafka server class has one, under its fully qualified name.
+/// Whether `name` is accepted as a logger: `root`, or any name under `kafka.` or `org.apache.kafka.`. Kafka names its loggers
+/// after their classes.
 fn exists(name: &str) -> bool {
     name == ROOT || ["kafka.", "org.apache.kafka."].iter().any(|package| name.starts_with(package))
 }

@@ -1,6 +1,6 @@
 //! Converts metadata changes into requests to brokers (`ControllerBrokerRequestBatch`).
 //!
-//! When a partition changes, a broker receives LeaderAndIsr before UpdateMetadata.
+//! When a partition change needs both requests, LeaderAndIsr is sent before UpdateMetadata.
 
 use crate::image::{MetadataImage, PartitionState, TopicImage};
 use crate::record::MetadataRecord;
@@ -14,7 +14,8 @@ use ottla_wire::{
 };
 use std::collections::{BTreeMap, BTreeSet};
 
-/// `LeaderAndIsr.LeaderDuringDelete`, `EpochDuringDelete`.
+/// The sentinel leader ID and leader epoch of a partition that is being deleted (`LeaderAndIsr.LeaderDuringDelete`,
+/// `EpochDuringDelete`).
 pub(super) const DURING_DELETE: i32 = -2;
 
 /// Requests in send order, each with the ID of the destination broker.

@@ -9,7 +9,7 @@ use ottla_wire::{
 };
 use uuid::Uuid;
 
-/// The request to broker 2 after the topic `orders` was created on three brokers.
+/// The LeaderAndIsr request that broker 2 received after the topic `orders` was created on three brokers.
 const LEADER_AND_ISR: &str = "0004000500000001000131000000000100000001000000000000003f0002076f726465727300ad79c0056b4a2f9aa3c0e8aab8df81040000\
      0000000000010000000100000000040000000100000002000000030000000004000000010000000200000003010101000000000100000001\
      0000000200000000040000000200000003000000010000000004000000020000000300000001010101000000000200000001000000030000\
@@ -85,7 +85,7 @@ fn requests_for(broker: i32, requests: &BrokerRequests) -> Vec<Request> {
 fn new_topic_requests_match_kafka() {
     let (before, records) = cluster();
     let requests = orders(&before, &replayed(&before, &records), (1, 1), &records);
-    let Request::LeaderAndIsr(mut leaders) = decode_captured(LEADER_AND_ISR) else { panic!("another request") };
+    let Request::LeaderAndIsr(mut leaders) = decode_captured(LEADER_AND_ISR) else { panic!("not LeaderAndIsr") };
     // Kafka sends a Scala set, in hash order.
     leaders.live_leaders.sort_by_key(|leader| leader.broker_id);
     assert_eq!(requests_for(2, &requests), [Request::LeaderAndIsr(leaders), decode_captured(UPDATE_METADATA)]);

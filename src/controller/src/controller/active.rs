@@ -10,22 +10,22 @@ use ottla_wire::KafkaVersion;
 use ottla_world::Time;
 use std::sync::Arc;
 
-/// The settings that decisions depend on.
+/// The static configuration that the controller's request handlers use.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DecisionSettings {
     /// This controller's node ID.
     pub node_id: i32,
     /// The node IDs of the quorum's voters.
     pub voter_ids: Vec<i32>,
-    /// The cluster's id.
+    /// The cluster ID.
     pub cluster_id: String,
-    /// `num.partitions`.
+    /// The default partition count of new topics (`num.partitions`).
     pub num_partitions: i32,
-    /// `default.replication.factor`.
+    /// The default replication factor of new topics (`default.replication.factor`).
     pub default_replication_factor: i16,
-    /// `unclean.leader.election.enable` of the controller's own properties.
+    /// The static value of `unclean.leader.election.enable`.
     pub unclean_leader_election: bool,
-    /// All settings of the controller's properties.
+    /// The overrides from the controller's `server.properties`.
     pub properties: std::collections::BTreeMap<String, String>,
 }
 
@@ -62,7 +62,7 @@ impl Controller {
         Controller { version, ..self }
     }
 
-    /// The metadata, uncommitted records included.
+    /// The metadata image, including uncommitted records.
     pub fn image(&self) -> &Arc<MetadataImage> {
         &self.image
     }

@@ -17,7 +17,7 @@ impl Controller {
     /// Handles an AlterPartition request. `version` is the request's API version.
     ///
     /// # Errors
-    /// `STALE_BROKER_EPOCH`.
+    /// Returns `STALE_BROKER_EPOCH` if the broker epoch does not match the broker's registration.
     pub fn alter_partition(
         &self,
         request: &AlterPartitionRequest,
@@ -93,7 +93,7 @@ impl Controller {
             .with_partition_epoch(after.partition_epoch))
     }
 
-    /// `validateAlterPartitionData`.
+    /// Validates the sender, the epochs, the proposed ISR and the leader recovery state (`validateAlterPartitionData`).
     fn validate_partition_data(
         &self,
         broker_id: i32,

@@ -24,7 +24,7 @@ impl Controller {
             .collect()
     }
 
-    /// Replicas for new partitions, placed by the controller.
+    /// Assigns replicas to new partitions automatically, across the usable brokers.
     pub(super) fn place(
         &self,
         random: &mut dyn RandomSource,
@@ -60,7 +60,7 @@ impl Controller {
         }))
     }
 
-    /// `validateManualPartitionAssignment`.
+    /// Validates a replica list given in a request (`validateManualPartitionAssignment`).
     pub(super) fn check_manual_assignment(
         &self,
         replicas: &[i32],

@@ -21,7 +21,7 @@ use ottla_wire::messages::{
 use ottla_wire::{ErrorCode, StrBytes, java::hash_map_order, topic_name_fault};
 use std::collections::BTreeMap;
 
-/// Type and name of a resource.
+/// The type and name of a config resource.
 type ResourceKey<'a> = (i8, &'a StrBytes);
 
 /// The config resource types: topic, broker, broker logger, client metrics and group.
@@ -32,7 +32,7 @@ const GROUP: i8 = 32;
 const MIN_ISR: &str = "min.insync.replicas";
 
 impl Controller {
-    /// `IncrementalAlterConfigs`.
+    /// Handles IncrementalAlterConfigs. Broker logger resources are skipped.
     pub fn incremental_alter_configs(
         &self,
         request: &IncrementalAlterConfigsRequest,
@@ -84,7 +84,7 @@ impl Controller {
         for key in hash_map_order(changes.keys().map(String::as_str)) {
             let value = changes.get(key).cloned().flatten();
             let unchanged = self.image.config(resource, key) == value.as_deref();
-            // Brokers reload their settings even if the value is the old one (KAFKA-14136).
+            // A broker config is written even if its value is unchanged, so that brokers reload it (KAFKA-14136).
             if unchanged && resource.resource_type() != 4 {
                 continue;
             }
@@ -123,7 +123,7 @@ impl Controller {
         }
     }
 
-    /// Handles the legacy AlterConfigs request, which deletes every config that it does not list.
+    /// Handles the legacy AlterConfigs request, which replaces a resource's dynamic configs: omitted keys are deleted.
     pub fn legacy_alter_configs(&self, request: &AlterConfigsRequest) -> ControllerResult<AlterConfigsResponse> {
         let mut records = Vec::new();
         let mut responses = Vec::new();
@@ -152,7 +152,8 @@ impl Controller {
         ControllerResult::new(records, AlterConfigsResponse::default().with_responses(responses))
     }
 
-    /// The value a key will have: set 0, delete 1, append 2, subtract 3 (`AlterConfigOp.OpType`).
+    /// Computes a config's new value, or `None` for a deletion. The operations are 0 set, 1 delete, 2 append and 3 subtract
+    /// (`AlterConfigOp.OpType`).
     fn new_value(&self, resource: &ConfigResource, config: &AlterableConfig) -> Result<Option<String>, ApiError> {
         let key = config.name.as_str();
         let value = config.value.as_deref();
@@ -185,7 +186,7 @@ impl Controller {
         }
     }
 
-    /// Checks all settings that a topic will have (`LogConfig.validate` in a controller).
+    /// Validates a topic's resulting config overrides (`LogConfig.validate`).
     pub(super) fn check_topic_configs(&self, configs: &BTreeMap<String, String>) -> Result<(), ApiError> {
         let invalid = |message: String| ApiError::new(ErrorCode::InvalidConfig, message);
         validate_topic_configs_in(self.version, configs).map_err(|error| invalid(error.to_string()))?;

@@ -12,7 +12,8 @@ use ottla_wire::messages::assign_replicas_to_dirs_response as response;
 use ottla_wire::messages::{AssignReplicasToDirsRequest, AssignReplicasToDirsResponse};
 use ottla_wire::{ErrorCode, Uuid};
 
-/// `DirectoryId.UNASSIGNED`, `LOST` and `MIGRATING`.
+/// The reserved ID for a replica that has no directory yet. Kafka's `DirectoryId` also reserves IDs for lost and migrating
+/// replicas.
 const UNASSIGNED: Uuid = Uuid::nil();
 const LOST: Uuid = Uuid::from_u128(1);
 const MIGRATING: Uuid = Uuid::from_u128(2);
@@ -61,7 +62,7 @@ impl Controller {
     /// Handles AssignReplicasToDirs, in which a broker reports the log directory of each replica.
     ///
     /// # Errors
-    /// `STALE_BROKER_EPOCH`.
+    /// Returns `STALE_BROKER_EPOCH` if the broker epoch does not match the broker's registration.
     pub fn assign_replicas_to_dirs(
         &self,
         request: &AssignReplicasToDirsRequest,

@@ -11,7 +11,7 @@ use ottla_wire::messages::elect_leaders_response::{PartitionResult, ReplicaElect
 use ottla_wire::messages::{ElectLeadersRequest, ElectLeadersResponse};
 use ottla_wire::{ErrorCode, topic_name};
 
-/// `maxElectionsPerImbalance`.
+/// The maximum number of elections in one periodic run (`maxElectionsPerImbalance`).
 const MAX_ELECTIONS: usize = 1000;
 
 impl Controller {
@@ -55,7 +55,7 @@ impl Controller {
         Ok(ControllerResult::new(records, response))
     }
 
-    /// `electLeader`.
+    /// Runs a requested election for one partition and adds the change to `records` (`electLeader`).
     fn elect(
         &self,
         topic: &str,
@@ -95,8 +95,8 @@ impl Controller {
         builder.build(|id| self.is_acceptable_leader(partition, id)).map(MetadataRecord::PartitionChange)
     }
 
-    /// Gives leadership back to preferred replicas (`maybeBalancePartitionLeaders`), at most 1000 at a time; the response
-    /// says whether there may be more.
+    /// Runs up to 1000 preferred leader elections (`maybeBalancePartitionLeaders`). The response is `true` if that limit was
+    /// reached.
     pub fn balance_leaders(&self) -> ControllerResult<bool> {
         let mut records = Vec::new();
         for topic in self.image.topics() {

@@ -1,7 +1,7 @@
 //! Replays broker crashes, shutdowns and restarts observed on a real cluster against one controller.
 //!
 //! Each scenario has a partition (replicas, min ISR) and steps. Each step has the state that `kafka-topics --describe` showed,
-//! as `leader isr|elr|last known elr`. The recordings are in `observed/failures.md`.
+//! as `leader isr|elr|last known elr`. The recordings are in `observed/failures.md`, under the numbers in parentheses.
 
 use super::*;
 use crate::config::ControllerConfig;
@@ -117,7 +117,7 @@ impl Cluster {
                 self.heartbeat(other, false);
             }
         }
-        panic!("broker {id} is not let go");
+        panic!("broker {id} was not allowed to shut down");
     }
 
     fn alter_isr(&mut self, isr: &str) {
@@ -194,11 +194,11 @@ impl Cluster {
                 let result = self.controller.balance_leaders();
                 self.apply(result.records);
             }
-            "unclean-by-clock" => {
+            "periodic-unclean-election" => {
                 let result = self.controller.elect_unclean_leaders();
                 self.apply(result.records);
             }
-            other => panic!("no step {other}"),
+            other => panic!("unknown step {other}"),
         }
         self.describe()
     }
@@ -275,9 +275,10 @@ const SCENARIOS: &[Scenario] = &[
             ("in-sync 2,3", "3 2,3||"),
         ],
     ),
-    // (3c) Only an ELR member is elected, unless an unclean election is requested or enabled for the topic.
+    // (3c) A replica that left the ISR without joining the ELR is elected only if an unclean election is requested or enabled
+    // for the topic.
     (
-        "offline until the eligible one returns",
+        "offline until an unclean election is requested",
         &[1, 3],
         "1",
         &[
@@ -295,7 +296,7 @@ const SCENARIOS: &[Scenario] = &[
         &[("kill 3", "-1 |3|3"), ("unclean", "error 83"), ("preferred", "error 80")],
     ),
     (
-        "unclean by the topic's setting",
+        "unclean election enabled for the topic",
         &[1, 3],
         "1",
         &[
@@ -306,7 +307,7 @@ const SCENARIOS: &[Scenario] = &[
         ],
     ),
     (
-        "unclean by a setting that comes later",
+        "unclean election enabled after the failure",
         &[1, 3],
         "1",
         &[
@@ -314,11 +315,16 @@ const SCENARIOS: &[Scenario] = &[
             ("kill 3", "-1 |3|3"),
             ("restart-after-kill 1", "-1 |3|3"),
             ("set unclean.leader.election.enable=true", "-1 |3|3"),
-            ("unclean-by-clock", "1 1||"),
+            ("periodic-unclean-election", "1 1||"),
         ],
     ),
     // (23) Changing min ISR clears the ELR.
-    ("a setting clears the ELR", &[1, 2, 3], "3", &[("kill 2", "1 1,3|2|"), ("set min.insync.replicas=2", "1 1,3||")]),
+    (
+        "changing min ISR clears the ELR",
+        &[1, 2, 3],
+        "3",
+        &[("kill 2", "1 1,3|2|"), ("set min.insync.replicas=2", "1 1,3||")],
+    ),
 ];
 
 #[test]
@@ -357,7 +363,7 @@ fn directory_failure_takes_replicas_offline() {
     };
     assert_eq!(assign(&mut cluster, 1, 1001), (0, "1 1,2||".to_owned()));
     assert_eq!(assign(&mut cluster, 2, 1002), (0, "1 1,2||".to_owned()));
-    assert_eq!(assign(&mut cluster, 3, 1003).0, 6, "it has no replica of it");
+    assert_eq!(assign(&mut cluster, 3, 1003).0, 6, "broker 3 is not a replica");
     let directories = |cluster: &Cluster| cluster.controller.image().partition("t", 0).unwrap().directories.clone();
     assert_eq!(directories(&cluster), [Uuid::from_u128(1001), Uuid::from_u128(1002)]);
     let fail_directory = |cluster: &mut Cluster, directory: u128| {
@@ -371,7 +377,7 @@ fn directory_failure_takes_replicas_offline() {
         cluster.apply(records);
         (count, cluster.describe())
     };
-    assert_eq!(fail_directory(&mut cluster, 77), (0, "1 1,2||".to_owned()), "none of its own");
+    assert_eq!(fail_directory(&mut cluster, 77), (0, "1 1,2||".to_owned()), "unknown directory");
     assert_eq!(fail_directory(&mut cluster, 1001), (2, "2 2||".to_owned()));
     // A replica in an offline directory cannot be elected.
     assert_eq!(cluster.step("preferred"), "error 80");

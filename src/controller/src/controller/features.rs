@@ -1,4 +1,4 @@
-//! Levels of the cluster's features (`FeatureControlManager.updateFeatures`, KIP-584).
+//! Updates to the cluster's feature levels (`FeatureControlManager.updateFeatures`, KIP-584).
 //!
 //! Every registered node must support a new level. The updates in a request are applied atomically.
 
@@ -11,7 +11,7 @@ use ottla_wire::messages::{UpdateFeaturesRequest, UpdateFeaturesResponse};
 use ottla_wire::{ErrorCode, str_bytes};
 use std::collections::BTreeMap;
 
-/// Features of Kafka 4.3 with the lowest and highest level, and the level of a new cluster; in the order in which a
+/// The features of Kafka 4.3 as (name, minimum level, maximum level, level in a new cluster), in the order in which a
 /// controller registers them.
 pub(crate) const FEATURES: &[(&str, i16, i16, i16)] = &[
     ("group.version", 0, 1, 1),
@@ -31,7 +31,7 @@ const ELR_MIN_METADATA_VERSION: i16 = 23;
 /// might lose metadata.
 const METADATA_CHANGE_LEVELS: &[i16] = &[7, 8, 11, 13, 14, 15, 17, 23, 30];
 
-/// `FeatureUpdate.UpgradeType`.
+/// The direction of a feature update (`FeatureUpdate.UpgradeType`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum UpgradeType {
     Upgrade,
@@ -166,7 +166,7 @@ impl Controller {
         local.or_else(brokers).or_else(others).or_else(missing)
     }
 
-    /// ELR requires `min.insync.replicas` to be set cluster-wide and not per broker
+    /// The records that set `min.insync.replicas` cluster-wide if it is unset and remove per-broker overrides, as ELR requires
     /// (`ConfigurationControlManager.maybeGenerateElrSafetyRecords`).
     fn elr_safety_records(&self) -> Vec<MetadataRecord> {
         let key = "min.insync.replicas";
@@ -187,7 +187,7 @@ impl Controller {
     }
 }
 
-/// `updateMetadataVersion`.
+/// Rejects a `metadata.version` downgrade that might lose metadata (`updateMetadataVersion`).
 fn check_metadata_version(level: i16, current: i16, upgrade: UpgradeType) -> Result<(), String> {
     let may_lose_metadata = METADATA_CHANGE_LEVELS.iter().any(|newer| level < *newer && *newer <= current);
     if !may_lose_metadata {

@@ -8,17 +8,17 @@ use std::collections::BTreeMap;
 /// One broker's session.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BrokerHeartbeat {
-    /// The time of the last heartbeat.
+    /// The time of the last heartbeat, or the start of the session if there was none.
     pub last_contact: Time,
-    /// The metadata offset it reported.
+    /// The metadata offset that the broker last reported, or -1.
     pub metadata_offset: i64,
-    /// Whether it is fenced.
+    /// Whether the broker is fenced.
     pub fenced: bool,
     /// During controlled shutdown, the offset that all active brokers must reach before this broker can stop.
     pub controlled_shutdown_offset: Option<i64>,
 }
 
-/// The states of a broker, as heartbeats move it through them (`BrokerControlState`).
+/// A broker's lifecycle state on the controller (`BrokerControlState`). Heartbeats drive the transitions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BrokerControlState {
     /// Registered, but excluded from ISRs and leadership.
@@ -44,7 +44,7 @@ impl BrokerHeartbeats {
         BrokerHeartbeats { session_timeout_ms, brokers: BTreeMap::new() }
     }
 
-    /// All sessions by broker.
+    /// The sessions, keyed by broker ID.
     pub fn brokers(&self) -> &BTreeMap<i32, BrokerHeartbeat> {
         &self.brokers
     }
@@ -120,7 +120,7 @@ impl BrokerHeartbeats {
         self.brokers.values().filter(active).map(|broker| broker.metadata_offset).min().unwrap_or(i64::MAX)
     }
 
-    /// The state a broker is in.
+    /// A broker's current state. An unknown broker is reported as fenced.
     pub fn state(&self, id: i32) -> BrokerControlState {
         match self.brokers.get(&id) {
             Some(broker) if broker.controlled_shutdown_offset.is_some() => BrokerControlState::ControlledShutdown,

@@ -80,7 +80,7 @@ impl Controller {
         })
     }
 
-    /// `handleBrokerFenced`.
+    /// Appends the records that remove a broker from its ISRs and fence it (`handleBrokerFenced`).
     pub(super) fn fence_broker(&self, id: i32, records: &mut Vec<MetadataRecord>) {
         let transition = BrokerChange { remove: Some(id), ..BrokerChange::default() };
         self.leader_and_isr_updates(records, transition, |partition| partition.isr.contains(&id));
@@ -94,7 +94,8 @@ impl Controller {
         self.leader_and_isr_updates(records, transition, |partition| !partition.has_leader());
     }
 
-    /// `handleBrokerInControlledShutdown`.
+    /// Appends the records that put a broker in controlled shutdown and remove it from its ISRs
+    /// (`handleBrokerInControlledShutdown`).
     pub(super) fn handle_controlled_shutdown(&self, id: i32, records: &mut Vec<MetadataRecord>) {
         if self.image.broker(id).is_some_and(|broker| !broker.in_controlled_shutdown) {
             records.push(self.registration_change(id, 0, 1));
@@ -117,14 +118,14 @@ impl Controller {
         }
     }
 
-    /// `handleBrokerUnregistered`.
+    /// Appends the records that remove a broker from its ISRs and unregister it (`handleBrokerUnregistered`).
     pub(super) fn unregister(&self, id: i32, broker_epoch: i64, records: &mut Vec<MetadataRecord>) {
         let transition = BrokerChange { remove: Some(id), ..BrokerChange::default() };
         self.leader_and_isr_updates(records, transition, |p| p.isr.contains(&id) || p.elr.contains(&id));
         records.push(MetadataRecord::UnregisterBroker(UnregisterBroker { broker_id: id, broker_epoch }));
     }
 
-    /// Whether a broker leads any partition.
+    /// Whether a broker is the leader of any partition.
     pub(super) fn has_leaderships(&self, id: i32) -> bool {
         self.partitions_where(|partition| partition.leader == id).next().is_some()
     }

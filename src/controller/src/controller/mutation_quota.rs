@@ -9,7 +9,7 @@ use ottla_wire::{ErrorCode, ResponseKind, throttle_time_ms};
 use ottla_world::Time;
 use std::collections::BTreeMap;
 
-/// Kafka's key for these quotas.
+/// The client quota key for the mutation rate.
 const KEY: &str = "controller_mutation_rate";
 /// The user name of unauthenticated clients.
 const USER: &str = "ANONYMOUS";
@@ -35,8 +35,8 @@ impl MutationQuotas {
         MutationQuotas { window_seconds: samples as f64 * seconds as f64, buckets: BTreeMap::new() }
     }
 
-    /// The quota available to a request. `is_strict` is false for versions that predate `THROTTLING_QUOTA_EXCEEDED`, which are
-    /// throttled but never rejected.
+    /// Refills the client's token bucket and returns the quota available to a request. `is_strict` is false for versions that
+    /// predate `THROTTLING_QUOTA_EXCEEDED`, which are throttled but never rejected.
     pub(crate) fn allowance(
         &mut self,
         image: &MetadataImage,

@@ -1,4 +1,4 @@
-//! How a partition's ISR, ELR and leader change (`PartitionChangeBuilder`, KIP-966).
+//! Computes changes to a partition's ISR, eligible leader replicas (ELR) and leader (`PartitionChangeBuilder`, KIP-966).
 //!
 //! The leader comes from the ISR, or from the ELR if the ISR is empty. If both are empty, the last known leader is elected, which
 //! counts as unclean. `Election::Unclean` also allows any other replica.
@@ -222,7 +222,7 @@ impl<'a> PartitionChangeBuilder<'a> {
     }
 
     fn update_record_elr(&mut self, record: &mut PartitionChange) {
-        // Only an unclean election has set the ISR so far.
+        // At this point, `record.isr` is set only if the election was unclean.
         if record.isr.is_some() || !self.elr_enabled {
             self.elr.clear();
         }

@@ -1,5 +1,5 @@
 //! Replica placement (`StripedReplicaPlacer`). Replicas are striped across racks and brokers from a random start. Fenced
-//! brokers are used last, and never as the leader.
+//! brokers are used last within their rack, and never as the leader.
 //!
 //! Given the same random numbers, the placement is identical to Kafka's.
 
@@ -9,7 +9,7 @@ use thiserror::Error;
 
 /// A source of random numbers.
 pub trait RandomSource {
-    /// A number in `0..bound` (`java.util.Random.nextInt`).
+    /// Returns a random number in `0..bound` (`java.util.Random.nextInt`).
     fn next_int(&mut self, bound: u32) -> u32;
 }
 
@@ -19,7 +19,7 @@ impl RandomSource for ottla_world::Rng {
     }
 }
 
-/// `Collections.shuffle`.
+/// Shuffles `items` with the algorithm of Java's `Collections.shuffle`.
 fn shuffle<T>(items: &mut [T], random: &mut dyn RandomSource) {
     for size in (2..=items.len()).rev() {
         items.swap(size - 1, random.next_int(size as u32) as usize);
@@ -29,15 +29,15 @@ fn shuffle<T>(items: &mut [T], random: &mut dyn RandomSource) {
 /// A broker available for replica placement.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UsableBroker {
-    /// Node id.
+    /// The broker ID.
     pub id: i32,
-    /// Its rack.
+    /// The broker's rack (`broker.rack`).
     pub rack: Option<String>,
-    /// Whether the broker is fenced, and so used only as a last resort.
+    /// Whether the broker is fenced. A rack's fenced brokers are used after its unfenced ones.
     pub fenced: bool,
 }
 
-/// Why replicas can't be placed (`InvalidReplicationFactorException`).
+/// A replica placement error (`InvalidReplicationFactorException`).
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum PlacementError {
     /// The replication factor is zero or negative.
@@ -46,7 +46,7 @@ pub enum PlacementError {
     /// No unfenced broker is available as the leader.
     #[error("All brokers are currently fenced, or have all their log directories cordoned.")]
     AllFenced,
-    /// More replicas than brokers.
+    /// The replication factor exceeds the number of usable brokers.
     #[error(
         "The target replication factor of {wanted} cannot be reached because only {registered} broker(s) are registered \
          or some brokers have all their log directories cordoned."
@@ -107,7 +107,7 @@ impl Rack {
 
 struct RackList<'a> {
     random: &'a mut dyn RandomSource,
-    /// In Java `HashMap` order, which determines the order in which random numbers are drawn.
+    /// The racks in Java `HashMap` order, which determines the order in which random numbers are drawn.
     racks: Vec<(Option<String>, Rack)>,
     /// Indexes into `racks`, first sorted by name, later shuffled.
     order: Vec<usize>,
@@ -212,14 +212,14 @@ pub fn place(
 mod tests {
     use super::*;
 
-    /// Kafka's `MockRandom`.
+    /// A port of Kafka's `MockRandom`.
     struct MockRandom(i64);
 
     impl RandomSource for MockRandom {
         fn next_int(&mut self, bound: u32) -> u32 {
             self.0 = self.0.wrapping_mul(2_862_933_555_777_941_757).wrapping_add(3_037_000_493);
             let next = (self.0 as u64 >> 33) as i32;
-            java_bounded(next, bound, |_| panic!("no second draw"))
+            java_bounded(next, bound, |_| panic!("unexpected second draw"))
         }
     }
 
@@ -238,7 +238,7 @@ mod tests {
         }
     }
 
-    /// `java.util.Random`.
+    /// A port of `java.util.Random`.
     struct JavaRandom(u64);
 
     impl JavaRandom {
@@ -293,7 +293,7 @@ mod tests {
     }
 
     #[test]
-    fn placements_of_kafkas_own_tests() {
+    fn placement_matches_kafka_unit_tests() {
         let cases = [
             ("0 1 2 3", 5, 3, "[2,3,0][3,0,1][0,1,2][1,2,3][1,0,2]"),
             ("3 1f 0 4 2", 5, 4, "[3,4,0,2][4,0,2,3][0,2,3,4][2,3,4,0][0,4,3,2]"),

@@ -5,14 +5,14 @@ use super::result::{ApiError, ControllerResult};
 use crate::record::{MetadataRecord, ProducerIds};
 use ottla_wire::messages::AllocateProducerIdsRequest;
 
-/// Ids in a block (`ProducerIdsBlock.PRODUCER_ID_BLOCK_SIZE`).
+/// The number of producer IDs in a block (`ProducerIdsBlock.PRODUCER_ID_BLOCK_SIZE`).
 pub const PRODUCER_ID_BLOCK_SIZE: i32 = 1000;
 
 impl Controller {
-    /// `generateNextProducerId`: the response is the block's first id.
+    /// Handles AllocateProducerIds (`generateNextProducerId`). The response is the first ID of the new block.
     ///
     /// # Errors
-    /// `STALE_BROKER_EPOCH`.
+    /// Returns `STALE_BROKER_EPOCH` if the broker epoch does not match the broker's registration.
     pub fn allocate_producer_ids(
         &self,
         request: &AllocateProducerIdsRequest,

@@ -25,7 +25,7 @@ const CLIENT_KEYS: &[(&str, bool)] = &[
 const IP_KEYS: &[(&str, bool)] = &[("connection_creation_rate", true)];
 
 impl Controller {
-    /// `AlterClientQuotas`.
+    /// Handles AlterClientQuotas. Each entity succeeds or fails independently.
     pub fn alter_client_quotas(
         &self,
         request: &AlterClientQuotasRequest,

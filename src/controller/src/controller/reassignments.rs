@@ -24,7 +24,7 @@ fn broker_ids(ids: &[i32]) -> Vec<BrokerId> {
 }
 
 impl Controller {
-    /// `ListPartitionReassignments`.
+    /// Handles ListPartitionReassignments.
     pub fn list_reassignments(
         &self,
         request: &ListPartitionReassignmentsRequest,
@@ -53,7 +53,7 @@ impl Controller {
         ListPartitionReassignmentsResponse::default().with_error_message(None).with_topics(topics)
     }
 
-    /// `AlterPartitionReassignments`.
+    /// Handles AlterPartitionReassignments. A null replica list cancels the partition's reassignment.
     pub fn alter_reassignments(
         &self,
         request: &AlterPartitionReassignmentsRequest,

@@ -1,7 +1,7 @@
-//! Registrations, heartbeats and fencing of brokers, registration of controllers (`ClusterControlManager`).
+//! Broker registration, heartbeats and fencing, and controller registration (`ClusterControlManager`).
 //!
-//! A broker's epoch is the offset at which its registration was appended. The broker is unfenced only after its metadata
-//! reaches that offset.
+//! A broker's epoch is the offset of the first record that its registration wrote. The broker is unfenced only after its
+//! metadata reaches that offset.
 
 use super::active::Controller;
 use super::heartbeat::BrokerControlState;
@@ -18,7 +18,7 @@ use ottla_world::Time;
 pub struct HeartbeatReply {
     /// Whether the broker's metadata has reached its registration.
     pub is_caught_up: bool,
-    /// Whether it is fenced now.
+    /// Whether the broker is fenced after this heartbeat.
     pub is_fenced: bool,
     /// Whether the broker is in controlled shutdown.
     pub in_controlled_shutdown: bool,
@@ -30,7 +30,7 @@ impl Controller {
     /// Checks that a request has the broker's current epoch (`checkBrokerEpoch`).
     ///
     /// # Errors
-    /// `STALE_BROKER_EPOCH`.
+    /// Returns `STALE_BROKER_EPOCH` if the broker is not registered or has a different epoch.
     pub fn check_broker_epoch(&self, id: i32, epoch: i64) -> Result<(), ApiError> {
         let fail = |message: String| Err(ApiError::new(ErrorCode::StaleBrokerEpoch, message));
         match self.image.broker(id) {
@@ -104,7 +104,7 @@ impl Controller {
             return fail(ErrorCode::InvalidRegistration, "No directories specified in request".to_owned());
         }
         for (index, directory) in request.log_dirs.iter().enumerate() {
-            // `DirectoryId.reserved`: the first hundred ids.
+            // The first 100 directory IDs are reserved (`DirectoryId.reserved`).
             if directory.as_u128() < 100 {
                 return fail(ErrorCode::InvalidRegistration, "Reserved directory ID in request".to_owned());
             }
@@ -124,7 +124,7 @@ impl Controller {
     /// Handles a heartbeat (`processBrokerHeartbeat`). The caller must update the session from the reply.
     ///
     /// # Errors
-    /// `STALE_BROKER_EPOCH`.
+    /// Returns `STALE_BROKER_EPOCH` if the broker epoch does not match the broker's registration.
     pub fn broker_heartbeat(
         &self,
         request: &BrokerHeartbeatRequest,
@@ -151,7 +151,7 @@ impl Controller {
         Ok(ControllerResult::new(records, reply))
     }
 
-    /// `BrokerHeartbeatManager.calculateNextBrokerState`.
+    /// Computes a broker's state after a heartbeat (`BrokerHeartbeatManager.calculateNextBrokerState`).
     fn next_state(&self, request: &BrokerHeartbeatRequest, is_caught_up: bool) -> BrokerControlState {
         use BrokerControlState::{ControlledShutdown, Fenced, ShutdownNow, Unfenced};
         let id = request.broker_id.0;
@@ -180,10 +180,10 @@ impl Controller {
         ControllerResult::new(records, stale)
     }
 
-    /// `unregisterBroker`.
+    /// Handles UnregisterBroker (`unregisterBroker`).
     ///
     /// # Errors
-    /// `BROKER_ID_NOT_REGISTERED`.
+    /// Returns `BROKER_ID_NOT_REGISTERED` if the broker is unknown.
     pub fn unregister_broker(&self, request: &UnregisterBrokerRequest) -> Result<ControllerResult<()>, ApiError> {
         let id = request.broker_id.0;
         let Some(broker) = self.image.broker(id) else {
@@ -195,7 +195,7 @@ impl Controller {
         Ok(ControllerResult::new(records, ()))
     }
 
-    /// `registerController`.
+    /// Handles ControllerRegistration (`registerController`).
     pub fn register_controller(&self, request: &ControllerRegistrationRequest) -> ControllerResult<()> {
         let record = RegisterController {
             controller_id: request.controller_id,

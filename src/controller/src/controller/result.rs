@@ -1,9 +1,9 @@
-//! The result and error types of controller operations. An operation that returns an error writes no records.
+//! The result and error types of controller operations. An operation that returns `Err` writes no records.
 
 use crate::record::MetadataRecord;
 use ottla_wire::{ErrorCode, StrBytes, str_bytes};
 
-/// Records to append as one batch, and the response once they are committed (`ControllerResult`).
+/// The records to append atomically, and the response to send once they are committed (`ControllerResult`).
 #[derive(Clone, Debug, PartialEq)]
 pub struct ControllerResult<R> {
     /// The records to append.

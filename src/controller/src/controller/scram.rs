@@ -15,7 +15,7 @@ use std::collections::BTreeMap;
 type Change = Result<MetadataRecord, ApiError>;
 
 impl Controller {
-    /// `AlterUserScramCredentials`.
+    /// Handles AlterUserScramCredentials. The response has one result per user.
     pub fn alter_user_scram_credentials(
         &self,
         request: &AlterUserScramCredentialsRequest,

@@ -16,7 +16,7 @@ fn ids(text: &str) -> Vec<i32> {
     text.split(',').filter(|part| !part.is_empty()).map(|part| part.parse().unwrap()).collect()
 }
 
-/// `leader isr|elr|last known`, such as `2 2,3|1|`.
+/// Parses a partition state in the format `leader isr|elr|last known elr`, such as `2 2,3|1|`.
 fn state(text: &str) -> PartitionState {
     let (leader, rest) = text.split_once(' ').unwrap();
     let lists: Vec<Vec<i32>> = rest.split('|').map(ids).collect();
@@ -184,7 +184,7 @@ fn balancing_restores_the_preferred_leader() {
 }
 
 #[test]
-fn expired_brokers_are_fenced_oldest_first() {
+fn only_brokers_with_expired_sessions_are_fenced() {
     let mut controller = controller(&[1, 2, 3], partition(&[1, 2], &[1, 2], 1));
     controller.heartbeats_mut().touch(Time::from_millis(100), 1, false, 5);
     let now = Time::from_millis(9050);
@@ -212,7 +212,7 @@ fn reassign_to(controller: &Controller, replicas: Option<&[i32]>) -> (Vec<Metada
 }
 
 #[test]
-fn a_reassignment_begins_ends_and_can_be_cancelled() {
+fn reassignment_can_be_completed_or_cancelled() {
     let assignment = |c: &Controller| {
         let p = c.image().partition("t", 0).unwrap().clone();
         (p.replicas, p.isr, p.adding, p.removing, p.leader)

@@ -19,7 +19,7 @@ use ottla_wire::messages::{
 use ottla_wire::{ErrorCode, TopicName, indexmap::IndexSet, str_bytes, topic_name};
 
 impl Controller {
-    /// `DeleteTopics` by name or id, in any version.
+    /// Handles DeleteTopics without a mutation quota. Topics can be given by name or by ID.
     pub fn delete_topics(&self, request: &DeleteTopicsRequest) -> ControllerResult<DeleteTopicsResponse> {
         self.delete_topics_within(&mut Allowance::default(), request)
     }
@@ -85,7 +85,7 @@ impl Controller {
         }
     }
 
-    /// `CreatePartitions`.
+    /// Handles CreatePartitions without a mutation quota.
     pub fn create_partitions(
         &self,
         random: &mut dyn RandomSource,

@@ -234,10 +234,10 @@ impl Controller {
     }
 }
 
-/// `ReplicationControlManager.MAX_PARTITIONS_PER_BATCH`.
+/// The maximum number of partitions to create at once (`ReplicationControlManager.MAX_PARTITIONS_PER_BATCH`).
 const MAX_PARTITIONS_PER_BATCH: i32 = 10_000;
 
-/// Refuses a request for more partitions than one batch of metadata records may hold.
+/// Returns `POLICY_VIOLATION` if `partitions` exceeds [`MAX_PARTITIONS_PER_BATCH`].
 pub(super) fn check_batch_size(partitions: i32) -> Result<(), ApiError> {
     if partitions > MAX_PARTITIONS_PER_BATCH {
         return Err(ApiError::new(ErrorCode::PolicyViolation, "Excessively large number of partitions per request."));
@@ -260,7 +260,7 @@ fn no_active_replica_error(topic: &CreatableTopic, partition_id: i32, replicas: 
     ApiError::new(ErrorCode::InvalidReplicaAssignment, message)
 }
 
-/// A random UUID (version 4) that does not begin with a dash as text (`Uuid.randomUuid`).
+/// Generates a version 4 UUID whose Base64 form does not start with a dash (`Uuid.randomUuid`).
 fn random_id(random: &mut dyn RandomSource) -> Uuid {
     loop {
         let mut bytes = [0; 16];

@@ -36,7 +36,8 @@ impl Controller {
         self.bump_leader_epochs(records)
     }
 
-    /// After a controller failover, removes unregistered brokers from leadership and ISRs (`ReplicaStateMachine.startup`).
+    /// After a controller failover, removes unregistered brokers from leadership and ISRs (`ReplicaStateMachine.startup`). An
+    /// ISR that would become empty is left unchanged.
     pub fn forget_the_absent(&self) -> Vec<MetadataRecord> {
         let is_registered = |id: &i32| self.image.broker(*id).is_some();
         let change = |topic: Uuid, index: i32, state: &PartitionState| {

@@ -7,9 +7,9 @@ use uuid::Uuid;
 /// A registered broker (`BrokerRegistration`).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BrokerRegistration {
-    /// Node id.
+    /// The broker ID.
     pub id: i32,
-    /// The broker epoch: the offset at which the registration was appended.
+    /// The broker epoch, which identifies this registration.
     pub epoch: i64,
     /// A random ID generated when the process starts.
     pub incarnation_id: Uuid,
@@ -17,13 +17,13 @@ pub struct BrokerRegistration {
     pub endpoints: Arc<[Endpoint]>,
     /// The supported feature levels.
     pub features: Arc<[FeatureRange]>,
-    /// Its rack.
+    /// The broker's rack (`broker.rack`).
     pub rack: Option<String>,
-    /// Whether it is kept out of ISRs and leadership.
+    /// Whether the broker is fenced, and so cannot become a leader or join an ISR.
     pub fenced: bool,
     /// Whether the broker is in controlled shutdown.
     pub in_controlled_shutdown: bool,
-    /// Its log directories.
+    /// The IDs of the broker's log directories.
     pub log_dirs: Vec<Uuid>,
 }
 
@@ -43,12 +43,12 @@ impl BrokerRegistration {
         }
     }
 
-    /// Host and port of its first listener.
+    /// The host and port of the broker's first listener.
     pub fn address(&self) -> Option<(&str, u16)> {
         self.endpoints.first().map(|endpoint| (endpoint.host.as_str(), endpoint.port))
     }
 
-    /// The host and port that it advertises for a listener.
+    /// The host and port that the broker advertises for a listener.
     pub fn address_on(&self, listener: &str) -> Option<(&str, u16)> {
         let endpoint = self.endpoints.iter().find(|endpoint| endpoint.name.eq_ignore_ascii_case(listener))?;
         Some((&endpoint.host, endpoint.port))
@@ -70,7 +70,7 @@ impl BrokerRegistration {
 /// A registered controller (`ControllerRegistration`).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ControllerRegistration {
-    /// Node id.
+    /// The controller's node ID.
     pub id: i32,
     /// A random ID generated when the process starts.
     pub incarnation_id: Uuid,

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 pub enum ConfigResource {
     /// A topic.
     Topic(String),
-    /// One broker, by its node id.
+    /// The broker with this ID.
     Broker(i32),
     /// The cluster-wide default of all brokers.
     DefaultBroker,
@@ -16,8 +16,8 @@ pub enum ConfigResource {
 }
 
 impl ConfigResource {
-    /// Creates a resource from its type ID (2 topic, 4 broker) and name. A non-numeric broker name becomes
-    /// [`ConfigResource::Other`].
+    /// Creates a resource from its type ID (2 topic, 4 broker) and name. An empty broker name means the cluster-wide default,
+    /// and any other non-numeric one becomes [`ConfigResource::Other`].
     pub fn from_parts(resource_type: i8, name: &str) -> ConfigResource {
         match (resource_type, name.parse()) {
             (2, _) => ConfigResource::Topic(name.to_owned()),
@@ -27,7 +27,7 @@ impl ConfigResource {
         }
     }
 
-    /// Type id in requests and records.
+    /// The resource type ID used in requests and records.
     pub fn resource_type(&self) -> i8 {
         match self {
             ConfigResource::Topic(_) => 2,
@@ -36,7 +36,7 @@ impl ConfigResource {
         }
     }
 
-    /// Name in requests and records.
+    /// The resource name used in requests and records.
     pub fn name(&self) -> String {
         match self {
             ConfigResource::Topic(name) | ConfigResource::Other(_, name) => name.clone(),
@@ -50,11 +50,11 @@ impl ConfigResource {
 /// static configs and defaults itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ConfigSource {
-    /// `DYNAMIC_TOPIC_CONFIG` (1).
+    /// A topic override (`DYNAMIC_TOPIC_CONFIG`, 1).
     DynamicTopic,
-    /// `DYNAMIC_BROKER_CONFIG` (2).
+    /// A per-broker override (`DYNAMIC_BROKER_CONFIG`, 2).
     DynamicBroker,
-    /// `DYNAMIC_DEFAULT_BROKER_CONFIG` (3).
+    /// A cluster-wide default (`DYNAMIC_DEFAULT_BROKER_CONFIG`, 3).
     DynamicDefaultBroker,
 }
 

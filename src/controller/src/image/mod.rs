@@ -26,7 +26,7 @@ use uuid::Uuid;
 /// A client quota entity: sorted pairs of entity type and name. A name of `None` means the default entity.
 pub type QuotaEntity = Vec<(String, Option<String>)>;
 
-/// `ClientQuotaEntity.hashCode`, which determines the order in which Kafka lists quotas.
+/// Computes Java's `ClientQuotaEntity.hashCode`, which determines the order in which Kafka lists quotas.
 pub fn quota_entity_hash(entity: &QuotaEntity) -> i32 {
     let part = |(entity_type, name): &(String, Option<String>)| {
         string_hash(entity_type) ^ name.as_deref().map_or(0, string_hash)
@@ -34,7 +34,7 @@ pub fn quota_entity_hash(entity: &QuotaEntity) -> i32 {
     entity.iter().map(part).fold(31, i32::wrapping_add)
 }
 
-/// The metadata of a cluster. Cloning shares the topics.
+/// The metadata of a cluster. Clones share their topics, which are copied on write.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MetadataImage {
     offset: i64,
@@ -45,7 +45,7 @@ pub struct MetadataImage {
     configs: configs::Configs,
     features: BTreeMap<String, i16>,
     quotas: BTreeMap<QuotaEntity, BTreeMap<String, u64>>,
-    /// By user and mechanism.
+    /// SCRAM credentials, keyed by user and mechanism.
     credentials: BTreeMap<(String, i8), UserScramCredential>,
     next_producer_id: i64,
 }
@@ -68,7 +68,7 @@ impl Default for MetadataImage {
 }
 
 impl MetadataImage {
-    /// Offset of the last record replayed, -1 for none.
+    /// The last log offset that the image reflects, or -1 for a new image.
     pub fn offset(&self) -> i64 {
         self.offset
     }
@@ -78,17 +78,17 @@ impl MetadataImage {
         self.offset = self.offset.max(offset);
     }
 
-    /// All registered brokers by id, fenced ones included.
+    /// All registered brokers, including fenced ones, keyed by ID.
     pub fn brokers(&self) -> &BTreeMap<i32, BrokerRegistration> {
         &self.brokers
     }
 
-    /// A registered broker.
+    /// Looks up a broker's registration.
     pub fn broker(&self, id: i32) -> Option<&BrokerRegistration> {
         self.brokers.get(&id)
     }
 
-    /// The brokers that clients see: registered and unfenced, by id.
+    /// The unfenced brokers, sorted by ID. These are the brokers that clients see.
     pub fn alive_brokers(&self) -> impl Iterator<Item = &BrokerRegistration> {
         self.brokers.values().filter(|broker| !broker.fenced)
     }
@@ -103,17 +103,18 @@ impl MetadataImage {
         self.broker(broker)?.address_on(listener)
     }
 
-    /// Whether a broker may lead and be in sync: unfenced and not shutting down (`ClusterControlManager.isActive`).
+    /// Whether a broker can become a leader or join an ISR: it is unfenced and not in controlled shutdown
+    /// (`ClusterControlManager.isActive`).
     pub fn is_active(&self, id: i32) -> bool {
         self.broker(id).is_some_and(|broker| !broker.fenced && !broker.in_controlled_shutdown)
     }
 
-    /// All registered controllers by id.
+    /// All registered controllers, keyed by node ID.
     pub fn controllers(&self) -> &BTreeMap<i32, ControllerRegistration> {
         &self.controllers
     }
 
-    /// All topics by id.
+    /// All topics, sorted by topic ID.
     pub fn topics(&self) -> impl Iterator<Item = &TopicImage> {
         self.topics.values().map(Arc::as_ref)
     }
@@ -123,27 +124,27 @@ impl MetadataImage {
         self.topic_ids.values().filter_map(|id| self.topic_by_id(*id))
     }
 
-    /// The names and ids of all topics.
+    /// The topic IDs, keyed by topic name.
     pub fn topic_ids(&self) -> &BTreeMap<String, Uuid> {
         &self.topic_ids
     }
 
-    /// A topic by its name.
+    /// Looks up a topic by name.
     pub fn topic(&self, name: &str) -> Option<&TopicImage> {
         self.topic_ids.get(name).and_then(|id| self.topic_by_id(*id))
     }
 
-    /// A topic by its id.
+    /// Looks up a topic by ID.
     pub fn topic_by_id(&self, id: Uuid) -> Option<&TopicImage> {
         self.topics.get(&id).map(Arc::as_ref)
     }
 
-    /// A partition by topic name and number.
+    /// Looks up a partition by topic name and partition index.
     pub fn partition(&self, topic: &str, partition: i32) -> Option<&PartitionState> {
         self.topic(topic)?.partitions.get(&partition)
     }
 
-    /// A partition by topic id and number.
+    /// Looks up a partition by topic ID and partition index.
     pub fn partition_by_id(&self, topic: Uuid, partition: i32) -> Option<&PartitionState> {
         self.topic_by_id(topic)?.partitions.get(&partition)
     }
@@ -214,7 +215,7 @@ impl MetadataImage {
         self.features.get("eligible.leader.replicas.version").is_some_and(|level| *level >= 1)
     }
 
-    /// Client quotas: entity to key to the bits of the value (an IEEE 754 double).
+    /// The client quotas, keyed by entity and then by quota key. Values are stored as `f64::to_bits`.
     pub fn quotas(&self) -> &BTreeMap<QuotaEntity, BTreeMap<String, u64>> {
         &self.quotas
     }

@@ -7,9 +7,9 @@ use super::MetadataImage;
 /// The clients that share a quota, identified by user, client ID or both. An unused field is empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct QuotaShare {
-    /// The user.
+    /// The user name.
     pub user: String,
-    /// The client id.
+    /// The client ID.
     pub client: String,
 }
 
@@ -34,7 +34,7 @@ const PRECEDENCE: [(EntityMatch, EntityMatch); 8] = [
 ];
 
 impl MetadataImage {
-    /// A client's quota for a key such as `producer_byte_rate`, if any, and the group that shares it.
+    /// A client's quota for a key such as `producer_byte_rate`, if any, and the set of clients that share it.
     pub fn client_quota(&self, key: &str, user: &str, client: &str) -> Option<(QuotaShare, f64)> {
         // Client ID quotas do not apply to a client with an empty ID.
         let mut order = PRECEDENCE.iter().filter(|(_, part)| *part == EntityMatch::Absent || !client.is_empty());
@@ -84,9 +84,9 @@ mod tests {
     }
 
     #[test]
-    fn the_most_specific_entity_decides() {
+    fn most_specific_entity_takes_precedence() {
         let (client, user) = ("client-id", "user");
-        // In increasing precedence, so each entry overrides the previous one.
+        // The entries are in order of increasing precedence, so each overrides the previous one.
         let table: [(Entity<'_>, (&str, &str)); 8] = [
             (&[(client, None)], ("", "app")),
             (&[(client, Some("app"))], ("", "app")),

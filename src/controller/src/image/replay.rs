@@ -1,5 +1,5 @@
-//! Applies metadata records to the image. Changes to an unknown broker, topic or partition are ignored; the controller never
-//! writes them.
+//! Applies metadata records to the image. Registration changes for an unknown broker and changes to an unknown partition are
+//! ignored.
 
 use super::{BrokerRegistration, ConfigResource, ControllerRegistration, MetadataImage, PartitionState, TopicImage};
 use crate::record::{ClientQuota, Config, MetadataRecord, Partition, PartitionChange, Topic};

@@ -11,17 +11,17 @@ use uuid::Uuid;
 /// State of one partition (`PartitionRegistration`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PartitionState {
-    /// Replicas, preferred leader first.
+    /// The assigned replicas. The first is the preferred leader.
     pub replicas: Vec<i32>,
-    /// In-sync replicas, in the order the metadata log has them.
+    /// The in-sync replicas, in the order stored in the metadata log.
     pub isr: Vec<i32>,
-    /// Leader, or [`NO_LEADER`].
+    /// The leader's broker ID, or [`NO_LEADER`].
     pub leader: i32,
-    /// Incremented by every change that sets the leader.
+    /// The leader epoch, incremented by every change that sets the leader.
     pub leader_epoch: i32,
-    /// Incremented by every change.
+    /// The partition epoch, incremented by every change.
     pub partition_epoch: i32,
-    /// 1 after an unclean election until the leader has recovered.
+    /// The leader recovery state: 1 (recovering) after an unclean election, and 0 once the leader has recovered.
     pub leader_recovery_state: i8,
     /// Eligible leader replicas (KIP-966).
     pub elr: Vec<i32>,
@@ -53,12 +53,12 @@ impl PartitionState {
         }
     }
 
-    /// Whether it has a leader.
+    /// Whether the partition has a leader.
     pub fn has_leader(&self) -> bool {
         self.leader != NO_LEADER
     }
 
-    /// `replicas[0]`; [`NO_LEADER`] without replicas.
+    /// The first assigned replica, or [`NO_LEADER`] if there are no replicas.
     pub fn preferred_replica(&self) -> i32 {
         self.replicas.first().copied().unwrap_or(NO_LEADER)
     }
@@ -74,12 +74,12 @@ impl PartitionState {
         self.directories.get(at).copied()
     }
 
-    /// Whether a reassignment is under way.
+    /// Whether a reassignment is in progress.
     pub fn is_reassigning(&self) -> bool {
         !self.adding.is_empty() || !self.removing.is_empty()
     }
 
-    /// The state after a change.
+    /// Returns a copy of the state with `change` applied.
     pub fn changed(&self, change: &PartitionChange) -> PartitionState {
         let mut next = self.clone();
         for (field, value) in [
@@ -109,7 +109,7 @@ impl PartitionState {
     }
 }
 
-/// A topic.
+/// A topic and its partitions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TopicImage {
     /// The topic name.

@@ -1,8 +1,8 @@
 //! The active controller's write path and periodic tasks (`QuorumController` and its purgatory). Records are replayed
 //! immediately and appended after a short linger.
 //!
-//! A response is sent only when every record that its operation read or wrote is committed. Records are replayed at the offsets
-//! that they will get in the log.
+//! A submitted response is deferred until every record that its operation read or wrote is committed. Records are replayed at
+//! the offsets that they will get in the log.
 
 use super::notes;
 use super::reply::Reply;
@@ -31,7 +31,8 @@ struct DeferredResponse {
 struct Timers {
     no_op_interval_ms: u64,
     no_op_at: Time,
-    /// `auto.leader.rebalance.enable` with `leader.imbalance.check.interval.seconds`.
+    /// The interval of preferred leader elections (`leader.imbalance.check.interval.seconds`), or `None` if
+    /// `auto.leader.rebalance.enable` is false.
     balance_interval_ms: Option<u64>,
     balance_at: Option<Time>,
     unclean_interval_ms: u64,
@@ -72,7 +73,7 @@ pub(super) struct Active {
 }
 
 impl Active {
-    /// Takes over in `epoch` with everything below `next_offset` committed and replayed.
+    /// Creates the active controller for `epoch`. All records below `next_offset` must be committed and replayed into `image`.
     pub(super) fn new(
         config: &ControllerConfig,
         image: Arc<MetadataImage>,
@@ -98,7 +99,7 @@ impl Active {
         self.next_offset
     }
 
-    /// Schedules records, replaying them at once.
+    /// Replays records immediately and queues them for the next append.
     pub(super) fn schedule(&mut self, cx: &mut Context<'_>, reason: Reason, records: Vec<MetadataRecord>) {
         if records.is_empty() {
             return;
@@ -140,7 +141,7 @@ impl Active {
             self.drain_at = None;
             let end = quorum.raft().log().end_offset();
             let records = std::mem::take(&mut self.pending);
-            assert_eq!(end + records.len() as i64, self.next_offset, "records get the offsets they were replayed at");
+            assert_eq!(end + records.len() as i64, self.next_offset, "append offsets must match replay offsets");
             let batch = records_batch(&records, end, self.epoch, cx.wall_ms());
             quorum.append(cx, batch);
         }

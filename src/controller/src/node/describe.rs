@@ -19,7 +19,7 @@ use ottla_world::Time;
 
 /// The first ApiVersions version with the client software name and version.
 const CLIENT_SOFTWARE_SINCE: i16 = 3;
-/// The first version whose clients can read a feature that begins at level 0 (KAFKA-17492).
+/// The first ApiVersions version that can list a feature whose minimum level is 0 (KAFKA-17492).
 const ZERO_MIN_FEATURE_LEVEL_SINCE: i16 = 4;
 
 /// Builds the ApiVersions response: the supported APIs and the cluster's features (KIP-584). `request` is the version and body,
@@ -179,7 +179,7 @@ pub fn wrong_endpoint(role: Role, version: i16, request: &DescribeClusterRequest
     Some(DescribeClusterResponse::default().with_error_code(code.code()).with_error_message(Some(str_bytes(&text))))
 }
 
-/// `DescribeCluster` on a controller: the registered controllers.
+/// Handles DescribeCluster. A controller lists the registered controllers instead of the brokers.
 pub(super) fn describe_cluster(
     version: i16,
     request: &DescribeClusterRequest,

@@ -55,7 +55,7 @@ pub fn error_response(request: &RequestKind, error: &ApiError) -> Option<Respons
     })
 }
 
-/// Requests whose responses hold an error for each item.
+/// Builds the error response for an API that reports errors per item. Returns `None` for other APIs.
 fn per_item_error_response(request: &RequestKind, error: &ApiError) -> Option<ResponseKind> {
     let (code, text) = (error.code.code(), error.text());
     Some(match request {

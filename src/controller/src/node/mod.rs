@@ -1,4 +1,4 @@
-//! The KRaft controller process. All of its state comes from the network or its own disk.
+//! The KRaft controller process. It loads metadata from its own disk and replicates it over the network.
 
 mod active;
 pub(crate) mod describe;
@@ -25,7 +25,7 @@ use ottla_world::{Context, Input, Process, Time};
 use running::Running;
 use std::any::Any;
 
-/// A controller: a voter of the metadata quorum, and the active controller while it leads.
+/// A KRaft controller. It is a voter in the metadata quorum, and becomes the active controller when it is elected leader.
 #[derive(Clone, Debug)]
 pub struct ControllerNode {
     config: ControllerConfig,
@@ -33,7 +33,7 @@ pub struct ControllerNode {
 }
 
 impl ControllerNode {
-    /// A controller that has not started yet.
+    /// Creates a controller that has not started yet.
     pub fn new(config: ControllerConfig) -> ControllerNode {
         ControllerNode { config, running: None }
     }
@@ -58,7 +58,7 @@ impl ControllerNode {
         self.running.as_ref().map(|running| view::view(running, now, wall_ms))
     }
 
-    /// Its metrics, once it has started. Standby controllers report the cluster's state too.
+    /// The controller's metrics, or `None` before startup. Standby controllers also report the cluster's state.
     pub fn metrics(&self) -> Option<crate::ControllerMetrics> {
         let Running { active, committed, unclean_elections, .. } = self.running.as_ref()?;
         Some(crate::ControllerMetrics::new(active.is_some(), Some(committed), *unclean_elections))

@@ -5,7 +5,8 @@ use crate::record::{self, MetadataRecord, NO_LEADER_CHANGE};
 use ottla_fact::{BrokerChange, Change, Decision, PartitionChange, PartitionName, Reason};
 use ottla_wire::RequestKind;
 
-/// Describes a decision's records, or returns `None` if none is worth reporting. `image` is the state before them.
+/// Describes the broker, topic and partition changes in `records`, or returns `None` if there are none to report. `image` is
+/// the state before the records.
 pub fn of_records(image: &MetadataImage, reason: Reason, records: &[MetadataRecord]) -> Option<Decision> {
     let changes: Vec<Change> = records.iter().filter_map(|record| describe_record(image, record)).collect();
     (!changes.is_empty()).then_some(Decision { reason, changes })

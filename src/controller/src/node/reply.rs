@@ -8,9 +8,9 @@ use ottla_world::Context;
 /// The destination of a response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Reply {
-    /// The connection, with version and correlation id of the outer request.
+    /// The connection, API version and correlation ID of the outer request.
     pub(super) to: ReplyTo,
-    /// Version and correlation id of the request in the envelope.
+    /// The API version and correlation ID of the request inside the envelope, if it was forwarded.
     pub(super) inner: Option<(i16, i32)>,
 }
 

@@ -1,6 +1,6 @@
 //! Dispatches requests from brokers, controllers and tools (`ControllerApis`).
 //!
-//! Only the active controller changes metadata. Standby controllers respond with `NOT_CONTROLLER`.
+//! Only the active controller changes metadata. Standby controllers reject metadata changes with `NOT_CONTROLLER`.
 
 use super::describe;
 use super::errors::error_response;
@@ -22,7 +22,7 @@ use ottla_wire::messages::{
 use ottla_wire::{ApiKey, ErrorCode, ProducerId, RequestKind, ResponseKind, WireError, decode_request, str_bytes};
 use ottla_world::{ConnectionId, Context};
 
-/// The resource type of loggers.
+/// The config resource type of broker loggers.
 const LOGGERS: i8 = 8;
 
 impl Running {
@@ -300,7 +300,7 @@ fn alter_loggers(
     requested.map(row).collect()
 }
 
-/// The request's timeout, if any. A timeout of zero or less expires immediately
+/// The request's timeout, for the APIs whose timeout is checked. A timeout of zero or less expires immediately
 /// (`ControllerRequestContext.requestTimeoutMsToDeadlineNs`).
 fn request_timeout_ms(body: &RequestKind) -> Option<i32> {
     match body {

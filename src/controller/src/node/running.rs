@@ -24,16 +24,16 @@ use std::sync::Arc;
 /// How long a stopping leader waits for the voters to acknowledge its resignation.
 const STOP_TIMEOUT_MS: u64 = 300;
 
-/// A started controller.
+/// The state of a running controller.
 #[derive(Clone, Debug)]
 pub(super) struct Running {
     pub(super) config: ControllerConfig,
     pub(super) quorum: Quorum,
-    /// The metadata as committed.
+    /// The image of the committed metadata.
     pub(super) committed: Arc<MetadataImage>,
     pub(super) active: Option<Active>,
     pub(super) loggers: Loggers,
-    /// Connections for this controller's registration.
+    /// The client that sends ControllerRegistration requests to the leader.
     registration_client: Peers<()>,
     incarnation_id: Uuid,
     pub(super) mutations: MutationQuotas,
@@ -41,7 +41,7 @@ pub(super) struct Running {
     idle: IdleConnections,
     stop: Option<(Signal, Time)>,
     pub(super) unclean_elections: Meter,
-    /// The end of the metadata log at the start. Elections before it are not counted again.
+    /// The log end offset at startup. Unclean elections below this offset are not counted again on replay.
     initial_end_offset: i64,
 }
 
@@ -156,7 +156,7 @@ impl Running {
             return;
         }
         for batch in committed {
-            assert!(batch.last_offset > self.committed.offset(), "what is committed is replayed in order");
+            assert!(batch.last_offset > self.committed.offset(), "committed batches must be in order");
             match batch.content {
                 Committed::Snapshot(records) => {
                     self.committed = Arc::new(MetadataImage::from_records(&records, batch.last_offset));

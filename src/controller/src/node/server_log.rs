@@ -28,7 +28,7 @@ pub(super) fn activated(cx: &mut Context<'_>, node_id: i32, epoch: i32, offset: 
     cx.log(LogLine::info("org.apache.kafka.controller.QuorumController", text));
 }
 
-/// Logs a record that is about to be applied to `image`.
+/// Writes the log line, if any, for a record that is about to be applied to `image`.
 pub(super) fn replaying(
     cx: &mut Context<'_>,
     node_id: i32,
@@ -69,7 +69,7 @@ fn describe(image: &MetadataImage, reason: Reason, record: &MetadataRecord) -> O
         MetadataRecord::PartitionChange(change) => {
             let (topic, index) = (image.topic_by_id(change.topic_id)?, change.partition_id);
             let (before, leader) = (topic.partitions.get(&index)?, change.leader);
-            // Kafka logs the other changes at level DEBUG.
+            // Only unclean elections are logged. Kafka logs other partition changes at level DEBUG.
             if leader < 0 || before.isr.contains(&leader) || before.elr.contains(&leader) || reason == Reason::Leader {
                 return None;
             }

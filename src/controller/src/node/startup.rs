@@ -9,10 +9,11 @@ use ottla_wire::messages::controller_registration_request::{Feature, Listener};
 use ottla_wire::{Uuid, str_bytes};
 use ottla_world::{Context, Disk};
 
-/// Reads or writes `meta.properties`, as `kafka-storage format` does (`MetaProperties`).
+/// Checks the cluster ID and node ID in `meta.properties` (`MetaProperties`). If the file is missing, formats the directory as
+/// `kafka-storage format` does.
 ///
 /// # Errors
-/// The directory belongs to another cluster or node, or a disk write fails. The message matches Kafka's.
+/// The directory belongs to another cluster or node, or a disk write fails.
 pub(super) fn check_meta_properties(cx: &mut Context<'_>, config: &ControllerConfig) -> Result<(), String> {
     let path = format!("{}/meta.properties", config.log_dir);
     let node_id = config.node_id.to_string();

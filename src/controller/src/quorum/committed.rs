@@ -6,15 +6,15 @@ use crate::record::{BatchContent, MetadataRecord, read_batch, read_snapshot};
 use ottla_records::Batches;
 use ottla_world::Context;
 
-/// Bytes read from the log at once.
+/// The size limit for one read from the log, in bytes.
 const READ_BYTES: u64 = 1 << 20;
 
 /// A committed batch or snapshot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CommittedBatch {
-    /// Offset of its last record.
+    /// The last offset that the batch or snapshot covers.
     pub last_offset: i64,
-    /// Epoch of the leader that wrote it.
+    /// The leader epoch at `last_offset`.
     pub epoch: i32,
     /// The decoded contents.
     pub content: Committed,
@@ -48,11 +48,11 @@ impl Quorum {
                 if header.base_offset >= self.raft.high_watermark() {
                     break;
                 }
-                // Snapshots end on batch boundaries, so this also holds after loading one.
-                assert_eq!(header.base_offset, self.next_committed, "what is committed is handed out without a gap");
+                // Snapshots end on batch boundaries, so there is no gap after loading a snapshot either.
+                assert_eq!(header.base_offset, self.next_committed, "committed batches must be contiguous");
                 let last_offset = header.last_offset();
                 let end = EpochAndOffset { epoch: header.partition_leader_epoch, offset: last_offset + 1 };
-                assert!(end.epoch >= self.progress.epoch(), "epochs rise along the log");
+                assert!(end.epoch >= self.progress.epoch(), "batch epochs must not decrease");
                 self.next_committed = end.offset;
                 self.progress.record_batch(batch.bytes.len() as u64, end, header.max_timestamp);
                 match read_batch(&batch) {

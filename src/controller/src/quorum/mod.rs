@@ -1,6 +1,6 @@
 //! Connects the Raft core of a controller or observer to the disk, network and clock.
 //!
-//! Writes are flushed before they are acknowledged. A metadata log error exits the process, as Kafka's fault handler does.
+//! A voter flushes records before it acknowledges them. A metadata log error exits the process, as Kafka's fault handler does.
 
 mod committed;
 mod server;
@@ -21,7 +21,7 @@ use ottla_wire::{ApiKey, Uuid};
 use ottla_world::{Context, FlushId, Input, Time};
 use server::DelayedFetch;
 
-/// `controller.quorum.request.timeout.ms`.
+/// The timeout of Raft requests, fixed at the default of `controller.quorum.request.timeout.ms`.
 const REQUEST_TIMEOUT_MS: u64 = 2000;
 
 /// The configuration of a voter or observer.
@@ -29,11 +29,11 @@ const REQUEST_TIMEOUT_MS: u64 = 2000;
 pub struct QuorumConfig {
     /// The Raft core's settings.
     pub raft: RaftConfig,
-    /// The cluster's id.
+    /// The cluster ID.
     pub cluster_id: String,
     /// The voters with their ports on `localhost`.
     pub voters: Vec<(i32, u16)>,
-    /// The log directory's id, for observers.
+    /// The log directory ID that an observer sends in its fetches. It is nil for a voter.
     pub directory_id: Uuid,
     /// The snapshot thresholds.
     pub snapshots: SnapshotSettings,
@@ -45,10 +45,10 @@ pub struct Quorum {
     config: QuorumConfig,
     raft: Raft,
     peers: Peers<RaftRequest>,
-    /// The flush of the log that is under way, and the log end offset it covers.
+    /// The log flush in progress, and the log end offset that it covers.
     flush: Option<(FlushId, i64)>,
     delayed: Vec<DelayedFetch>,
-    /// Directory ids of the observers, for `DescribeQuorum`.
+    /// The log directory IDs that replicas sent in their fetches, for DescribeQuorum.
     directories: std::collections::BTreeMap<i32, Uuid>,
     /// The next committed offset to deliver.
     next_committed: i64,
@@ -86,7 +86,7 @@ impl Quorum {
         &self.config
     }
 
-    /// The log directory's id of an observer that fetched.
+    /// The log directory ID from a replica's last fetch, or nil if it is unknown.
     pub fn directory_of(&self, replica_id: i32) -> Uuid {
         self.directories.get(&replica_id).copied().unwrap_or(Uuid::nil())
     }

@@ -23,11 +23,11 @@ pub(super) struct DelayedFetch {
 /// The destination of a response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ReplyTo {
-    /// The connection.
+    /// The connection on which the request arrived.
     pub connection: ConnectionId,
-    /// Version of the request.
+    /// The request's API version.
     pub version: i16,
-    /// Its correlation id.
+    /// The request's correlation ID.
     pub correlation_id: i32,
 }
 

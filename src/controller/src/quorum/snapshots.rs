@@ -14,9 +14,9 @@ use std::collections::BTreeMap;
 /// The thresholds that trigger a snapshot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SnapshotSettings {
-    /// `metadata.log.max.record.bytes.between.snapshots`.
+    /// The number of committed bytes that triggers a snapshot (`metadata.log.max.record.bytes.between.snapshots`).
     pub max_bytes: u64,
-    /// `metadata.log.max.snapshot.interval.ms`; 0 disables time-based snapshots.
+    /// The elapsed time that triggers a snapshot (`metadata.log.max.snapshot.interval.ms`). 0 disables time-based snapshots.
     pub max_interval_ms: u64,
 }
 
@@ -51,7 +51,7 @@ impl LogSettings {
 pub(super) struct SnapshotProgress {
     bytes: u64,
     since: Time,
-    /// End and epoch of the last batch.
+    /// The end offset and leader epoch of the last delivered batch.
     end: EpochAndOffset,
     /// The last batch's timestamp, in Unix milliseconds.
     last_ms: i64,
@@ -62,7 +62,7 @@ impl SnapshotProgress {
         SnapshotProgress { bytes: 0, since: now, end: EpochAndOffset::default(), last_ms: -1 }
     }
 
-    /// Epoch of the last batch.
+    /// The leader epoch of the last delivered batch.
     pub(super) fn epoch(&self) -> i32 {
         self.end.epoch
     }

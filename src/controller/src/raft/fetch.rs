@@ -81,7 +81,7 @@ impl Raft {
         }
     }
 
-    /// The fetch this node sends next.
+    /// Builds this node's next Fetch request.
     pub(super) fn fetch_request(&self, max_bytes: u64, max_wait_ms: u64) -> FetchRequest {
         FetchRequest {
             replica_id: self.config.node_id,
@@ -140,7 +140,7 @@ impl Raft {
     fn truncate(&mut self, disk: &mut Disk, epoch: i32, end_offset: i64) -> RaftResult<()> {
         let local_end = self.log.end_of_epoch(epoch);
         let offset = if local_end.epoch == epoch { local_end.offset.min(end_offset) } else { local_end.offset };
-        assert!(offset >= self.high_watermark, "what is committed is never truncated");
+        assert!(offset >= self.high_watermark, "cannot truncate below the high watermark");
         self.notes.push(QuorumFact::Truncated { to: offset });
         self.log.truncate_to(disk, offset)?;
         // The truncation must also be flushed before the next fetch.

@@ -1,7 +1,7 @@
 //! The Raft leader: appends batches, tracks replica progress and resigns if it loses the majority (`LeaderState`).
 //!
-//! Invariant: an offset is committed once a majority of the voters has flushed it and it lies beyond the start of the
-//! leader's own epoch.
+//! The high watermark advances to the highest offset that a majority of voters has flushed, but only once that includes a
+//! record from the leader's own epoch.
 
 use super::role::{Progress, Role};
 use super::{FetchRequest, Raft, RaftResult};
@@ -17,13 +17,13 @@ impl Raft {
     /// Appends a batch that the leader built at its log end offset and epoch.
     ///
     /// # Errors
-    /// A disk write fails.
+    /// A disk write fails, or the batch is corrupt or does not start at the log end offset.
     pub fn append_as_leader(&mut self, disk: &mut Disk, batch: Bytes) -> RaftResult<()> {
         assert!(matches!(self.role, Role::Leader(_)), "only a leader appends");
         self.log.append(disk, batch)
     }
 
-    /// Records that the log is durable below `offset`.
+    /// Records that the log is durable below `offset`. On the leader, this can advance the high watermark.
     pub fn handle_flushed(&mut self, now: Time, offset: i64) {
         self.flushed_offset = self.flushed_offset.max(offset.min(self.log.end_offset()));
         let (local_id, flushed) = (self.config.node_id, self.flushed_offset);
@@ -41,7 +41,7 @@ impl Raft {
         let end = self.log.end_offset();
         let Role::Leader(leader) = &mut self.role else { return };
         if request.replica_id < 0 {
-            // A fetch without a replica ID.
+            // The sender is not a replica, so there is no progress to track.
             return;
         }
         let is_voter = leader.voters.contains_key(&request.replica_id);
@@ -92,7 +92,7 @@ impl Raft {
         }
     }
 
-    /// The voters that need BeginQuorumEpoch because they have neither responded nor fetched.
+    /// The voters that need BeginQuorumEpoch because they have not acknowledged this leader or have stopped fetching.
     pub(super) fn unacknowledged_voters(&self) -> Vec<i32> {
         let Role::Leader(leader) = &self.role else { return Vec::new() };
         let unacknowledged =
@@ -114,7 +114,7 @@ impl Raft {
         }
     }
 
-    /// Resigns when no majority fetched in time (KIP-835, check quorum).
+    /// Resigns if a majority of voters has not fetched within the check quorum timeout (KIP-835).
     pub(super) fn check_quorum(&mut self, now: Time) {
         let lost = matches!(&self.role, Role::Leader(l) if l.check_quorum_at.is_some_and(|at| at <= now));
         if lost {

@@ -14,21 +14,21 @@ pub enum RaftRequest {
     BeginQuorumEpoch {
         /// The leader's epoch.
         epoch: i32,
-        /// The leader.
+        /// The new leader's node ID.
         leader_id: i32,
     },
     /// `EndQuorumEpoch`: the leader of `epoch` resigns.
     EndQuorumEpoch {
         /// The leader's epoch.
         epoch: i32,
-        /// The leader.
+        /// The resigning leader's node ID.
         leader_id: i32,
         /// The other voters, by descending log end offset.
         preferred_successors: Vec<i32>,
     },
-    /// `Fetch` of the metadata log.
+    /// `Fetch`: a replica requests records from the metadata log.
     Fetch(FetchRequest),
-    /// `FetchSnapshot`.
+    /// `FetchSnapshot`: a replica requests a chunk of a snapshot.
     FetchSnapshot(FetchSnapshotRequest),
 }
 
@@ -39,15 +39,15 @@ pub struct VoteRequest {
     pub epoch: i32,
     /// The candidate's node ID.
     pub candidate_id: i32,
-    /// Epoch of its last batch.
+    /// The leader epoch of the candidate's last batch.
     pub last_epoch: i32,
-    /// Its log end offset.
+    /// The candidate's log end offset.
     pub last_offset: i64,
     /// Whether this is a pre-vote.
     pub pre_vote: bool,
 }
 
-/// A replica's fetch.
+/// A replica's request for metadata log records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FetchRequest {
     /// The fetching replica's node ID.
@@ -56,11 +56,11 @@ pub struct FetchRequest {
     pub epoch: i32,
     /// The replica's log end offset. A voter has flushed all earlier records.
     pub offset: i64,
-    /// Epoch of its last batch.
+    /// The leader epoch of the replica's last batch.
     pub last_fetched_epoch: i32,
     /// The replica's high watermark, or -1 if unknown (KIP-1166).
     pub high_watermark: i64,
-    /// The maximum number of bytes to return.
+    /// The soft limit on the number of record bytes to return.
     pub max_bytes: u64,
     /// How long the leader may wait for new data, in milliseconds.
     pub max_wait_ms: u64,
@@ -81,7 +81,7 @@ pub struct FetchSnapshotRequest {
     pub max_bytes: u64,
 }
 
-/// Errors of the Raft requests.
+/// The error code of a Raft response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RaftError {
     /// No error.
@@ -138,13 +138,13 @@ pub enum ResponseBody {
 /// The body of a Fetch response.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FetchedData {
-    /// The leader's high watermark, -1 for unknown.
+    /// The leader's high watermark, or -1 if unknown.
     pub high_watermark: i64,
     /// The (epoch, end offset) at which the replica's log diverges from the leader's.
     pub diverging: Option<(i32, i64)>,
     /// The snapshot to fetch instead, if the replica's log is empty or ends before the leader's log start offset.
     pub snapshot: Option<EpochAndOffset>,
-    /// Whole batches.
+    /// The fetched records, as complete batches.
     pub records: Bytes,
 }
 

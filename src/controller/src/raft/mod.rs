@@ -40,15 +40,15 @@ use std::collections::BTreeSet;
 pub struct RaftConfig {
     /// This node's ID.
     pub node_id: i32,
-    /// `controller.quorum.voters`.
+    /// The voters' node IDs (`controller.quorum.voters`).
     pub voters: BTreeSet<i32>,
     /// The directory of the log and quorum state, such as `node-11/__cluster_metadata-0`.
     pub dir: String,
-    /// `controller.quorum.election.timeout.ms`.
+    /// The election timeout before random jitter is added (`controller.quorum.election.timeout.ms`).
     pub election_timeout_ms: u64,
-    /// `controller.quorum.fetch.timeout.ms`.
+    /// The maximum time that a follower waits for a successful fetch (`controller.quorum.fetch.timeout.ms`).
     pub fetch_timeout_ms: u64,
-    /// `controller.quorum.election.backoff.max.ms`.
+    /// The limit on the election backoff after a leader resigns (`controller.quorum.election.backoff.max.ms`).
     pub election_backoff_max_ms: u64,
     /// Segment size and retention limits.
     pub log: LogSettings,
@@ -107,7 +107,7 @@ impl Raft {
         Ok(raft)
     }
 
-    /// This node's id.
+    /// This node's ID.
     pub fn node_id(&self) -> i32 {
         self.config.node_id
     }
@@ -117,7 +117,7 @@ impl Raft {
         self.config.voters.contains(&self.config.node_id)
     }
 
-    /// The settings.
+    /// The Raft configuration.
     pub fn config(&self) -> &RaftConfig {
         &self.config
     }
@@ -181,8 +181,8 @@ impl Raft {
         self.log.paths_from(self.flushed_offset)
     }
 
-    /// Whether the election state was written since the last call. If so, outgoing messages must wait for a flush of
-    /// [`Raft::state_path`].
+    /// Returns and clears the flag that says the election state was written. If it was set, outgoing messages must wait for a
+    /// flush of [`Raft::state_path`].
     pub fn take_stored(&mut self) -> bool {
         std::mem::take(&mut self.stored)
     }

@@ -8,9 +8,9 @@ use super::{Raft, RaftResult};
 use ottla_world::mutation::{self, Mutation};
 use ottla_world::{Disk, Time};
 
-/// `MAX_FETCH_WAIT_MS` of the raft client.
+/// The maximum time that the leader may delay a fetch (`KafkaRaftClient.MAX_FETCH_WAIT_MS`).
 const MAX_FETCH_WAIT_MS: u64 = 500;
-/// `MAX_FETCH_SIZE_BYTES` of the raft client (8 MiB).
+/// The size limit of a fetch, 8 MiB (`KafkaRaftClient.MAX_FETCH_SIZE_BYTES`).
 const MAX_FETCH_SIZE_BYTES: u64 = 8 << 20;
 
 impl Raft {
@@ -109,7 +109,8 @@ impl Raft {
         Some((to, RaftRequest::Fetch(self.fetch_request(MAX_FETCH_SIZE_BYTES, MAX_FETCH_WAIT_MS))))
     }
 
-    /// One random voter that is ready (`maybeSendAnyVoterFetch`).
+    /// Picks a random ready voter for a leader discovery fetch (`maybeSendAnyVoterFetch`). With more than two voters, a
+    /// follower skips its current leader.
     fn random_voter(&mut self, ready: impl Fn(i32) -> bool) -> Option<i32> {
         let followed = match &self.role {
             Role::Follower(follower) if self.config.voters.len() > 2 => Some(follower.leader_id),

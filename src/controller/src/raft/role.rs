@@ -2,13 +2,16 @@
 //!
 //! The valid transitions match Kafka's `QuorumState` with pre-vote (KIP-996):
 //!
-//! - any state → Unattached on a higher epoch without leader, → Follower on a leader of the same or a higher epoch
-//!   (a leader only of a higher one)
+//! - Any role → Unattached on discovering a higher epoch with no known leader
+//! - Any role → Follower on discovering the leader of the same or a higher epoch (for a Leader, only a higher epoch)
 //! - Unattached → Prospective when the election timeout expires
-//! - Follower → Prospective when the fetch timeout expires; an observer becomes Unattached
-//! - Prospective → Candidate with a majority of pre-votes; → Follower or Unattached when rejected or timed out
-//! - Candidate → Leader with a majority of votes; → Prospective when rejected or timed out
-//! - Leader → Resigned when it stops or has no majority; Resigned → Unattached in the next epoch after a timeout
+//! - Follower → Prospective when the fetch timeout expires (an observer becomes Unattached instead)
+//! - Prospective → Candidate when a majority grants the pre-vote
+//! - Prospective → Follower or Unattached when the pre-vote is rejected or times out
+//! - Candidate → Leader when a majority grants the vote
+//! - Candidate → Prospective when the vote is rejected or times out
+//! - Leader → Resigned on shutdown, or when a majority stops fetching
+//! - Resigned → Unattached in the next epoch when the election timeout expires
 //!
 //! All transitions are implemented in `transition.rs`.
 
@@ -64,15 +67,16 @@ impl Votes {
 /// A replica's progress, as tracked by the leader (`LeaderState.ReplicaState`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
-    /// Its log end offset, once known.
+    /// The replica's log end offset, if known.
     pub end_offset: Option<i64>,
-    /// The time of its last fetch.
+    /// The time of the replica's last fetch.
     pub last_fetch: Option<Time>,
-    /// When it was last caught up with the leader.
+    /// The last time that the replica was caught up with the leader.
     pub last_caught_up: Option<Time>,
-    /// The leader's log end offset at its last fetch.
+    /// The leader's log end offset at the time of the replica's last fetch.
     pub leader_end_at_last_fetch: i64,
-    /// Whether it has acknowledged this leader, by responding to `BeginQuorumEpoch` or by fetching.
+    /// Whether the replica has acknowledged this leader, by responding to `BeginQuorumEpoch` or by fetching. It is reset when a
+    /// voter stops fetching.
     pub acknowledged: bool,
 }
 
@@ -87,13 +91,13 @@ pub struct Leader {
     pub voters: BTreeMap<i32, Progress>,
     /// The progress of each observer.
     pub observers: BTreeMap<i32, Progress>,
-    /// The high watermark of this epoch, once it has one.
+    /// The high watermark, or `None` until a record of this epoch is committed.
     pub high_watermark: Option<i64>,
-    /// When to resend `BeginQuorumEpoch` to voters that are not fetching.
+    /// The next time to resend `BeginQuorumEpoch` to voters that are not fetching.
     pub begin_quorum_at: Time,
     /// Voters that fetched since the check-quorum timer was set.
     pub fetched: BTreeSet<i32>,
-    /// When the leader resigns unless a majority has fetched. `None` with a single voter.
+    /// The time at which the leader resigns unless a majority has fetched, or `None` if it is the only voter.
     pub check_quorum_at: Option<Time>,
 }
 
@@ -102,11 +106,12 @@ pub struct Leader {
 pub struct Follower {
     /// The leader's node ID.
     pub leader_id: i32,
-    /// When the fetch timeout expires.
+    /// The time at which the fetch timeout expires.
     pub fetch_timeout_at: Time,
-    /// Whether a fetch from this leader has succeeded. If so, the follower rejects pre-votes.
+    /// Whether a fetch from this leader has succeeded. While it is set, the follower rejects pre-votes. `EndQuorumEpoch` clears
+    /// it.
     pub has_fetched: bool,
-    /// Whether the last fetch from the leader failed. If so, the next fetch goes to another voter.
+    /// Whether the next fetch goes to a random voter to rediscover the leader, because a fetch from the leader failed.
     pub ask_another: bool,
     /// The snapshot download in progress, if any.
     pub snapshot: Option<SnapshotFetch>,
@@ -126,36 +131,36 @@ pub struct SnapshotFetch {
 pub enum Role {
     /// No leader is known.
     Unattached {
-        /// When a voter starts an election. `None` for an observer.
+        /// The time at which a voter starts an election, or `None` for an observer.
         election_at: Option<Time>,
     },
-    /// Requesting pre-votes before starting an election.
+    /// The voter is requesting pre-votes before it starts an election.
     Prospective {
         /// The last known leader.
         leader_id: Option<i32>,
         /// The pre-vote tally.
         votes: Votes,
-        /// When the election timeout expires.
+        /// The time at which the election timeout expires.
         election_at: Time,
     },
-    /// Requesting votes.
+    /// The voter has started an election and is requesting votes.
     Candidate {
         /// The vote tally.
         votes: Votes,
-        /// When the election timeout expires.
+        /// The time at which the election timeout expires.
         election_at: Time,
     },
     /// The leader of the current epoch.
     Leader(Box<Leader>),
-    /// Replicating from the leader.
+    /// The node replicates the log from the leader.
     Follower(Follower),
     /// A former leader that is notifying the voters of its resignation.
     Resigned {
-        /// Voters that have not answered `EndQuorumEpoch`.
+        /// The voters that have not acknowledged `EndQuorumEpoch`.
         unacknowledged: BTreeSet<i32>,
         /// The other voters, by descending log end offset.
         preferred_successors: Vec<i32>,
-        /// When it becomes unattached in the next epoch.
+        /// The time at which the node becomes unattached in the next epoch.
         election_at: Time,
     },
 }

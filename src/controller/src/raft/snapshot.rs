@@ -112,7 +112,7 @@ impl Raft {
             return Ok(());
         };
         if self.log.store_snapshot(disk, id, &file, &content)? {
-            assert!(id.offset > self.high_watermark, "a snapshot takes nothing back");
+            assert!(id.offset > self.high_watermark, "a fetched snapshot must be past the high watermark");
             self.log.restart_at_snapshot(disk, id)?;
             self.flushed_offset = self.log.end_offset();
             self.raise_high_watermark(id.offset);
@@ -131,7 +131,7 @@ impl Raft {
         content: &SnapshotContent,
         now_ms: i64,
     ) -> RaftResult<()> {
-        assert!(id.offset <= self.high_watermark, "a snapshot holds what is committed");
+        assert!(id.offset <= self.high_watermark, "a snapshot must cover only committed records");
         let file = crate::record::write_snapshot(content, id.epoch, now_ms);
         if self.log.store_snapshot(disk, id, &file, content)? {
             self.log.clean(disk, now_ms);

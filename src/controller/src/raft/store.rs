@@ -53,7 +53,7 @@ pub(super) fn save(
         voters.join(",")
     );
     if mutation::is(Mutation::NoFlushBeforeVote) {
-        // Unlike `replace`, these leave the file in the page cache.
+        // Unlike `replace`, `truncate` and `append` leave the data unflushed in the page cache.
         disk.truncate(&path(dir), 0)?;
         return Ok(disk.append(&path(dir), text.as_bytes())?);
     }

@@ -92,7 +92,7 @@ fn transitions_through_every_role() {
     m.receive_vote(12, true);
     assert_eq!(m.role(), (RoleName::Candidate, 1, None));
     m.receive_vote(12, false);
-    assert_eq!(m.role(), (RoleName::Candidate, 1, None), "one may still grant");
+    assert_eq!(m.role(), (RoleName::Candidate, 1, None), "a majority is still possible");
     m.receive_vote(13, false);
     assert_eq!(m.role(), (RoleName::Prospective, 1, None));
     m.receive_vote(12, false);
@@ -111,7 +111,7 @@ fn transitions_through_every_role() {
     assert_eq!(m.begin_quorum_epoch(4, 12), RaftError::None);
     assert_eq!(m.role(), (RoleName::Follower, 4, Some(12)));
     m.expire_timer();
-    assert_eq!(m.role(), (RoleName::Prospective, 4, Some(12)), "it remembers whom it followed");
+    assert_eq!(m.role(), (RoleName::Prospective, 4, Some(12)), "the last leader is retained");
     m.expire_timer();
     assert_eq!(m.role(), (RoleName::Follower, 4, Some(12)));
 }
@@ -134,11 +134,11 @@ fn one_vote_per_epoch_across_restarts() {
     let mut m = member(11, &[11, 12, 13]);
     assert!(m.granted(vote(1, 12, false)) && m.granted(vote(1, 12, false)));
     assert!(!m.granted(vote(1, 13, false)));
-    assert!(m.granted(vote(1, 13, true)), "a pre-vote binds nobody");
+    assert!(m.granted(vote(1, 13, true)), "a pre-vote is not binding");
     m.raft = Raft::open(&mut m.disk, m.raft.config().clone(), 8, NOW).unwrap();
     assert!(!m.granted(vote(1, 13, false)) && m.granted(vote(2, 13, false)));
-    assert!(!m.granted(vote(1, 12, false)), "an old epoch");
-    assert!(!m.granted(vote(3, 99, false)), "a stranger");
+    assert!(!m.granted(vote(1, 12, false)), "stale epoch");
+    assert!(!m.granted(vote(3, 99, false)), "not a voter");
 }
 
 #[test]
@@ -146,13 +146,13 @@ fn votes_are_rejected_for_a_stale_log_or_a_live_leader() {
     let mut m = member(11, &[11, 12, 13]);
     m.win_election();
     m.append();
-    assert!(!m.granted(vote(1, 13, true)), "a leader grants nothing");
-    assert!(!m.granted(vote(2, 12, false)), "its log is behind");
-    assert_eq!(m.role(), (RoleName::Unattached, 2, None), "but its epoch is learnt");
+    assert!(!m.granted(vote(1, 13, true)), "a leader rejects pre-votes");
+    assert!(!m.granted(vote(2, 12, false)), "the candidate's log is behind");
+    assert_eq!(m.role(), (RoleName::Unattached, 2, None), "the higher epoch is adopted");
     assert!(m.granted(VoteRequest { last_epoch: 1, last_offset: 1, ..vote(2, 12, false) }));
     assert_eq!(m.begin_quorum_epoch(2, 12), RaftError::None);
     let ahead = |pre_vote| VoteRequest { last_epoch: 1, last_offset: 5, ..vote(2, 13, pre_vote) };
-    assert!(m.granted(ahead(true)), "not heard yet");
+    assert!(m.granted(ahead(true)), "no successful fetch yet");
     let sent_request = m.raft.fetch_request(1 << 20, 500);
     let empty = FetchedData { high_watermark: -1, ..FetchedData::default() };
     let response = raft_response(RaftError::None, 2, Some(12), ResponseBody::Fetch(empty));
@@ -161,16 +161,16 @@ fn votes_are_rejected_for_a_stale_log_or_a_live_leader() {
 }
 
 #[test]
-fn commit_requires_a_majority_in_the_current_epoch() {
+fn commit_requires_a_majority_of_voters() {
     let mut m = member(11, &[11, 12, 13]);
     m.win_election();
     m.append();
     assert_eq!(m.raft.high_watermark(), -1);
-    assert!(matches!(m.fetch(1, 1), FetchAnswer::Wait), "an observer counts for nothing");
+    assert!(matches!(m.fetch(1, 1), FetchAnswer::Wait), "an observer's fetch commits nothing");
     assert_eq!(m.raft.high_watermark(), -1);
     assert!(matches!(m.fetch(12, 0), FetchAnswer::Now(_)));
     assert_eq!(m.raft.high_watermark(), -1, "offset 0 acknowledges nothing");
-    assert!(matches!(m.fetch(12, 1), FetchAnswer::Now(_)), "the new high watermark is news");
+    assert!(matches!(m.fetch(12, 1), FetchAnswer::Now(_)), "a new high watermark completes the fetch");
     assert_eq!(m.raft.high_watermark(), 1);
     assert!(matches!(m.fetch(13, 1), FetchAnswer::Wait));
     let FetchAnswer::Now(RaftResponse { body: ResponseBody::Fetch(data), .. }) = m.fetch(13, 9) else { panic!() };
@@ -219,12 +219,12 @@ fn later_successors_back_off_up_to_the_configured_maximum() {
 }
 
 #[test]
-fn an_observer_only_follows() {
+fn observer_discovers_the_leader_and_does_not_vote() {
     let mut m = member(1, &[11]);
     assert_eq!((m.raft.role_name(), m.raft.next_wakeup()), (RoleName::Observer, None));
     let requests = m.raft.poll_requests(|_| true, || false);
     assert!(matches!(&requests[..], [(11, RaftRequest::Fetch(_))]));
-    assert!(m.raft.poll_requests(|_| true, || true).is_empty(), "one question at a time");
+    assert!(m.raft.poll_requests(|_| true, || true).is_empty(), "one discovery fetch at a time");
     let sent_request = m.raft.fetch_request(1 << 20, 500);
     let response =
         raft_response(RaftError::FencedLeaderEpoch, 5, Some(11), ResponseBody::Fetch(FetchedData::default()));

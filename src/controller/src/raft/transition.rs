@@ -46,7 +46,7 @@ impl Raft {
     }
 
     fn advance_epoch(&mut self, epoch: i32) {
-        assert!(epoch >= self.epoch, "the epoch never falls");
+        assert!(epoch >= self.epoch, "the epoch must not decrease");
         if epoch > self.epoch {
             self.epoch = epoch;
             self.voted_id = None;
@@ -69,7 +69,7 @@ impl Raft {
     /// Persists a vote for another node in the current epoch.
     pub(super) fn vote_for(&mut self, disk: &mut Disk, candidate: i32) -> RaftResult<()> {
         let can_vote = self.voted_id.is_none_or(|voted| voted == candidate);
-        assert!(can_vote || mutation::is(Mutation::VotesTwice), "one vote an epoch");
+        assert!(can_vote || mutation::is(Mutation::VotesTwice), "already voted in this epoch");
         self.voted_id = Some(candidate);
         self.save(disk)
     }
@@ -156,8 +156,8 @@ impl Raft {
         self.save(disk)
     }
 
-    /// How long a leader waits for fetches from a majority before it resigns (`LeaderState.CHECK_QUORUM_TIMEOUT_FACTOR` is
-    /// 1.5).
+    /// The check quorum timeout, which is 1.5 times the fetch timeout (`LeaderState.CHECK_QUORUM_TIMEOUT_FACTOR`). A leader
+    /// resigns if a majority does not fetch within it.
     pub(super) fn check_quorum_ms(&self) -> u64 {
         self.config.fetch_timeout_ms * 3 / 2
     }
@@ -180,7 +180,7 @@ impl Raft {
         others
     }
 
-    /// Resigns if this node is the leader, for a graceful shutdown or after an active controller failure.
+    /// Resigns if this node is the leader, as in a graceful shutdown.
     pub fn resign(&mut self, now: Time) {
         if matches!(self.role, Role::Leader(_)) {
             self.become_resigned(now);

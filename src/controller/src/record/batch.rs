@@ -1,6 +1,6 @@
-//! Batches of the metadata log: metadata records, or the one control record that opens a leader's epoch.
+//! Encodes and decodes the metadata log's record batches and control batches.
 //!
-//! Batches are uncompressed, use `CreateTime`, and carry the epoch of the leader that wrote them.
+//! Batches are written uncompressed, with `CreateTime` timestamps and the leader's epoch.
 
 use super::fields::{MetadataRecordError, Reader, TaggedFields, put_array, put_tagged};
 use super::{MetadataRecord, MetadataRecordError as Error};
@@ -10,9 +10,9 @@ use ottla_records::{Batch, BatchBuilder, Compression, ControlType, Limits, Times
 /// `LeaderChangeMessage` (version 0): the first record of every leader's epoch.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LeaderChange {
-    /// The new leader.
+    /// The new leader's node ID.
     pub leader_id: i32,
-    /// All voters.
+    /// The node IDs of all voters.
     pub voters: Vec<i32>,
     /// The voters that elected the leader.
     pub granting_voters: Vec<i32>,
@@ -33,7 +33,7 @@ pub enum BatchContent {
     OtherControl,
 }
 
-/// A batch of metadata records. `timestamp` in milliseconds since 1970.
+/// Encodes a batch of metadata records. `timestamp` is in Unix milliseconds.
 pub fn records_batch(records: &[MetadataRecord], base_offset: i64, leader_epoch: i32, timestamp: i64) -> Bytes {
     let mut builder = BatchBuilder::new(Compression::None, None, TimestampType::CreateTime);
     for record in records {
@@ -42,7 +42,7 @@ pub fn records_batch(records: &[MetadataRecord], base_offset: i64, leader_epoch:
     builder.build(base_offset, leader_epoch)
 }
 
-/// The control batch that opens an epoch. `timestamp` in milliseconds since 1970.
+/// Encodes the control batch that starts a leader epoch. `timestamp` is in Unix milliseconds.
 pub fn leader_change_batch(change: &LeaderChange, base_offset: i64, leader_epoch: i32, timestamp: i64) -> Bytes {
     let mut value = Vec::new();
     value.put_i16(0);

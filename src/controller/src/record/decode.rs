@@ -1,4 +1,4 @@
-//! Decodes metadata records, in every version that Kafka 4.3 can read.
+//! Decodes the record types in [`MetadataRecord`], up to their Kafka 4.3 versions.
 //!
 //! Malformed input, including trailing bytes, returns an error and never panics.
 
@@ -61,7 +61,7 @@ fn body(input: &mut Reader<'_>, api_key: u32, version: u32) -> DecodeResult<Meta
     })
 }
 
-/// The types without tagged fields of their own.
+/// Decodes a record whose type defines no tagged fields.
 fn untagged_record(input: &mut Reader<'_>, api_key: u32) -> DecodeResult<MetadataRecord> {
     Ok(match api_key {
         1 => MetadataRecord::UnregisterBroker(UnregisterBroker { broker_id: input.i32()?, broker_epoch: input.i64()? }),

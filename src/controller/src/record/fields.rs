@@ -10,13 +10,13 @@ use uuid::Uuid;
 /// An error decoding a metadata record (`MetadataParseException`).
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum MetadataRecordError {
-    /// Fewer bytes than the record declares.
+    /// The input ends before the record is complete.
     #[error("truncated metadata record")]
     Truncated,
-    /// A varint longer than five bytes.
+    /// A varint is longer than five bytes.
     #[error("varint is too long")]
     VarintTooLong,
-    /// Only frame version 1 is known.
+    /// The frame version is not 1.
     #[error("unknown frame version {0}")]
     FrameVersion(u32),
     /// An unknown record type.
@@ -27,13 +27,13 @@ pub enum MetadataRecordError {
     UnknownVersion {
         /// The record's type.
         api_key: u32,
-        /// Its version.
+        /// The record's version.
         version: u32,
     },
     /// A null in a non-nullable field.
     #[error("unexpected null in field {0}")]
     UnexpectedNull(&'static str),
-    /// Text that is not UTF-8.
+    /// A string field is not valid UTF-8.
     #[error("field {0} is not UTF-8")]
     NotUtf8(&'static str),
     /// Extra bytes after the last field.
@@ -47,7 +47,7 @@ pub enum MetadataRecordError {
     Snapshot(&'static str),
 }
 
-/// Tagged fields of one struct: (tag, bytes), written in the order of the tags.
+/// A struct's tagged fields as (tag, encoded value). Callers must list them in ascending tag order.
 pub(super) type TaggedFields = Vec<(u32, Vec<u8>)>;
 
 pub(super) fn put_string(out: &mut Vec<u8>, text: &str) {
@@ -95,7 +95,7 @@ pub(super) fn put_tagged(out: &mut Vec<u8>, tagged: TaggedFields) {
     }
 }
 
-/// The bytes that `put` writes, for a tagged field.
+/// Encodes a tagged field's value by calling `put` on a new buffer.
 pub(super) fn field(put: impl FnOnce(&mut Vec<u8>)) -> Vec<u8> {
     let mut out = Vec::new();
     put(&mut out);

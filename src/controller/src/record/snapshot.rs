@@ -7,7 +7,7 @@ use super::{MetadataRecord, MetadataRecordError};
 use bytes::{BufMut, Bytes, BytesMut};
 use ottla_records::{BatchBuilder, Batches, Compression, ControlType, RecordError, TimestampType};
 
-/// Records in one batch of a snapshot (`RaftSnapshotWriter.batchSize`).
+/// The maximum number of records in a snapshot batch (`RaftSnapshotWriter.batchSize`).
 const RECORDS_PER_BATCH: usize = 1024;
 
 /// The contents of a snapshot.
@@ -66,7 +66,7 @@ pub fn read_snapshot(file: Bytes) -> Result<SnapshotContent, MetadataRecordError
                 content.records.extend(records.into_iter().map(|(_, record)| record));
             }
             BatchContent::SnapshotFooter if has_header => has_footer = true,
-            // KRaft version and voter set records, which a static quorum does not use.
+            // Skip other control records, such as the KRaft version and voter set, which a static quorum does not use.
             BatchContent::OtherControl if has_header => {}
             _ => return Err(MetadataRecordError::Snapshot("a batch where it does not belong")),
         }

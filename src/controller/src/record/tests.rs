@@ -78,7 +78,7 @@ fn level(name: &str, feature_level: i16) -> MetadataRecord {
     MetadataRecord::FeatureLevel(FeatureLevel { name: name.into(), feature_level })
 }
 
-/// (records, size of their batch in the recording of Kafka 4.3.1).
+/// Sample record batches, each with its size in bytes as recorded from Kafka 4.3.1.
 fn recorded() -> Vec<(Vec<MetadataRecord>, usize)> {
     let bootstrap = vec![
         MetadataRecord::BeginTransaction { name: Some("Bootstrap records".into()) },
@@ -146,7 +146,7 @@ fn credential_sizes_match_kafka() {
 }
 
 #[test]
-fn batches_read_back() {
+fn batches_round_trip() {
     for (records, _) in recorded() {
         let batch = Batch::parse(records_batch(&records, 7, 3, 1000)).unwrap();
         assert_eq!((batch.header.base_offset, batch.header.partition_leader_epoch), (7, 3));
@@ -156,7 +156,7 @@ fn batches_read_back() {
 }
 
 #[test]
-fn leader_changes_are_control_batches_of_kafkas_size() {
+fn leader_change_batch_round_trips_and_matches_kafka_size() {
     let change = LeaderChange { leader_id: 11, voters: vec![11], granting_voters: vec![11] };
     let batch = Batch::parse(leader_change_batch(&change, 0, 1, 1000)).unwrap();
     assert_eq!(batch.bytes.len(), 91);

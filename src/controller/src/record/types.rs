@@ -1,14 +1,14 @@
 //! The records of the metadata log, as Kafka's schemas name them (`metadata/.../common/metadata/*.json`).
 //!
-//! Each type follows the latest version of its schema and uses Kafka's defaults.
+//! The number after each schema name is its record type ID.
 
 use uuid::Uuid;
 
 /// The directory ID of a replica that has no log directory yet (`DirectoryId.UNASSIGNED`).
 pub const UNASSIGNED_DIRECTORY: Uuid = Uuid::nil();
-/// "There is no leader" in records (`LeaderConstants.NO_LEADER`).
+/// The leader ID of a partition that has no leader (`LeaderConstants.NO_LEADER`).
 pub const NO_LEADER: i32 = -1;
-/// "The leader does not change" in a [`PartitionChange`] (`LeaderConstants.NO_LEADER_CHANGE`).
+/// The leader ID in a [`PartitionChange`] that leaves the leader unchanged (`LeaderConstants.NO_LEADER_CHANGE`).
 pub const NO_LEADER_CHANGE: i32 = -2;
 
 /// An address a broker or controller listens on.
@@ -20,70 +20,70 @@ pub struct Endpoint {
     pub host: String,
     /// TCP port.
     pub port: u16,
-    /// 0 is PLAINTEXT.
+    /// The security protocol ID, such as 0 for `PLAINTEXT`.
     pub security_protocol: i16,
 }
 
-/// Versions of a feature that a node supports.
+/// The range of feature levels that a node supports.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FeatureRange {
-    /// Such as `metadata.version`.
+    /// The feature name, such as `metadata.version`.
     pub name: String,
-    /// Lowest level.
+    /// The lowest supported level.
     pub min_supported_version: i16,
-    /// Highest level.
+    /// The highest supported level.
     pub max_supported_version: i16,
 }
 
 /// `RegisterBrokerRecord` (0): registers a broker.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RegisterBroker {
-    /// Node id.
+    /// The broker ID.
     pub broker_id: i32,
     /// A random ID generated when the process starts.
     pub incarnation_id: Uuid,
-    /// The broker epoch: the offset at which the registration was appended.
+    /// The broker epoch: a metadata log offset in KRaft mode, or a zxid in ZooKeeper mode.
     pub broker_epoch: i64,
     /// The advertised listeners.
     pub endpoints: Vec<Endpoint>,
     /// The supported feature levels.
     pub features: Vec<FeatureRange>,
-    /// Its rack.
+    /// The broker's rack (`broker.rack`).
     pub rack: Option<String>,
     /// Whether the broker is fenced. A new broker is fenced until its metadata catches up.
     pub fenced: bool,
     /// Whether the broker is in controlled shutdown.
     pub in_controlled_shutdown: bool,
-    /// Its log directories (KIP-858).
+    /// The IDs of the broker's log directories (KIP-858).
     pub log_dirs: Vec<Uuid>,
 }
 
-/// `UnregisterBrokerRecord` (1).
+/// `UnregisterBrokerRecord` (1): removes a broker's registration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UnregisterBroker {
-    /// Node id.
+    /// The broker ID.
     pub broker_id: i32,
     /// The broker epoch.
     pub broker_epoch: i64,
 }
 
-/// `TopicRecord` (2).
+/// `TopicRecord` (2): creates a topic.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Topic {
     /// The topic's name.
     pub name: String,
-    /// The topic's id (KIP-516).
+    /// The topic ID (KIP-516).
     pub topic_id: Uuid,
 }
 
-/// `PartitionRecord` (3).
+/// `PartitionRecord` (3): the full state of a partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Partition {
     /// The partition index.
     pub partition_id: i32,
-    /// The topic.
+    /// The topic ID.
     pub topic_id: Uuid,
-    /// Replicas, preferred leader first.
+    /// The assigned replicas. The first is the preferred leader.
     pub replicas: Vec<i32>,
     /// In-sync replicas.
     pub isr: Vec<i32>,
@@ -91,13 +91,13 @@ pub struct Partition {
     pub removing_replicas: Vec<i32>,
     /// Replicas that a reassignment adds.
     pub adding_replicas: Vec<i32>,
-    /// Leader, or [`NO_LEADER`].
+    /// The leader's broker ID, or [`NO_LEADER`].
     pub leader: i32,
-    /// 1 after an unclean election until the leader has recovered (KIP-704).
+    /// The leader recovery state: 1 (recovering) after an unclean election, and 0 once the leader has recovered (KIP-704).
     pub leader_recovery_state: i8,
-    /// Incremented by every change that sets the leader.
+    /// The leader epoch, incremented by every change that sets the leader.
     pub leader_epoch: i32,
-    /// Incremented by every change.
+    /// The partition epoch, incremented by every change.
     pub partition_epoch: i32,
     /// Log directory of each replica, in the order of `replicas`.
     pub directories: Vec<Uuid>,
@@ -107,43 +107,43 @@ pub struct Partition {
     pub last_known_elr: Vec<i32>,
 }
 
-/// `ConfigRecord` (4).
+/// `ConfigRecord` (4): sets or deletes a dynamic config.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Config {
-    /// 2 topic, 4 broker (`ConfigResource.Type`).
+    /// The resource type ID, such as 2 for a topic or 4 for a broker (`ConfigResource.Type`).
     pub resource_type: i8,
-    /// Topic name, node id, or empty for the cluster-wide default.
+    /// The resource name, such as a topic name or broker ID. It is empty for the cluster-wide broker default.
     pub resource_name: String,
-    /// Key.
+    /// The config name.
     pub name: String,
     /// The value, or `None` to delete the key.
     pub value: Option<String>,
 }
 
-/// `PartitionChangeRecord` (5). Fields that are `None` are unchanged.
+/// `PartitionChangeRecord` (5): updates a partition. Fields that are `None` are unchanged.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PartitionChange {
     /// The partition index.
     pub partition_id: i32,
-    /// The topic.
+    /// The topic ID.
     pub topic_id: Uuid,
-    /// New in-sync replicas.
+    /// The new ISR.
     pub isr: Option<Vec<i32>>,
-    /// New leader, [`NO_LEADER`] or [`NO_LEADER_CHANGE`]; naming the old leader bumps the leader epoch.
+    /// The new leader, [`NO_LEADER`] or [`NO_LEADER_CHANGE`]. Setting it to the current leader still bumps the leader epoch.
     pub leader: i32,
-    /// New replicas.
+    /// The new replica assignment.
     pub replicas: Option<Vec<i32>>,
-    /// New replicas to be removed.
+    /// The new list of replicas that a reassignment is removing.
     pub removing_replicas: Option<Vec<i32>>,
-    /// New replicas to be added.
+    /// The new list of replicas that a reassignment is adding.
     pub adding_replicas: Option<Vec<i32>>,
-    /// -1 no change, 0 recovered, 1 recovering.
+    /// The new leader recovery state: 0 for recovered, 1 for recovering, or -1 for no change.
     pub leader_recovery_state: i8,
-    /// New log directories.
+    /// The new log directory of each replica.
     pub directories: Option<Vec<Uuid>>,
-    /// New eligible leader replicas.
+    /// The new eligible leader replicas.
     pub eligible_leader_replicas: Option<Vec<i32>>,
-    /// New last known leader.
+    /// The new last known ELR, which holds the last known leader.
     pub last_known_elr: Option<Vec<i32>>,
 }
 
@@ -174,43 +174,43 @@ impl PartitionChange {
 /// `UserScramCredentialRecord` (11): a user's SCRAM credential.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UserScramCredential {
-    /// The user.
+    /// The user name.
     pub name: String,
-    /// 1 SCRAM-SHA-256, 2 SCRAM-SHA-512.
+    /// The SCRAM mechanism: 1 for SCRAM-SHA-256 or 2 for SCRAM-SHA-512.
     pub mechanism: i8,
     /// The salt generated by the client.
     pub salt: Vec<u8>,
-    /// `StoredKey` of RFC 5802.
+    /// The `StoredKey` defined in RFC 5802.
     pub stored_key: Vec<u8>,
-    /// `ServerKey` of RFC 5802.
+    /// The `ServerKey` defined in RFC 5802.
     pub server_key: Vec<u8>,
     /// The number of hash iterations.
     pub iterations: i32,
 }
 
-/// `FeatureLevelRecord` (12).
+/// `FeatureLevelRecord` (12): sets a feature's finalized level.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FeatureLevel {
-    /// Such as `metadata.version`.
+    /// The feature name, such as `metadata.version`.
     pub name: String,
-    /// 0 removes the feature.
+    /// The finalized level. Level 0 disables the feature.
     pub feature_level: i16,
 }
 
-/// `ClientQuotaRecord` (14). The value is the bit pattern of a double, so that no float is held here.
+/// `ClientQuotaRecord` (14): sets or removes a client quota.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClientQuota {
-    /// (entity type, entity name; none for the default entity).
+    /// The quota entity as (type, name) pairs. A name of `None` means the default entity.
     pub entity: Vec<(String, Option<String>)>,
-    /// Such as `producer_byte_rate`.
+    /// The quota key, such as `producer_byte_rate`.
     pub key: String,
-    /// IEEE 754 bits.
+    /// The quota value as `f64::to_bits`, so that the record can implement `Eq`.
     pub value_bits: u64,
     /// Whether to remove the quota.
     pub remove: bool,
 }
 
-/// `ProducerIdsRecord` (15).
+/// `ProducerIdsRecord` (15): allocates a block of producer IDs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ProducerIds {
     /// The broker that the block was allocated to.
@@ -221,31 +221,31 @@ pub struct ProducerIds {
     pub next_producer_id: i64,
 }
 
-/// `BrokerRegistrationChangeRecord` (17).
+/// `BrokerRegistrationChangeRecord` (17): updates a broker's registration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BrokerRegistrationChange {
-    /// Node id.
+    /// The broker ID.
     pub broker_id: i32,
     /// The broker epoch.
     pub broker_epoch: i64,
-    /// -1 unfenced, 0 no change, 1 fenced.
+    /// The fencing change: 1 to fence the broker, -1 to unfence it, or 0 for no change.
     pub fenced: i8,
-    /// 0 no change, 1 begins its controlled shutdown.
+    /// The shutdown change: 1 if the broker enters controlled shutdown, or 0 for no change.
     pub in_controlled_shutdown: i8,
-    /// New log directories; empty for no change.
+    /// The broker's online log directories, or empty for no change.
     pub log_dirs: Vec<Uuid>,
-    /// Log directories that take no new replicas (KIP-1066); none for no change.
+    /// The log directories that accept no new replicas (KIP-1066), or `None` for no change.
     pub cordoned_log_dirs: Option<Vec<Uuid>>,
 }
 
-/// `RegisterControllerRecord` (27).
+/// `RegisterControllerRecord` (27): registers a controller.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RegisterController {
-    /// Node id.
+    /// The controller's node ID.
     pub controller_id: i32,
     /// A random ID generated when the process starts.
     pub incarnation_id: Uuid,
-    /// Always false without ZooKeeper.
+    /// Whether the controller is ready for a migration from ZooKeeper. Ottla's controllers report `false`.
     pub zk_migration_ready: bool,
     /// The advertised listeners.
     pub endpoints: Vec<Endpoint>,
@@ -255,7 +255,7 @@ pub struct RegisterController {
 
 /// One record of the metadata log.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "each variant is the type of the same name")]
+#[allow(missing_docs, reason = "the wrapped types are documented")]
 pub enum MetadataRecord {
     RegisterBroker(RegisterBroker),
     UnregisterBroker(UnregisterBroker),
@@ -263,7 +263,7 @@ pub enum MetadataRecord {
     Partition(Partition),
     Config(Config),
     PartitionChange(PartitionChange),
-    /// `RemoveTopicRecord` (9).
+    /// `RemoveTopicRecord` (9): deletes a topic.
     RemoveTopic {
         topic_id: Uuid,
     },
@@ -274,7 +274,7 @@ pub enum MetadataRecord {
     BrokerRegistrationChange(BrokerRegistrationChange),
     /// `NoOpRecord` (20), written every `metadata.max.idle.interval.ms`.
     NoOp,
-    /// `RemoveUserScramCredentialRecord` (22).
+    /// `RemoveUserScramCredentialRecord` (22): deletes a SCRAM credential.
     RemoveUserScramCredential {
         name: String,
         mechanism: i8,
@@ -283,9 +283,9 @@ pub enum MetadataRecord {
     BeginTransaction {
         name: Option<String>,
     },
-    /// `EndTransactionRecord` (24).
+    /// `EndTransactionRecord` (24): commits a metadata transaction.
     EndTransaction,
-    /// `AbortTransactionRecord` (25).
+    /// `AbortTransactionRecord` (25): marks a metadata transaction as aborted.
     AbortTransaction {
         reason: Option<String>,
     },
@@ -297,7 +297,7 @@ pub enum MetadataRecord {
 }
 
 impl MetadataRecord {
-    /// The type's number (`MetadataRecordType`).
+    /// The record type ID (`MetadataRecordType`).
     pub fn api_key(&self) -> u32 {
         match self {
             MetadataRecord::RegisterBroker(_) => 0,
@@ -322,7 +322,7 @@ impl MetadataRecord {
         }
     }
 
-    /// The version Kafka 4.3 writes at metadata.version 4.3.
+    /// The schema version in which Kafka writes this record at `metadata.version` 4.3.
     pub fn version(&self) -> u32 {
         match self {
             MetadataRecord::RegisterBroker(_) => 4,

@@ -30,7 +30,7 @@ pub fn write_fetch_request(
     out.put_slice(client_id.as_bytes());
     out.put_u8(0);
     out.put_i32(i32::try_from(request.max_wait_ms).ok()?);
-    // No isolation level, no session.
+    // `min_bytes` and `max_bytes`, then isolation level 0 and the session ID and epoch of a sessionless fetch.
     out.put_i32(MIN_BYTES);
     out.put_i32(i32::try_from(request.max_bytes).ok()?);
     out.put_i8(0);
@@ -66,7 +66,7 @@ pub fn write_fetch_request(
     Some(out.freeze())
 }
 
-/// `min_bytes` of every fetch of the metadata log.
+/// The `min_bytes` value in metadata Fetch requests.
 const MIN_BYTES: i32 = 0;
 
 /// Writes the length prefix of a compact array with one element.
@@ -115,7 +115,8 @@ pub fn read_fetch_request(frame: &[u8], cluster_id: &str) -> Option<(i32, FetchR
     Some((correlation_id, request, directory_id))
 }
 
-/// Encodes a Fetch response. Returns `None` if it has an error, a diverging epoch, a snapshot ID or no leader.
+/// Encodes a Fetch response. Returns `None` if the general codec is needed, such as for another API, an error, a diverging
+/// epoch, a snapshot ID or an unknown leader.
 pub fn write_fetch_response(correlation_id: i32, response: &RaftResponse, voters: &EndpointTable) -> Option<Bytes> {
     let ResponseBody::Fetch(data) = &response.body else { return None };
     let leader_id = response.leader_id?;

@@ -13,7 +13,7 @@ const BACKOFF_MIN_MS: u64 = 20;
 /// The maximum retry backoff, in milliseconds.
 const BACKOFF_MAX_MS: u64 = 500;
 
-/// Whether a peer can take a request.
+/// A peer's readiness for a new request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PeerState {
     /// A request can be sent.
@@ -36,7 +36,7 @@ pub enum PeerResponse {
 /// The outcome of a request. `T` is the caller's context for it.
 #[derive(Clone, Debug)]
 pub struct Completion<T> {
-    /// The peer.
+    /// The peer's node ID.
     pub from: i32,
     /// The context passed when the request was sent.
     pub tag: T,
@@ -77,12 +77,12 @@ struct Peer<T> {
     failures: u32,
 }
 
-/// Connections to nodes by id.
+/// The outbound connections to a fixed set of nodes.
 #[derive(Clone, Debug)]
 pub struct Peers<T> {
     client_id: String,
     timeout_ms: u64,
-    /// There are few peers, so a linear search is faster than a map.
+    /// The state of each peer. There are few, so a linear search is faster than a map.
     peers: Vec<Peer<T>>,
     next_correlation_id: i32,
 }
@@ -106,7 +106,7 @@ impl<T> Peers<T> {
         self.peers.iter_mut().find(|peer| peer.id == id)
     }
 
-    /// Whether a peer can take a request at `now`.
+    /// The state of peer `id` at `now`.
     pub fn state(&self, id: i32, now: Time) -> PeerState {
         match self.peers.iter().find(|peer| peer.id == id) {
             Some(peer) if peer.in_flight.is_some() => PeerState::Busy,
@@ -128,12 +128,12 @@ impl<T> Peers<T> {
         let correlation_id = self.next_correlation_id;
         let frame = match encode_request(version, correlation_id, Some(&self.client_id), body) {
             Ok(frame) => frame,
-            Err(error) => panic!("a request of our own that can't be written: {error}"),
+            Err(error) => panic!("failed to encode an outbound request: {error}"),
         };
         self.send_frame(cx, id, (request_api_key(body), version), frame, tag, flush);
     }
 
-    /// The correlation id that the next request has to carry, and the client id.
+    /// The correlation ID and client ID for the next request's header.
     pub fn next_header(&self) -> (i32, &str) {
         (self.next_correlation_id, &self.client_id)
     }
@@ -152,7 +152,7 @@ impl<T> Peers<T> {
         self.next_correlation_id = correlation_id.wrapping_add(1) & i32::MAX;
         let deadline = cx.now().plus_millis(self.timeout_ms);
         let Some(peer) = self.peer(id) else { return };
-        assert!(peer.in_flight.is_none(), "one request at a time");
+        assert!(peer.in_flight.is_none(), "a request is already in flight");
         peer.retry_at = None;
         let unsent = match peer.connection {
             Some(connection) if peer.connected => {
@@ -240,7 +240,7 @@ impl<T> Peers<T> {
         }
     }
 
-    /// Pauses requests to a peer for the longest backoff, after an error that a quick retry cannot fix.
+    /// Pauses requests to a peer for the maximum backoff, after an error that a quick retry cannot fix.
     pub fn back_off_longest(&mut self, now: Time, id: i32) {
         if let Some(peer) = self.peer(id) {
             peer.retry_at = Some(now.plus_millis(BACKOFF_MAX_MS));

@@ -14,11 +14,11 @@ pub struct InboundRaftRequest {
     pub request: RaftRequest,
     /// The sender's cluster ID.
     pub cluster_id: Option<String>,
-    /// The log directory of the replica that fetches.
+    /// The fetching replica's log directory ID. It is nil for requests other than Fetch and FetchSnapshot.
     pub directory_id: Uuid,
 }
 
-/// The version in which a Raft request is sent.
+/// The API version used to send a Raft request.
 pub fn raft_version(request: &RaftRequest) -> i16 {
     match request {
         RaftRequest::Vote(_) => 2,
@@ -91,7 +91,8 @@ fn to_wire_fetch(request: &FetchRequest, cluster_id: Option<StrBytes>, directory
         .with_topics(vec![topic])
 }
 
-/// Converts a Kafka request to a Raft request. Returns `None` unless it names exactly the metadata partition.
+/// Converts a Kafka request to a Raft request. Returns `None` if it is not a Raft API or does not name exactly the metadata
+/// partition.
 pub fn raft_request_from(request: &RequestKind) -> Option<InboundRaftRequest> {
     match request {
         RequestKind::Vote(request) => {

@@ -9,7 +9,7 @@ use ottla_wire::messages::{
 };
 use ottla_wire::{BrokerId, ErrorCode, ResponseKind, str_bytes, topic_name};
 
-/// Ports of the voters by node id; all listen on `localhost`.
+/// The node ID and port of each voter. Voters listen on `localhost`.
 pub type EndpointTable = [(i32, u16)];
 
 fn to_error_code(error: RaftError) -> i16 {
@@ -115,7 +115,8 @@ fn fetch_partition(data: &FetchedData, code: i16, leader_id: BrokerId, epoch: i3
     partition
 }
 
-/// Converts a Kafka response to a Raft response. Returns `None` if it has neither a partition nor a top-level error.
+/// Converts a Kafka response to a Raft response. Returns `None` if it is not a Raft API, or has neither a partition nor a
+/// top-level error.
 pub fn raft_response_from(response: ResponseKind) -> Option<RaftResponse> {
     match response {
         ResponseKind::Vote(response) => {

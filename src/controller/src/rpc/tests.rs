@@ -93,7 +93,7 @@ fn request_for_another_topic_is_rejected() {
 
 #[test]
 fn fast_path_requests_match_the_general_codec() {
-    let RaftRequest::Fetch(template) = requests().pop().unwrap() else { panic!("the last one is a fetch") };
+    let RaftRequest::Fetch(template) = requests().pop().unwrap() else { panic!("expected a Fetch request") };
     for (high_watermark, directory) in [(5, METADATA_TOPIC_ID), (-1, Uuid::nil()), (i64::MAX, Uuid::from_u128(7))] {
         let request = FetchRequest { high_watermark, ..template };
         let kind = raft_request_kind(&RaftRequest::Fetch(request), 11, "cluster", directory);

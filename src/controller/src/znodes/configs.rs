@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 /// The name of the default entity.
 const DEFAULT: &str = "<default>";
 
-/// Settings by name.
+/// Config values, keyed by name.
 type Settings = BTreeMap<String, String>;
 
 /// An entity with configs in ZooKeeper.
@@ -117,7 +117,7 @@ pub fn config_json(settings: &Settings) -> String {
     object(&[("version", "1".to_owned()), ("config", format!("{{{}}}", settings.join(",")))])
 }
 
-/// The records that bring `image` in line with a config znode. `data` is `None` if the znode does not exist.
+/// The records that update `image` to match a config znode. `data` is `None` if the znode does not exist.
 pub fn config_records(image: &MetadataImage, entity: &Entity, data: Option<&[u8]>) -> Vec<MetadataRecord> {
     let node = data.and_then(|data| serde_json::from_slice::<serde_json::Value>(data).ok()).unwrap_or_default();
     let pairs = node["config"].as_object().into_iter().flatten();

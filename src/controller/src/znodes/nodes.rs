@@ -10,7 +10,7 @@ use ottla_wire::{
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-/// Replicas by partition.
+/// Replica lists, keyed by partition index.
 pub(super) type Replicas = BTreeMap<i32, Vec<i32>>;
 
 /// Formats a JSON object with the fields in the given order.
@@ -50,7 +50,7 @@ fn replicas_json(replicas: &Replicas) -> String {
 pub struct BrokerNode {
     /// The advertised listeners.
     pub endpoints: Vec<Endpoint>,
-    /// Its rack.
+    /// The broker's rack (`broker.rack`).
     pub rack: Option<String>,
 }
 
@@ -170,15 +170,15 @@ impl TopicNode {
 /// A partition's state, in `/brokers/topics/TOPIC/partitions/N/state`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PartitionNode {
-    /// Epoch of the controller that wrote it.
+    /// The epoch of the controller that wrote the znode.
     pub controller_epoch: i32,
-    /// Leader, -1 for none.
+    /// The leader's broker ID, or -1 if there is no leader.
     pub leader: i32,
     /// The leader epoch.
     pub leader_epoch: i32,
     /// In-sync replicas.
     pub isr: Vec<i32>,
-    /// 1 after an unclean election until the leader has recovered.
+    /// The leader recovery state: 1 (recovering) after an unclean election, and 0 once the leader has recovered.
     pub leader_recovery_state: i8,
 }
 
@@ -247,7 +247,7 @@ pub fn cluster_json(id: &str) -> String {
     format!("{{\"version\":\"1\",\"id\":{}}}", quoted(id))
 }
 
-/// Reads the cluster's id.
+/// Parses the cluster ID from `/cluster/id`.
 pub fn cluster_id(data: &[u8]) -> Option<String> {
     parse(data)?["id"].as_str().map(str::to_owned)
 }

@@ -16,9 +16,9 @@ pub const REASSIGNMENT: &str = "/admin/reassign_partitions";
 pub const PREFERRED_ELECTION: &str = "/admin/preferred_replica_election";
 /// The parent of the sequential config change notifications.
 pub const CONFIG_CHANGES: &str = "/config/changes";
-/// The cluster's id.
+/// The znode that stores the cluster ID.
 pub const CLUSTER_ID: &str = "/cluster/id";
-/// Features of the cluster.
+/// The znode that stores the finalized features.
 pub const FEATURE: &str = "/feature";
 /// The most recently allocated block of producer IDs.
 pub const PRODUCER_IDS: &str = "/latest_producer_id_block";

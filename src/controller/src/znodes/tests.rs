@@ -12,7 +12,7 @@ const CONFIG: &str =
     r#"{"version":1,"config":{"cleanup.policy":"delete","max.message.bytes":"2000000","retention.ms":"86400000"}}"#;
 
 #[test]
-fn nodes_are_written_as_kafka_writes_them() {
+fn znode_json_matches_kafka() {
     let endpoint = Endpoint { name: "PLAINTEXT".into(), host: "localhost".into(), port: 9092, security_protocol: 0 };
     let broker = BrokerNode { endpoints: vec![endpoint], rack: None };
     assert_eq!(broker.to_json(1_798_082_099_014), BROKER);

@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// A ZooKeeper write operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the fields are named for what they are")]
+#[allow(missing_docs, reason = "the field names are self-explanatory")]
 pub enum Write {
     /// Creates a znode that must not exist yet.
     Create { path: String, data: Option<String> },
@@ -126,7 +126,7 @@ pub fn decided(image: &MetadataImage, controller_epoch: i32, records: &[Metadata
     parents.into_values().chain(nodes).chain(topics).chain(states).chain(deletions).collect()
 }
 
-/// Deletes all of a topic's znodes, children first.
+/// The writes that delete all of a topic's znodes, children first.
 fn topic_deletion_writes(topic: &TopicImage) -> Vec<Write> {
     let path = topic_path(&topic.name);
     let mut deleted = Vec::new();

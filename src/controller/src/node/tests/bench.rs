@@ -6,7 +6,7 @@ use crate::view::{ControllerView, RoleName};
 use ottla_world::{Fault, HostId, Pid, Process, Signal, SpawnSpec, Stdio, TraceEvent, World, WorldConfig};
 use std::collections::BTreeMap;
 
-/// Controllers 11, 12, … on hosts of their own.
+/// A quorum of controllers with node IDs from 11, each on its own host.
 #[derive(Clone, Debug)]
 pub(crate) struct TestBench {
     pub(crate) world: World,
@@ -141,7 +141,7 @@ impl TestBench {
         let start = self.world.now();
         let end = start.plus_millis(30_000);
         while !condition(self) {
-            assert!(self.world.step(end), "never: {description}\n{:#?}\n{}", self.summary(), self.notes.join("\n"));
+            assert!(self.world.step(end), "timeout: {description}\n{:#?}\n{}", self.summary(), self.notes.join("\n"));
             self.check_invariants();
         }
         self.world.now().millis_since(start)
@@ -168,8 +168,8 @@ impl TestBench {
                 assert_eq!(first, id, "two leaders in epoch {}\n{}", view.epoch, self.notes.join("\n"));
             }
             let previous = self.watermarks.entry(self.pids[&id]).or_insert(-1);
-            assert!(view.high_watermark >= *previous, "the high watermark of {id} went back");
-            assert!(view.high_watermark <= view.log_end_offset, "{id} knows more committed than it has");
+            assert!(view.high_watermark >= *previous, "the high watermark of {id} decreased");
+            assert!(view.high_watermark <= view.log_end_offset, "high watermark of {id} is past its log end");
             *previous = view.high_watermark;
         }
     }

@@ -17,13 +17,13 @@ use std::any::Any;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 
-/// API and version of a request, and of the one in its envelope.
+/// The API key and version of a request and, for an Envelope, those of the inner request.
 type InFlightRequest = (ApiKey, i16, Option<(ApiKey, i16)>);
 
 #[derive(Debug, Default)]
 pub(crate) struct Commands {
     pub(crate) want_shut_down: bool,
-    /// (version, request, in an envelope): sent at the next wake-up.
+    /// Requests to send with the next heartbeat, as (version, request, whether to wrap it in an envelope).
     outbox: Vec<(i16, RequestKind, bool)>,
 }
 
@@ -33,7 +33,7 @@ pub(crate) struct TestBroker {
     voters: Vec<(i32, u16)>,
     directory_id: Uuid,
     settings: BTreeMap<String, String>,
-    /// The epoch of its last clean stop.
+    /// The broker epoch before a clean shutdown, or -1.
     previous_epoch: i64,
     incarnation_id: Uuid,
     observer: Option<MetadataObserver>,
@@ -218,7 +218,7 @@ impl Process for TestBroker {
     }
 }
 
-/// A controller test harness with brokers 1, 2, ….
+/// A test cluster of controllers and brokers. Broker IDs start at 1.
 #[derive(Clone, Debug)]
 pub(crate) struct Cluster {
     pub(crate) bench: TestBench,
@@ -284,7 +284,7 @@ impl Cluster {
         while !condition(self) {
             self.bench.run(10);
             let elapsed_ms = self.bench.world.now().millis_since(start);
-            assert!(elapsed_ms < 30_000, "never: {description}\n{}", self.bench.notes.join("\n"));
+            assert!(elapsed_ms < 30_000, "timeout: {description}\n{}", self.bench.notes.join("\n"));
         }
         self.bench.world.now().millis_since(start)
     }
@@ -293,7 +293,7 @@ impl Cluster {
     pub(crate) fn send_request(&mut self, version: i16, request: RequestKind, envelope: bool) -> ResponseKind {
         let before = self.broker(1).responses.len();
         self.broker(1).commands.lock().unwrap().outbox.push((version, request, envelope));
-        self.wait_until("an answer", |c| c.broker(1).responses.len() > before);
+        self.wait_until("a response", |c| c.broker(1).responses.len() > before);
         self.broker(1).responses[before].clone()
     }
 

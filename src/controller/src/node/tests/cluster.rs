@@ -31,11 +31,11 @@ fn assigned_topic(name: &str, assignments: &[&[i32]], configs: &[(&str, &str)]) 
         .with_configs(configs.iter().map(config).collect())
 }
 
-/// Creates topics; each result as `code message`.
+/// Creates topics and returns each result as the error name followed by the message, if any.
 fn create(cluster: &mut Cluster, topics: Vec<CreatableTopic>) -> Vec<String> {
     let request = CreateTopicsRequest::default().with_topics(topics).with_timeout_ms(1000);
     let ResponseKind::CreateTopics(response) = cluster.send_request(7, request.into(), true) else {
-        panic!("another answer")
+        panic!("wrong response")
     };
     let text = |result: &ottla_wire::messages::create_topics_response::CreatableTopicResult| {
         let name = ErrorCode::from_code(result.error_code).name();
@@ -52,7 +52,7 @@ fn elect(cluster: &mut Cluster, election_type: i8, topic: &str, partition: i32) 
     let topics = vec![TopicPartitions::default().with_topic(topic_name(topic)).with_partitions(vec![partition])];
     let request = ElectLeadersRequest::default().with_election_type(election_type).with_topic_partitions(Some(topics));
     let ResponseKind::ElectLeaders(response) = cluster.send_request(2, request.into(), true) else {
-        panic!("another answer")
+        panic!("wrong response")
     };
     let result = &response.replica_election_results[0].partition_result[0];
     ErrorCode::from_code(result.error_code).name().to_owned()
@@ -69,7 +69,7 @@ fn set_config(cluster: &mut Cluster, resource: &ConfigResource, key: &str, value
         .with_configs(vec![config]);
     let request = IncrementalAlterConfigsRequest::default().with_resources(vec![resource]);
     let reply = cluster.send_request(1, request.into(), true);
-    let ResponseKind::IncrementalAlterConfigs(response) = reply else { panic!("another answer") };
+    let ResponseKind::IncrementalAlterConfigs(response) = reply else { panic!("wrong response") };
     response.responses[0].error_message.as_ref().map_or("ok".to_owned(), |message| message.to_string())
 }
 
@@ -88,7 +88,7 @@ fn alter_isr(cluster: &mut Cluster, topic: &str, isr: &[i32]) -> ErrorCode {
         .with_broker_epoch(image.broker(partition.leader).map_or(-1, |broker| broker.epoch))
         .with_topics(vec![topic]);
     let ResponseKind::AlterPartition(response) = cluster.send_request(3, request.into(), false) else {
-        panic!("another")
+        panic!("wrong response")
     };
     ErrorCode::from_code(response.topics[0].partitions[0].error_code)
 }
@@ -140,7 +140,7 @@ fn create_partitions_and_delete_topics() {
             partitions_request::CreatePartitionsRequest::default().with_topics(vec![topic.with_assignments(None)]);
         let request = request.with_timeout_ms(1000);
         let ResponseKind::CreatePartitions(r) = c.send_request(3, request.into(), true) else {
-            panic!("another answer")
+            panic!("wrong response")
         };
         r.results[0].error_message.as_ref().map_or("ok".to_owned(), |message| message.to_string())
     };
@@ -154,7 +154,7 @@ fn create_partitions_and_delete_topics() {
     let names = vec![topic_name("orders"), topic_name("nope")];
     let request = DeleteTopicsRequest::default().with_topic_names(names).with_timeout_ms(1000);
     let ResponseKind::DeleteTopics(response) = c.send_request(5, request.into(), true) else {
-        panic!("another answer")
+        panic!("wrong response")
     };
     let codes: Vec<i16> = response.responses.iter().map(|result| result.error_code).collect();
     assert_eq!(codes, [0, ErrorCode::UnknownTopicOrPartition.code()]);
@@ -162,13 +162,13 @@ fn create_partitions_and_delete_topics() {
 }
 
 #[test]
-fn a_dead_broker_is_fenced_after_its_session_and_isr_keeps_its_order() {
+fn session_timeout_fences_broker_and_preserves_isr_order() {
     let mut c = Cluster::new(1, 3);
     assert_eq!(create_one(&mut c, assigned_topic("t", &[&[2, 3, 1]], &[])), "NONE");
     assert_eq!(c.describe_partition("t", 0), "Leader: 2 Isr: 2,3,1 Elr:  LastKnownElr: ");
     c.kill(2);
-    let took = c.wait_until("fenced", |c| !c.image().is_alive(2));
-    assert!((8000..9300).contains(&took), "{took} ms");
+    let elapsed_ms = c.wait_until("fenced", |c| !c.image().is_alive(2));
+    assert!((8000..9300).contains(&elapsed_ms), "{elapsed_ms} ms");
     assert_eq!(c.describe_partition("t", 0), "Leader: 3 Isr: 3,1 Elr:  LastKnownElr: ");
     c.start(2, -1);
     c.wait_until("back", |c| c.image().is_alive(2));
@@ -185,15 +185,15 @@ fn controlled_shutdown_moves_leaders_and_completes() {
     let mut c = Cluster::new(1, 3);
     create_one(&mut c, assigned_topic("t", &[&[1, 2], &[2, 1]], &[]));
     c.shut_down(2);
-    let took = c.wait_until("moved", |c| c.describe_partition("t", 1).starts_with("Leader: 1 "));
-    assert!(took < 500, "{took} ms");
+    let elapsed_ms = c.wait_until("moved", |c| c.describe_partition("t", 1).starts_with("Leader: 1 "));
+    assert!(elapsed_ms < 500, "{elapsed_ms} ms");
     let can_shut_down = |c: &Cluster| c.broker(2).last_heartbeat.as_ref().is_some_and(|h| h.should_shut_down);
-    assert!(c.wait_until("may end", can_shut_down) < 1500);
+    assert!(c.wait_until("shutdown allowed", can_shut_down) < 1500);
     let epoch = c.broker(2).epoch.unwrap();
     c.kill(2);
     assert!(!c.image().is_alive(2));
     c.start(2, epoch);
-    assert!(c.wait_until("back", |c| c.image().is_alive(2)) < 2000, "no session stands in the way");
+    assert!(c.wait_until("back", |c| c.image().is_alive(2)) < 2000, "the old session must not block registration");
     assert_eq!(c.describe_partition("t", 1), "Leader: 1 Isr: 1 Elr:  LastKnownElr: ");
 }
 
@@ -281,26 +281,26 @@ fn isr_proposals_are_checked() {
     let mut c = Cluster::new(1, 3);
     create_one(&mut c, assigned_topic("t", &[&[1, 2, 3]], &[]));
     assert_eq!(alter_isr(&mut c, "t", &[2, 3]), ErrorCode::InvalidRequest, "without the leader");
-    assert_eq!(alter_isr(&mut c, "t", &[1, 9]), ErrorCode::InvalidRequest, "no replica");
+    assert_eq!(alter_isr(&mut c, "t", &[1, 9]), ErrorCode::InvalidRequest, "not a replica");
     c.kill(3);
     c.wait_until("fenced", |c| !c.image().is_alive(3));
     assert_eq!(alter_isr(&mut c, "t", &[1, 2, 3]), ErrorCode::IneligibleReplica);
 }
 
 #[test]
-fn producer_ids_come_in_blocks() {
+fn producer_ids_are_allocated_in_blocks() {
     let mut c = Cluster::new(1, 1);
     for first in [0, 1000] {
         let epoch = c.broker(1).epoch.unwrap();
         let request = AllocateProducerIdsRequest::default().with_broker_id(BrokerId(1)).with_broker_epoch(epoch);
         let ResponseKind::AllocateProducerIds(r) = c.send_request(0, request.into(), false) else {
-            panic!("another answer")
+            panic!("wrong response")
         };
         assert_eq!((r.producer_id_start.0, r.producer_id_len), (first, 1000));
     }
     let request = AllocateProducerIdsRequest::default().with_broker_id(BrokerId(1)).with_broker_epoch(3);
     let ResponseKind::AllocateProducerIds(r) = c.send_request(0, request.into(), false) else {
-        panic!("another answer")
+        panic!("wrong response")
     };
     assert_eq!(r.error_code, ErrorCode::StaleBrokerEpoch.code());
 }
@@ -312,7 +312,7 @@ fn describe_quorum_and_unregister_broker() {
     let topic = ottla_wire::messages::describe_quorum_request::TopicData::default();
     let topic = topic.with_topic_name(topic_name("__cluster_metadata")).with_partitions(vec![partition]);
     let request = DescribeQuorumRequest::default().with_topics(vec![topic]);
-    let ResponseKind::DescribeQuorum(r) = c.send_request(2, request.into(), true) else { panic!("another answer") };
+    let ResponseKind::DescribeQuorum(r) = c.send_request(2, request.into(), true) else { panic!("wrong response") };
     let partition = &r.topics[0].partitions[0];
     let ids = |states: &[ottla_wire::messages::describe_quorum_response::ReplicaState]| {
         states.iter().map(|state| state.replica_id.0).collect::<Vec<_>>()
@@ -322,11 +322,11 @@ fn describe_quorum_and_unregister_broker() {
     c.kill(2);
     let request = UnregisterBrokerRequest::default().with_broker_id(BrokerId(2));
     let ResponseKind::UnregisterBroker(r) = c.send_request(0, request.clone().into(), true) else {
-        panic!("another answer")
+        panic!("wrong response")
     };
     assert_eq!(r.error_code, 0);
     assert!(c.image().broker(2).is_none());
-    let ResponseKind::UnregisterBroker(r) = c.send_request(0, request.into(), true) else { panic!("another answer") };
+    let ResponseKind::UnregisterBroker(r) = c.send_request(0, request.into(), true) else { panic!("wrong response") };
     assert_eq!(r.error_message.as_deref(), Some("Broker ID 2 is not currently registered"));
 }
 
@@ -336,11 +336,11 @@ fn a_controller_failover_keeps_brokers_and_topics() {
     create_one(&mut c, new_topic("orders", 3, 3));
     let old = c.bench.active().unwrap().node_id;
     c.bench.signal(old, ottla_world::Signal::Kill);
-    c.wait_until("another one", |c| c.bench.active().is_some_and(|a| a.node_id != old));
+    c.wait_until("new leader", |c| c.bench.active().is_some_and(|a| a.node_id != old));
     c.bench.run(12_000);
-    assert_eq!(c.image().alive_brokers().count(), 3, "nobody is fenced by mistake");
+    assert_eq!(c.image().alive_brokers().count(), 3, "failover must not fence brokers");
     assert_eq!(create_one(&mut c, new_topic("payments", 1, 3)), "NONE");
-    c.wait_until("brokers know", |c| (1..=3).all(|id| c.broker(id).image.topic("payments").is_some()));
+    c.wait_until("topic replicated", |c| (1..=3).all(|id| c.broker(id).image.topic("payments").is_some()));
     let offset = c.broker(1).image.offset();
     assert!(offset > 0 && c.image().offset() >= offset);
 }
@@ -379,7 +379,7 @@ fn feature_updates_are_limited_to_supported_levels() {
             .with_feature_updates(vec![key.with_upgrade_type(upgrade_type)])
             .with_validate_only(validate_only);
         let ResponseKind::UpdateFeatures(response) = c.send_request(1, request.into(), true) else {
-            panic!("another answer")
+            panic!("wrong response")
         };
         let text = response.error_message.map(|text| text.to_string()).unwrap_or_default();
         let level = c.image().features().get(name).copied().unwrap_or(0);

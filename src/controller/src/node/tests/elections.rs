@@ -5,10 +5,10 @@ use crate::view::RoleName;
 use ottla_world::{Rng, Signal};
 
 #[test]
-fn a_single_controller_leads_at_once_and_bootstraps() {
+fn single_controller_becomes_leader_and_bootstraps() {
     let mut bench = TestBench::new(1, 1);
-    let took = bench.wait_until("active", |b| b.active().is_some());
-    assert!(took < 20, "{took} ms");
+    let elapsed_ms = bench.wait_until("active", |b| b.active().is_some());
+    assert!(elapsed_ms < 20, "{elapsed_ms} ms");
     bench.run(1000);
     let view = bench.active().unwrap();
     assert_eq!((view.node_id, view.epoch, view.role), (11, 1, RoleName::Leader));
@@ -23,7 +23,7 @@ fn a_single_controller_leads_at_once_and_bootstraps() {
 }
 
 #[test]
-fn three_and_five_controllers_elect_one_and_all_register() {
+fn quorum_elects_a_leader_and_all_controllers_register() {
     for n in [3, 5] {
         for seed in 1..6 {
             let mut bench = TestBench::new(n, seed);
@@ -46,32 +46,32 @@ fn a_killed_leader_is_replaced_and_comes_back_as_follower() {
         bench.run(1000);
         let old = bench.active().unwrap();
         bench.signal(old.node_id, Signal::Kill);
-        let took = bench.wait_until("another one", |b| b.active().is_some_and(|a| a.node_id != old.node_id));
-        assert!((1000..10_000).contains(&took), "{took} ms");
+        let elapsed_ms = bench.wait_until("new leader", |b| b.active().is_some_and(|a| a.node_id != old.node_id));
+        assert!((1000..10_000).contains(&elapsed_ms), "{elapsed_ms} ms");
         let new = bench.active().unwrap();
         assert!(new.epoch > old.epoch && new.committed.offset() >= old.committed.offset());
         bench.start(old.node_id);
         let follows =
             |b: &TestBench| b.view(old.node_id).is_some_and(|v| v.role == RoleName::Follower && v.high_watermark > 0);
-        assert!(bench.wait_until("the old one follows", follows) < 2000);
+        assert!(bench.wait_until("old leader rejoins", follows) < 2000);
         bench.run(2000);
         bench.check_images();
     }
 }
 
 #[test]
-fn a_clean_stop_hands_over_at_once() {
+fn graceful_shutdown_transfers_leadership_quickly() {
     let mut bench = TestBench::new(3, 4);
     bench.wait_until("an active controller", TestBench::is_stable);
     bench.run(500);
     let old = bench.active().unwrap().node_id;
     bench.signal(old, Signal::Terminate);
-    let took = bench.wait_until("another one", |b| !b.is_alive(old) && b.active().is_some());
-    assert!(took < 600, "{took} ms");
+    let elapsed_ms = bench.wait_until("new leader", |b| !b.is_alive(old) && b.active().is_some());
+    assert!(elapsed_ms < 600, "{elapsed_ms} ms");
 }
 
 #[test]
-fn a_follower_that_stops_changes_nothing() {
+fn follower_restart_keeps_leader_and_epoch() {
     let mut bench = TestBench::new(3, 9);
     bench.wait_until("an active controller", TestBench::is_stable);
     bench.run(500);
@@ -80,7 +80,7 @@ fn a_follower_that_stops_changes_nothing() {
     bench.signal(follower, Signal::Kill);
     bench.run(8000);
     bench.start(follower);
-    bench.wait_until("it follows", TestBench::is_stable);
+    bench.wait_until("follower rejoins", TestBench::is_stable);
     bench.run(3000);
     let current = bench.active().unwrap();
     assert_eq!((current.node_id, current.epoch), (active.node_id, active.epoch), "{}", bench.notes.join("\n"));
@@ -98,7 +98,7 @@ fn no_leader_or_commits_without_a_majority() {
     let before = bench.view(active).unwrap().high_watermark;
     bench.run(5000);
     let view = bench.view(active).unwrap();
-    assert_ne!(view.role, RoleName::Leader, "it resigned");
+    assert_ne!(view.role, RoleName::Leader, "the leader must resign");
     assert_eq!(view.high_watermark, before);
     bench.start(others[0]);
     bench.wait_until("active again", |b| b.active().is_some());
@@ -113,16 +113,16 @@ fn a_paused_leader_is_replaced() {
     bench.run(500);
     let old = bench.active().unwrap();
     bench.signal(old.node_id, Signal::Stop);
-    bench.wait_until("another one", |b| b.views().iter().any(|v| v.active.is_some() && v.epoch > old.epoch));
+    bench.wait_until("new leader", |b| b.views().iter().any(|v| v.active.is_some() && v.epoch > old.epoch));
     bench.signal(old.node_id, Signal::Continue);
-    bench.wait_until("the old one follows", |b| b.view(old.node_id).is_some_and(|v| v.role == RoleName::Follower));
+    bench.wait_until("old leader rejoins", |b| b.view(old.node_id).is_some_and(|v| v.role == RoleName::Follower));
     bench.run(3000);
     assert!(bench.is_stable());
     bench.check_images();
 }
 
 #[test]
-fn a_leader_cut_off_from_the_others_resigns() {
+fn isolated_leader_resigns() {
     let mut bench = TestBench::new(3, 6);
     bench.wait_until("an active controller", TestBench::is_stable);
     bench.run(500);
@@ -133,7 +133,7 @@ fn a_leader_cut_off_from_the_others_resigns() {
     assert_ne!(bench.view(old.node_id).unwrap().role, RoleName::Leader);
     assert!(bench.active().is_some_and(|a| a.node_id != old.node_id));
     others.iter().for_each(|id| bench.set_link(old.node_id, *id, true));
-    bench.wait_until("all agree", TestBench::is_stable);
+    bench.wait_until("stable quorum", TestBench::is_stable);
     bench.run(2000);
     bench.check_images();
 }
@@ -155,7 +155,7 @@ fn committed_records_survive_a_full_power_loss() {
 }
 
 #[test]
-fn same_seed_same_run() {
+fn same_seed_gives_same_state_hash() {
     let hash = || {
         let mut bench = TestBench::new(3, 3);
         bench.run(5000);
@@ -191,7 +191,7 @@ fn quorum_converges_after_random_faults() {
             ids.iter().filter(|other| *other != id).for_each(|other| bench.set_link(*id, *other, true));
             if bench.is_alive(*id) { bench.signal(*id, Signal::Continue) } else { bench.power_on(*id) }
         }
-        bench.wait_until("peace", TestBench::is_stable);
+        bench.wait_until("stable quorum", TestBench::is_stable);
         bench.run(5000);
         assert!(bench.is_stable(), "seed {seed}");
         bench.check_images();

@@ -7,7 +7,7 @@ use ottla_wire::messages::create_topics_request::CreatableTopic;
 use ottla_wire::topic_name;
 use ottla_world::{Disk, Signal};
 
-/// Settings under which a log is a few kilobytes long, and grows fast.
+/// Settings that write to the metadata log frequently and retain only a few kilobytes of it.
 pub(super) const SHORT_RETENTION: &[(&str, &str)] = &[
     ("metadata.max.idle.interval.ms", "20"),
     ("metadata.log.max.record.bytes.between.snapshots", "2000"),
@@ -31,7 +31,7 @@ fn create(cluster: &mut Cluster, name: &str) {
     cluster.send_request(7, request.into(), true);
 }
 
-/// Whether all controllers and the given brokers have the same metadata.
+/// Whether the quorum is stable, and all controllers and the given brokers agree on the topics, brokers and features.
 fn has_converged(c: &Cluster, brokers: &[i32]) -> bool {
     let image = c.image();
     let same = |other: &crate::MetadataImage| {
@@ -45,7 +45,7 @@ fn has_converged(c: &Cluster, brokers: &[i32]) -> bool {
 }
 
 #[test]
-fn logs_stay_short_and_nodes_that_were_away_fetch_a_snapshot() {
+fn retention_bounds_logs_and_lagging_nodes_fetch_a_snapshot() {
     let mut c = Cluster::with_settings(3, 2, SHORT_RETENTION);
     create(&mut c, "orders");
     let active = c.bench.active().unwrap().node_id;
@@ -66,14 +66,14 @@ fn logs_stay_short_and_nodes_that_were_away_fetch_a_snapshot() {
     assert_eq!(fetched(&c), 0);
     c.bench.start(stopped_id);
     c.start(2, -1);
-    c.wait_until("all agree", |c| has_converged(c, &[1, 2]));
+    c.wait_until("convergence", |c| has_converged(c, &[1, 2]));
     assert_eq!(fetched(&c), 2);
     assert!(c.image().topic("orders").is_some() && c.image().topic("payments").is_some());
     // Electing the next leader needs the vote of the controller that recovered from the snapshot.
     c.bench.signal(active, Signal::Kill);
     c.wait_until("another leader", |c| c.bench.active().is_some_and(|view| view.node_id != active));
     create(&mut c, "refunds");
-    c.wait_until("brokers follow", brokers_have_refunds_topic);
+    c.wait_until("topic replicated", brokers_have_refunds_topic);
 }
 
 fn brokers_have_refunds_topic(c: &Cluster) -> bool {
@@ -112,7 +112,7 @@ fn observer_without_a_valid_snapshot_resets_its_log() {
         c.corrupt_file(2, &path);
     }
     c.start(2, -1);
-    c.wait_until("it knows it all", |c| has_converged(c, &[1, 2]));
+    c.wait_until("convergence", |c| has_converged(c, &[1, 2]));
 }
 
 #[test]

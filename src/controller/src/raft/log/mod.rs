@@ -30,7 +30,7 @@ pub enum MetadataLogError {
     /// The leader sent a corrupt batch.
     #[error("corrupt batch: {0}")]
     Batch(#[from] RecordError),
-    /// A leader sent a batch that does not continue this log.
+    /// A batch does not start at the log end offset.
     #[error("batch at offset {got} does not continue the log that ends at {end}")]
     Gap {
         /// The batch's base offset.
@@ -43,12 +43,12 @@ pub enum MetadataLogError {
     NoSnapshot(i64),
 }
 
-/// An offset and the epoch of the leader that wrote up to it (`OffsetAndEpoch`).
+/// An end offset and the leader epoch of the record before it (`OffsetAndEpoch`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct EpochAndOffset {
-    /// Leader epoch.
+    /// The leader epoch.
     pub epoch: i32,
-    /// Offset, exclusive.
+    /// The end offset (exclusive).
     pub offset: i64,
 }
 
@@ -57,15 +57,15 @@ pub struct EpochAndOffset {
 pub struct LogSettings {
     /// `metadata.log.segment.bytes`: the size at which a segment is rolled.
     pub segment_bytes: u64,
-    /// `metadata.max.retention.bytes`, log and snapshots together.
+    /// The size limit for the log and its snapshots combined (`metadata.max.retention.bytes`).
     pub retention_bytes: u64,
-    /// `metadata.max.retention.ms`.
+    /// The age after which an old snapshot can be deleted (`metadata.max.retention.ms`).
     pub retention_ms: i64,
 }
 
 impl Default for LogSettings {
     /// Retains 1 MiB in 256 KiB segments, because a whole cluster's disks must fit in a browser tab. Kafka retains 100 MiB in 1
-    /// GiB segments; the difference shows only in a directory listing. The retention time matches Kafka's.
+    /// GiB segments. The retention time matches Kafka's.
     fn default() -> LogSettings {
         LogSettings { segment_bytes: 256 << 10, retention_bytes: 1 << 20, retention_ms: 7 * 24 * 3600 * 1000 }
     }
@@ -74,7 +74,7 @@ impl Default for LogSettings {
 /// The result of validating a follower's fetch offset and epoch against the leader's log (`ValidOffsetAndEpoch`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Comparison {
-    /// The follower's log is a prefix.
+    /// The follower's log is a prefix of the leader's.
     Valid,
     /// The follower's log diverges at this epoch and offset.
     Diverging(EpochAndOffset),
@@ -87,11 +87,11 @@ pub enum Comparison {
 pub struct MetadataLog {
     dir: Arc<str>,
     settings: LogSettings,
-    /// Never empty.
+    /// The segments in offset order. An open log has at least one.
     segments: Vec<Segment>,
-    /// (epoch, start offset), in ascending order.
+    /// The leader epochs and their start offsets, in ascending order.
     epochs: Vec<(i32, i64)>,
-    /// Oldest first.
+    /// The snapshots, oldest first.
     snapshots: Vec<Snapshot>,
     /// The log start offset. A snapshot covers all earlier records.
     start: EpochAndOffset,
@@ -102,7 +102,7 @@ pub struct MetadataLog {
 impl MetadataLog {
     /// The path of the active segment.
     pub fn path(&self) -> &Arc<str> {
-        &self.segments.last().expect("there is always one").path
+        &self.segments.last().expect("the log has an active segment").path
     }
 
     /// The paths of the segments from `offset` onward, for flushing.
@@ -121,7 +121,7 @@ impl MetadataLog {
         self.end_offset
     }
 
-    /// Epoch of the last record, 0 for an empty log.
+    /// The leader epoch of the last record. An empty log has the epoch of its snapshot, or 0 if there is none.
     pub fn last_epoch(&self) -> i32 {
         self.epochs.last().map_or(self.start.epoch, |(epoch, _)| *epoch)
     }
@@ -131,7 +131,7 @@ impl MetadataLog {
         EpochAndOffset { epoch: self.last_epoch(), offset: self.end_offset }
     }
 
-    /// The largest epoch not above `epoch`, and its end offset (KIP-101).
+    /// The largest epoch not above `epoch`, and its end offset (KIP-101). Returns the log start if there is no such epoch.
     pub fn end_of_epoch(&self, epoch: i32) -> EpochAndOffset {
         let after = self.epochs.partition_point(|(entry_epoch, _)| *entry_epoch <= epoch);
         let offset = self.epochs.get(after).map_or(self.end_offset, |(_, start)| *start);
@@ -141,7 +141,8 @@ impl MetadataLog {
         }
     }
 
-    /// Whether a log that ends at `end` is a prefix of this one (`ReplicatedLog.validateOffsetAndEpoch`).
+    /// Checks whether a follower whose log ends at `end` can continue fetching, has diverged or needs a snapshot
+    /// (`ReplicatedLog.validateOffsetAndEpoch`).
     pub fn compare(&self, end: EpochAndOffset) -> Comparison {
         let start = self.start;
         if start.offset == 0 && end == start {
@@ -158,7 +159,7 @@ impl MetadataLog {
         if is_prefix { Comparison::Valid } else { Comparison::Diverging(local_end) }
     }
 
-    /// Appends whole batches that continue the log.
+    /// Appends whole batches at the log end offset.
     ///
     /// # Errors
     /// A batch is corrupt or does not start at the log end offset, or a disk write fails. Batches written before the error stay
@@ -204,8 +205,8 @@ impl MetadataLog {
         self.end_offset = header.next_offset();
     }
 
-    /// Reads whole batches from one segment, starting with the batch that contains `offset`. Returns up to `max_bytes`, but at
-    /// least one batch unless `offset` is outside the log.
+    /// Reads whole batches from the cache or from one segment, starting with the batch that contains `offset`. `max_bytes` is a
+    /// soft limit: at least one batch is returned unless `offset` is outside the log.
     pub fn read(&self, disk: &Disk, offset: i64, max_bytes: u64) -> Bytes {
         if offset >= self.end_offset {
             return Bytes::new();

@@ -5,7 +5,7 @@ use ottla_records::{Batch, Batches};
 use ottla_world::{Disk, DiskError};
 use std::sync::Arc;
 
-/// Bytes between two entries of the index.
+/// The minimum number of log bytes between two index entries.
 const INDEX_INTERVAL_BYTES: u64 = 4096;
 
 /// A log segment.
@@ -16,7 +16,7 @@ pub(super) struct Segment {
     /// The base offset, which is also the file name.
     pub(super) base: i64,
     pub(super) size_bytes: u64,
-    /// (base offset, byte position) of a batch every few kilobytes.
+    /// The sparse offset index. Each entry is a batch's base offset and byte position.
     index: Arc<Vec<(i64, u64)>>,
 }
 
@@ -54,8 +54,8 @@ impl Segment {
         self.size_bytes += batch.bytes.len() as u64;
     }
 
-    /// Reads whole batches, starting with the one that contains `offset`. Returns up to `max_bytes`, but at least one batch
-    /// unless `offset` is past the end.
+    /// Reads whole batches, starting with the one that contains `offset`. `max_bytes` is a soft limit: at least one batch is
+    /// returned unless `offset` is past the end, and the limit is dropped if that batch does not fit in the read window.
     pub(super) fn read(&self, disk: &Disk, offset: i64, max_bytes: u64) -> Bytes {
         let slot = self.index.partition_point(|(base, _)| *base <= offset).saturating_sub(1);
         let position = self.index.get(slot).map_or(0, |(_, position)| *position);

@@ -1,6 +1,6 @@
 //! Snapshot files and retention of the metadata log (`KafkaMetadataLog.maybeClean`).
 //!
-//! Segments are deleted only when a snapshot covers them, and the latest snapshot is never deleted.
+//! Retention deletes a segment only when a snapshot covers it, and never deletes the latest snapshot.
 
 use super::{EpochAndOffset, MetadataLog, MetadataLogError};
 use crate::record::{SnapshotContent, read_snapshot};
@@ -18,7 +18,7 @@ pub struct Snapshot {
     pub last_contained_ms: i64,
 }
 
-/// The name of a snapshot's file (`Snapshots.filenameFromSnapshotId`).
+/// The path of a snapshot file in `dir` (`Snapshots.filenameFromSnapshotId`).
 pub(super) fn path(dir: &str, id: EpochAndOffset) -> String {
     format!("{dir}/{:020}-{:010}.checkpoint", id.offset, id.epoch)
 }
@@ -60,7 +60,7 @@ impl MetadataLog {
         self.snapshots.last().copied()
     }
 
-    /// The bytes of a snapshot.
+    /// Reads a snapshot file. Returns `None` if the snapshot does not exist.
     pub fn snapshot_file(&self, disk: &Disk, id: EpochAndOffset) -> Option<Bytes> {
         self.snapshots.iter().find(|snapshot| snapshot.id == id)?;
         disk.read_all(&path(&self.dir, id))
@@ -104,7 +104,7 @@ impl MetadataLog {
 
     /// Advances the log start offset to a snapshot, deleting older snapshots and fully covered segments.
     fn advance_log_start(&mut self, disk: &mut Disk, id: EpochAndOffset) {
-        assert!(id.offset >= self.start.offset, "the log's start never goes back");
+        assert!(id.offset >= self.start.offset, "the log start offset must not decrease");
         for old in self.snapshots.iter().filter(|snapshot| snapshot.id.offset < id.offset) {
             disk.remove(&path(&self.dir, old.id));
         }
@@ -125,7 +125,7 @@ impl MetadataLog {
     /// # Errors
     /// A disk write fails.
     pub fn restart_at_snapshot(&mut self, disk: &mut Disk, id: EpochAndOffset) -> Result<(), MetadataLogError> {
-        assert!(self.snapshots.iter().any(|snapshot| snapshot.id == id), "only what a snapshot holds is forgotten");
+        assert!(self.snapshots.iter().any(|snapshot| snapshot.id == id), "the snapshot must be stored first");
         for segment in std::mem::take(&mut self.segments) {
             segment.remove(disk);
         }

@@ -28,7 +28,7 @@ fn recovery_truncates_a_torn_tail() {
 }
 
 #[test]
-fn reads_are_whole_batches_and_at_least_one() {
+fn reads_return_at_least_one_whole_batch() {
     let mut disk = Disk::default();
     let log = log_with_epochs(&mut disk, &[1; 200]);
     let base = |bytes: &Bytes| Batch::parse(bytes.slice(..batch(0, 1).len())).unwrap().header.base_offset;
@@ -64,7 +64,7 @@ fn snapshot(disk: &mut Disk, log: &mut MetadataLog, offset: i64, epoch: i32) -> 
     log.store_snapshot(disk, EpochAndOffset { epoch, offset }, &file, &content).unwrap()
 }
 
-/// 20 batches of two records each, in two epochs, with snapshots after the 4th and the 15th batch.
+/// Creates a log with 20 batches of two records each, in two epochs, with snapshots after the 4th and the 15th batch.
 fn with_snapshots(disk: &mut Disk) -> MetadataLog {
     let mut log = MetadataLog::open(disk, DIR, small_settings()).unwrap();
     for at in 0..20 {
@@ -72,7 +72,7 @@ fn with_snapshots(disk: &mut Disk) -> MetadataLog {
     }
     assert!(snapshot(disk, &mut log, 8, 1));
     assert!(snapshot(disk, &mut log, 30, 2));
-    assert!(!snapshot(disk, &mut log, 20, 1), "an older one is of no use");
+    assert!(!snapshot(disk, &mut log, 20, 1), "an older snapshot is not stored");
     log
 }
 
