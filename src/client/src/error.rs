@@ -4,41 +4,41 @@ use crate::LogLine;
 use ottla_wire::ErrorCode;
 use std::fmt;
 
-/// An exception of the Java client: what `Throwable.toString` would print, and its cause.
+/// A Java client exception with its class, message and cause. `Display` matches `Throwable.toString`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct JavaError {
     /// The fully qualified class, such as `org.apache.kafka.common.errors.TimeoutException`.
     pub class: String,
     /// The message; `None` for an exception without one.
     pub message: Option<String>,
-    /// What caused it (`Caused by:` in a stack trace).
+    /// The underlying exception (`Caused by:` in a stack trace).
     pub cause: Option<Box<JavaError>>,
     /// The lines logged before a client's constructor failed. Empty for other errors.
     pub log: Vec<LogLine>,
 }
 
 impl JavaError {
-    /// An exception of this class with this message.
+    /// Creates an exception with the given fully qualified class and message.
     pub fn new(class: impl Into<String>, message: impl Into<String>) -> JavaError {
         JavaError { class: class.into(), message: Some(message.into()), cause: None, log: Vec::new() }
     }
 
-    /// An exception of the package `org.apache.kafka.common.errors`; `name` is the bare class name.
+    /// Creates an exception in the package `org.apache.kafka.common.errors`. `name` is the simple class name.
     pub fn kafka(name: &str, message: impl Into<String>) -> JavaError {
         JavaError::new(format!("org.apache.kafka.common.errors.{name}"), message)
     }
 
-    /// `org.apache.kafka.common.errors.TimeoutException`.
+    /// Creates an `org.apache.kafka.common.errors.TimeoutException`.
     pub fn timeout(message: impl Into<String>) -> JavaError {
         JavaError::kafka("TimeoutException", message)
     }
 
-    /// `org.apache.kafka.common.config.ConfigException`.
+    /// Creates an `org.apache.kafka.common.config.ConfigException`.
     pub fn config(message: impl Into<String>) -> JavaError {
         JavaError::new("org.apache.kafka.common.config.ConfigException", message)
     }
 
-    /// `java.lang.IllegalStateException`.
+    /// Creates a `java.lang.IllegalStateException`.
     pub fn illegal_state(message: impl Into<String>) -> JavaError {
         JavaError::new("java.lang.IllegalStateException", message)
     }

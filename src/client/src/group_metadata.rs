@@ -3,7 +3,7 @@
 
 use std::fmt;
 
-/// Group, generation and member of a consumer (Kafka's `ConsumerGroupMetadata`).
+/// A consumer's group ID, generation and member ID (Kafka's `ConsumerGroupMetadata`).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ConsumerGroupMetadata {
     /// `group.id`.

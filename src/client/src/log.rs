@@ -23,14 +23,14 @@ impl Level {
     }
 }
 
-/// One line: the tool prints `[yyyy-MM-dd HH:mm:ss,SSS] WARN text (logger)`.
+/// A log line, which the tool prints as `[yyyy-MM-dd HH:mm:ss,SSS] WARN text (logger)`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogLine {
     /// The log level.
     pub level: Level,
     /// The text, with the client's prefix such as `[Producer clientId=console-producer] `.
     pub text: String,
-    /// The class that writes it, such as `org.apache.kafka.clients.NetworkClient`.
+    /// The logger name, such as `org.apache.kafka.clients.NetworkClient`.
     pub logger: &'static str,
 }
 
@@ -52,7 +52,7 @@ impl Log {
         self.line(Level::Warn, logger, text.as_ref());
     }
 
-    /// Logs a fetch error that is about the topic's name or ID.
+    /// Logs a warning if a fetch error reports an unknown topic or partition, or an unknown or inconsistent topic ID.
     pub(crate) fn warn_if_unknown_topic(&mut self, logger: &'static str, partition: &TopicPartition, error: ErrorCode) {
         let text = match error {
             ErrorCode::UnknownTopicOrPartition => "unknown topic or partition",
@@ -68,7 +68,7 @@ impl Log {
         self.line(Level::Error, logger, text.as_ref());
     }
 
-    /// The lines since the last call.
+    /// Removes and returns the collected lines.
     pub(crate) fn take(&mut self) -> Vec<LogLine> {
         std::mem::take(&mut self.lines)
     }

@@ -5,20 +5,20 @@ use std::net::IpAddr;
 /// A broker endpoint, displayed as `localhost:9092 (id: 1 rack: null isFenced: false)`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Node {
-    /// Its id; negative for bootstrap servers.
+    /// The node ID, which is negative for bootstrap servers.
     pub id: i32,
-    /// Its host.
+    /// The host name or IP address.
     pub host: String,
-    /// Its port.
+    /// The listener's port.
     pub port: u16,
-    /// Its rack.
+    /// The broker's rack (`broker.rack`), if set.
     pub rack: Option<String>,
-    /// Whether the controller has fenced it.
+    /// Whether the controller has fenced the broker.
     pub is_fenced: bool,
 }
 
 impl Node {
-    /// A broker without a rack.
+    /// Creates an unfenced node without a rack.
     pub fn new(id: i32, host: impl Into<String>, port: u16) -> Node {
         Node { id, host: host.into(), port, rack: None, is_fenced: false }
     }

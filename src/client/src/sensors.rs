@@ -1,6 +1,6 @@
 //! The sampled statistics behind Kafka's client metrics (`org.apache.kafka.common.metrics`).
 //!
-//! Recording starts when the client handles its first input, or earlier if [`Sensors::enable`] is called.
+//! Recording starts when the client first handles an input or polls, or earlier if [`Sensors::enable`] is called.
 
 use crate::TopicPartition;
 use ottla_wire::ResponseKind;
@@ -12,7 +12,7 @@ const WINDOW_MS: u64 = 30_000;
 /// The length prefix of a frame, which Kafka counts as traffic.
 const SIZE_PREFIX_BYTES: usize = 4;
 
-/// What a sensor measures. Durations are in milliseconds unless the name says otherwise.
+/// The quantity that a sensor measures. Durations are in milliseconds unless the name says otherwise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[allow(missing_docs, reason = "the variants have the names of Kafka's sensors")]
 pub enum Sensor {
@@ -56,7 +56,7 @@ pub enum Sensor {
     RecordsLead,
     RecordsPerRequest,
     RecordsSent,
-    /// Covers only Produce and Fetch requests.
+    /// The latency of Produce and Fetch requests.
     RequestLatency,
     RequestsInFlight,
     SyncLatency,
@@ -70,7 +70,7 @@ pub enum Sensor {
 /// The scope of a measurement, which becomes the metric's tag.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Scope {
-    /// The whole client. It also gets the other scopes' measurements, except those of `record_only_in`.
+    /// The whole client. Values that `record_in` records for another scope are also recorded here.
     Client,
     /// The connection to a node.
     Node(i32),
@@ -83,15 +83,15 @@ pub enum Scope {
 /// Statistics of the values that were recorded since `start`.
 #[derive(Clone, Copy, Debug)]
 pub struct Sample {
-    /// When the first value was recorded.
+    /// The start of the sampled period.
     pub start: Time,
     /// The number of values.
     pub count: f64,
-    /// Their sum.
+    /// The sum of the values.
     pub sum: f64,
-    /// The smallest, or NaN if there is none.
+    /// The smallest value, or NaN if there are no values.
     pub min: f64,
-    /// The largest, or NaN if there is none.
+    /// The largest value, or NaN if there are no values.
     pub max: f64,
 }
 
@@ -121,7 +121,7 @@ impl Sample {
 /// The values of one sensor in one scope.
 #[derive(Clone, Debug)]
 pub struct Series {
-    /// All values.
+    /// The statistics of all values ever recorded.
     pub total: Sample,
     /// The latest value and its time.
     pub last: Option<(f64, Time)>,
@@ -130,7 +130,7 @@ pub struct Series {
 }
 
 impl Series {
-    /// A series without values.
+    /// Creates an empty series.
     pub fn new(now: Time) -> Series {
         Series { total: Sample::empty(now), last: None, windows: [Sample::empty(now); 2] }
     }
@@ -145,7 +145,7 @@ impl Series {
         self.last = Some((value, now));
     }
 
-    /// The values of the windows that have not expired. Averages, extremes and rates are computed from these.
+    /// Merges the windows that have not expired. Averages, minima, maxima and rates are computed from the result.
     pub fn recent(&self, now: Time) -> Sample {
         let live = self.windows.iter().filter(|window| now.millis_since(window.start) < 2 * WINDOW_MS);
         live.fold(Sample::empty(now), |combined, window| combined.merged(*window))

@@ -1,5 +1,4 @@
-//! Parses client configuration properties. Validation follows Kafka's `ConfigDef`, with the same messages and in the order in
-//! which each client defines its settings.
+//! Parses client configuration properties. Validation follows Kafka's `ConfigDef`, with the same messages.
 
 use crate::network::{NetworkConfig, backoff::Backoff, bootstrap, metadata::Metadata};
 use crate::{JavaError, Level, LogLine, Node};
@@ -7,8 +6,7 @@ use ottla_wire::config::{ConfigKind, ConfigValue, Validator, absence, config_key
 use ottla_world::Resolver;
 use std::collections::BTreeMap;
 
-/// Typed access to a client's properties. Defaults and validators come from the configuration registry, and the first invalid
-/// value is the error.
+/// Typed access to a client's properties. Defaults and validators come from the configuration registry.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Settings<'a> {
     kind: ConfigKind,
@@ -20,7 +18,8 @@ impl<'a> Settings<'a> {
         Settings { kind, map }
     }
 
-    /// Validates every known setting, including those that the engine ignores. Returns warnings for duplicate list items.
+    /// Validates each given setting that is in the registry, including those that the engine ignores. Returns warnings for
+    /// duplicate list items.
     pub(crate) fn check(&self) -> Result<Vec<LogLine>, JavaError> {
         let known = self.map.iter().filter_map(|(name, value)| Some((config_key(self.kind, name)?, value)));
         let mut log = Vec::new();
@@ -61,33 +60,34 @@ impl<'a> Settings<'a> {
         text.map(|text| parse_valid(key, text)).transpose().map_err(|error| JavaError::config(error.to_string()))
     }
 
-    /// A LONG setting.
+    /// Reads a LONG setting.
     pub(crate) fn long(&self, name: &str) -> Result<i64, JavaError> {
         Ok(self.value(name)?.and_then(|value| value.number()).unwrap_or(0))
     }
 
-    /// An INT setting.
+    /// Reads an INT setting.
     pub(crate) fn int(&self, name: &str) -> Result<i32, JavaError> {
         self.long(name).map(|value| i32::try_from(value).unwrap_or(i32::MAX))
     }
 
-    /// A non-negative number, such as a duration in milliseconds.
+    /// Reads a numeric setting, such as a duration in milliseconds. A negative value becomes 0.
     pub(crate) fn unsigned(&self, name: &str) -> Result<u64, JavaError> {
         self.long(name).map(|ms| u64::try_from(ms).unwrap_or(0))
     }
 
-    /// A BOOLEAN setting.
+    /// Reads a BOOLEAN setting.
     pub(crate) fn boolean(&self, name: &str) -> Result<bool, JavaError> {
         Ok(self.value(name)?.and_then(|value| value.boolean()).unwrap_or(false))
     }
 
-    /// A validated STRING setting.
+    /// Reads and validates a STRING setting.
     pub(crate) fn string(&self, name: &str) -> Result<&'a str, JavaError> {
         self.value(name)?;
         Ok(value_of(self.kind, self.map, name).unwrap_or_default())
     }
 
-    /// A string that must match one of `choices`, ignoring case. Used for settings that the registry does not validate.
+    /// Reads a string that must match one of `choices`, ignoring case. This is for settings that the registry does not
+    /// validate.
     pub(crate) fn one_of_ignoring_case(&self, name: &str, choices: &[&str]) -> Result<&'a str, JavaError> {
         let text = self.string(name)?;
         if choices.iter().any(|choice| choice.eq_ignore_ascii_case(text)) {
@@ -99,7 +99,7 @@ impl<'a> Settings<'a> {
         )))
     }
 
-    /// An optional string that must not be empty.
+    /// Reads an optional string, and relies on the registry's validator to reject an empty value.
     pub(crate) fn non_empty(&self, name: &str) -> Result<Option<&'a str>, JavaError> {
         self.value(name)?;
         Ok(self.text(name))
@@ -116,7 +116,7 @@ impl<'a> Settings<'a> {
         Err(JavaError::new("org.apache.kafka.common.KafkaException", failure).caused_by(cause))
     }
 
-    /// A comma-separated list.
+    /// Reads a comma-separated list, if the setting was given explicitly.
     pub(crate) fn list(&self, name: &str) -> Option<Vec<&'a str>> {
         let text = self.text(name)?;
         Some(text.split(',').map(str::trim).filter(|item| !item.is_empty()).collect())
@@ -194,7 +194,7 @@ impl CommonConfig {
         })
     }
 
-    /// The bootstrap servers; `failure` is the text of the outer exception.
+    /// Checks the configured plugin classes and parses `bootstrap.servers`. `failure` is the outer exception's message.
     pub(crate) fn bootstrap(
         &mut self,
         settings: &Settings<'_>,
@@ -206,7 +206,8 @@ impl CommonConfig {
         self.finish_bootstrap(bootstrap::parse(servers, resolver), failure)
     }
 
-    /// An admin client's bootstrap nodes, and whether they are controllers (`AdminBootstrapAddresses`, KIP-919).
+    /// Like `bootstrap`, for an admin client. Also returns whether the nodes are controllers (`AdminBootstrapAddresses`,
+    /// KIP-919).
     pub(crate) fn admin_bootstrap(
         &mut self,
         settings: &Settings<'_>,
@@ -250,7 +251,7 @@ impl CommonConfig {
         }
     }
 
-    /// The settings of the connections.
+    /// Builds the network client's configuration.
     pub(crate) fn network(&self, client_id: &str, max_in_flight: u64, auto_refresh: bool) -> NetworkConfig {
         NetworkConfig {
             client_id: client_id.to_owned(),
@@ -265,7 +266,7 @@ impl CommonConfig {
         }
     }
 
-    /// An empty metadata cache.
+    /// Creates a metadata cache that contains only the bootstrap servers.
     pub(crate) fn metadata(&self, bootstrap: Vec<Node>, allow_auto_creation: bool) -> Metadata {
         Metadata::new(bootstrap, self.retry, self.metadata_max_age_ms, allow_auto_creation)
     }

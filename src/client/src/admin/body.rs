@@ -64,7 +64,7 @@ pub(super) fn fallback_kind(kind: &CallKind) -> Option<CallKind> {
     }
 }
 
-/// Removes the fields that `version` does not support.
+/// Clears the fields of a Metadata or DescribeCluster request that `version` does not support.
 pub(super) fn downgrade(request: RequestKind, version: i16) -> RequestKind {
     match request {
         RequestKind::Metadata(body) => RequestKind::Metadata(crate::network::downgrade_metadata_request(body, version)),

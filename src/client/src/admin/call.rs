@@ -8,7 +8,7 @@ use ottla_wire::ErrorCode;
 use ottla_world::Time;
 use std::collections::BTreeMap;
 
-/// Which node a call goes to.
+/// The node that a call is sent to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Target {
     /// The least loaded node, once metadata is available.
@@ -78,11 +78,11 @@ impl Call {
     }
 }
 
-/// Why a call failed.
+/// The error of a failed call.
 #[derive(Clone, Debug)]
 pub(super) struct CallError {
     pub(super) error: JavaError,
-    /// A `RetriableException`.
+    /// Whether the call may be retried, as after a `RetriableException` in Java.
     pub(super) retriable: bool,
 }
 
@@ -107,7 +107,7 @@ pub(super) struct Operation {
     pub(super) deadline: Time,
     pub(super) deadline_ms: i64,
     pub(super) pending_calls: u64,
-    /// The number of attempts across all calls, reported in timeout messages.
+    /// The attempt count that the operation's next call starts with. It appears in timeout messages.
     pub(super) tries: u32,
 }
 
@@ -181,7 +181,7 @@ pub(super) fn plan(request: &AdminRequest) -> (Vec<PlannedCall>, AdminResponse) 
     }
 }
 
-/// Plans the calls for quotas, features, ACLs and API versions.
+/// Plans the call for an operation that the `manage` module handles. Returns `None` for other operations.
 fn plan_management(request: &AdminRequest) -> Option<(Vec<PlannedCall>, AdminResponse)> {
     use AdminRequest as Q;
     use AdminResponse as A;
@@ -205,7 +205,7 @@ fn plan_management(request: &AdminRequest) -> Option<(Vec<PlannedCall>, AdminRes
     Some((vec![(name.to_owned(), target, CallKind::SingleRequest)], empty_response))
 }
 
-/// Plans the calls that go to partition leaders.
+/// Plans the leader lookup that starts a ListOffsets or DeleteRecords operation.
 fn plan_leaders(request: &AdminRequest) -> (Vec<PlannedCall>, AdminResponse) {
     let (name, partitions, empty_response) = match request {
         AdminRequest::ListOffsets { partitions, .. } => {

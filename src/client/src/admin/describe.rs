@@ -23,7 +23,8 @@ pub(super) fn coordinator(admin: &Admin, call: &Call) -> Node {
     admin.network.metadata.nodes.get(&id).cloned().unwrap_or_else(|| Node::new(id, "", 0))
 }
 
-/// Handles a ConsumerGroupDescribe response. Groups that were not found are retried with DescribeGroups.
+/// Handles a ConsumerGroupDescribe response. A group that was not found, or has `UNSUPPORTED_VERSION`, is retried with
+/// DescribeGroups.
 pub(super) fn handle_consumer_group_describe(
     admin: &mut Admin,
     call: &Call,

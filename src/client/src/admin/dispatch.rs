@@ -117,7 +117,7 @@ impl Admin {
         }
         let metadata = &self.network.metadata;
         let node = match target {
-            // With `bootstrap.controllers`, these calls go to the active controller (`LeastLoadedBrokerOrActiveKController`).
+            // With `bootstrap.controllers`, calls go to the active controller (`LeastLoadedBrokerOrActiveKController`).
             _ if self.uses_bootstrap_controllers => metadata.controller.and_then(|id| metadata.nodes.get(&id)),
             Target::Any | Target::Bootstrap => return Ok(self.network.least_loaded(cx)),
             Target::Controller => metadata.controller.and_then(|id| metadata.nodes.get(&id)),
@@ -378,7 +378,7 @@ impl Admin {
     }
 }
 
-/// Kafka's constant for an API: `METADATA`, `DESCRIBE_TOPIC_PARTITIONS`.
+/// Returns the name of an API's constant in Kafka's `ApiKeys`, such as `DESCRIBE_TOPIC_PARTITIONS`.
 fn api_constant_name(key: i16) -> String {
     let mut text = String::new();
     for c in ottla_wire::api::api_name(key).chars() {

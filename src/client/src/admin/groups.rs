@@ -257,7 +257,8 @@ fn is_coordinator_moved(error: ErrorCode) -> bool {
     matches!(error, ErrorCode::NotCoordinator | ErrorCode::CoordinatorNotAvailable)
 }
 
-/// Extracts the coordinator-level or group-level error from a response.
+/// Returns the first error in a response that reports a moved, unavailable or loading coordinator. For OffsetDelete, returns
+/// the top-level error, whatever it is.
 fn group_error(requested: &[String], response: &ResponseKind) -> ErrorCode {
     let transient = |code: i16| {
         let error = ErrorCode::from_code(code);

@@ -1,5 +1,5 @@
-//! The admin client, used by kafka-topics, kafka-configs, kafka-consumer-groups and similar tools. Each call completes with
-//! exactly one event, no later than its timeout.
+//! The admin client, used by kafka-topics, kafka-configs, kafka-consumer-groups and similar tools. Unless the client is closed
+//! first, each call produces one event when it succeeds, fails or times out.
 
 mod body;
 mod call;
@@ -72,16 +72,16 @@ impl Admin {
     /// Creates an admin client from Kafka configuration properties. It does not connect until the first call.
     ///
     /// # Errors
-    /// `ConfigException` for a bad value; `KafkaException: Failed to create new KafkaAdminClient` with a cause for
-    /// bootstrap servers that cannot be resolved.
+    /// Returns a `ConfigException` for an invalid value. Returns `KafkaException: Failed to create new KafkaAdminClient`, with
+    /// a cause, if the timeouts conflict or the bootstrap servers are invalid.
     pub fn new(config: &BTreeMap<String, String>) -> Result<Admin, JavaError> {
         Admin::with_resolver(config, Resolver::default())
     }
 
-    /// Like [`Admin::new`], for a process that may run in a container.
+    /// Like [`Admin::new`], but resolves host names with `resolver`, for a process that may run in a container.
     ///
     /// # Errors
-    /// As [`Admin::new`].
+    /// Returns the same errors as [`Admin::new`].
     pub fn with_resolver(config: &BTreeMap<String, String>, resolver: Resolver<'_>) -> Result<Admin, JavaError> {
         let settings = Settings::new(ConfigKind::Admin, config);
         let mut common = CommonConfig::read(&settings)?;
@@ -118,7 +118,7 @@ impl Admin {
         })
     }
 
-    /// Starts a call, which completes with one [`AdminEvent`] within `default.api.timeout.ms`.
+    /// Starts a call with the default timeout (`default.api.timeout.ms`). The result arrives as an [`AdminEvent`].
     pub fn call(&mut self, cx: &mut Context<'_>, request: AdminRequest) -> CallId {
         self.call_within(cx, request, None)
     }
@@ -166,12 +166,12 @@ impl Admin {
         self.network.metadata.nodes.values().collect()
     }
 
-    /// The events since the last call.
+    /// Removes and returns the queued events.
     pub fn take_events(&mut self) -> Vec<AdminEvent> {
         std::mem::take(&mut self.events)
     }
 
-    /// The log lines since the last call.
+    /// Removes and returns the queued log lines.
     pub fn take_log(&mut self) -> Vec<LogLine> {
         let mut lines = std::mem::take(&mut self.log);
         lines.append(&mut self.network.log.take());

@@ -1,4 +1,4 @@
-//! Admin client requests, with one variant per method of Kafka's `Admin`.
+//! The admin client's requests, which correspond to the methods of Kafka's `Admin`.
 
 use crate::{OffsetAndMetadata, TopicPartition};
 use ottla_wire::scram::ScramMechanism;
@@ -102,64 +102,64 @@ pub enum AdminRequest {
     },
     /// `describeConsumerGroups`.
     DescribeConsumerGroups {
-        /// Group ids.
+        /// The group IDs.
         groups: Vec<String>,
     },
     /// `listConsumerGroupOffsets`.
     ListConsumerGroupOffsets {
-        /// The group.
+        /// The group ID.
         group: String,
         /// The partitions, or `None` for all that have a committed offset.
         partitions: Option<Vec<TopicPartition>>,
-        /// Wait for open transactions.
+        /// Whether to require stable offsets, which have no pending transactional commit.
         require_stable: bool,
     },
     /// `alterConsumerGroupOffsets`.
     AlterConsumerGroupOffsets {
-        /// The group.
+        /// The group ID.
         group: String,
         /// The offsets to commit.
         offsets: BTreeMap<TopicPartition, OffsetAndMetadata>,
     },
     /// `deleteConsumerGroupOffsets`.
     DeleteConsumerGroupOffsets {
-        /// The group.
+        /// The group ID.
         group: String,
         /// The partitions whose offsets are deleted.
         partitions: Vec<TopicPartition>,
     },
     /// `deleteConsumerGroups`.
     DeleteConsumerGroups {
-        /// Group ids.
+        /// The group IDs.
         groups: Vec<String>,
     },
     /// `describeShareGroups`.
     DescribeShareGroups {
-        /// Group ids.
+        /// The group IDs.
         groups: Vec<String>,
     },
     /// `listShareGroupOffsets` for all partitions.
     ListShareGroupOffsets {
-        /// The group.
+        /// The group ID.
         group: String,
     },
     /// `alterShareGroupOffsets`.
     AlterShareGroupOffsets {
-        /// The group.
+        /// The group ID.
         group: String,
         /// The new start offsets.
         offsets: BTreeMap<TopicPartition, i64>,
     },
     /// `deleteShareGroupOffsets`.
     DeleteShareGroupOffsets {
-        /// The group.
+        /// The group ID.
         group: String,
         /// The topics whose offsets are deleted.
         topics: Vec<String>,
     },
     /// `deleteShareGroups`.
     DeleteShareGroups {
-        /// Group ids.
+        /// The group IDs.
         groups: Vec<String>,
     },
     /// `deleteRecords`.
@@ -200,9 +200,9 @@ pub enum AdminRequest {
     },
     /// `removeRaftVoter`.
     RemoveRaftVoter {
-        /// Id of the controller.
+        /// The controller's node ID.
         controller: i32,
-        /// Id of its log directory.
+        /// The ID of the controller's log directory.
         directory: Uuid,
     },
     /// `describeClientQuotas`.
@@ -212,7 +212,7 @@ pub enum AdminRequest {
         /// Whether to exclude entities that have other types as well.
         strict: bool,
     },
-    /// `alterClientQuotas` of one entity.
+    /// `alterClientQuotas` for one entity.
     AlterClientQuotas {
         /// Entity types and names. `None` selects the default entity.
         entity: Vec<(String, Option<String>)>,
@@ -224,7 +224,7 @@ pub enum AdminRequest {
         /// The users to describe, or all users if empty.
         users: Vec<String>,
     },
-    /// `alterUserScramCredentials` of one user.
+    /// `alterUserScramCredentials` for one user.
     AlterUserScramCredentials {
         /// The user name.
         user: String,
@@ -261,7 +261,7 @@ pub enum AdminRequest {
     },
     /// `describeTransactions`.
     DescribeTransactions {
-        /// Transactional ids.
+        /// The transactional IDs.
         ids: Vec<String>,
     },
     /// `describeProducers`.
@@ -284,7 +284,7 @@ pub enum AdminRequest {
     },
     /// `fenceProducers`, which also aborts their open transactions.
     FenceProducers {
-        /// Transactional ids.
+        /// The transactional IDs.
         ids: Vec<String>,
         /// The transaction timeout sent in InitProducerId.
         timeout_ms: i32,
@@ -303,7 +303,7 @@ pub struct NewCredential {
     pub mechanism: ScramMechanism,
     /// The iteration count.
     pub iterations: i32,
-    /// Random bytes.
+    /// The random salt.
     pub salt: Vec<u8>,
     /// `SaltedPassword` of RFC 5802.
     pub salted_password: Vec<u8>,
@@ -331,9 +331,9 @@ pub struct AclBinding {
     pub pattern_type: i8,
     /// The principal, such as `User:alice`.
     pub principal: String,
-    /// `*` for every host.
+    /// The host that the ACL applies to, or `*` for every host.
     pub host: String,
-    /// `AclOperation`.
+    /// The `AclOperation` code.
     pub operation: i8,
     /// `AclPermissionType`: 2 deny, 3 allow.
     pub permission_type: i8,
@@ -354,7 +354,7 @@ pub struct NewTopic {
     pub configs: BTreeMap<String, String>,
 }
 
-/// More partitions for a topic.
+/// The partitions to add to a topic.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct NewPartitions {
     /// The new total number of partitions.
@@ -368,7 +368,7 @@ pub struct NewPartitions {
 pub enum ConfigResourceType {
     /// A topic.
     Topic,
-    /// A broker; the empty name is the default of all brokers.
+    /// A broker. An empty name selects the cluster-wide default.
     Broker,
     /// The log levels of a broker.
     BrokerLogger,
@@ -379,7 +379,7 @@ pub enum ConfigResourceType {
 }
 
 impl ConfigResourceType {
-    /// Kafka's code.
+    /// The resource type's code in the Kafka protocol.
     pub const fn code(self) -> i8 {
         match self {
             ConfigResourceType::Topic => 2,
@@ -401,18 +401,18 @@ pub struct ConfigResource {
 }
 
 impl ConfigResource {
-    /// A topic's settings.
+    /// Creates a topic resource.
     pub fn topic(name: impl Into<String>) -> ConfigResource {
         ConfigResource { resource_type: ConfigResourceType::Topic, name: name.into() }
     }
 
-    /// A broker's settings; the empty name is the default of all brokers.
+    /// Creates a broker resource. An empty name selects the cluster-wide default.
     pub fn broker(name: impl Into<String>) -> ConfigResource {
         ConfigResource { resource_type: ConfigResourceType::Broker, name: name.into() }
     }
 }
 
-/// One change of a setting.
+/// A change to one configuration key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AlterConfigOp {
     /// Sets the value.

@@ -45,13 +45,13 @@ pub enum AdminResponse {
     Reassignments(BTreeMap<TopicPartition, PartitionReassignment>),
     /// The result for each partition.
     ReassignmentsAltered(ResultMap<TopicPartition, ()>),
-    /// The cluster.
+    /// The cluster's description.
     Cluster(ClusterDescription),
     /// The groups, and the errors from brokers that failed to list theirs.
     Groups {
-        /// Groups.
+        /// The groups that were listed.
         groups: Vec<GroupListing>,
-        /// Errors.
+        /// The errors from brokers that failed to list their groups.
         errors: Vec<JavaError>,
     },
     /// The description of each group.
@@ -74,7 +74,7 @@ pub enum AdminResponse {
     ReplicaLogDirsAltered(ResultMap<TopicPartition, ()>),
     /// Each broker's log directories, keyed by path.
     LogDirs(ResultMap<i32, BTreeMap<String, LogDir>>),
-    /// The controllers' quorum.
+    /// The state of the metadata quorum.
     Quorum(QuorumInfo),
     /// The cluster's features.
     Features(FeatureMetadata),
@@ -114,7 +114,7 @@ pub struct QuotaEntry {
 /// An entry returned by `listTopics`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TopicListing {
-    /// Its id.
+    /// The topic ID.
     pub id: Uuid,
     /// Whether this is an internal topic.
     pub is_internal: bool,
@@ -123,24 +123,24 @@ pub struct TopicListing {
 /// A topic's description.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TopicDescription {
-    /// Its name.
+    /// The topic name.
     pub name: String,
-    /// Its id.
+    /// The topic ID.
     pub id: Uuid,
     /// Whether this is an internal topic.
     pub is_internal: bool,
-    /// Its partitions by number.
+    /// The partitions, sorted by index.
     pub partitions: Vec<PartitionDescription>,
 }
 
 /// A partition's leader and replicas.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PartitionDescription {
-    /// Its number.
+    /// The partition index.
     pub partition: i32,
-    /// Its leader, if it has one.
+    /// The leader's broker ID, if the partition has a leader.
     pub leader: Option<i32>,
-    /// Its replicas, in order of preference.
+    /// The replicas, in order of preference.
     pub replicas: Vec<i32>,
     /// The in-sync replicas, in the controller's order.
     pub isr: Vec<i32>,
@@ -148,14 +148,14 @@ pub struct PartitionDescription {
     pub elr: Option<Vec<i32>>,
     /// The last known eligible leader replicas, if the broker reports them.
     pub last_known_elr: Option<Vec<i32>>,
-    /// Replicas that are not online.
+    /// The offline replicas.
     pub offline: Vec<i32>,
 }
 
 /// A newly created topic.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CreatedTopic {
-    /// Its id.
+    /// The topic ID.
     pub id: Uuid,
     /// The partition count.
     pub partitions: i32,
@@ -166,13 +166,13 @@ pub struct CreatedTopic {
 /// A setting and its current value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ConfigEntry {
-    /// Its name.
+    /// The configuration key.
     pub name: String,
-    /// Its value; hidden if sensitive.
+    /// The value, or `None` if it is unset or sensitive.
     pub value: Option<String>,
     /// The source of the value.
     pub source: ConfigSource,
-    /// Cannot be changed while the broker runs.
+    /// Whether the value cannot be changed while the broker is running.
     pub is_read_only: bool,
     /// Whether the value is sensitive and therefore hidden.
     pub is_sensitive: bool,
@@ -180,22 +180,22 @@ pub struct ConfigEntry {
     pub synonyms: Vec<(String, Option<String>, ConfigSource)>,
     /// The type's code (1 boolean, 2 string, 3 int, 4 short, 5 long, 6 double, 7 list, 8 class, 9 password).
     pub config_type: i8,
-    /// Its documentation, if asked for.
+    /// The key's documentation, if requested.
     pub documentation: Option<String>,
 }
 
 /// The source of a configuration value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ConfigSource {
-    /// Set for this topic.
+    /// A topic-level override.
     DynamicTopic,
-    /// Set for this broker while it runs.
+    /// A dynamic value for this broker.
     DynamicBroker,
-    /// Set for all brokers while they run.
+    /// A dynamic cluster-wide default for all brokers.
     DynamicDefaultBroker,
     /// Set in the broker's properties file.
     StaticBroker,
-    /// Built in.
+    /// The built-in default.
     Default,
     /// A broker's log level.
     DynamicBrokerLogger,
@@ -244,9 +244,9 @@ impl ConfigSource {
 pub struct ListedOffset {
     /// The offset; -1 if there is none.
     pub offset: i64,
-    /// Its record's time stamp; -1 if there is none.
+    /// The record's timestamp, or -1 if there is none.
     pub timestamp_ms: i64,
-    /// Its leader epoch.
+    /// The leader epoch of the offset, if known.
     pub leader_epoch: Option<i32>,
 }
 
@@ -261,14 +261,14 @@ pub struct PartitionReassignment {
     pub removing: Vec<i32>,
 }
 
-/// The cluster.
+/// A cluster's description.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClusterDescription {
-    /// Its id.
+    /// The cluster ID.
     pub cluster_id: String,
     /// The node reported as the controller, if known.
     pub controller: Option<Node>,
-    /// Its brokers.
+    /// The brokers, or the controllers if the client uses `bootstrap.controllers`.
     pub nodes: Vec<Node>,
 }
 
@@ -286,9 +286,9 @@ pub struct SharePosition {
 /// An entry returned by `listTransactions`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TransactionListing {
-    /// The id.
+    /// The transactional ID.
     pub transactional_id: String,
-    /// Its producer.
+    /// The producer ID.
     pub producer_id: i64,
     /// The transaction state, such as `Ongoing`.
     pub state: String,
@@ -297,17 +297,17 @@ pub struct TransactionListing {
 /// The description of a transactional ID.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TransactionDescription {
-    /// The broker that coordinates it.
+    /// The broker ID of the transaction coordinator.
     pub coordinator_id: i32,
     /// The transaction state, such as `Ongoing`.
     pub state: String,
-    /// Its producer.
+    /// The producer ID.
     pub producer_id: i64,
     /// The producer's epoch.
     pub producer_epoch: i16,
     /// `transaction.timeout.ms`.
     pub timeout_ms: i32,
-    /// When the transaction began, in milliseconds since 1970.
+    /// The transaction's start time, in Unix milliseconds.
     pub start_ms: Option<i64>,
     /// The partitions in the transaction.
     pub partitions: BTreeSet<TopicPartition>,
@@ -316,72 +316,72 @@ pub struct TransactionDescription {
 /// A producer's state in one partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ProducerState {
-    /// Its id.
+    /// The producer ID.
     pub producer_id: i64,
-    /// Its latest epoch.
+    /// The producer's latest epoch.
     pub producer_epoch: i32,
-    /// The sequence of its last record, -1 for none in this epoch.
+    /// The sequence number of the producer's last record, or -1 if it has written none in this epoch.
     pub last_sequence: i32,
-    /// The Unix timestamp of its last write, in milliseconds.
+    /// The time of the producer's last write, in Unix milliseconds.
     pub last_timestamp_ms: i64,
-    /// The epoch of the coordinator that wrote its last marker.
+    /// The coordinator epoch of the producer's last transaction marker.
     pub coordinator_epoch: Option<i32>,
-    /// The first offset of its open transaction.
+    /// The first offset of the producer's open transaction, if any.
     pub transaction_start_offset: Option<i64>,
 }
 
 /// An entry returned by `listGroups`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GroupListing {
-    /// Its id.
+    /// The group ID.
     pub group_id: String,
-    /// `consumer`, `share` or empty.
+    /// The protocol type, such as `consumer` or `share`. It may be empty.
     pub protocol_type: String,
-    /// Its state, such as `Stable`.
+    /// The group state, such as `Stable`.
     pub state: String,
-    /// Its type, such as `Classic`.
+    /// The group type, such as `Classic`.
     pub group_type: String,
 }
 
 /// A group's description.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GroupDescription {
-    /// Its id.
+    /// The group ID.
     pub group_id: String,
-    /// Its state, such as `Stable`.
+    /// The group state, such as `Stable`.
     pub state: String,
-    /// Its type: `Classic` or `Consumer`.
+    /// The group type: `Classic`, `Consumer` or `Share`.
     pub group_type: String,
     /// The assignor's name, empty if there is none.
     pub assignor: String,
     /// The coordinator.
     pub coordinator: Node,
-    /// Its members in the broker's order.
+    /// The members, in response order.
     pub members: Vec<MemberDescription>,
-    /// The group's epoch (new protocol only).
+    /// The group epoch, or `None` for a classic group.
     pub group_epoch: Option<i32>,
-    /// The epoch of its target assignment (new protocol only).
+    /// The target assignment's epoch, or `None` for a classic group.
     pub target_assignment_epoch: Option<i32>,
 }
 
 /// A member of a group.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MemberDescription {
-    /// Its id.
+    /// The member ID.
     pub member_id: String,
-    /// Its instance id, if static.
+    /// The `group.instance.id` of a static member.
     pub group_instance_id: Option<String>,
-    /// Its client id.
+    /// The member's `client.id`.
     pub client_id: String,
-    /// Its host, such as `/127.0.0.1`.
+    /// The member's host, such as `/127.0.0.1`.
     pub host: String,
     /// The current assignment.
     pub assignment: BTreeSet<TopicPartition>,
-    /// The target assignment (new protocol only).
+    /// The target assignment, or `None` in a classic or share group.
     pub target_assignment: Option<BTreeSet<TopicPartition>>,
-    /// Its epoch (new protocol only).
+    /// The member epoch, or `None` in a classic group.
     pub member_epoch: Option<i32>,
-    /// Whether the member uses the new protocol in a group that is being upgraded.
+    /// Whether the member uses the consumer protocol (KIP-848), if the broker reports it.
     pub upgraded: Option<bool>,
 }
 
@@ -390,11 +390,11 @@ pub struct MemberDescription {
 pub struct LogDir {
     /// The error, if the directory is unusable.
     pub error: Option<JavaError>,
-    /// Size and lag of each replica, and whether it is a future one.
+    /// The replicas in the directory.
     pub replicas: BTreeMap<TopicPartition, ReplicaInfo>,
-    /// Bytes of the volume; -1 if not known.
+    /// The size of the volume in bytes, or -1 if unknown.
     pub total_bytes: i64,
-    /// Bytes free; -1 if not known.
+    /// The free space in bytes, or -1 if unknown.
     pub usable_bytes: i64,
 }
 
@@ -409,10 +409,10 @@ pub struct ReplicaInfo {
     pub is_future: bool,
 }
 
-/// The controllers' quorum.
+/// The state of the metadata quorum.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QuorumInfo {
-    /// Its leader.
+    /// The leader's node ID.
     pub leader_id: i32,
     /// The leader's epoch.
     pub leader_epoch: i64,
@@ -426,18 +426,18 @@ pub struct QuorumInfo {
     pub nodes: BTreeMap<i32, Vec<(String, String, u16)>>,
 }
 
-/// One replica of the quorum.
+/// A voter or observer of the metadata quorum.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QuorumReplica {
-    /// Its id.
+    /// The replica's node ID.
     pub replica_id: i32,
-    /// Its directory's id.
+    /// The ID of the replica's log directory.
     pub directory_id: Uuid,
-    /// The end of its log.
+    /// The replica's log end offset.
     pub log_end_offset: i64,
-    /// When it last fetched, in milliseconds since 1970.
+    /// The time of the replica's last fetch, in Unix milliseconds.
     pub last_fetch_ms: Option<i64>,
-    /// When it had last caught up, in milliseconds since 1970.
+    /// The last time that the replica was caught up with the leader, in Unix milliseconds.
     pub last_caught_up_ms: Option<i64>,
 }
 

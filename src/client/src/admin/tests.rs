@@ -38,7 +38,7 @@ fn lists_describes_and_creates_topics() {
         "org.apache.kafka.common.errors.UnknownTopicOrPartitionException: This server does not host this topic-partition."
     );
     let Ok(AdminResponse::TopicsCreated(result_map)) = tool.call_result(2) else { panic!() };
-    assert_eq!(result_map["new"].as_ref().unwrap().partitions, 3, "tried again after NOT_CONTROLLER");
+    assert_eq!(result_map["new"].as_ref().unwrap().partitions, 3, "retried after NOT_CONTROLLER");
     let Ok(AdminResponse::Cluster(cluster)) = tool.call_result(3) else { panic!() };
     assert_eq!(cluster.controller.as_ref().unwrap().to_string(), "localhost:9092 (id: 1 rack: null isFenced: false)");
     assert!(tool.log.is_empty());
@@ -85,7 +85,7 @@ fn unanswered_call_times_out_at_its_deadline() {
 }
 
 #[test]
-fn leaders_are_found_and_a_leaderless_partition_alone_times_out() {
+fn list_offsets_times_out_only_for_the_leaderless_partition() {
     let mut harness = harness(2, vec![Override::Error(ApiKey::ListOffsets, 0, ErrorCode::NotLeaderOrFollower)]);
     let partition = |topic: &str, p| TopicPartition::new(topic, p);
     let partitions = [partition("t", 0), partition("t", 1), partition("u", 1)].map(|p| (p, OffsetSpec::Latest));

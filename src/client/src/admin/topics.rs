@@ -1,4 +1,4 @@
-//! Admin calls that list, describe, create and delete topics. Each topic has its own result.
+//! Admin calls that list, describe, create and delete topics, and that add partitions.
 
 use super::Admin;
 use super::body::VersionedRequest;

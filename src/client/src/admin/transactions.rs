@@ -69,7 +69,8 @@ pub(super) fn api_name(request: &AdminRequest) -> Option<&'static str> {
     }
 }
 
-/// Builds the request for a coordinator, leader or broker. Returns `None` for other operations.
+/// Builds a transaction operation's request for a coordinator, leader or broker. Returns `None` for lookups and for other
+/// operations.
 pub(super) fn build_request(request: &AdminRequest, kind: &CallKind) -> Option<VersionedRequest> {
     match (request, kind) {
         (Q::ListTransactions { running_longer_than_ms, producer_ids, pattern }, CallKind::OnBroker(_)) => {
@@ -275,7 +276,8 @@ fn handle_describe_producers_response(
     Ok(())
 }
 
-/// Records a failed call's error for each ID, partition or broker in the call. Returns false for other operations.
+/// Records a failed call's error for each ID, partition or broker in the call. Returns false for the broker lookup and for
+/// other operations.
 pub(super) fn record_errors(partial: &mut AdminResponse, kind: &CallKind, error: &JavaError) -> bool {
     match (kind, partial) {
         (CallKind::FindCoordinators(ids) | CallKind::OnCoordinator(ids, _), A::TransactionDescriptions(result_map)) => {

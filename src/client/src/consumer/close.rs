@@ -32,7 +32,8 @@ impl CloseState {
 }
 
 impl Consumer {
-    /// Commits if auto-commit is on, leaves the group, closes the connections; finished when [`Consumer::is_closed`].
+    /// Starts closing the consumer: commits if auto-commit is enabled, leaves the group and closes the connections. Keep
+    /// polling until [`Consumer::is_closed`] returns true.
     pub fn close(&mut self, cx: &mut Context<'_>) {
         if self.closing != CloseState::Open {
             return;
@@ -49,7 +50,7 @@ impl Consumer {
         self.poll(cx);
     }
 
-    /// Whether a close has finished.
+    /// Whether the consumer has finished closing.
     pub fn is_closed(&self) -> bool {
         self.closing == CloseState::Closed
     }

@@ -67,7 +67,7 @@ impl CompletedFetch {
         self.error.is_none() && self.records.is_empty() && self.preferred_replica < 0
     }
 
-    /// The number of its records and their size in bytes.
+    /// Parses the fetched data if necessary, and returns the record count and the size in bytes.
     pub(super) fn measure(&mut self, read_committed: bool, check_crcs: bool) -> (usize, usize) {
         let parsed = self.parse(read_committed, check_crcs);
         (parsed.records.len(), parsed.bytes)
@@ -137,7 +137,7 @@ fn corrupt_batch_error(partition: &TopicPartition, offset: i64) -> JavaError {
 }
 
 impl Consumer {
-    /// Up to `max.poll.records` records in the order of the fetches.
+    /// Removes up to `max.poll.records` records from the buffer and returns them in fetch order.
     pub(super) fn collect(&mut self, cx: &mut Context<'_>) -> Vec<ConsumerRecord> {
         let mut records: Vec<ConsumerRecord> = Vec::new();
         while !self.subscription.pending_revocation && (records.len() as u64) < self.config.max_poll_records {
@@ -186,7 +186,7 @@ impl Consumer {
         }
         let parsed = fetched.parse(self.config.read_committed, self.config.check_crcs);
         let count = parsed.records.len().min(usize::try_from(max_records).unwrap_or(usize::MAX));
-        // A partial poll is charged its share of the bytes. The total is exact once the fetch is drained.
+        // If only some records are drained, estimate their size proportionally. The total is exact once all are drained.
         let bytes = (parsed.bytes as u64 * count as u64).checked_div(parsed.records.len() as u64).unwrap_or(0);
         parsed.bytes -= bytes as usize;
         let drained: Vec<ConsumerRecord> = parsed.records.drain(..count).collect();

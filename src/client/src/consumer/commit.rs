@@ -23,12 +23,12 @@ const REQUEST_MANAGER_LOGGER: &str = "org.apache.kafka.clients.consumer.internal
 
 pub(crate) type Offsets = BTreeMap<TopicPartition, OffsetAndMetadata>;
 
-/// Why a commit is made.
+/// The trigger of an offset commit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum CommitKind {
-    /// `auto.commit.interval.ms` passed.
+    /// A periodic auto-commit (`auto.commit.interval.ms`).
     Auto,
-    /// Before a rejoin.
+    /// The auto-commit before a rebalance.
     Prepare,
     /// Requested by the application, and retried until this deadline.
     Explicit(Time),
@@ -36,12 +36,12 @@ pub(crate) enum CommitKind {
     Close(Time),
 }
 
-/// A commit, waiting or in flight.
+/// An offset commit that is queued or in flight.
 #[derive(Clone, Debug)]
 pub(crate) struct Commit {
     pub(crate) offsets: Offsets,
     pub(crate) kind: CommitKind,
-    /// The earliest time to send it.
+    /// The earliest time at which the commit may be sent.
     pub(crate) not_before: Time,
 }
 
@@ -106,7 +106,8 @@ impl Consumer {
         self.send_commit(cx, commit);
     }
 
-    /// Sends a commit, or completes it immediately if it has no offsets.
+    /// Sends a commit. No request is sent if the commit is empty, the coordinator is unknown, or a classic group member is not
+    /// stable; `complete_commit` handles those cases.
     pub(super) fn send_commit(&mut self, cx: &mut Context<'_>, commit: Commit) {
         if commit.offsets.is_empty() {
             return self.complete_commit(cx, commit, None);
@@ -133,7 +134,7 @@ impl Consumer {
         self.send_request(cx, &node, RequestKind::OffsetCommit(body), (min_version, 9), PendingRequest::Commit(commit));
     }
 
-    /// The request that commits these offsets under this generation and member ID.
+    /// Builds the OffsetCommit request for `offsets` with the given generation and member ID.
     pub(super) fn commit_request(&self, offsets: &Offsets, (generation, member): (i32, &str)) -> OffsetCommitRequest {
         let mut topics: BTreeMap<&str, Vec<OffsetCommitRequestPartition>> = BTreeMap::new();
         for (partition, offset) in offsets {
@@ -171,7 +172,7 @@ impl Consumer {
         let failed = failed.map(|(p, code)| (p, ErrorCode::from_code(code))).find(|(_, error)| !error.is_none());
         let Some((partition, error)) = failed else { return self.complete_commit(cx, commit, None) };
         if self.config.is_consumer_protocol {
-            let failure = self.member_commit_error(cx, error, commit.kind);
+            let failure = self.handle_member_commit_error(cx, error, commit.kind);
             return self.complete_commit(cx, commit, Some(failure));
         }
         let offset = commit.offsets.get(&partition).map_or(-1, |o| o.offset);
@@ -181,12 +182,12 @@ impl Consumer {
         } else {
             self.network.log.error(LOGGER, text);
         }
-        let failure = self.commit_error(cx, error);
+        let failure = self.handle_commit_error(cx, error);
         self.complete_commit(cx, commit, Some(failure));
     }
 
     /// Handles a commit error. Returns the exception and whether it is retriable.
-    fn commit_error(&mut self, cx: &mut Context<'_>, error: ErrorCode) -> (JavaError, bool) {
+    fn handle_commit_error(&mut self, cx: &mut Context<'_>, error: ErrorCode) -> (JavaError, bool) {
         match error {
             ErrorCode::CoordinatorNotAvailable | ErrorCode::NotCoordinator | ErrorCode::RequestTimedOut => {
                 self.mark_coordinator_unknown(cx, false);
@@ -215,8 +216,13 @@ impl Consumer {
         }
     }
 
-    /// Like `commit_error`, for the KIP-848 protocol (`CommitRequestManager`).
-    fn member_commit_error(&mut self, cx: &mut Context<'_>, error: ErrorCode, kind: CommitKind) -> (JavaError, bool) {
+    /// Like `handle_commit_error`, for the KIP-848 protocol (`CommitRequestManager`).
+    fn handle_member_commit_error(
+        &mut self,
+        cx: &mut Context<'_>,
+        error: ErrorCode,
+        kind: CommitKind,
+    ) -> (JavaError, bool) {
         match error {
             ErrorCode::UnknownMemberId => {
                 self.network.log.error(REQUEST_MANAGER_LOGGER, format!("OffsetCommit failed with {error}"));
@@ -235,7 +241,7 @@ impl Consumer {
                 let text = format!("OffsetCommit failed with stale member epoch. {}", error.message());
                 (commit_failed(&text), should_retry)
             }
-            error => self.commit_error(cx, error),
+            error => self.handle_commit_error(cx, error),
         }
     }
 
@@ -324,7 +330,7 @@ impl Consumer {
         self.send_request(cx, &node, RequestKind::OffsetFetch(body), (1, 9), PendingRequest::Committed(waiting));
     }
 
-    /// The request for the group's committed offsets of these partitions.
+    /// Builds the OffsetFetch request for `partitions`.
     pub(super) fn offset_fetch_request(
         &self,
         partitions: &[TopicPartition],
@@ -383,7 +389,7 @@ impl Consumer {
         }
     }
 
-    /// Seeks to the committed offsets. Returns false if any of them is not available yet.
+    /// Seeks to the committed offsets. Returns false if a partition has an error, such as `UNSTABLE_OFFSET_COMMIT`.
     fn seek_to_committed(
         &mut self,
         cx: &Context<'_>,

@@ -17,7 +17,7 @@ pub(crate) enum ResetStrategy {
     ByDuration(i64),
 }
 
-/// The settings, in milliseconds and bytes.
+/// The parsed consumer configuration.
 #[derive(Clone, Debug)]
 pub(crate) struct ConsumerConfig {
     pub(crate) client_id: String,
@@ -50,7 +50,7 @@ pub(crate) struct ConsumerConfig {
 }
 
 impl super::Consumer {
-    /// The main settings in effect, under the Java client's names, however they were given.
+    /// Returns the effective values of the main settings, keyed by the Java client's names.
     pub fn settings(&self) -> Vec<(&'static str, String)> {
         let config = &self.config;
         let reset = match config.reset {

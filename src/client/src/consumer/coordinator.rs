@@ -41,9 +41,9 @@ pub(crate) struct Coordinator {
     lookup_in_flight: bool,
     pub(super) find_retry_at: Time,
     find_attempts: u32,
-    /// When the coordinator became unknown. `logged_ms` is the duration reported in the last warning.
+    /// The time at which the coordinator became unknown.
     missing_since: Option<Time>,
-    logged_ms: u64,
+    logged_ms: u64, // The duration reported in the last warning.
     pub(crate) state: MemberState,
     pub(crate) generation: i32,
     pub(crate) member_id: String,

@@ -33,7 +33,8 @@ impl Consumer {
         select_read_replica(self.subscription.partitions.get(partition)?, now)
     }
 
-    /// Sends a fetch to each node that has fetchable partitions and no fetch in flight. Skips paused partitions.
+    /// Sends a fetch to each ready node that has fetchable partitions, no fetch in flight and no buffered records. Skips paused
+    /// partitions.
     pub(super) fn send_fetches(&mut self, cx: &mut Context<'_>, paused: &BTreeSet<TopicPartition>) {
         if self.subscription.pending_revocation {
             return;
@@ -152,7 +153,7 @@ impl Consumer {
         let ResponseKind::Fetch(response) = response.as_ref() else { return };
         self.metrics.on_response(response.throttle_time_ms);
         if let Some(Err(error)) = self.sessions.get_mut(&node).map(|session| session.on_response(response)) {
-            // After a session error, start a new session without backoff.
+            // An unknown session or an invalid session epoch needs only a new session. Other errors also need a backoff.
             if !matches!(error, ErrorCode::FetchSessionIdNotFound | ErrorCode::InvalidFetchSessionEpoch) {
                 self.back_off_partitions(cx, targets);
             }

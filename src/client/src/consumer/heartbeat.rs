@@ -1,5 +1,5 @@
-//! Heartbeats under the KIP-848 protocol (Kafka's `ConsumerHeartbeatRequestManager`). A heartbeat carries only the fields that
-//! have changed, except on joining or after a failure, when it carries all of them.
+//! Heartbeats under the KIP-848 protocol (Kafka's `ConsumerHeartbeatRequestManager`). A heartbeat omits the settings,
+//! subscription and assignment if they are unchanged, except on joining or after a failure.
 
 use super::membership::{LocalAssignment, MEMBERSHIP_LOGGER, Phase};
 use super::{Consumer, PendingRequest};

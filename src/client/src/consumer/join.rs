@@ -1,5 +1,5 @@
 //! JoinGroup, SyncGroup and LeaveGroup under the classic protocol (Kafka's `ConsumerCoordinator`). Before rejoining, a member
-//! auto-commits its offsets and then revokes partitions.
+//! commits its offsets if auto-commit is enabled, and then revokes partitions.
 
 use super::assignor::{Assignor, MemberSubscription};
 use super::coordinator::{LOGGER, MemberState};
@@ -132,7 +132,7 @@ impl Consumer {
         self.events.push(if lost { ConsumerEvent::Lost { partitions } } else { ConsumerEvent::Revoked { partitions } });
     }
 
-    /// Sends JoinGroup for a member that still owns these partitions.
+    /// Sends a JoinGroup request. `owned` lists the partitions that the member still owns.
     pub(super) fn send_join(&mut self, cx: &mut Context<'_>, owned: &[TopicPartition]) {
         let Some(node) = self.coordinator.node.clone() else { return };
         let topics: Vec<String> = self.subscription.topics.iter().cloned().collect();

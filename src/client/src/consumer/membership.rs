@@ -170,7 +170,8 @@ impl Consumer {
         }
     }
 
-    /// The part of the target assignment whose topics are known, by ID and by name. Returns `None` if nothing changes.
+    /// Resolves the target assignment's topic IDs and returns the part with known topics, both by ID and by name. Returns
+    /// `None` if there is nothing to reconcile. If that part equals the current assignment, also moves to `Acknowledging`.
     pub(super) fn resolve_target(&mut self) -> Option<(LocalAssignment, BTreeSet<TopicPartition>)> {
         let target = self.membership.target.clone();
         if self.membership.phase != Phase::Reconciling || self.membership.current == target {
@@ -212,8 +213,8 @@ impl Consumer {
         self.membership.phase = Phase::Acknowledging;
     }
 
-    /// Auto-commits before reconciling. Returns true once the commit has completed or timed out. If partitions are being
-    /// revoked, fetching pauses until then.
+    /// Commits before reconciling if auto-commit is enabled. Returns false until the commit has completed or timed out. If
+    /// partitions are being revoked, fetching pauses until then.
     fn commit_before_reconcile(&mut self, cx: &mut Context<'_>, revokes: bool) -> bool {
         if !self.config.auto_commit {
             return true;

@@ -31,7 +31,7 @@ impl super::Consumer {
         self.metrics
     }
 
-    /// Its `client.id`, which its metrics are tagged with.
+    /// The consumer's `client.id`, which is used as a metric tag.
     pub fn client_id(&self) -> &str {
         &self.config.client_id
     }
@@ -41,7 +41,7 @@ impl super::Consumer {
         &self.network.sensors
     }
 
-    /// The sensors behind Kafka's metrics, to enable them or to record what only the application knows.
+    /// Returns the sensors mutably, so that the application can enable them or record its own measurements.
     pub fn sensors_mut(&mut self) -> &mut Sensors {
         &mut self.network.sensors
     }
@@ -61,7 +61,7 @@ impl super::Consumer {
         sensors
     }
 
-    /// Records the size of a fetch response, whose partitions are buffered from index `first` on.
+    /// Records the size of a fetch response. `first` is the buffer index of the response's first partition.
     pub(super) fn record_fetch(&mut self, first: usize) {
         if !self.network.sensors.is_enabled() || first == self.buffered.len() {
             return;
@@ -80,14 +80,14 @@ impl super::Consumer {
         }
     }
 
-    /// Records what a poll returns from one partition.
+    /// Records the number of records and bytes that a poll returns from one partition.
     pub(super) fn record_consumed(&mut self, partition: &TopicPartition, records: usize, bytes: u64) {
         let topic = || Scope::Topic(partition.topic.clone());
         self.network.sensors.record_in(topic, Sensor::RecordsConsumed, records as f64);
         self.network.sensors.record_in(topic, Sensor::BytesConsumed, bytes as f64);
     }
 
-    /// Records how far a position is from both ends of the log.
+    /// Records a partition's `records-lag` and `records-lead`.
     pub(super) fn record_position(&mut self, partition: &TopicPartition, position: i64, log_start_offset: i64) {
         let scope = || Scope::Partition(partition.clone());
         if let Some(lag) = self.current_lag(partition) {

@@ -85,7 +85,7 @@ pub struct Consumer {
     subscription: SubscriptionState,
     coordinator: Coordinator,
     membership: Membership,
-    /// Nodes with a fetch in flight.
+    /// The request tag of each fetch in flight, keyed by node ID.
     fetching: BTreeMap<i32, u64>,
     /// Fetch sessions by node.
     sessions: BTreeMap<i32, session::FetchSession>,
@@ -108,19 +108,20 @@ pub struct Consumer {
 }
 
 impl Consumer {
-    /// Creates a consumer from Kafka configuration properties. It is idle until it subscribes or is assigned partitions.
+    /// Creates a consumer from Kafka configuration properties. It fetches no records until it subscribes or is assigned
+    /// partitions.
     ///
     /// # Errors
-    /// `ConfigException` for a bad value or combination; `KafkaException: Failed to construct kafka consumer` with a
-    /// cause for bootstrap servers that cannot be resolved.
+    /// Returns a `ConfigException` or `InvalidConfigurationException` for an invalid value or combination. Other failures, such
+    /// as unresolvable bootstrap servers, are wrapped in `KafkaException: Failed to construct kafka consumer`.
     pub fn new(config: &BTreeMap<String, String>) -> Result<Consumer, JavaError> {
         Consumer::with_resolver(config, Resolver::default())
     }
 
-    /// Like [`Consumer::new`], for a process that may run in a container.
+    /// Like [`Consumer::new`], but resolves host names with `resolver`, for a process that may run in a container.
     ///
     /// # Errors
-    /// As [`Consumer::new`].
+    /// Returns the same errors as [`Consumer::new`].
     pub fn with_resolver(config: &BTreeMap<String, String>, resolver: Resolver<'_>) -> Result<Consumer, JavaError> {
         let (config, common, nodes) = ConsumerConfig::read(config, resolver)?;
         let mut network = common.network(&config.client_id, 100, true);
@@ -176,11 +177,12 @@ impl Consumer {
         Ok(())
     }
 
-    /// Subscribes to all topics whose whole name matches `pattern`. Includes internal topics unless `exclude.internal.topics`
-    /// is set.
+    /// Subscribes to all topics whose whole name matches `pattern`. Internal topics are included only if
+    /// `exclude.internal.topics` is false.
     ///
     /// # Errors
-    /// A bad expression as `java.util.regex.PatternSyntaxException`; `InvalidGroupIdException` without a group id.
+    /// Returns `InvalidGroupIdException` without a `group.id`, `IllegalArgumentException` for an empty pattern, and
+    /// `PatternSyntaxException` for an invalid one.
     pub fn subscribe_pattern(&mut self, pattern: &str) -> Result<(), JavaError> {
         self.require_group()?;
         if pattern.is_empty() {
@@ -268,7 +270,7 @@ impl Consumer {
         self.subscription.partitions.get(partition)?.position.map(|position| position.offset)
     }
 
-    /// When the application last polled for records.
+    /// The time at which the application last polled for records.
     pub fn polled_at(&self) -> Option<Time> {
         self.polled_at
     }
@@ -278,23 +280,23 @@ impl Consumer {
         self.config.max_poll_interval_ms
     }
 
-    /// The last known high watermark minus the position (`currentLag`), or `None` before the first fetch.
+    /// The last known high watermark minus the position (`currentLag`), or `None` if either is unknown.
     pub fn current_lag(&self, partition: &TopicPartition) -> Option<i64> {
         let state = self.subscription.partitions.get(partition)?;
         Some((state.high_watermark? - state.position?.offset).max(0))
     }
 
-    /// Whether the member is in its group with an assignment (always true without a group).
+    /// Whether the member has finished joining its group. Always true if no group manages the assignment.
     pub fn is_stable(&self) -> bool {
         !self.subscription.is_group_managed() || self.coordinator.state == MemberState::Stable
     }
 
-    /// Its member id in the group, empty before it has one.
+    /// The consumer's member ID, or an empty string if it has none.
     pub fn member_id(&self) -> &str {
         &self.coordinator.member_id
     }
 
-    /// Group, generation and member, for the offsets of a transaction; `None` without a `group.id`.
+    /// Returns the group metadata for a transactional offset commit, or `None` without a `group.id`.
     pub fn group_metadata(&self) -> Option<ConsumerGroupMetadata> {
         Some(ConsumerGroupMetadata {
             group_id: self.config.group_id.clone()?,
@@ -341,8 +343,8 @@ impl Consumer {
         self.poll_and_fetch(cx, false);
     }
 
-    /// Performs background work while the application processes records: heartbeats, responses and fetches. It does not revoke
-    /// partitions or rejoin, because Java does that only in `poll`.
+    /// Performs background work while the application processes records: heartbeats, responses and fetches. It does not start a
+    /// classic rejoin or a KIP-848 reconciliation, because Java does that only in `poll`.
     pub fn keep_alive(&mut self, cx: &mut Context<'_>) {
         self.is_processing = true;
         self.poll(cx);
@@ -413,7 +415,8 @@ impl Consumer {
         self.wakeup
     }
 
-    /// When a waiting application should next call `poll` and `poll_records`: immediately if records are buffered.
+    /// The time at which a waiting application should next call `poll` and `poll_records`. It is `Time::ZERO` if buffered
+    /// records are ready.
     pub fn next_poll(&self) -> Option<Time> {
         if self.has_records() { Some(Time::ZERO) } else { self.next_wakeup() }
     }
@@ -439,18 +442,18 @@ impl Consumer {
         [timers, connect, request_queue, self.network.next_wakeup()].into_iter().flatten().min()
     }
 
-    /// When the reconnect backoff for the coordinator ends.
+    /// The end of the coordinator connection's reconnect backoff, if it is after `now`.
     fn coordinator_connect_at(&self, now: Time) -> Option<Time> {
         let node = self.coordinator.node.as_ref().and_then(|node| self.network.can_connect_at(node.id));
         node.filter(|at| *at > now)
     }
 
-    /// The events since the last call.
+    /// Removes and returns the queued events.
     pub fn take_events(&mut self) -> Vec<ConsumerEvent> {
         std::mem::take(&mut self.events)
     }
 
-    /// The log lines since the last call.
+    /// Removes and returns the queued log lines.
     pub fn take_log(&mut self) -> Vec<LogLine> {
         let mut lines = std::mem::take(&mut self.log);
         lines.append(&mut self.network.log.take());

@@ -26,7 +26,7 @@ fn by_topic<'a>(partitions: impl IntoIterator<Item = &'a TopicPartition>) -> BTr
 fn with_version(message: &impl Encodable) -> Bytes {
     let mut bytes = BytesMut::new();
     bytes.put_i16(VERSION);
-    // Encoding fails if a string exceeds the protocol's limit. Send an empty body, which the coordinator rejects.
+    // Encoding fails if a string exceeds the protocol's limit. In that case, send only the version number.
     if message.encode(&mut bytes, VERSION).is_err() {
         bytes.truncate(2);
     }
@@ -61,8 +61,8 @@ pub(crate) fn subscription(
     with_version(&message)
 }
 
-/// The assignor's user data: the last assignment for `sticky`, whose members have already revoked it, or its generation for
-/// `cooperative-sticky`.
+/// Encodes the assignor's user data. `sticky` sends the last assignment, because the member has already revoked those
+/// partitions. `cooperative-sticky` sends only that assignment's generation.
 fn user_data(assignor: Assignor, last: Option<&LastAssignment>) -> Option<Bytes> {
     let mut bytes = BytesMut::new();
     match assignor {

@@ -19,13 +19,13 @@ pub enum RecordTimestampType {
 /// A consumed record (Kafka's `ConsumerRecord`).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ConsumerRecord {
-    /// Its topic.
+    /// The topic name.
     pub topic: String,
-    /// Its partition.
+    /// The partition index.
     pub partition: i32,
-    /// Its offset.
+    /// The record's offset in the partition.
     pub offset: i64,
-    /// The leader epoch of its batch, if the batch has one.
+    /// The leader epoch of the record's batch, if the batch has one.
     pub leader_epoch: Option<i32>,
     /// The Unix timestamp in milliseconds.
     pub timestamp_ms: i64,
@@ -35,7 +35,7 @@ pub struct ConsumerRecord {
     pub key: Option<Bytes>,
     /// The value.
     pub value: Option<Bytes>,
-    /// Headers in order.
+    /// The headers, in order.
     pub headers: Vec<(String, Option<Bytes>)>,
     /// The delivery count, for records consumed through a share group.
     pub delivery_count: Option<i16>,

@@ -94,7 +94,7 @@ pub(super) fn to_fetch_topics(next_partitions: SessionPartitions) -> Vec<FetchTo
     topics.into_iter().map(topic).collect()
 }
 
-/// Requests have a topic's id or its name, never both.
+/// Returns the topic name, or an empty name if the topic has an ID. A Fetch request carries one or the other.
 fn name_or_none(name: &str, id: Uuid) -> TopicName {
     if id.is_nil() { topic_name(name) } else { TopicName::default() }
 }
@@ -126,12 +126,12 @@ mod tests {
     fn incremental_fetch_lists_only_changes() {
         type Entries = &'static [(&'static str, i32, u128, i64)];
         let steps: [(&str, Entries, (i32, i32), RequestPartitions); 6] = [
-            ("all", &[("a", 0, 1, 0), ("a", 1, 1, 0)], (0, 0), (vec![(1, 0), (1, 1)], vec![])),
-            ("nothing", &[("a", 0, 1, 0), ("a", 1, 1, 0)], (9, 1), (vec![], vec![])),
-            ("one moved", &[("a", 0, 1, 5), ("a", 1, 1, 0)], (9, 2), (vec![(1, 0)], vec![])),
-            ("one left out", &[("a", 0, 1, 5)], (9, 3), (vec![], vec![(1, 1)])),
-            ("one back", &[("a", 0, 1, 5), ("a", 1, 1, 0)], (9, 4), (vec![(1, 1)], vec![])),
-            ("the topic is another", &[("a", 0, 2, 0)], (9, 5), (vec![(2, 0)], vec![(1, 0), (1, 1)])),
+            ("full fetch", &[("a", 0, 1, 0), ("a", 1, 1, 0)], (0, 0), (vec![(1, 0), (1, 1)], vec![])),
+            ("no change", &[("a", 0, 1, 0), ("a", 1, 1, 0)], (9, 1), (vec![], vec![])),
+            ("offset changed", &[("a", 0, 1, 5), ("a", 1, 1, 0)], (9, 2), (vec![(1, 0)], vec![])),
+            ("partition removed", &[("a", 0, 1, 5)], (9, 3), (vec![], vec![(1, 1)])),
+            ("partition added", &[("a", 0, 1, 5), ("a", 1, 1, 0)], (9, 4), (vec![(1, 1)], vec![])),
+            ("topic ID changed", &[("a", 0, 2, 0)], (9, 5), (vec![(2, 0)], vec![(1, 0), (1, 1)])),
         ];
         let mut session = FetchSession::default();
         for (label, entries, (id, epoch), expected) in steps {
@@ -151,7 +151,8 @@ mod tests {
             let request = session.build_request(FetchRequest::default(), session_partitions(&[("a", 0, 1, 0)]));
             assert_eq!((request.session_id, request.session_epoch, request_partitions(&request).0.len()), (id, 0, 1));
         }
-        // Switching from IDs to names forces a full fetch. The broker then has no free session slot.
+        // Switching from IDs to names forces a full fetch. The response has no session ID, as when the broker's session cache
+        // is full.
         let mut session = FetchSession { id: 9, epoch: 4, partitions: session_partitions(&[("a", 0, 1, 0)]) };
         assert_eq!(
             session.build_request(FetchRequest::default(), session_partitions(&[("a", 0, 0, 0)])).session_epoch,

@@ -1,5 +1,5 @@
 //! A consumer's subscription, assignment and positions (Kafka's `SubscriptionState`). A partition is fetched only when its
-//! position is known and validated.
+//! position is known and is not awaiting validation.
 
 use super::config::ResetStrategy;
 use super::record::OffsetAndMetadata;
@@ -32,14 +32,14 @@ pub(crate) enum FetchState {
     Fetching,
 }
 
-/// One assigned partition.
+/// The state of an assigned partition.
 #[derive(Clone, Debug)]
 pub(crate) struct PartitionState {
     pub(crate) state: FetchState,
     pub(crate) position: Option<Position>,
     /// The earliest time for the partition's next request.
     pub(crate) retry_at: Time,
-    /// A request for its offset or epoch is in flight.
+    /// Whether a ListOffsets or OffsetForLeaderEpoch request is in flight for the partition.
     pub(crate) request_in_flight: bool,
     /// The preferred read replica and when it expires (KIP-392).
     pub(crate) preferred_replica: Option<(i32, Time)>,
@@ -73,7 +73,7 @@ pub(crate) enum SubscriptionType {
     Assigned,
 }
 
-/// Topics, partitions and positions.
+/// A consumer's subscribed topics, assigned partitions and positions.
 #[derive(Clone, Debug)]
 pub(crate) struct SubscriptionState {
     pub(crate) kind: SubscriptionType,
@@ -115,7 +115,8 @@ impl SubscriptionState {
         self.partitions.entry(partition.clone()).or_insert_with(PartitionState::new);
     }
 
-    /// Moves a position; it is validated against the leader first, if its epoch is known.
+    /// Sets a partition's position. If both the offset's epoch and the leader epoch are known, the position is validated before
+    /// the next fetch.
     pub(crate) fn seek(&mut self, partition: &TopicPartition, offset: i64, epoch: Option<i32>, metadata: &Metadata) {
         let leader = metadata.leader(partition);
         let (id, leader_epoch) = leader.map_or((None, None), |(node, epoch)| (Some(node.id), epoch));
@@ -128,7 +129,7 @@ impl SubscriptionState {
         state.preferred_replica = None;
     }
 
-    /// Moves a position to one that needs no validation.
+    /// Sets a partition's position and makes it fetchable without validation.
     pub(crate) fn seek_validated(&mut self, partition: &TopicPartition, position: Position) {
         let Some(state) = self.partitions.get_mut(partition) else { return };
         state.position = Some(position);
@@ -234,7 +235,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_partitions_that_were_asked_for_are_reset() {
+    fn only_requested_partitions_are_reset() {
         let (early, late) = (TopicPartition::new("orders", 0), TopicPartition::new("orders", 1));
         let mut subscription = SubscriptionState::new(Some(ResetStrategy::Earliest));
         // The second partition is assigned while the OffsetFetch for the first is in flight.

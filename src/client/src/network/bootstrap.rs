@@ -7,10 +7,12 @@ use std::net::IpAddr;
 
 const LOGGER: &str = "org.apache.kafka.clients.ClientUtils";
 
-/// The bootstrap servers as nodes -1, -2, …, and the log lines of those that cannot be resolved.
+/// Parses the bootstrap servers into nodes with IDs -1, -2 and so on. Also returns a warning for each server that cannot be
+/// resolved.
 ///
 /// # Errors
-/// `ConfigException` for a bad address, or if none can be resolved; it carries the log lines.
+/// Returns a `ConfigException` if an address is invalid or no server can be resolved. In the second case, the exception carries
+/// the warnings.
 pub(crate) fn parse(servers: &str, resolver: Resolver<'_>) -> Result<(Vec<Node>, Vec<LogLine>), JavaError> {
     let mut nodes = Vec::new();
     let mut log = Vec::new();
@@ -58,7 +60,7 @@ fn split(url: &str) -> Option<(&str, &str)> {
     is_name(&host.replace(':', "")).then_some((host, port))
 }
 
-/// Whether `host` is an IP address or a name on the virtual network.
+/// Whether `host` is an IP address, `localhost`, or a name that starts with `broker-` or `controller-`.
 pub fn resolves(host: &str) -> bool {
     host == "localhost"
         || host.starts_with("broker-")
@@ -81,7 +83,7 @@ mod tests {
     }
 
     #[test]
-    fn good_and_bad_lists() {
+    fn parses_valid_lists_and_rejects_invalid_ones() {
         let parsed = |list| parse(list).map(|(n, _)| n.iter().map(ToString::to_string).collect::<Vec<_>>());
         assert_eq!(
             parsed("localhost:9092, PLAINTEXT://127.0.0.1:9093,localhost:9092,").unwrap(),

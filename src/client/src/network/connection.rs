@@ -54,7 +54,7 @@ pub(crate) struct NodeConnection {
     pub(crate) last_attempt: Option<Time>,
     /// The time of the last activity, for the idle timeout.
     pub(crate) last_used: Time,
-    /// When the throttle time reported by the broker ends.
+    /// The end of the throttle time that the broker reported.
     pub(crate) throttled_until: Time,
     failed_attempts: u32,
     failed_setups: u32,
@@ -78,13 +78,13 @@ impl NodeConnection {
         }
     }
 
-    /// When a new attempt is allowed; `None` while there is a connection.
+    /// The earliest time for a new connection attempt, or `None` while connecting or connected.
     pub(crate) fn can_connect_at(&self) -> Option<Time> {
         (self.state == State::Disconnected)
             .then(|| self.last_attempt.map_or(Time::ZERO, |at| at.plus_millis(self.backoff_ms)))
     }
 
-    /// Whether the attempt before this one failed too.
+    /// Whether there has been a disconnect or a failed attempt since the connection was last ready.
     pub(crate) fn is_retrying(&self) -> bool {
         self.failed_attempts > 0
     }
@@ -129,7 +129,7 @@ impl NodeConnection {
         std::mem::take(&mut self.in_flight)
     }
 
-    /// When an idle connection is due to be closed (`connections.max.idle.ms`).
+    /// The time at which the connection will be closed if it stays idle (`connections.max.idle.ms`).
     pub(crate) fn idle_at(&self, idle_ms: Option<u64>) -> Option<Time> {
         let is_unused = self.state == State::Ready && self.in_flight.is_empty();
         idle_ms.filter(|_| is_unused).map(|ms| self.last_used.plus_millis(ms))

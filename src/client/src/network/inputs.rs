@@ -15,11 +15,11 @@ use std::{collections::BTreeMap, net::IpAddr};
 /// The highest ApiVersions version that the client supports.
 const API_VERSIONS_VERSION: i16 = 4;
 
-/// The warning for a failed attempt to connect.
+/// Formats the warning for a failed connection attempt.
 fn connect_failure(cx: &Context<'_>, state: &NodeConnection, error: ConnectError) -> String {
     let Node { id, host, port, .. } = &state.node;
     if error == ConnectError::UnknownHost && host.parse::<IpAddr>().is_err() {
-        // The JVM caches a failed lookup without the resolver's reason.
+        // The JVM caches a failed DNS lookup without its reason, so only the first warning includes the reason.
         let reason = if state.is_retrying() { "" } else { ": Temporary failure in name resolution" };
         return format!("Error connecting to node {}\njava.net.UnknownHostException: {host}{reason}", state.node);
     }
@@ -250,7 +250,8 @@ impl NetworkClient {
         }
     }
 
-    /// A lost connection may mean stale metadata (`MetadataUpdater.handleServerDisconnect`).
+    /// Requests a metadata refresh, because a disconnect may mean that the metadata is stale
+    /// (`MetadataUpdater.handleServerDisconnect`).
     fn refresh_after_disconnect(&mut self, cx: &mut Context<'_>, node: i32) {
         self.saw_disconnect = true;
         if !self.config.auto_refresh {

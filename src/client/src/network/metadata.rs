@@ -1,7 +1,8 @@
 //! The metadata cache (Kafka's `Metadata`, `ProducerMetadata` and `ConsumerMetadata`). The network client refreshes it, and
 //! producers and consumers use it to find leaders.
 //!
-//! A partition's leader epoch never decreases, unless its topic was recreated or dropped from the cache (KIP-320, KIP-516).
+//! An update with an older leader epoch is ignored, unless the topic was recreated or dropped from the cache (KIP-320,
+//! KIP-516).
 
 use super::backoff::Backoff;
 use crate::{JavaError, Node, TopicPartition, log::Log};
@@ -34,7 +35,7 @@ pub(crate) struct TopicInfo {
 /// The topics to request in a refresh.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum TrackedTopics {
-    /// Every topic (subscription by pattern).
+    /// All topics, as needed for a pattern subscription.
     All,
     /// These topics, each with its expiry time (`metadata.max.idle.ms`).
     Topics(BTreeMap<String, Time>),
@@ -126,7 +127,7 @@ impl Metadata {
         self.topics.clear();
     }
 
-    /// Asks for a refresh as soon as the back-off allows.
+    /// Requests a full refresh as soon as the backoff allows. Returns the current update version.
     pub(crate) fn request_update(&mut self) -> u64 {
         self.need_full = true;
         self.update_version
@@ -148,7 +149,7 @@ impl Metadata {
         }
     }
 
-    /// Asks for one topic's metadata (`ProducerMetadata.requestUpdateForTopic`).
+    /// Requests a partial update if the topic is new, and a full update otherwise (`ProducerMetadata.requestUpdateForTopic`).
     pub(crate) fn request_update_for_topic(&mut self, topic: &str) -> u64 {
         if self.new_topics.contains(topic) { self.request_update_for_new_topics() } else { self.request_update() }
     }
@@ -162,7 +163,7 @@ impl Metadata {
         self.update_version
     }
 
-    /// When the next refresh is due. The time may be in the past.
+    /// The time at which the next refresh is due, which may be in the past.
     pub(crate) fn next_update_at(&self) -> Time {
         let expires = self.last_success.map_or(Time::ZERO, |at| at.plus_millis(self.max_age_ms));
         let due_at = if self.need_full || self.need_partial { Time::ZERO } else { expires };
@@ -283,7 +284,8 @@ impl Metadata {
         info
     }
 
-    /// Returns the received partition metadata, unless the cached metadata has a newer leader epoch.
+    /// Records the received leader epoch and returns the partition metadata to cache. The old metadata is retained if the
+    /// received epoch is stale and the topic ID is unchanged.
     fn update_partition(
         &mut self,
         topic: &str,
@@ -331,7 +333,8 @@ impl Metadata {
         }
     }
 
-    /// Applies the leader hint from an error response (KIP-951). Returns true if its epoch is newer than the cached one.
+    /// Applies the leader hint from an error response (KIP-951) if the partition is cached and the hint names a leader with a
+    /// newer epoch. Returns whether it was applied.
     pub(crate) fn update_leader(
         &mut self,
         partition: &TopicPartition,
@@ -351,7 +354,7 @@ impl Metadata {
         true
     }
 
-    /// Records a leader epoch from a record or response, and requests a refresh if it is newer than the cached one.
+    /// Stores a leader epoch and requests a refresh, if the epoch is newer than the cached one.
     pub(crate) fn update_last_seen_epoch(&mut self, partition: &TopicPartition, epoch: i32) {
         if self.epochs.get(partition).is_some_and(|cached_epoch| epoch > *cached_epoch) {
             self.epochs.insert(partition.clone(), epoch);
@@ -359,7 +362,7 @@ impl Metadata {
         }
     }
 
-    /// The leader and its epoch, if both are current.
+    /// The partition's leader and leader epoch, or `None` if the leader is unknown or a newer epoch has been seen.
     pub(crate) fn leader(&self, partition: &TopicPartition) -> Option<(&Node, Option<i32>)> {
         let info = self.topics.get(&partition.topic)?.partitions.get(&partition.partition)?;
         let is_current = match (info.leader_epoch, self.epochs.get(partition)) {
@@ -370,12 +373,12 @@ impl Metadata {
         is_current.then_some((node, info.leader_epoch))
     }
 
-    /// The last leader epoch seen.
+    /// The partition's last seen leader epoch.
     pub(crate) fn last_epoch(&self, partition: &TopicPartition) -> Option<i32> {
         self.epochs.get(partition).copied()
     }
 
-    /// How many partitions a topic has, if it is known.
+    /// The topic's partition count, if known.
     pub(crate) fn partition_count(&self, topic: &str) -> Option<i32> {
         let count = self.topics.get(topic)?.partitions.len();
         i32::try_from(count).ok().filter(|count| *count > 0)
@@ -463,10 +466,10 @@ mod tests {
             metadata.leader(&partition).map(|(node, epoch)| (node.id, epoch))
         };
         assert_eq!(apply(&mut metadata, &response_with_leader(2, 1)), Some((2, Some(1))));
-        assert_eq!(apply(&mut metadata, &response_with_leader(1, 0)), Some((2, Some(1))), "old news");
+        assert_eq!(apply(&mut metadata, &response_with_leader(1, 0)), Some((2, Some(1))), "stale epoch");
         assert!(!metadata.epoch_regressed);
         metadata.rebootstrap();
-        assert_eq!(apply(&mut metadata, &response_with_leader(1, 0)), Some((1, Some(0))), "news of a topic not known");
+        assert_eq!(apply(&mut metadata, &response_with_leader(1, 0)), Some((1, Some(0))), "topic is not cached");
         assert!(metadata.epoch_regressed);
     }
 }

@@ -1,5 +1,5 @@
-//! The network client used by producers, consumers and admin clients (Kafka's `NetworkClient`). Every request has exactly one
-//! completion, such as a response, a disconnect or a timeout.
+//! The network client used by producers, consumers and admin clients (Kafka's `NetworkClient`). Unless the client is closed
+//! first, each caller's request produces one completion, such as a response, a disconnect or a timeout.
 
 pub(crate) mod backoff;
 pub(crate) mod bootstrap;
@@ -33,13 +33,13 @@ pub(crate) struct NetworkConfig {
     pub(crate) max_in_flight: u64,
     /// Whether to refresh metadata automatically. The admin client does its own refreshes.
     pub(crate) auto_refresh: bool,
-    /// How long to wait for metadata before rebootstrapping. `None` unless `metadata.recovery.strategy=rebootstrap`.
+    /// The time to wait for metadata before rebootstrapping. `None` unless `metadata.recovery.strategy=rebootstrap`.
     pub(crate) rebootstrap_after_ms: Option<u64>,
     /// Whether the Java client would request a telemetry subscription (KIP-714), which uses up a correlation ID.
     pub(crate) telemetry: bool,
 }
 
-/// The cluster's finalized features, from the latest ApiVersions response (KIP-584).
+/// The cluster's finalized features, from the ApiVersions response with the highest features epoch (KIP-584).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Features {
     /// The finalized features epoch, or -1 before the first response.
@@ -59,7 +59,7 @@ pub(crate) enum Outcome {
     Disconnected,
     /// The request timed out and the connection was closed.
     TimedOut,
-    /// The node supports no usable version of the API.
+    /// The node supports no usable version of the API, or the request could not be encoded.
     Unsupported,
 }
 
@@ -90,7 +90,7 @@ pub(crate) struct NetworkClient {
     pub(crate) metadata: Metadata,
     pub(crate) log: Log,
     pub(crate) features: Features,
-    /// Requests sent so far, and their bytes.
+    /// The number of requests sent and their total size in bytes.
     pub(crate) sent: (u64, u64),
     pub(crate) sensors: Sensors,
     nodes: BTreeMap<i32, NodeConnection>,
@@ -99,7 +99,7 @@ pub(crate) struct NetworkClient {
     next_correlation_id: i32,
     next_tag: u64,
     metadata_in_flight: bool,
-    /// When the client started waiting for a metadata response.
+    /// The time at which the client started waiting for a metadata response.
     metadata_attempt_start: Option<Time>,
     telemetry_due: bool,
     /// Set when a connection is lost, so that the admin client refreshes its metadata.
@@ -162,7 +162,7 @@ impl NetworkClient {
         })
     }
 
-    /// When a new attempt to connect is allowed; `None` while there is a connection or an attempt.
+    /// The earliest time for a new connection attempt, or `None` while connecting or connected.
     pub(crate) fn can_connect_at(&self, node: i32) -> Option<Time> {
         self.nodes.get(&node).map_or(Some(Time::ZERO), NodeConnection::can_connect_at)
     }
@@ -172,7 +172,7 @@ impl NetworkClient {
         self.nodes.get(&node).is_some_and(|n| n.state == State::Disconnected && n.last_attempt.is_some())
     }
 
-    /// Requests in flight to a node.
+    /// The number of requests in flight to a node.
     pub(crate) fn in_flight(&self, node: i32) -> u64 {
         self.nodes.get(&node).map_or(0, |n| n.in_flight.len() as u64)
     }
@@ -228,7 +228,7 @@ impl NetworkClient {
         tag
     }
 
-    /// The requests that have completed since the last call.
+    /// Removes and returns the completed requests.
     pub(crate) fn take_completions(&mut self) -> Vec<Completion> {
         std::mem::take(&mut self.completions)
     }
@@ -270,7 +270,7 @@ impl NetworkClient {
         sensors
     }
 
-    /// When `poll` has something to do.
+    /// The time at which `poll` must next be called.
     pub(crate) fn next_wakeup(&self) -> Option<Time> {
         self.wakeup
     }

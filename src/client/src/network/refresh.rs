@@ -122,7 +122,7 @@ impl NetworkClient {
             if due > now {
                 times.push(due);
             } else if !self.is_connecting() {
-                // A refresh is due, but every node is in reconnect backoff.
+                // A refresh is due but no node is available, so wake up when the first reconnect backoff ends.
                 let nodes = self.metadata.nodes.keys().filter_map(|id| self.can_connect_at(*id));
                 times.extend(nodes.filter(|at| *at > now).min());
             }

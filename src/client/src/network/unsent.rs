@@ -88,7 +88,7 @@ impl UnsentRequests {
         self.completed.push(Completion { tag, node: node.id, correlation_id, outcome });
     }
 
-    /// The requests that have completed since the last call.
+    /// Removes and returns the completed requests.
     pub(crate) fn take(&mut self, network: &mut NetworkClient) -> Vec<Completion> {
         let mut completed = std::mem::take(&mut self.completed);
         for completion in network.take_completions() {

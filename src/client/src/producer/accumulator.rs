@@ -33,7 +33,7 @@ pub(crate) struct ReadyCheckResult {
     pub(crate) nodes: BTreeSet<i32>,
     /// Topics with a batch whose leader is not known.
     pub(crate) unknown_leaders: BTreeSet<String>,
-    /// When the next batch is ready.
+    /// The earliest time at which another batch becomes ready.
     pub(crate) next: Option<Time>,
 }
 
@@ -63,7 +63,7 @@ pub(crate) struct Accumulator {
     flushing: BTreeSet<BatchId>,
     /// Partitions with a batch in flight, when `max.in.flight.requests.per.connection` is 1.
     pub(crate) muted: BTreeSet<TopicPartition>,
-    /// For each node, the partition whose batch did not fit in the last request. The next drain starts there.
+    /// For each node, the partition whose batch most recently did not fit in a request. Later drains start there.
     resume_at: BTreeMap<i32, TopicPartition>,
     /// Each topic's estimated compression ratio, in parts per million (`CompressionRatioEstimator`).
     ratios_ppm: BTreeMap<String, u64>,
@@ -147,12 +147,12 @@ impl Accumulator {
         id
     }
 
-    /// Bytes of `buffer.memory` that are free.
+    /// The number of unused bytes of `buffer.memory`.
     pub(crate) fn free_bytes(&self, config: &ProducerConfig) -> u64 {
         config.buffer_memory.saturating_sub(self.used_bytes)
     }
 
-    /// Whether the partition has no partially filled batch.
+    /// Whether the partition's last queued batch is full, or its queue is empty.
     pub(crate) fn is_tail_full(&self, partition: &TopicPartition) -> bool {
         let tail = self.queues.get(partition).and_then(|queue| queue.back());
         tail.and_then(|id| self.batches.get(id)).is_none_or(ProducerBatch::is_full)
@@ -173,7 +173,8 @@ impl Accumulator {
         self.batches.values().map(|batch| batch.records.len() as u64).sum()
     }
 
-    /// Finds the leaders that have batches ready to send (`RecordAccumulator.ready`).
+    /// Finds the leaders that have batches ready to send, and updates the adaptive partitioner's load statistics
+    /// (`RecordAccumulator.ready`).
     pub(crate) fn ready(&mut self, config: &ProducerConfig, metadata: &Metadata, now: Time) -> ReadyCheckResult {
         let mut ready = ReadyCheckResult::default();
         let skip_linger = self.exhausted || self.closing || self.completing || !self.flushing.is_empty();
@@ -224,7 +225,7 @@ impl Accumulator {
         }
     }
 
-    /// Takes the batches to send to one node now, at most one of each partition (`RecordAccumulator.drain`).
+    /// Dequeues the batches to send to one node, at most one per partition (`RecordAccumulator.drain`).
     pub(crate) fn drain(
         &mut self,
         config: &ProducerConfig,
@@ -314,13 +315,13 @@ impl Accumulator {
         queue.insert(index, id);
     }
 
-    /// Batches that waited longer than `delivery.timeout.ms`.
+    /// The batches, queued or in flight, that have reached `delivery.timeout.ms`.
     pub(crate) fn expired(&self, config: &ProducerConfig, now: Time) -> Vec<BatchId> {
         let is_expired = |batch: &ProducerBatch| batch.created.plus_millis(config.delivery_timeout_ms) <= now;
         self.batches.iter().filter(|(_, batch)| is_expired(batch)).map(|(id, _)| *id).collect()
     }
 
-    /// When the next batch expires.
+    /// The time at which the next batch expires.
     pub(crate) fn next_expiry(&self, config: &ProducerConfig) -> Option<Time> {
         self.batches.values().map(|batch| batch.created.plus_millis(config.delivery_timeout_ms)).min()
     }
@@ -383,7 +384,7 @@ impl Accumulator {
         parts
     }
 
-    /// The topic's sticky partitioner.
+    /// Returns the topic's sticky partitioner, creating it if necessary.
     pub(crate) fn sticky_partitioner(&mut self, topic: &str) -> &mut StickyPartitioner {
         self.sticky.entry(topic.to_owned()).or_default()
     }

@@ -27,7 +27,7 @@ pub(crate) struct ProducerBatch {
     pub(crate) records: Vec<SentRecord>,
     /// The size limit in bytes.
     pub(crate) limit_bytes: u64,
-    /// Bytes of `buffer.memory` it holds.
+    /// The number of bytes of `buffer.memory` allocated to the batch.
     pub(crate) memory_bytes: u64,
     pub(crate) created: Time,
     /// Whether the batch is closed for appends.
@@ -43,7 +43,7 @@ pub(crate) struct ProducerBatch {
     pub(crate) reset: bool,
     /// Whether the batch came from splitting an oversized batch.
     pub(crate) is_split: bool,
-    /// The size of its largest record before compression, in bytes.
+    /// The uncompressed size of the largest record, in bytes.
     pub(crate) largest_record_bytes: u64,
     /// The estimated compression ratio, in parts per million.
     pub(crate) ratio_ppm: u64,
@@ -53,7 +53,7 @@ pub(crate) struct ProducerBatch {
 pub(crate) const UNCOMPRESSED_PPM: u64 = 1_000_000;
 
 impl ProducerBatch {
-    /// Number of records.
+    /// The number of records in the batch.
     pub(crate) fn count(&self) -> i32 {
         i32::try_from(self.records.len()).unwrap_or(i32::MAX)
     }
@@ -79,7 +79,7 @@ impl ProducerBatch {
         self.closed || (!self.records.is_empty() && self.size_bytes() >= self.limit_bytes)
     }
 
-    /// Whether this record fits; the first one always does.
+    /// Whether the record fits in the batch. An open, empty batch accepts a record of any size.
     pub(crate) fn has_room(
         &self,
         timestamp_ms: i64,

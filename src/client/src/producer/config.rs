@@ -14,7 +14,8 @@ const PACKAGE: &str = "org.apache.kafka.clients.producer";
 pub(crate) enum PartitionerKind {
     /// The built-in partitioner: hashes the key, and uses a sticky partition for records without one.
     BuiltIn,
-    /// `DefaultPartitioner` up to Kafka 3.2: hashes the key, or without one switches partition for each new batch.
+    /// `DefaultPartitioner` up to Kafka 3.2: hashes the key. For records without a key, it switches partition with each new
+    /// batch.
     StickyPerBatch,
     /// `RoundRobinPartitioner`.
     RoundRobin,
@@ -22,7 +23,7 @@ pub(crate) enum PartitionerKind {
     Librdkafka,
 }
 
-/// The settings, in milliseconds and bytes.
+/// The parsed producer configuration.
 #[derive(Clone, Debug)]
 pub(crate) struct ProducerConfig {
     pub(crate) client_id: String,
@@ -50,7 +51,7 @@ pub(crate) struct ProducerConfig {
 }
 
 impl super::Producer {
-    /// The main settings in effect, under the Java client's names, however they were given.
+    /// Returns the effective values of the main settings, keyed by the Java client's names.
     pub fn settings(&self) -> Vec<(&'static str, String)> {
         let config = &self.config;
         vec![
@@ -170,8 +171,8 @@ fn partitioner(s: &Settings<'_>) -> Result<PartitionerKind, JavaError> {
     }
 }
 
-/// Whether idempotence stays enabled. Conflicting `acks` or `retries` disable it silently, or are an error if it was enabled
-/// explicitly.
+/// Returns whether idempotence stays enabled. Conflicting `acks` or `retries` disable it silently, or are an error if it was
+/// enabled explicitly. More than 5 in-flight requests per connection is an error in both cases.
 fn idempotence(s: &Settings<'_>, retries: i64, acks: i16, max_in_flight: i32) -> Result<bool, JavaError> {
     let explicit = s.has("enable.idempotence");
     let mut enabled = true;
@@ -199,7 +200,8 @@ fn idempotence(s: &Settings<'_>, retries: i64, acks: i16, max_in_flight: i32) ->
     Ok(enabled)
 }
 
-/// `delivery.timeout.ms`, which must be at least `linger.ms` + `request.timeout.ms`.
+/// Returns the effective `delivery.timeout.ms`, which must be at least `linger.ms` + `request.timeout.ms`. The default is
+/// raised to that minimum; an explicit value below it is an error.
 fn delivery_timeout_ms(s: &Settings<'_>, linger_ms: u64, request_ms: u64, delivery_ms: u64) -> Result<u64, JavaError> {
     let min_ms = linger_ms.saturating_add(request_ms).min(2_147_483_647);
     if delivery_ms >= min_ms {
@@ -272,7 +274,7 @@ mod tests {
         assert!(!read(&[("retries", "0")]).unwrap().idempotent);
         let high_in_flight = ("max.in.flight.requests.per.connection", "9");
         assert!(!read(&[("enable.idempotence", "false"), high_in_flight]).unwrap().idempotent);
-        assert!(read(&[("acks", "0"), high_in_flight]).is_err(), "Kafka 4 checks it before idempotence goes off");
+        assert!(read(&[("acks", "0"), high_in_flight]).is_err(), "Kafka 4 checks the limit even with acks=0");
     }
 
     #[test]

@@ -88,7 +88,8 @@ impl IdempotenceState {
         entry.in_flight.retain(|id| *id != batch_id);
     }
 
-    /// Records a failed batch. `adjust` means that it was definitely not written, so its sequence numbers can be reused.
+    /// Records a failed batch. `adjust` means that the batch was not written and left a sequence gap. A transactional producer
+    /// then reuses its sequence numbers, and an idempotent producer bumps its epoch.
     pub(crate) fn failed(&mut self, batch_id: BatchId, batch: &ProducerBatch, adjust: bool, batches: &mut Batches) {
         self.remove_in_flight(batch_id, batch);
         match self.is_transactional {
@@ -113,7 +114,7 @@ impl IdempotenceState {
     }
 
     /// Requests an epoch bump so that the partition's sequence numbers restart after a gap
-    /// (`TransactionManager.requestIdempotentEpochBumpForPartition`).
+    /// (`TransactionManager.requestIdempotentEpochBumpForPartition`). Does nothing for a transactional producer.
     pub(crate) fn request_epoch_bump_for(&mut self, partition: TopicPartition) {
         if !self.is_transactional {
             self.to_rewrite.insert(partition);
@@ -167,7 +168,7 @@ impl IdempotenceState {
                 if log_start_offset == -1 || was_reset {
                     return true;
                 }
-                // Retention deleted the producer's records, and with them the broker's producer state.
+                // If retention deleted the producer's records, the broker has also dropped its producer state.
                 let is_state_deleted = entry.map_or(-1, |entry| entry.last_acked_offset) < log_start_offset;
                 match (self.is_transactional, self.producer) {
                     (false, _) => self.request_epoch_bump_for(partition),

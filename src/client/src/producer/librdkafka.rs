@@ -5,27 +5,28 @@ use crate::{JavaError, Node, TopicPartition};
 use ottla_wire::ErrorCode;
 use ottla_world::{Context, Time};
 
-/// What a producer knows about a topic.
+/// The state of a topic in the producer's metadata cache.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TopicState {
-    /// No broker has described it yet.
+    /// The topic's metadata is not available yet.
     Unknown,
-    /// The last metadata response had this error for it.
+    /// The last Metadata response returned this error for the topic.
     Failed(ErrorCode),
-    /// It exists. The list says, for each partition, whether it has a leader.
+    /// The topic exists. Each element is true if the partition at that index has a leader.
     Exists(Vec<bool>),
 }
 
 impl Producer {
-    /// Follows librdkafka: the owner chooses each partition, transactions use the older protocol, and a batch that the broker
-    /// rejects as too large fails instead of being split.
+    /// Switches to librdkafka's behavior: the caller chooses each partition, transactions use the older protocol, and a batch
+    /// that the broker rejects as too large fails instead of being split.
     #[must_use]
     pub fn with_librdkafka_rules(mut self) -> Producer {
         self.config.partitioner = PartitionerKind::Librdkafka;
         self.with_older_transactions()
     }
 
-    /// Looks a topic up in the metadata cache. If it is missing, the next [`Producer::poll`] asks the cluster for it.
+    /// Starts tracking a topic and returns its cached state. Requests a metadata update if the topic is new or has a retriable
+    /// error.
     pub fn look_up_topic(&mut self, now: Time, topic: &str) -> TopicState {
         let metadata = &mut self.network.metadata;
         metadata.add_topic(topic, now.plus_millis(self.config.metadata_max_idle_ms));
@@ -39,7 +40,7 @@ impl Producer {
         error.map_or(TopicState::Unknown, TopicState::Failed)
     }
 
-    /// Closes the partition's open batch if it has `max_records` or was created before `oldest`.
+    /// Closes the partition's open batch if it has at least `max_records` records or was created before `oldest`.
     pub fn limit_batch(&mut self, partition: &TopicPartition, max_records: u64, oldest: Time) {
         if let Some(batch) = self.accumulator.tail_mut(partition)
             && (batch.records.len() as u64 >= max_records || batch.created < oldest)
@@ -48,7 +49,7 @@ impl Producer {
         }
     }
 
-    /// Fails the batches that are in flight, or else those that are queued, with `error`.
+    /// Fails batches with `error`: the in-flight batches if `in_flight` is true, and otherwise the queued batches.
     pub fn purge(&mut self, cx: &mut Context<'_>, in_flight: bool, error: &JavaError) {
         let sent: Vec<BatchId> =
             self.in_flight.values().flat_map(|request| request.batches.values().copied()).collect();

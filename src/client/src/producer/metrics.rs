@@ -77,7 +77,7 @@ impl ProducerMetrics {
 }
 
 impl super::Producer {
-    /// Its `client.id`, which its metrics are tagged with.
+    /// The producer's `client.id`, which is used as a metric tag.
     pub fn client_id(&self) -> &str {
         &self.config.client_id
     }
@@ -87,7 +87,7 @@ impl super::Producer {
         &self.network.sensors
     }
 
-    /// The sensors behind Kafka's metrics, to enable them or to record what only the application knows.
+    /// Returns the sensors mutably, so that the application can enable them or record its own measurements.
     pub fn sensors_mut(&mut self) -> &mut Sensors {
         &mut self.network.sensors
     }
@@ -102,7 +102,7 @@ impl super::Producer {
     }
 }
 
-/// Records a batch in a produce request. `uncompressed_bytes` is its size without compression.
+/// Records the metrics of a batch that is being sent. `bytes` is its size after compression.
 pub(super) fn record_batch(
     sensors: &mut Sensors,
     batch: &ProducerBatch,

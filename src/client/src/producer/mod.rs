@@ -44,9 +44,9 @@ pub struct Producer {
     config: ProducerConfig,
     network: NetworkClient,
     accumulator: Accumulator,
-    /// `None` without idempotence.
+    /// The producer ID and sequence numbers, or `None` without idempotence.
     idempotence: Option<IdempotenceState>,
-    /// `None` without a `transactional.id`.
+    /// The transaction state, or `None` without a `transactional.id`.
     transaction: Option<Transaction>,
     queued_calls: VecDeque<QueuedCall>,
     /// Failure events for transactional calls on a non-transactional producer.
@@ -75,16 +75,16 @@ impl Producer {
     /// Creates a producer from Kafka configuration properties. It does not connect until the first `poll`.
     ///
     /// # Errors
-    /// `ConfigException` for a bad value or combination; `KafkaException: Failed to construct kafka producer` with a
-    /// cause for bootstrap servers that cannot be resolved.
+    /// Returns a `ConfigException` for an invalid value or combination. Returns `KafkaException: Failed to construct kafka
+    /// producer`, with a cause, if `delivery.timeout.ms` is too low or the bootstrap servers are invalid.
     pub fn new(config: &BTreeMap<String, String>) -> Result<Producer, JavaError> {
         Producer::with_resolver(config, Resolver::default())
     }
 
-    /// Like [`Producer::new`], for a process that may run in a container.
+    /// Like [`Producer::new`], but resolves host names with `resolver`, for a process that may run in a container.
     ///
     /// # Errors
-    /// As [`Producer::new`].
+    /// Returns the same errors as [`Producer::new`].
     pub fn with_resolver(config: &BTreeMap<String, String>, resolver: Resolver<'_>) -> Result<Producer, JavaError> {
         let (config, common, nodes) = ProducerConfig::read(config, resolver)?;
         let mut network = common.network(&config.client_id, config.max_in_flight, true);
@@ -191,7 +191,7 @@ impl Producer {
         self.shut_down(cx);
     }
 
-    /// Whether a close has finished.
+    /// Whether the producer has finished closing.
     pub fn is_closed(&self) -> bool {
         self.state == State::Closed
     }
@@ -250,7 +250,7 @@ impl Producer {
         self.wakeup
     }
 
-    /// The events since the last call. This may add log lines, because Java logs some errors after the callbacks.
+    /// Removes and returns the queued events. This may add log lines, because Java logs some errors after the callbacks.
     pub fn take_events(&mut self) -> Vec<ProducerEvent> {
         let deferred_error_logs = std::mem::take(&mut self.deferred_error_logs);
         deferred_error_logs
@@ -259,7 +259,7 @@ impl Producer {
         std::mem::take(&mut self.events)
     }
 
-    /// The log lines since the last call.
+    /// Removes and returns the queued log lines.
     pub fn take_log(&mut self) -> Vec<LogLine> {
         let mut lines = std::mem::take(&mut self.log);
         lines.append(&mut self.network.log.take());

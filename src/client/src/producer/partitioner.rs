@@ -5,7 +5,7 @@ use crate::network::metadata::TopicInfo;
 use ottla_records::{murmur2, to_positive};
 use ottla_world::Rng;
 
-/// The partition of a key.
+/// Returns the partition for a key: its murmur2 hash modulo the partition count.
 pub(crate) fn partition_for_key(key: &[u8], partitions: i32) -> i32 {
     to_positive(murmur2(key)) % partitions
 }
@@ -27,7 +27,7 @@ pub(crate) struct StickyPartitioner {
 }
 
 impl StickyPartitioner {
-    /// The partition to append to now.
+    /// Returns the current sticky partition, choosing a new one if it is unset or no longer exists.
     pub(crate) fn current(&mut self, topic: &TopicInfo, rng: &mut Rng) -> i32 {
         match self.current {
             Some(partition) if topic.partitions.contains_key(&partition) => partition,
@@ -78,7 +78,7 @@ impl StickyPartitioner {
         });
     }
 
-    /// The next partition in round-robin order (`RoundRobinPartitioner`).
+    /// Advances to the next partition in round-robin order and returns it (`RoundRobinPartitioner`).
     pub(crate) fn round_robin(&mut self, topic: &TopicInfo) -> i32 {
         let available = available(topic);
         let all_partitions: Vec<i32> = topic.partitions.keys().copied().collect();
@@ -146,16 +146,16 @@ mod tests {
     }
 
     #[test]
-    fn sticks_for_a_batch_and_then_moves() {
+    fn switches_partition_after_twice_the_batch_size() {
         let (topic, mut rng) = (topic(100), Rng::new(3));
         let mut sticky = StickyPartitioner::default();
         let first = sticky.current(&topic, &mut rng);
         sticky.produced(99, 100, true, &topic, &mut rng);
         assert_eq!(sticky.current(&topic, &mut rng), first);
         sticky.produced(50, 100, false, &topic, &mut rng);
-        assert_eq!(sticky.current(&topic, &mut rng), first, "an unfinished batch waits");
+        assert_eq!(sticky.current(&topic, &mut rng), first, "a partial batch defers the switch");
         sticky.produced(51, 100, false, &topic, &mut rng);
-        assert_ne!(sticky.current(&topic, &mut rng), first, "twice the size");
+        assert_ne!(sticky.current(&topic, &mut rng), first, "switches at twice the batch size");
     }
 
     #[test]

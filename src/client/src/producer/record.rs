@@ -16,7 +16,7 @@ pub struct ProducerRecord {
     pub key: Option<Bytes>,
     /// The value; `None` is a tombstone.
     pub value: Option<Bytes>,
-    /// Headers in order.
+    /// The headers, in order.
     pub headers: Vec<(String, Option<Bytes>)>,
 }
 
@@ -31,11 +31,11 @@ pub enum ProducerEvent {
     Delivered {
         /// The ID of the send.
         send: SendId,
-        /// Its topic.
+        /// The record's topic.
         topic: String,
-        /// The partition it went to.
+        /// The partition that the record was sent to.
         partition: i32,
-        /// Its offset; -1 with acks=0.
+        /// The record's offset, or -1 if it is unknown, as with `acks=0`.
         offset: i64,
         /// The record's timestamp, which the broker sets if the topic uses `LogAppendTime`.
         timestamp_ms: i64,
@@ -44,7 +44,7 @@ pub enum ProducerEvent {
     Failed {
         /// The ID of the send.
         send: SendId,
-        /// Its topic.
+        /// The record's topic.
         topic: String,
         /// The size of the key, if any.
         key_bytes: Option<u64>,

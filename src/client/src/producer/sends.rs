@@ -17,11 +17,11 @@ use ottla_world::{Context, Time};
 pub(super) struct WaitingSend {
     pub(super) id: SendId,
     pub(super) record: ProducerRecord,
-    /// When it reached the front of the queue.
+    /// The time at which the send started, from which `max.block.ms` is measured.
     pub(super) since: Option<Time>,
-    /// The metadata version at which it last requested an update.
+    /// The metadata version at which the send last requested an update.
     pub(super) metadata_version: Option<u64>,
-    /// When it started waiting for memory.
+    /// The time at which the send started waiting for memory.
     pub(super) needs_memory_since: Option<Time>,
 }
 

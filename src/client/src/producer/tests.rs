@@ -69,7 +69,7 @@ fn missing_topic_warns_until_it_exists() {
 }
 
 #[test]
-fn an_invalid_topic_fails_at_once() {
+fn invalid_topic_fails_immediately() {
     let mut harness = Harness::new(1, &topics(&[1]), Vec::new());
     let pid = harness.start(ProducerTool::new(&[("client.id", "p")], vec![(0, text_record("my topic", "hello"))]));
     harness.run_until_ms(500);
@@ -172,7 +172,7 @@ fn retrying_the_first_batch_delivers_each_record_once() {
 }
 
 #[test]
-fn a_lost_connection_is_tried_again_and_a_dead_broker_expires_the_record() {
+fn retries_after_a_disconnect_and_expires_if_the_broker_hangs() {
     let mut harness = Harness::new(1, &topics(&[1]), vec![Override::Close(ApiKey::Produce, 0)]);
     let settings = [("client.id", "p"), ("linger.ms", "0"), ("delivery.timeout.ms", "31000")];
     let pid =
@@ -212,7 +212,7 @@ fn keys_spread_over_leaders_and_acks_zero_returns_no_offset() {
 }
 
 #[test]
-fn a_large_record_is_refused_with_its_size() {
+fn record_above_max_request_size_fails() {
     let mut harness = Harness::new(1, &topics(&[1]), Vec::new());
     let record = ProducerRecord { value: Some(Bytes::from(vec![b'x'; 1_100_000])), ..text_record("t", "") };
     let pid = harness.start(ProducerTool::new(&[], vec![(0, record)]));

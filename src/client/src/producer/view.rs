@@ -1,5 +1,5 @@
-//! A read-only snapshot of a producer, for the diagram. It accounts for every incomplete record: blocked on memory or metadata,
-//! queued in a batch, or in flight.
+//! A read-only snapshot of a producer, for the diagram. It accounts for every incomplete record: blocked in `send`, queued in a
+//! batch, or in flight.
 
 use super::Producer;
 use super::batch::{BatchId, ProducerBatch};
@@ -15,7 +15,7 @@ const MAX_LISTED_BATCHES: usize = 8;
 /// A snapshot of a producer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ProducerView {
-    /// `acks`: -1 for all.
+    /// The `acks` setting, where -1 means `all`.
     pub acks: i16,
     /// `linger.ms`.
     pub linger_ms: u64,
@@ -23,7 +23,7 @@ pub struct ProducerView {
     pub batch_bytes: u64,
     /// Whether idempotence is enabled.
     pub is_idempotent: bool,
-    /// Producer id and epoch, once it has them.
+    /// The producer ID and epoch, once assigned.
     pub producer: Option<(i64, i16)>,
     /// The `transactional.id` and the transaction state.
     pub transaction: Option<(String, TransactionState)>,
@@ -31,7 +31,7 @@ pub struct ProducerView {
     pub buffer_bytes: u64,
     /// The unused part of `buffer.memory`, in bytes.
     pub free_bytes: u64,
-    /// The number of sends waiting for metadata or memory.
+    /// The number of sends waiting for metadata, memory or an earlier transactional call.
     pub blocked: u64,
     /// The queued batches, by partition.
     pub queues: Vec<QueueView>,
@@ -52,7 +52,7 @@ pub struct QueueView {
     pub waiting: u64,
 }
 
-/// A batch.
+/// A snapshot of a queued batch.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BatchView {
     /// The number of records.
@@ -61,7 +61,7 @@ pub struct BatchView {
     pub bytes: u64,
     /// The size limit in bytes.
     pub limit_bytes: u64,
-    /// When `linger.ms` or the retry backoff ends. A new batch is sent earlier if it fills up.
+    /// The time at which `linger.ms` or the retry backoff ends. The batch may be sent earlier, for example if it fills up.
     pub leaves_at: Time,
     /// The number of failed attempts.
     pub attempts: u64,
@@ -70,9 +70,9 @@ pub struct BatchView {
 /// An in-flight Produce request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RequestView {
-    /// The broker.
+    /// The ID of the destination broker.
     pub node: i32,
-    /// When it was sent.
+    /// The time at which the request was sent.
     pub sent: Time,
     /// The partition and record count of each batch.
     pub batches: Vec<(TopicPartition, u64)>,

@@ -43,7 +43,7 @@ impl ShareConsumer {
         self.poll(cx);
     }
 
-    /// Whether a close has finished.
+    /// Whether the consumer has finished closing.
     pub fn is_closed(&self) -> bool {
         self.closing == CloseState::Closed
     }

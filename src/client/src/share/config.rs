@@ -20,7 +20,7 @@ const UNSUPPORTED: [&str; 8] = [
     "heartbeat.interval.ms",
 ];
 
-/// The settings, in milliseconds and bytes.
+/// The parsed share consumer configuration.
 #[derive(Clone, Debug)]
 pub(super) struct ShareConfig {
     pub(super) client_id: String,

@@ -4,7 +4,7 @@
 use crate::{ConsumerRecord, TopicPartition};
 use std::collections::BTreeMap;
 
-/// How a record is acknowledged (Kafka's `AcknowledgeType`).
+/// The type of a record's acknowledgement (Kafka's `AcknowledgeType`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AcknowledgeType {
     /// The record was processed and is not delivered again.
@@ -107,7 +107,8 @@ impl InFlight {
     }
 }
 
-/// Groups acknowledgements into batches of (first offset, last offset, types). A uniform batch has a single type.
+/// Groups consecutive offsets into batches of (first offset, last offset, types). If all offsets in a batch have the same type,
+/// it is listed only once.
 pub(super) fn batches(acks: &Acknowledgements) -> Vec<(i64, i64, Vec<i8>)> {
     let mut ranges: Vec<(i64, i64, Vec<i8>)> = Vec::new();
     for (offset, ack_type) in acks {

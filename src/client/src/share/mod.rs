@@ -1,5 +1,5 @@
-//! The share consumer (`KafkaShareConsumer`, KIP-932), used by the console share consumer and similar tools. Each acquired
-//! record is either acknowledged, or released when the share session closes.
+//! The share consumer (`KafkaShareConsumer`, KIP-932), used by the console share consumer and similar tools. The broker
+//! releases unacknowledged records when their locks expire or the share session closes.
 
 mod close;
 mod config;
@@ -45,7 +45,7 @@ pub enum ShareConsumerEvent {
     Acknowledged {
         /// The records' partition.
         partition: TopicPartition,
-        /// Their offsets.
+        /// The offsets in the acknowledgement.
         offsets: Vec<i64>,
         /// The error, if the acknowledgements failed.
         error: Option<JavaError>,
@@ -83,19 +83,19 @@ pub struct ShareConsumer {
 }
 
 impl ShareConsumer {
-    /// Creates a share consumer from Kafka configuration properties. It is idle until it subscribes.
+    /// Creates a share consumer from Kafka configuration properties. It does not join its group until it subscribes.
     ///
     /// # Errors
-    /// `ConfigException` for a bad value; `InvalidGroupIdException` without a group id; `KafkaException: Failed to construct Kafka share
-    /// consumer` with a cause for bootstrap servers that cannot be resolved.
+    /// Returns a `ConfigException` for an invalid or unsupported setting, and `InvalidGroupIdException` without a `group.id`.
+    /// Invalid bootstrap servers cause `KafkaException: Failed to construct Kafka share consumer`.
     pub fn new(config: &BTreeMap<String, String>) -> Result<ShareConsumer, JavaError> {
         ShareConsumer::with_resolver(config, Resolver::default())
     }
 
-    /// Like [`ShareConsumer::new`], for a process that may run in a container.
+    /// Like [`ShareConsumer::new`], but resolves host names with `resolver`, for a process that may run in a container.
     ///
     /// # Errors
-    /// As [`ShareConsumer::new`].
+    /// Returns the same errors as [`ShareConsumer::new`].
     pub fn with_resolver(
         config: &BTreeMap<String, String>,
         resolver: Resolver<'_>,
@@ -134,7 +134,7 @@ impl ShareConsumer {
         self.topics.iter().map(String::as_str).collect()
     }
 
-    /// Its group.
+    /// The share group's ID.
     pub fn group(&self) -> &str {
         &self.config.group_id
     }
@@ -144,7 +144,7 @@ impl ShareConsumer {
         self.assigned_partitions().map(|(partition, _)| partition).collect()
     }
 
-    /// Its member id in the group, empty before it has one.
+    /// The consumer's member ID, or an empty string before the first join.
     pub fn member_id(&self) -> &str {
         &self.membership.member_id
     }
@@ -247,7 +247,8 @@ impl ShareConsumer {
         self.wakeup
     }
 
-    /// When a waiting application should next call `poll` and `poll_records`: immediately if records are buffered.
+    /// The time at which a waiting application should next call `poll` and `poll_records`. It is `Time::ZERO` if buffered
+    /// records are ready.
     pub fn next_poll(&self) -> Option<Time> {
         let has_records = self.closing == CloseState::Open && !self.buffered.is_empty();
         if has_records { Some(Time::ZERO) } else { self.next_wakeup() }
@@ -263,12 +264,12 @@ impl ShareConsumer {
             .min()
     }
 
-    /// The events since the last call.
+    /// Removes and returns the queued events.
     pub fn take_events(&mut self) -> Vec<ShareConsumerEvent> {
         std::mem::take(&mut self.events)
     }
 
-    /// The log lines since the last call.
+    /// Removes and returns the queued log lines.
     pub fn take_log(&mut self) -> Vec<LogLine> {
         let mut lines = std::mem::take(&mut self.log);
         lines.append(&mut self.network.log.take());

@@ -90,7 +90,7 @@ impl ShareSession {
         (topics.collect(), forgotten.into_iter().map(to_forgotten_topic).collect())
     }
 
-    /// Builds the topics of a ShareAcknowledge request from the pending acknowledgements.
+    /// Builds the topics of a ShareAcknowledge request from the pending acknowledgements, and marks them as in flight.
     pub(super) fn acknowledge(&mut self) -> Vec<AcknowledgeTopic> {
         self.sent = std::mem::take(&mut self.unsent_acks);
         let mut topics: BTreeMap<Uuid, Vec<AcknowledgePartition>> = BTreeMap::new();

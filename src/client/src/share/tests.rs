@@ -32,9 +32,9 @@ fn acknowledgements_are_batched() {
     let acks = in_flight.take();
     assert_eq!((acks.len(), &acks[0].0, acks[0].1), (1, &jobs, 1));
     assert_eq!(batches(&acks[0].2), [(0, 2, vec![1]), (4, 6, vec![0, 1, 4])]);
-    assert!(in_flight.has_unacknowledged(), "3 and 7");
+    assert!(in_flight.has_unacknowledged(), "offsets 3 and 7 are unacknowledged");
     let renewed = in_flight.on_acknowledged(&jobs, &acks[0].2, true);
-    assert_eq!(renewed, [record(6)], "a renewed record is lent again");
+    assert_eq!(renewed, [record(6)], "a renewed record is returned again");
     in_flight.accept_all();
     assert_eq!(batches(&in_flight.take()[0].2), [(3, 3, vec![1]), (7, 7, vec![1])]);
 }
@@ -57,9 +57,9 @@ fn session_sends_only_changes() {
     assert_eq!(
         send_request(&mut session, &[(0, 7)]),
         (vec![1], vec![1]),
-        "what is said of a partition that goes goes along"
+        "a removed partition's acknowledgements are still sent"
     );
-    assert_eq!(send_request(&mut session, &[(0, 8)]), (vec![0], vec![0]), "the topic is another");
+    assert_eq!(send_request(&mut session, &[(0, 8)]), (vec![0], vec![0]), "the topic ID changed");
     assert!(session.on_response(ottla_wire::ErrorCode::ShareSessionNotFound.code()).is_err());
     assert_eq!((session.epoch, send_request(&mut session, &[(0, 8)])), (0, (vec![0], vec![])));
 }

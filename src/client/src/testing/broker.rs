@@ -19,7 +19,7 @@ use ottla_wire::{
 use ottla_world::{ConnectionId, Context, Input, Process, Time};
 use std::{any::Any, collections::BTreeMap};
 
-/// Topics: the leader of each partition.
+/// The leader of each partition, keyed by topic name.
 pub(crate) type Topics = BTreeMap<String, Vec<i32>>;
 
 /// A change to the broker's behavior. Variants with an API key apply to that API's nth request, counting from 0.
@@ -33,7 +33,7 @@ pub(crate) enum Override {
     UnknownTopics(u32),
     /// Send no response.
     NoResponse(ApiKey, u32),
-    /// The level of the feature `transaction.version`.
+    /// Advertise this level of the `transaction.version` feature.
     TransactionVersion(i16),
     /// Advertise a controller's APIs.
     Controller,
@@ -51,7 +51,7 @@ pub(crate) struct FakeBroker {
     /// The batches of each partition, with offsets assigned.
     pub(crate) logs: BTreeMap<(String, i32), Vec<Bytes>>,
     pub(crate) log_starts: BTreeMap<(String, i32), i64>,
-    /// Names and versions of the requests, in order.
+    /// The API name and version of each request, in the order handled.
     pub(crate) request_log: Vec<String>,
     /// The arrival times of heartbeats.
     pub(crate) heartbeats_ms: Vec<u64>,

@@ -13,7 +13,7 @@ pub(crate) use tool::{AdminTool, ConsumerTool, ProducerTool};
 use ottla_world::{HostId, Pid, Process, SpawnSpec, Stdio, Time, World, WorldConfig};
 use std::collections::BTreeMap;
 
-/// Brokers 1, 2, … on ports 9092, 9093, … and a laptop.
+/// A simulated world with a client host and scripted brokers. Broker N listens on port 9091 + N.
 pub(crate) struct Harness {
     pub(crate) world: World,
     pub(crate) brokers: Vec<Pid>,
@@ -32,7 +32,7 @@ pub(crate) fn spec(process: impl Process + 'static, host: HostId) -> SpawnSpec {
     }
 }
 
-/// Settings from pairs; the bootstrap server is broker 1.
+/// Builds a client configuration from key-value pairs. `bootstrap.servers` defaults to broker 1.
 pub(crate) fn settings(pairs: &[(&str, &str)]) -> BTreeMap<String, String> {
     let mut map = BTreeMap::from([("bootstrap.servers".to_owned(), "localhost:9092".to_owned())]);
     map.extend(pairs.iter().map(|(k, v)| ((*k).to_owned(), (*v).to_owned())));
@@ -55,7 +55,7 @@ impl Harness {
         Harness { world, brokers: pids, laptop }
     }
 
-    /// Starts the client.
+    /// Starts a client process on the client host.
     pub(crate) fn start(&mut self, tool: impl Process + 'static) -> Pid {
         self.world.spawn(spec(tool, self.laptop))
     }

@@ -12,7 +12,7 @@ use ottla_wire::{
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct FakeShareGroup {
-    /// The member epochs of the heartbeats, with the time in milliseconds.
+    /// The arrival time, in milliseconds, and member epoch of each heartbeat.
     pub(crate) epochs: Vec<(u64, i32)>,
     has_delivered: bool,
 }

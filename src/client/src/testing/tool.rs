@@ -65,7 +65,7 @@ impl Process for ProducerTool {
 pub(crate) struct ConsumerTool {
     pub(crate) consumer: Consumer,
     pub(crate) work_ms: u64,
-    /// When the current processing ends.
+    /// The time at which the tool finishes processing the current records.
     busy_until: Option<Time>,
     pub(crate) close_at_ms: Option<u64>,
     pub(crate) records: Vec<(u64, ConsumerRecord)>,

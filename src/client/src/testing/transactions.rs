@@ -8,7 +8,7 @@ use ottla_wire::{
     messages::*,
 };
 
-/// The id that every producer gets.
+/// The producer ID that the coordinator assigns to every producer.
 const PRODUCER_ID: ProducerId = ProducerId(4000);
 
 #[derive(Clone, Debug, Default)]

@@ -1,5 +1,4 @@
-//! The partition assignors that the leader of a classic group runs. Given the same members and partitions, they produce the
-//! same assignment as Kafka's.
+//! The partition assignors that the leader of a classic group runs. They follow Kafka's assignors, without rack awareness.
 
 mod range;
 mod round_robin;
@@ -10,7 +9,7 @@ mod tests;
 use crate::TopicPartition;
 use std::collections::BTreeMap;
 
-/// Partitions of each member.
+/// The assigned partitions, keyed by member ID.
 pub(crate) type Assignment = BTreeMap<String, Vec<TopicPartition>>;
 
 /// The subscription that a member sent in JoinGroup.
@@ -20,7 +19,7 @@ pub(crate) struct MemberSubscription {
     pub(crate) topics: Vec<String>,
     /// The partitions that the member owned before the rebalance.
     pub(crate) owned: Vec<TopicPartition>,
-    /// The generation in which it owned them, or -1 if unknown.
+    /// The generation in which the member owned those partitions, or -1 if unknown.
     pub(crate) generation: i32,
 }
 
@@ -52,7 +51,7 @@ impl Assignor {
         Assignor::ALL.into_iter().find(|(_, n, _)| *n == name).map(|(assignor, _, _)| assignor)
     }
 
-    /// Its name in the group protocol.
+    /// The assignor's name in the group protocol.
     pub(crate) fn name(self) -> &'static str {
         Assignor::ALL.into_iter().find(|(a, _, _)| *a == self).map_or("", |(_, name, _)| name)
     }
@@ -80,7 +79,8 @@ impl Assignor {
     }
 }
 
-/// Member ids with static members first, by instance id, then the others by member id (`MemberInfo.compareTo`).
+/// Returns the member IDs in the order of `MemberInfo.compareTo`: static members by instance ID, then dynamic members by member
+/// ID.
 fn sorted_members(members: &BTreeMap<String, MemberSubscription>) -> Vec<&String> {
     let mut ids: Vec<&String> = members.keys().collect();
     ids.sort_by_key(|id| match &members[*id].instance_id {

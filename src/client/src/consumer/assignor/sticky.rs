@@ -168,7 +168,7 @@ fn balance(
     }
 }
 
-/// The sum of the pairwise differences of sizes: smaller is more even.
+/// Sums the differences in partition count over all pairs of members. A lower score means a more balanced assignment.
 fn balance_score(assignment: &Assignment) -> u64 {
     let sizes: Vec<u64> = assignment.values().map(|assigned| assigned.len() as u64).collect();
     let pairs = sizes.iter().enumerate().flat_map(|(i, a)| sizes[i + 1..].iter().map(move |b| a.abs_diff(*b)));

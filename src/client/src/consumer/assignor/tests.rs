@@ -2,7 +2,8 @@
 
 use super::*;
 
-/// `c1{ab}` is a member and its topics; `c1{ab}=a0,b1@3` owned partitions in generation 3; `i1!c1{a}` has an instance id.
+/// Parses a list of members. `c1{ab}` is member c1, subscribed to topics a and b. The suffix `=a0,b1@3` gives the partitions
+/// that it owned in generation 3, and the prefix `i1!` gives its instance ID.
 fn members(text: &str) -> BTreeMap<String, MemberSubscription> {
     let member = |word: &str| {
         let (head, owned) = word.split_once('=').unwrap_or((word, "@-1"));

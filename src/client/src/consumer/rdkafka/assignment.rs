@@ -9,25 +9,25 @@ use ottla_wire::RequestKind;
 use ottla_world::{Context, Time};
 use std::collections::BTreeSet;
 
-/// Whether a partition is fetched.
+/// The fetch state of an assigned partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum FetchProgress {
-    /// Its committed offset must be requested.
+    /// The partition's committed offset has yet to be requested.
     NeedsOffset,
-    /// The request with this tag asks for its committed offset.
+    /// The OffsetFetch request with this tag is in flight.
     AwaitsOffset(u64),
     Started,
-    /// It has no valid position, and `auto.offset.reset` is `error`.
+    /// The partition has no valid position, and `auto.offset.reset` is `error`.
     Stopped,
 }
 
-/// A partition of the assignment.
+/// The state of an assigned partition.
 #[derive(Clone, Debug)]
 pub(super) struct Assigned {
-    /// The offset with which it was assigned.
+    /// The start offset that the partition was assigned with.
     start: i64,
     pub(super) progress: FetchProgress,
-    /// The offset after the last record that the application received.
+    /// The offset after the last record that the application received or skipped.
     pub(super) position: Option<PartitionOffset>,
     /// The offset that the next commit sends.
     pub(super) stored: Option<PartitionOffset>,
@@ -55,7 +55,7 @@ impl RdConsumer {
     /// Replaces the assignment. Each partition starts at its offset, or at the committed one if it has none.
     ///
     /// # Errors
-    /// `State` in a cooperative group; `InvalidArgument` for a repeated partition or an unknown logical offset.
+    /// Returns `State` in a cooperative group, and `InvalidArgument` for a duplicate partition or an unknown logical offset.
     pub fn assign(&mut self, cx: &mut Context<'_>, partitions: &[PartitionOffset]) -> Result<(), AssignError> {
         self.check_rebalance_protocol(false)?;
         self.remove_all(cx);
@@ -65,7 +65,8 @@ impl RdConsumer {
     /// Adds partitions to the assignment.
     ///
     /// # Errors
-    /// `State` in an eager group; `Conflict` for an assigned partition; `InvalidArgument` as for [`RdConsumer::assign`].
+    /// Returns `State` in an eager group, `Conflict` if a partition is already assigned, and `InvalidArgument` for a duplicate
+    /// partition or an unknown logical offset.
     pub fn incremental_assign(
         &mut self,
         cx: &mut Context<'_>,
@@ -78,7 +79,8 @@ impl RdConsumer {
     /// Removes partitions from the assignment.
     ///
     /// # Errors
-    /// `State` in an eager group; `InvalidArgument` for a partition that is not assigned.
+    /// Returns `State` in an eager group. Returns `InvalidArgument` if a partition is not assigned, unless the consumer is
+    /// closing.
     pub fn incremental_unassign(
         &mut self,
         cx: &mut Context<'_>,
@@ -104,7 +106,7 @@ impl RdConsumer {
         Ok(())
     }
 
-    /// Checks that the kind of change fits the group's rebalance protocol.
+    /// Checks that a cooperative group changes its assignment incrementally, and that an eager group does not.
     fn check_rebalance_protocol(&self, is_incremental: bool) -> Result<(), AssignError> {
         let has_protocol = self.core.config.is_consumer_protocol || self.core.coordinator.last_assignment.is_some();
         if self.group.subscription.is_none() || !has_protocol || is_incremental == self.is_cooperative() {
@@ -198,7 +200,8 @@ impl RdConsumer {
         self.auto_commit(cx, offsets);
     }
 
-    /// Starts fetching at an offset. Without a usable one, `auto.offset.reset` applies.
+    /// Starts fetching a partition at `start_offset`. If that is not an absolute offset, `BEGINNING` or `END`,
+    /// `auto.offset.reset` applies.
     pub(super) fn start_at(&mut self, start_offset: &PartitionOffset) {
         let partition = &start_offset.partition;
         self.purge(partition);
@@ -224,7 +227,7 @@ impl RdConsumer {
         }
     }
 
-    /// Stops fetching a partition until the application seeks.
+    /// Stops fetching a partition, clears its fetch position and reports `error` to the application.
     pub(super) fn stop(&mut self, partition: &TopicPartition, error: ConsumeError) {
         let Some(assigned) = self.assigned.get_mut(partition) else { return };
         assigned.progress = FetchProgress::Stopped;
@@ -233,7 +236,8 @@ impl RdConsumer {
         self.report(error);
     }
 
-    /// Requests the committed offsets of new partitions. Commits in flight come first, because they may change those offsets.
+    /// Requests the committed offsets of new partitions. Waits for pending commits first, because they may change those
+    /// offsets.
     pub(super) fn request_start_offsets(&mut self, cx: &mut Context<'_>) {
         let waiting = self.assigned.iter().filter(|(_, assigned)| assigned.progress == FetchProgress::NeedsOffset);
         let waiting: Vec<TopicPartition> = waiting.map(|(partition, _)| partition.clone()).collect();
@@ -277,7 +281,8 @@ impl RdConsumer {
         self.assigned.iter().map(|(partition, assigned)| PartitionOffset::new(partition, assigned.start)).collect()
     }
 
-    /// The offset after the last record that the application received. It is invalid after an assignment or a seek.
+    /// The offset after the last record that the application received or skipped. It is `INVALID` right after an assignment or
+    /// a seek.
     pub fn position(&self, partition: &TopicPartition) -> PartitionOffset {
         let position = self.assigned.get(partition).and_then(|assigned| assigned.position.clone());
         position.unwrap_or_else(|| PartitionOffset::new(partition, PartitionOffset::INVALID))
@@ -288,10 +293,11 @@ impl RdConsumer {
         self.known.get(partition)?.watermarks
     }
 
-    /// Continues a partition at another offset. The stored offset does not change.
+    /// Seeks a partition to another offset. The stored offset does not change.
     ///
     /// # Errors
-    /// `UnknownPartition` or `State` unless the partition is being fetched; `InvalidArgument` for the logical offset `STORED`.
+    /// Returns `UnknownPartition` for an unknown partition, `State` if fetching has not started or has stopped, and
+    /// `InvalidArgument` for the logical offset `STORED`.
     pub fn seek(&mut self, cx: &mut Context<'_>, target: &PartitionOffset) -> Result<(), RdError> {
         if !self.exists(&target.partition) {
             return Err(RdError::UnknownPartition);
@@ -308,7 +314,8 @@ impl RdConsumer {
         Ok(())
     }
 
-    /// Whether librdkafka would have an object for the partition: it was assigned once, or another partition of its topic was.
+    /// Whether librdkafka would know the partition: either it has been assigned before, or it is in the metadata and another
+    /// partition of its topic has been assigned.
     pub(super) fn exists(&self, partition: &TopicPartition) -> bool {
         let topic = self.core.network.metadata.topics.get(&partition.topic);
         let topic = topic.filter(|_| self.known.keys().any(|known| known.topic == partition.topic));

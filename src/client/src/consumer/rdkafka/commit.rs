@@ -1,4 +1,4 @@
-//! Storing and committing offsets.
+//! Stores and commits offsets for the librdkafka-style consumer.
 
 use super::{CommitResult, PartitionOffset, RdConsumer, RdError, RdOptions, Request, as_response};
 use crate::OffsetAndMetadata;
@@ -8,10 +8,11 @@ use ottla_wire::{ErrorCode, RequestKind, ResponseKind, messages::OffsetCommitRes
 use ottla_world::{Context, Time};
 use std::collections::VecDeque;
 
-/// The maximum number of retries for a commit that the coordinator rejected with a retriable error, as in librdkafka.
+/// The maximum number of retries after `COORDINATOR_LOAD_IN_PROGRESS`, `UNKNOWN_TOPIC_OR_PARTITION` or `REQUEST_TIMED_OUT`, as
+/// in librdkafka.
 const MAX_RETRIES: u8 = 2;
 
-/// How a commit was started.
+/// The trigger of a commit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Origin {
     Automatic,
@@ -24,15 +25,15 @@ enum Origin {
 pub(super) struct PendingCommit {
     offsets: Vec<PartitionOffset>,
     origin: Origin,
-    /// The generation and member ID that it was sent with.
+    /// The generation and member ID that the commit was sent with.
     member: (i32, String),
     retries: u8,
     not_before: Time,
-    /// When it stops waiting for a coordinator.
+    /// The time at which the commit fails if no coordinator is available.
     deadline: Time,
 }
 
-/// The commits that are not in flight, and the results of finished ones.
+/// The auto-commit timer, the queued commits and the results of completed commits.
 #[derive(Clone, Debug)]
 pub(super) struct Commits {
     next_auto_commit: Time,
@@ -75,10 +76,11 @@ impl RdConsumer {
         self.commits.has_callback = true;
     }
 
-    /// Stores offsets for the next commit. Returns those of assigned partitions; the others are ignored.
+    /// Stores offsets for the next commit and returns the stored offsets. Offsets of unassigned partitions are ignored.
     ///
     /// # Errors
-    /// `InvalidArgument` if `enable.auto.offset.store` is set; `State` or `UnknownPartition` if no partition is assigned.
+    /// Returns `InvalidArgument` if `enable.auto.offset.store` is true, and `State` or `UnknownPartition` if every given
+    /// partition is unassigned.
     pub fn store_offsets(&mut self, offsets: Vec<PartitionOffset>) -> Result<Vec<PartitionOffset>, RdError> {
         if self.options.auto_offset_store {
             return Err(RdError::InvalidArgument);
@@ -95,7 +97,8 @@ impl RdConsumer {
         error.filter(|_| stored.is_empty()).map_or(Ok(stored), Err)
     }
 
-    /// Commits `offsets`, or the stored offsets that are beyond the last commit. Returns what it is going to send.
+    /// Commits `offsets`, or, if `None`, the stored offsets that are newer than the last commit. Returns the offsets to be
+    /// committed.
     ///
     /// The result of a synchronous commit comes from [`RdConsumer::take_commit_result`].
     pub fn commit(
@@ -116,12 +119,12 @@ impl RdConsumer {
         sent
     }
 
-    /// The result of the synchronous commit, once it has finished.
+    /// Takes the result of the synchronous commit, if it has completed.
     pub fn take_commit_result(&mut self) -> Option<CommitResult> {
         self.commits.synchronous_result.take()
     }
 
-    /// Each assigned partition with its stored offset, or with an invalid one if there is nothing new to commit.
+    /// Returns each assigned partition with its stored offset, or with `INVALID` if there is nothing new to commit.
     fn uncommitted(&self) -> Vec<PartitionOffset> {
         let offsets = self.assigned.iter().map(|(partition, assigned)| {
             let committed = self.known.get(partition).and_then(|known| known.committed.as_ref());
@@ -221,7 +224,8 @@ impl RdConsumer {
         self.finish_commit(commit.origin, commit.offsets, error);
     }
 
-    /// A commit can be the first request to learn that the member is no longer in the group.
+    /// Handles a commit error that shows that the member was fenced or removed from the group. A commit can reveal this before
+    /// a heartbeat does.
     fn handle_rejected_member(&mut self, cx: &mut Context<'_>, error: ErrorCode, (generation, member): &(i32, String)) {
         let coordinator = &mut self.core.coordinator;
         let is_current = (*generation, member) == (coordinator.generation, &coordinator.member_id)
@@ -254,7 +258,7 @@ impl RdConsumer {
     }
 }
 
-/// Copies the errors of a response to their partitions. Returns the last of them.
+/// Copies each partition's error from the response into `offsets`, and returns the last error.
 fn record_errors(offsets: &mut [PartitionOffset], response: &OffsetCommitResponse) -> ErrorCode {
     let mut last = ErrorCode::None;
     for topic in &response.topics {

@@ -11,36 +11,37 @@ use ottla_wire::{ErrorCode, ResponseKind};
 use ottla_world::{Context, Time};
 use std::collections::{BTreeSet, VecDeque};
 
-/// How often librdkafka checks `max.poll.interval.ms`.
+/// The interval at which librdkafka checks `max.poll.interval.ms`.
 const POLL_CHECK_INTERVAL_MS: u64 = 500;
 
 /// The member's view of its group.
 #[derive(Clone, Debug)]
 pub(super) struct Group {
     pub(super) subscription: Option<Subscription>,
-    /// A new subscription, or its end, that waits for the current rebalance.
+    /// A subscription change that is deferred until the current rebalance ends. `Some(None)` unsubscribes.
     pub(super) next_subscription: Option<Option<Subscription>>,
-    /// What the group has assigned, including changes whose callbacks have not run yet.
+    /// The partitions that the group has assigned, including changes whose callbacks have not run yet.
     assignment: Option<BTreeSet<TopicPartition>>,
     pub(super) callbacks: VecDeque<Rebalance>,
-    /// Set while the first of `callbacks` runs: whether the application has changed the assignment itself.
+    /// `Some` while the first of `callbacks` is running. The value is true once the application has changed the assignment.
     pub(super) running_callback: Option<bool>,
-    /// Partitions were revoked, and the rebalance waits for the commits in flight.
+    /// Whether the rebalance is waiting for pending commits after a revocation.
     pub(super) awaits_commits: bool,
-    /// The assignment is lost and the application has not removed it yet.
+    /// Whether the assignment is lost and the application has not removed it yet.
     pub(super) is_lost: bool,
-    /// The member leaves once its callbacks have run.
+    /// Whether the member will leave the group once its callbacks have run.
     is_leaving: bool,
-    /// Under KIP-848, a member that exceeded `max.poll.interval.ms` leaves only after it has removed its partitions.
+    /// Whether a KIP-848 member has exceeded `max.poll.interval.ms`. It leaves the group after removing its partitions.
     is_stale: bool,
-    /// The generation or member epoch of commits. It outlives the member ID, so that the coordinator rejects a former member.
+    /// The generation or member epoch sent in commits. It is retained when the member ID is cleared, so that the coordinator
+    /// rejects a former member's commits.
     pub(super) generation: i32,
     /// Under KIP-848, the assignment to acknowledge once its callbacks have run.
     reconciled: Option<LocalAssignment>,
     pub(super) session_deadline: Time,
-    /// When the checks of `max.poll.interval.ms` started.
+    /// The start time of the periodic `max.poll.interval.ms` check, or `None` if the check is not running.
     pub(super) poll_timer: Option<Time>,
-    /// The member exceeded `max.poll.interval.ms` and rejoins at the next poll.
+    /// Whether the member has exceeded `max.poll.interval.ms` and will rejoin at the next poll.
     pub(super) awaits_poll: bool,
 }
 
@@ -68,7 +69,7 @@ impl Group {
         self.callbacks.is_empty() && !self.awaits_commits
     }
 
-    /// Whether it is not a member and has nothing left to do.
+    /// Whether the consumer has unsubscribed and has no rebalance or leave pending.
     pub(super) fn has_left_group(&self) -> bool {
         self.is_idle() && self.subscription.is_none() && !self.is_leaving
     }
@@ -281,7 +282,7 @@ impl RdConsumer {
         }
     }
 
-    /// Stops the consumer for good. The assignment is removed without a callback.
+    /// Puts the consumer into the fatal state. The assignment is removed without a callback.
     pub(super) fn fail_fatally(&mut self, cx: &mut Context<'_>, error: ErrorCode) {
         if std::mem::replace(&mut self.has_fatal_error, true) {
             return;
@@ -294,7 +295,7 @@ impl RdConsumer {
         self.report(ConsumeError::Fatal(error));
     }
 
-    /// Ignores the responses to a join that is under way.
+    /// Abandons the join in progress, so that its JoinGroup and SyncGroup responses are ignored.
     pub(super) fn abandon_join(&mut self) {
         self.core
             .pending_requests
@@ -303,9 +304,9 @@ impl RdConsumer {
         self.core.coordinator.pending_assignment = None;
     }
 
-    /// The first check of `max.poll.interval.ms` that fails unless the application polls before.
+    /// The time of the first `max.poll.interval.ms` check that will fail if the application does not poll again.
     pub(super) fn next_poll_check(&self) -> Option<Time> {
-        // A callback runs inside a poll.
+        // Callbacks run inside a poll, so the check is suspended while one is running.
         let start = self.group.poll_timer.filter(|_| self.group.running_callback.is_none())?;
         let deadline = self.polled_at.plus_millis(self.core.config.max_poll_interval_ms);
         let checks = deadline.millis_since(start) / POLL_CHECK_INTERVAL_MS + 1;
@@ -330,7 +331,8 @@ impl RdConsumer {
         }
     }
 
-    /// Unlike Java's consumer, a classic member drops its assignment when it cannot reach the coordinator for a whole session.
+    /// Resets a classic member that has had no successful heartbeat for `session.timeout.ms`, so that it loses its assignment.
+    /// Java's consumer keeps its assignment in this case.
     fn check_session(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
         let is_steady = self.core.coordinator.state == MemberState::Stable && self.group.is_idle();
@@ -341,7 +343,7 @@ impl RdConsumer {
         let coordinator = self.core.coordinator.node.as_ref().map_or(-1, |node| coordinator_node_id(node.id));
         self.warnings.push(RdWarning::SessionTimedOut { after_ms, coordinator });
         self.core.coordinator.reset("session timed out", true);
-        // The heartbeats stop here, so they cannot replace a connection that has gone silent.
+        // The reset stops the heartbeats, which would otherwise detect an unresponsive connection, so disconnect now.
         self.core.mark_coordinator_unknown(cx, false);
     }
 }

@@ -1,8 +1,10 @@
 //! A consumer that behaves like librdkafka's, built on the protocol code of [`Consumer`].
 //!
-//! It differs from Java's consumer in three ways. It joins, commits and sends heartbeats in the background, whatever the
-//! application is doing. It commits *stored* offsets, not positions. And the group only proposes an assignment: the application's
-//! rebalance callback decides what is fetched, and the rebalance waits for that callback.
+//! The main differences from Java's consumer are:
+//!
+//! - It joins, commits and sends heartbeats in the background, even while the application is not polling.
+//! - It commits *stored* offsets rather than positions.
+//! - The application's rebalance callback can override the group's assignment, and the rebalance waits for that callback.
 
 mod assignment;
 mod commit;
@@ -27,7 +29,7 @@ use query::Query;
 use queue::QueueEntry;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-/// How long `close` waits for the response to LeaveGroup.
+/// The time that `close` waits for the LeaveGroup response.
 const LEAVE_TIMEOUT_MS: u64 = 5000;
 
 /// A request in flight that [`Consumer`] does not handle.
@@ -36,14 +38,14 @@ enum Request {
     Commit(PendingCommit),
     /// OffsetFetch for newly assigned partitions.
     StartOffsets,
-    /// Part of the current [`Query`].
+    /// OffsetFetch or ListOffsets for the current [`Query`].
     Query,
 }
 
 /// A consumer with librdkafka's behavior (`rd_kafka_t`).
 ///
-/// The owner passes every input to [`RdConsumer::handle`] and wakes it at [`RdConsumer::next_wakeup`]. A poll of the application is
-/// [`RdConsumer::next_callback`] until that returns nothing, then [`RdConsumer::fill`] and [`RdConsumer::take`].
+/// The owning process passes every input to [`RdConsumer::handle`] and wakes up at [`RdConsumer::next_wakeup`]. To poll, it
+/// calls [`RdConsumer::next_callback`] until that returns `None`, and then [`RdConsumer::fill`] and [`RdConsumer::take`].
 #[derive(Clone, Debug)]
 pub struct RdConsumer {
     core: Consumer,
@@ -56,7 +58,7 @@ pub struct RdConsumer {
     known: BTreeMap<TopicPartition, KnownPartition>,
     /// The partitions that the application paused. They stay paused across rebalances.
     paused: BTreeSet<TopicPartition>,
-    /// What the next polls return.
+    /// The records and errors that are waiting to be polled.
     queue: VecDeque<QueueEntry>,
     commits: Commits,
     query: Option<Query>,
@@ -69,10 +71,10 @@ pub struct RdConsumer {
 }
 
 impl RdConsumer {
-    /// Creates a consumer from `options` and from settings under Java's names.
+    /// Creates a consumer from `options` and from `settings`, which uses the Java client's configuration keys.
     ///
     /// # Errors
-    /// As [`Consumer::new`].
+    /// Returns the errors of [`Consumer::new`], or `InvalidGroupIdException` without a `group.id`.
     pub fn new(
         cx: &mut Context<'_>,
         settings: &BTreeMap<String, String>,
@@ -83,10 +85,11 @@ impl RdConsumer {
         Ok(RdConsumer::start(cx, core, options))
     }
 
-    /// Like [`RdConsumer::new`], but without a `group.id` it can still read what [`RdConsumer::set_assignment`] assigns.
+    /// Like [`RdConsumer::new`], but `group.id` is optional. Without one, assign partitions with
+    /// [`RdConsumer::set_assignment`].
     ///
     /// # Errors
-    /// As [`Consumer::new`].
+    /// Returns the same errors as [`Consumer::new`].
     pub fn with_optional_group(
         cx: &mut Context<'_>,
         settings: &BTreeMap<String, String>,
@@ -125,7 +128,7 @@ impl RdConsumer {
         &self.core
     }
 
-    /// Takes an input of the process and does the background work that is due. Returns true if the input was for one of its
+    /// Handles an input and performs any background work that is due. Returns true if the input belongs to one of this client's
     /// connections.
     pub fn handle(&mut self, cx: &mut Context<'_>, input: &Input) -> bool {
         let is_handled = self.core.handle(cx, input);
@@ -135,23 +138,23 @@ impl RdConsumer {
         is_handled
     }
 
-    /// When background work is due.
+    /// The time at which background work is next due.
     pub fn next_wakeup(&self) -> Option<Time> {
         let poll_check = self.next_poll_check().filter(|_| !self.is_closed());
         self.core.wakeup.into_iter().chain(poll_check).min()
     }
 
-    /// The group, generation and member ID under which it commits.
+    /// The group ID, generation and member ID that the consumer sends in commits.
     pub fn group_metadata(&self) -> Option<ConsumerGroupMetadata> {
         Some(ConsumerGroupMetadata { generation_id: self.group.generation, ..self.core.group_metadata()? })
     }
 
-    /// The warnings since the last call.
+    /// Removes and returns the queued warnings.
     pub fn take_warnings(&mut self) -> Vec<RdWarning> {
         std::mem::take(&mut self.warnings)
     }
 
-    /// The lines that Java's consumer would have logged since the last call.
+    /// Removes and returns the lines that Java's consumer would have logged.
     pub fn take_log(&mut self) -> Vec<LogLine> {
         self.core.take_log()
     }
@@ -190,7 +193,7 @@ impl RdConsumer {
         }
     }
 
-    /// Does all the work that is due.
+    /// Handles responses, sends the requests that are due and schedules the next wakeup.
     fn run(&mut self, cx: &mut Context<'_>) {
         while !self.is_closed() {
             self.handle_responses(cx);
@@ -222,7 +225,7 @@ impl RdConsumer {
     }
 
     fn schedule_wakeup(&mut self, now: Time) {
-        // `check_poll_interval` replaces Java's deadline.
+        // Disable the Java consumer's poll deadline, because `check_poll_interval` enforces `max.poll.interval.ms` here.
         self.core.coordinator.poll_deadline = Time::MAX;
         let timers = self.commits.wakeups().chain([self.retry_at, self.group.session_deadline]);
         let timers = timers.filter(|at| *at > now && *at < Time::MAX);
@@ -243,7 +246,7 @@ impl RdConsumer {
         tag
     }
 
-    /// The group coordinator. Starts looking for it if it is unknown.
+    /// Returns the group coordinator, or starts a lookup and returns `None` if it is unknown.
     fn coordinator(&mut self, cx: &mut Context<'_>) -> Option<Node> {
         self.core.ensure_coordinator(cx).then(|| self.core.coordinator.node.clone()).flatten()
     }

@@ -7,7 +7,8 @@ use ottla_world::{Context, Time};
 use std::collections::BTreeMap;
 
 impl RdConsumer {
-    /// The offset of the next record in each partition that has one. This includes records that were filled but not taken.
+    /// Returns the fetch position of each partition that has one. A position is already past the records that
+    /// [`RdConsumer::fill`] has queued, even if the application has not taken them.
     pub fn fetch_positions(&self) -> Vec<PartitionOffset> {
         let positions = self.core.subscription.all_consumed().into_iter();
         positions
@@ -15,7 +16,7 @@ impl RdConsumer {
             .collect()
     }
 
-    /// Like [`RdConsumer::seek`], but also before a partition has its start offset. Ignores unassigned partitions.
+    /// Like [`RdConsumer::seek`], but also works before a partition's start offset is known. Ignores unassigned partitions.
     pub fn set_positions(&mut self, cx: &mut Context<'_>, positions: &[PartitionOffset]) {
         for position in positions {
             if self.assigned.contains_key(&position.partition) {
@@ -25,7 +26,7 @@ impl RdConsumer {
         self.run(cx);
     }
 
-    /// Replaces the assignment of a consumer that is not a group member. Partitions that stay keep their positions.
+    /// Replaces the assignment of a consumer that is not a group member. Retained partitions keep their positions.
     pub fn set_assignment(&mut self, cx: &mut Context<'_>, partitions: &[TopicPartition]) {
         let removed: Vec<_> = self.assigned.keys().filter(|old| !partitions.contains(old)).cloned().collect();
         self.remove(cx, &removed);
@@ -57,12 +58,13 @@ impl RdConsumer {
         self.core.network.metadata.topics.iter().map(|(name, topic)| (name.clone(), topic.partitions.len())).collect()
     }
 
-    /// The next result of an asynchronous commit. Unlike [`RdConsumer::next_callback`], this does not count as a poll.
+    /// Takes the next result of an automatic or asynchronous commit. Unlike [`RdConsumer::next_callback`], this does not count
+    /// as a poll.
     pub fn take_commit_report(&mut self) -> Option<CommitResult> {
         self.commits.reports.pop_front()
     }
 
-    /// Whether it has no subscription and has finished leaving its group.
+    /// Whether the consumer has no subscription and has finished leaving its group.
     pub fn has_left(&self) -> bool {
         self.group.has_left_group()
     }

@@ -15,10 +15,10 @@ use ottla_world::{Context, Time};
 /// The lookup that the application is waiting for.
 #[derive(Clone, Debug)]
 pub(super) struct Query {
-    /// Whether it asks the coordinator for committed offsets, rather than the leaders for offsets by timestamp.
+    /// Whether the query is for committed offsets (OffsetFetch) rather than offsets by timestamp (ListOffsets).
     is_for_committed: bool,
     lookups: Vec<PartitionLookup>,
-    /// The metadata version at its start. Only later metadata can show that a partition does not exist.
+    /// The metadata version when the query started. Only newer metadata can show that a partition does not exist.
     metadata_version: u64,
     error: Option<RdError>,
 }
@@ -27,7 +27,7 @@ pub(super) struct Query {
 struct PartitionLookup {
     /// The requested partition and timestamp, replaced by the result when it arrives.
     value: PartitionOffset,
-    /// The tag of its request in flight.
+    /// The tag of the request in flight for this partition.
     tag: Option<u64>,
     is_done: bool,
 }
@@ -39,13 +39,13 @@ impl RdConsumer {
         self.start_query(cx, true, lookups.collect());
     }
 
-    /// Starts looking up the first offset at or after the timestamp in each `offset` field. The logical offsets `BEGINNING` and
-    /// `END` ask for the ends of the log. The result comes from [`RdConsumer::take_query_result`].
+    /// Starts looking up the first offset at or after the timestamp in each `offset` field. `BEGINNING` and `END` request the
+    /// log's start and end offsets. Get the result from [`RdConsumer::take_query_result`].
     pub fn query_offsets(&mut self, cx: &mut Context<'_>, timestamps: Vec<PartitionOffset>) {
         self.start_query(cx, false, timestamps);
     }
 
-    /// The result of the lookup, in the order of its partitions, once it has finished.
+    /// Takes the result of the lookup, if it has completed. The offsets are in request order.
     pub fn take_query_result(&mut self) -> Option<Result<Vec<PartitionOffset>, RdError>> {
         let query =
             self.query.take_if(|query| query.error.is_some() || query.lookups.iter().all(|lookup| lookup.is_done))?;
@@ -140,7 +140,7 @@ impl RdConsumer {
         self.query = Some(query);
     }
 
-    /// The offsets of an OffsetFetch response, without the partitions that must be asked for again.
+    /// Handles an OffsetFetch response and returns its offsets. Partitions that must be retried are omitted.
     pub(super) fn read_committed_offsets(
         &mut self,
         cx: &mut Context<'_>,
@@ -180,7 +180,8 @@ impl RdConsumer {
         Ok(offsets)
     }
 
-    /// The offset of a ListOffsets response, or nothing if it must be asked for again.
+    /// Handles a ListOffsets response and returns its offset. If the request must be retried, requests a metadata update and
+    /// returns an empty list.
     fn read_listed_offsets(&mut self, outcome: &Outcome) -> Result<Vec<PartitionOffset>, RdError> {
         let result = match as_response(outcome) {
             Some(ResponseKind::ListOffsets(response)) => {

@@ -1,4 +1,5 @@
-//! The consumer queue: fetched records and errors that wait for a poll. An offset is stored when a poll takes its record.
+//! The consumer queue, which holds fetched records and errors until the application polls. With `enable.auto.offset.store`, a
+//! record's offset is stored when a poll returns the record.
 
 use super::{ConsumeError, PartitionOffset, RdCallback, RdConsumer, RdMessage, RdWarning, as_response};
 use crate::TopicPartition;
@@ -11,12 +12,13 @@ use ottla_world::Context;
 #[derive(Clone, Debug)]
 pub(super) enum QueueEntry {
     Message(RdMessage),
-    /// Transaction markers or aborted records up to this offset. A poll stores the offset and returns nothing for them.
+    /// Transaction markers or aborted records before this offset. A poll advances the position past them without returning
+    /// them.
     Skip(PartitionOffset),
 }
 
 impl RdConsumer {
-    /// The next callback to run. This call counts as a poll for `max.poll.interval.ms`.
+    /// Returns the next callback for the application to run. This call counts as a poll for `max.poll.interval.ms`.
     pub fn next_callback(&mut self, cx: &mut Context<'_>) -> Option<RdCallback> {
         self.polled_at = cx.now();
         self.core.polled_at = Some(cx.now());
@@ -26,7 +28,7 @@ impl RdConsumer {
         if let Some(result) = self.commits.reports.pop_front() {
             return Some(RdCallback::Commit(result));
         }
-        // The error that caused a rebalance is returned before its callback runs.
+        // A `MaxPollExceeded` error is returned before the callback of the rebalance that it caused.
         let is_poll_timeout = |queued: &QueueEntry| {
             matches!(queued, QueueEntry::Message(RdMessage::Error(ConsumeError::MaxPollExceeded(_))))
         };
@@ -44,7 +46,8 @@ impl RdConsumer {
         !self.group.callbacks.is_empty()
     }
 
-    /// Moves fetched records to the queue until it has `max_messages` messages. Returns how many [`RdConsumer::take`] can return.
+    /// Moves fetched records to the queue until it holds `max_messages` messages. Returns the number of messages that the
+    /// caller may [take](RdConsumer::take).
     pub fn fill(&mut self, cx: &mut Context<'_>, max_messages: usize) -> usize {
         if self.is_rebalancing() {
             // Records are held back during a rebalance, because their partitions may be revoked.
@@ -115,19 +118,19 @@ impl RdConsumer {
         assigned.position = Some(next_position);
     }
 
-    /// Queues an error. One that is already waiting is not repeated, so retries cannot fill the queue.
+    /// Queues an error, unless an equal error is already queued. This prevents retries from filling the queue.
     pub(super) fn report(&mut self, error: ConsumeError) {
         let is_same =
             |queued: &QueueEntry| matches!(queued, QueueEntry::Message(RdMessage::Error(other)) if *other == error);
         if self.queue.iter().any(is_same) {
             return;
         }
-        // The rebalance that follows this error outdates everything before it.
+        // This error goes to the front, because the rebalance that follows it discards the queued records.
         let is_urgent = matches!(error, ConsumeError::MaxPollExceeded(_));
         self.queue.insert(if is_urgent { 0 } else { self.queue.len() }, QueueEntry::Message(RdMessage::Error(error)));
     }
 
-    /// Discards what was fetched from a partition. Returns the offset of its first queued record.
+    /// Discards a partition's queued and buffered data. Returns the offset of the first record removed from the queue.
     pub(super) fn purge(&mut self, partition: &TopicPartition) -> Option<i64> {
         let mut first = None;
         self.queue.retain(|queued| match queued {
@@ -181,7 +184,7 @@ impl RdConsumer {
         }
     }
 
-    /// Caches the watermarks of a fetch response, and reports the partitions that were fetched at their end.
+    /// Caches the watermarks of a fetch response. With `enable.partition.eof`, also reports partitions whose end was reached.
     fn update_watermarks(&mut self, broker: i32, targets: &[FetchTarget], response: &FetchResponse) {
         for topic in &response.responses {
             let name =

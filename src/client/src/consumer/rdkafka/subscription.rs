@@ -8,7 +8,7 @@ use ottla_world::{Context, Time};
 use regex::Regex;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What the application subscribed to.
+/// The topic names and patterns that the application subscribed to.
 #[derive(Clone, Debug)]
 pub(super) struct Subscription {
     names: Vec<String>,
@@ -16,10 +16,10 @@ pub(super) struct Subscription {
     patterns: Vec<(String, Regex)>,
     /// The names and patterns that were reported as unavailable.
     reported: BTreeMap<String, ErrorCode>,
-    /// The metadata responses to wait for before patterns are matched. The first may be for an earlier request, which did not
-    /// ask for all topics.
+    /// The number of metadata responses to wait for before matching patterns. The first response may belong to an earlier
+    /// request, which did not ask for all topics.
     awaited_refreshes: u8,
-    /// Whether the metadata has been matched, so that the member can join.
+    /// Whether the subscription has been matched against the metadata, so that the member can join.
     pub(super) is_resolved: bool,
 }
 
@@ -45,7 +45,8 @@ impl RdConsumer {
     /// Replaces the subscription. A name that starts with `^` is a regular expression.
     ///
     /// # Errors
-    /// `InvalidArgument` for an empty list, an empty or repeated name or a bad pattern; `Fatal` after a fatal error.
+    /// Returns `InvalidArgument` for an empty list, an empty or duplicate name, or an invalid pattern. Returns `Fatal` after a
+    /// fatal error.
     pub fn subscribe(&mut self, cx: &mut Context<'_>, topics: &[String]) -> Result<(), RdError> {
         let subscription = Subscription::parse(topics, self.core.config.is_consumer_protocol);
         let subscription = subscription.ok_or(RdError::InvalidArgument)?;
@@ -80,7 +81,8 @@ impl RdConsumer {
         self.match_topics(false);
     }
 
-    /// Finds the topics to join with, and reports the unavailable ones. `is_fresh` is true after a metadata response.
+    /// Matches the subscription against the metadata and reports unavailable topics. `is_fresh` is true after a metadata
+    /// response.
     pub(super) fn match_topics(&mut self, is_fresh: bool) {
         let Some(subscription) = &mut self.group.subscription else { return };
         let metadata = &mut self.core.network.metadata;
@@ -89,7 +91,7 @@ impl RdConsumer {
             metadata.request_update_without_backoff();
             return;
         }
-        // Under KIP-848 the coordinator resolves names, and a missing topic is no error.
+        // Under KIP-848, the coordinator resolves topic names, and a missing topic is not an error.
         let is_classic = !self.core.config.is_consumer_protocol;
         let (mut topics, mut unavailable) = (BTreeSet::new(), BTreeMap::new());
         for name in &subscription.names {

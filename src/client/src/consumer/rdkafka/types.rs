@@ -25,9 +25,9 @@ pub struct PartitionOffset {
     pub offset: i64,
     /// The leader epoch of the record before the offset.
     pub leader_epoch: Option<i32>,
-    /// The text that is committed with the offset.
+    /// The metadata string that is committed with the offset.
     pub metadata: Option<String>,
-    /// Why the operation failed for this partition.
+    /// The error for this partition, if the operation failed.
     pub error: Option<RdError>,
 }
 
@@ -41,16 +41,16 @@ impl PartitionOffset {
     /// No offset.
     pub const INVALID: i64 = -1001;
 
-    /// A partition at an offset, without epoch, metadata or error.
+    /// Creates an entry with no leader epoch, metadata or error.
     pub fn new(partition: &TopicPartition, offset: i64) -> PartitionOffset {
         PartitionOffset { partition: partition.clone(), offset, leader_epoch: None, metadata: None, error: None }
     }
 }
 
-/// Why a call failed. All but `Broker` are librdkafka's local errors.
+/// The error code of a failed call. All variants except `Broker` are librdkafka's local errors.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RdError {
-    /// A broker's error.
+    /// An error code returned by a broker.
     Broker(ErrorCode),
     /// `_ASSIGNMENT_LOST`: the partitions may already belong to another member.
     AssignmentLost,
@@ -70,16 +70,16 @@ pub enum RdError {
     WaitCoordinator,
 }
 
-/// Why the assignment was not changed.
+/// The error from a failed assignment change.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AssignError {
     /// The error code.
     pub error: RdError,
-    /// librdkafka's explanation.
+    /// librdkafka's error message.
     pub reason: String,
 }
 
-/// What the application receives from a poll.
+/// A record or error returned by a poll.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RdMessage {
     /// A record.
@@ -95,7 +95,7 @@ pub enum ConsumeError {
     EndOfPartition {
         /// The partition and its position.
         at: PartitionOffset,
-        /// The high watermark, which is beyond the position while a transaction is open.
+        /// The high watermark. With `read_committed`, it can be beyond the position while a transaction is open.
         high_watermark: i64,
         /// The broker that responded.
         broker: i32,
@@ -104,7 +104,7 @@ pub enum ConsumeError {
     TopicUnavailable(String, ErrorCode),
     /// The group has no committed offset, and `auto.offset.reset` is `error`.
     NoCommittedOffset(TopicPartition),
-    /// This broker does not have the position, and `auto.offset.reset` is `error`.
+    /// The position is out of range on the given broker, and `auto.offset.reset` is `error`.
     OutOfRange(PartitionOffset, i32),
     /// The application exceeded `max.poll.interval.ms` by this many milliseconds.
     MaxPollExceeded(u64),
@@ -128,7 +128,7 @@ pub enum RdWarning {
         /// The coordinator's broker ID, or -1.
         coordinator: i32,
     },
-    /// This broker does not have the position, so `auto.offset.reset` applies.
+    /// The position is out of range on the given broker, so `auto.offset.reset` applies.
     OffsetReset(PartitionOffset, i32),
     /// The coordinator rejected the member permanently.
     Fatal(ErrorCode),
@@ -143,30 +143,30 @@ pub enum RdCallback {
     Commit(CommitResult),
 }
 
-/// A change of the assignment that the group asks for.
+/// An assignment change that is passed to the rebalance callback.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Rebalance {
-    /// What happens to the partitions.
+    /// Whether the partitions are assigned, revoked or lost.
     pub kind: RebalanceKind,
-    /// The whole assignment under the eager protocol, and only the change under the cooperative ones.
+    /// The whole assignment in an eager rebalance, or only the affected partitions in a cooperative rebalance.
     pub partitions: Vec<TopicPartition>,
 }
 
-/// What a rebalance does to partitions.
+/// The type of a rebalance callback.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RebalanceKind {
-    /// They are assigned to this member.
+    /// The partitions are assigned to this member.
     Assign,
-    /// They are revoked. The member can still commit their offsets.
+    /// The partitions are revoked. The member can still commit their offsets.
     Revoke,
-    /// The member is no longer in the group, so it cannot commit.
+    /// The partitions are lost and may already belong to another member.
     Lost,
 }
 
 /// The result of a commit.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CommitResult {
-    /// The partitions. Those with a logical offset were not sent.
+    /// The offsets in the commit. Entries with a logical (negative) offset were not sent.
     pub offsets: Vec<PartitionOffset>,
     /// The error of the commit, or of its last failed partition.
     pub error: Option<RdError>,

@@ -1,5 +1,5 @@
 //! The producer's transactional API (`KafkaProducer.initTransactions` and related methods). Calls and sends take effect in
-//! order. Each call completes with exactly one event, within `max.block.ms` of starting.
+//! order. A call's result is reported as a [`TransactionEvent`], and a started call times out after `max.block.ms`.
 
 use super::request::{Offsets, RequestType};
 use super::{Transaction, TransactionState};
@@ -65,7 +65,7 @@ impl TransactionCall {
 pub struct TransactionEvent {
     /// The method that was called.
     pub call: TransactionCall,
-    /// The result or exception. After a timeout, the same call must be retried.
+    /// The result or exception. If `Init`, `Commit` or `Abort` times out, the same call must be retried.
     pub result: Result<(), JavaError>,
 }
 
@@ -143,7 +143,7 @@ impl Producer {
         self.queue_call(cx, CallArgs::SendOffsets(offsets, group.clone()));
     }
 
-    /// Flushes the remaining records and commits. All record events precede the commit's event.
+    /// Flushes the remaining records and commits. The commit succeeds only after all records have been delivered.
     pub fn commit_transaction(&mut self, cx: &mut Context<'_>) {
         self.queue_call(cx, CallArgs::Commit);
     }

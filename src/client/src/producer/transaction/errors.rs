@@ -68,7 +68,8 @@ impl Transaction {
         }
     }
 
-    /// Enters the abortable error state, if there is a transaction to abort (`transitionToAbortableError`).
+    /// Enters the abortable error state (`transitionToAbortableError`). Does nothing in `Uninitialized`, `Ready` or
+    /// `AbortingTransaction`.
     pub(super) fn transition_to_abortable_error(&mut self, error: JavaError) {
         let has_nothing_to_abort = matches!(
             self.state,

@@ -44,8 +44,8 @@ pub(crate) struct Transaction {
     features_epoch: i64,
     /// Whether to request an epoch bump after this transaction.
     epoch_bump_required: bool,
-    /// Partitions move from `new_partitions` to `pending_partitions` to `partitions`. Only the older protocol uses the first
-    /// two.
+    /// Partitions that still need an AddPartitionsToTxn request, under the older protocol. They move to `pending_partitions`
+    /// when the request is queued, and to `partitions` when it succeeds.
     new_partitions: BTreeSet<TopicPartition>,
     pending_partitions: BTreeSet<TopicPartition>,
     partitions: BTreeSet<TopicPartition>,
@@ -105,7 +105,7 @@ impl Transaction {
         self.state != TransactionState::FatalError && self.partitions.contains(partition)
     }
 
-    /// Whether a record may be appended for this partition (the checks of `maybeAddPartition`).
+    /// Checks that a record may be appended for this partition, as `maybeAddPartition` does.
     pub(super) fn check_send(
         &self,
         partition: &TopicPartition,

@@ -103,7 +103,7 @@ impl Producer {
                 transaction.queue.push(request);
                 return SendOutcome::Deferred(None);
             }
-            // Java repeats the coordinator lookup until the node is back. This client backs off between attempts.
+            // Java repeats the coordinator lookup until the node is reachable. This client also backs off between attempts.
             transaction.lookup_coordinator_for(&request.request_type);
             self.network.metadata.request_update();
             transaction.retry(request, now, backoff_ms);

@@ -62,7 +62,7 @@ pub(super) enum RequestType {
 }
 
 impl RequestType {
-    /// Lower numbers go first.
+    /// The request's priority. Requests with lower values are sent first.
     pub(super) const fn priority(&self) -> u8 {
         match self {
             RequestType::FindCoordinator { .. } => 0,
@@ -102,7 +102,7 @@ pub(super) struct TransactionRequest {
     pub(super) request_type: RequestType,
     /// The application call that this request completes.
     pub(super) call: Option<u64>,
-    /// The earliest time to send it.
+    /// The earliest time at which the request may be sent.
     pub(super) not_before: Time,
 }
 

@@ -35,7 +35,7 @@ fn kafka_exception(text: String) -> JavaError {
     JavaError::new("org.apache.kafka.common.KafkaException", text)
 }
 
-/// Classifies the errors common to all transaction coordinator responses. Returns `None` for other errors.
+/// Classifies the errors that most transaction coordinator responses handle alike. Returns `None` for other errors.
 fn common_action(error: ErrorCode) -> Option<ResponseAction> {
     Some(match error {
         ErrorCode::None => ResponseAction::Done,

@@ -3,9 +3,9 @@
 /// The state of a transactional producer, named as in Kafka.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TransactionState {
-    /// `init_transactions` was not called.
+    /// `init_transactions` has not been called yet.
     Uninitialized,
-    /// Waiting for a producer ID.
+    /// The producer is waiting for a producer ID or an epoch bump.
     Initializing,
     /// A transaction can begin.
     Ready,
@@ -24,7 +24,7 @@ pub enum TransactionState {
 use TransactionState::*;
 
 impl TransactionState {
-    /// The name in capitals, such as `IN_TRANSACTION`.
+    /// The name of Kafka's enum constant, such as `IN_TRANSACTION`.
     pub const fn name(self) -> &'static str {
         match self {
             Uninitialized => "UNINITIALIZED",

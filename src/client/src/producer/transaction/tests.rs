@@ -123,7 +123,7 @@ const ONE_COMMIT: &[(u64, Step)] = &[
 ];
 
 #[test]
-fn a_transaction_of_version_2_adds_no_partitions_and_ends_with_a_new_epoch() {
+fn transaction_v2_skips_add_partitions_and_bumps_the_epoch() {
     let script: Vec<(u64, Step)> =
         [ONE_COMMIT, &[(500, Step::Begin), (500, Step::Send("c")), (500, Step::Abort)]].concat();
     let (events, coordinator, requests, app) = run(vec![V2], &[], &script);
