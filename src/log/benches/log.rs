@@ -1,7 +1,7 @@
 //! Benchmarks for appending to, reading, cleaning, loading and cloning a log, with the bare disk as a baseline for appends.
 //! Prints timings and ratios, and asserts nothing about wall time.
-#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "a bench measures itself")]
-#![allow(clippy::unwrap_used, reason = "a bench may stop")]
+#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "benchmarks read the real clock")]
+#![allow(clippy::unwrap_used, reason = "benchmarks may panic")]
 
 use bytes::Bytes;
 use ottla_log::{CleanupPolicy, LogConfig, PartitionLog, Shutdown};
@@ -119,7 +119,7 @@ fn clone(config: &LogConfig, disk: &Disk, log: &PartitionLog) {
         log.segments().count(),
         large.as_secs_f64() / small.as_secs_f64()
     );
-    // The first append after a checkpoint copies the tails.
+    // The first append after a clone copies the tail of the file, which both disks shared until then.
     let (mut disk, mut log) = (disk.clone(), log.clone());
     let mut checkpoints = Vec::new();
     let mut total = Duration::ZERO;

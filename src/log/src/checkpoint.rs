@@ -37,15 +37,15 @@ macro_rules! offset_checkpoint {
             /// Reads the file in `log_dir` (such as `node-1`). Returns an empty map if the file is missing.
             ///
             /// # Errors
-            /// [`LogError::MalformedFile`].
+            /// Returns [`LogError::MalformedFile`] if the file cannot be parsed.
             pub fn load(disk: &Disk, log_dir: &str) -> Result<PartitionOffsets, LogError> {
                 load_offsets(disk, &format!("{log_dir}/{}", Self::FILE))
             }
 
-            /// Replaces the file of `log_dir`, durably.
+            /// Atomically replaces the checkpoint file in `log_dir`.
             ///
             /// # Errors
-            /// [`LogError::Disk`]. The file is left unchanged.
+            /// Returns [`LogError::Disk`] if the write fails. The file is left unchanged.
             pub fn store(disk: &mut Disk, log_dir: &str, offsets: &PartitionOffsets) -> Result<(), LogError> {
                 store_offsets(disk, &format!("{log_dir}/{}", Self::FILE), offsets)
             }
@@ -112,7 +112,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn offsets_are_kept_in_kafkas_format() {
+    fn offsets_are_stored_in_kafka_format() {
         let mut disk = Disk::default();
         assert_eq!(HighWatermarks::load(&disk, "node-1").unwrap(), BTreeMap::new());
         let offsets = BTreeMap::from([(("orders".to_owned(), 0), 5), (("orders".to_owned(), 10), 7)]);
@@ -124,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn damaged_files_are_refused() {
+    fn malformed_files_are_rejected() {
         for text in ["", "1\n0\n", "0\nx\n", "0\n2\na 0 1\n", "0\n1\na 0\n", "0\n1\na 0 1 2\n", "0\n1\na 0 x\n"] {
             let mut disk = Disk::default();
             disk.replace("n/log-start-offset-checkpoint", text.as_bytes()).unwrap();

@@ -7,7 +7,7 @@ use crate::LogError;
 use ottla_records::{Compression, TimestampType};
 use std::collections::BTreeMap;
 
-/// How old data is removed (`cleanup.policy`). Since Kafka 4.2, both policies may be off.
+/// The policies for removing old data (`cleanup.policy`). Since Kafka 4.2, both policies may be off.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct CleanupPolicy {
     /// Delete whole segments by age, size or log start offset.
@@ -62,7 +62,7 @@ pub struct LogConfig {
     pub message_timestamp_type: TimestampType,
     /// `message.timestamp.before.max.ms`: how far in the past a record's timestamp may be.
     pub message_timestamp_before_max_ms: i64,
-    /// `message.timestamp.after.max.ms`: how far in the future.
+    /// `message.timestamp.after.max.ms`: how far in the future a record's timestamp may be.
     pub message_timestamp_after_max_ms: i64,
     /// `compression.type`.
     pub compression_type: CompressionSetting,
@@ -107,7 +107,7 @@ impl LogConfig {
     /// Applies topic configs on top of the defaults. Configs that do not affect the log are ignored.
     ///
     /// # Errors
-    /// [`LogError::InvalidConfig`] for a value that cannot be read.
+    /// Returns [`LogError::InvalidConfig`] if a value cannot be parsed.
     pub fn from_configs(configs: &BTreeMap<String, String>) -> Result<Self, LogError> {
         let mut config = Self::default();
         for (name, value) in configs {
@@ -234,7 +234,7 @@ mod tests {
     }
 
     #[test]
-    fn values_are_read() {
+    fn valid_values_are_parsed() {
         assert_eq!(parse("segment.bytes", "1048576").unwrap().segment_bytes, 1_048_576);
         assert!(parse("cleanup.policy", "compact,delete").unwrap().cleanup_policy.compact);
         assert!(!parse("cleanup.policy", "").unwrap().cleanup_policy.delete);
@@ -249,7 +249,7 @@ mod tests {
     }
 
     #[test]
-    fn unreadable_values_are_refused() {
+    fn invalid_values_are_rejected() {
         for (name, value) in [
             ("segment.bytes", "-1"),
             ("segment.ms", "a week"),

@@ -8,9 +8,9 @@ use crate::{LogError, names::LEADER_EPOCH_FILE};
 use ottla_world::Disk;
 use std::sync::Arc;
 
-/// No such epoch (`OffsetsForLeaderEpochResponse.UNDEFINED_EPOCH`).
+/// The sentinel for an unknown epoch (`OffsetsForLeaderEpochResponse.UNDEFINED_EPOCH`).
 pub const UNDEFINED_EPOCH: i32 = -1;
-/// No such offset (`OffsetsForLeaderEpochResponse.UNDEFINED_EPOCH_OFFSET`).
+/// The sentinel for an unknown end offset (`OffsetsForLeaderEpochResponse.UNDEFINED_EPOCH_OFFSET`).
 pub const UNDEFINED_EPOCH_OFFSET: i64 = -1;
 
 /// A leader epoch and the first offset written in it.
@@ -18,7 +18,7 @@ pub const UNDEFINED_EPOCH_OFFSET: i64 = -1;
 pub struct EpochEntry {
     /// The epoch.
     pub epoch: i32,
-    /// Offset of its first batch.
+    /// The first offset of the epoch.
     pub start_offset: i64,
 }
 
@@ -49,7 +49,7 @@ pub struct LeaderEpochs {
 }
 
 impl LeaderEpochs {
-    /// Reads `leader-epoch-checkpoint` of a partition's directory; no entries if there is no file.
+    /// Reads `leader-epoch-checkpoint` from a partition's directory. The cache is empty if the file is missing.
     pub(crate) fn load(disk: &Disk, dir: &str) -> Result<Self, LogError> {
         let path = path(dir);
         let mut epochs = Self::default();
@@ -89,7 +89,8 @@ impl LeaderEpochs {
         self.entries.iter().rev().find(|entry| entry.start_offset <= offset).map(|entry| entry.epoch)
     }
 
-    /// Where `epoch` ends in a log that ends at `log_end_offset` (`endOffsetFor`).
+    /// Returns the end offset of `epoch`: the start offset of the next epoch, or `log_end_offset` for the latest epoch
+    /// (`endOffsetFor`). The result is undefined for -1 and for an epoch newer than all known ones.
     #[must_use]
     pub fn end_offset_for(&self, epoch: i32, log_end_offset: i64) -> EpochEnd {
         if epoch == UNDEFINED_EPOCH {
@@ -179,7 +180,7 @@ mod tests {
     }
 
     #[test]
-    fn ends_follow_kip_101() {
+    fn epoch_end_offsets_follow_kip_101() {
         let epochs = epochs(&[(2, 10), (4, 20), (5, 30)]);
         for (requested, expected) in
             [(-1, (-1, -1)), (0, (0, 10)), (2, (2, 20)), (3, (2, 20)), (4, (4, 30)), (5, (5, 42)), (6, (-1, -1))]

@@ -23,7 +23,7 @@ pub enum LogError {
     /// A disk operation failed. Kafka takes the log directory offline.
     #[error(transparent)]
     Disk(#[from] DiskError),
-    /// A read, truncation or deletion outside of the log (`OffsetOutOfRangeException`).
+    /// A read outside the log, or a new log start offset above the high watermark (`OffsetOutOfRangeException`).
     #[error("{0}")]
     OffsetOutOfRange(String),
     /// A corrupt or malformed batch (`CorruptRecordException`, `InvalidRecordException`).
@@ -37,7 +37,7 @@ pub enum LogError {
     /// A batch that clients may not send (`InvalidRecordException` of `LogValidator`).
     #[error("{0}")]
     InvalidRecord(String),
-    /// Records that break the topic's rules (`RecordValidationException`).
+    /// Records that failed key or timestamp validation (`RecordValidationException`).
     #[error("{}", rejection_message(*.invalid_timestamp, .errors))]
     RecordsRejected {
         /// Whether any record has an invalid timestamp, which makes the error code INVALID_TIMESTAMP.
@@ -53,7 +53,7 @@ pub enum LogError {
     MessageTooLarge {
         /// Topic and partition.
         partition: String,
-        /// Bytes of the batch.
+        /// The size of the batch in bytes.
         size_bytes: u64,
         /// The topic's `max.message.bytes`.
         max_message_bytes: u64,
@@ -66,7 +66,7 @@ pub enum LogError {
     LargerThanSegment {
         /// Topic and partition.
         partition: String,
-        /// Bytes of the append.
+        /// The total size of the append in bytes.
         size_bytes: u64,
         /// The topic's `segment.bytes`.
         segment_bytes: u64,
@@ -80,7 +80,7 @@ pub enum LogError {
     /// A non-transactional write during a transaction, or an unverified transactional write (`InvalidTxnStateException`).
     #[error("{0}")]
     InvalidTxnState(String),
-    /// A marker of an older transaction coordinator (`TransactionCoordinatorFencedException`).
+    /// A transaction marker with a stale coordinator epoch (`TransactionCoordinatorFencedException`).
     #[error("{0}")]
     TransactionCoordinatorFenced(String),
     /// Fetched batches that start below the log end offset (`UnexpectedAppendOffsetException`, `OffsetsOutOfOrderException`).
@@ -101,7 +101,7 @@ pub enum LogError {
     InvalidConfig {
         /// Config name.
         name: String,
-        /// Its value.
+        /// The invalid value.
         value: String,
     },
     /// A malformed checkpoint or metadata file (`CheckpointFile.malformedLineException`).
@@ -109,7 +109,7 @@ pub enum LogError {
     MalformedFile {
         /// The file.
         path: String,
-        /// Why parsing failed.
+        /// The parse error.
         reason: String,
     },
 }
@@ -146,12 +146,13 @@ impl LogError {
     }
 }
 
-/// A batch with an unsupported magic byte is invalid rather than corrupt (`ProduceRequest.validateRecords`).
+/// Whether the error maps to CORRUPT_MESSAGE. A batch with an unsupported magic byte is invalid rather than corrupt
+/// (`ProduceRequest.validateRecords`).
 fn is_corrupt(error: &RecordError) -> bool {
     error.is_corrupt() && !matches!(error, RecordError::UnsupportedMagic(_))
 }
 
-/// `LogValidator.processRecordErrors`.
+/// Builds the error message for rejected records (`LogValidator.processRecordErrors`).
 fn rejection_message(invalid_timestamp: bool, errors: &[RecordRejection]) -> String {
     if invalid_timestamp {
         return "One or more records have been rejected due to invalid timestamp".to_owned();
@@ -175,7 +176,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn rejected_records_are_listed_as_kafka_lists_them() {
+    fn rejection_message_matches_kafka() {
         let message = "Compacted topic cannot accept message without key in topic partition t-0";
         let rejection = |batch_index| RecordRejection { batch_index, message: message.to_owned() };
         let error = LogError::RecordsRejected { invalid_timestamp: false, errors: (0..4).map(rejection).collect() };

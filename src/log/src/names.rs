@@ -8,9 +8,9 @@ pub const CLEAN_SHUTDOWN_FILE: &str = ".kafka_cleanshutdown";
 pub const DELETE_DIR_SUFFIX: &str = "-delete";
 /// Suffix of the directory of a replica that is no longer assigned to this broker (`LogFileUtils.STRAY_DIR_SUFFIX`).
 pub const STRAY_DIR_SUFFIX: &str = "-stray";
-/// The leader epochs of a partition (`LeaderEpochCheckpointFile`).
+/// The name of a partition's leader epoch checkpoint file (`LeaderEpochCheckpointFile`).
 pub(crate) const LEADER_EPOCH_FILE: &str = "leader-epoch-checkpoint";
-/// Topic id of a partition (`PartitionMetadataFile`).
+/// The name of the file that stores a partition's topic ID (`PartitionMetadataFile`).
 pub(crate) const PARTITION_METADATA_FILE: &str = "partition.metadata";
 /// Suffix of a segment's data file.
 pub(crate) const LOG_SUFFIX: &str = "log";
@@ -31,7 +31,7 @@ pub(crate) const CLEANED_SUFFIX: &str = ".cleaned";
 /// Suffix of a cleaned file that is being swapped in (`LogFileUtils.SWAP_FILE_SUFFIX`).
 pub(crate) const SWAP_SUFFIX: &str = ".swap";
 
-/// Digits of the offset in a file's name.
+/// The number of digits of the offset in a file name.
 const OFFSET_DIGITS: usize = 20;
 
 /// Path of a segment's file: `segment_file("node-1/orders-0", 42, "log")` is
@@ -66,7 +66,7 @@ pub(crate) fn parse_offset_file(path: &str, suffix: &str) -> Option<i64> {
     if is_numeric { digits.parse().ok() } else { None }
 }
 
-/// Topic and partition of a log's directory: `orders-0` or `node-1/orders-0` gives (`orders`, 0).
+/// Parses the topic and partition from a log's directory name: `orders-0` or `node-1/orders-0` gives (`orders`, 0).
 #[must_use]
 pub fn parse_log_dir_name(dir: &str) -> Option<(&str, i32)> {
     let name = dir.rsplit('/').next()?;
@@ -97,7 +97,7 @@ mod tests {
     }
 
     #[test]
-    fn directories_name_topic_and_partition() {
+    fn parses_topic_and_partition_from_directory_names() {
         for (dir, expected) in [
             ("node-1/orders-0", Some(("orders", 0))),
             ("a-b-12", Some(("a-b", 12))),

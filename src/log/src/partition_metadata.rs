@@ -14,10 +14,10 @@ pub struct PartitionMetadata {
 }
 
 impl PartitionMetadata {
-    /// Reads the file of a partition's directory; `None` if there is none.
+    /// Reads the file from a partition's directory. Returns `None` if the file is missing.
     ///
     /// # Errors
-    /// [`LogError::MalformedFile`].
+    /// Returns [`LogError::MalformedFile`] if the file cannot be parsed.
     pub fn load(disk: &Disk, dir: &str) -> Result<Option<Self>, LogError> {
         let path = path(dir);
         let Some(bytes) = disk.read_all(&path) else { return Ok(None) };
@@ -26,10 +26,10 @@ impl PartitionMetadata {
         parsed.map(Some).ok_or_else(malformed)
     }
 
-    /// Writes the file, durably.
+    /// Writes and flushes the file.
     ///
     /// # Errors
-    /// [`LogError::Disk`].
+    /// Returns [`LogError::Disk`] if a disk operation fails.
     pub fn store(&self, disk: &mut Disk, dir: &str) -> Result<(), LogError> {
         let text = format!("version: 0\ntopic_id: {}\n", self.topic_id);
         Ok(disk.replace(&path(dir), text.as_bytes())?)
@@ -65,7 +65,7 @@ mod tests {
     }
 
     #[test]
-    fn a_damaged_file_is_refused() {
+    fn a_malformed_file_is_rejected() {
         for text in ["", "version: 1\ntopic_id: a\n", "version: 0\n", "version: 0\ntopic_id: \n"] {
             let mut disk = Disk::default();
             disk.replace("d/partition.metadata", text.as_bytes()).unwrap();

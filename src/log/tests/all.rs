@@ -1,6 +1,6 @@
 //! Combines all test suites into one binary, to link only once. To run one suite, use its name: `--test append_and_read`.
 
-#![allow(clippy::duplicate_mod, reason = "each suite brings what it shares with others")]
+#![allow(clippy::duplicate_mod, reason = "each suite includes the common module")]
 
 #[path = "append_and_read.rs"]
 mod append_and_read;

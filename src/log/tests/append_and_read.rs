@@ -26,7 +26,7 @@ fn offsets_and_epochs_are_assigned() {
 }
 
 #[test]
-fn segments_roll_by_size_and_are_read_across() {
+fn segments_roll_by_size_and_stay_readable() {
     let mut disk = Disk::default();
     let mut log = open(&mut disk, &small_segments());
     for number in 0..50 {
@@ -57,7 +57,7 @@ fn internal_segment_bytes_overrides_segment_bytes() {
 }
 
 #[test]
-fn segments_roll_by_the_records_time() {
+fn segments_roll_by_record_timestamp_or_wall_clock() {
     let mut disk = Disk::default();
     let config = LogConfig { segment_ms: 1000, ..LogConfig::default() };
     let mut log = open(&mut disk, &config);
@@ -75,7 +75,7 @@ fn segments_roll_by_the_records_time() {
 }
 
 #[test]
-fn segments_roll_when_an_index_is_full_or_an_offset_out_of_its_range() {
+fn segments_roll_on_a_full_index_or_relative_offset_overflow() {
     let mut disk = Disk::default();
     let config = LogConfig { segment_index_bytes: 36, index_interval_bytes: 0, ..LogConfig::default() };
     let mut log = open(&mut disk, &config);
@@ -149,7 +149,7 @@ fn offsets_are_found_by_time() {
 }
 
 #[test]
-fn bad_batches_are_refused_and_nothing_changes() {
+fn invalid_batches_are_rejected_without_changing_the_log() {
     let good = batch(&["a", "b"]);
     let with_byte = |position: usize, value: u8| {
         let mut bytes = good.to_vec();
@@ -188,7 +188,7 @@ fn bad_batches_are_refused_and_nothing_changes() {
 }
 
 #[test]
-fn an_append_larger_than_a_segment_is_refused() {
+fn an_append_larger_than_a_segment_is_rejected() {
     let mut disk = Disk::default();
     let mut log = open(&mut disk, &small_segments());
     let error = log.append_as_leader(&mut disk, batch(&[&"x".repeat(900)]), 0, NOW).unwrap_err();

@@ -82,7 +82,7 @@ fn row(offset: i64, key: &str, value: Option<&str>) -> (i64, String, Option<Stri
 }
 
 #[test]
-fn the_last_value_of_each_key_stays_with_its_offset() {
+fn the_latest_value_of_each_key_is_retained_at_its_offset() {
     let mut disk = Disk::default();
     let mut log = open(&mut disk, &compacted());
     let key_value = |key, value| (key, Some(value));
@@ -112,7 +112,7 @@ fn the_last_value_of_each_key_stays_with_its_offset() {
 }
 
 #[test]
-fn a_tombstone_stays_until_its_horizon() {
+fn a_tombstone_is_retained_until_its_delete_horizon() {
     let mut disk = Disk::default();
     let mut log = open(&mut disk, &compacted());
     put(&mut log, &mut disk, &[("bob", Some("1")), ("bob", None)]);
@@ -290,7 +290,7 @@ proptest! {
 
     /// Replaying the log gives the same key-value table, no matter when compaction runs.
     #[test]
-    fn the_table_stays_the_same(
+    fn compaction_preserves_the_key_value_table(
         writes in prop::collection::vec((0..6u8, prop::option::weighted(0.8, 0..9u8), 0..12u8), 1..120),
     ) {
         let mut disk = Disk::default();

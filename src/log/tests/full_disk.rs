@@ -1,4 +1,5 @@
-//! When the disk fills up, the log returns an error, never panics, and loses no appended record.
+//! Tests that a full or failing disk causes an error instead of a panic, and that the log recovers up to its last successful
+//! append.
 
 mod common;
 
@@ -11,7 +12,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 150, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn appended_records_survive_a_restart(capacity in 0..6000u64, failing_from in prop::option::of(0..60usize)) {
+    fn the_last_appended_record_survives_a_restart(capacity in 0..6000u64, failing_from in prop::option::of(0..60usize)) {
         let mut disk = Disk::default();
         let config = LogConfig {
             cleanup_policy: CleanupPolicy { delete: true, compact: true },
@@ -43,7 +44,7 @@ proptest! {
         let (log, recovery) = open_after(&mut disk, &config, Shutdown::UncleanAfter(log.recovery_point()));
         prop_assert_eq!(recovery.damage, None);
         prop_assert!(log.log_end_offset() >= end, "{} left of {}", log.log_end_offset(), end);
-        // All have the same key: the last one is never compacted away.
+        // All records have the same key, so only the last one is certain to survive compaction.
         if let Some((offset, value)) = read_all(&log, &disk, 0).last() {
             prop_assert_eq!(value, &format!("value-{offset}"));
             prop_assert!(*offset + 1 >= end);

@@ -15,7 +15,7 @@ fn end_transaction(log: &mut PartitionLog, disk: &mut Disk, producer_id: i64, co
     log.append_as_leader_from(disk, marker, 0, NOW, AppendOrigin::Coordinator).unwrap();
 }
 
-/// Producer, epoch, last sequence, open transaction.
+/// A producer's ID, epoch, last sequence number, and the first offset of its open transaction.
 type ProducerSummary = (i64, i16, i32, Option<i64>);
 
 fn producer_state(log: &PartitionLog) -> (Vec<ProducerSummary>, Vec<AbortedTransaction>, Option<i64>) {
@@ -35,7 +35,7 @@ fn files_have_kafkas_names_and_contents() {
     let aborted = AbortedTransaction { producer_id: 5, first_offset: 0, last_offset: 2, last_stable_offset: 3 };
     assert_eq!(read_transaction_index(&disk.read_all(index).unwrap()), Some(vec![aborted]));
     assert!(log.unflushed_paths().iter().any(|path| path == index));
-    assert!(!disk.list("").any(|path| path.ends_with(".snapshot")), "there is none before a segment ends");
+    assert!(!disk.list("").any(|path| path.ends_with(".snapshot")), "no snapshot before the first roll");
     while log.segments().count() == 1 {
         log.append_as_leader(&mut disk, batch(&["value"]), 0, NOW).unwrap();
     }

@@ -1,4 +1,4 @@
-//! Idempotent and transactional producers: duplicates, gaps, fencing, last stable offset (KIP-98).
+//! Tests for idempotent and transactional producers: duplicates, sequence gaps, fencing and the last stable offset (KIP-98).
 
 mod common;
 
@@ -8,7 +8,7 @@ use ottla_records::EndTransactionMarker;
 use ottla_wire::ErrorCode;
 use ottla_world::Disk;
 
-/// A batch (producer, epoch, first sequence, records) and the offsets or the error that it gets.
+/// A batch (producer ID, epoch, first sequence, record count) and its expected offsets or error.
 type Step = ((i64, i16, i32, usize), Result<(i64, i64), ErrorCode>);
 
 fn run(log: &mut PartitionLog, disk: &mut Disk, steps: &[Step]) {
@@ -21,7 +21,7 @@ fn run(log: &mut PartitionLog, disk: &mut Disk, steps: &[Step]) {
 }
 
 #[test]
-fn sequences_are_checked_as_kafka_checks_them() {
+fn sequence_validation_matches_kafka() {
     let out_of_order = Err(ErrorCode::OutOfOrderSequenceNumber);
     let fenced = Err(ErrorCode::InvalidProducerEpoch);
     let tables: [&[Step]; 6] = [
@@ -48,7 +48,7 @@ fn sequences_are_checked_as_kafka_checks_them() {
         ],
         // An unknown producer may start at any sequence number.
         &[((7, 3, 40, 1), Ok((0, 0))), ((7, 3, 41, 1), Ok((1, 1)))],
-        // A new epoch begins at 0 and fences the old one.
+        // A new epoch must start at sequence 0, and fences the old epoch.
         &[
             ((1, 0, 0, 1), Ok((0, 0))),
             ((1, 1, 1, 1), out_of_order),
@@ -56,7 +56,7 @@ fn sequences_are_checked_as_kafka_checks_them() {
             ((1, 0, 1, 1), fenced),
             ((1, 1, 1, 1), Ok((2, 2))),
         ],
-        // Sequences wrap.
+        // Sequence numbers wrap around after `i32::MAX`.
         &[((1, 0, i32::MAX - 1, 2), Ok((0, 1))), ((1, 0, 0, 1), Ok((2, 2))), ((1, 0, i32::MAX - 1, 2), Ok((0, 1)))],
         // Each producer has its own sequence.
         &[((1, 0, 0, 1), Ok((0, 0))), ((2, 0, 0, 1), Ok((1, 1))), ((1, 0, 1, 1), Ok((2, 2)))],
@@ -86,7 +86,7 @@ fn error_messages_match_kafka() {
 }
 
 #[test]
-fn a_duplicate_answers_with_the_old_offsets_and_appends_nothing() {
+fn a_duplicate_returns_the_original_offsets_and_appends_nothing() {
     let mut disk = Disk::default();
     let mut log = open(&mut disk, &LogConfig::default());
     let first = log.append_as_leader(&mut disk, idempotent(1, 0, 0, 3), 0, NOW).unwrap();
@@ -158,7 +158,7 @@ fn the_last_stable_offset_waits_for_open_transactions() {
 }
 
 #[test]
-fn plain_writes_within_a_transaction_and_old_coordinators_are_refused() {
+fn non_transactional_writes_in_a_transaction_and_stale_coordinators_are_rejected() {
     let mut disk = Disk::default();
     let mut log = open(&mut disk, &LogConfig::default());
     log.append_as_leader(&mut disk, transactional(1, 0, 0, 1), 0, NOW).unwrap();

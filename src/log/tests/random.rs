@@ -128,7 +128,7 @@ impl Harness {
     fn truncate_model(&mut self, end: i64) {
         self.model.truncate(end as usize);
         self.batch_end_offsets.retain(|batch_end| *batch_end <= end);
-        assert_eq!(self.batch_end_offsets.last().copied().unwrap_or(0), end, "batches stay whole");
+        assert_eq!(self.batch_end_offsets.last().copied().unwrap_or(0), end, "a batch was split");
     }
 
     fn check(&self) {

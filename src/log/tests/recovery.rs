@@ -9,7 +9,7 @@ use ottla_world::{Disk, Rng};
 
 const FIRST_SEGMENT: &str = "node-1/orders-0/00000000000000000000";
 
-/// A log of `count` batches with one record each, three quarters of it flushed.
+/// Creates a disk with a log of `count` single-record batches. The disk is flushed after three quarters of them.
 fn disk_with_log(config: &LogConfig, count: i64) -> Disk {
     let mut disk = Disk::default();
     let mut log = open(&mut disk, config);
@@ -62,14 +62,14 @@ fn a_kill_loses_nothing() {
     assert_eq!(recovery, Recovery::default());
     assert_eq!(read_all(&log, &disk, 0).len(), 41);
     for (path, content) in before {
-        // The active segment's time index is completed, nothing else differs.
+        // Recovery may append to a file, such as the active segment's time index, but does not change existing bytes.
         let current = disk.read_all(&path).unwrap();
         assert!(current.starts_with(&content.unwrap()), "{path}");
     }
 }
 
 #[test]
-fn a_clean_stop_is_trusted_and_changes_nothing() {
+fn loading_after_a_clean_shutdown_changes_no_files() {
     let config = small_segments();
     let mut disk = disk_with_log(&config, 41);
     let (mut log, _) = open_after(&mut disk, &config, Shutdown::Unclean);
@@ -138,7 +138,7 @@ fn log_is_truncated_at_the_first_corrupt_batch() {
 }
 
 #[test]
-fn segments_that_overlap_end_the_log() {
+fn an_overlapping_segment_is_dropped() {
     let mut disk = disk_with_log(&LogConfig::default(), 10);
     let bytes = disk.read_all(&format!("{FIRST_SEGMENT}.log")).unwrap();
     disk.replace("node-1/orders-0/00000000000000000005.log", &bytes).unwrap();
@@ -215,7 +215,7 @@ fn segments_below_the_recovery_point_are_not_verified() {
 }
 
 #[test]
-fn leftovers_are_removed() {
+fn temporary_files_and_orphaned_indexes_are_removed() {
     let mut disk = disk_with_log(&LogConfig::default(), 3);
     for name in ["00000000000000000009.index", "00000000000000000000.log.deleted", "00000000000000000000.log.cleaned"] {
         disk.replace(&format!("node-1/orders-0/{name}"), b"x").unwrap();

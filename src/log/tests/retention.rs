@@ -6,7 +6,7 @@ use common::*;
 use ottla_log::{CleanupPolicy, DeletionReason, LogConfig, PartitionLog, Shutdown};
 use ottla_world::Disk;
 
-/// Segments of two batches, one record each, a minute apart: 0 and 1, 2 and 3, …; all below the high watermark.
+/// Creates a log of `count` single-record batches, one minute apart. All of them are below the high watermark.
 fn populated_log(disk: &mut Disk, config: &LogConfig, count: i64) -> PartitionLog {
     let mut log = open(disk, config);
     for number in 0..count {
@@ -47,7 +47,7 @@ fn deleting_the_active_segment_preserves_the_end_offset() {
     let deleted = log.delete_old_segments(&mut disk, NOW + 1_000_000).unwrap();
     assert!(deleted.rolled);
     assert_eq!((segments(&log), log.log_start_offset(), log.log_end_offset()), (vec![(3, 3)], 3, 3));
-    // An empty log stays as it is.
+    // An empty active segment is not deleted.
     assert_eq!(run_retention(&mut log, &mut disk, NOW + 9_000_000), []);
     log.append_as_leader(&mut disk, batch(&["next"]), 0, NOW).unwrap();
     assert_eq!(read_all(&log, &disk, 3), [(3, "next".to_owned())]);
@@ -64,7 +64,7 @@ fn nothing_above_the_high_watermark_is_deleted() {
 }
 
 #[test]
-fn size_counts_whole_segments() {
+fn size_retention_deletes_only_whole_segments() {
     let size = 2 * i64::try_from(batch(&["v0"]).len()).unwrap();
     for (bytes, remaining) in [(-1, 3), (3 * size, 3), (2 * size + 1, 3), (2 * size, 2), (size, 1), (1, 1), (0, 1)] {
         let config = LogConfig { retention_bytes: bytes, ..two_per_segment() };

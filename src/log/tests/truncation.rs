@@ -6,7 +6,7 @@ use common::*;
 use ottla_log::{LogConfig, PartitionLog, Shutdown};
 use ottla_world::{Disk, Rng};
 
-/// 60 batches of one record in several segments; a new epoch every ten offsets.
+/// Creates a log of 60 single-record batches in several segments, with a new leader epoch every ten offsets.
 fn log_with_sixty_records(disk: &mut Disk) -> PartitionLog {
     let mut log = open(disk, &small_segments());
     for number in 0..60 {
@@ -101,7 +101,7 @@ fn full_truncation_restarts_at_any_offset() {
         assert_eq!((log.log_start_offset(), log.log_end_offset()), (offset, offset));
         disk.power_cut(&mut Rng::new(1));
         let log = open(&mut disk, &small_segments());
-        assert_eq!(log.log_end_offset(), offset, "the name of an empty segment is durable");
+        assert_eq!(log.log_end_offset(), offset, "the empty segment survives a power cut");
     }
 }
 

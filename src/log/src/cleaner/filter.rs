@@ -13,7 +13,7 @@ use ottla_records::{Batch, Limits, Record, RecordError, retain_records};
 pub(super) struct Filter<'a> {
     pub(super) map: &'a OffsetMap,
     pub(super) wall_ms: i64,
-    /// `delete.retention.ms`.
+    /// The retention time of tombstones and transaction markers (`delete.retention.ms`).
     pub(super) delete_retention_ms: i64,
     /// The exclusive end offset of the round.
     pub(super) upper_bound: i64,
@@ -61,7 +61,7 @@ impl Filter<'_> {
         Ok(Retained { bytes, records_before, records_after })
     }
 
-    /// `Cleaner.shouldRetainRecord`.
+    /// Whether compaction retains a data record (`Cleaner.shouldRetainRecord`).
     fn should_retain_record(&self, batch: &Batch, record: &Record) -> bool {
         if record.offset > self.map.latest_offset() {
             return true;

@@ -1,4 +1,5 @@
-//! The last offset of each key in the dirty part (`SkimpyOffsetMap`, `Cleaner.buildOffsetMap`).
+//! The offset map, which holds the latest offset of each key in the dirty section of the log (`SkimpyOffsetMap`,
+//! `Cleaner.buildOffsetMap`).
 //!
 //! Records of aborted transactions are ignored. The map tracks the last offset it covers, because it may fill up early.
 
@@ -11,7 +12,7 @@ use ottla_records::{Limits, RecordError};
 use ottla_world::Disk;
 use std::collections::BTreeMap;
 
-/// Key → last offset.
+/// A map from each record key to its latest offset.
 #[derive(Debug, Default)]
 pub(super) struct OffsetMap {
     offsets: BTreeMap<Bytes, i64>,
@@ -73,7 +74,7 @@ impl OffsetMap {
         self.latest_offset
     }
 
-    /// The last offset of a key, if it is in the dirty part.
+    /// The latest offset of a key, if the key occurs in the mapped range.
     pub(super) fn get(&self, key: &[u8]) -> Option<i64> {
         self.offsets.get(key).copied()
     }

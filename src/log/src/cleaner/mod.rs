@@ -23,19 +23,19 @@ use transactions::CleanedTransactions;
 pub struct Cleaned {
     /// The new first dirty offset, where the next round starts.
     pub end_offset: i64,
-    /// Keys in the dirty part.
+    /// The number of keys in the offset map.
     pub keys: u64,
-    /// Records read while copying.
+    /// The number of records read while copying.
     pub records_before: u64,
-    /// Records retained.
+    /// The number of records retained.
     pub records_after: u64,
-    /// Bytes of the segments that were cleaned.
+    /// The total size of the segments that were cleaned.
     pub bytes_before: u64,
-    /// Bytes of the replacement segments.
+    /// The total size of the replacement segments.
     pub bytes_after: u64,
-    /// Segments that were cleaned.
+    /// The number of segments that were cleaned.
     pub segments_before: u64,
-    /// Segments that replaced them.
+    /// The number of replacement segments.
     pub segments_after: u64,
 }
 
@@ -45,7 +45,7 @@ impl PartitionLog {
     /// clock.
     ///
     /// # Errors
-    /// [`LogError::Disk`], or `BadBatch` if the log is corrupt. The log is then unchanged or partly cleaned.
+    /// Returns [`LogError::Disk`] if a write fails, or `BadBatch` if the log is corrupt. The log may then be partly cleaned.
     pub fn clean(
         &mut self,
         disk: &mut Disk,
@@ -83,7 +83,7 @@ impl PartitionLog {
         self.cleaned_to
     }
 
-    /// Restores the first dirty offset from the checkpoint. An offset beyond the log end is ignored.
+    /// Restores the first dirty offset from the checkpoint. An offset beyond the log end is treated as `None`.
     pub fn restore_cleaned_to(&mut self, offset: Option<i64>) {
         self.cleaned_to = offset.filter(|offset| *offset <= self.log_end_offset);
     }

@@ -23,7 +23,7 @@ use std::sync::Arc;
 const CHUNK_BYTES: usize = 1 << 16;
 
 impl PartitionLog {
-    /// Cleans neighbouring closed segments into one.
+    /// Compacts a group of adjacent closed segments into one segment.
     pub(super) fn clean_group(
         &mut self,
         disk: &mut Disk,

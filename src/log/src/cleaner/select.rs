@@ -1,4 +1,4 @@
-//! Whether a log needs cleaning, and which part of it (`LogCleanerManager.cleanableOffsets`, `LogToClean`).
+//! Decides whether a log needs cleaning, and selects the range to clean (`LogCleanerManager.cleanableOffsets`, `LogToClean`).
 //!
 //! The cleaner task uses this to pick the log with the highest dirty ratio. The check reads no batches.
 
@@ -13,9 +13,9 @@ pub struct Cleanable {
     pub first_dirty_offset: i64,
     /// Base offset of the first segment that must not be cleaned yet.
     pub first_uncleanable_offset: i64,
-    /// Bytes before the dirty part.
+    /// The total size of the segments that start before the first dirty offset.
     pub clean_bytes: u64,
-    /// Bytes of the dirty part.
+    /// The total size of the dirty segments that can be cleaned.
     pub cleanable_bytes: u64,
 }
 
@@ -39,9 +39,9 @@ impl Cleanable {
 }
 
 impl PartitionLog {
-    /// Returns the range to compact if `cleanup.policy` includes `compact`, and either the dirty ratio exceeds
-    /// `min.cleanable.dirty.ratio` or a dirty segment is older than `max.compaction.lag.ms`. `wall_ms` is the wall clock in
-    /// milliseconds.
+    /// Returns the range to compact, or `None` if compaction is not due. It is due if `cleanup.policy` includes `compact`,
+    /// there are cleanable bytes, and either the dirty ratio exceeds `min.cleanable.dirty.ratio` or a dirty segment is older
+    /// than `max.compaction.lag.ms`. `wall_ms` is the wall clock in milliseconds.
     #[must_use]
     pub fn cleanable(&self, wall_ms: i64) -> Option<Cleanable> {
         if !self.config.cleanup_policy.compact || self.closed.is_empty() {

@@ -101,7 +101,7 @@ mod tests {
     }
 
     #[test]
-    fn the_greatest_entry_at_or_below_is_found() {
+    fn lookup_returns_the_floor_entry() {
         let mut disk = Disk::default();
         let file = segment_file("d", 100, INDEX_SUFFIX);
         disk.append(&file, &offset_index(&[(5, 50), (9, 90), (20, 200)])).unwrap();
@@ -113,7 +113,7 @@ mod tests {
             assert_eq!(indexes.position_for(&disk, "d", offset), expected, "offset {offset}");
         }
         disk.truncate(&file, 12).unwrap();
-        assert_eq!(indexes.position_for(&disk, "d", 120), 50, "a shortened index only costs time");
+        assert_eq!(indexes.position_for(&disk, "d", 120), 50, "falls back to an earlier entry");
     }
 
     #[test]

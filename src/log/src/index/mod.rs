@@ -10,9 +10,9 @@ mod writer;
 pub(crate) use lookup::{is_valid_offset_index, is_valid_time_index};
 pub(crate) use writer::{NewEntries, SegmentIndexes};
 
-/// Bytes of an entry of the offset index: relative offset i32, position i32.
+/// The size of an offset index entry: an i32 relative offset and an i32 position.
 pub(crate) const OFFSET_ENTRY_BYTES: u64 = 8;
-/// Bytes of an entry of the time index: timestamp i64, relative offset i32.
+/// The size of a time index entry: an i64 timestamp and an i32 relative offset.
 pub(crate) const TIME_ENTRY_BYTES: u64 = 12;
 
 /// A time index entry: the largest timestamp, in milliseconds, up to an offset.

@@ -1,6 +1,6 @@
 //! Generates a segment's index entries (`LogSegment.append`, `TimeIndex.maybeAppend`).
 //!
-//! Appends and recovery share this code, so a rebuilt index matches the original.
+//! Appends, compaction and recovery share this code, so they index batches by the same rules.
 
 use super::{OFFSET_ENTRY_BYTES, TIME_ENTRY_BYTES, TimeEntry, relative_offset};
 use crate::LogConfig;
@@ -10,9 +10,9 @@ use ottla_records::{BatchHeader, NO_TIMESTAMP};
 #[derive(Debug, Clone)]
 pub(crate) struct SegmentIndexes {
     base_offset: i64,
-    /// Entries of the offset index.
+    /// The number of offset index entries.
     pub(crate) offset_entries: u64,
-    /// Entries of the time index.
+    /// The number of time index entries.
     pub(crate) time_entries: u64,
     /// Last entry of the time index.
     pub(crate) last_time: TimeEntry,

@@ -1,6 +1,6 @@
 //! Appending to a log, as leader or as follower (`UnifiedLog.append`).
 //!
-//! A rejected append changes nothing. The batches and the in-memory state are updated together.
+//! An append that fails validation leaves the log unchanged.
 
 use super::PartitionLog;
 use crate::producers::{AppendValidator, PreparedAppend, ProducerUpdates, VerificationCheck};
@@ -15,7 +15,7 @@ use std::sync::Arc;
 /// The source of an append, which determines how it is validated (`AppendOrigin`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum AppendOrigin {
-    /// A producer: everything is checked.
+    /// A producer, whose batches are fully validated.
     Client,
     /// A group or transaction coordinator in the same broker, which may write control batches.
     Coordinator,
@@ -31,22 +31,22 @@ pub enum AppendOrigin {
 /// The result of an append (`LogAppendInfo`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct AppendInfo {
-    /// Offset of the first record, -1 if nothing was appended.
+    /// The offset of the first record, or -1 for an empty append. For a duplicate, this is the original batch's first offset.
     pub first_offset: i64,
-    /// Offset of the last record, -1 if nothing was appended.
+    /// The offset of the last record, or -1 for an empty append. For a duplicate, this is the original batch's last offset.
     pub last_offset: i64,
     /// Greatest timestamp in milliseconds, -1 for none.
     pub max_timestamp: i64,
-    /// The append time in milliseconds if the topic uses `LogAppendTime`, otherwise -1. For a duplicate, the original batch's
-    /// timestamp.
+    /// The append time in milliseconds for a leader append to a `LogAppendTime` topic, otherwise -1. For a duplicate, this is
+    /// the original batch's timestamp.
     pub log_append_time_ms: i64,
     /// Log start offset after the append.
     pub log_start_offset: i64,
     /// Leader epoch of the last batch, -1 for none.
     pub last_leader_epoch: i32,
-    /// Records appended.
+    /// The number of records appended.
     pub records_count: u64,
-    /// Bytes appended.
+    /// The number of bytes appended.
     pub size_bytes: u64,
     /// Whether the batch was in the log already, so that nothing was appended (KIP-98).
     pub is_duplicate: bool,
@@ -72,11 +72,11 @@ impl AppendInfo {
 }
 
 impl PartitionLog {
-    /// Appends a producer's batches: checks them, assigns offsets, stamps the leader epoch (`appendAsLeader`).
-    /// `wall_ms` is the wall clock in milliseconds.
+    /// Validates a producer's batches, assigns their offsets and leader epoch, and appends them (`appendAsLeader`). `wall_ms`
+    /// is the wall clock in milliseconds.
     ///
     /// # Errors
-    /// Any [`LogError`] except `OffsetOutOfRange`. Only a `Disk` error can leave the log modified.
+    /// Fails if a batch is invalid or a write fails. Only [`LogError::Disk`] can leave the log modified.
     pub fn append_as_leader(
         &mut self,
         disk: &mut Disk,
@@ -90,7 +90,7 @@ impl PartitionLog {
     /// Like [`Self::append_as_leader`], with an explicit origin. Coordinators and the Raft leader may append control batches.
     ///
     /// # Errors
-    /// As [`Self::append_as_leader`].
+    /// Returns the same errors as [`Self::append_as_leader`].
     pub fn append_as_leader_from(
         &mut self,
         disk: &mut Disk,
@@ -129,11 +129,12 @@ impl PartitionLog {
         Ok(info)
     }
 
-    /// Appends batches that were fetched from the leader, with their offsets and epochs (`appendAsFollower`). Gaps in
-    /// the offsets, as compaction leaves them, are allowed.
+    /// Appends batches that were fetched from the leader, keeping their offsets and epochs (`appendAsFollower`). Offset gaps
+    /// are allowed, because compaction creates them.
     ///
     /// # Errors
-    /// `BadBatch`, `UnexpectedOffset`, `LargerThanSegment` or `Disk`.
+    /// Returns `BadBatch`, `UnexpectedOffset`, `LargerThanSegment` or `InvalidTxnState` if a batch is rejected, or `Disk` if a
+    /// write fails.
     pub fn append_as_follower(&mut self, disk: &mut Disk, batches: Bytes) -> Result<AppendInfo, LogError> {
         let config = self.config.clone();
         let origin = AppendOrigin::Replication;

@@ -8,9 +8,9 @@ use ottla_world::Disk;
 /// The target of an offset lookup (`ListOffsetsRequest`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Lookup {
-    /// The log start offset (-2); also the earliest local one (-4), since nothing is tiered.
+    /// The log start offset (-2). This is also the earliest local offset (-4), because there is no tiered storage.
     Earliest,
-    /// The log end offset (-1); bounding it by the high watermark or last stable offset is up to the broker.
+    /// The log end offset (-1). The broker limits it to the high watermark or last stable offset.
     Latest,
     /// The first record with the greatest timestamp (-3, KIP-734).
     MaxTimestamp,
@@ -23,7 +23,7 @@ pub enum Lookup {
 pub struct TimestampOffset {
     /// Timestamp of the record in milliseconds; -1 for the earliest and latest offsets.
     pub timestamp: i64,
-    /// Its offset.
+    /// The offset that was found.
     pub offset: i64,
     /// The leader epoch of the offset, if known.
     pub leader_epoch: Option<i32>,
@@ -33,7 +33,7 @@ impl PartitionLog {
     /// Looks up an offset. Returns `None` if no record matches.
     ///
     /// # Errors
-    /// `BadBatch` if the segment is corrupt.
+    /// Returns `BadBatch` if a segment is corrupt.
     pub fn offset_for_timestamp(&self, disk: &Disk, lookup: Lookup) -> Result<Option<TimestampOffset>, LogError> {
         match lookup {
             Lookup::Earliest => {

@@ -51,7 +51,7 @@ pub struct PartitionLog {
     pub(crate) cleaned_to: Option<i64>,
     /// The offset up to which the log is flushed.
     pub(crate) recovery_point: i64,
-    /// Offset of the last snapshot of the producers, or the log start offset.
+    /// The offset of the latest producer state snapshot. It is reset to the log start offset if there is no snapshot.
     pub(crate) last_snapshot_offset: i64,
 }
 
@@ -74,7 +74,7 @@ impl PartitionLog {
         &self.config
     }
 
-    /// Replaces the configuration. It applies from the next append.
+    /// Replaces the configuration for subsequent operations.
     pub fn update_config(&mut self, config: LogConfig) {
         self.config = Arc::new(config);
     }
@@ -91,13 +91,13 @@ impl PartitionLog {
         self.log_end_offset
     }
 
-    /// The offset up to which all in-sync replicas have the log.
+    /// The high watermark: the offset below which records are committed.
     #[must_use]
     pub fn high_watermark(&self) -> i64 {
         self.high_watermark
     }
 
-    /// The offset below which every transaction is decided (`lastStableOffset`, KIP-98).
+    /// The last stable offset, below which every transaction is committed or aborted (`lastStableOffset`, KIP-98).
     #[must_use]
     pub fn last_stable_offset(&self) -> i64 {
         if mutation::is(Mutation::StableOffsetIgnored) {
@@ -126,7 +126,7 @@ impl PartitionLog {
         &self.epochs
     }
 
-    /// Where a leader epoch ends in this log (OffsetsForLeaderEpoch, KIP-101).
+    /// Returns the end offset of a leader epoch in this log (OffsetsForLeaderEpoch, KIP-101).
     #[must_use]
     pub fn end_offset_for_epoch(&self, epoch: i32) -> EpochEnd {
         self.epochs.end_offset_for(epoch, self.log_end_offset)
@@ -135,7 +135,7 @@ impl PartitionLog {
     /// Records the start offset of a leader epoch (`maybeAssignEpochStartOffset`). A new leader passes its log end offset.
     ///
     /// # Errors
-    /// [`LogError::Disk`].
+    /// Returns [`LogError::Disk`] if a disk operation fails.
     pub fn assign_epoch_start(&mut self, disk: &mut Disk, epoch: i32, offset: i64) -> Result<(), LogError> {
         let mut epochs = self.epochs.clone();
         if epochs.assign(epoch, offset) {
@@ -145,13 +145,13 @@ impl PartitionLog {
         Ok(())
     }
 
-    /// The producers that wrote to the partition.
+    /// The state of the partition's idempotent and transactional producers.
     #[must_use]
     pub fn producers(&self) -> &ProducerStateManager {
         &self.producers
     }
 
-    /// Removes idle producers (`producer.id.expiration.ms`) and returns how many were removed.
+    /// Removes idle producers and expired verifications (`producer.id.expiration.ms`). Returns the number of producers removed.
     pub fn remove_expired_producers(&mut self, wall_ms: i64, expiration_ms: i64) -> u64 {
         self.verifications.remove_expired(wall_ms, expiration_ms);
         self.producers.remove_expired(wall_ms, expiration_ms)
@@ -161,7 +161,7 @@ impl PartitionLog {
     /// the transaction is already open on this partition (`maybeStartTransactionVerification`, KIP-890).
     ///
     /// # Errors
-    /// `InvalidProducerEpoch` if the log has seen a newer epoch of this producer.
+    /// Returns `InvalidProducerEpoch` if the log has seen a newer epoch of this producer.
     pub fn begin_verification(
         &mut self,
         batch: FirstBatch,
@@ -193,7 +193,7 @@ impl PartitionLog {
         closed.chain(std::iter::once(self.active.view(true)))
     }
 
-    /// Bytes of all batches.
+    /// The total size of all batches in bytes.
     #[must_use]
     pub fn size_bytes(&self) -> u64 {
         self.all_segments().map(|segment| segment.size_bytes).sum()
@@ -220,7 +220,7 @@ impl PartitionLog {
     /// Flushes the log to disk and advances the recovery point (`UnifiedLog.flush`).
     ///
     /// # Errors
-    /// [`LogError::Disk`].
+    /// Returns [`LogError::Disk`] if a disk operation fails.
     pub fn flush(&mut self, disk: &mut Disk) -> Result<(), LogError> {
         self.unflushed_paths().iter().try_for_each(|path| disk.flush(path))?;
         self.recovery_point = self.log_end_offset;
@@ -230,7 +230,7 @@ impl PartitionLog {
     /// Closes the log for a clean shutdown (`UnifiedLog.close`).
     ///
     /// # Errors
-    /// [`LogError::Disk`].
+    /// Returns [`LogError::Disk`] if a disk operation fails.
     pub fn close(&mut self, disk: &mut Disk) -> Result<(), LogError> {
         self.active.complete_time_index(disk, &self.dir);
         self.take_snapshot(disk, self.log_end_offset)?;
@@ -241,7 +241,7 @@ impl PartitionLog {
     /// `LogManager.asyncDelete`). `unique` becomes part of the new name. Returns the files to delete later.
     ///
     /// # Errors
-    /// [`LogError::Disk`].
+    /// Returns [`LogError::Disk`] if a disk operation fails.
     pub fn delete_later(self, disk: &mut Disk, unique: &str) -> Result<Vec<String>, LogError> {
         rename_log(disk, &self.dir, &format!("{}.{unique}{DELETE_DIR_SUFFIX}", self.dir))
     }
@@ -268,7 +268,7 @@ impl PartitionLog {
 /// Renames a log's directory (`UnifiedLog.renameDir`) and returns the new file paths.
 ///
 /// # Errors
-/// [`LogError::Disk`].
+/// Returns [`LogError::Disk`] if a disk operation fails.
 pub fn rename_log(disk: &mut Disk, dir: &str, to: &str) -> Result<Vec<String>, LogError> {
     let prefix = format!("{dir}/");
     let paths: Vec<String> = disk.list(&prefix).map(str::to_owned).collect();

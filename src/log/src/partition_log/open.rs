@@ -15,12 +15,12 @@ use ottla_records::RecordError;
 use ottla_world::Disk;
 use std::sync::Arc;
 
-/// How the broker last shut down, as indicated by the `.kafka_cleanshutdown` file.
+/// The kind of the broker's last shutdown, as indicated by the `.kafka_cleanshutdown` file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Shutdown {
     /// A clean shutdown: batches and indexes are trusted.
     Clean,
-    /// Killed, or power was cut: every batch is checked.
+    /// An unclean shutdown, such as a kill or a power cut: every batch is verified.
     Unclean,
     /// An unclean shutdown, but the segments below this recovery point were flushed and are trusted.
     UncleanAfter(i64),
@@ -31,9 +31,9 @@ pub enum Shutdown {
 pub struct Recovery {
     /// Bytes truncated after the last valid batch.
     pub truncated_bytes: u64,
-    /// Segments that were dropped because one before them was damaged.
+    /// The number of segments that were deleted because they follow corrupt data or overlap an earlier segment.
     pub dropped_segments: u64,
-    /// Segments whose indexes were missing or damaged.
+    /// The number of segments with a missing or corrupt index.
     pub rebuilt_indexes: u64,
     /// The corruption that caused the truncation, if any.
     pub damage: Option<RecordError>,
@@ -63,7 +63,7 @@ impl PartitionLog {
     /// offset, and the caller restores it from the checkpoint.
     ///
     /// # Errors
-    /// [`LogError::Disk`]. Corrupt data is truncated and is not an error.
+    /// Returns [`LogError::Disk`] if a disk operation fails. Corrupt data is truncated and is not an error.
     pub fn open(
         disk: &mut Disk,
         dir: &str,
@@ -134,7 +134,7 @@ impl PartitionLog {
     /// (KIP-107). If the log ends before `offset`, it is fully truncated and restarts there.
     ///
     /// # Errors
-    /// [`LogError::Disk`].
+    /// Returns [`LogError::Disk`] if a disk operation fails.
     pub fn restore_log_start(&mut self, disk: &mut Disk, offset: i64) -> Result<(), LogError> {
         if offset > self.log_end_offset {
             return self.truncate_fully_and_start_at(disk, offset);
@@ -204,7 +204,8 @@ impl LogLoader {
     }
 }
 
-/// Removes temporary files and orphaned indexes left by a crash. Returns the segments' base offsets in order.
+/// Completes any interrupted segment swap, then removes temporary files and orphaned indexes. Returns the segments' base
+/// offsets in order.
 fn remove_temp_files(disk: &mut Disk, dir: &str) -> Vec<i64> {
     let prefix = format!("{dir}/");
     finish_swap(disk, &prefix);
@@ -243,7 +244,7 @@ fn finish_swap(disk: &mut Disk, prefix: &str) {
         }
     }
     for name in swapped {
-        // The file exists, because it was just listed.
+        // The file was just listed, so only a failing disk can make this rename fail.
         drop(disk.rename(&format!("{name}{SWAP_SUFFIX}"), name));
     }
 }

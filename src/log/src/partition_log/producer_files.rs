@@ -12,7 +12,8 @@ use crate::{AbortedTransaction, LogError, ProducerStateManager};
 use ottla_world::Disk;
 
 impl PartitionLog {
-    /// Writes a producer state snapshot at `offset`, the end of the log, unless one already exists (`takeSnapshot`).
+    /// Writes a producer state snapshot at `offset`, the end of the log, if that is past `last_snapshot_offset`
+    /// (`takeSnapshot`).
     pub(super) fn take_snapshot(&mut self, disk: &mut Disk, offset: i64) -> Result<(), LogError> {
         if offset > self.last_snapshot_offset {
             let path = segment_file(&self.dir, offset, SNAPSHOT_SUFFIX);
@@ -50,8 +51,8 @@ impl PartitionLog {
         self.last_snapshot_offset = self.log_start_offset;
     }
 
-    /// Deletes snapshots that match no segment's base offset, except the latest if it is past all of them
-    /// (`removeStraySnapshots`).
+    /// Deletes snapshots that match no segment's base offset (`removeStraySnapshots`). The latest snapshot is retained if it is
+    /// past the active segment's base offset.
     pub(super) fn remove_stray_snapshots(&self, disk: &mut Disk) {
         let offsets = self.snapshots(disk);
         let latest = offsets.last().copied();

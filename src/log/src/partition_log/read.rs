@@ -1,4 +1,4 @@
-//! Reading from an offset (`LocalLog.read`).
+//! Reads batches from a log, starting at an offset (`LocalLog.read`).
 
 use super::PartitionLog;
 use crate::LogError;
@@ -14,7 +14,7 @@ impl PartitionLog {
     /// `offset`; consumers skip the earlier records.
     ///
     /// # Errors
-    /// `OffsetOutOfRange` if `offset` is outside the log, or `BadBatch` if the segment is corrupt.
+    /// Returns `OffsetOutOfRange` if `offset` is outside the log, or `BadBatch` if the segment is corrupt.
     pub fn read(
         &self,
         disk: &Disk,

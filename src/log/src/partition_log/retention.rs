@@ -19,23 +19,24 @@ pub struct Deleted {
     pub rolled: bool,
 }
 
-/// Why a segment was deleted (`SegmentDeletionReason`).
+/// The reason for deleting a segment (`SegmentDeletionReason`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DeletionReason {
     /// The segment is below the log start offset.
     LogStartOffset,
     /// The log was larger than `retention.bytes`.
     RetentionSize,
-    /// Its records were older than `retention.ms`.
+    /// The segment's newest record was older than `retention.ms`.
     RetentionTime,
 }
 
 impl PartitionLog {
-    /// Deletes the oldest segments that exceed the retention limits. `wall_ms` is the wall clock in milliseconds.
-    /// [`Self::take_files_to_delete`] then returns the files to remove after `file.delete.delay.ms`.
+    /// Deletes the segments below the log start offset and, if `cleanup.policy` includes `delete`, the oldest segments that
+    /// exceed the retention limits. `wall_ms` is the wall clock in milliseconds. [`Self::take_files_to_delete`] then returns
+    /// the files to remove after `file.delete.delay.ms`.
     ///
     /// # Errors
-    /// [`LogError::Disk`].
+    /// Returns [`LogError::Disk`] if a disk operation fails.
     pub fn delete_old_segments(&mut self, disk: &mut Disk, wall_ms: i64) -> Result<Deleted, LogError> {
         let mut deleted = Deleted::default();
         if self.config.cleanup_policy.delete {

@@ -14,7 +14,7 @@ impl PartitionLog {
     /// Removes all records at or after `offset` (`truncateTo`). The batch that contains `offset` is removed entirely.
     ///
     /// # Errors
-    /// [`LogError::Disk`], or `BadBatch` if a segment is corrupt.
+    /// Returns [`LogError::Disk`] if a write fails, or `BadBatch` if a segment is corrupt.
     pub fn truncate_to(&mut self, disk: &mut Disk, offset: i64) -> Result<(), LogError> {
         if offset >= self.log_end_offset {
             return self.truncate_epochs_from_end(disk, offset);
@@ -39,7 +39,7 @@ impl PartitionLog {
     /// Removes all records and restarts the log at `offset` (`truncateFullyAndStartAt`).
     ///
     /// # Errors
-    /// [`LogError::Disk`].
+    /// Returns [`LogError::Disk`] if a disk operation fails.
     pub fn truncate_fully_and_start_at(&mut self, disk: &mut Disk, offset: i64) -> Result<(), LogError> {
         let base_offsets: Vec<i64> = self.all_segments().map(|segment| segment.base_offset).collect();
         let active = Segment::create(disk, &self.dir, offset, self.active.created_ms())?;
@@ -63,7 +63,7 @@ impl PartitionLog {
     /// runs. An offset below the current one is ignored.
     ///
     /// # Errors
-    /// `OffsetOutOfRange` beyond the high watermark; `Disk`.
+    /// Returns `OffsetOutOfRange` if `offset` is above the high watermark, or `Disk` if a write fails.
     pub fn advance_log_start(&mut self, disk: &mut Disk, offset: i64) -> Result<(), LogError> {
         if offset > self.high_watermark {
             return Err(LogError::OffsetOutOfRange(format!(

@@ -15,7 +15,7 @@ use std::sync::Arc;
 #[derive(Debug, Default)]
 pub(crate) struct ProducerUpdates {
     updated: BTreeMap<i64, ProducerState>,
-    /// First offset and producer of each transaction that begins.
+    /// The first offset and producer ID of each transaction that this append starts.
     started: Vec<(i64, i64)>,
     completed: Vec<CompletedTransaction>,
 }
@@ -23,7 +23,7 @@ pub(crate) struct ProducerUpdates {
 /// The result of validating an append.
 #[derive(Debug)]
 pub(crate) enum PreparedAppend {
-    /// Append, then [`ProducerStateManager::apply`].
+    /// The batches are valid. The caller appends them, then passes these updates to [`ProducerStateManager::apply`].
     Append(ProducerUpdates),
     /// The batch is a duplicate. The broker responds with the original offsets.
     Duplicate(BatchMetadata),
@@ -141,7 +141,7 @@ impl ProducerStateManager {
             std::iter::once((header, marker)),
             AppendValidator { origin: AppendOrigin::Replication, partition: "", verifier: None },
         );
-        // The leader already accepted this batch, so replay never fails. A batch with an inconsistent transaction state is
+        // The leader already accepted this batch, so errors are not reported. A batch with an inconsistent transaction state is
         // skipped.
         if let Ok(PreparedAppend::Append(prepared)) = prepared {
             self.apply(prepared);
@@ -186,7 +186,8 @@ impl AppendValidator<'_> {
         )))
     }
 
-    /// `ProducerAppendInfo.checkSequence`.
+    /// Checks that the batch has the producer's next sequence number (`ProducerAppendInfo.checkSequence`). A new epoch must
+    /// start at 0, and an unknown producer may start at any number.
     fn validate_sequence(&self, state: &ProducerState, header: &BatchHeader) -> Result<(), LogError> {
         let (id, offset, partition) = (header.producer_id, header.base_offset, self.partition);
         let first = header.base_sequence;

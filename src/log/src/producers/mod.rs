@@ -24,11 +24,11 @@ use std::sync::Arc;
 pub struct AbortedTransaction {
     /// The producer ID.
     pub producer_id: i64,
-    /// Offset of its first record.
+    /// The offset of the transaction's first record.
     pub first_offset: i64,
-    /// Offset of its marker.
+    /// The offset of the abort marker.
     pub last_offset: i64,
-    /// The last stable offset when it ended.
+    /// The last stable offset at the time of the abort.
     pub last_stable_offset: i64,
 }
 
@@ -41,7 +41,7 @@ pub(crate) struct CompletedTransaction {
     pub(crate) aborted: bool,
 }
 
-/// The producers of one partition. Clones share everything.
+/// The producer state of one partition. Clones share their data until it is modified.
 #[derive(Debug, Clone, Default)]
 pub struct ProducerStateManager {
     producers: Arc<BTreeMap<i64, ProducerState>>,
@@ -53,13 +53,13 @@ pub struct ProducerStateManager {
 }
 
 impl ProducerStateManager {
-    /// State of a producer.
+    /// Returns the state of a producer, if it is known.
     #[must_use]
     pub fn get(&self, producer_id: i64) -> Option<&ProducerState> {
         self.producers.get(&producer_id)
     }
 
-    /// Whether a producer has an open transaction here in this epoch (`hasOngoingTransaction`).
+    /// Whether a producer has an open transaction on this partition in the given epoch (`hasOngoingTransaction`).
     #[must_use]
     pub fn is_in_transaction(&self, producer_id: i64, producer_epoch: i16) -> bool {
         let open = |state: &&ProducerState| state.current_txn_first_offset.is_some();
@@ -71,7 +71,7 @@ impl ProducerStateManager {
         self.producers.values()
     }
 
-    /// Start of the oldest transaction that is open or whose end is not replicated yet (`firstUnstableOffset`).
+    /// The first offset of the oldest transaction that is open or whose marker is not replicated yet (`firstUnstableOffset`).
     #[must_use]
     pub fn first_unstable_offset(&self) -> Option<i64> {
         let oldest = [self.ongoing.first_key_value(), self.unreplicated.first_key_value()];
@@ -84,7 +84,7 @@ impl ProducerStateManager {
         self.aborted.iter().filter(overlaps).copied()
     }
 
-    /// Transactions that ended below the high watermark are stable now (`onHighWatermarkUpdated`).
+    /// Marks transactions whose marker is below the high watermark as stable (`onHighWatermarkUpdated`).
     pub(crate) fn on_high_watermark(&mut self, high_watermark: i64) {
         if self.unreplicated.values().any(|last_offset| *last_offset < high_watermark) {
             Arc::make_mut(&mut self.unreplicated).retain(|_, last_offset| *last_offset >= high_watermark);
@@ -143,7 +143,7 @@ impl ProducerStateManager {
         }
     }
 
-    /// Whether truncating the log to `offset` leaves the state as it is.
+    /// Whether all tracked batches and markers are below `offset`, so that truncating to it does not affect the state.
     pub(crate) fn ends_before(&self, offset: i64) -> bool {
         let below = |last_offset: i64| last_offset < offset;
         let producers = self.producers.values().all(|state| below(state.last_touched_offset()));

@@ -16,21 +16,21 @@ const ENTRY_BYTES: usize = 46;
 /// One producer's entry in a snapshot.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct SnapshotEntry {
-    /// The producer.
+    /// The producer ID.
     pub producer_id: i64,
-    /// Its epoch.
+    /// The producer epoch.
     pub producer_epoch: i16,
-    /// Sequence of its last record, -1 for none.
+    /// The sequence number of the producer's last record, or -1 if there is none.
     pub last_sequence: i32,
-    /// Offset of its last record, -1 for none.
+    /// The offset of the producer's last record, or -1 if there is none.
     pub last_offset: i64,
-    /// The number of records in its last batch, minus one.
+    /// The difference between the last and first offsets of the producer's last batch.
     pub offset_delta: i32,
-    /// Timestamp of its last batch in milliseconds.
+    /// The timestamp of the producer's last batch or marker, in milliseconds.
     pub timestamp: i64,
-    /// Epoch of the transaction coordinator that wrote its last marker, -1 for none.
+    /// The coordinator epoch of the producer's last transaction marker, or -1 if there is none.
     pub coordinator_epoch: i32,
-    /// First offset of its open transaction, -1 for none.
+    /// The first offset of the producer's open transaction, or -1 if there is none.
     pub current_txn_first_offset: i64,
 }
 

@@ -5,30 +5,31 @@
 use super::SnapshotEntry;
 use ottla_records::{BatchHeader, NO_PRODUCER_EPOCH, NO_SEQUENCE, NO_TIMESTAMP, decrement_sequence};
 
-/// Batches kept per producer: as many as a producer may have in flight (`NUM_BATCHES_TO_RETAIN`).
+/// The number of batches retained per producer, which equals an idempotent producer's limit on in-flight requests
+/// (`NUM_BATCHES_TO_RETAIN`).
 const BATCHES_TO_RETAIN: usize = 5;
 
 /// Metadata of an appended batch, used to detect duplicates (`BatchMetadata`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct BatchMetadata {
-    /// Sequence of its last record.
+    /// The sequence number of the batch's last record.
     pub last_sequence: i32,
-    /// Offset of its last record.
+    /// The offset of the batch's last record.
     pub last_offset: i64,
-    /// The number of records minus one.
+    /// The difference between the batch's last and first offsets.
     pub offset_delta: i32,
-    /// Its greatest timestamp in milliseconds.
+    /// The batch's maximum timestamp in milliseconds.
     pub timestamp: i64,
 }
 
 impl BatchMetadata {
-    /// Sequence of its first record.
+    /// The sequence number of the batch's first record.
     #[must_use]
     pub fn first_sequence(&self) -> i32 {
         decrement_sequence(self.last_sequence, self.offset_delta)
     }
 
-    /// Offset of its first record.
+    /// The offset of the batch's first record.
     #[must_use]
     pub fn first_offset(&self) -> i64 {
         self.last_offset - i64::from(self.offset_delta)
@@ -38,17 +39,17 @@ impl BatchMetadata {
 /// The state of one producer on a partition.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ProducerState {
-    /// The producer.
+    /// The producer ID.
     pub producer_id: i64,
-    /// Its latest epoch, -1 before the first batch.
+    /// The latest producer epoch, or -1 before the first batch.
     pub producer_epoch: i16,
     /// Epoch of the transaction coordinator that wrote the last marker, -1 for none.
     pub coordinator_epoch: i32,
-    /// Timestamp of its last batch in milliseconds, -1 for none.
+    /// The timestamp of the producer's last batch or marker in milliseconds, or -1 if there is none.
     pub last_timestamp: i64,
-    /// First offset of its open transaction.
+    /// The first offset of the producer's open transaction, if any.
     pub current_txn_first_offset: Option<i64>,
-    /// Offset of its last batch or marker.
+    /// An upper bound on the last offset of the producer's latest batch or marker.
     last_touched_offset: i64,
     batches: Vec<BatchMetadata>,
 }

@@ -15,7 +15,8 @@ pub struct VerificationGuard(u64);
 /// Whether transactional batches must be verified with the transaction coordinator.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Verification {
-    /// No verification: `transaction.partition.verification.enable` is off, or the batches come from replication or tests.
+    /// No verification, for example because `transaction.partition.verification.enable` is off or the batches come from
+    /// replication.
     Off,
     /// Verification is required. Holds the guard, or `None` if no verification was started.
     Needed(Option<VerificationGuard>),
@@ -43,9 +44,9 @@ pub(crate) struct Verifications {
 /// The first batch of a producer in a transaction.
 #[derive(Debug, Clone, Copy)]
 pub struct FirstBatch {
-    /// The producer.
+    /// The producer ID.
     pub producer_id: i64,
-    /// Its epoch.
+    /// The producer epoch.
     pub producer_epoch: i16,
     /// The sequence of the first record.
     pub base_sequence: i32,
@@ -89,7 +90,7 @@ pub(crate) struct VerificationCheck<'a> {
 }
 
 impl VerificationCheck<'_> {
-    /// Checks that a transactional batch has a valid guard or belongs to an ongoing transaction.
+    /// Checks that a transactional data batch has a valid guard or belongs to an ongoing transaction.
     pub(crate) fn check(&self, producers: &ProducerStateManager, header: &BatchHeader) -> Result<(), LogError> {
         if !header.is_transactional() || header.is_control() {
             return Ok(());

@@ -19,23 +19,23 @@ use ottla_world::{Disk, DiskError};
 /// A read-only summary of a segment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct SegmentView {
-    /// Offset in the names of its files.
+    /// The base offset, which the segment's files are named after.
     pub base_offset: i64,
-    /// The offset after its last batch.
+    /// The offset after the segment's last batch.
     pub next_offset: i64,
-    /// Bytes of its batches.
+    /// The size of the `.log` file in bytes.
     pub size_bytes: u64,
-    /// Entries of its offset index.
+    /// The number of offset index entries.
     pub index_entries: u64,
-    /// Entries of its time index.
+    /// The number of time index entries.
     pub time_index_entries: u64,
-    /// Greatest timestamp in milliseconds, -1 for none.
+    /// The maximum timestamp in milliseconds, or -1 if there is none.
     pub max_timestamp: i64,
     /// Whether this is the active segment.
     pub is_active: bool,
 }
 
-/// A segment; the batches and the index entries are on the disk.
+/// The in-memory state of a segment. Its batches and index entries are stored on disk.
 #[derive(Debug, Clone)]
 pub(crate) struct Segment {
     pub(crate) base_offset: i64,
@@ -106,7 +106,7 @@ impl Segment {
         }
     }
 
-    /// Appends batches (`bytes`, with their headers in order) and the index entries that are due.
+    /// Appends the batches in `bytes` and any resulting index entries. `headers` holds the batch headers in order.
     ///
     /// Index entries that fail to write are skipped, which only makes the index sparser.
     pub(crate) fn append(
@@ -179,7 +179,7 @@ impl Segment {
         self.created_ms
     }
 
-    /// Greatest timestamp of its first batch in milliseconds, if it has one (`getFirstBatchTimestamp`).
+    /// The first batch's maximum timestamp in milliseconds, or `None` if the segment is empty (`getFirstBatchTimestamp`).
     pub(crate) fn first_timestamp(&self) -> Option<i64> {
         self.first_timestamp
     }
@@ -193,7 +193,7 @@ impl Segment {
         }
     }
 
-    /// Greatest timestamp and the last offset of the first batch that has it.
+    /// The segment's maximum timestamp, and the last offset of the first batch with that timestamp.
     pub(crate) fn max_time(&self) -> TimeEntry {
         self.indexes.max_time
     }

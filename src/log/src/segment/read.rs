@@ -1,6 +1,6 @@
 //! Reading a segment: from an offset, or by timestamp (`LogSegment.read`, `findOffsetByTimestamp`).
 //!
-//! Reads return only complete batches. Data within a single disk extent is not copied.
+//! Reads return only complete batches. Data within a single full disk extent is not copied.
 
 use super::{Headers, Segment};
 use crate::names::LOG_SUFFIX;

@@ -1,6 +1,7 @@
 //! Scans a segment from the start, for loading, crash recovery and truncation (`LogSegment.recover`).
 //!
-//! A scan keeps the longest prefix of complete, valid batches with increasing offsets, and rebuilds indexes that do not match.
+//! A scan keeps the longest prefix of complete, valid batches with increasing offsets. [`ScanMode`] decides whether checksums
+//! are verified and when indexes are rebuilt.
 
 use super::Segment;
 use crate::index::{NewEntries, TimeEntry, is_valid_offset_index, is_valid_time_index};
@@ -43,7 +44,7 @@ impl<'a> Headers<'a> {
         self.window.slice(from..to)
     }
 
-    /// The whole batch at a position.
+    /// Reads the complete batch at `position`.
     pub(crate) fn batch(&self, position: u64, header: &BatchHeader) -> Result<Batch, RecordError> {
         Batch::parse(self.disk.read(self.path, position, header.size_in_bytes()).unwrap_or_default())
     }
@@ -76,10 +77,11 @@ pub(crate) fn end_transaction_marker(batch: &Batch) -> Option<EndTransactionMark
     records.first().and_then(|record| EndTransactionMarker::parse(record).ok())
 }
 
-/// How thoroughly a scan checks a segment.
+/// The level of checking that a scan applies to a segment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ScanMode {
-    /// After a clean shutdown: reads only headers, and keeps the indexes unless they are corrupt.
+    /// After a clean shutdown or below the recovery point: reads only headers, and keeps the indexes unless one is missing or
+    /// corrupt.
     Trust,
     /// After a crash: also verifies checksums, and rebuilds the indexes.
     Verify,

@@ -29,7 +29,8 @@ impl Validator<'_> {
         LogError::BadBatch { partition: self.partition.to_owned(), source }
     }
 
-    /// The whole batches at the start of `bytes`, their checksums verified. A partial batch at the end is left out.
+    /// Parses the complete batches in `bytes` and verifies their checksums. Depending on the origin, it also checks their sizes
+    /// and base offsets. A trailing partial batch is ignored.
     pub(crate) fn analyze(&self, bytes: Bytes) -> Result<Vec<Batch>, LogError> {
         let mut batches = Vec::new();
         for batch in Batches::new(bytes) {
@@ -57,7 +58,7 @@ impl Validator<'_> {
         Err(LogError::MessageTooLarge { partition: self.partition.to_owned(), size_bytes, max_message_bytes })
     }
 
-    /// Assigns offsets starting at `next_offset` (`validateMessagesAndAssignOffsets`).
+    /// Validates the batches and assigns offsets starting at `next_offset` (`validateMessagesAndAssignOffsets`).
     pub(crate) fn assign(&self, batches: Vec<Batch>, mut next_offset: i64) -> Result<Vec<Batch>, LogError> {
         let mut assigned = Vec::with_capacity(batches.len());
         for batch in batches {
@@ -97,7 +98,7 @@ impl Validator<'_> {
         Ok(stamped)
     }
 
-    /// `LogValidator.validateBatch` for clients.
+    /// Validates the header of a client's batch (`LogValidator.validateBatch`).
     fn check_header(&self, batch: &Batch) -> Result<(), LogError> {
         let (header, partition) = (&batch.header, self.partition);
         let count_from_offsets = i64::from(header.last_offset_delta) + 1;

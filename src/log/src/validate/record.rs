@@ -49,7 +49,7 @@ fn check_timestamp(validator: &Validator<'_>, batch: &Batch, record: &Record) ->
     Some(Rejection { is_timestamp: true, message })
 }
 
-/// `DefaultRecord.toString`.
+/// Formats a record for an error message, like `DefaultRecord.toString`.
 fn describe(record: &Record) -> String {
     let length = |part: &Option<bytes::Bytes>| part.as_ref().map_or(0, |bytes| bytes.len());
     format!(

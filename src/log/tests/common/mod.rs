@@ -1,5 +1,5 @@
 //! Shared test helpers for building batches and inspecting a log.
-#![allow(dead_code, reason = "each test file uses its own part")]
+#![allow(dead_code, reason = "each test file uses only some of the helpers")]
 
 use bytes::{Bytes, BytesMut};
 use ottla_log::{LogConfig, PartitionLog, Recovery, Shutdown};
@@ -10,7 +10,7 @@ pub const DIR: &str = "node-1/orders-0";
 /// 2026-01-01 in milliseconds.
 pub const NOW: i64 = 1_767_225_600_000;
 
-/// A batch of these values, one record each, as a producer sends it.
+/// Builds a producer batch with one record per value.
 pub fn batch(values: &[&str]) -> Bytes {
     batch_at(NOW, values)
 }
@@ -23,7 +23,7 @@ pub fn batch_at(timestamp: i64, values: &[&str]) -> Bytes {
     builder.build(0, NO_PARTITION_LEADER_EPOCH)
 }
 
-/// A batch of an idempotent producer with `count` records.
+/// Builds an idempotent producer's batch with `count` records.
 pub fn idempotent(producer_id: i64, epoch: i16, sequence: i32, count: usize) -> Bytes {
     let mut builder = BatchBuilder::new(Compression::None, None, TimestampType::CreateTime);
     builder.set_producer(producer_id, epoch, sequence);
@@ -57,7 +57,7 @@ pub fn open_after(disk: &mut Disk, config: &LogConfig, shutdown: Shutdown) -> (P
     PartitionLog::open(disk, DIR, config.clone(), shutdown, NOW).unwrap()
 }
 
-/// Everything from `offset` to the end of the log: offset and value of each record.
+/// Returns the offset and value of each record, from the batch that contains `offset` to the end of the log.
 pub fn read_all(log: &PartitionLog, disk: &Disk, mut offset: i64) -> Vec<(i64, String)> {
     let mut records = Vec::new();
     while offset < log.log_end_offset() {
@@ -83,7 +83,7 @@ pub fn collect_records(bytes: Bytes, records: &mut Vec<(i64, String)>) -> Option
     next
 }
 
-/// Base offsets, and where each segment ends.
+/// The base offset and end offset of each segment.
 pub fn segments(log: &PartitionLog) -> Vec<(i64, i64)> {
     log.segments().map(|segment| (segment.base_offset, segment.next_offset)).collect()
 }
