@@ -1,7 +1,7 @@
 //! Kafka protocol messages and framing, API versions, error codes and configuration definitions.
 //!
-//! All other crates use Kafka's protocol through this one: they import [`messages`] from here and never name the codec
-//! crate. It holds no state, reads no clock and never panics on untrusted bytes.
+//! All other crates use Kafka's protocol through this one: they import [`messages`] from here rather than from the codec crate.
+//! This crate does no I/O, reads no clock and never panics on untrusted bytes.
 //!
 //! - [`frame`]: encodes and decodes requests and responses.
 //! - [`guide`]: explains frames field by field, for display.
@@ -27,7 +27,7 @@ pub mod text;
 mod topic_names;
 mod version;
 
-// `messages` is the name of the protocol's request and response types.
+// The message catalogue is named `catalog` here, because `messages` holds the protocol's request and response types.
 mod catalog {
     include!(concat!(env!("OUT_DIR"), "/messages.rs"));
 }
@@ -57,5 +57,5 @@ pub use uuid::Uuid;
 #[allow(deprecated)]
 pub use crate::compat::allowed;
 
-/// A partition, by its topic's id (Kafka's `TopicIdPartition`).
+/// A topic ID and a partition index (Kafka: `TopicIdPartition`).
 pub type TopicIdPartition = (Uuid, i32);

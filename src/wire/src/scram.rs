@@ -12,7 +12,7 @@ pub const MIN_ITERATIONS: i32 = 4096;
 /// The maximum iteration count (`ScramControlManager.MAX_ITERATIONS`).
 pub const MAX_ITERATIONS: i32 = 16_384;
 
-/// How passwords are hashed.
+/// A SCRAM mechanism, which determines the hash function.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ScramMechanism {
     /// SCRAM-SHA-256.
@@ -113,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn mechanisms_by_name_and_number() {
+    fn mechanism_names_and_codes_round_trip() {
         for mechanism in ScramMechanism::ALL {
             assert_eq!(ScramMechanism::from_name(mechanism.name()), Some(mechanism));
             assert_eq!(ScramMechanism::from_code(mechanism.code()), Some(mechanism));

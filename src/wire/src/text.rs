@@ -5,22 +5,22 @@
 use kafka_protocol::messages::{GroupId, TopicName, TransactionalId};
 use kafka_protocol::protocol::StrBytes;
 
-/// The text as a protocol string.
+/// Converts a string to [`StrBytes`].
 pub fn str_bytes(text: &str) -> StrBytes {
     StrBytes::from_string(text.to_owned())
 }
 
-/// The text as the name of a topic.
+/// Converts a string to a [`TopicName`].
 pub fn topic_name(name: &str) -> TopicName {
     TopicName(str_bytes(name))
 }
 
-/// The text as the id of a group.
+/// Converts a string to a [`GroupId`].
 pub fn group_id(id: &str) -> GroupId {
     GroupId(str_bytes(id))
 }
 
-/// The text as a transactional id.
+/// Converts a string to a [`TransactionalId`].
 pub fn transactional_id(id: &str) -> TransactionalId {
     TransactionalId(str_bytes(id))
 }

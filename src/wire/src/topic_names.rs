@@ -1,6 +1,6 @@
 //! Topic name validation with Kafka's error messages (`Topic.validate`), shared by the controller and the tools.
 
-/// Longest name (`Topic.MAX_NAME_LENGTH`).
+/// The maximum length of a topic name (`Topic.MAX_NAME_LENGTH`).
 const MAX_NAME_LENGTH: usize = 249;
 
 /// Returns an error message if the topic name is invalid.

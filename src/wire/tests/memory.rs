@@ -68,5 +68,5 @@ fn assert_bounded_allocation(api_key: ApiKey, version: i16, pattern: &[u8], phas
     let _ = decode_response(api_key, version, &body);
     let max = (frame.len() + 1024 + 2) * LARGEST_ELEMENT_BYTES;
     let largest = LARGEST_BYTES.load(Ordering::Relaxed);
-    assert!(largest <= max, "{api_key:?} v{version}, {pattern:x?} at {phase}: {largest} bytes at once");
+    assert!(largest <= max, "{api_key:?} v{version}, {pattern:x?} at {phase}: allocated {largest} bytes");
 }

@@ -143,7 +143,7 @@ const CONTROLLER: &[Row] = &[
     (ApiKey::UpdateRaftVoter, 0, 0),
 ];
 
-/// All APIs of a role with their versions, by API key.
+/// Returns a role's APIs and their version ranges, sorted by API key. The streams group APIs are not included.
 pub fn table(role: Role) -> &'static [Row] {
     match role {
         Role::Broker => BROKER,
@@ -191,7 +191,7 @@ pub fn highest_common(local: (i16, i16), remote: (i16, i16)) -> Option<i16> {
     (min <= max).then_some(max)
 }
 
-/// Kafka's name of an API, such as `ListOffsets`; `UNKNOWN` for a number that Kafka 4.3 does not use.
+/// Returns Kafka's name for an API, such as `ListOffsets`, or `UNKNOWN` for an unknown API key.
 pub fn api_name(api_key: i16) -> &'static str {
     if let Ok(known) = ApiKey::try_from(api_key) {
         return crate::frame::variant_name(known);

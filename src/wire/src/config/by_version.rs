@@ -32,7 +32,7 @@ const SINCE_3_9: &str = "bootstrap.controllers compression.gzip.level compressio
     server.max.startup.time.ms socket.listen.backlog.size ssl.allow. telemetry.max.bytes \
     transaction.partition.verification.enable unclean.leader.election.interval.ms unstable.";
 
-/// Configs that existed but were still internal. In 2.8, these are the KRaft configs.
+/// The KRaft configs, which existed in 2.8 but were still internal.
 const HIDDEN_2_8: &str = "broker.heartbeat.interval.ms broker.session.timeout.ms controller.listener.names controller.quorum. \
     initial.broker.registration.timeout.ms metadata.log.dir node.id process.roles sasl.mechanism.controller.protocol";
 const HIDDEN_3_9: &str = "group.consumer.migration.policy";

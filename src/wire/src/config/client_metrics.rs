@@ -7,14 +7,14 @@ use regex::Regex;
 
 /// The settings in the order in which brokers describe them.
 const KEYS: &[ConfigKey] = &[
-    ConfigKey::new("interval.ms", ConfigType::Int, Some("300000"), Validator::Any, "How often clients send them."),
-    ConfigKey::new("match", ConfigType::List, Some(""), Validator::ListOf(&[]), "Which clients: name=pattern, …"),
+    ConfigKey::new("interval.ms", ConfigType::Int, Some("300000"), Validator::Any, "The metrics push interval."),
+    ConfigKey::new("match", ConfigType::List, Some(""), Validator::ListOf(&[]), "Client selectors, as name=regex."),
     ConfigKey::new(
         "metrics",
         ConfigType::List,
         Some(""),
         Validator::ListOf(&[]),
-        "What the metrics' names begin with.",
+        "The name prefixes of the metrics to collect.",
     ),
 ];
 
@@ -31,12 +31,12 @@ const SELECTORS: [&str; 6] = [
 /// The valid range of `interval.ms`.
 const INTERVAL_MS: std::ops::RangeInclusive<i64> = 100..=3_600_000;
 
-/// The settings of a subscription.
+/// Returns the config definitions of a client metrics subscription.
 pub fn client_metrics_configs() -> &'static [ConfigKey] {
     KEYS
 }
 
-/// Why a subscription is refused.
+/// An error from validating a client metrics config.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ClientMetricsError {
     /// Kafka's `InvalidRequestException`.
@@ -53,7 +53,7 @@ impl From<ConfigError> for ClientMetricsError {
     }
 }
 
-/// Checks a setting.
+/// Validates the name and value of a client metrics config.
 ///
 /// # Errors
 /// [`ClientMetricsError`], with Kafka's message.

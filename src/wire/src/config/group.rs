@@ -9,7 +9,7 @@ use Validator::{Any, AtLeast, OneOf, ShareReset};
 /// The definition of a group config.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct GroupConfigKey {
-    /// The setting.
+    /// The config's name, type, default and validator.
     pub key: ConfigKey,
     /// The broker config that provides the default.
     pub broker: Option<&'static str>,
@@ -43,48 +43,48 @@ impl GroupConfigKey {
 
 #[rustfmt::skip]
 const GROUP_CONFIGS: &[GroupConfigKey] = &[
-    key("consumer.assignment.interval.ms", Int, "1000", AtLeast(0), "How long lies between two assignments, at least.")
+    key("consumer.assignment.interval.ms", Int, "1000", AtLeast(0), "The minimum time between assignment updates.")
         .with_broker_default("group.consumer.assignment.interval.ms")
         .with_min("group.consumer.min.assignment.interval.ms").with_max("group.consumer.max.assignment.interval.ms"),
-    key("consumer.heartbeat.interval.ms", Int, "5000", AtLeast(1), "How often the members are told to report.")
+    key("consumer.heartbeat.interval.ms", Int, "5000", AtLeast(1), "How often members send heartbeats.")
         .with_broker_default("group.consumer.heartbeat.interval.ms")
         .with_min("group.consumer.min.heartbeat.interval.ms").with_max("group.consumer.max.heartbeat.interval.ms"),
-    key("consumer.session.timeout.ms", Int, "45000", AtLeast(1), "How long a member may be silent before it is removed.")
+    key("consumer.session.timeout.ms", Int, "45000", AtLeast(1), "How long a member can go without a heartbeat before it is removed.")
         .with_broker_default("group.consumer.session.timeout.ms")
         .with_min("group.consumer.min.session.timeout.ms").with_max("group.consumer.max.session.timeout.ms"),
-    key("share.assignment.interval.ms", Int, "1000", AtLeast(0), "How long lies between two assignments, at least.")
+    key("share.assignment.interval.ms", Int, "1000", AtLeast(0), "The minimum time between assignment updates.")
         .with_broker_default("group.share.assignment.interval.ms")
         .with_min("group.share.min.assignment.interval.ms").with_max("group.share.max.assignment.interval.ms"),
-    key("share.auto.offset.reset", Text, "latest", ShareReset, "Where a new share group begins: latest, earliest or some time back."),
-    key("share.delivery.count.limit", Int, "5", AtLeast(2), "How often a record is handed out before it is given up.")
+    key("share.auto.offset.reset", Text, "latest", ShareReset, "Where a new share group starts: `earliest`, `latest` or `by_duration:…`."),
+    key("share.delivery.count.limit", Int, "5", AtLeast(2), "The maximum delivery attempts before a record is archived.")
         .with_broker_default("group.share.delivery.count.limit")
         .with_min("group.share.min.delivery.count.limit").with_max("group.share.max.delivery.count.limit"),
-    key("share.heartbeat.interval.ms", Int, "5000", AtLeast(1), "How often the members are told to report.")
+    key("share.heartbeat.interval.ms", Int, "5000", AtLeast(1), "How often members send heartbeats.")
         .with_broker_default("group.share.heartbeat.interval.ms")
         .with_min("group.share.min.heartbeat.interval.ms").with_max("group.share.max.heartbeat.interval.ms"),
     key("share.isolation.level", Text, "read_uncommitted", OneOf(&["read_committed", "read_uncommitted"]),
-        "Whether records of open and aborted transactions are handed out."),
-    key("share.partition.max.record.locks", Int, "2000", AtLeast(100), "How many records of a partition may be in flight at once.")
+        "Whether records from open and aborted transactions are delivered."),
+    key("share.partition.max.record.locks", Int, "2000", AtLeast(100), "The maximum number of in-flight records per partition.")
         .with_broker_default("group.share.partition.max.record.locks")
         .with_min("group.share.min.partition.max.record.locks").with_max("group.share.max.partition.max.record.locks"),
-    key("share.record.lock.duration.ms", Int, "30000", AtLeast(1000), "How long a member has for a record before others get it.")
+    key("share.record.lock.duration.ms", Int, "30000", AtLeast(1000), "How long a member holds the lock on an acquired record.")
         .with_broker_default("group.share.record.lock.duration.ms")
         .with_min("group.share.min.record.lock.duration.ms").with_max("group.share.max.record.lock.duration.ms"),
-    key("share.renew.acknowledge.enable", Boolean, "true", Any, "Whether members may renew the lock of a record."),
-    key("share.session.timeout.ms", Int, "45000", AtLeast(1), "How long a member may be silent before it is removed.")
+    key("share.renew.acknowledge.enable", Boolean, "true", Any, "Whether members can renew the lock on a record."),
+    key("share.session.timeout.ms", Int, "45000", AtLeast(1), "How long a member can go without a heartbeat before it is removed.")
         .with_broker_default("group.share.session.timeout.ms")
         .with_min("group.share.min.session.timeout.ms").with_max("group.share.max.session.timeout.ms"),
-    key("streams.assignment.interval.ms", Int, "1000", AtLeast(0), "How long lies between two assignments, at least.")
+    key("streams.assignment.interval.ms", Int, "1000", AtLeast(0), "The minimum time between assignment updates.")
         .with_broker_default("group.streams.assignment.interval.ms")
         .with_min("group.streams.min.assignment.interval.ms").with_max("group.streams.max.assignment.interval.ms"),
-    key("streams.heartbeat.interval.ms", Int, "5000", AtLeast(1), "How often the members are told to report.")
+    key("streams.heartbeat.interval.ms", Int, "5000", AtLeast(1), "How often members send heartbeats.")
         .with_broker_default("group.streams.heartbeat.interval.ms")
         .with_min("group.streams.min.heartbeat.interval.ms").with_max("group.streams.max.heartbeat.interval.ms"),
     key("streams.initial.rebalance.delay.ms", Int, "3000", AtLeast(0), "How long a new group waits for more members.")
         .with_broker_default("group.streams.initial.rebalance.delay.ms"),
-    key("streams.num.standby.replicas", Int, "0", AtLeast(0), "How many standby copies of its state a task has.")
+    key("streams.num.standby.replicas", Int, "0", AtLeast(0), "The number of standby replicas per task.")
         .with_broker_default("group.streams.num.standby.replicas").with_max("group.streams.max.standby.replicas"),
-    key("streams.session.timeout.ms", Int, "45000", AtLeast(1), "How long a member may be silent before it is removed.")
+    key("streams.session.timeout.ms", Int, "45000", AtLeast(1), "How long a member can go without a heartbeat before it is removed.")
         .with_broker_default("group.streams.session.timeout.ms")
         .with_min("group.streams.min.session.timeout.ms").with_max("group.streams.max.session.timeout.ms"),
 ];

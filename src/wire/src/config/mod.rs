@@ -1,7 +1,7 @@
 //! Definitions of configuration keys and their validation, with the messages of Kafka's `ConfigDef`.
 //!
-//! Brokers, controllers and tools share these definitions, so they report the same errors. Every default passes its own
-//! validator.
+//! Brokers, controllers and tools share these definitions, so they report the same errors. Every Kafka 4.3 default passes its
+//! own validator.
 
 mod broker;
 mod by_version;
@@ -32,9 +32,9 @@ use thiserror::Error;
 /// The type of a configuration's value (Kafka: `ConfigDef.Type`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ConfigType {
-    /// `true` or `false`, in any case.
+    /// `true` or `false`, case-insensitive.
     Boolean,
-    /// Text.
+    /// A string.
     String,
     /// A signed 32-bit number.
     Int,
@@ -53,7 +53,7 @@ pub enum ConfigType {
 }
 
 impl ConfigType {
-    /// Kafka's name in capitals, as in "Not a number of type LONG".
+    /// Returns Kafka's uppercase name for the type, as in "Not a number of type LONG".
     pub fn name(self) -> &'static str {
         match self {
             ConfigType::Boolean => "BOOLEAN",
@@ -80,25 +80,25 @@ pub enum Importance {
     Low,
 }
 
-/// How a broker's setting can be changed (Kafka: "Dynamic Update Mode").
+/// The dynamic update mode of a broker config.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum UpdateMode {
-    /// Only with a restart.
+    /// Changing the config requires a restart.
     ReadOnly,
-    /// Dynamically, for one broker at a time.
+    /// The config can be updated dynamically for each broker.
     PerBroker,
-    /// Dynamically, for the whole cluster or for one broker.
+    /// The config can be updated dynamically, as a cluster-wide default or for one broker.
     ClusterWide,
 }
 
 /// The definition of one configuration key.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct ConfigKey {
-    /// Its name.
+    /// The config name.
     pub name: &'static str,
-    /// The type of its value.
+    /// The type of the value.
     pub ty: ConfigType,
-    /// Its default as text; None if it has none.
+    /// The default value as text, if there is one.
     pub default: Option<&'static str>,
     /// Additional constraints on the value.
     pub validator: Validator,
@@ -156,31 +156,32 @@ impl ConfigKey {
     }
 }
 
-/// Why a configuration is refused. The text is that of Kafka's ConfigException or InvalidConfigurationException.
+/// An error from validating a config. Except for unsupported features, the message matches Kafka's `ConfigException` or
+/// `InvalidConfigurationException`.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 pub enum ConfigError {
     /// A value of the wrong type or out of range.
     #[error("Invalid value {value} for configuration {name}: {reason}")]
     InvalidValue {
-        /// The key.
+        /// The config name.
         name: String,
         /// The value as Java prints it.
         value: String,
-        /// Why the value is invalid.
+        /// The reason the value is invalid.
         reason: String,
     },
     /// A list that is empty, or holds an empty or repeated item.
     #[error("Configuration '{name}' {reason}")]
     InvalidList {
-        /// The key.
+        /// The config name.
         name: String,
-        /// What is wrong with the list.
+        /// The reason the list is invalid.
         reason: String,
     },
     /// An unknown topic config name.
     #[error("Unknown topic config name: {name}")]
     UnknownTopicConfig {
-        /// The key.
+        /// The config name.
         name: String,
     },
     /// Conflicting values, or a value that requires an unsupported feature.
@@ -199,7 +200,7 @@ pub fn parse(key: &ConfigKey, value: &str) -> Result<ConfigValue, ConfigError> {
     ConfigValue::parse(key.name, key.ty, value)
 }
 
-/// Reads a value and checks it against the key's validator.
+/// Parses a value and checks it against the key's validator.
 ///
 /// # Errors
 /// [`ConfigError::InvalidValue`] or [`ConfigError::InvalidList`], with Kafka's message.
@@ -212,7 +213,7 @@ pub fn parse_valid(key: &ConfigKey, value: &str) -> Result<ConfigValue, ConfigEr
 /// Checks that a value is valid for a key.
 ///
 /// # Errors
-/// As [`parse_valid`].
+/// Returns the same errors as [`parse_valid`].
 pub fn validate(key: &ConfigKey, value: &str) -> Result<(), ConfigError> {
     parse_valid(key, value).map(|_| ())
 }

@@ -55,7 +55,8 @@ pub fn value_of<'a>(kind: ConfigKind, configs: &'a BTreeMap<String, String>, nam
     configs.get(name).map(|value| value.trim()).or_else(|| config_key(kind, name)?.default)
 }
 
-/// The config's integer value in `configs`. If it is missing or invalid, returns the default, or 0 if there is none.
+/// Returns the config's integer value in `configs`. If it is missing or not an integer, returns the default, or 0 if there is
+/// no integer default.
 pub fn number_of(kind: ConfigKind, configs: &BTreeMap<String, String>, name: &str) -> i64 {
     let configured = configs.get(name).and_then(|value| value.trim().parse().ok());
     configured.or_else(|| config_key(kind, name)?.default?.parse().ok()).unwrap_or(0)

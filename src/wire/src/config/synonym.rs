@@ -3,11 +3,11 @@
 /// The unit of a broker config, relative to the corresponding topic config.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SynonymUnit {
-    /// The same as the topic setting's.
+    /// The broker config and the topic config use the same unit.
     Same,
-    /// Minutes, where the topic setting has milliseconds.
+    /// The broker config is in minutes, and the topic config in milliseconds.
     Minutes,
-    /// Hours, where the topic setting has milliseconds.
+    /// The broker config is in hours, and the topic config in milliseconds.
     Hours,
 }
 
@@ -16,7 +16,7 @@ pub enum SynonymUnit {
 pub struct Synonym {
     /// The name of the broker setting.
     pub name: &'static str,
-    /// Its unit.
+    /// The unit of the broker config.
     pub unit: SynonymUnit,
 }
 

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::*;
 
 fn error_message(name: &str, value: &str) -> String {
-    let key = topic_config(name).expect("a setting of topics");
-    validate(key, value).expect_err("a wrong value").to_string()
+    let key = topic_config(name).expect("a known topic config");
+    validate(key, value).expect_err("the value is invalid").to_string()
 }
 
 #[test]
@@ -21,14 +21,14 @@ fn table_is_sorted_and_matches_describe_order() {
 #[test]
 fn defaults_pass_their_own_validation() {
     for key in topic_configs().iter().filter(|key| !key.is_internal) {
-        let default = key.default.expect("every topic setting has a default");
+        let default = key.default.expect("public topic configs have defaults");
         let value = parse_valid(key, default).unwrap_or_else(|error| panic!("{error}"));
         assert_eq!(value.to_config_text(), default);
     }
 }
 
 #[test]
-fn registry_is_sorted_and_its_defaults_are_right() {
+fn registry_is_sorted_and_its_defaults_are_valid() {
     use ConfigKind::{Admin, Broker, Consumer, Producer, Topic};
     let counts = [(Broker, 363), (Topic, 34), (Producer, 113), (Consumer, 116), (Admin, 91)];
     for (kind, count) in counts {
@@ -123,12 +123,12 @@ fn valid_values_are_accepted() {
         ("follower.replication.throttled.replicas", "0:1,1:2"),
     ];
     for (name, value) in rows {
-        assert_eq!(validate(topic_config(name).expect("a setting"), value), Ok(()), "{name}={value}");
+        assert_eq!(validate(topic_config(name).expect("a known config"), value), Ok(()), "{name}={value}");
     }
 }
 
 #[test]
-fn all_settings_of_a_topic() {
+fn unknown_and_conflicting_topic_configs_are_rejected() {
     let validate_pairs = |rows: &[(&str, &str)]| {
         let configs: BTreeMap<String, String> =
             rows.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect();
@@ -148,13 +148,13 @@ fn synonyms_of_topic_settings() {
     assert_eq!(broker_synonym("max.message.bytes"), Some("message.max.bytes"));
     assert_eq!(broker_synonym("retention.ms"), Some("log.retention.ms"));
     assert_eq!(broker_synonym("remote.storage.enable"), None);
-    let retention = topic_config("retention.ms").expect("a setting");
+    let retention = topic_config("retention.ms").expect("a known config");
     assert_eq!(retention.synonyms[2].convert("168"), "604800000");
     assert_eq!(retention.synonyms[1].convert("-1"), "-1");
 }
 
 #[test]
-fn doubles_as_java_shows_them() {
+fn double_formatting_matches_java() {
     let java_text = |text: &str| {
         let value = ConfigValue::parse("x", ConfigType::Double, text);
         value.map(|value| value.to_java_text()).map_err(|error| error.to_string())

@@ -126,7 +126,7 @@ pub fn absence_in(version: KafkaVersion, kind: ConfigKind, name: &str, value: &s
     }
     let features = match kind {
         ConfigKind::Broker => BROKER,
-        // The controller rejects these topic configs with Kafka's own messages.
+        // The controller rejects tiered storage topic configs itself, with Kafka's own messages.
         ConfigKind::Topic => &[],
         ConfigKind::Producer | ConfigKind::Consumer | ConfigKind::Admin => CLIENT,
     };

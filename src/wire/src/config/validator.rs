@@ -1,11 +1,11 @@
 //! Validators for config values, with Kafka's error messages.
 //!
-//! Each variant is one of the validators of Kafka's `ConfigDef`, or of a class that defines its own.
+//! The variants correspond to the validators in Kafka's `ConfigDef` and in its other config classes.
 
 use super::{ConfigError, ConfigValue};
 use crate::java::parse_duration_ms;
 
-/// A condition on a value.
+/// A constraint on a config value.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Validator {
     /// Accepts any value.

@@ -4,20 +4,20 @@
 
 use super::{ConfigError, ConfigType};
 
-/// A configuration's value.
+/// A parsed config value.
 #[derive(Debug, Clone, PartialEq)]
 pub enum ConfigValue {
-    /// Of type BOOLEAN.
+    /// A BOOLEAN value.
     Boolean(bool),
-    /// Of type STRING or CLASS.
+    /// A STRING or CLASS value.
     String(String),
-    /// Of type INT, SHORT or LONG.
+    /// An INT, SHORT or LONG value.
     Number(i64),
-    /// Of type DOUBLE.
+    /// A DOUBLE value.
     Double(f64),
-    /// Of type LIST.
+    /// A LIST value.
     List(Vec<String>),
-    /// Of type PASSWORD.
+    /// A PASSWORD value.
     Password(String),
 }
 

@@ -10,11 +10,11 @@ pub use table::ErrorCode;
 /// How a client handles an error, determined by the base class of its exception.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Kind {
-    /// No retry.
+    /// The error is not retriable.
     Fatal,
-    /// RetriableException.
+    /// The request can be retried (`RetriableException`).
     Retriable,
-    /// InvalidMetadataException: retriable after a refresh of the metadata.
+    /// The request can be retried after a metadata refresh (`InvalidMetadataException`).
     InvalidMetadata,
 }
 
@@ -31,10 +31,10 @@ macro_rules! define_error_codes {
         }
 
         impl ErrorCode {
-            /// All codes in the order of their numbers.
+            /// All error codes, in numeric order.
             pub const ALL: &[ErrorCode] = &[$(ErrorCode::$variant),*];
 
-            /// The error with this number; UNKNOWN_SERVER_ERROR for a number that Kafka 4.3 does not know.
+            /// Looks up an error by code. Returns UNKNOWN_SERVER_ERROR for a code that Kafka 4.3 does not define.
             pub fn from_code(code: i16) -> ErrorCode {
                 match code {
                     $($code => ErrorCode::$variant,)*
@@ -54,7 +54,7 @@ macro_rules! define_error_codes {
 use define_error_codes;
 
 impl ErrorCode {
-    /// The number on the wire.
+    /// Returns the numeric code used in responses.
     pub fn code(self) -> i16 {
         self as i16
     }
@@ -64,7 +64,7 @@ impl ErrorCode {
         self == ErrorCode::None
     }
 
-    /// The name in capitals, such as `NOT_LEADER_OR_FOLLOWER`.
+    /// Returns the error's name, such as `NOT_LEADER_OR_FOLLOWER`.
     pub fn name(self) -> &'static str {
         self.row().0
     }
@@ -74,7 +74,7 @@ impl ErrorCode {
         self.row().1
     }
 
-    /// The exception with its package, as traces and `Caused by:` lines print it. Empty for NONE.
+    /// Returns the exception's fully qualified class name, as printed in stack traces. Empty for NONE.
     pub fn exception_class(self) -> String {
         match self {
             ErrorCode::None => String::new(),

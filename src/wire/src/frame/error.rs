@@ -4,13 +4,13 @@
 
 use thiserror::Error;
 
-/// A frame that cannot be read, or a message that cannot be written.
+/// An error from encoding or decoding a frame.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 pub enum WireError {
     /// The length prefix is negative or above the limit (`socket.request.max.bytes`). Kafka: InvalidReceiveException.
     #[error("Invalid receive (size = {size_bytes} larger than {limit_bytes})")]
     InvalidFrameSize {
-        /// The size that the prefix announces.
+        /// The size declared by the length prefix.
         size_bytes: i32,
         /// The largest size allowed.
         limit_bytes: i32,
@@ -59,7 +59,7 @@ pub enum WireError {
         api_key: i16,
         /// The version of the message.
         version: i16,
-        /// How many bytes follow the message.
+        /// The number of bytes after the message.
         left_bytes: u64,
     },
     /// The message cannot be encoded in this version, for example because a newer field is set or a string is too long.

@@ -9,7 +9,7 @@ use kafka_protocol::messages::{
     fetch_response::{EpochEndOffset, LeaderIdAndEpoch},
 };
 
-/// The first ListOffsets, Produce and Fetch versions whose responses have these fields.
+/// The first ListOffsets version whose response has the leader epoch.
 const LEADER_EPOCH_VERSION: i16 = 4;
 const RECORD_ERRORS_VERSION: i16 = 8;
 const PRODUCE_CURRENT_LEADER_VERSION: i16 = 10;
@@ -18,11 +18,11 @@ const DIVERGING_EPOCH_VERSION: i16 = 12;
 const FETCH_CURRENT_LEADER_VERSION: i16 = 16;
 /// The first JoinGroup version whose response allows a null protocol name.
 const NULLABLE_PROTOCOL_VERSION: i16 = 7;
-/// The first DescribeQuorum versions whose responses have these fields.
+/// The first DescribeQuorum version whose response has the replicas' fetch and caught-up timestamps.
 const QUORUM_TIMESTAMPS_VERSION: i16 = 1;
 const QUORUM_NODES_VERSION: i16 = 2;
 
-/// Clears the ignorable response fields that `version` does not support.
+/// Clears the response fields that Kafka does not send in `version`, and the protocol name of a JoinGroup error response.
 pub fn fit_response(version: i16, body: &mut ResponseKind) {
     match body {
         ResponseKind::ListOffsets(body) if version < LEADER_EPOCH_VERSION => {

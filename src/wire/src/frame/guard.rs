@@ -17,14 +17,14 @@ use std::ops::Range;
 use bytes::{Buf, Bytes, TryGetError};
 use kafka_protocol::protocol::buf::ByteBuf;
 
-/// Elements that may be reserved beyond the bytes left. Tag numbers and small plain numbers stay below it, so that
-/// most frames need a single pass.
+/// The number of elements that may be reserved beyond the number of remaining bytes. Tag numbers and small integer fields are
+/// below this value, so they are neither rejected nor clamped.
 const SLACK: u64 = 1024;
 
 /// A decoded value, or the decoder's error message.
 pub(super) type DecodeResult<T> = Result<T, String>;
 
-/// The message's bytes, read with the two rules above.
+/// A buffer that limits the array lengths read from it, as described in the module documentation.
 pub(super) struct BoundedBuf {
     bytes: Bytes,
     clamping: bool,
@@ -40,7 +40,7 @@ impl BoundedBuf {
         (self.bytes.len() as u64).saturating_sub(bytes_ahead as u64) + SLACK
     }
 
-    /// The varint that starts here, with the number of its bytes. None if the buffer ends inside it.
+    /// Returns the next varint and its size in bytes without consuming it, or `None` if it is truncated.
     fn peek_varint(&self) -> Option<(u64, usize)> {
         let mut value = 0u64;
         for index in 0..5 {
@@ -86,7 +86,8 @@ impl Buf for BoundedBuf {
         self.bytes.advance(count);
     }
 
-    /// Varints are read byte by byte through this call; booleans, the only other users, are 0 or 1.
+    /// Reads a byte, and fails if it starts an oversized varint. The codec also reads booleans with this method, but 0 and 1
+    /// always pass the check.
     fn try_get_u8(&mut self) -> Result<u8, TryGetError> {
         if let Some((value, size)) = self.peek_varint()
             && value > self.max_elements(size) + 1

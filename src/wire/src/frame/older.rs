@@ -11,9 +11,9 @@ use kafka_protocol::messages::{
 
 /// The first FindCoordinator version that supports multiple keys (KIP-699).
 const BATCHED_KEYS_VERSION: i16 = 4;
-/// The first OffsetFetch versions that support `require_stable` and multiple groups (KIP-709).
+/// The first OffsetFetch version that supports `require_stable`.
 const REQUIRE_STABLE_VERSION: i16 = 7;
-const BATCHED_GROUPS_VERSION: i16 = 8;
+const BATCHED_GROUPS_VERSION: i16 = 8; // KIP-709
 
 /// Converts a request to the format of `version`. Versions without batching use only the first key or group.
 pub fn fit_request(version: i16, body: &mut RequestKind) {
@@ -89,7 +89,7 @@ mod tests {
         let RequestKind::FindCoordinator(decoded) =
             decode_request(&encode_request(3, 1, None, &body).unwrap()).unwrap().body
         else {
-            panic!("another request")
+            panic!("unexpected API")
         };
         assert_eq!(&*decoded.key, "shoppers");
 
@@ -102,7 +102,7 @@ mod tests {
             fit_request(version, &mut body);
             let frame = encode_request(version, 1, None, &body).unwrap();
             let RequestKind::OffsetFetch(decoded) = decode_request(&frame).unwrap().body else {
-                panic!("another request")
+                panic!("unexpected API")
             };
             assert_eq!((&*decoded.group_id.0, decoded.topics.unwrap().len()), ("shoppers", 1));
         }
@@ -114,7 +114,7 @@ mod tests {
         let frame = encode_response(3, 1, &response.into()).unwrap();
         let (_, mut body) = decode_response(ApiKey::FindCoordinator, 3, &frame).unwrap();
         lift_response(3, &mut body);
-        let ResponseKind::FindCoordinator(decoded) = body else { panic!("another answer") };
+        let ResponseKind::FindCoordinator(decoded) = body else { panic!("unexpected API") };
         assert_eq!(decoded.coordinators[0].node_id, BrokerId(2));
 
         let partition = OffsetFetchResponsePartition::default().with_committed_offset(5);
@@ -122,7 +122,7 @@ mod tests {
         let frame = encode_response(7, 1, &OffsetFetchResponse::default().with_topics(vec![topic]).into()).unwrap();
         let (_, mut body) = decode_response(ApiKey::OffsetFetch, 7, &frame).unwrap();
         lift_response(7, &mut body);
-        let ResponseKind::OffsetFetch(decoded) = body else { panic!("another answer") };
+        let ResponseKind::OffsetFetch(decoded) = body else { panic!("unexpected API") };
         assert_eq!(decoded.groups[0].topics[0].partitions[0].committed_offset, 5);
     }
 }

@@ -32,7 +32,7 @@ pub struct Request {
 /// Encodes a request of type `R`.
 ///
 /// # Errors
-/// [`WireError::Encode`] if the version lacks a field that is set, or does not exist.
+/// [`WireError::Encode`] if the version is unsupported or the body cannot be encoded in it.
 pub fn encode_message<R: ProtocolRequest>(
     version: i16,
     correlation_id: i32,
@@ -55,7 +55,7 @@ pub fn encode_message<R: ProtocolRequest>(
     later::to_wire(Side::Request, R::KEY, version, bytes.freeze())
 }
 
-/// The API key, version and correlation id of a request, unless the frame is too short to have them.
+/// Returns a request's API key, version and correlation ID, or `None` if the frame is too short.
 pub fn peek_api(frame: &Bytes) -> Option<(i16, i16, i32)> {
     let api_key = i16::from_be_bytes(*frame.first_chunk::<2>()?);
     let version = i16::from_be_bytes(*frame.get(2..)?.first_chunk::<2>()?);
@@ -94,10 +94,10 @@ pub fn decode_request(frame: &Bytes) -> Result<Request, WireError> {
 
 macro_rules! define_dispatch {
     ($($variant:ident $request:ident $response:ident;)*) => {
-        /// Writes a request of any type.
+        /// Encodes a request of any type.
         ///
         /// # Errors
-        /// [`WireError::Encode`] if the version lacks a field that is set, or does not exist.
+        /// [`WireError::Encode`] if the version is unsupported or the body cannot be encoded in it.
         pub fn encode_request(
             version: i16,
             correlation_id: i32,
@@ -110,7 +110,7 @@ macro_rules! define_dispatch {
             }
         }
 
-        /// The API of a request.
+        /// Returns the API key of a request.
         pub fn request_api_key(body: &RequestKind) -> ApiKey {
             match body {
                 $(RequestKind::$variant(_) => ApiKey::$variant,)*
@@ -118,7 +118,7 @@ macro_rules! define_dispatch {
             }
         }
 
-        /// Kafka's name of an API.
+        /// Returns Kafka's name for an API.
         pub(crate) fn variant_name(api_key: ApiKey) -> &'static str {
             match api_key {
                 $(ApiKey::$variant => stringify!($variant),)*

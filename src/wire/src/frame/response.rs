@@ -14,10 +14,10 @@ use super::request::codec_versions;
 use super::{WireError, legacy};
 use crate::error_code::ErrorCode;
 
-/// Writes the response to a request of type `R`.
+/// Encodes the response to a request of type `R`.
 ///
 /// # Errors
-/// [`WireError::Encode`] if the version lacks a field that is set, or does not exist.
+/// [`WireError::Encode`] if the version is unsupported or the body cannot be encoded in it.
 pub fn encode_response_message<R: ProtocolRequest>(
     version: i16,
     correlation_id: i32,
@@ -43,12 +43,12 @@ pub fn encode_response_message<R: ProtocolRequest>(
 /// The encoded UNSUPPORTED_VERSION error code, which follows the correlation ID in an ApiVersions response.
 const UNSUPPORTED_VERSION: [u8; 2] = (ErrorCode::UnsupportedVersion as i16).to_be_bytes();
 
-/// The correlation id of a response, unless the frame is too short to have one.
+/// Returns a response's correlation ID, or `None` if the frame is too short.
 pub fn peek_correlation_id(frame: &Bytes) -> Option<i32> {
     Some(i32::from_be_bytes(*frame.first_chunk::<4>()?))
 }
 
-/// Reads the response to a request of this API and version: its correlation id and body.
+/// Decodes a response of this API and version into its correlation ID and body.
 ///
 /// A server responds to an unsupported ApiVersions version with version 0 (KIP-511). If an UNSUPPORTED_VERSION response cannot
 /// be decoded in the requested version, it is decoded as version 0.
@@ -91,10 +91,10 @@ fn decode_in_version(api_key: ApiKey, version: i16, frame: &Bytes) -> Result<(i3
 
 macro_rules! define_dispatch {
     ($($variant:ident $request:ident $response:ident;)*) => {
-        /// Writes a response of any type.
+        /// Encodes a response of any type.
         ///
         /// # Errors
-        /// [`WireError::Encode`] if the version lacks a field that is set, or does not exist.
+        /// [`WireError::Encode`] if the version is unsupported or the body cannot be encoded in it.
         pub fn encode_response(version: i16, correlation_id: i32, body: &ResponseKind) -> Result<Bytes, WireError> {
             match body {
                 $(ResponseKind::$variant(body) => {
@@ -104,7 +104,7 @@ macro_rules! define_dispatch {
             }
         }
 
-        /// The API of a response.
+        /// Returns the API key of a response.
         pub fn response_api_key(body: &ResponseKind) -> ApiKey {
             match body {
                 $(ResponseKind::$variant(_) => ApiKey::$variant,)*

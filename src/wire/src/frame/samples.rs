@@ -17,7 +17,7 @@ use crate::text::{group_id, str_bytes, topic_name};
 
 const RECORDS: Bytes = Bytes::from_static(b"not looked into by this crate");
 
-/// Sample requests, each with the version range that supports all of its fields.
+/// Returns sample requests, each with a range of versions that support all of its fields.
 pub(crate) fn requests() -> Vec<(RequestKind, i16, i16)> {
     let partition = PartitionProduceData::default().with_index(3).with_records(Some(RECORDS));
     let topic = TopicProduceData::default().with_name(topic_name("orders")).with_partition_data(vec![partition]);
@@ -54,7 +54,7 @@ pub(crate) fn requests() -> Vec<(RequestKind, i16, i16)> {
     ]
 }
 
-/// Sample responses, each with the version range that supports all of its fields.
+/// Returns sample responses, each with a range of versions that support all of its fields.
 pub(crate) fn responses() -> Vec<(ResponseKind, i16, i16)> {
     let apis = vec![ApiVersion::default().with_api_key(1).with_max_version(17); 60];
     let versions = ApiVersionsResponse::default().with_api_keys(apis).with_throttle_time_ms(1);

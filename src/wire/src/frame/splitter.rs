@@ -1,7 +1,7 @@
 //! Reads and writes the four-byte length prefix that delimits frames on a byte stream.
 //!
-//! Only the TCP host uses this. The splitter buffers only the bytes pushed to it, and checks a frame's size against the limit
-//! before waiting for its body.
+//! The prefix is needed only on real TCP connections. The splitter buffers only the bytes pushed to it, and checks a frame's
+//! size against the limit before waiting for its body.
 
 use bytes::{Buf, BufMut, Bytes, BytesMut};
 
@@ -13,7 +13,7 @@ pub const MAX_FRAME_BYTES: i32 = 104_857_600;
 /// Prepends the length prefix used on TCP connections.
 pub fn length_prefixed(frame: &Bytes) -> Bytes {
     let mut bytes = BytesMut::with_capacity(4 + frame.len());
-    assert!(frame.len() as u64 <= i32::MAX as u64, "a frame of our own is far below 2 GiB");
+    assert!(frame.len() as u64 <= i32::MAX as u64, "a frame must be smaller than 2 GiB");
     bytes.put_i32(frame.len() as i32);
     bytes.put_slice(frame);
     bytes.freeze()
@@ -33,12 +33,12 @@ impl Default for FrameSplitter {
 }
 
 impl FrameSplitter {
-    /// An empty splitter that takes frames up to [`MAX_FRAME_BYTES`].
+    /// Creates a splitter that accepts frames of up to [`MAX_FRAME_BYTES`].
     pub fn new() -> FrameSplitter {
         FrameSplitter::default()
     }
 
-    /// An empty splitter that takes frames up to this size in bytes.
+    /// Creates a splitter that accepts frames of up to `limit_bytes`.
     pub fn with_limit(limit_bytes: i32) -> FrameSplitter {
         FrameSplitter { buffer: BytesMut::new(), limit_bytes }
     }
@@ -55,7 +55,7 @@ impl FrameSplitter {
         is_command.then(|| self.buffer.split_to(4).freeze())
     }
 
-    /// The next whole frame without its prefix, or None until more bytes are pushed.
+    /// Removes and returns the next frame without its length prefix. Returns `None` if no complete frame is buffered.
     ///
     /// # Errors
     /// [`WireError::InvalidFrameSize`]: the stream cannot be read any further.

@@ -12,7 +12,7 @@ use bytes::{BufMut, Bytes, BytesMut};
 const HEARTBEAT: i16 = 88;
 const DESCRIBE: i16 = 89;
 
-/// The two API keys, with their minimum and maximum versions.
+/// The StreamsGroupHeartbeat and StreamsGroupDescribe API keys, with their minimum and maximum versions.
 pub const STREAMS_APIS: [(i16, i16, i16); 2] = [(HEARTBEAT, 0, 0), (DESCRIBE, 0, 0)];
 
 /// The maximum number of groups in one request.
@@ -138,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    fn broken_requests_are_errors() {
+    fn malformed_requests_are_rejected() {
         let valid_frame = request(89, &[2, 2, b'g', 0, 0]);
         for end in 0..valid_frame.len() - 2 {
             assert!(refuse_streams(&valid_frame.slice(..end), group_error).is_err(), "{end} bytes");

@@ -22,7 +22,7 @@ macro_rules! define_defaults {
 
 with_every_api!(define_defaults);
 
-/// All sample frames: of requests, and of responses with their API and version.
+/// Encodes the sample requests and responses. Each response frame is returned with its API key and version.
 fn frames() -> (Vec<Bytes>, Vec<(ApiKey, i16, Bytes)>) {
     let mut requests = Vec::new();
     for (body, min_version, max_version) in samples::requests() {
@@ -82,7 +82,7 @@ fn samples_round_trip() {
 }
 
 #[test]
-fn known_bytes() {
+fn encoding_matches_expected_bytes() {
     let request = RequestKind::ApiVersions(ApiVersionsRequest::default());
     let frame = encode_request(0, 3, Some("ab"), &request).unwrap();
     assert_eq!(&frame[..], [0, 18, 0, 0, 0, 0, 0, 3, 0, 2, b'a', b'b']);

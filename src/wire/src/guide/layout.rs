@@ -17,14 +17,14 @@ pub(super) enum Side {
     Response,
 }
 
-/// A field.
+/// The definition of a message field.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Field {
     pub(super) name: &'static str,
-    /// The type without `[]`; empty for structures.
+    /// The type name without `[]`. Empty for structs.
     pub(super) ty: &'static str,
     pub(super) is_list: bool,
-    /// The first version in which it may be null.
+    /// The first version in which the field is nullable.
     pub(super) nullable_since: i16,
     pub(super) since: i16,
     pub(super) until: i16,
@@ -63,7 +63,7 @@ impl Field {
     }
 }
 
-/// The first flexible version of a message, and its fields.
+/// Returns a message's first flexible version and its fields, or `None` if there is no layout for the API.
 pub(super) fn find(side: Side, api_key: i16) -> Option<(i16, Vec<Field>)> {
     let name = crate::frame::variant_name(ApiKey::try_from(api_key).ok()?);
     let keyword = if side == Side::Request { "request" } else { "response" };

@@ -1,7 +1,7 @@
 //! Breaks a frame down into the fields of Kafka's protocol guide, each with its name, value and byte range.
 //!
-//! This is for display only; servers and clients do not use it. It never panics, and its output is bounded. After an error, it
-//! still returns the fields decoded so far.
+//! This is for display only; servers and clients do not use it. Decoding never panics, and the number of fields shown is
+//! limited. After an error, the fields decoded so far are still returned.
 
 mod layout;
 mod read;
@@ -22,7 +22,7 @@ pub struct Part {
     pub name: String,
     /// The formatted value. Empty if the content is in `parts`.
     pub value: String,
-    /// Its first byte in the frame.
+    /// The start position in the frame.
     pub start: u32,
     /// The exclusive end position in the frame.
     pub end: u32,
@@ -33,13 +33,13 @@ pub struct Part {
 /// The field-by-field breakdown of a frame.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Explained {
-    /// Header and body.
+    /// The fields of the header, followed by those of the body.
     pub parts: Vec<Part>,
-    /// The reason decoding stopped, if it did not reach the end of the frame.
+    /// The error that stopped decoding, or a note about trailing bytes.
     pub problem: Option<String>,
 }
 
-/// Explains a request.
+/// Breaks a request frame down into its fields.
 pub fn explain_request(frame: &Bytes) -> Explained {
     let Some((api_key, version, _)) = crate::peek_api(frame) else { return missing_header() };
     let Some((flexible, fields)) = layout::find(Side::Request, api_key) else { return unknown_api(api_key) };
@@ -54,7 +54,7 @@ pub fn explain_request(frame: &Bytes) -> Explained {
     Reader::new(frame, version, flexible).explain(&header, &fields)
 }
 
-/// Explains the response to a request of an API and version.
+/// Breaks a response frame down into its fields, given the request's API key and version.
 pub fn explain_response(api_key: i16, version: i16, frame: &Bytes) -> Explained {
     let Some((flexible, fields)) = layout::find(Side::Response, api_key) else { return unknown_api(api_key) };
     let is_api_versions = api_key == ApiKey::ApiVersions as i16;

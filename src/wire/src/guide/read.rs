@@ -26,7 +26,7 @@ impl<'f> Reader<'f> {
         Reader { frame, position: 0, version, flexible: version >= flexible_since, parts: 0 }
     }
 
-    /// The whole frame: a header, then the body.
+    /// Decodes the frame's header and body, and reports any error or trailing bytes.
     pub(super) fn explain(mut self, header: &[Field], body: &[Field]) -> Explained {
         let mut parts = Vec::new();
         let result = self.read_fields(header, &mut parts).and_then(|()| self.read_struct(body, &mut parts));

@@ -1,4 +1,4 @@
-//! Tests that every message in the layout table is decoded completely, in all versions.
+//! Tests for the field-by-field breakdown of valid, malformed and very large frames.
 
 use super::*;
 use crate::frame::{codec_versions, encode_request, encode_response, response_api_key, samples, with_every_api};
@@ -37,7 +37,7 @@ fn assert_complete(explained: &Explained, context: &str) {
 }
 
 #[test]
-fn empty_messages_are_read_to_their_end() {
+fn default_messages_are_fully_decoded() {
     let mut checked_apis = 0;
     for (api_key, request, response) in every_api() {
         let (first, last) = codec_versions(api_key);
@@ -57,7 +57,7 @@ fn empty_messages_are_read_to_their_end() {
 }
 
 #[test]
-fn messages_with_content_are_read_to_their_end() {
+fn sample_messages_are_fully_decoded() {
     for (body, first, last) in samples::requests() {
         for version in first..=last {
             let frame = encode_request(version, 7, Some("tests"), &body).unwrap();

@@ -1,6 +1,7 @@
-//! How Java prints a `double`.
+//! Java's formatting of `double` values.
 
-/// `Double.toString`: plain from 0.001 up to 10,000,000, else with an exponent.
+/// Formats a value like `Double.toString`. Zero and magnitudes in `0.001..10_000_000` use decimal notation, and other finite
+/// values use scientific notation.
 pub fn double_text(value: f64) -> String {
     if value.is_nan() {
         return "NaN".to_owned();

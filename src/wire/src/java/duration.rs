@@ -52,7 +52,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn good_and_bad_durations() {
+    fn parses_valid_durations_and_rejects_invalid_ones() {
         let cases = [
             ("PT1H", Some(3_600_000)),
             ("P1D", Some(86_400_000)),

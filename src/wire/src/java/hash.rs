@@ -1,25 +1,25 @@
 //! Java's `String.hashCode` and `HashMap` iteration order.
 //!
-//! The results match Java for all strings, including characters outside the Basic Multilingual Plane.
+//! String hashes match Java's, including for characters outside the Basic Multilingual Plane.
 
-/// Java's `String.hashCode`: over UTF-16 units, wrapping.
+/// Computes Java's `String.hashCode` over the string's UTF-16 code units.
 pub fn string_hash(text: &str) -> i32 {
     text.encode_utf16().fold(0i32, |hash, unit| hash.wrapping_mul(31).wrapping_add(i32::from(unit)))
 }
 
-/// Kafka's `Utils.abs`: 0 for the smallest integer, which has no positive counterpart.
+/// Returns the absolute value, or 0 for `i32::MIN` (Kafka: `Utils.abs`).
 pub fn abs(number: i32) -> i32 {
     number.checked_abs().unwrap_or(0)
 }
 
-/// The partition of `__consumer_offsets` (of a group id) or of `__transaction_state` (of a transactional id).
-/// `partitions` has to be positive.
+/// Maps a group ID to its `__consumer_offsets` partition, or a transactional ID to its `__transaction_state` partition. Panics
+/// unless `partitions` is positive.
 pub fn partition_for(id: &str, partitions: i32) -> i32 {
-    assert!(partitions > 0, "an internal topic has partitions");
+    assert!(partitions > 0, "the partition count must be positive");
     abs(string_hash(id)) % partitions
 }
 
-/// `TopicPartition.hashCode`.
+/// Computes Kafka's `TopicPartition.hashCode`.
 pub fn topic_partition_hash(topic: &str, partition: i32) -> i32 {
     partition.wrapping_add(31).wrapping_mul(31).wrapping_add(string_hash(topic))
 }
@@ -70,7 +70,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn hashes_as_java() {
+    fn string_hashes_match_java() {
         let rows = [("", 0), ("a", 97), ("hello", 99_162_322), ("polygenelubricants", i32::MIN), ("😀", 1_772_899)];
         for (text, hash) in rows {
             assert_eq!(string_hash(text), hash, "{text}");
@@ -87,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn partitions_of_groups() {
+    fn group_ids_map_to_expected_partitions() {
         let rows = [
             ("consumerApplication", 20),
             ("group1", 40),
@@ -109,7 +109,7 @@ mod tests {
     }
 
     #[test]
-    fn topics_in_the_order_of_recorded_describes() {
+    fn topic_order_matches_recorded_describe_output() {
         assert_eq!(
             hash_map_order(["clicks", "invoices", "orders", "payments"]),
             ["clicks", "orders", "invoices", "payments"]

@@ -35,7 +35,7 @@ fn trie_order<T>(keys: Vec<(u32, T)>, shift: u32) -> Vec<(u32, T)> {
     leaves.into_iter().flatten().chain(nodes.into_iter().flat_map(|node| trie_order(node, shift + 5))).collect()
 }
 
-/// `Hashing.improve`.
+/// Mixes the bits of a hash code, like Scala's `Hashing.improve`.
 fn improve_hash(hash: i32) -> u32 {
     let mut hash = hash as u32;
     hash = hash.wrapping_add(!(hash << 9));

@@ -26,7 +26,7 @@ pub fn random_uuid(mut random_bytes: impl FnMut() -> [u8; 16]) -> Uuid {
 /// An invalid UUID string. The messages match Kafka's `IllegalArgumentException`.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 pub enum UuidTextError {
-    /// More than 24 characters.
+    /// The input is longer than 24 characters.
     #[error("Input string with prefix `{prefix}` is too long to be decoded as a base64 UUID")]
     TooLong {
         /// The first 24 characters.
@@ -38,7 +38,7 @@ pub enum UuidTextError {
          base64-encoded UUID"
     )]
     WrongSize {
-        /// The text.
+        /// The input string.
         input: String,
         /// The decoded size.
         size_bytes: u64,
@@ -57,7 +57,7 @@ pub enum UuidTextError {
     },
 }
 
-/// The UUID as 22 characters.
+/// Formats a UUID as 22 characters of URL-safe base64.
 pub fn uuid_text(uuid: Uuid) -> String {
     BASE64.encode(uuid.as_bytes())
 }
@@ -95,7 +95,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn known_texts() {
+    fn formats_and_parses_known_uuids() {
         assert_eq!(uuid_text(Uuid::nil()), "AAAAAAAAAAAAAAAAAAAAAA");
         assert_eq!(uuid_text(Uuid::from_u128(1)), "AAAAAAAAAAAAAAAAAAAAAQ");
         let uuid = uuid_from_text("X8Cm7pztQTOsOa_SjGPJig").unwrap();

@@ -7,7 +7,7 @@
 use super::{Cursor, Field, Schema, SchemaError, Type, consumers, field, shares, to_json};
 use Type::{Bytes, Embedded, Int8, Int16, Int32, Int64, List, String as Text, Struct, Uuid};
 
-/// Which coordinator wrote a log.
+/// The internal topic that a record comes from, which selects its schemas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CoordinatorLog {
     /// `__consumer_offsets`, with members' subscriptions and assignments decoded.
@@ -67,7 +67,7 @@ const TOPIC_PARTITIONS: &[Field] = &[field("topic", Text), field("partitions", L
 
 const GROUP_METADATA_VALUE: Schema =
     group_metadata(&group_fields(List(&Struct(&member(Embedded(&SUBSCRIPTION), Embedded(&ASSIGNMENT))))));
-/// Metadata of groups that do not use the consumer protocol. Subscriptions and assignments are left as bytes.
+/// The group metadata schema that leaves subscriptions and assignments as bytes.
 const OPAQUE_METADATA_VALUE: Schema = group_metadata(&group_fields(List(&Struct(&member(Bytes, Bytes)))));
 
 const fn group_metadata(fields: &'static [Field]) -> Schema {

@@ -89,7 +89,7 @@ const SCRAM_CREDENTIAL: &[Field] = &[
     field("iterations", Int32),
 ];
 
-/// The types: number, name (Kafka: `MetadataRecordType`), newest version, fields.
+/// The ID, name, newest version and fields of each record type (Kafka: `MetadataRecordType`).
 const RECORD_TYPES: &[(u32, &str, i16, &[Field])] = &[
     (0, "REGISTER_BROKER_RECORD", 4, REGISTER_BROKER),
     (1, "UNREGISTER_BROKER_RECORD", 0, &[field("brokerId", Int32), field("brokerEpoch", Int64)]),
@@ -129,16 +129,16 @@ const RECORD_TYPES: &[(u32, &str, i16, &[Field])] = &[
     (28, "CLEAR_ELR_RECORD", 0, &[field("topicName", Text)]),
 ];
 
-/// The value of the control record that opens a snapshot (Kafka: `SnapshotHeaderRecord`).
+/// The schema of the control record at the start of a snapshot (Kafka: `SnapshotHeaderRecord`).
 pub const SNAPSHOT_HEADER: Schema =
     Schema { newest: 0, flexible: 0, fields: &[field("version", Int16), field("lastContainedLogTimestamp", Int64)] };
 
-/// The value of the control record that closes one (Kafka: `SnapshotFooterRecord`).
+/// The schema of the control record at the end of a snapshot (Kafka: `SnapshotFooterRecord`).
 pub const SNAPSHOT_FOOTER: Schema = Schema { newest: 0, flexible: 0, fields: &[field("version", Int16)] };
 
 const VOTERS: Type = List(&Struct(&[field("voterId", Int32), field("voterDirectoryId", Uuid).since(1)]));
 
-/// The control record that opens a leader's epoch (Kafka: `LeaderChangeMessage`).
+/// The schema of the control record at the start of a leader epoch (Kafka: `LeaderChangeMessage`).
 pub const LEADER_CHANGE: Schema = Schema {
     newest: 1,
     flexible: 0,
@@ -150,7 +150,7 @@ pub const LEADER_CHANGE: Schema = Schema {
     ],
 };
 
-/// A metadata record as the JSON object `{"type":…,"version":…,"data":…}`.
+/// Decodes a metadata record to the JSON object `{"type":…,"version":…,"data":…}`.
 ///
 /// # Errors
 /// [`SchemaError`] if the record is malformed, or its type or version is unknown.

@@ -24,17 +24,17 @@ pub enum Type {
     Bool,
     /// A signed byte.
     Int8,
-    /// 16 bits, signed.
+    /// A signed 16-bit integer.
     Int16,
-    /// 16 bits, unsigned.
+    /// An unsigned 16-bit integer.
     Uint16,
-    /// 32 bits, signed.
+    /// A signed 32-bit integer.
     Int32,
-    /// 64 bits, signed.
+    /// A signed 64-bit integer.
     Int64,
-    /// A double.
+    /// A 64-bit floating-point number.
     Float64,
-    /// Sixteen bytes.
+    /// A 16-byte UUID.
     Uuid,
     /// UTF-8 text.
     String,
@@ -53,13 +53,13 @@ pub enum Type {
 pub struct Field {
     /// The field's name in JSON.
     pub name: &'static str,
-    /// Its type.
+    /// The field's type.
     pub ty: Type,
-    /// The first version that has it.
+    /// The first version that has the field.
     pub since: i16,
-    /// The last version that has it.
+    /// The last version that has the field.
     pub until: i16,
-    /// Whether it may be null.
+    /// Whether the field is nullable.
     pub nullable: bool,
     /// The tag, if this is a tagged field. Absent tagged fields are omitted from the JSON.
     pub tag: Option<u32>,
@@ -72,29 +72,29 @@ pub struct Schema {
     pub newest: i16,
     /// The first flexible version (compact lengths, tagged fields).
     pub flexible: i16,
-    /// The fields, in their order.
+    /// The fields, in declaration order.
     pub fields: &'static [Field],
 }
 
 /// An error from decoding bytes with a schema.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum SchemaError {
-    /// Fewer bytes than declared.
+    /// The input ends before the message is complete.
     #[error("the bytes end too early")]
     Truncated,
-    /// An invalid length.
+    /// A length or varint is out of range, or structs are nested too deeply.
     #[error("a length is out of range")]
     BadLength,
     /// Null in a non-nullable field.
     #[error("non-nullable field {0} was serialized as null")]
     Null(&'static str),
-    /// Text that is not UTF-8.
+    /// A string is not valid UTF-8.
     #[error("a text is not UTF-8")]
     NotText,
-    /// A type of record that has no schema here.
+    /// The record type is unknown.
     #[error("Unknown metadata id {0}")]
     UnknownType(u32),
-    /// A version that has no schema here.
+    /// The version is not supported.
     #[error("Can't read version {0}")]
     UnknownVersion(i16),
     /// Trailing bytes after the last field.

@@ -18,10 +18,10 @@ pub struct Cursor<'a> {
 }
 
 impl<'a> Cursor<'a> {
-    /// The next `length` bytes.
+    /// Consumes and returns the next `length` bytes.
     ///
     /// # Errors
-    /// [`SchemaError::Truncated`] if there are fewer.
+    /// [`SchemaError::Truncated`] if fewer than `length` bytes remain.
     pub fn take(&mut self, length: usize) -> DecodeResult<&'a [u8]> {
         let (head, rest) = self.rest.split_at_checked(length).ok_or(SchemaError::Truncated)?;
         self.rest = rest;
@@ -34,7 +34,7 @@ impl<'a> Cursor<'a> {
         Ok(out)
     }
 
-    /// A signed 16-bit number.
+    /// Reads a signed 16-bit integer.
     ///
     /// # Errors
     /// [`SchemaError::Truncated`].
@@ -42,10 +42,10 @@ impl<'a> Cursor<'a> {
         self.array().map(i16::from_be_bytes)
     }
 
-    /// An unsigned varint.
+    /// Reads an unsigned varint.
     ///
     /// # Errors
-    /// [`SchemaError::Truncated`], or [`SchemaError::BadLength`] for one beyond 32 bits.
+    /// [`SchemaError::Truncated`], or [`SchemaError::BadLength`] if the varint exceeds 32 bits.
     pub fn varint(&mut self) -> DecodeResult<u32> {
         let mut value = 0u64;
         for shift in [0, 7, 14, 21, 28] {

@@ -9,7 +9,7 @@ fn bytes(hex: &str) -> Vec<u8> {
 }
 
 #[test]
-fn records_of_the_metadata_log() {
+fn decodes_metadata_records() {
     let rows = [
         ("01 14 00 00", r#"{"type":"NO_OP_RECORD","version":0,"data":{}}"#),
         (
@@ -32,7 +32,7 @@ fn records_of_the_metadata_log() {
 }
 
 #[test]
-fn records_of_the_offsets_topic() {
+fn decodes_offset_commit_and_classic_group_records() {
     let groups = CoordinatorLog::Groups;
     let key = coordinator_key(groups, &bytes("0001 0001 67 0001 74 00000002"));
     assert_eq!(key, Ok((1, Some(r#"{"group":"g","topic":"t","partition":2}"#.to_owned()))));
@@ -47,7 +47,7 @@ fn records_of_the_offsets_topic() {
 }
 
 #[test]
-fn records_of_consumer_groups() {
+fn decodes_consumer_group_records() {
     let groups = CoordinatorLog::Groups;
     let key = coordinator_key(groups, &bytes("0005 0001 67 0001 6d"));
     assert_eq!(key, Ok((5, Some(r#"{"groupId":"g","memberId":"m"}"#.to_owned()))));
@@ -66,7 +66,7 @@ fn records_of_consumer_groups() {
 }
 
 #[test]
-fn records_of_share_groups() {
+fn decodes_share_group_records() {
     let key = coordinator_key(CoordinatorLog::Shares, &bytes("0001 0001 67 00000000000000000000000000000001 00000002"));
     let json = r#"{"groupId":"g","topicId":"AAAAAAAAAAAAAAAAAAAAAQ","partition":2}"#;
     assert_eq!(key, Ok((1, Some(json.to_owned()))));

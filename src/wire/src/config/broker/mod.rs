@@ -43,7 +43,7 @@ const fn from_client(name: &'static str, importance: Importance, update: UpdateM
         }
         index += 1;
     }
-    panic!("clients have no such setting")
+    panic!("unknown client security config")
 }
 
 const fn str_eq(left: &str, right: &str) -> bool {

@@ -1,5 +1,5 @@
-//! Broker configs for TLS and SASL. The lab's listeners are plaintext, so they have no effect. Configs that clients also have
-//! are defined once, in the client table.
+//! Broker configs for TLS and SASL. Ottla's listeners are plaintext, so non-default values are rejected. Configs that clients
+//! also have are defined once, in the client table.
 
 use super::{from_client, key};
 use crate::config::{ConfigKey, ConfigType, Importance, UpdateMode, Validator};
@@ -17,7 +17,7 @@ pub(super) const SECURITY: &[ConfigKey] = &[
     from_client("sasl.kerberos.kinit.cmd", Medium, PerBroker),
     from_client("sasl.kerberos.min.time.before.relogin", Medium, PerBroker),
     key("sasl.kerberos.principal.to.local.rules", List, Some("DEFAULT"), NonEmptyList, Medium, PerBroker,
-        "How Kerberos names become short names."),
+        "The rules that map Kerberos principals to short names."),
     from_client("sasl.kerberos.service.name", Medium, PerBroker),
     from_client("sasl.kerberos.ticket.renew.jitter", Medium, PerBroker),
     from_client("sasl.kerberos.ticket.renew.window.factor", Medium, PerBroker),
@@ -32,9 +32,9 @@ pub(super) const SECURITY: &[ConfigKey] = &[
     from_client("sasl.login.retry.backoff.max.ms", Low, ReadOnly),
     from_client("sasl.login.retry.backoff.ms", Low, ReadOnly),
     key("sasl.mechanism.controller.protocol", Text, Some("GSSAPI"), Any, High, ReadOnly,
-        "The SASL mechanism towards controllers."),
+        "The SASL mechanism for connections to controllers."),
     key("sasl.mechanism.inter.broker.protocol", Text, Some("GSSAPI"), Any, Medium, PerBroker,
-        "The SASL mechanism among brokers."),
+        "The SASL mechanism for connections between brokers."),
     from_client("sasl.oauthbearer.assertion.algorithm", Medium, ReadOnly),
     from_client("sasl.oauthbearer.assertion.claim.aud", Medium, ReadOnly),
     from_client("sasl.oauthbearer.assertion.claim.exp.seconds", Low, ReadOnly),
@@ -62,19 +62,19 @@ pub(super) const SECURITY: &[ConfigKey] = &[
     from_client("sasl.oauthbearer.sub.claim.name", Low, ReadOnly),
     from_client("sasl.oauthbearer.token.endpoint.url", Medium, ReadOnly),
     key("sasl.server.callback.handler.class", Class, None, Any, Medium, ReadOnly,
-        "A class that answers the server's SASL questions."),
+        "The class that handles SASL callbacks on the server."),
     key("sasl.server.max.receive.size", Int, Some("524288"), Any, Medium, ReadOnly,
-        "How large a message of an authentication may be."),
+        "The maximum request size during SASL authentication, in bytes."),
     key("security.inter.broker.protocol", Text, Some("PLAINTEXT"), OneOf(&["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"]), Medium, ReadOnly,
-        "The security protocol among brokers."),
+        "The security protocol for connections between brokers."),
     from_client("security.providers", Low, ReadOnly),
     key("ssl.allow.dn.changes", Boolean, Some("false"), Any, Low, ReadOnly,
-        "Whether a new certificate may have another name."),
+        "Whether a dynamic certificate update can change the distinguished name."),
     key("ssl.allow.san.changes", Boolean, Some("false"), Any, Low, ReadOnly,
-        "Whether a new certificate may have other alternative names."),
+        "Whether a dynamic certificate update can change the subject alternative names."),
     from_client("ssl.cipher.suites", Medium, PerBroker),
     key("ssl.client.auth", Text, Some("none"), OneOf(&["required", "requested", "none"]), Medium, PerBroker,
-        "Whether clients have to show a certificate."),
+        "Whether clients must present a TLS certificate."),
     from_client("ssl.enabled.protocols", Medium, PerBroker),
     from_client("ssl.endpoint.identification.algorithm", Low, PerBroker),
     from_client("ssl.engine.factory.class", Low, PerBroker),
@@ -86,7 +86,7 @@ pub(super) const SECURITY: &[ConfigKey] = &[
     from_client("ssl.keystore.password", Medium, PerBroker),
     from_client("ssl.keystore.type", Medium, PerBroker),
     key("ssl.principal.mapping.rules", Text, Some("DEFAULT"), Any, Low, ReadOnly,
-        "How names of certificates become short names."),
+        "The rules that map a certificate's distinguished name to a short name."),
     from_client("ssl.protocol", Medium, PerBroker),
     from_client("ssl.provider", Medium, PerBroker),
     from_client("ssl.secure.random.implementation", Low, PerBroker),

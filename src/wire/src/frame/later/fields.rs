@@ -4,7 +4,7 @@ use bytes::Bytes;
 use std::collections::BTreeMap;
 use uuid::Uuid;
 
-/// The tagged fields of a struct of the codec (`unknown_tagged_fields`).
+/// The `unknown_tagged_fields` map of a codec struct.
 pub type TaggedFields = BTreeMap<i32, Bytes>;
 
 /// A field added in a newer version: an integer of 1, 4 or 8 bytes, or a UUID.

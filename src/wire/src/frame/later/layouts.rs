@@ -84,32 +84,36 @@ pub(super) const NEWER_VERSIONS: &[NewerVersions] = &[
     },
 ];
 
-/// Group, generation, member, instance; topics with partition, offset, leader epoch and metadata.
+/// The OffsetCommit request: group ID, generation, member ID and instance ID; topics with partition, offset, leader epoch and
+/// metadata.
 const OFFSET_COMMIT: &[FieldLayout] =
     &[Str, Fixed(4), Str, Str, StructArray(&[ReplacesString(&TOPIC_ID), StructArray(&[Fixed(16), Str])])];
 
-/// Groups, each with a member and its epoch, and the topics' partitions; then whether offsets have to be stable.
+/// The OffsetFetch request: groups with member ID, member epoch and topic partitions; the `require_stable` flag.
 const OFFSET_FETCH: &[FieldLayout] =
     &[StructArray(&[Str, Str, Fixed(4), StructArray(&[ReplacesString(&TOPIC_ID), Array(4)])]), Fixed(1)];
 
-/// Producer, epoch and result; topics with their partitions; the coordinator's epoch.
+/// The WriteTxnMarkers request. Each marker has a producer ID, producer epoch, result, topic partitions, coordinator epoch and
+/// transaction version.
 const WRITE_MARKERS: &[FieldLayout] =
     &[StructArray(&[Fixed(11), StructArray(&[Str, Array(4)]), Fixed(4), Added(&TRANSACTION_VERSION)])];
 
-/// Throttle time and error; directories with topics, their partitions' sizes, and the bytes of the volume.
+/// The DescribeLogDirs response: throttle time and error code; log directories with their partitions, total and usable bytes,
+/// and cordoned flag.
 const LOG_DIRS: &[FieldLayout] = &[
     Fixed(6),
     StructArray(&[Fixed(2), Str, StructArray(&[Str, StructArray(&[Fixed(21)])]), Fixed(16), Added(&IS_CORDONED)]),
 ];
 
-/// Cluster; time-out, voter and its directory; listeners.
+/// The AddRaftVoter request: cluster ID; timeout, voter ID and directory ID; listeners; `AckWhenCommitted`.
 const ADD_VOTER: &[FieldLayout] = &[Str, Fixed(24), StructArray(&[Str, Str, Fixed(2)]), Added(&ACK_WHEN_COMMITTED)];
 
-/// Partition, then batches of first and last offset with their types.
+/// An array of partitions with their acknowledgement batches: first offset, last offset and acknowledge types.
 const ACKNOWLEDGED_PARTITIONS: FieldLayout = StructArray(&[Fixed(4), StructArray(&[Fixed(16), Array(1)])]);
 const ACKNOWLEDGED_TOPICS: FieldLayout = StructArray(&[Fixed(16), ACKNOWLEDGED_PARTITIONS]);
 
-/// Group, member, then session epoch, max wait, min bytes, max bytes, max records and batch size.
+/// The ShareFetch request. After the group and member IDs, the fixed-size fields are the session epoch, max wait, min bytes,
+/// max bytes, max records and batch size.
 const SHARE_FETCH: &[FieldLayout] = &[
     Str,
     Str,
@@ -120,10 +124,10 @@ const SHARE_FETCH: &[FieldLayout] = &[
     StructArray(&[Fixed(16), Array(4)]),
 ];
 
-/// Group, member, epoch.
+/// The ShareAcknowledge request: group ID, member ID, session epoch, `IsRenewAck` and topics.
 const SHARE_ACKNOWLEDGE_REQUEST: &[FieldLayout] = &[Str, Str, Fixed(4), Added(&IS_RENEW_ACK), ACKNOWLEDGED_TOPICS];
 
-/// Throttle time, error code, error message; then topics and leader endpoints.
+/// The ShareAcknowledge response: throttle time, error code, error message, lock timeout, topics and leader endpoints.
 const SHARE_ACKNOWLEDGE_RESPONSE: &[FieldLayout] = &[
     Fixed(6),
     Str,
@@ -131,17 +135,20 @@ const SHARE_ACKNOWLEDGE_RESPONSE: &[FieldLayout] = &[
     StructArray(&[Fixed(16), StructArray(&[Fixed(6), Str, Struct(&[Fixed(8)])])]),
     StructArray(&[Fixed(4), Str, Fixed(4), Str]),
 ];
-/// Partition, both epochs, start offset; batches of offsets, state and delivery count.
+/// The WriteShareGroupState request. Each partition has an index, state epoch, leader epoch, start offset, delivery complete
+/// count and state batches.
 const WRITE_STATE: &[FieldLayout] = &[
     Str,
     StructArray(&[Fixed(16), StructArray(&[Fixed(20), Added(&DELIVERY_COMPLETE_COUNT), StructArray(&[Fixed(19)])])]),
 ];
 
-/// Partition, error code, error message; state epoch, leader epoch and start offset.
+/// The ReadShareGroupStateSummary response. Each partition has an index, error code, error message, state epoch, leader epoch,
+/// start offset and delivery complete count.
 const STATE_SUMMARY: &[FieldLayout] =
     &[StructArray(&[Fixed(16), StructArray(&[Fixed(6), Str, Fixed(16), Added(&DELIVERY_COMPLETE_COUNT)])])];
 
-/// Groups with their topics: partition, start offset, leader epoch.
+/// The DescribeShareGroupOffsets response. Each partition has an index, start offset, leader epoch, lag, error code and error
+/// message.
 const SHARE_OFFSETS: &[FieldLayout] = &[
     Fixed(4),
     StructArray(&[

@@ -32,10 +32,10 @@ pub(super) struct NewerVersions {
     response: Layout,
 }
 
-/// How a message of the newer versions is laid out.
+/// The layout of a request or response in the newer versions.
 #[derive(Debug)]
 enum Layout {
-    /// As in the codec's last version.
+    /// The layout is the same as in the codec's latest version.
     Unchanged,
     /// The codec already supports this version of the message.
     CodecSupported,
@@ -43,7 +43,7 @@ enum Layout {
     Fields(&'static [FieldLayout]),
 }
 
-/// The newest version of an API that can be read and written, given the codec's last one.
+/// Returns the newest supported version of an API. `codec` is the latest version that the codec supports.
 pub(super) fn newest(api_key: ApiKey, codec: i16) -> i16 {
     find(api_key, codec.saturating_add(1)).map_or(codec, |entry| entry.newest)
 }
@@ -54,7 +54,7 @@ fn find(api_key: ApiKey, version: i16) -> Option<&'static NewerVersions> {
     layouts::NEWER_VERSIONS.iter().find(has_version)
 }
 
-/// The version in which the codec writes and reads a message of this version.
+/// Returns the version to pass to the codec when encoding or decoding a message of `version`.
 pub(super) fn codec_version(side: Side, api_key: i16, version: i16) -> i16 {
     let entry = ApiKey::try_from(api_key).ok().and_then(|api_key| find(api_key, version));
     match entry.map(|entry| (entry.layout(side), entry.codec)) {

@@ -1,4 +1,4 @@
-//! Moves newer fields between their wire position and their struct's tagged fields. All other bytes are copied unchanged.
+//! Moves newer fields between their wire position and their struct's tagged fields.
 
 use super::Added;
 use bytes::{Buf, BufMut, Bytes, BytesMut};
@@ -32,11 +32,11 @@ const EMPTY_STRING: u32 = 1;
 pub(super) enum Direction {
     ToWire,
     FromWire,
-    /// To the wire in the codec's latest version. Added fields are dropped.
+    /// Encodes for the codec's latest version, which drops the added fields.
     ToCodecVersion,
 }
 
-/// Rewrites a frame's structs in order and copies any trailing bytes. Returns `None` if the frame is truncated.
+/// Rewrites a frame's structs in order and copies any trailing bytes. Returns `None` if the frame is truncated or malformed.
 pub(super) fn rewrite(structs: &[&[FieldLayout]], frame: Bytes, direction: Direction) -> Option<Bytes> {
     let mut rewriter = Rewriter { out: BytesMut::with_capacity(frame.len() + 16), input: frame, direction };
     structs.iter().try_for_each(|fields| rewriter.rewrite_struct(fields))?;

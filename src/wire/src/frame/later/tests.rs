@@ -59,7 +59,7 @@ fn new_fields_round_trip() {
     let body = RequestKind::WriteShareGroupState(WriteShareGroupStateRequest::default().with_topics(vec![topic]));
     let decoded = decode_request(&encode_request(1, 1, None, &body).unwrap()).unwrap().body;
     assert_eq!(decoded, body);
-    let RequestKind::WriteShareGroupState(decoded) = decoded else { panic!("another request") };
+    let RequestKind::WriteShareGroupState(decoded) = decoded else { panic!("unexpected API") };
     let counts = decoded.topics[0].partitions.iter().map(|p| DELIVERY_COMPLETE_COUNT.get(&p.unknown_tagged_fields));
     assert_eq!(counts.collect::<Vec<_>>(), [-1, 70_000]);
 
@@ -92,7 +92,7 @@ fn topic_id_replaces_topic_name() {
 }
 
 #[test]
-fn fields_at_the_end_of_structs() {
+fn new_fields_at_the_end_of_structs_round_trip() {
     let mut marker = WritableTxnMarker::default().with_producer_epoch(3);
     TRANSACTION_VERSION.set(&mut marker.unknown_tagged_fields, 2);
     let markers = vec![WritableTxnMarker::default(), marker];
@@ -112,7 +112,7 @@ fn fields_at_the_end_of_structs() {
 }
 
 #[test]
-fn broken_frames_are_errors() {
+fn truncated_frames_fail_and_trailing_bytes_are_ignored() {
     let frame = encode_request(2, 1, Some("me"), &RequestKind::ShareFetch(fetch())).unwrap();
     for end in 8..frame.len() {
         assert!(decode_request(&frame.slice(..end)).is_err(), "{end} bytes");

@@ -64,50 +64,55 @@ pub(super) const LEGACY_VERSIONS: &[LegacyVersions] = &[
 
 const PRODUCE_REQUEST: &[FieldLayout] = &[Added(NULL_STRING)];
 
-/// Partition, error code, base offset; log append time.
+/// The partitions of a Produce response: index, error code and base offset; log append time.
 const PRODUCE_RESPONSE_PARTITIONS: FieldLayout = StructArray(&[Fixed(14), Added(&[0xff; 8])]);
 
-/// Replica ID, max wait, min bytes; max bytes; isolation level.
+/// The start of a Fetch request: replica ID, max wait and min bytes; max bytes; isolation level.
 const FETCH: &[FieldLayout] = &[Fixed(12), Added(&i32::MAX.to_be_bytes()), Added(&[0])];
 
-/// Partition, error code, high watermark; last stable offset; aborted transactions; records.
+/// The topics of a Fetch response. Each partition has an index, error code, high watermark, last stable offset, aborted
+/// transactions and records.
 const FETCH_RESPONSE_TOPICS: FieldLayout =
     StructArray(&[Str, StructArray(&[Fixed(14), Added(&[0xff; 8]), FieldLayout::AddedArray(16), Array(1)])]);
 
-/// Replica ID; topics with partition, timestamp and max number of offsets. The last is ignored: at most one offset is returned.
+/// The ListOffsets request: replica ID; topics with partition, timestamp and `max_num_offsets`. That last field is ignored, so
+/// at most one offset is returned.
 const LIST_OFFSETS: &[FieldLayout] = &[Fixed(4), StructArray(&[Str, StructArray(&[Fixed(12), Removed(4)])])];
 
-/// Group, generation, member; retention time; topics with partition, offset, commit timestamp and metadata.
+/// The OffsetCommit request: group ID, generation and member ID; retention time; topics with partition, offset, commit
+/// timestamp and metadata.
 const OFFSET_COMMIT: &[FieldLayout] =
     &[Str, Fixed(4), Str, Added(&[0xff; 8]), StructArray(&[Str, StructArray(&[Fixed(12), Removed(8), Str])])];
 
-/// Topics with partition count, replication factor, assignments and configs; timeout; validate-only flag.
+/// The CreateTopics request: topics with partition count, replication factor, assignments and configs; timeout; validate-only
+/// flag.
 const CREATE_TOPICS: &[FieldLayout] = &[
     StructArray(&[Str, Fixed(6), StructArray(&[Fixed(4), Array(4)]), StructArray(&[Str, Str])]),
     Fixed(4),
     Added(&[0]),
 ];
 
-/// Topics with partition, current leader epoch and requested leader epoch.
+/// The OffsetForLeaderEpoch request: topics with partition, current leader epoch and requested leader epoch.
 const LEADER_EPOCHS: &[FieldLayout] = &[StructArray(&[Str, StructArray(&[Fixed(4), Added(UNKNOWN_INT32), Fixed(4)])])];
-/// Error code, partition; leader epoch; end offset.
+/// The partitions of an OffsetForLeaderEpoch response: error code and index; leader epoch; end offset.
 const EPOCH_END_OFFSETS_V0: FieldLayout = StructArray(&[Fixed(6), Added(UNKNOWN_INT32), Fixed(8)]);
 
-/// Producer, epoch and result; topics with their partitions; the coordinator's epoch.
+/// The WriteTxnMarkers request. Each marker has a producer ID, producer epoch, result, topic partitions and coordinator epoch.
 const WRITE_MARKERS: &[FieldLayout] = &[StructArray(&[Fixed(11), StructArray(&[Str, Array(4)]), Fixed(4)])];
 
-/// Throttle time, error code, error message; resources with their ACLs.
+/// The DescribeAcls response: throttle time, error code and error message; resources with their ACLs.
 const DESCRIBE_ACLS_RESPONSE: &[FieldLayout] =
     &[Fixed(6), Str, StructArray(&[Fixed(1), Str, LITERAL, StructArray(&[Str, Str, Fixed(2)])])];
-/// Throttle time; the error and matching ACLs for each filter.
+/// The DeleteAcls response: throttle time; the error and matching ACLs for each filter.
 const DELETE_ACLS_RESPONSE: &[FieldLayout] = &[
     Fixed(4),
     StructArray(&[Fixed(2), Str, StructArray(&[Fixed(2), Str, Fixed(1), Str, LITERAL, Str, Str, Fixed(2)])]),
 ];
 
-/// Resources with the requested config names; include-synonyms flag.
+/// The DescribeConfigs request: resources with the requested config names; include-synonyms flag.
 const DESCRIBE_CONFIGS: &[FieldLayout] = &[StructArray(&[Fixed(1), Str, StructArray(&[Str])]), Added(&[0])];
-/// Error code, error message and resource; configs with name, value, read-only flag, source, sensitive flag and synonyms.
+/// The DescribeConfigs response. Each result has an error code, error message, resource and configs. Each config has a name,
+/// value, read-only flag, source, sensitive flag and synonyms.
 const DESCRIBE_CONFIGS_RESPONSE: &[FieldLayout] = &[
     Fixed(4),
     StructArray(&[

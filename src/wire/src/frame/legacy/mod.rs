@@ -93,12 +93,12 @@ mod tests {
     const ONE_TOPIC: &[u8] = b"\0\0\0\x01\0\x01t\0\0\0\x01\0\0\0\x05";
 
     #[test]
-    fn old_requests_are_read() {
+    fn legacy_requests_are_decoded() {
         // Acks, timeout, and a three-byte message set.
         let frame = request(0, 1, &[b"\0\x01\0\0\x03\xe8", ONE_TOPIC, b"\0\0\0\x03abc"]);
         let decoded = decode_request(&frame).unwrap();
         assert_eq!((decoded.version, decoded.correlation_id, decoded.client_id.as_deref()), (1, 7, Some("me")));
-        let RequestKind::Produce(body) = decoded.body else { panic!("another request") };
+        let RequestKind::Produce(body) = decoded.body else { panic!("unexpected API") };
         let partition = &body.topic_data[0].partition_data[0];
         assert_eq!((body.acks, partition.index, partition.records.as_deref()), (1, 5, Some(&b"abc"[..])));
 
@@ -106,13 +106,13 @@ mod tests {
         for (version, max_bytes) in [(0, i32::MAX), (3, 256)] {
             let total_max = if version == 3 { &max[..] } else { &[] };
             let frame = request(1, version, &[&replica_id, &[0; 8], total_max, ONE_TOPIC, &offset, &max]);
-            let RequestKind::Fetch(body) = decode_request(&frame).unwrap().body else { panic!("another request") };
+            let RequestKind::Fetch(body) = decode_request(&frame).unwrap().body else { panic!("unexpected API") };
             let partition = &body.topics[0].partitions[0];
             assert_eq!((body.max_bytes, partition.fetch_offset, partition.partition_max_bytes), (max_bytes, 9, 256));
         }
 
         let frame = request(2, 0, &[&replica_id, ONE_TOPIC, &[255; 8], &[0, 0, 0, 1]]);
-        let RequestKind::ListOffsets(body) = decode_request(&frame).unwrap().body else { panic!("another request") };
+        let RequestKind::ListOffsets(body) = decode_request(&frame).unwrap().body else { panic!("unexpected API") };
         assert_eq!(body.topics[0].partitions[0].timestamp, -1);
         for end in 8..frame.len() {
             assert!(decode_request(&frame.slice(..end)).is_err(), "{end}");

@@ -10,9 +10,9 @@ pub(super) type DecodeResult<T> = Result<T, SchemaError>;
 /// A type that can be encoded in a message. All supported versions are flexible: lengths are compact, and structs end with
 /// tagged fields.
 pub(super) trait WireFormat: Sized {
-    /// Reads it from a message of this version.
+    /// Decodes a value for the given message version.
     fn read(cursor: &mut Cursor<'_>, version: i16) -> DecodeResult<Self>;
-    /// Writes it into a message of this version.
+    /// Encodes the value for the given message version.
     fn write(&self, out: &mut BytesMut, version: i16);
 }
 

@@ -36,7 +36,7 @@ define_messages! {
     LeaderAndIsrRequest {
         /// The controller's broker id.
         controller_id: i32,
-        /// Always false in Ottla.
+        /// Whether the sender is a KRaft controller. Always false in Ottla.
         is_kraft_controller: bool = 7,
         /// The controller epoch.
         controller_epoch: i32,
@@ -52,11 +52,11 @@ define_messages! {
 
     /// A topic of a [`LeaderAndIsrRequest`].
     LeaderAndIsrTopic {
-        /// Its name.
+        /// The topic name.
         name: String,
-        /// Its id.
+        /// The topic ID.
         id: Uuid,
-        /// Its partitions.
+        /// The state of each partition.
         partitions: Vec<LeaderAndIsrPartition>,
     }
 
@@ -66,7 +66,7 @@ define_messages! {
         index: i32,
         /// The epoch of the controller that last changed this state.
         controller_epoch: i32,
-        /// Leader, -1 for none.
+        /// The leader's broker ID, or -1 if there is no leader.
         leader: i32,
         /// The leader epoch.
         leader_epoch: i32,
@@ -82,17 +82,17 @@ define_messages! {
         removing: Vec<i32>,
         /// Whether this request creates the replica.
         is_new: bool,
-        /// 1 after an unclean election.
+        /// The leader recovery state: 1 while recovering from an unclean election, and otherwise 0.
         leader_recovery_state: i8 = 6,
     }
 
     /// The endpoint of a partition leader.
     LiveLeader {
-        /// Its broker id.
+        /// The leader's broker ID.
         broker_id: i32,
-        /// Its host.
+        /// The leader's hostname.
         host: String,
-        /// Its port.
+        /// The leader's port.
         port: i32,
     }
 
@@ -106,9 +106,9 @@ define_messages! {
 
     /// A topic of a [`LeaderAndIsrResponse`].
     LeaderAndIsrTopicError {
-        /// Its id.
+        /// The topic ID.
         id: Uuid,
-        /// Its partitions.
+        /// The result for each partition.
         partitions: Vec<IndexError>,
     }
 
@@ -124,7 +124,7 @@ define_messages! {
     StopReplicaRequest {
         /// The controller's broker id.
         controller_id: i32,
-        /// Always false in Ottla.
+        /// Whether the sender is a KRaft controller. Always false in Ottla.
         is_kraft_controller: bool = 4,
         /// The controller epoch.
         controller_epoch: i32,
@@ -136,9 +136,9 @@ define_messages! {
 
     /// A topic of a [`StopReplicaRequest`].
     StopReplicaTopic {
-        /// Its name.
+        /// The topic name.
         name: String,
-        /// Its partitions.
+        /// The partitions to stop.
         partitions: Vec<StopReplicaPartition>,
     }
 
@@ -174,7 +174,7 @@ define_messages! {
     UpdateMetadataRequest {
         /// The controller's broker id.
         controller_id: i32,
-        /// Always false in Ottla.
+        /// Whether the sender is a KRaft controller. Always false in Ottla.
         is_kraft_controller: bool = 8,
         /// The controller epoch.
         controller_epoch: i32,
@@ -188,11 +188,11 @@ define_messages! {
 
     /// A topic of an [`UpdateMetadataRequest`].
     UpdateMetadataTopic {
-        /// Its name.
+        /// The topic name.
         name: String,
-        /// Its id.
+        /// The topic ID.
         id: Uuid,
-        /// Its partitions.
+        /// The state of each partition.
         partitions: Vec<UpdateMetadataPartition>,
     }
 
@@ -218,23 +218,23 @@ define_messages! {
 
     /// A broker of an [`UpdateMetadataRequest`].
     UpdateMetadataBroker {
-        /// Its id.
+        /// The broker ID.
         id: i32,
         /// The broker's endpoints.
         endpoints: Vec<UpdateMetadataEndpoint>,
-        /// Its rack.
+        /// The broker's rack, if it has one.
         rack: Option<String>,
     }
 
     /// A broker's listener endpoint.
     UpdateMetadataEndpoint {
-        /// Its port.
+        /// The listener's port.
         port: i32,
-        /// Its host.
+        /// The listener's hostname.
         host: String,
         /// The listener's name.
         listener: String,
-        /// 0 is PLAINTEXT.
+        /// The security protocol ID, where 0 is PLAINTEXT.
         security_protocol: i16,
     }
 
@@ -246,9 +246,9 @@ define_messages! {
 
     /// Sent by a broker before shutdown, so that the controller moves partition leadership away from it.
     ControlledShutdownRequest {
-        /// Its id.
+        /// The ID of the broker that is shutting down.
         broker_id: i32,
-        /// Its epoch.
+        /// The broker epoch.
         broker_epoch: i64,
     }
 
@@ -270,9 +270,9 @@ define_messages! {
 
     /// Sent by a leader to the controller to change the ISR (`AlterIsr`, renamed to AlterPartition in 3.2).
     AlterIsrRequest {
-        /// The leader.
+        /// The leader's broker ID.
         broker_id: i32,
-        /// Its epoch.
+        /// The leader's broker epoch.
         broker_epoch: i64,
         /// The ISR changes, by topic.
         topics: Vec<AlterIsrTopic>,
@@ -280,9 +280,9 @@ define_messages! {
 
     /// A topic of an [`AlterIsrRequest`].
     AlterIsrTopic {
-        /// Its name.
+        /// The topic name.
         name: String,
-        /// Its partitions.
+        /// The ISR change for each partition.
         partitions: Vec<AlterIsrPartition>,
     }
 
@@ -290,7 +290,7 @@ define_messages! {
     AlterIsrPartition {
         /// The partition index.
         index: i32,
-        /// The leader's epoch.
+        /// The leader epoch.
         leader_epoch: i32,
         /// The proposed ISR.
         isr: Vec<i32>,
@@ -310,9 +310,9 @@ define_messages! {
 
     /// A topic of an [`AlterIsrResponse`].
     AlteredIsrTopic {
-        /// Its name.
+        /// The topic name.
         name: String,
-        /// Its partitions.
+        /// The result for each partition.
         partitions: Vec<AlteredIsrPartition>,
     }
 

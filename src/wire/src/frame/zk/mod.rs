@@ -20,16 +20,16 @@ use fields::{DecodeResult, WireFormat, skip_tagged_fields};
 
 macro_rules! define_apis {
     ($($api:ident $request:ident $response:ident = $key:literal in $v2_8:literal $v3_9:literal,)*) => {
-        /// A request.
+        /// A request between the controller and a broker in ZooKeeper mode.
         #[derive(Clone, Debug, PartialEq, Eq)]
-        #[allow(missing_docs, reason = "each variant is the message of that name")]
+        #[allow(missing_docs, reason = "the variants are named after their APIs")]
         pub enum Request {
             $($api($request),)*
         }
 
-        /// A response.
+        /// The response to a [`Request`].
         #[derive(Clone, Debug, PartialEq, Eq)]
-        #[allow(missing_docs, reason = "each variant is the message of that name")]
+        #[allow(missing_docs, reason = "the variants are named after their APIs")]
         pub enum Response {
             $($api($response),)*
         }
@@ -89,14 +89,15 @@ pub fn can_read(api_key: i16, version: i16) -> bool {
     version >= 0 && APIS.iter().any(|row| row.0 == api_key && (row.1 == version || row.2 == version))
 }
 
-/// The API version that a Kafka version uses between brokers.
+/// Returns the API version that brokers of a Kafka release send to each other, or `None` if this module does not handle the API
+/// for that release.
 pub fn spoken(kafka: KafkaVersion, api_key: i16) -> Option<i16> {
     let row = APIS.iter().find(|row| row.0 == api_key)?;
     let version = if kafka == KafkaVersion::V2_8 { row.1 } else { row.2 };
     (kafka.has_zookeeper() && version >= 0).then_some(version)
 }
 
-/// Writes a request.
+/// Encodes a request with its header.
 pub fn encode_request(version: i16, correlation_id: i32, client_id: &str, request: &Request) -> Bytes {
     let mut out = BytesMut::new();
     out.put_i16(request.api_key());
@@ -130,7 +131,7 @@ pub fn decode_request(frame: &Bytes) -> Result<(i16, i32, Request), WireError> {
     Ok((version, correlation_id, request))
 }
 
-/// Writes a response.
+/// Encodes a response with its header.
 pub fn encode_response(version: i16, correlation_id: i32, response: &Response) -> Bytes {
     let mut out = BytesMut::new();
     out.put_i32(correlation_id);

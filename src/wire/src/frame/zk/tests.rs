@@ -31,7 +31,7 @@ const REQUESTS: &[&str] = &[
          6f73740a504c41494e5445585400000000000000000102000023840a6c6f63616c686f73740a504c41494e54455854000000000000",
 ];
 
-/// Responses, with API and version.
+/// Captured response frames in hex, each with its API key and version.
 #[rustfmt::skip]
 const RESPONSES: &[(i16, i16, &str)] = &[
     (4, 5, "0000000600000002f6c6b7c66b2f48d19db2e351fba2f3330200000000000b000000"),
@@ -76,15 +76,15 @@ fn captured_responses_round_trip() {
 #[test]
 fn fields_decode_to_expected_values() {
     let read = |index: usize| decode_request(&bytes(REQUESTS[index])).unwrap().2;
-    let Request::LeaderAndIsr(request) = read(0) else { panic!("another request") };
+    let Request::LeaderAndIsr(request) = read(0) else { panic!("unexpected API") };
     assert_eq!((request.controller_id, request.controller_epoch, request.kind), (1, 1, 0));
     let partition = &request.topics[0].partitions[0];
     assert_eq!((&*request.topics[0].name, partition.replicas.len(), partition.is_new), ("orders", 3, true));
     assert_eq!(request.live_leaders[0].host, "localhost");
-    let Request::UpdateMetadata(request) = read(3) else { panic!("another request") };
+    let Request::UpdateMetadata(request) = read(3) else { panic!("unexpected API") };
     assert_eq!(request.topics[0].partitions[0].leader, -2);
     assert_eq!((&*request.live_brokers[0].endpoints[0].listener, request.live_brokers.len()), ("PLAINTEXT", 3));
-    let Request::AlterIsr(request) = read(6) else { panic!("another request") };
+    let Request::AlterIsr(request) = read(6) else { panic!("unexpected API") };
     let partition = &request.topics[0].partitions[0];
     assert_eq!((partition.leader_epoch, &partition.isr[..], partition.partition_epoch), (1, &[1, 2][..], 1));
 }
