@@ -1,6 +1,6 @@
 //! A record batch as raw bytes with a parsed header. The log stores it, the broker validates it and the consumer decodes it.
 //!
-//! `bytes` always holds exactly the batch that `header` describes.
+//! [`Batch::parse`] checks that `bytes` holds exactly the batch that `header` describes.
 
 use bytes::Bytes;
 
@@ -13,7 +13,7 @@ use crate::{Compression, Limits, Record, RecordError, TimestampType, crc32c};
 pub struct Batch {
     /// The parsed header.
     pub header: BatchHeader,
-    /// The batch, header included.
+    /// The encoded batch, including its header.
     pub bytes: Bytes,
 }
 
@@ -34,7 +34,7 @@ impl Batch {
         Ok(Self { header, bytes })
     }
 
-    /// Compares the checksum in the header with that of the bytes.
+    /// Computes the batch's CRC and compares it with the CRC stored in the header.
     ///
     /// # Errors
     /// [`RecordError::CrcMismatch`].

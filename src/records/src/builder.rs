@@ -1,6 +1,6 @@
 //! Collects records into a batch (`MemoryRecordsBuilder`), for producers, coordinators and the controller.
 //!
-//! The output is deterministic, and parses back to the same fields and records.
+//! The output is deterministic.
 
 use bytes::{Bytes, BytesMut};
 
@@ -29,7 +29,7 @@ pub struct BatchBuilder {
 }
 
 impl BatchBuilder {
-    /// Creates an empty builder. `level` applies only to gzip (1 to 9, or -1).
+    /// Creates an empty builder. `level` applies only to gzip (1 to 9, or -1 for the default).
     #[must_use]
     pub fn new(compression: Compression, level: Option<i32>, timestamp_type: TimestampType) -> Self {
         Self {
@@ -77,7 +77,7 @@ impl BatchBuilder {
 
     /// Stores the delete horizon as the base timestamp (KIP-534). Panics if a record has already been appended.
     pub fn set_delete_horizon_ms(&mut self, delete_horizon_ms: i64) {
-        assert!(self.is_empty(), "the delete horizon is the base of the records' timestamps");
+        assert!(self.is_empty(), "the delete horizon must be set before appending records");
         self.set_flag(DELETE_HORIZON, true);
         self.base_timestamp = Some(delete_horizon_ms);
     }
@@ -116,7 +116,7 @@ impl BatchBuilder {
         BATCH_OVERHEAD + self.body.len()
     }
 
-    /// What [`Self::estimated_size`] would be with this record appended.
+    /// Returns the batch's uncompressed size in bytes if this record were appended.
     #[must_use]
     pub fn estimated_size_with(
         &self,
@@ -128,7 +128,7 @@ impl BatchBuilder {
         self.estimated_size() + self.parts(self.last_offset_delta + 1, timestamp, key, value, headers).size()
     }
 
-    /// Number of records appended.
+    /// Returns the number of records appended.
     #[must_use]
     pub fn len(&self) -> usize {
         self.count as usize
@@ -140,14 +140,14 @@ impl BatchBuilder {
         self.count == 0
     }
 
-    /// Greatest timestamp appended, -1 for none, in milliseconds.
+    /// Returns the largest record timestamp in milliseconds, or -1 if there is none.
     #[must_use]
     pub fn max_timestamp(&self) -> i64 {
         self.max_timestamp
     }
 
-    /// The batch's bytes. A producer passes 0 and -1; the leader stamps both ([`crate::stamp`]).
-    /// The builder stays usable: the same records can be built again with another producer state.
+    /// Encodes the batch. A producer passes base offset 0 and leader epoch -1, and the leader sets the real values
+    /// ([`crate::stamp`]). The builder is not consumed, so the batch can be rebuilt with a different producer state.
     #[must_use]
     pub fn build(&self, base_offset: i64, leader_epoch: i32) -> Bytes {
         self.build_with_last_delta(base_offset, self.last_offset_delta.max(0), leader_epoch)
@@ -163,7 +163,7 @@ impl BatchBuilder {
         leader_epoch: i32,
         records: &[Record],
     ) -> Bytes {
-        assert!(self.is_empty(), "records come either by append or by build_with_offsets");
+        assert!(self.is_empty(), "build_with_offsets requires an empty builder");
         let mut builder = self.clone();
         for record in records {
             let delta = offset_delta(base_offset, record.offset);
@@ -173,7 +173,7 @@ impl BatchBuilder {
     }
 
     fn build_with_last_delta(&self, base_offset: i64, last_offset_delta: i32, leader_epoch: i32) -> Bytes {
-        assert!(last_offset_delta >= self.last_offset_delta, "the last offset lies before a record");
+        assert!(last_offset_delta >= self.last_offset_delta, "a record is past the batch's last offset");
         // An empty batch has nothing to compress (`DefaultRecordBatch.writeEmptyHeader`).
         let compression = if self.is_empty() { Compression::None } else { self.compression };
         let header = BatchHeader {

@@ -5,13 +5,13 @@
 use crate::RecordError;
 use crate::codec::{self, Codec};
 
-/// How the records of a batch are compressed (`CompressionType`).
+/// The compression type of a batch (`CompressionType`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub enum Compression {
     /// No compression.
     #[default]
     None,
-    /// gzip; levels 1 to 9, or -1.
+    /// gzip, with a level from 1 to 9, or -1 for the default.
     Gzip,
     /// Snappy in the xerial framing.
     Snappy,
@@ -22,7 +22,7 @@ pub enum Compression {
 }
 
 impl Compression {
-    /// All codecs, by id.
+    /// All compression types, in order of ID.
     pub const ALL: [Self; 5] = [Self::None, Self::Gzip, Self::Snappy, Self::Lz4, Self::Zstd];
 
     /// The codec ID, stored in bits 0 to 2 of the batch attributes.
@@ -34,12 +34,12 @@ impl Compression {
     /// Looks up a codec by ID.
     ///
     /// # Errors
-    /// [`RecordError::UnknownCompression`] outside 0..=4.
+    /// [`RecordError::UnknownCompression`] if `id` is not in `0..=4`.
     pub fn from_id(id: i16) -> Result<Self, RecordError> {
         Self::ALL.into_iter().find(|codec| codec.id() == id).ok_or(RecordError::UnknownCompression(id))
     }
 
-    /// Name as in `compression.type`.
+    /// Returns the name used in `compression.type`.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -75,7 +75,7 @@ pub enum TimestampType {
 }
 
 impl TimestampType {
-    /// Name as in `message.timestamp.type` and in the tools' output.
+    /// Returns the name used in `message.timestamp.type` and in the tools' output.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {

@@ -73,10 +73,10 @@ impl ControlType {
         key.freeze()
     }
 
-    /// Reads the key of a control record.
+    /// Parses the key of a control record.
     ///
     /// # Errors
-    /// No key, too few bytes, or a negative version.
+    /// The key is missing, is too short or has a negative version.
     pub fn parse_key(key: Option<&[u8]>) -> Result<Self, RecordError> {
         let mut input = strip_version(key, KEY_BYTES)?;
         Ok(Self::from_id(input.get_i16()))
@@ -88,24 +88,24 @@ impl ControlType {
 pub struct EndTransactionMarker {
     /// True for a commit, false for an abort.
     pub committed: bool,
-    /// Epoch of the transaction coordinator that wrote the marker; older ones are fenced.
+    /// The epoch of the transaction coordinator that wrote the marker. It is used to fence older coordinators.
     pub coordinator_epoch: i32,
 }
 
 impl EndTransactionMarker {
-    /// Kind of the control record.
+    /// Returns the marker's control record type.
     #[must_use]
     pub fn control_type(&self) -> ControlType {
         if self.committed { ControlType::Commit } else { ControlType::Abort }
     }
 
-    /// Key of the control record.
+    /// Encodes the key of the control record.
     #[must_use]
     pub fn key(&self) -> Bytes {
         self.control_type().key()
     }
 
-    /// Value of the control record.
+    /// Encodes the value of the control record.
     #[must_use]
     pub fn value(&self) -> Bytes {
         let mut value = BytesMut::with_capacity(MARKER_BYTES as usize);
@@ -117,7 +117,7 @@ impl EndTransactionMarker {
     /// Reads the marker from a control record.
     ///
     /// # Errors
-    /// Another type of control record, too few bytes, or a negative version.
+    /// The record is not a commit or abort marker, or its key or value is too short or has a negative version.
     pub fn parse(record: &Record) -> Result<Self, RecordError> {
         let committed = match ControlType::parse_key(record.key.as_deref())? {
             ControlType::Commit => true,

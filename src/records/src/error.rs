@@ -5,7 +5,7 @@
 /// An error parsing or decoding a record batch.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum RecordError {
-    /// Fewer bytes than the structure needs.
+    /// The input is truncated.
     #[error("truncated: {needed} bytes needed, {available} available")]
     Truncated {
         /// The number of bytes required.
@@ -16,7 +16,8 @@ pub enum RecordError {
     /// The declared batch size is smaller than the header (`DefaultRecordBatch.ensureValid`).
     #[error("Record batch is corrupt (the size {0} is smaller than the minimum allowed overhead 61)")]
     TooSmall(i64),
-    /// Only the record batch format v2 is read; Kafka 4 dropped magic 0 and 1 for writes (KIP-724).
+    /// The magic byte is not the expected one: 2 for a batch, or 0 or 1 for a legacy message. Kafka 4 dropped magic 0 and 1 for
+    /// writes (KIP-724).
     #[error("unsupported record batch magic {0}")]
     UnsupportedMagic(i8),
     /// A header field has an invalid value.
@@ -30,12 +31,12 @@ pub enum RecordError {
     /// The checksum does not match (`DefaultRecordBatch.ensureValid`).
     #[error("Record is corrupt (stored crc = {stored}, computed crc = {computed})")]
     CrcMismatch {
-        /// Checksum in the header.
+        /// The checksum stored in the header.
         stored: u32,
-        /// Checksum of the bytes.
+        /// The checksum computed from the data.
         computed: u32,
     },
-    /// Codec id outside 0..=4.
+    /// The compression type ID is not in `0..=4`.
     #[error("Unknown compression type id: {0}")]
     UnknownCompression(i16),
     /// The compressed data is corrupt.
@@ -55,7 +56,7 @@ pub enum RecordError {
     /// A header key that is not UTF-8.
     #[error("invalid record: header key is not UTF-8")]
     HeaderKeyNotUtf8,
-    /// A bound of [`crate::Limits`] would be exceeded.
+    /// Decoding would exceed one of the [`crate::Limits`].
     #[error("{what} exceed the limit of {limit}")]
     LimitExceeded {
         /// The quantity that exceeded its limit.

@@ -28,7 +28,7 @@ pub fn murmur2(data: &[u8]) -> i32 {
     hash as i32
 }
 
-/// Clears the sign bit (`Utils.toPositive`); not the absolute value.
+/// Clears the sign bit (`Utils.toPositive`). This differs from taking the absolute value.
 #[must_use]
 pub fn to_positive(number: i32) -> i32 {
     number & 0x7fff_ffff

@@ -11,7 +11,7 @@ use crate::{Compression, RecordError, TimestampType};
 pub const BATCH_OVERHEAD: usize = 61;
 /// The size of the base offset and length fields, which `batch_length` excludes.
 pub const LOG_OVERHEAD: usize = 12;
-/// The magic byte of the only supported batch format.
+/// The magic byte of the v2 batch format.
 pub const MAGIC: i8 = 2;
 /// Producer id of a batch whose producer is not idempotent.
 pub const NO_PRODUCER_ID: i64 = -1;
@@ -38,29 +38,29 @@ pub(crate) const DELETE_HORIZON: i16 = 1 << 6;
 /// The fields of a batch's header. Timestamps are milliseconds since 1970.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct BatchHeader {
-    /// Offset of the first record the batch was built with; compaction keeps it.
+    /// The offset of the batch's original first record. Compaction preserves it.
     pub base_offset: i64,
     /// The number of bytes after this field. The full batch is 12 bytes longer.
     pub batch_length: i32,
     /// The epoch of the leader that appended the batch, or -1 until then. Not covered by the checksum.
     pub partition_leader_epoch: i32,
-    /// CRC-32C of everything from the attributes on.
+    /// The CRC-32C of the bytes from the attributes to the end of the batch.
     pub crc: u32,
-    /// Codec, timestamp type and flags; see the methods.
+    /// A bit field with the compression type, timestamp type and flags.
     pub attributes: i16,
-    /// Offset of the last record minus base offset; compaction keeps it.
+    /// The offset of the batch's original last record, relative to the base offset. Compaction preserves it.
     pub last_offset_delta: i32,
     /// The base of the records' timestamp deltas. It is also the delete horizon if that flag is set (KIP-534).
     pub base_timestamp: i64,
-    /// Greatest timestamp, or the append time of the whole batch.
+    /// The largest record timestamp, or the append time if the batch uses `LogAppendTime`.
     pub max_timestamp: i64,
-    /// Producer id, -1 for none.
+    /// The producer ID, or -1 if there is none.
     pub producer_id: i64,
-    /// Producer epoch, -1 for none.
+    /// The producer epoch, or -1 if there is none.
     pub producer_epoch: i16,
-    /// Sequence of the first record, -1 for none.
+    /// The sequence number at the base offset, or -1 if there is none.
     pub base_sequence: i32,
-    /// Number of records.
+    /// The number of records in the batch.
     pub records_count: i32,
 }
 
@@ -139,7 +139,7 @@ impl BatchHeader {
         bytes
     }
 
-    /// How the records are compressed.
+    /// Returns the batch's compression type.
     #[must_use]
     pub fn compression(&self) -> Compression {
         // `parse` rejects unknown IDs. A directly constructed header with one is treated as uncompressed.
@@ -158,7 +158,7 @@ impl BatchHeader {
         self.has_flag(TRANSACTIONAL)
     }
 
-    /// Whether the batch holds control records, which consumers never see.
+    /// Whether the batch holds control records, which consumers do not return to the application.
     #[must_use]
     pub fn is_control(&self) -> bool {
         self.has_flag(CONTROL)
@@ -170,31 +170,32 @@ impl BatchHeader {
         self.has_flag(DELETE_HORIZON)
     }
 
-    /// Time from which tombstones and markers of this batch may be removed, if set, in milliseconds.
+    /// Returns the delete horizon in milliseconds, if set. After this time, the cleaner may remove the batch's tombstones and
+    /// transaction markers.
     #[must_use]
     pub fn delete_horizon_ms(&self) -> Option<i64> {
         self.has_delete_horizon().then_some(self.base_timestamp)
     }
 
-    /// Whether an idempotent producer wrote the batch.
+    /// Whether the batch has a producer ID.
     #[must_use]
     pub fn has_producer_id(&self) -> bool {
         self.producer_id > NO_PRODUCER_ID
     }
 
-    /// Offset of the last record the batch was built with.
+    /// Returns the batch's last offset, even if compaction has removed that record.
     #[must_use]
     pub fn last_offset(&self) -> i64 {
         self.base_offset + i64::from(self.last_offset_delta)
     }
 
-    /// Offset of the record that follows the batch.
+    /// Returns the first offset after the batch.
     #[must_use]
     pub fn next_offset(&self) -> i64 {
         self.last_offset() + 1
     }
 
-    /// Sequence of the last record, -1 without sequences.
+    /// Returns the sequence number at the last offset, or -1 if the batch has no sequence numbers.
     #[must_use]
     pub fn last_sequence(&self) -> i32 {
         if self.base_sequence == NO_SEQUENCE {

@@ -1,11 +1,11 @@
 //! Kafka's record batches (format v2), the older message formats, compression codecs and checksums, as pure functions
 //! over bytes.
 //!
-//! The log stores batches, the broker validates and stamps them, clients build and read them, and tools print them.
+//! The log stores batches, the broker validates them and assigns offsets, clients build and decode them, and tools print them.
 //! This crate depends on no other Ottla crate.
 //!
-//! Untrusted bytes never cause a panic, and every length is checked before memory is allocated for it. The same input
-//! gives the same bytes on every platform.
+//! The decoders never panic on untrusted input, and check lengths before allocating. The encoders produce the same bytes on
+//! every platform.
 
 mod batch;
 mod batches;

@@ -24,7 +24,7 @@ pub enum MessageFormat {
 const OVERHEAD: usize = 12;
 /// The size of the CRC field, which covers the rest of the message.
 const CRC_BYTES: usize = 4;
-/// Attribute masks for the codec and the timestamp type.
+/// The bits of a message's attributes that hold the compression type.
 const CODEC_MASK: u8 = 7;
 const LOG_APPEND_TIME: u8 = 8;
 
@@ -146,7 +146,8 @@ fn write_message(out: &mut BytesMut, record: &Record, format: MessageFormat, log
 mod tests {
     use super::*;
 
-    /// Written by `kafka-python` 3.0.13 (`LegacyRecordBatchBuilder`) with key `k` and value `v`. `V1` has timestamp 5.
+    /// A magic 0 message with key `k` and value `v`. Both fixtures were written by `kafka-python` 3.0.13
+    /// (`LegacyRecordBatchBuilder`).
     const V0: &[u8] = b"\0\0\0\0\0\0\0\0\0\0\0\x10\x1f\xec\xd7\x0a\0\0\0\0\0\x01k\0\0\0\x01v";
     const V1: &[u8] = b"\0\0\0\0\0\0\0\0\0\0\0\x18\x7f\xdc\x1d\xec\x01\0\0\0\0\0\0\0\0\x05\0\0\0\x01k\0\0\0\x01v";
 
@@ -166,7 +167,7 @@ mod tests {
     }
 
     #[test]
-    fn compressed_sets_are_unpacked_and_stay_compressed() {
+    fn upconversion_preserves_the_compression_type() {
         let inner = [V1, V1].concat();
         for codec in [Compression::Gzip, Compression::Snappy, Compression::Lz4] {
             let mut message = BytesMut::new();

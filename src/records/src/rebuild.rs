@@ -11,7 +11,7 @@ use crate::{BatchBuilder, BatchHeader, NO_TIMESTAMP, Record};
 /// Rebuilds a batch with only the `retained` records and the same codec. `level` applies to gzip.
 ///
 /// Sets the delete horizon to `delete_horizon_ms` if given, and otherwise keeps the existing one (KIP-534). With no records,
-/// returns an empty batch that preserves the producer's last sequence.
+/// returns an empty batch that preserves the producer's last sequence, but has no compression or delete horizon.
 #[must_use]
 pub fn retain_records(
     header: &BatchHeader,
@@ -29,7 +29,7 @@ pub fn retain_records(
     builder.build_with_offsets(header.base_offset, header.last_offset(), header.partition_leader_epoch, retained)
 }
 
-/// `DefaultRecordBatch.writeEmptyHeader`.
+/// Builds a batch with a header and no records (`DefaultRecordBatch.writeEmptyHeader`).
 fn empty_batch(header: &BatchHeader) -> Bytes {
     let attributes = header.attributes & !(COMPRESSION_MASK | DELETE_HORIZON);
     assemble(BatchHeader { attributes, base_timestamp: NO_TIMESTAMP, records_count: 0, ..*header }, &[])

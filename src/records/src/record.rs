@@ -1,4 +1,4 @@
-//! One record and its encoding inside a batch (`DefaultRecord`), for builders and readers of batches.
+//! Records and their encoding within a batch (`DefaultRecord`).
 //!
 //! Decoding is zero-copy, and consumes exactly the length that a record declares.
 
@@ -7,7 +7,7 @@ use bytes::{BufMut, Bytes};
 use crate::varint::{get_varint, get_varlong, put_varint, put_varlong, size_of_varint, size_of_varlong};
 use crate::{Limits, RecordError};
 
-/// Bytes of the smallest record: seven one-byte fields.
+/// The minimum size of an encoded record, which has seven one-byte fields.
 pub(crate) const MIN_RECORD_BYTES: usize = 7;
 /// The maximum size of a record's length, attributes, timestamp delta and offset delta (`DefaultRecord.MAX_RECORD_OVERHEAD`).
 const MAX_RECORD_OVERHEAD: usize = 21;
@@ -17,7 +17,7 @@ const MAX_RECORD_OVERHEAD: usize = 21;
 pub struct RecordHeader {
     /// The header key. Decoding checks that it is UTF-8.
     pub key: Bytes,
-    /// Value, which may be absent.
+    /// The header value, or `None` if it is null.
     pub value: Option<Bytes>,
 }
 
@@ -26,9 +26,9 @@ pub struct RecordHeader {
 pub struct Record {
     /// Absolute offset in the partition.
     pub offset: i64,
-    /// Milliseconds since 1970, or -1.
+    /// The timestamp in milliseconds since the Unix epoch, or -1 if there is none.
     pub timestamp: i64,
-    /// Key, which may be absent.
+    /// The key, or `None` if it is null.
     pub key: Option<Bytes>,
     /// The value. `None` is a tombstone in a compacted topic.
     pub value: Option<Bytes>,
@@ -37,7 +37,7 @@ pub struct Record {
 }
 
 impl Record {
-    /// Its uncompressed size in a batch with this header, in bytes.
+    /// Returns the record's uncompressed size in bytes when encoded in a batch with this header.
     #[must_use]
     pub fn size_in(&self, batch: &crate::BatchHeader) -> usize {
         let parts = RecordParts {

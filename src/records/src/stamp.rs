@@ -1,4 +1,4 @@
-//! Sets the header fields that the leader assigns on append: base offset, leader epoch and log append time.
+//! Sets the header fields that the leader assigns on append: base offset, leader epoch, timestamp type and log append time.
 //!
 //! The producer's records are not modified.
 
@@ -40,6 +40,6 @@ pub fn set_create_time(batch: Bytes) -> Bytes {
 }
 
 fn writable(batch: Bytes) -> BytesMut {
-    assert!(batch.len() >= BATCH_OVERHEAD, "not a whole batch");
+    assert!(batch.len() >= BATCH_OVERHEAD, "the batch is shorter than a header");
     batch.try_into_mut().unwrap_or_else(|shared| BytesMut::from(&shared[..]))
 }

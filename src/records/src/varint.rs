@@ -55,23 +55,23 @@ pub fn get_varlong(input: &mut &[u8]) -> Result<i64, RecordError> {
 /// # Errors
 /// [`RecordError::Truncated`] at the end of input, or [`RecordError::VarintTooLong`] if it exceeds five bytes.
 pub fn get_unsigned_varint(input: &mut &[u8]) -> Result<u32, RecordError> {
-    // As in Kafka, bits of the fifth byte beyond the 32nd are dropped.
+    // As in Kafka, any bits that do not fit in 32 bits are dropped.
     get_raw(input, 5).map(|raw| raw as u32)
 }
 
-/// Bytes that [`put_varint`] writes for `value`.
+/// Returns the number of bytes that [`put_varint`] writes for `value`.
 #[must_use]
 pub fn size_of_varint(value: i32) -> usize {
     size_of_bits(32 - zigzag32(value).leading_zeros())
 }
 
-/// Bytes that [`put_varlong`] writes for `value`.
+/// Returns the number of bytes that [`put_varlong`] writes for `value`.
 #[must_use]
 pub fn size_of_varlong(value: i64) -> usize {
     size_of_bits(64 - zigzag64(value).leading_zeros())
 }
 
-/// Bytes that [`put_unsigned_varint`] writes for `value`.
+/// Returns the number of bytes that [`put_unsigned_varint`] writes for `value`.
 #[must_use]
 pub fn size_of_unsigned_varint(value: u32) -> usize {
     size_of_bits(32 - value.leading_zeros())

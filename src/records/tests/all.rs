@@ -1,6 +1,6 @@
 //! Combines the test suites into one binary, so that they are linked once. To run one alone, name it: `--test hostile`.
 
-#![allow(clippy::duplicate_mod, reason = "each suite brings what it shares with others")]
+#![allow(clippy::duplicate_mod, reason = "several suites declare the common module")]
 
 #[path = "hostile.rs"]
 mod hostile;

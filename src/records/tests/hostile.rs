@@ -97,7 +97,7 @@ fn decompression_bombs_are_rejected() {
     for codec in Compression::ALL.into_iter().skip(1) {
         builder.set_compression(codec, None);
         let bomb = Batch::parse(builder.build(0, 0)).unwrap();
-        assert!(bomb.bytes.len() < 1 << 20, "{} makes it small", codec.name());
+        assert!(bomb.bytes.len() < 1 << 20, "{} output is too large", codec.name());
         let limit = SMALL_LIMITS.max_decompressed_bytes;
         let limit_error = Err(RecordError::LimitExceeded { what: "decompressed bytes", limit });
         assert_eq!(bomb.records(&SMALL_LIMITS), limit_error, "{}", codec.name());

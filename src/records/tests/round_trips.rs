@@ -1,4 +1,4 @@
-//! Property tests: batches round-trip with every codec, and assigning offsets or timestamps changes nothing else.
+//! Property tests for encoding, compressing, assigning offsets to, compacting and iterating over batches.
 
 mod common;
 
@@ -30,7 +30,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(200))]
 
     #[test]
-    fn batches(codec in compression(), inputs in proptest::collection::vec(simple_record(), 0..20)) {
+    fn batches_round_trip(codec in compression(), inputs in proptest::collection::vec(simple_record(), 0..20)) {
         let batch = build(codec, &inputs);
         batch.verify_crc().unwrap();
         prop_assert_eq!(batch.header.records_count as usize, inputs.len());
@@ -56,7 +56,7 @@ proptest! {
     }
 
     #[test]
-    fn codecs(
+    fn codecs_round_trip_and_enforce_the_limit(
         codec in compression(),
         level in proptest::option::of(-1..25),
         seed in proptest::collection::vec(any::<u8>(), 0..2000),
@@ -74,7 +74,7 @@ proptest! {
     }
 
     #[test]
-    fn stamps_keep_checksum_and_records(
+    fn assigning_offsets_and_append_time_keeps_the_batch_valid(
         codec in compression(),
         inputs in proptest::collection::vec(simple_record(), 1..5),
         base_offset in 0..i64::MAX / 2,
@@ -98,7 +98,7 @@ proptest! {
     }
 
     #[test]
-    fn compaction_preserves_the_batch_header(
+    fn compaction_preserves_offsets_sequence_and_leader_epoch(
         codec in compression(),
         inputs in proptest::collection::vec((simple_record(), any::<bool>()), 1..10),
         horizon_ms in proptest::option::of(0..i64::MAX),
@@ -152,7 +152,7 @@ proptest! {
 }
 
 #[test]
-fn blocks_of_every_size_survive_every_codec() {
+fn codecs_round_trip_at_block_boundaries() {
     let mut state = 1_u64;
     let noise: Vec<u8> = std::iter::repeat_with(|| {
         state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);

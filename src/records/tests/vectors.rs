@@ -1,4 +1,4 @@
-//! Tables of known values: hashes, checksums, varints, sizes and whole batches as Apache Kafka wrote them.
+//! Test vectors for hashes, checksums, varints, sizes and batches, many of them taken from Apache Kafka.
 
 use bytes::Bytes;
 use ottla_records::varint::{
@@ -12,7 +12,7 @@ use ottla_records::{
 };
 
 #[test]
-fn murmur2_of_kafkas_own_tests() {
+fn murmur2_matches_kafka_test_vectors() {
     let table: &[(&[u8], i32)] = &[
         (b"21", -973_932_308),
         (b"foobar", -790_332_482),
@@ -28,7 +28,7 @@ fn murmur2_of_kafkas_own_tests() {
 }
 
 #[test]
-fn keys_go_to_the_partitions_that_kafka_chooses() {
+fn key_partitioning_matches_kafka() {
     let table: &[(&str, [i32; 4])] = &[
         ("", [0, 3, 1, 9]),
         ("a", [1, 4, 4, 4]),
@@ -59,7 +59,7 @@ fn keys_go_to_the_partitions_that_kafka_chooses() {
 }
 
 #[test]
-fn groups_go_to_the_offsets_partitions_that_kafka_chooses() {
+fn group_id_partitioning_matches_kafka() {
     let table = [
         ("consumerApplication", 20),
         ("group1", 40),
@@ -97,7 +97,7 @@ fn crc32c_of_known_inputs() {
 }
 
 #[test]
-fn varints_of_kafkas_own_tests() {
+fn varints_match_kafka_test_vectors() {
     let table: &[(i32, &[u8])] = &[
         (0, &[0x00]),
         (-1, &[0x01]),
@@ -179,7 +179,7 @@ fn ids_and_names_match_kafka() {
 }
 
 #[test]
-fn markers_end_transactions() {
+fn transaction_markers_are_encoded_and_parsed() {
     let marker = EndTransactionMarker { committed: true, coordinator_epoch: 3 };
     assert_eq!((&marker.key()[..], &marker.value()[..]), (&[0, 0, 0, 1][..], &[0, 0, 0, 0, 0, 3][..]));
     let batch = Batch::parse(marker.batch(1000, 5, 1_700_000_000_000)).unwrap();
@@ -196,9 +196,9 @@ fn markers_end_transactions() {
     assert!(EndTransactionMarker::parse(&records[0]).is_err());
 }
 
-/// Batches of a console producer, as `kafka-dump-log.sh` of Apache Kafka 4.3 showed them: size and checksum.
+/// The expected sizes and checksums come from running Kafka 4.3's `kafka-dump-log.sh` on a console producer's batches.
 #[test]
-fn batches_equal_those_that_kafka_wrote() {
+fn batch_sizes_and_checksums_match_kafka() {
     let header = |key: &'static str, value: &'static str| RecordHeader {
         key: Bytes::from_static(key.as_bytes()),
         value: Some(Bytes::from_static(value.as_bytes())),
@@ -227,7 +227,7 @@ fn batches_equal_those_that_kafka_wrote() {
 }
 
 #[test]
-fn a_gzip_batch_equals_the_one_that_kafka_wrote() {
+fn gzip_batch_size_and_checksum_match_kafka() {
     let mut builder = BatchBuilder::new(Compression::Gzip, None, TimestampType::CreateTime);
     builder.set_producer(3, 0, 0);
     builder.append(1_795_360_771_335, Some(b"id_1"), Some(b"second"), &[]);

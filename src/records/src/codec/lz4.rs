@@ -1,5 +1,5 @@
-//! LZ4 frames as Kafka and librdkafka write them (`Lz4BlockOutputStream`): independent blocks of 64 KiB, no checksum
-//! of the content.
+//! The LZ4 codec. Like Kafka (`Lz4BlockOutputStream`) and librdkafka, it writes frames with independent 64 KiB blocks and no
+//! content checksum.
 //!
 //! Like Kafka, the decoder rejects linked blocks and dictionaries.
 
@@ -11,7 +11,7 @@ use super::{Codec, decompression_error, read_limited, unwrap_write};
 use crate::{Compression, RecordError};
 
 const MAGIC: [u8; 4] = 0x184D_2204_u32.to_le_bytes();
-/// The required frame flags (version 1, independent blocks), and the mask of the bits to check.
+/// The required value of the frame flags in `FLAGS_MASK`: version 1, independent blocks and no dictionary.
 const FLAGS: u8 = 0b0110_0000;
 const FLAGS_MASK: u8 = 0b1110_0011;
 

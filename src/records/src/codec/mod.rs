@@ -14,7 +14,7 @@ use crate::{Compression, RecordError};
 
 /// A compression codec for record batches.
 pub trait Codec: Sync {
-    /// Compresses `input`. `level` is Kafka's `compression.<codec>.level`; codecs with a single level ignore it.
+    /// Compresses `input`. `level` is Kafka's `compression.<codec>.level`, which only the gzip implementation uses.
     fn compress(&self, input: &[u8], level: Option<i32>) -> Vec<u8>;
 
     /// Decompresses `input` to at most `limit` bytes.
@@ -24,7 +24,7 @@ pub trait Codec: Sync {
     fn decompress(&self, input: &[u8], limit: u64) -> Result<Vec<u8>, RecordError>;
 }
 
-/// The implementation of a codec.
+/// Returns the codec for a compression type.
 pub(crate) fn for_compression(compression: Compression) -> &'static dyn Codec {
     match compression {
         Compression::None => &none::None,

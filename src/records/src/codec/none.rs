@@ -1,4 +1,4 @@
-//! No compression, for callers that treat all codecs alike.
+//! The pass-through codec for `compression.type=none`.
 //!
 //! The bytes are copied unchanged.
 

@@ -9,7 +9,7 @@ use super::{Codec, decompression_error, limit_error};
 use crate::{Compression, RecordError};
 
 const MAGIC: [u8; 8] = [0x82, b'S', b'N', b'A', b'P', b'P', b'Y', 0];
-/// Magic, version 1, oldest compatible version 1.
+/// The stream header: the magic bytes, the format version (1) and the minimum compatible version (1).
 const HEADER: [u8; 16] = [0x82, b'S', b'N', b'A', b'P', b'P', b'Y', 0, 0, 0, 0, 1, 0, 0, 0, 1];
 const BLOCK_BYTES: usize = 32 * 1024;
 
