@@ -1,4 +1,4 @@
-//! Compiles the messages of this crate.
+//! Compiles this crate's message catalogue.
 
 fn main() {
     ottla_catalog::generate("fact");

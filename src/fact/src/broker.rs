@@ -37,7 +37,7 @@ pub enum BrokerFact {
         topic: String,
         /// The name of the Kafka error.
         error: &'static str,
-        /// The controller's explanation.
+        /// The controller's error message.
         message: String,
     },
 }
@@ -64,9 +64,9 @@ impl Display for BrokerFact {
 pub struct MemberFact {
     /// The group.
     pub group: String,
-    /// The member's id.
+    /// The member ID.
     pub member: String,
-    /// The deadline that it missed.
+    /// The deadline that the member missed.
     pub missed: MissedDeadline,
     /// The timeout in milliseconds.
     pub allowed_ms: u64,

@@ -12,31 +12,31 @@ const MAX_LISTED_PARTITIONS: usize = 4;
 /// A controller event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ControllerFact {
-    /// It became the active controller.
+    /// The node became the active controller.
     Active {
         /// The controller epoch.
         epoch: i32,
     },
-    /// It is no longer the active controller.
+    /// The node is no longer the active controller.
     NoLongerActive,
 }
 
 /// The state of a member of the metadata quorum (`QuorumState`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RoleName {
-    /// Knows no leader.
+    /// The voter has no known leader.
     Unattached,
-    /// Requests pre-votes (KIP-996).
+    /// The voter is requesting pre-votes (KIP-996).
     Prospective,
-    /// Asks for votes.
+    /// The voter has started an election and is requesting votes.
     Candidate,
-    /// Leads the quorum.
+    /// The voter is the quorum leader.
     Leader,
-    /// Fetches from the leader.
+    /// The voter replicates the log from the leader.
     Follower,
-    /// Has stepped down as leader.
+    /// The voter has stepped down as leader.
     Resigned,
-    /// Fetches and has no vote (a broker).
+    /// The node is a broker, which replicates the log but does not vote.
     Observer,
 }
 
@@ -45,9 +45,9 @@ pub enum RoleName {
 pub enum QuorumFact {
     /// The node changed its role.
     Role {
-        /// The role.
+        /// The new role.
         role: RoleName,
-        /// The epoch.
+        /// The leader epoch.
         epoch: i32,
         /// The leader, if known.
         leader: Option<i32>,
@@ -59,7 +59,7 @@ pub enum QuorumFact {
         /// The new log end offset.
         to: i64,
     },
-    /// It fetches a snapshot.
+    /// The node started to fetch a snapshot from the leader.
     FetchesSnapshot {
         /// The snapshot's end offset.
         offset: i64,
@@ -68,7 +68,7 @@ pub enum QuorumFact {
     },
     /// The fetched snapshot is corrupt.
     DamagedSnapshot,
-    /// A voter rejected its fetch, because the two have different cluster IDs.
+    /// A voter rejected the node's Fetch request because their cluster IDs differ.
     ClusterIdRejected {
         /// The voter's node ID.
         voter: i32,
@@ -80,9 +80,9 @@ pub enum QuorumFact {
 /// The metadata changes that the active controller made in one operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Decision {
-    /// The trigger.
+    /// The event that triggered the operation.
     pub reason: Reason,
-    /// The changes.
+    /// The resulting metadata changes.
     pub changes: Vec<Change>,
 }
 
@@ -105,7 +105,7 @@ pub enum Reason {
     Unclean,
 }
 
-/// A change of the metadata.
+/// A change to the cluster metadata.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Change {
     /// A change to the broker with this ID.

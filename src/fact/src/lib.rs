@@ -31,15 +31,15 @@ pub use crate::compat::{Because, Missed, Stored};
 /// An event in a broker or a controller.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fact {
-    /// An event of a partition's replica on the reporting broker.
+    /// An event about a replica on the reporting broker.
     Log(PartitionName, LogFact),
-    /// An event of the broker itself.
+    /// An event about the reporting broker.
     Broker(BrokerFact),
-    /// An event of a member of a group that the broker coordinates.
+    /// A group member missed a deadline.
     Member(MemberFact),
-    /// An event of the controller with this id.
+    /// The controller with this node ID became active or inactive.
     Controller(i32, ControllerFact),
-    /// A Raft event of the controller with this id.
+    /// A Raft event on the node with this ID.
     Quorum(i32, QuorumFact),
     /// A broker's session expired, because the active controller received no heartbeat in time.
     SessionOver {
@@ -75,7 +75,7 @@ impl Display for Fact {
     }
 }
 
-/// Joins ids with commas.
+/// Joins node IDs with commas.
 fn join_ids(ids: &[i32]) -> String {
     ids.iter().map(i32::to_string).collect::<Vec<_>>().join(",")
 }

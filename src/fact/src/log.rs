@@ -21,14 +21,14 @@ pub enum LogFact {
     InSyncRefused {
         /// The proposed ISR.
         isr: Option<Vec<i32>>,
-        /// The error's Kafka name.
+        /// The name of the Kafka error.
         error: &'static str,
     },
     /// A follower did not catch up to the log end offset in time and is out of sync.
     FollowerLate {
         /// The follower.
         follower: i32,
-        /// The time since it was last caught up, in milliseconds.
+        /// The time since the follower was last caught up, in milliseconds.
         behind_ms: u64,
         /// The maximum lag (`replica.lag.time.max.ms`).
         allowed_ms: u64,
@@ -74,9 +74,9 @@ pub enum LogFact {
     Compacted {
         /// The end of the compacted range.
         end_offset: i64,
-        /// Records before and after.
+        /// The record count before and after compaction.
         records: [u64; 2],
-        /// Bytes before and after.
+        /// The size in bytes before and after compaction.
         bytes: [u64; 2],
     },
     /// A coordinator finished loading its state from the partition.
@@ -106,11 +106,11 @@ pub struct DeletedSegment {
 /// The reason why a segment was deleted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DeletionCause {
-    /// It was below the log start offset.
+    /// The segment was below the log start offset.
     LogStart,
-    /// The log was larger than this (`retention.bytes`).
+    /// The log exceeded this `retention.bytes` limit.
     Size(i64),
-    /// Its records were older than this (`retention.ms`).
+    /// The segment's records were older than this `retention.ms` limit.
     Time(i64),
 }
 

@@ -2,7 +2,7 @@
 
 use std::fmt::{Display, Formatter, Result};
 
-/// A log4j event in Kafka's wording. `Display` gives everything after the timestamp.
+/// A log4j event in Kafka's wording. `Display` formats the line without its timestamp.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogLine {
     level: &'static str,
@@ -12,17 +12,17 @@ pub struct LogLine {
 }
 
 impl LogLine {
-    /// A line at level `INFO`.
+    /// Creates a line at level `INFO`.
     pub fn info(logger: &'static str, message: String) -> LogLine {
         LogLine { level: "INFO", logger, message, exception: None }
     }
 
-    /// A line at level `WARN`.
+    /// Creates a line at level `WARN`.
     pub fn warn(logger: &'static str, message: String) -> LogLine {
         LogLine { level: "WARN", logger, message, exception: None }
     }
 
-    /// A line at level `ERROR`.
+    /// Creates a line at level `ERROR`.
     pub fn error(logger: &'static str, message: String) -> LogLine {
         LogLine { level: "ERROR", logger, message, exception: None }
     }

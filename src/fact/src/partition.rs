@@ -4,17 +4,17 @@
 
 use std::fmt;
 
-/// A topic and a partition of it (Kafka's `TopicPartition`); shown as `topic-0`.
+/// A topic name and partition number (Kafka's `TopicPartition`), displayed as `topic-0`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct TopicPartition {
-    /// The topic.
+    /// The topic name.
     pub topic: String,
-    /// The partition's number.
+    /// The partition number.
     pub partition: i32,
 }
 
 impl TopicPartition {
-    /// Partition `partition` of `topic`.
+    /// Creates an identifier from a topic name and a partition number.
     pub fn new(topic: impl Into<String>, partition: i32) -> TopicPartition {
         TopicPartition { topic: topic.into(), partition }
     }
