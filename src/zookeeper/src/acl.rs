@@ -65,7 +65,8 @@ impl Acl {
     }
 }
 
-/// Whether `acl` grants `perm` to a client with these identities. An empty ACL allows everything.
+/// Whether `acl` grants any bit of `perm` to a client with these identities. An empty ACL or a `super` identity allows
+/// everything.
 pub(crate) fn allows(acl: &[Acl], perm: i32, ids: &[Id]) -> bool {
     acl.is_empty()
         || ids.iter().any(|id| id.scheme == "super")
@@ -91,10 +92,11 @@ fn in_network(id: &str, network: &str, bits: &str) -> bool {
     bits == 0 || (id ^ network) >> (32 - bits) == 0
 }
 
-/// Validates and deduplicates an ACL, and expands `auth` to the requester's identities.
+/// Validates and deduplicates an ACL, and expands `auth` to the requester's `digest` identities.
 ///
 /// # Errors
-/// Returns `InvalidAcl` if the list is empty or has an invalid scheme or ID.
+/// Returns `InvalidAcl` if the list is empty, has an invalid scheme or ID, or uses `auth` when the requester has no `digest`
+/// identity.
 pub(crate) fn fixup_acl(acl: &[Acl], ids: &[Id]) -> Result<Vec<Acl>, ZkError> {
     let mut entries: Vec<Acl> = Vec::new();
     for entry in acl {

@@ -24,7 +24,7 @@ pub(crate) fn sha1_base64(bytes: &[u8]) -> String {
     STANDARD.encode(Sha1::digest(bytes))
 }
 
-/// The first sixteen bytes of Java's `Random` with a seed.
+/// Returns the first 16 bytes that `java.util.Random` generates from `seed`.
 pub(crate) fn java_random_bytes(seed: i64) -> [u8; 16] {
     const MULTIPLIER: u64 = 0x5_deec_e66d;
     const MASK: u64 = (1 << 48) - 1;

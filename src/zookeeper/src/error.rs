@@ -52,9 +52,9 @@ errors! {
     NewConfigNoQuorum = -13, "NewConfigNoQuorum";
     /// Another reconfiguration is in progress.
     ReconfigInProgress = -14, "ReconfigInProgress";
-    /// Any other error of an operation.
+    /// A generic API error.
     ApiError = -100, "APIError";
-    /// No such node.
+    /// The znode does not exist.
     NoNode = -101, "NoNode";
     /// The znode's ACL denies the operation.
     NoAuth = -102, "NoAuth";
@@ -64,7 +64,7 @@ errors! {
     NoChildrenForEphemerals = -108, "NoChildrenForEphemerals";
     /// The znode already exists.
     NodeExists = -110, "NodeExists";
-    /// The node has children.
+    /// The znode cannot be deleted because it has children.
     NotEmpty = -111, "Directory not empty";
     /// The session has expired.
     SessionExpired = -112, "Session expired";

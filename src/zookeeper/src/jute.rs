@@ -94,7 +94,7 @@ impl Reader {
         Reader(bytes)
     }
 
-    /// How many bytes are left.
+    /// The number of unread bytes.
     pub fn left(&self) -> usize {
         self.0.len()
     }

@@ -1,4 +1,4 @@
-//! ZooKeeper, as far as Kafka before 4.0 needs it: the client protocol, servers that replicate a tree of znodes
+//! The subset of ZooKeeper that Kafka needs before 4.0: the client protocol, servers that replicate a tree of znodes
 //! (`ServerNode`), and the client session that brokers and tools embed (`Session`).
 //!
 //! One leader orders all changes. Each change is on the disks of a majority before it is acknowledged, and all servers

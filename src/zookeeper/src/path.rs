@@ -5,16 +5,16 @@ use thiserror::Error;
 /// The reason why a path is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum PathError {
-    /// It is empty.
+    /// The path is empty.
     #[error("Path length must be > 0")]
     Empty,
-    /// It does not begin at the root.
+    /// The path does not start with a slash.
     #[error("Path must start with / character")]
     Relative,
-    /// It ends with a slash.
+    /// The path ends with a slash.
     #[error("Path must not end with / character")]
     EndsWithSlash,
-    /// It contains an invalid component or character.
+    /// The path contains an invalid component or character.
     #[error("Invalid path string \"{path}\" caused by {what} @{at}")]
     Inside {
         /// The invalid path.
@@ -99,7 +99,7 @@ mod tests {
     }
 
     #[test]
-    fn paths_have_parents() {
+    fn splits_and_joins_paths() {
         assert_eq!((parent_of("/"), parent_of("/a"), parent_of("/a/b")), (None, Some("/"), Some("/a")));
         assert_eq!((name_of("/a/b"), child_of("/", "a"), child_of("/a", "b")), ("b", "/a".into(), "/a/b".into()));
     }

@@ -31,7 +31,7 @@ struct Session {
     closing: bool,
 }
 
-/// The sessions of a cluster.
+/// Tracks the expiry time and owning server of each session.
 #[derive(Clone, Debug)]
 pub(crate) struct Sessions {
     tick_ms: u64,
@@ -103,7 +103,7 @@ impl Sessions {
         self.sessions.iter().map(|(id, session)| (*id, session.expires_at))
     }
 
-    /// The earliest expiry time.
+    /// The earliest expiry time of a session that is not closing.
     pub(crate) fn next_wakeup(&self) -> Option<Time> {
         self.sessions.values().filter(|session| !session.closing).map(|session| session.expires_at).min()
     }

@@ -5,27 +5,27 @@ use crate::jute::{Malformed, Reader, Record, Writer};
 /// The metadata of a znode.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Stat {
-    /// The transaction that created it.
+    /// The zxid of the transaction that created the znode.
     pub czxid: i64,
-    /// The transaction that last changed its data.
+    /// The zxid of the last change to the znode's data.
     pub mzxid: i64,
-    /// When it was created, in milliseconds since 1970.
+    /// The creation time, in milliseconds since 1970.
     pub ctime: i64,
-    /// When its data was last changed, in milliseconds since 1970.
+    /// The time of the last data change, in milliseconds since 1970.
     pub mtime: i64,
-    /// The number of changes to its data.
+    /// The number of changes to the znode's data.
     pub version: i32,
-    /// The number of changes to its list of children.
+    /// The number of changes to the znode's list of children.
     pub cversion: i32,
-    /// The number of changes to its ACL.
+    /// The number of changes to the znode's ACL.
     pub aversion: i32,
-    /// The owning session if it is ephemeral, otherwise 0.
+    /// The owning session's ID if the znode is ephemeral, otherwise 0.
     pub ephemeral_owner: i64,
-    /// The length of its data in bytes.
+    /// The length of the znode's data in bytes.
     pub data_length: i32,
     /// The number of children.
     pub num_children: i32,
-    /// The transaction that last changed the list of its children.
+    /// The zxid of the last change to the znode's list of children.
     pub pzxid: i64,
 }
 

@@ -23,20 +23,20 @@ pub struct Txn {
     pub change: Change,
 }
 
-/// How long a node lives.
+/// The lifetime of a znode.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NodeLifetime {
-    /// Until it is deleted.
+    /// The znode exists until it is explicitly deleted.
     Persistent,
-    /// Until the session that created it ends.
+    /// The znode is deleted when the session that created it ends.
     Ephemeral,
-    /// Until its last child is deleted.
+    /// The znode becomes eligible for deletion once its last child is deleted.
     Container,
 }
 
 /// The body of a transaction.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the fields are named for what they are")]
+#[allow(missing_docs, reason = "the field names are self-explanatory")]
 pub enum Change {
     /// Creates a znode. `parent_cversion` counts the children ever created under the parent, including this one. With
     /// `with_stat`, the response includes the stat.

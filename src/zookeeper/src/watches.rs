@@ -40,7 +40,7 @@ impl Watches {
             true => (&mut self.recursive, &mut self.persistent),
             false => (&mut self.persistent, &mut self.recursive),
         };
-        // The new watch replaces one in the other mode.
+        // A client has at most one persistent watch per path, so a recursive watch replaces a non-recursive one and vice versa.
         if let Some(clients) = other.get_mut(path) {
             clients.remove(&client);
         }
@@ -66,7 +66,7 @@ impl Watches {
         clients
     }
 
-    /// Whether a client has a watch of this kind on `path`.
+    /// Whether a client has a watch of this kind on `path`. A persistent watch matches every kind.
     pub(crate) fn has(&self, path: &str, kind: WatcherKind, client: ConnectionId) -> bool {
         let in_list = |list: &ByPath| list.get(path).is_some_and(|clients| clients.contains(&client));
         let has_persistent = in_list(&self.persistent) || in_list(&self.recursive);
@@ -77,7 +77,8 @@ impl Watches {
         }
     }
 
-    /// Removes a client's watches of this kind on `path`. Returns false if there were none.
+    /// Removes a client's watches of this kind on `path`. Only `Any` removes persistent watches. Returns false if nothing was
+    /// removed.
     pub(crate) fn remove(&mut self, path: &str, kind: WatcherKind, client: ConnectionId) -> bool {
         let [data, children, persistent, recursive] = self.lists();
         let lists = match kind {

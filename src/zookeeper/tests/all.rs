@@ -1,6 +1,6 @@
 //! Combines all suites into one test binary to save link time. Each can also run alone, for example with `--test recorded`.
 
-#![allow(clippy::duplicate_mod, reason = "each suite brings what it shares with others")]
+#![allow(clippy::duplicate_mod, reason = "several suites include the common module")]
 
 #[path = "quorum.rs"]
 mod quorum;

@@ -67,7 +67,7 @@ impl Fixture {
         self.server(id).tree().unwrap()
     }
 
-    /// A client that may talk to these servers.
+    /// Spawns a client that connects to one of `servers` and sends `requests`.
     fn client(&mut self, servers: &[u32], requests: Vec<Request>) -> Pid {
         let address = |id: &u32| (format!("zookeeper-{id}"), 2180 + *id as u16);
         let session = Session::new(servers.iter().map(address).collect(), 12_000);
@@ -95,7 +95,7 @@ fn sequential_creates(count: usize) -> Vec<Request> {
 fn a_client_of_a_follower_writes_through_the_leader() {
     let mut fixture = Fixture::new(1);
     fixture.run_until_secs(2);
-    let leader = fixture.leader().expect("they have found one");
+    let leader = fixture.leader().expect("a leader was elected");
     let follower = if leader == 1 { 2 } else { 1 };
     assert_eq!(fixture.role(follower), ServerRole::Following);
     let mut requests = vec![Request::create("/e", None, CreateMode::Ephemeral), Request::Sync { path: "/".into() }];
@@ -108,7 +108,7 @@ fn a_client_of_a_follower_writes_through_the_leader() {
     fixture.run_until_secs(40);
     assert!(
         (1..=SERVERS).all(|id| fixture.tree(id).node("/e").is_none()),
-        "the leader ends sessions of followers' clients"
+        "the leader expires sessions that are connected to a follower"
     );
 }
 
@@ -121,7 +121,7 @@ fn leader_failure_loses_no_acknowledged_writes() {
         let leader = fixture.leader().unwrap();
         fixture.kill(leader);
         fixture.run_until_secs(40);
-        let next = fixture.leader().expect("the other two go on");
+        let next = fixture.leader().expect("the remaining servers elect a leader");
         assert_ne!(next, leader);
         let pid = fixture.start(leader);
         fixture.servers[leader as usize - 1] = pid;
@@ -149,7 +149,7 @@ fn a_minority_does_not_serve_clients() {
 }
 
 #[test]
-fn a_lagging_follower_receives_a_snapshot() {
+fn a_follower_behind_the_retained_history_catches_up() {
     let mut fixture = Fixture::new(1);
     fixture.run_until_secs(2);
     let lagging = (1..=SERVERS).find(|id| Some(*id) != fixture.leader()).unwrap();

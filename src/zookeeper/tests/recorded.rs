@@ -1,5 +1,5 @@
-//! Replays requests recorded from real ZooKeeper servers and compares the responses byte for byte. `tests/zookeeper/README.md`
-//! explains how to record them.
+//! Replays requests recorded from real ZooKeeper servers and compares the response bytes, ignoring timestamps, the order of
+//! children and documented differences. `tests/zookeeper/README.md` explains how to record them.
 
 use bytes::Bytes;
 use ottla_world::{ConnectionId, Input, Process, SpawnSpec, Stdio, Time, World, WorldConfig};
@@ -152,13 +152,13 @@ fn differences(release: Release, recording: &str) -> String {
 }
 
 #[test]
-fn a_server_of_kafka_2_8_answers_as_recorded() {
+fn responses_match_the_zookeeper_3_5_recording() {
     let found = differences(Release::V3_5, include_str!("../../../tests/zookeeper/client-3.5.txt"));
     assert!(found.is_empty(), "\n{found}");
 }
 
 #[test]
-fn a_server_of_kafka_3_9_answers_as_recorded() {
+fn responses_match_the_zookeeper_3_8_recording() {
     let found = differences(Release::V3_8, include_str!("../../../tests/zookeeper/client-3.8.txt"));
     assert!(found.is_empty(), "\n{found}");
 }

@@ -52,7 +52,7 @@ fn session_expiry_deletes_ephemerals_and_fires_watches() {
     assert!(fixture.has("/controller"), "pings keep the session alive");
     fixture.world.cause(&Fault::Signal { pid: owner, signal: Signal::Kill });
     fixture.run_until_secs(35);
-    assert!(fixture.has("/controller"), "its session outlives it");
+    assert!(fixture.has("/controller"), "the session has not expired yet");
     fixture.run_until_secs(45);
     assert!(!fixture.has("/controller"));
     let received = fixture.received(watcher);
@@ -80,7 +80,7 @@ fn a_session_reconnects_and_restores_its_watches() {
     let host = fixture.hosts[0];
     fixture.server = spawn(&mut fixture.world, host, ServerNode::new(ServerConfig::new(1, 2181, "data")));
     fixture.run_until_secs(20);
-    assert!(fixture.has("/a") && fixture.has("/b"), "the log has them, and the session goes on");
+    assert!(fixture.has("/a") && fixture.has("/b"), "the znodes and session survive the restart");
     fixture.client(vec![Request::set("/a", "x", -1)]);
     fixture.run_until_secs(25);
     let received = fixture.received(client);

@@ -10,7 +10,7 @@ const DEFAULT_PORT: u16 = 2181;
 /// A parsed `host:port,host:port/chroot`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ConnectString {
-    /// The servers.
+    /// The host and port of each server.
     pub servers: Vec<(String, u16)>,
     /// The chroot path, if any.
     pub chroot: Option<String>,

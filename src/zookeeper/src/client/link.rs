@@ -4,7 +4,7 @@
 
 use ottla_world::{ConnectionId, Context, Time};
 
-/// How long to wait once all servers were tried.
+/// The extra backoff after each full round of failed servers.
 const ROUND_BACKOFF_MS: u64 = 1000;
 /// The maximum random delay before reconnecting, so that the clients of a failed server do not all reconnect at once.
 const MAX_JITTER_MS: u64 = 1000;
@@ -53,12 +53,12 @@ impl Link {
         self.connection_id() == Some(connection)
     }
 
-    /// When the next attempt is due.
+    /// The time of the next connection attempt, or `Time::MAX` while a connection is open or opening.
     pub(super) fn retry_at(&self) -> Time {
         if let State::Idle { at } = self.state { at } else { Time::MAX }
     }
 
-    /// Connects to the next server if an attempt is due. Returns whether it did.
+    /// Starts connecting to the next server if an attempt is due. Returns true if an attempt was started.
     pub(super) fn connect_if_due(&mut self, cx: &mut Context<'_>) -> bool {
         if self.retry_at() > cx.now() || self.servers.is_empty() {
             return false;

@@ -1,8 +1,8 @@
 //! The client session that brokers and tools embed (`ClientCnxn`). It connects to a server, sends pings, keeps requests in
 //! order and restores its watches after reconnecting.
 //!
-//! Every request completes exactly once. When a connection drops, in-flight requests fail with `ConnectionLoss`, because they
-//! may have been applied. Unsent requests wait for the next connection.
+//! When a connection drops, in-flight requests fail with `ConnectionLoss` and are not retried, because they may have been
+//! applied. Unsent requests wait for the next connection, unless the session was built with [`Session::impatient`].
 
 mod address;
 mod link;
@@ -78,7 +78,7 @@ pub struct Session {
     pending_auth: VecDeque<Option<RequestId>>,
 }
 
-/// How a session has ended, or is about to.
+/// The state of a session that is closing or has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum CloseState {
     /// The session closes after its pending requests.
@@ -114,7 +114,7 @@ impl Session {
         Session { chroot: Chroot::new(connect.chroot), ..Session::new(connect.servers, timeout_ms) }
     }
 
-    /// Makes queued requests fail when a connection attempt fails, as in ZooKeeper's Java client.
+    /// Makes queued requests fail when a connection or connection attempt fails, as in ZooKeeper's Java client.
     #[must_use]
     pub fn impatient(self) -> Session {
         Session { fails_fast: true, ..self }
@@ -125,7 +125,7 @@ impl Session {
         self.id
     }
 
-    /// The negotiated session timeout in milliseconds.
+    /// The negotiated session timeout in milliseconds, or the requested timeout before the first handshake.
     pub fn timeout_ms(&self) -> u32 {
         self.timers.session_ms as u32
     }
@@ -140,7 +140,7 @@ impl Session {
         matches!(self.close_state, Some(CloseState::Closed | CloseState::Expired))
     }
 
-    /// Queues a request to be sent once connected. Responses arrive in request order.
+    /// Queues a request to be sent once connected. Responses arrive in request order, except for Auth responses.
     pub fn send(&mut self, mut request: Request) -> RequestId {
         let id = RequestId(self.next_id);
         self.next_id += 1;
@@ -229,7 +229,7 @@ impl Session {
         cx.send(connection, Writer::record(&request));
     }
 
-    /// Fails the in-flight requests and schedules a reconnect.
+    /// Fails the in-flight requests and schedules a reconnect. If CloseSession was in flight, the session is closed instead.
     fn handle_disconnect(&mut self, cx: &mut Context<'_>, events: &mut Vec<SessionEvent>) {
         let was_open = self.link.handle_disconnect(cx);
         let lost = std::mem::take(&mut self.in_flight);

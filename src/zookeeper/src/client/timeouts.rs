@@ -15,7 +15,7 @@ pub(super) struct Timeouts {
     /// The negotiated session timeout.
     pub(super) session_ms: u64,
     servers: u64,
-    /// The times of the last send and receive. A connection attempt also resets the receive time.
+    /// The time of the last send, from which the next ping is scheduled.
     pub(super) last_sent: Time,
     pub(super) last_received: Time,
 }

@@ -5,7 +5,7 @@ use crate::jute::{Reader, Record, Writer};
 use crate::txn::Txn;
 use bytes::Bytes;
 
-/// `ZKLG`.
+/// The magic number of a transaction log file: `ZKLG` in ASCII.
 const MAGIC: i32 = 0x5a4b_4c47;
 const VERSION: i32 = 2;
 const HEADER_BYTES: usize = 16;

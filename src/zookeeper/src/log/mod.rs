@@ -21,11 +21,11 @@ const RETAINED_SNAPSHOTS: usize = 3;
 pub(crate) enum Epoch {
     /// The latest epoch that a leader proposed (`acceptedEpoch`).
     Accepted,
-    /// The latest epoch with whose leader the server synchronized (`currentEpoch`).
+    /// The latest epoch in which the server synchronized with the leader, or was the leader (`currentEpoch`).
     Current,
 }
 
-/// A server's files.
+/// A server's transaction logs, snapshots and epoch files.
 #[derive(Clone, Debug)]
 pub(crate) struct Storage {
     dir: String,
@@ -38,7 +38,8 @@ pub(crate) struct Storage {
 }
 
 impl Storage {
-    /// Creates the storage for `data_dir`. `snap_count` sets the approximate snapshot interval in transactions (`snapCount`).
+    /// Creates the storage for `data_dir`. A snapshot is due after roughly `snap_count / 2` to `snap_count` transactions
+    /// (`snapCount`).
     pub(crate) fn new(data_dir: &str, snap_count: u64, rng: &mut Rng) -> Storage {
         let mut storage =
             Storage { dir: format!("{data_dir}/version-2"), file: None, count: 0, snapshot_threshold: 0, snap_count };
@@ -46,7 +47,7 @@ impl Storage {
         storage
     }
 
-    /// Picks a random threshold, so that servers do not all take snapshots at the same time.
+    /// Resets the transaction count and picks a random threshold, so that servers do not all take snapshots at the same time.
     pub(crate) fn reset_snapshot_threshold(&mut self, rng: &mut Rng) {
         self.count = 0;
         self.snapshot_threshold = self.snap_count / 2 + rng.below(self.snap_count / 2 + 1);
@@ -108,7 +109,7 @@ impl Storage {
         self.count > self.snapshot_threshold
     }
 
-    /// Writes a snapshot of the committed state and rolls the log.
+    /// Writes a snapshot of `tree`, rolls the log and purges old files.
     pub(crate) fn snapshot(&mut self, disk: &mut Disk, tree: &Tree) -> Result<(), DiskError> {
         disk.replace(&format!("{}/snapshot.{:x}", self.dir, tree.zxid()), &snapshot::write(tree))?;
         if let Some(path) = self.file.take() {
@@ -130,7 +131,7 @@ impl Storage {
         }
     }
 
-    /// Discards the transactions after `zxid`, which the leader lacks. Returns false if a snapshot already includes any.
+    /// Discards the transactions after `zxid`. Returns false, and discards nothing, if a snapshot already includes any of them.
     pub(crate) fn truncate(&mut self, disk: &mut Disk, zxid: i64) -> Result<bool, DiskError> {
         self.file = None;
         if self.files(disk, "snapshot.").iter().any(|(last, _)| *last > zxid) {
@@ -148,7 +149,8 @@ impl Storage {
         Ok(true)
     }
 
-    /// Replaces all files with a snapshot. That is written first, so that the disk has the committed transactions at every moment.
+    /// Replaces all logs and snapshots with a snapshot of `tree`. The new snapshot is written first, so that a failure cannot
+    /// lose committed transactions.
     pub(crate) fn replace_all(&mut self, disk: &mut Disk, tree: &Tree) -> Result<(), DiskError> {
         let new = format!("{}/snapshot.{:x}", self.dir, tree.zxid());
         disk.replace(&new, &snapshot::write(tree))?;

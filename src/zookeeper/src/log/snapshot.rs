@@ -9,10 +9,10 @@ use bytes::Bytes;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// `ZKSN`.
+/// The magic number of a snapshot file: `ZKSN` in ASCII.
 const MAGIC: i32 = 0x5a4b_534e;
 const VERSION: i32 = 2;
-/// The reference that denotes `OPEN_ACL_UNSAFE`.
+/// The ACL reference that denotes `OPEN_ACL_UNSAFE`.
 const OPEN: i64 = -1;
 
 /// Serializes a tree.

@@ -61,7 +61,7 @@ fn old_files_are_removed_only_after_the_leaders_snapshot_is_written() {
 }
 
 #[test]
-fn files_of_real_servers_are_read() {
+fn recovers_from_real_zookeeper_files() {
     let log_3_5: &[u8] = include_bytes!("../../../../tests/zookeeper/files-3.5/log.1");
     let log_3_8: &[u8] = include_bytes!("../../../../tests/zookeeper/files-3.8/log.1");
     let first_3_5: &[u8] = include_bytes!("../../../../tests/zookeeper/files-3.5/snapshot.0");

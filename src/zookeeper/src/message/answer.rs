@@ -9,7 +9,7 @@ use bytes::Bytes;
 
 /// A successful response.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the fields are named for what they are")]
+#[allow(missing_docs, reason = "the field names are self-explanatory")]
 pub enum Answer {
     /// The created path, including any sequence suffix.
     Created {

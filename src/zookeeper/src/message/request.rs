@@ -8,7 +8,7 @@ use bytes::Bytes;
 
 /// A request.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the fields are named for what they are")]
+#[allow(missing_docs, reason = "the field names are self-explanatory")]
 pub enum Request {
     /// Creates a znode. With `with_stat`, the response includes its stat.
     Create {

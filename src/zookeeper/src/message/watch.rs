@@ -2,7 +2,7 @@
 
 use crate::jute::{Malformed, Reader, Record, Writer};
 
-/// What happened to a node (`Watcher.Event.EventType`).
+/// The type of change that triggered a watch (`Watcher.Event.EventType`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum EventKind {
     /// The znode was created.

@@ -7,7 +7,7 @@ use crate::jute::{Malformed, Reader, Record, Writer};
 use ottla_world::Time;
 use std::collections::BTreeMap;
 
-/// How long to wait for a better vote after reaching a majority, in milliseconds.
+/// The time to wait for a better vote after reaching a majority, in milliseconds.
 const FINALIZE_WAIT_MS: u64 = 200;
 /// The upper limit of the exponential backoff between notifications.
 const MAX_NOTIFICATION_INTERVAL_MS: u64 = 60_000;
@@ -105,7 +105,7 @@ impl Election {
     }
 
     /// Returns whether the vote must be broadcast again, and if so advances the backoff.
-    pub(crate) fn is_notification_due(&mut self, now: Time) -> bool {
+    pub(crate) fn poll_notification_timer(&mut self, now: Time) -> bool {
         let is_due = self.notify_at <= now;
         if is_due {
             self.notify_at = now.plus_millis(self.backoff_ms);
@@ -169,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn the_longest_log_wins() {
+    fn the_highest_zxid_wins() {
         let mut servers = elections();
         for _ in 0..3 {
             let sent: Vec<Notification> = servers.iter().map(Election::notification).collect();

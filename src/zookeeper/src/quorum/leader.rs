@@ -25,7 +25,7 @@ pub(crate) enum Stage {
     Synced,
 }
 
-/// A follower.
+/// The leader's state for one follower.
 #[derive(Clone, Debug)]
 pub(crate) struct Learner {
     pub(crate) id: u32,

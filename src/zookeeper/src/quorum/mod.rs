@@ -1,6 +1,6 @@
 //! Leader election and replication between the servers of an ensemble (`server.quorum`).
 //!
-//! Each epoch has one leader, and each transaction belongs to one epoch. A server that has a transaction also has all
+//! Each epoch has at most one leader, and each transaction belongs to one epoch. A server that has a transaction also has all
 //! transactions that preceded it on that leader.
 
 mod election;

@@ -9,7 +9,7 @@ use bytes::Bytes;
 
 /// A message between a leader and a follower.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the fields are named for what they are")]
+#[allow(missing_docs, reason = "the field names are self-explanatory")]
 pub(crate) enum Packet {
     /// A follower's first packet, with its server ID and accepted epoch.
     FollowerInfo {

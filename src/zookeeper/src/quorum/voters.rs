@@ -21,7 +21,7 @@ struct Voter {
     pending: Option<Bytes>,
 }
 
-/// The other servers.
+/// The election connections to the other servers, by server ID.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Voters(BTreeMap<u32, Voter>);
 

@@ -1,6 +1,6 @@
 //! The server's state for a client connection: its session, identities and pending requests.
 //!
-//! Responses are sent in request order, so a client reads its own writes.
+//! Queued requests are answered in order, so a client reads its own writes.
 
 use crate::ZkError;
 use crate::acl::Id;
@@ -31,7 +31,7 @@ pub(super) struct PendingRequest {
     pub(super) at: Time,
 }
 
-/// A client.
+/// The state of one client connection.
 #[derive(Clone, Debug)]
 pub(super) struct Client {
     pub(super) stage: Stage,

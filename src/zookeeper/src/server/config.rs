@@ -95,7 +95,7 @@ impl ServerConfig {
         i32::try_from(u64::try_from(requested).unwrap_or(0).max(min).min(max)).unwrap_or(i32::MAX)
     }
 
-    /// The shortest and the longest session timeout that it grants.
+    /// The minimum and maximum session timeouts that the server grants, in milliseconds.
     pub fn session_timeout_bounds_ms(&self) -> (u64, u64) {
         let ticks = |count: u64| self.tick_ms.saturating_mul(count);
         (self.min_session_timeout_ms.unwrap_or(ticks(2)), self.max_session_timeout_ms.unwrap_or(ticks(20)))

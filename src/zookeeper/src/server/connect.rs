@@ -21,7 +21,7 @@ impl Running {
         if !self.role.is_serving() || request.last_zxid > self.tree.zxid() {
             return self.close_client(cx, Some(connection));
         }
-        let old_connection = self.client_of(request.session).filter(|_| request.session != 0);
+        let old_connection = self.session_connection(request.session).filter(|_| request.session != 0);
         self.close_client(cx, old_connection);
         let timeout_ms = self.config.timeout_ms(request.timeout_ms);
         let Some(client) = self.clients.get_mut(&connection) else { return };
@@ -44,7 +44,8 @@ impl Running {
         }
     }
 
-    /// Checks whether a session is still valid. A follower asks the leader.
+    /// Revalidates a reconnecting client's session. A valid session is moved to this server and its timeout is restarted. A
+    /// follower forwards the check to the leader.
     fn revalidate(&mut self, cx: &mut Context<'_>, connection: ConnectionId, session: i64) {
         if let Role::Following(follower) = &self.role {
             return follower.send_message(cx, &Packet::Revalidate { session, is_valid: false });

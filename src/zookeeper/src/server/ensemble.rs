@@ -18,7 +18,8 @@ impl Running {
         self.start_election(cx);
     }
 
-    /// Disconnects all clients and starts an election. Logged transactions remain unless the next leader truncates them.
+    /// Disconnects all clients, applies the outstanding transactions to the tree and starts an election. The next leader may
+    /// still truncate those transactions.
     pub(super) fn start_election(&mut self, cx: &mut Context<'_>) {
         let clients: Vec<ConnectionId> = self.clients.keys().copied().collect();
         clients.into_iter().for_each(|client| self.close_client(cx, Some(client)));
@@ -150,7 +151,7 @@ impl Running {
         match &mut self.role {
             Role::Standalone(_) => {}
             Role::Looking(election) => {
-                if election.is_notification_due(now) {
+                if election.poll_notification_timer(now) {
                     let own_vote = election.notification();
                     self.voters.broadcast(cx, &own_vote);
                 }

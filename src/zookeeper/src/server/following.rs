@@ -41,7 +41,9 @@ impl Running {
                 follower.send_message(cx, &Packet::Ping(touched));
             }
             Packet::Revalidate { session, is_valid } => {
-                self.client_of(session).into_iter().for_each(|client| self.finish_session_init(cx, client, is_valid));
+                self.session_connection(session)
+                    .into_iter()
+                    .for_each(|client| self.finish_session_init(cx, client, is_valid));
             }
             Packet::Sync { session, cxid } => self.complete_sync(cx, session, cxid),
             _ => {}
@@ -52,7 +54,8 @@ impl Running {
     fn truncate(&mut self, cx: &mut Context<'_>, zxid: i64) {
         match self.storage.truncate(cx.disk(), zxid) {
             Ok(true) => {}
-            // A snapshot already includes them. Delete everything, so that the leader does a full sync.
+            // A snapshot already includes later transactions. Delete all logs and snapshots, so that the leader does a full
+            // sync.
             Ok(false) => self.storage.clear(cx.disk()),
             // `ServerNode` detects the disk error and exits.
             Err(_) => return,
@@ -76,9 +79,9 @@ impl Running {
         self.tree = tree;
     }
 
-    /// Completes a client's Sync request when the leader echoes it.
+    /// Completes a client's Sync request when the leader echoes it, if the request is at the front of the client's queue.
     fn complete_sync(&mut self, cx: &mut Context<'_>, session: i64, cxid: i32) {
-        let Some(connection) = self.client_of(session) else { return };
+        let Some(connection) = self.session_connection(session) else { return };
         let Some(client) = self.clients.get_mut(&connection) else { return };
         let Some(pending) = client.queue.pop_front_if(|pending| pending.is_blocked && pending.xid == cxid) else {
             return;

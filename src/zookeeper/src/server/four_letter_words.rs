@@ -110,7 +110,7 @@ impl Running {
         text
     }
 
-    /// ZooKeeper counts the root twice, as `/` and as the empty path.
+    /// The znode count to report. ZooKeeper counts the root twice, as `/` and as the empty path.
     fn node_count(&self) -> usize {
         self.tree.nodes().len() + 1
     }
@@ -167,7 +167,7 @@ impl Running {
         text
     }
 
-    /// The watch reports `wchs`, `wchc` and `wchp`.
+    /// Builds the output of `wchs`, `wchc` or `wchp`.
     fn watch_report(&self, word: &str) -> String {
         let by_path = self.watches.by_path();
         let session = |client: &ConnectionId| format!("{:#x}", self.clients.get(client).map_or(0, |c| c.session));

@@ -32,7 +32,7 @@ impl Running {
         self.tick(cx);
     }
 
-    /// Chooses an epoch greater than any accepted by a majority, and proposes it to the followers.
+    /// Once a majority has reported its accepted epochs, chooses a higher epoch and proposes it to the followers.
     fn propose_epoch(&mut self, cx: &mut Context<'_>) {
         let Role::Leading(leader) = &mut self.role else { return };
         if leader.epoch == 0 && leader.has_majority(|learner| learner.stage > Stage::Initial) {
@@ -102,7 +102,8 @@ impl Running {
         }
     }
 
-    /// Pings the followers, and starts an election if the leader has no quorum.
+    /// Pings the followers every half tick. Starts an election if the leader has lost its quorum, or has not reached one within
+    /// `initLimit`.
     fn tick(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
         let Role::Leading(leader) = &mut self.role else { return };

@@ -35,7 +35,7 @@ pub struct ServerNode {
 }
 
 impl ServerNode {
-    /// A server that has not started yet.
+    /// Creates a server that has not started yet.
     pub fn new(config: ServerConfig) -> ServerNode {
         ServerNode { config, running: None }
     }

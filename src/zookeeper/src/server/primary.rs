@@ -97,7 +97,7 @@ impl Primary {
     }
 }
 
-/// ZooKeeper 3.5 returns no stat for a create inside a multi.
+/// Makes a create request return no stat, as ZooKeeper 3.5 does inside a multi.
 fn omit_stat(part: &mut Request) {
     if let Request::Create { with_stat, .. } = part {
         *with_stat = false;

@@ -35,7 +35,7 @@ impl Role {
         }
     }
 
-    /// Whether it serves clients.
+    /// Whether the server accepts client sessions.
     pub(super) fn is_serving(&self) -> bool {
         match self {
             Role::Standalone(_) => true,

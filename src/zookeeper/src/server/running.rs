@@ -27,7 +27,8 @@ const CONTAINER_CHECK_INTERVAL_MS: u64 = 60_000;
 pub(super) struct Running {
     pub(super) config: ServerConfig,
     pub(super) storage: Storage,
-    /// The committed state.
+    /// The data tree. It holds committed state while the server is serving, but may include uncommitted transactions during an
+    /// election or synchronization.
     pub(super) tree: Tree,
     /// The last applied zxid. The tree's own zxid is higher at the start of a new epoch.
     pub(super) applied: i64,
@@ -137,7 +138,8 @@ impl Running {
         self.flush(cx);
     }
 
-    /// Closes expired sessions and deletes empty container znodes.
+    /// Submits CloseSession requests for expired sessions and, periodically, DeleteContainer requests for empty container
+    /// znodes.
     fn expire(&mut self, cx: &mut Context<'_>) {
         let now = cx.now();
         let Some(primary) = self.role.primary_mut() else { return };
@@ -227,7 +229,7 @@ impl Running {
                 self.send(cx, client, event_frame(event));
             }
         }
-        let client = self.client_of(txn.session);
+        let client = self.session_connection(txn.session);
         if let Change::CreateSession { .. } = &txn.change {
             client.into_iter().for_each(|client| self.finish_session_init(cx, client, true));
         } else if let Some(client) = client {
@@ -247,7 +249,7 @@ impl Running {
     }
 
     /// The connection of a session.
-    pub(super) fn client_of(&self, session: i64) -> Option<ConnectionId> {
+    pub(super) fn session_connection(&self, session: i64) -> Option<ConnectionId> {
         let is_match = |client: &Client| client.session == session && client.stage != Stage::Initial;
         self.clients.iter().find(|(_, client)| is_match(client)).map(|(connection, _)| *connection)
     }

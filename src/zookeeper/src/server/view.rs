@@ -46,11 +46,11 @@ pub struct ServerView {
     pub id: u32,
     /// The server's role.
     pub role: ServerRole,
-    /// The last transaction it has applied.
+    /// The zxid of the server's data tree.
     pub zxid: i64,
     /// The number of znodes.
     pub nodes: usize,
-    /// The sessions of its clients.
+    /// The sessions of the clients that are connected to this server.
     pub sessions: Vec<SessionView>,
     /// All sessions, each with the milliseconds until it expires if this server tracks expiry.
     pub known_sessions: Vec<(i64, Option<u64>)>,

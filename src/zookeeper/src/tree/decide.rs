@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 /// The client that sent a request.
 #[derive(Clone, Copy, Debug)]
 pub struct Requester<'a> {
-    /// The session.
+    /// The session ID.
     pub session: i64,
     /// The client's authenticated identities.
     pub ids: &'a [Id],

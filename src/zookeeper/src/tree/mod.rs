@@ -1,7 +1,7 @@
 //! The tree of znodes and the open sessions (`DataTree`).
 //!
-//! Every znode except the root has a parent, and the child and ephemeral indexes always match the znodes. Only transactions
-//! change the tree (`apply`), so servers that apply the same transactions have the same tree.
+//! Every znode except the root has a parent, and the child and ephemeral indexes match the znodes. Applying a transaction is
+//! deterministic, so servers that apply the same transactions have the same tree.
 
 mod apply;
 mod decide;
@@ -54,7 +54,7 @@ impl Node {
         }
     }
 
-    /// The names of its children, in order.
+    /// The names of the znode's children, in sorted order.
     pub fn children(&self) -> impl ExactSizeIterator<Item = &str> {
         self.children.iter().map(AsRef::as_ref)
     }
@@ -96,7 +96,7 @@ impl Tree {
         Tree { nodes: BTreeMap::new(), ephemerals: BTreeMap::new(), sessions: BTreeMap::new(), zxid: 0 }
     }
 
-    /// The last applied zxid.
+    /// The last applied zxid, or the epoch's starting zxid if the current epoch has no applied transactions yet.
     pub fn zxid(&self) -> i64 {
         self.zxid
     }
@@ -110,7 +110,7 @@ impl Tree {
         self.nodes.get(path).map(AsRef::as_ref)
     }
 
-    /// All nodes in the order of their paths.
+    /// All znodes, sorted by path.
     pub fn nodes(&self) -> impl ExactSizeIterator<Item = (&str, &Node)> {
         self.nodes.iter().map(|(path, node)| (path.as_ref(), node.as_ref()))
     }

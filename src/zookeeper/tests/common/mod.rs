@@ -46,7 +46,7 @@ impl Process for Client {
     }
 }
 
-/// Starts a program.
+/// Spawns a process on `host`.
 pub fn spawn(world: &mut World, host: HostId, process: impl Process + 'static) -> Pid {
     let process = Box::new(process);
     world.spawn(SpawnSpec { process, host, stdio: Stdio::null(), command: "x".into(), reads_stdin: false, delay_us: 0 })
