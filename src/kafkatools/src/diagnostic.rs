@@ -5,7 +5,7 @@ use ottla_wire::ErrorCode;
 use ottla_world::Fd;
 use std::{fmt, iter, ops::Range};
 
-/// What went wrong, as far as the program knows.
+/// The cause of a warning or error, as far as the program can tell.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cause {
     /// The Kafka error codes that a client's log line reports.
@@ -26,7 +26,8 @@ impl Cause {
         }
     }
 
-    /// The clients report a code as `Error: CODE` or `{topic=CODE}`. Their prefix holds ids that the user chose, so it is skipped.
+    /// Extracts the error codes from a client's log line, where they appear as `Error: CODE` or `{topic=CODE}`. The line's
+    /// prefix is skipped because it contains user-chosen IDs.
     pub(crate) fn from_log_line(line: &LogLine) -> Cause {
         let prefixed = line.text.strip_prefix('[').and_then(|rest| rest.split_once("] "));
         let message = prefixed.map_or(line.text.as_str(), |(_, message)| message);
@@ -37,7 +38,8 @@ impl Cause {
     }
 }
 
-/// Java's clients use one class for many timeouts and one for all invalid configurations; only the message tells them apart.
+/// Returns the client setting that caused `error`, if known. Java's clients use one exception class for many timeouts and one
+/// for invalid configurations, so the message has to be checked too.
 fn responsible_setting(error: &JavaError) -> Option<&'static str> {
     let message = error.text();
     match error.simple_name() {
@@ -52,15 +54,15 @@ fn responsible_setting(error: &JavaError) -> Option<&'static str> {
 /// One warning or error in a program's output.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Diagnostic {
-    /// The stream that it is printed on.
+    /// The stream that the message is printed on.
     pub fd: Fd,
-    /// Its bytes within the program's next write to that stream.
+    /// The byte range of the message within the program's next write to that stream.
     pub range: Range<usize>,
-    /// Its first line.
+    /// The first line of the message.
     pub line: String,
     /// The level of a log line; `None` for a stack trace or a plain error message.
     pub level: Option<Level>,
-    /// What went wrong.
+    /// The cause of the warning or error.
     pub cause: Cause,
 }
 
@@ -72,7 +74,7 @@ impl Diagnostic {
     }
 }
 
-/// The note that a program emits directly before a write that contains warnings or errors, in their order. Notes are not
+/// The warnings and errors in a write, in output order. A program emits them as a note directly before the write. Notes are not
 /// part of a run's state hash.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Diagnostics(pub Vec<Diagnostic>);

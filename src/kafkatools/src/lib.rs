@@ -1,6 +1,7 @@
 //! Kafka's command-line tools, their manual pages and the sample applications, as simulated processes.
 //!
-//! They reach a cluster only through Kafka's protocol.
+//! They communicate with a cluster through Kafka's protocol. `kafka-jmx.sh` queries the lab instead, and some tools, such as
+//! those with `--zookeeper`, access ZooKeeper or files directly.
 
 mod apps;
 mod compat;
@@ -57,7 +58,7 @@ pub fn flags(name: &str, command: Option<&str>) -> Vec<String> {
     options.iter().flat_map(|option| option.flags()).collect()
 }
 
-/// The Kafka clients inside a process, or `None` if it is not a program of this crate.
+/// Returns the Kafka clients inside a process, or `None` if the process is not a `JavaProcess`.
 pub fn clients_of(world: &World, pid: Pid) -> Option<Clients<'_>> {
     world.process(pid).map(JavaProcess::clients)
 }

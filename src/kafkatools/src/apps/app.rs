@@ -20,7 +20,7 @@ pub trait App: Clone + Debug + 'static {
     /// # Errors
     /// A message that explains why the options are invalid.
     fn start(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<Self, String>;
-    /// Takes one input; the first one is [`Input::Start`].
+    /// Handles one input. The first input is [`Input::Start`].
     fn input(&mut self, tool: &mut Tool<'_, '_>, input: &Input);
     /// The next wakeup time.
     fn next_wakeup(&self) -> Option<Time>;
@@ -33,11 +33,11 @@ pub trait App: Clone + Debug + 'static {
 /// An application's name, description and options.
 #[derive(Debug)]
 pub struct AppInfo {
-    /// The command.
+    /// The command name.
     pub name: &'static str,
-    /// What it does, in a few sentences.
+    /// A short description for `--help`.
     pub description: &'static str,
-    /// Its options.
+    /// The accepted options.
     pub options: &'static [OptionSpec],
     /// The accepted positional arguments.
     pub operands: &'static [&'static str],
@@ -128,10 +128,10 @@ pub fn number(parsed: &Parsed, name: &str, default: u64) -> Result<u64, String> 
     text.parse().map_err(|_| msg!(app_not_a_number, name, text))
 }
 
-/// The text of an option, or its default.
+/// Returns an option's value or its default, or an empty string if it has neither.
 ///
 /// # Errors
-/// It is given more than once.
+/// The option is given more than once.
 pub fn text(parsed: &Parsed, name: &str) -> Result<String, String> {
     parsed.value(name).map(|text| text.unwrap_or_default().to_owned()).map_err(|error| describe_error(&error))
 }
@@ -139,7 +139,7 @@ pub fn text(parsed: &Parsed, name: &str) -> Result<String, String> {
 /// Looks up an option's value in `choices`.
 ///
 /// # Errors
-/// The value is not among the choices.
+/// The option is repeated, or its value is not among the choices.
 pub fn choice<T: Copy>(parsed: &Parsed, name: &str, choices: &[(&str, T)]) -> Result<T, String> {
     let given = text(parsed, name)?;
     let names: Vec<&str> = choices.iter().map(|(word, _)| *word).collect();

@@ -7,20 +7,20 @@ use crate::{
 };
 use std::ops::RangeInclusive;
 
-/// Where a program can crash.
+/// A point in the processing loop at which a program can crash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CrashPoint {
     /// The record has been polled but not processed.
     BeforeProcessing,
     /// The record has been processed.
     AfterProcessing,
-    /// Its offset is about to be committed.
+    /// The record's offset is about to be committed.
     BeforeCommit,
-    /// Its offset is committed.
+    /// The record's offset has been committed.
     AfterCommit,
 }
 
-/// The points by their names.
+/// The crash points and their command-line names.
 pub const POINTS: [(&str, CrashPoint); 4] = [
     ("before-processing", CrashPoint::BeforeProcessing),
     ("after-processing", CrashPoint::AfterProcessing),
@@ -31,7 +31,7 @@ pub const POINTS: [(&str, CrashPoint); 4] = [
 /// `--crash-at`.
 pub const CRASH_AT: OptionSpec = required_arg("crash-at", Kind::String, "POINT[:N]", msg!(app_crash_at));
 
-/// A crash that was asked for.
+/// A crash requested with `--crash-at`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Crash {
     point: CrashPoint,
@@ -43,7 +43,7 @@ impl Crash {
     /// Reads `--crash-at`.
     ///
     /// # Errors
-    /// The point is unknown or the record number is invalid.
+    /// The option is repeated, the point is unknown, or the record number is invalid.
     pub fn read(parsed: &Parsed) -> Result<Option<Crash>, String> {
         let text = crate::apps::app::text(parsed, "crash-at")?;
         if text.is_empty() {
@@ -61,7 +61,7 @@ impl Crash {
         }
     }
 
-    /// Whether it is at one of these points.
+    /// Whether the crash is at one of `points`.
     pub fn is_at(self, points: &[CrashPoint]) -> bool {
         points.contains(&self.point)
     }

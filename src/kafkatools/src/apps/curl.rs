@@ -36,7 +36,7 @@ struct Options {
     help: bool,
 }
 
-/// The process of `curl`.
+/// The `curl` process.
 #[derive(Clone, Debug)]
 struct Curl {
     invocation: Invocation,
@@ -47,7 +47,7 @@ struct Curl {
     stdin: Option<Vec<u8>>,
 }
 
-/// The process of `curl`, and whether it reads its standard input.
+/// Creates the `curl` process. Also returns whether the process reads standard input.
 pub fn boxed(invocation: &Invocation) -> (Box<dyn Process>, bool) {
     let reads_stdin = invocation.args.iter().any(|arg| arg.ends_with("@-"));
     let curl = Curl {
@@ -61,7 +61,7 @@ pub fn boxed(invocation: &Invocation) -> (Box<dyn Process>, bool) {
 }
 
 impl Options {
-    /// Reads a command line.
+    /// Parses the command line.
     ///
     /// # Errors
     /// curl's exit code and error message.
@@ -126,7 +126,7 @@ impl Options {
     }
 }
 
-/// Host, port and target of a URL.
+/// Splits a URL into its address and request target.
 fn url(text: &str) -> Result<(Address, String), (u8, String)> {
     let rest = match text.split_once("://") {
         Some(("http", rest)) => rest,
@@ -283,7 +283,7 @@ mod tests {
     }
 
     #[test]
-    fn command_lines() {
+    fn parses_options() {
         let options = parse("-sXPUT localhost:9200/a -H Accept:text -d x --data-binary @f").unwrap();
         assert!(
             options.silent
@@ -296,7 +296,7 @@ mod tests {
     }
 
     #[test]
-    fn urls() {
+    fn parses_urls() {
         let shown = |text| url(text).map(|(address, target)| format!("{address} {target}")).map_err(|(code, _)| code);
         assert_eq!(
             shown("http://localhost:9200/posts/_search?q=a b"),

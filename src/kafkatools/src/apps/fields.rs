@@ -22,7 +22,7 @@ mod tests {
     use super::field;
 
     #[test]
-    fn both_forms() {
+    fn extracts_fields_from_json_and_pairs() {
         let extract = |value: &str, name| field(value.as_bytes(), name);
         assert_eq!(extract("order=3 customer=ada amount=20", "amount"), Some("20".into()));
         assert_eq!(extract(r#"{"id":7,"lang":"en","gone":null}"#, "id"), Some("7".into()));

@@ -37,10 +37,10 @@ const fn info(name: &'static str, summary: &'static str) -> CommandInfo {
     CommandInfo { name, summary, kind: CommandKind::App }
 }
 
-/// The services that a lab can start by itself, as their command lines.
+/// The command lines of the services that a lab can start automatically.
 pub const SERVICES: &[&str] = &["ledger serve", "search-index"];
 
-/// The applications, by name.
+/// The sample applications, sorted by name.
 pub const COMMANDS: &[CommandInfo] = &[
     info("curl", msg!(app_summary_curl)),
     info("ledger", msg!(app_summary_ledger)),
@@ -76,7 +76,7 @@ fn app<A: App>(invocation: &Invocation) -> Box<dyn Process> {
     JavaProcess::boxed(AppMain::<A>::new(), invocation)
 }
 
-/// The program of an application; `None` if there is none of that name.
+/// Creates the application called `name`, or returns `None` if there is no such application.
 pub fn program(name: &str, invocation: &Invocation) -> Option<Program> {
     if name == "curl" {
         let (process, reads_stdin) = curl::boxed(invocation);

@@ -73,7 +73,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_client_gets_its_own() {
+    fn properties_are_filtered_by_client_type() {
         let pairs = [
             ("bootstrap.servers", "a:1"),
             ("session.timeout.ms", "7000"),

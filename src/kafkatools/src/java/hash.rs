@@ -19,7 +19,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn as_recorded() {
+    fn order_matches_recorded_java_output() {
         let set = vec![TopicPartition::new("orders", 0), TopicPartition::new("payments", 0)];
         let order: Vec<String> = hash_set_order(set, partition_hash).iter().map(ToString::to_string).collect();
         assert_eq!(order, ["payments-0", "orders-0"]);

@@ -8,7 +8,7 @@ use super::{
 const TOTAL_WIDTH: usize = 80;
 const GAP: usize = 2;
 
-/// The help of a tool with a table of options. `width` is that of the real tool's table, if it is known.
+/// Formats the help text for an option table. `width` is the width of the real tool's help, if known.
 pub fn help(width: Option<usize>, table: &[OptionSpec]) -> String {
     let mut options: Vec<&OptionSpec> = table.iter().collect();
     options.sort_by_key(|o| o.name);

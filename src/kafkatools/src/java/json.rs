@@ -22,7 +22,7 @@ pub fn parse(text: &str) -> Option<Value> {
 /// Like [`parse`], but keeps the exception (`Json.tryParseFull`). A text that holds only whitespace is read as null.
 ///
 /// # Errors
-/// The exception of that version's Jackson.
+/// The exception that the Jackson release in Kafka `version` throws.
 pub fn try_parse(version: KafkaVersion, text: &str) -> Result<Value, JavaError> {
     if text.is_empty() {
         let location = match version {
@@ -51,7 +51,7 @@ pub fn hint(path: &str, text: &str) -> Option<String> {
     Some(format!("{}\n", msg!(hint_json_malformed, path, line = at.line, column = at.column, reason)))
 }
 
-/// A field of an object, if it is there.
+/// Returns an object's field, or `None` if the field is absent.
 ///
 /// # Errors
 /// The value is not an object.

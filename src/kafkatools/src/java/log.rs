@@ -3,7 +3,7 @@
 use ottla_client::{Level, LogLine};
 use ottla_command::calendar::DateTime;
 
-/// `[2026-01-01 00:00:00,000] WARN text (logger)` with its line end.
+/// Formats a log line as `[2026-01-01 00:00:00,000] WARN text (logger)`, with a trailing newline.
 pub fn log_line(wall_ms: i64, line: &LogLine) -> String {
     let LogLine { level, text, logger } = line;
     let time = DateTime::from_millis(wall_ms).log4j();
@@ -17,7 +17,7 @@ pub fn log_line(wall_ms: i64, line: &LogLine) -> String {
     out
 }
 
-/// An ERROR line of a tool.
+/// Creates a log line at level ERROR.
 pub fn error_line(text: impl Into<String>, logger: &'static str) -> LogLine {
     LogLine { level: Level::Error, text: text.into(), logger }
 }

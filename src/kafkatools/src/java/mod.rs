@@ -26,5 +26,5 @@ pub use properties::{parse_key_values, parse_properties};
 pub use random::{Random, SplittableRandom};
 pub use throwable::{stack_trace, throwable};
 
-/// The version all tools print.
+/// The Kafka version that the latest tools print for `--version`.
 pub const VERSION: &str = "4.3.1";

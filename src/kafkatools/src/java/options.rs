@@ -59,9 +59,9 @@ impl Kind {
 /// One option of a tool.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct OptionSpec {
-    /// Its name, without dashes.
+    /// The option's name, without leading dashes.
     pub name: &'static str,
-    /// Whether it takes a value.
+    /// Whether the option takes a value.
     pub argument: Argument,
     /// The value's type.
     pub kind: Kind,
@@ -75,7 +75,7 @@ pub struct OptionSpec {
     pub letter: &'static str,
     /// Whether the option is required.
     pub required: bool,
-    /// The only values it takes; empty for any.
+    /// The allowed values. An empty list allows any value.
     pub choices: &'static [&'static str],
     /// If not empty, the option is valid only together with one of these.
     pub with: &'static [&'static str],
@@ -155,7 +155,7 @@ impl OptionSpec {
         OptionSpec { with, ..self }
     }
 
-    /// Its names with their dashes, the usual one first.
+    /// Returns the option's flags, with dashes. The long form comes first, except for `--help` and `--version`.
     pub fn flags(&self) -> Vec<String> {
         let long = format!("--{}", self.name);
         let letter = format!("-{}", self.letter);
@@ -176,7 +176,7 @@ fn looks_like_option(word: &str) -> bool {
     word.starts_with('-') && word != "-" && word != "--"
 }
 
-/// The options of a command line.
+/// A parsed command line.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Parsed {
     found: BTreeMap<&'static str, Vec<String>>,
@@ -262,7 +262,7 @@ impl Parsed {
         }
     }
 
-    /// Gives an option another default.
+    /// Overrides an option's default value.
     pub(crate) fn set_default(&mut self, name: &'static str, value: &'static str) {
         self.defaults.insert(name, value);
     }
@@ -280,7 +280,7 @@ impl Parsed {
     /// The value of an option, or its default.
     ///
     /// # Errors
-    /// `MultipleArgumentsForOptionException`.
+    /// `MultipleArgumentsForOptionException` if the option has more than one value.
     pub fn value(&self, name: &str) -> Result<Option<&str>, JavaError> {
         match self.values(name) {
             [] => Ok(self.defaults.get(name).copied()),
@@ -305,7 +305,7 @@ impl Parsed {
     /// The value of an option as an `Integer`.
     ///
     /// # Errors
-    /// As [`Parsed::value`]; `OptionArgumentConversionException` for an invalid number.
+    /// The option has more than one value, or the number is invalid (`OptionArgumentConversionException`).
     pub fn integer(&self, name: &str) -> Result<Option<i32>, JavaError> {
         self.number(name)
     }
@@ -313,7 +313,7 @@ impl Parsed {
     /// The value of an option as a `Long`.
     ///
     /// # Errors
-    /// As [`Parsed::integer`].
+    /// The same errors as [`Parsed::integer`].
     pub fn long(&self, name: &str) -> Result<Option<i64>, JavaError> {
         self.number(name)
     }
@@ -321,7 +321,7 @@ impl Parsed {
     /// Matches an option's value against `words`, ignoring case.
     ///
     /// # Errors
-    /// `OptionArgumentConversionException` for another word.
+    /// The option has more than one value, or the value is not in `words` (`OptionArgumentConversionException`).
     pub fn one_of(&self, name: &str, words: &[&'static str]) -> Result<Option<&'static str>, JavaError> {
         let Some(text) = self.value(name)? else { return Ok(None) };
         match words.iter().find(|w| w.eq_ignore_ascii_case(text)) {
@@ -356,7 +356,7 @@ mod tests {
     }
 
     #[test]
-    fn the_rules_of_jopt() {
+    fn parses_like_jopt_simple() {
         let options = parse("--topic --list -list --codec --n=3 extra").unwrap();
         assert_eq!(options.value("topic").unwrap(), Some("--list"));
         assert!(options.has("list") && options.has("codec") && options.value("codec").unwrap().is_none());

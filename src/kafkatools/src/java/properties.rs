@@ -28,7 +28,7 @@ pub fn parse_properties(text: &str) -> BTreeMap<String, String> {
     properties
 }
 
-/// The index of the first unescaped whitespace, `=` or `:`.
+/// Returns the index of the first unescaped whitespace, `=` or `:`, or the line's length if there is none.
 fn key_end(line: &str) -> usize {
     let mut escaped = false;
     let end = line.char_indices().find(|(_, c)| {
@@ -64,7 +64,7 @@ fn unescape(text: &str) -> String {
     String::from_utf16_lossy(&units)
 }
 
-/// `key=value` words; one without `=` is a key with an empty value.
+/// Parses `key=value` arguments. An argument without `=` is a key with an empty value.
 pub fn parse_key_values<'a>(words: impl IntoIterator<Item = &'a String>) -> BTreeMap<String, String> {
     let pair = |word: &'a String| word.split_once('=').unwrap_or((word, ""));
     words.into_iter().map(pair).map(|(k, v)| (k.to_owned(), v.to_owned())).collect()
@@ -75,7 +75,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn properties() {
+    fn parses_properties_like_java() {
         for (text, pairs) in [
             ("# c\na=1\n b : two words \nc\\\n  d=x\nempty\nt=\\t\n", "a=1|b=two words |cd=x|empty=|t=\t"),
             ("a=1\r\nb=2\r\n\r\nc=3\\\r\n 4\rd=5", "a=1|b=2|c=34|d=5"),

@@ -10,7 +10,7 @@ impl Random {
         Random((seed ^ 0x5_deec_e66d) & ((1 << 48) - 1))
     }
 
-    /// `nextInt(bound)`; 0 if there is no number below `bound`.
+    /// Java's `nextInt(bound)`. Returns 0 if `bound` is not positive.
     pub fn below(&mut self, bound: i32) -> i32 {
         let draw = |state: &mut u64| {
             *state = state.wrapping_mul(0x5_deec_e66d).wrapping_add(11) & ((1 << 48) - 1);
@@ -39,7 +39,7 @@ impl SplittableRandom {
         ((z ^ (z >> 28)).wrapping_mul(0xcb24_d0a5_c88c_35b3) >> 32) as i32
     }
 
-    /// `nextInt(bound)`; 0 if there is no number below `bound`.
+    /// Java's `nextInt(bound)`. Returns 0 if `bound` is not positive.
     pub fn below(&mut self, bound: i32) -> i32 {
         if bound > 0 && bound & (bound - 1) == 0 {
             return self.next_int() & (bound - 1);
@@ -66,9 +66,9 @@ fn uniform_below(bound: i32, mut draw: impl FnMut() -> i32) -> i32 {
 mod tests {
     use super::*;
 
-    /// Letters that kafka-producer-perf-test and kafka-e2e-latency were seen to send.
+    /// The expected payloads were recorded from `kafka-producer-perf-test` and `kafka-e2e-latency`.
     #[test]
-    fn as_recorded() {
+    fn sequences_match_recorded_java_output() {
         let letter = |number: i32| char::from(b'A' + number as u8);
         let mut splittable = SplittableRandom::new(0);
         let text: String = (0..30).map(|_| letter(splittable.below(26))).collect();
@@ -80,7 +80,7 @@ mod tests {
     }
 
     #[test]
-    fn powers_of_two_and_nothing_to_choose_from() {
+    fn handles_power_of_two_and_zero_bounds() {
         let mut random = Random::new(42);
         assert_eq!([random.below(16), random.below(1), random.below(0)], [11, 0, 0]);
         let mut splittable = SplittableRandom::new(42);

@@ -37,7 +37,7 @@ mod tests {
     use super::pieces;
 
     #[test]
-    fn as_java_breaks_lines() {
+    fn breaks_lines_like_java() {
         let cases = [
             "use |--|bootstrap-|server |now",
             "a |-1 |b-|2 |--|id/-|i: |z",

@@ -1,4 +1,4 @@
-//! The JVM's JMX agent, which opens `JMX_PORT` before the program starts, or ends the JVM.
+//! Simulates the JVM's JMX agent, which binds `JMX_PORT` before the program starts. If binding fails, the JVM exits.
 
 use crate::{
     messages::msg,
@@ -9,7 +9,7 @@ use ottla_world::{Input, Pid, Sink, Time, World};
 
 const FRAME: &str = "\tat jdk.management.agent/jdk.internal.agent.Agent.startAgent(Agent.java:447)";
 
-/// The invocation and `JMX_PORT` of a process that is a JVM in real Kafka.
+/// Returns a process's invocation and `JMX_PORT`, if the variable is set and the command is treated as a JVM.
 fn setting(world: &World, pid: Pid) -> Option<(&Invocation, &str)> {
     let process = world.process::<JavaProcess>(pid)?;
     let invocation = process.invocation();
@@ -26,7 +26,8 @@ pub fn port_of(world: &World, pid: Pid) -> Option<u16> {
     setting(world, pid)?.1.parse().ok()
 }
 
-/// Makes a Java program that has not started yet fail, because its `JMX_PORT` is in use or invalid. Does nothing if it has none.
+/// Replaces a Java program that has not started yet with one that reports an invalid or busy `JMX_PORT` and exits. Does nothing
+/// if `JMX_PORT` is not set.
 pub fn refuse_port(world: &mut World, pid: Pid) {
     let Some((invocation, port)) = setting(world, pid) else { return };
     let (mut invocation, port) = (invocation.clone(), port.to_owned());

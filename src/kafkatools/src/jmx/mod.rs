@@ -1,7 +1,7 @@
-//! What `kafka-jmx.sh` and the lab exchange in place of JMX's protocol.
+//! The protocol that `kafka-jmx.sh` uses to query the lab, in place of JMX over RMI.
 //!
-//! The tool asks its host with [`QUERY`] and a port. The answer is status 0 and all attributes of the process on that port,
-//! or one of the other statuses here.
+//! The tool sends its host a request that consists of [`QUERY`] and a port. On success, the response has status 0 and lists the
+//! attributes of the process on that port. Otherwise its status is [`REFUSED`] or [`NO_RESPONSE`].
 
 mod agent;
 mod object_name;
@@ -19,11 +19,11 @@ use ottla_world::{Pid, World};
 
 /// The first word of the host request.
 pub const QUERY: &str = "jmx";
-/// A third word, which also asks for the many attributes of `RequestMetrics`.
+/// The optional third word of the host request. It adds the numerous `RequestMetrics` attributes to the response.
 pub const WITH_REQUESTS: &str = "requests";
-/// No process listens on the port.
+/// The response status when no process listens on the port.
 pub const REFUSED: u8 = 1;
-/// The process is paused or unreachable.
+/// The response status when the process is paused or unreachable.
 pub const NO_RESPONSE: u8 = 2;
 
 /// One attribute of an MBean.
@@ -33,11 +33,11 @@ pub struct Attribute {
     pub object: String,
     /// The attribute's name.
     pub name: String,
-    /// Its value, as Java prints it.
+    /// The attribute's value, as Java prints it.
     pub value: String,
 }
 
-/// The text of an answer. Names and values contain no tabs or line breaks.
+/// Encodes a response with one tab-separated line per attribute. Names and values must not contain tabs or line breaks.
 pub fn encode(attributes: &[Attribute]) -> String {
     attributes.iter().map(|Attribute { object, name, value }| format!("{object}\t{name}\t{value}\n")).collect()
 }
@@ -71,7 +71,7 @@ pub fn client_attributes(world: &World, pid: Pid, version: KafkaVersion) -> Vec<
     attributes
 }
 
-/// A client ID as a value in an object name (`Sanitizer.jmxSanitize`).
+/// Quotes a client ID, if necessary, for use in an object name (`Sanitizer.jmxSanitize`).
 fn quoted(value: &str) -> String {
     if value.chars().all(|c| c.is_ascii_alphanumeric() || "-%._ ".contains(c)) {
         return value.to_owned();

@@ -6,11 +6,11 @@ use std::collections::BTreeMap;
 /// A name such as `kafka.server:type=ReplicaManager,name=LeaderCount`, possibly with wildcards.
 #[derive(Clone, Debug)]
 pub struct ObjectName {
-    /// As it was written.
+    /// The unparsed name. An empty name is stored as `*:*`.
     pub text: String,
     domain: String,
     keys: BTreeMap<String, String>,
-    /// Whether the list of keys contains `*`, which stands for any further keys.
+    /// Whether the key list contains the wildcard `*`, which matches any additional keys.
     allows_other_keys: bool,
 }
 
@@ -18,7 +18,7 @@ impl ObjectName {
     /// Parses a name. The empty name matches everything.
     ///
     /// # Errors
-    /// `MalformedObjectNameException`.
+    /// `MalformedObjectNameException` if the syntax is invalid.
     pub fn parse(text: &str) -> Result<ObjectName, JavaError> {
         let malformed = |message: &str| JavaError::new("javax.management.MalformedObjectNameException", message);
         let text = if text.is_empty() { "*:*" } else { text };
@@ -42,12 +42,12 @@ impl ObjectName {
         Ok(name)
     }
 
-    /// Whether it has a wildcard.
+    /// Whether the name contains a wildcard.
     pub fn is_pattern(&self) -> bool {
         self.text.contains(['*', '?'])
     }
 
-    /// Whether it selects the MBean `other`. The order of the keys does not matter.
+    /// Whether this name or pattern matches the MBean name `other`. The order of the keys does not matter.
     pub fn matches(&self, other: &ObjectName) -> bool {
         let has_key = |(key, value): (&String, &String)| other.keys.get(key).is_some_and(|other| glob(value, other));
         glob(&self.domain, &other.domain)
@@ -65,7 +65,7 @@ fn split_outside_quotes(text: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-/// Matches `*` and `?`.
+/// Matches `text` against a pattern that may contain the wildcards `*` and `?`.
 fn glob(pattern: &str, text: &str) -> bool {
     let text: Vec<char> = text.chars().collect();
     // Entry `n` says whether the pattern so far matches the first `n` characters.

@@ -24,7 +24,7 @@ const INTERVAL: OptionSpec =
 const VERSION: OptionSpec = flag("version", msg!(jmx_option_version));
 const WAIT: OptionSpec = flag("wait", msg!(jmx_option_wait));
 
-/// The options.
+/// The tool's command-line options.
 pub const TABLE: &[OptionSpec] =
     &[ATTRIBUTES, DATE_FORMAT, HELP, AUTH, SSL, URL, OBJECT, ONE_TIME, FORMAT, INTERVAL, VERSION, WAIT];
 /// The options in Kafka 2.8.
@@ -38,11 +38,11 @@ pub struct Options {
     pub host: String,
     pub port: String,
     pub object_names: Vec<String>,
-    /// `None` selects all attributes.
+    /// The attributes to print. `None` selects all attributes.
     pub attributes: Option<Vec<String>>,
     pub date_format: Option<String>,
     pub report_format: String,
-    /// `None` prints one report.
+    /// The reporting interval. With `None`, the tool reports once and exits.
     pub interval_ms: Option<u64>,
     pub waits: bool,
 }
@@ -64,7 +64,7 @@ impl Options {
             attributes: parsed.value("attributes")?.map(names),
             date_format: date_format.map(str::to_owned),
             report_format: parsed.value("report-format")?.unwrap_or_default().to_ascii_lowercase(),
-            // As in Kafka, even `--one-time false` prints once. A report takes at least a millisecond.
+            // As in Kafka, even `--one-time false` reports only once. The minimum interval is 1 ms.
             interval_ms: interval_ms.filter(|_| !parsed.has("one-time")).map(|ms| ms.max(1)),
             waits: parsed.has("wait"),
         })

@@ -15,11 +15,11 @@ use ottla_wire::KafkaVersion;
 use ottla_world::{Input, Signal, Sink, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How long the tool tries to connect, and how long `--wait` waits.
+/// The timeout for connecting, and for `--wait`.
 const TIMEOUT_MS: u64 = 10_000;
 const RETRY_MS: u64 = 100;
 
-/// The tool.
+/// The `kafka-jmx.sh` tool.
 #[derive(Clone, Debug, Default)]
 pub struct JmxTool {
     options: Option<Options>,
@@ -36,7 +36,7 @@ enum Phase {
     Connecting,
     /// `--wait` is waiting for MBeans.
     WaitingForMBeans,
-    /// The MBeans and the number of attributes are fixed by the first report.
+    /// Printing reports. The MBeans and the expected number of attributes are determined before the first report.
     Reporting {
         objects: BTreeSet<String>,
         expected: usize,
@@ -99,7 +99,7 @@ impl JmxTool {
             tool.eprintln(format!("Trying to connect to JMX url: {}{period}", options.url));
             self.phase = Phase::Connecting;
         }
-        // No other host has a JMX port.
+        // JMX ports exist only on the local host.
         let is_local = ["localhost", "127.0.0.1"].contains(&options.host.as_str());
         let mut words = vec![QUERY.to_owned(), if is_local { options.port.clone() } else { String::new() }];
         if options.object_names.iter().any(|name| name.starts_with("kafka.net") || name.contains("type=Request")) {
@@ -156,7 +156,7 @@ impl JmxTool {
         Ok(())
     }
 
-    /// Moves on to [`Phase::Reporting`], unless the tool has to wait or to exit.
+    /// Looks up the requested MBeans and enters [`Phase::Reporting`], unless the tool has to wait for them or exit.
     fn find_objects(
         &mut self,
         tool: &mut Tool<'_, '_>,
@@ -219,7 +219,7 @@ impl JmxTool {
     }
 }
 
-/// How the tool of Kafka 2.8 fails on any pattern.
+/// The `NullPointerException` that Kafka 2.8's tool throws for an object name pattern.
 fn pattern_failure(options: &Options) -> JavaError {
     let (method, variable) = if options.attributes.is_some() { ("foreach", "names") } else { ("map", "<local53>") };
     let message =

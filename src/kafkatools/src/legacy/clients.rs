@@ -43,7 +43,7 @@ pub(crate) fn client_settings(
 /// Creates a producer for the tool's version, with support for partitioners that have since been removed.
 ///
 /// # Errors
-/// As [`Producer::new`].
+/// The same errors as [`Producer::new`].
 pub(crate) fn producer(tool: &mut Tool<'_, '_>, properties: &BTreeMap<String, String>) -> Result<Producer, JavaError> {
     const CLASS: &str = "partitioner.class";
     let mut settings = client_settings(tool, ConfigKind::Producer, properties);

@@ -25,11 +25,11 @@ const BROKERS_RUNNING: &str =
 /// The znode name of the default entity.
 const DEFAULT: &str = "<default>";
 
-/// Each entity type's command-line name and display name.
+/// The command-line and display names of entity types.
 const KINDS: [(&str, &str); 4] =
     [("topics", "topic"), ("clients", "client-id"), ("users", "user-principal"), ("brokers", "brokers")];
 
-/// kafka-configs with ZooKeeper.
+/// The `kafka-configs --zookeeper` command.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Configs {
     parsed: Parsed,
@@ -241,7 +241,7 @@ impl Configs {
     }
 }
 
-/// The settings in an entity's node.
+/// Parses the configs stored in an entity's znode.
 fn parse_configs(response: Option<&Result<Answer, ZkError>>) -> BTreeMap<String, String> {
     let found = json(response);
     let configs = found["config"].as_object().into_iter().flatten();

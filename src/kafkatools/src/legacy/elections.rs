@@ -50,7 +50,7 @@ fn report(io: &mut AdminTool<'_, '_, '_>, wording: &Wording, results: Results) -
     Step::Exit(1)
 }
 
-/// kafka-leader-election of 2.8.
+/// Kafka 2.8's `kafka-leader-election`.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Elections(LeaderElection);
 

@@ -29,12 +29,12 @@ fn has_option(invocation: &Invocation, option: &str) -> bool {
     invocation.args.iter().any(matches_option)
 }
 
-/// The process of `zookeeper-shell`.
+/// Creates the `zookeeper-shell` process.
 pub(crate) fn zookeeper_shell(invocation: &Invocation) -> Box<dyn Process> {
     JavaProcess::boxed(zookeeper_shell::ZooKeeperShell::new(version_of(invocation)), invocation)
 }
 
-/// The process of `kafka-preferred-replica-election`.
+/// Creates the `kafka-preferred-replica-election` process.
 pub(crate) fn preferred_election(invocation: &Invocation) -> Box<dyn Process> {
     let has = |option| has_option(invocation, option);
     match has("--bootstrap-server") && !has("--zookeeper") && !has("--help") {
@@ -43,7 +43,7 @@ pub(crate) fn preferred_election(invocation: &Invocation) -> Box<dyn Process> {
     }
 }
 
-/// An old version's own implementation of a tool, or `None` to use the current one.
+/// Creates the version-specific form of a tool, or returns `None` if the current implementation applies.
 pub(crate) fn program(version: KafkaVersion, name: &str, invocation: &Invocation) -> Option<Program> {
     let uses_zookeeper = has_option(invocation, "--zookeeper");
     let process = match (name, version) {

@@ -75,7 +75,7 @@ fn with_old_name(current: &[OptionSpec], name: &'static str, old: &'static str) 
     OptionSpec { name: old, ..option.unwrap_or(flag(old, "")) }
 }
 
-/// kafka-reassign-partitions of 2.8.
+/// The options of `kafka-reassign-partitions` in Kafka 2.8.
 pub(super) static REASSIGN: LazyLock<Vec<OptionSpec>> = LazyLock::new(|| {
     let newer = ["bootstrap-controller", "disallow-replication-factor-change"];
     let shown = "Server(s) to use for bootstrapping";
@@ -83,7 +83,7 @@ pub(super) static REASSIGN: LazyLock<Vec<OptionSpec>> = LazyLock::new(|| {
     patch_table(reassign::TABLE, &newer, &[server, ZOOKEEPER_URLS])
 });
 
-/// kafka-preferred-replica-election.
+/// The options of `kafka-preferred-replica-election`.
 pub(super) static PREFERRED: LazyLock<Vec<OptionSpec>> = LazyLock::new(|| {
     let text = |name, shown, what| required_arg(name, Kind::String, shown, what);
     vec![
@@ -134,7 +134,7 @@ const PARTITION_MEMORY: OptionSpec = required_arg(
 )
 .or("16384");
 
-/// kafka-topics of 2.8.
+/// The options of `kafka-topics` in Kafka 2.8.
 pub(super) static TOPICS_2_8: LazyLock<Vec<OptionSpec>> = LazyLock::new(|| {
     let added = [
         flag("disable-rack-aware", msg!(old_disable_rack_aware)),
@@ -144,7 +144,7 @@ pub(super) static TOPICS_2_8: LazyLock<Vec<OptionSpec>> = LazyLock::new(|| {
     patch_table(topics::TABLE, &["partition-size-limit-per-response", "topic-id"], &added)
 });
 
-/// kafka-configs in versions with ZooKeeper.
+/// The options of `kafka-configs` in versions that support ZooKeeper.
 pub(super) static CONFIGS: LazyLock<Vec<OptionSpec>> = LazyLock::new(|| {
     let added = [
         required_arg("zk-tls-config-file", Kind::String, "ZooKeeper TLS configuration", msg!(old_zk_tls_config_file)),

@@ -78,12 +78,12 @@ pub(crate) fn versioned_text<'a>(version: KafkaVersion, tool: &str, text: &'a st
     text
 }
 
-/// Whether clients of a version had this logger.
+/// Whether the tools of `version` print messages from `logger`.
 pub(crate) fn logs(version: KafkaVersion, logger: &str) -> bool {
     version > KafkaVersion::V2_8 || !logger.starts_with("org.apache.kafka.clients.admin.internals.")
 }
 
-/// What `--version` prints.
+/// The release string that `--version` prints.
 pub(crate) const fn release(version: KafkaVersion) -> &'static str {
     match version {
         KafkaVersion::V2_8 => "2.8.2 (Commit:3146c6ff4a24cc24)",

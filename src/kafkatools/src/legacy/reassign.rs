@@ -26,7 +26,7 @@ const ACTIONS: [(&str, &[&str], &[&str]); 5] = [
     ("list", &[], &[]),
 ];
 
-/// kafka-reassign-partitions with ZooKeeper.
+/// The `kafka-reassign-partitions --zookeeper` command.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Reassign {
     parsed: Parsed,

@@ -19,7 +19,7 @@ pub(crate) fn table(invocation: &Invocation) -> Option<&'static [OptionSpec]> {
 /// Parses a command line by its version's rules. The result uses the current option names.
 ///
 /// # Errors
-/// As [`Parsed::parse`].
+/// The same errors as [`Parsed::parse`].
 pub(crate) fn parse(current: &'static [OptionSpec], invocation: &Invocation) -> Result<Parsed, JavaError> {
     let Some(old) = legacy_tool(invocation) else { return Parsed::parse(current, &invocation.args) };
     Parsed::parse(&old.table, &invocation.args)?;
@@ -55,7 +55,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn old_names_become_new_ones_and_values_stay() {
+    fn translates_option_names_but_not_values() {
         let args = ["--broker-list", "a:1", "--topic", "--property", "--batch-size", "1", "--property=x=y"];
         let actual = translate_args(&LEGACY_TOOLS[0].table, LEGACY_TOOLS[0].renamed, &args.map(str::to_owned));
         assert_eq!(actual, ["--bootstrap-server", "a:1", "--topic", "--property", "--reader-property=x=y"]);

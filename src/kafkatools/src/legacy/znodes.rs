@@ -13,7 +13,7 @@ const TIMEOUT_MS: u32 = 30_000;
 /// The responses of a round.
 pub(super) type Responses = Vec<Result<Answer, ZkError>>;
 
-/// What a tool does next.
+/// A tool's next action.
 #[derive(Clone, Debug)]
 pub(super) enum Round {
     /// Send these requests.
@@ -28,7 +28,7 @@ pub(super) trait ZnodeCommand: Clone + Debug + 'static {
     const CLASS: &'static str;
     /// Parses the command line. Returns the connect string, or an exit code.
     fn start(&mut self, tool: &mut Tool<'_, '_>) -> Result<String, u8>;
-    /// Handles a round's responses. The first call has none.
+    /// Handles a round's responses and returns the next action. On the first call, `responses` is empty.
     fn advance(&mut self, tool: &mut Tool<'_, '_>, responses: Responses) -> Round;
 }
 

@@ -15,7 +15,7 @@ pub(crate) use texts::{Text, run};
 /// A tool's manual page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Page {
-    /// Its name, without `.sh`.
+    /// The tool's name, without `.sh`.
     pub name: &'static str,
     /// A one-line summary.
     pub summary: &'static str,
@@ -23,7 +23,7 @@ pub struct Page {
     pub about: &'static str,
     /// The usage lines.
     pub synopsis: Vec<String>,
-    /// Its own options, then those of each command.
+    /// The top-level options, followed by the options of each subcommand.
     pub sections: Vec<Section>,
     /// Runnable examples.
     pub examples: &'static [Example],
@@ -34,18 +34,18 @@ pub struct Page {
 /// The options of a tool or subcommand.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Section {
-    /// The command they belong to; empty for the tool's own.
+    /// The subcommand's name, or an empty string for the top-level options.
     pub command: &'static str,
-    /// What the command does.
+    /// The subcommand's description.
     pub about: &'static str,
     /// The options.
     pub options: Vec<Entry>,
 }
 
-/// One option.
+/// An option's entry in a manual page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// Its names, the usual one first.
+    /// The option's flags, such as `--id` and `-i`.
     pub flags: Vec<String>,
     /// The value's placeholder; empty for a flag.
     pub value: String,
@@ -90,7 +90,7 @@ pub fn has_page(name: &str) -> bool {
     documented(name).is_some()
 }
 
-/// The page about a tool, by its name with or without `.sh`; `None` if there is none.
+/// Builds a tool's manual page, or returns `None` if it has none. `name` may end in `.sh`.
 pub fn page(name: &str) -> Option<Page> {
     let (&ToolSpec { name, summary, syntax, .. }, text) = documented(name)?;
     let script = if name == "kcat" { name.to_owned() } else { format!("{name}.sh") };
@@ -111,7 +111,7 @@ pub fn page(name: &str) -> Option<Page> {
     Some(Page { name, summary, about: text.about, synopsis, sections, examples: text.examples, see: text.see })
 }
 
-/// All pages, by name.
+/// Builds all manual pages, sorted by tool name.
 pub fn pages() -> impl Iterator<Item = Page> {
     tools::all().filter(|tool| tool.manual.is_some()).filter_map(|tool| page(tool.name))
 }
@@ -124,7 +124,7 @@ impl Page {
         self.lines().join("\n") + "\n"
     }
 
-    /// Its lines.
+    /// Formats the page as lines of text.
     pub fn lines(&self) -> Vec<String> {
         let mut out = vec![msg!(manual_heading_name).to_owned(), format!("    {} - {}", self.name, self.summary)];
         let head = |out: &mut Vec<String>, title: &str| out.extend([String::new(), title.to_owned()]);
@@ -183,7 +183,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_tool_has_a_page() {
+    fn every_current_tool_has_a_page() {
         for info in tools::COMMANDS {
             let page = page(info.name).unwrap_or_else(|| panic!("{} has no page", info.name));
             assert!(!page.summary.is_empty() && !page.examples.is_empty());
@@ -193,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn a_page_as_man_prints_it() {
+    fn formats_a_page_for_man() {
         let text = page("kafka-cluster.sh").unwrap().lines().join("\n");
         assert!(text.starts_with("NAME\n    kafka-cluster - show the cluster ID"), "{text}");
         assert!(

@@ -1,6 +1,6 @@
 //! Descriptions and examples for manual pages. Every example must run on a cluster with a topic `orders` and a group `billing`.
 
-/// A command line and what it does.
+/// An example command line with its description.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Example {
     /// The description.
@@ -20,7 +20,7 @@ pub struct Text {
     pub see: &'static [&'static str],
 }
 
-/// An example: a command line and what it does.
+/// Creates an example from a command line and its description.
 pub const fn run(line: &'static str, does: &'static str) -> Example {
     Example { does, line }
 }

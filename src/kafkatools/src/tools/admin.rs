@@ -7,7 +7,7 @@ use ottla_wire::config::ConfigKind;
 use ottla_world::{Input, Process, Signal, Time};
 use std::{collections::BTreeMap, fmt::Debug};
 
-/// What a tool does next.
+/// A tool's next action.
 #[derive(Clone, Debug)]
 pub enum Step {
     /// Send a request and wait for the response.
@@ -27,7 +27,7 @@ pub type AdminResult = Result<AdminResponse, JavaError>;
 pub trait AdminCommand: Clone + Debug + 'static {
     /// The main class, as `jps` shows it.
     const CLASS: &'static str;
-    /// Reads the command line and takes the first step.
+    /// Parses the command line and returns the first step.
     fn start(&mut self, tool: &mut AdminTool<'_, '_, '_>) -> Step;
     /// Handles the result of the last call.
     fn handle_response(&mut self, tool: &mut AdminTool<'_, '_, '_>, result: AdminResult) -> Step;
@@ -40,7 +40,7 @@ pub trait AdminCommand: Clone + Debug + 'static {
 /// A tool's context and admin client.
 #[derive(Debug)]
 pub struct AdminTool<'t, 'a, 'w> {
-    /// Printing, files, exit.
+    /// The context for printing, reading files and exiting.
     pub tool: &'t mut Tool<'a, 'w>,
     admin: &'t mut Option<Admin>,
 }
@@ -143,7 +143,7 @@ impl<C: AdminCommand> Main for AdminMain<C> {
     }
 }
 
-/// The process of a tool that uses the admin client.
+/// Creates the process for an [`AdminCommand`].
 pub fn admin_process<C: AdminCommand + Default>(invocation: &Invocation) -> Box<dyn Process> {
     JavaProcess::boxed(AdminMain::<C>::default(), invocation)
 }

@@ -13,7 +13,7 @@ use ottla_wire::{
 };
 use std::collections::BTreeMap;
 
-/// The options.
+/// The tool's command-line options.
 pub const TABLE: &[OptionSpec] = &[
     required_arg(
         "bootstrap-server",
@@ -32,7 +32,7 @@ const CLIENT_APIS: [(i16, i16); 10] =
 /// The client API keys of 3.9 that a ZooKeeper-mode broker may lack.
 const CLIENT_APIS_3_9: [(i16, i16); 5] = [(55, 55), (64, 64), (71, 72), (74, 81), (83, 87)];
 
-/// kafka-broker-api-versions.
+/// The `kafka-broker-api-versions` tool.
 #[derive(Clone, Debug, Default)]
 pub struct BrokerApiVersions {
     /// The brokers left to query, in reverse order.

@@ -75,7 +75,7 @@ pub fn all() -> impl Iterator<Item = &'static ToolSpec> {
     TOOLS.iter()
 }
 
-/// The tool of any version with this name, with or without `.sh`.
+/// Looks up a tool by name, across all Kafka versions. `name` may end in `.sh`.
 pub fn find(name: &str) -> Option<&'static ToolSpec> {
     all().find(|tool| tool.name == strip_sh(name))
 }
@@ -93,7 +93,8 @@ fn program_in(version: KafkaVersion, name: &str, invocation: &Invocation) -> Opt
     old.or_else(|| program(name, invocation))
 }
 
-/// The current form of a tool, whether or not the lab's version has a script for it.
+/// Creates a tool's program, whether or not the lab's Kafka version has a script for it. `kafka-run-class` is resolved to the
+/// tool that its class argument names.
 pub fn program(name: &str, invocation: &Invocation) -> Option<Program> {
     if let ("kafka-run-class", Some((class, args))) = (name, invocation.args.split_first())
         && let Some(tool) = run_class::tool_in(version_of(invocation), class)
@@ -112,7 +113,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_table_is_sorted_and_complete() {
+    fn tools_are_sorted_and_have_summaries_and_valid_version_ranges() {
         assert!(TOOLS.is_sorted_by(|a, b| a.name < b.name));
         assert!(all().all(|tool| !tool.summary.is_empty() && tool.since <= tool.until));
     }

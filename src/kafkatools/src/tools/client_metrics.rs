@@ -9,7 +9,7 @@ use crate::{
 use ottla_client::{AdminRequest, AdminResponse, AlterConfigOp, ConfigResource, ConfigResourceType, JavaError};
 use std::collections::{BTreeMap, VecDeque};
 
-/// The options.
+/// The tool's command-line options.
 pub const TABLE: &[OptionSpec] = &[
     flag("alter", msg!(client_metrics_alter)),
     required_arg("bootstrap-server", Kind::String, "server to connect to", msg!(option_bootstrap_required)),
@@ -31,12 +31,12 @@ const LOGGER: &str = "org.apache.kafka.tools.ClientMetricsCommand";
 /// The timeout for each admin call.
 const TIMEOUT_MS: u64 = 30_000;
 
-/// kafka-client-metrics.
+/// The `kafka-client-metrics` tool.
 #[derive(Clone, Debug, Default)]
 pub struct ClientMetrics {
     parsed: Parsed,
     name: String,
-    /// Subscriptions to be shown, the next one first.
+    /// The queue of subscriptions to describe.
     to_describe: VecDeque<String>,
 }
 
@@ -135,7 +135,7 @@ impl ClientMetrics {
         Step::SendWithTimeout(request, TIMEOUT_MS)
     }
 
-    /// Shows the next subscription, if there is one.
+    /// Requests the configs of the next subscription, or exits if none is left.
     fn describe_next(&mut self) -> Step {
         let Some(name) = self.to_describe.pop_front() else { return Step::Exit(0) };
         self.name = name;

@@ -23,7 +23,7 @@ const COMMAND_CONFIG: OptionSpec =
     required_arg("command-config", Kind::String, "", msg!(option_admin_config)).letter("c");
 const CONNECTION: &[GroupSpec] = &[exactly_one(&["bootstrap-server", "bootstrap-controller"])];
 
-/// Commands and options.
+/// The tool's subcommands and options.
 pub const TOOL: CommandSpec = command("kafka-cluster", "The Kafka cluster tool.", &[HELP]).commands(&[
     command("cluster-id", msg!(cluster_cluster_id), &[HELP, SERVER, CONTROLLER, CONFIG, COMMAND_CONFIG])
         .groups(CONNECTION),
@@ -55,7 +55,7 @@ pub const TOOL: CommandSpec = command("kafka-cluster", "The Kafka cluster tool."
     .groups(CONNECTION),
 ]);
 
-/// kafka-cluster.
+/// The `kafka-cluster` tool.
 #[derive(Clone, Debug, Default)]
 pub struct Cluster {
     arguments: Arguments,

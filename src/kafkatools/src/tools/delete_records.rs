@@ -9,7 +9,7 @@ use ottla_client::{AdminRequest, AdminResponse, JavaError, TopicPartition};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-/// The options.
+/// The tool's command-line options.
 pub const TABLE: &[OptionSpec] = &[
     required_arg(
         "bootstrap-server",
@@ -23,7 +23,7 @@ pub const TABLE: &[OptionSpec] = &[
     flag("version", msg!(option_version)),
 ];
 
-/// kafka-delete-records.
+/// The `kafka-delete-records` tool.
 #[derive(Clone, Debug, Default)]
 pub struct DeleteRecords;
 

@@ -9,7 +9,7 @@ use ottla_client::{AdminRequest, AdminResponse, GroupListing, JavaError};
 use ottla_command::pad;
 use std::collections::BTreeMap;
 
-/// The options.
+/// The tool's command-line options.
 pub const TABLE: &[OptionSpec] = &[
     required_arg("bootstrap-server", Kind::String, "server to connect to", msg!(option_bootstrap_required)).required(),
     required_arg("command-config", Kind::String, "command config property file", msg!(option_admin_config)),
@@ -25,7 +25,7 @@ pub const TABLE: &[OptionSpec] = &[
 const LOGGER: &str = "org.apache.kafka.tools.GroupsCommand";
 const TYPES: [&str; 4] = ["classic", "consumer", "share", "streams"];
 
-/// kafka-groups.
+/// The `kafka-groups` tool.
 #[derive(Clone, Debug, Default)]
 pub struct Groups {
     parsed: Parsed,
@@ -45,7 +45,7 @@ impl Groups {
         invalid_with(parsed, "streams", &["consumer", "group-type", "protocol", "share"])
     }
 
-    /// Whether `--group-type` names an unknown type.
+    /// Whether `--list` is given with an unknown `--group-type`, and without `--help`.
     fn has_unknown_type(&self) -> bool {
         let is_unknown = |kind: &String| !TYPES.contains(&kind.to_lowercase().as_str());
         self.parsed.has("list") && !self.parsed.has("help") && self.parsed.values("group-type").iter().any(is_unknown)
@@ -120,7 +120,7 @@ impl AdminCommand for Groups {
                     |name: &str| name.get(..1).unwrap_or_default().to_uppercase() + name.get(1..).unwrap_or_default();
                 let rows = groups.iter().map(|g| [g.group_id.clone(), kind(&g.group_type), g.protocol_type.clone()]);
                 let rows: Vec<[String; 3]> = rows.collect();
-                // All columns share the width of the widest cell.
+                // All columns are as wide as the widest cell, with a minimum of 20.
                 let width = rows.iter().flatten().map(|cell| cell.chars().count()).max().unwrap_or(0).max(20);
                 io.tool.println(["GROUP", "TYPE", "PROTOCOL"].map(|cell| pad::left(cell, width)).join(" "));
                 for [group, kind, protocol] in rows {

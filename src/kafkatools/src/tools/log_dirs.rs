@@ -12,7 +12,7 @@ use ottla_wire::{
 };
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The options.
+/// The tool's command-line options.
 pub const TABLE: &[OptionSpec] = &[
     required_arg(
         "bootstrap-server",
@@ -28,7 +28,7 @@ pub const TABLE: &[OptionSpec] = &[
     flag("version", msg!(option_version)),
 ];
 
-/// kafka-log-dirs.
+/// The `kafka-log-dirs` tool.
 #[derive(Clone, Debug, Default)]
 pub struct LogDirs {
     topics: BTreeSet<String>,

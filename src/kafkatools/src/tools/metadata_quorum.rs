@@ -19,7 +19,7 @@ use ottla_wire::java::{uuid_from_text, uuid_text};
 /// The error for adding a controller to a static quorum.
 const STATIC_QUORUM_ERROR: &str = msg!(quorum_fixed);
 
-/// Commands and options.
+/// The tool's subcommands and options.
 pub const TOOL: CommandSpec = command(
     "kafka-metadata-quorum",
     "This tool describes kraft metadata quorum status.",
@@ -61,7 +61,7 @@ pub const TOOL: CommandSpec = command(
     ),
 ]);
 
-/// kafka-metadata-quorum.
+/// The `kafka-metadata-quorum` tool.
 #[derive(Clone, Debug, Default)]
 pub struct MetadataQuorum {
     arguments: Arguments,
@@ -72,7 +72,7 @@ pub struct MetadataQuorum {
 enum CommandError {
     /// A message without a stack trace.
     Line(String),
-    /// Message and stack trace.
+    /// An exception, printed with its stack trace.
     Exception(JavaError),
 }
 

@@ -1,6 +1,6 @@
 //! Kafka's command-line tools, as simulated processes built on the client crate.
 //!
-//! They reach a cluster only through Kafka's protocol, and their output matches the real tools.
+//! They communicate with a cluster through Kafka's protocol, and their output matches the real tools.
 
 mod acls;
 mod admin;
@@ -80,7 +80,7 @@ pub fn syntax(name: &str) -> Option<Syntax> {
     find(name).map(|tool| tool.syntax)
 }
 
-/// The options of a Kafka tool, for completion: its own, and those of its command if one is named.
+/// Returns a tool's top-level options and those of the subcommand `command`, for tab completion.
 pub fn options(name: &str, command: Option<&str>) -> Vec<&'static OptionSpec> {
     match syntax(strip_sh(name)) {
         Some(Syntax::Options(options)) => options.iter().collect(),
@@ -92,7 +92,7 @@ pub fn options(name: &str, command: Option<&str>) -> Vec<&'static OptionSpec> {
     }
 }
 
-/// The commands of a Kafka tool, for completion: `describe` of `kafka-metadata-quorum`.
+/// Returns a tool's subcommands, such as `describe` in `kafka-metadata-quorum`, for tab completion.
 pub fn commands_of(name: &str) -> Vec<&'static str> {
     match syntax(strip_sh(name)) {
         Some(Syntax::Commands(tool)) => tool.commands.iter().map(|command| command.name).collect(),
@@ -114,7 +114,7 @@ mod tests {
     const USAGES: &str = include_str!("usages.txt");
 
     #[test]
-    fn commands_and_options_are_those_of_kafka() {
+    fn usage_texts_match_kafka() {
         let tools = COMMANDS.iter().filter_map(|info| match syntax(info.name) {
             Some(Syntax::Commands(tool)) => Some(tool),
             _ => None,

@@ -26,7 +26,7 @@ const HINTS: &[(&str, &str, &str)] = &[
 const LEGACY_HINTS: &[(&str, &str, &str)] =
     &[("kafka-", "zookeeper", msg!(hint_use_bootstrap)), ("kafka-", "new-consumer", msg!(hint_new_consumer))];
 
-/// Whether the user has left the hints switched on.
+/// Whether hints are enabled. They are unless `OTTLA_HINTS` is `off`.
 pub fn hints_enabled(invocation: &Invocation) -> bool {
     invocation.env.variables.get(HINTS_VARIABLE).is_none_or(|value| value != "off")
 }

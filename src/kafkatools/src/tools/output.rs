@@ -1,4 +1,4 @@
-//! Collects what a tool prints during one input, and writes it in the order in which it was printed.
+//! Buffers a tool's output while it handles one input, preserving the order of writes to standard output and standard error.
 
 use crate::diagnostic::{Cause, Diagnostic, Diagnostics};
 use ottla_client::Level;
@@ -26,7 +26,7 @@ impl Output {
         }
     }
 
-    /// Appends a warning or an error, and records where it is.
+    /// Appends a warning or an error, and records its byte range in a [`Diagnostic`].
     pub fn report(&mut self, fd: Fd, text: &str, level: Option<Level>, cause: Cause) {
         self.write(fd, text.as_bytes());
         if let Some(chunk) = self.0.last_mut().filter(|chunk| chunk.fd == fd) {

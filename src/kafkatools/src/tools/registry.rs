@@ -24,7 +24,7 @@ use ottla_world::Process;
 pub struct ToolSpec {
     /// The script's name, without `.sh`.
     pub name: &'static str,
-    /// One line for `help` and `man`.
+    /// A one-line summary for `help` and `man`.
     pub summary: &'static str,
     /// The first version that has the script.
     pub since: KafkaVersion,
@@ -32,23 +32,25 @@ pub struct ToolSpec {
     pub until: KafkaVersion,
     /// The main class in the latest version, for `jps` and `kafka-run-class.sh`.
     pub class: Option<&'static str>,
-    /// Its options, for completion and the manual page.
+    /// The command-line syntax, for tab completion and the manual page.
     pub syntax: Syntax,
-    /// Creates its process.
+    /// Creates the tool's process.
     pub process: fn(&Invocation) -> Box<dyn Process>,
-    /// Whether it reads standard input.
+    /// Whether the tool reads standard input.
     pub reads_stdin: bool,
-    /// How long it takes to start, in microseconds.
+    /// The startup time, in microseconds.
     pub startup_us: u64,
-    /// The width of the real tool's help table, which ours must match although its descriptions differ.
+    /// The width of the real tool's help table. Ottla's descriptions differ from Kafka's, so the width cannot be derived from
+    /// them.
     pub help_width: Option<usize>,
-    /// The width in 2.8 and 3.9, if that is different.
+    /// The width of the help table in Kafka 2.8 and 3.9, if it differs from `help_width`.
     pub old_help_width: Option<usize>,
-    /// Its manual page. A test runs the examples.
+    /// The text of the manual page. A test runs its examples.
     pub manual: Option<Text>,
 }
 
-/// A Java tool that every version has. Each entry sets at least the name, the summary and the process.
+/// The defaults for [`TOOLS`]: a Java tool that exists in every version. Each entry overrides at least `name`, `summary` and
+/// `process`.
 const DEFAULTS: ToolSpec = ToolSpec {
     name: "",
     summary: "",
@@ -64,7 +66,7 @@ const DEFAULTS: ToolSpec = ToolSpec {
     manual: None,
 };
 
-/// How long a program without a JVM takes to start, in microseconds.
+/// The startup time of a native (non-JVM) program, in microseconds.
 const NATIVE_STARTUP_US: u64 = 10_000;
 
 /// All tools, sorted by name.

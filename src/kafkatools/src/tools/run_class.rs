@@ -4,7 +4,7 @@ use super::tool::{Main, Tool};
 use ottla_wire::KafkaVersion::{self, V2_8, V3_9};
 use ottla_world::{Input, Time};
 
-/// Old class names, each with its tool and the last supported version that uses the name.
+/// Old class names, each with its tool and the last supported version in which it is the tool's main class.
 const MOVED: &[(&str, &str, KafkaVersion)] = &[
     ("kafka.admin.AclCommand", "kafka-acls", V3_9),
     ("kafka.admin.BrokerApiVersionsCommand", "kafka-broker-api-versions", V3_9),
@@ -27,7 +27,7 @@ const MOVED: &[(&str, &str, KafkaVersion)] = &[
     ("org.apache.zookeeper.server.quorum.QuorumPeerMain", "zookeeper-server-start", V3_9),
 ];
 
-/// Classes of 2.8 that still run in 3.9, after a warning.
+/// Kafka 2.8 class names that still work in 3.9, with a deprecation warning.
 const REDIRECTED: &[&str] =
     &["kafka.admin.FeatureCommand", "kafka.tools.ClusterTool", "kafka.tools.EndToEndLatency", "kafka.tools.JmxTool"];
 
@@ -45,7 +45,7 @@ pub fn tool_in(version: KafkaVersion, class: &str) -> Option<&'static str> {
     tool_of(class).filter(|tool| !has_old_name(tool) && !is_later(tool))
 }
 
-/// Returns the command name. For a redirected class it is `CLASS/TOOL`, so that [`deprecation_warning`] can detect that.
+/// Returns the command name. For a redirected class, the name is `CLASS/TOOL`, which [`deprecation_warning`] recognises.
 pub fn command_name(version: KafkaVersion, class: &str, tool: &str) -> String {
     if is_redirected(version, class) { format!("{class}/{tool}") } else { tool.to_owned() }
 }

@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 pub struct BootstrapUser {
     /// The user's name.
     pub name: String,
-    /// The password, salted.
+    /// The salted password, with its mechanism, salt and iteration count.
     pub credential: NewCredential,
 }
 
@@ -22,7 +22,7 @@ fn salt(rng: &mut Rng) -> Vec<u8> {
 }
 
 fn hash_password(mechanism: ScramMechanism, password: &str, salt: Vec<u8>, iterations: i32) -> NewCredential {
-    // The cluster rejects higher iteration counts, so there is no need to compute them.
+    // Cap the hashing rounds, because the cluster rejects higher iteration counts anyway.
     let rounds = iterations.clamp(1, MAX_ITERATIONS).unsigned_abs();
     let salted_password = mechanism.salted_password(password.as_bytes(), &salt, rounds);
     NewCredential { mechanism, iterations, salt, salted_password }
@@ -119,7 +119,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn settings_of_kafka_configs() {
+    fn parses_kafka_configs_credentials() {
         let rng = &mut Rng::new(1);
         let mut set = |text| from_setting(ScramMechanism::Sha256, text, rng);
         assert_eq!(set("password=a,b").unwrap().unwrap().iterations, 4096);
@@ -135,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn arguments_of_kafka_storage() {
+    fn parses_add_scram_arguments() {
         let rng = &mut Rng::new(1);
         let mut read = |text| parse_bootstrap_user(text, rng);
         assert_eq!(read("SCRAM-SHA-256=[name=alice,password=secret]").unwrap().name, "alice");

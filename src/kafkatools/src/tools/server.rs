@@ -1,5 +1,5 @@
 //! The start and stop scripts for Kafka and ZooKeeper. This crate cannot run a server, so a start script passes the
-//! configuration to the host, which replaces the process with one.
+//! configuration to the host, which replaces the script's process with the server.
 
 use super::tool::{Main, Tool};
 use crate::{
@@ -12,9 +12,9 @@ use ottla_command::{calendar::DateTime, files::resolve};
 use ottla_world::{Context, Fd, Input, Pid, ProcessInfo, Signal, Sink, Stdio, Time};
 use std::collections::BTreeMap;
 
-/// The first word of the host request. The file name and `property=value` pairs follow.
+/// The first word of the host request that starts a Kafka server. The file name and `property=value` pairs follow.
 pub const START_SERVER: &str = "kafka-server-start";
-/// The same for a ZooKeeper server.
+/// The first word of the host request that starts a ZooKeeper server. The arguments are the same as for [`START_SERVER`].
 pub const START_ZOOKEEPER: &str = "zookeeper-server-start";
 
 /// The differences between the Kafka and ZooKeeper scripts.
@@ -23,7 +23,7 @@ struct Server {
     usage: &'static str,
     /// The output file for `-daemon`.
     log: &'static str,
-    /// Its main class, as `ps` shows it.
+    /// The server's main class, as `ps` shows it.
     main: &'static str,
     not_running: &'static str,
 }
@@ -49,7 +49,7 @@ fn server(tool: &Tool<'_, '_>) -> &'static Server {
     if name.starts_with("zookeeper") { &ZOOKEEPER } else { &KAFKA }
 }
 
-/// The options of kafka-server-start. The properties file goes between them.
+/// The options of `kafka-server-start`. `-daemon` must precede the properties file, and `--override` must follow it.
 pub const START: &[OptionSpec] = &[
     flag("", msg!(server_daemon)).letter("daemon"),
     required_arg("override", Kind::String, "property=value", msg!(server_override)),
@@ -60,7 +60,7 @@ pub const STOP: &[OptionSpec] = &[
     required_arg("process-role", Kind::String, "role", msg!(server_process_role)),
 ];
 
-/// kafka-server-start.
+/// The `kafka-server-start` and `zookeeper-server-start` scripts.
 #[derive(Clone, Debug, Default)]
 pub struct ServerStart;
 
@@ -116,12 +116,12 @@ fn daemon(tool: &mut Tool<'_, '_>, args: &[String]) {
     tool.exit(0);
 }
 
-/// The file's properties with the overrides applied. Prints the error if there is one.
+/// Loads the properties file and applies the overrides. On failure, prints the error and returns `None`.
 fn properties(tool: &mut Tool<'_, '_>, file: &str, rest: &[String]) -> Option<BTreeMap<String, String>> {
     let loaded = tool.load_properties(file).inspect_err(|error| report_missing_file(tool, file, error)).ok()?;
     let mut properties = with_overrides(loaded, rest).inspect_err(|text| tool.print(text.as_bytes())).ok()?;
     if server(tool).start == START_ZOOKEEPER {
-        // ZooKeeper reads this limit from a JVM option, not from its file.
+        // ZooKeeper reads `jute.maxbuffer` from a JVM system property, not from its config file.
         let options = tool.invocation.env.variables.get("KAFKA_OPTS").map_or("", String::as_str);
         properties.extend(parse_key_values(&limit_options(options)));
     }
@@ -163,7 +163,7 @@ fn with_overrides(
     Ok(properties)
 }
 
-/// kafka-server-stop.
+/// The `kafka-server-stop` and `zookeeper-server-stop` scripts.
 #[derive(Clone, Debug, Default)]
 pub struct ServerStop;
 
@@ -197,7 +197,7 @@ fn stop(tool: &mut Tool<'_, '_>) {
     let server = server(tool);
     let mut servers = servers(tool.cx, server.main, &tool.invocation.cwd);
     if selector.is_none() {
-        // A cluster's dedicated controllers stay up: its brokers need them for a controlled shutdown.
+        // Leave dedicated controllers on other hosts running, because the brokers need them for a controlled shutdown.
         servers.retain(|server| server.is_local || server.property("process.roles") != Some("controller"));
     }
     if servers.is_empty() {

@@ -16,7 +16,7 @@ use crate::{
 };
 use ottla_client::{AdminRequest, AdminResponse, GroupListing, JavaError};
 
-/// The options.
+/// The tool's command-line options.
 pub const TABLE: &[OptionSpec] = &[
     flag("all-groups", msg!(streams_groups_all_groups)),
     flag("all-input-topics", msg!(streams_groups_all_input_topics)),
@@ -55,7 +55,7 @@ const STATES: [&str; 6] = ["Assigning", "Dead", "Empty", "NotReady", "Reconcilin
 const RESETS: [&str; 8] =
     ["by-duration", "from-file", "shift-by", "to-current", "to-datetime", "to-earliest", "to-latest", "to-offset"];
 
-/// kafka-streams-groups.
+/// The `kafka-streams-groups` tool.
 #[derive(Clone, Debug, Default)]
 pub struct StreamsGroups {
     parsed: Parsed,

@@ -11,10 +11,10 @@ use std::collections::BTreeMap;
 /// The commit ID that `kafka-transactions --version` prints.
 const COMMIT: &str = "26b251a451ce941d";
 
-/// Reads the command line.
+/// Parses the command line. If parsing stops early, prints the help, version or usage error.
 ///
 /// # Errors
-/// The exit code, which is `help` if help was requested.
+/// The exit code: the `help` argument for `--help`, 0 for `--version`, and 1 for a usage error.
 pub fn read(tool: &mut Tool<'_, '_>, spec: &'static CommandSpec, help: u8) -> Result<Arguments, u8> {
     parse(spec, &tool.invocation.args).map_err(|early_exit| report_early_exit(tool, early_exit, help))
 }

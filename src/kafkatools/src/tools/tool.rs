@@ -39,13 +39,13 @@ pub trait Main: Clone + Debug + 'static {
 /// A program's Kafka clients and the topics that it uses.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Clients<'a> {
-    /// Its producer.
+    /// The program's producer.
     pub producer: Option<&'a Producer>,
-    /// Its consumer.
+    /// The program's consumer.
     pub consumer: Option<&'a Consumer>,
-    /// Its share consumer.
+    /// The program's share consumer.
     pub share_consumer: Option<&'a ShareConsumer>,
-    /// Its admin client.
+    /// The program's admin client.
     pub admin: Option<&'a Admin>,
     /// The topic to consume, even before the consumer subscribes.
     pub source: Option<&'a str>,
@@ -69,12 +69,12 @@ impl<'a> Clients<'a> {
         self.reads() || self.writes() || self.admin.is_some()
     }
 
-    /// Whether the program reads records.
+    /// Whether the program consumes records.
     pub fn reads(&self) -> bool {
         self.consumer.is_some() || self.share_consumer.is_some() || self.source.is_some()
     }
 
-    /// Whether the program writes records.
+    /// Whether the program produces records.
     pub fn writes(&self) -> bool {
         self.producer.is_some() || self.target.is_some()
     }
@@ -83,7 +83,7 @@ impl<'a> Clients<'a> {
 /// The program's context while it handles one input.
 #[derive(Debug)]
 pub struct Tool<'a, 'w> {
-    /// The context.
+    /// The simulation context of the process.
     pub cx: &'a mut Context<'w>,
     /// The command line and environment.
     pub invocation: &'a Invocation,
@@ -93,7 +93,7 @@ pub struct Tool<'a, 'w> {
     exit: Option<ExitStatus>,
 }
 
-/// How a program ends.
+/// A program's exit status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum ExitStatus {
     /// A normal exit with this code.
@@ -130,23 +130,23 @@ impl Tool<'_, '_> {
     /// Parses the command line with this version's options.
     ///
     /// # Errors
-    /// As [`Parsed::parse`].
+    /// The same errors as [`Parsed::parse`].
     pub fn parse(&self, table: &'static [OptionSpec]) -> Result<Parsed, JavaError> {
         legacy::parse(table, self.invocation)
     }
 
-    /// A producer with the defaults of its version.
+    /// Creates a producer with the defaults of the tool's Kafka version.
     ///
     /// # Errors
-    /// As [`Producer::new`].
+    /// The same errors as [`Producer::new`].
     pub fn producer(&mut self, properties: &BTreeMap<String, String>) -> Result<Producer, JavaError> {
         legacy::producer(self, properties)
     }
 
-    /// A consumer with the defaults of its version.
+    /// Creates a consumer with the defaults of the tool's Kafka version.
     ///
     /// # Errors
-    /// As [`Consumer::new`].
+    /// The same errors as [`Consumer::new`].
     pub fn consumer(&mut self, properties: &BTreeMap<String, String>) -> Result<Consumer, JavaError> {
         Consumer::with_resolver(&legacy::client_settings(self, ConfigKind::Consumer, properties), self.cx.resolver())
     }
@@ -173,13 +173,13 @@ impl Tool<'_, '_> {
         self.output.write(Fd::Stderr, text.as_bytes());
     }
 
-    /// Prints a warning or an error, and records what it is.
+    /// Prints a warning or an error, and records its level and cause as a diagnostic.
     pub fn report(&mut self, fd: Fd, text: &str, level: Option<Level>, cause: Cause) {
         let text = self.versioned_text(text);
         self.output.report(fd, &text, level, cause);
     }
 
-    /// Prints a line on standard error that reports a failure.
+    /// Prints an error message on standard error, and records it as a diagnostic.
     pub fn error_line(&mut self, line: impl AsRef<str>) {
         self.report(Fd::Stderr, line.as_ref(), None, Cause::default());
         self.eprint("\n");
@@ -207,7 +207,7 @@ impl Tool<'_, '_> {
         self.report(Fd::Stderr, &text, None, Cause::from_exception(error));
     }
 
-    /// Writes a log line.
+    /// Writes a log line to standard error, unless its logger is suppressed in this Kafka version.
     pub fn log(&mut self, line: &LogLine) {
         self.log_with_cause(line, Cause::from_log_line(line));
     }
@@ -219,7 +219,7 @@ impl Tool<'_, '_> {
         }
     }
 
-    /// Writes an ERROR line of the tool itself.
+    /// Logs a message at level ERROR.
     pub fn log_error(&mut self, text: impl Into<String>, logger: &'static str) {
         self.log(&java::error_line(text, logger));
     }
@@ -274,7 +274,7 @@ impl Tool<'_, '_> {
         self.exit(1);
     }
 
-    /// Ends the program after this input.
+    /// Exits with `code` once the current input has been handled. The first requested exit status wins.
     pub fn exit(&mut self, code: u8) {
         self.exit.get_or_insert(ExitStatus::Code(code));
     }
@@ -284,7 +284,7 @@ impl Tool<'_, '_> {
         self.exit.get_or_insert(ExitStatus::Crash);
     }
 
-    /// Whether the program has ended.
+    /// Whether [`Tool::exit`] or [`Tool::crash`] has been called.
     pub fn has_exited(&self) -> bool {
         self.exit.is_some()
     }
@@ -310,10 +310,10 @@ impl Tool<'_, '_> {
         Some(text)
     }
 
-    /// The properties in a file.
+    /// Reads and parses a properties file.
     ///
     /// # Errors
-    /// `java.nio.file.NoSuchFileException`.
+    /// `java.nio.file.NoSuchFileException` if the file cannot be read.
     pub fn load_properties(&mut self, path: &str) -> Result<BTreeMap<String, String>, JavaError> {
         let missing = || java::throwable("java.nio.file.NoSuchFileException", path);
         self.read_file(path).map(|text| java::parse_properties(&text)).ok_or_else(missing)
@@ -359,7 +359,7 @@ pub struct JavaProcess {
 }
 
 impl JavaProcess {
-    /// A process that has not started yet.
+    /// Creates a process that runs `main`.
     pub fn boxed(main: impl Main, invocation: &Invocation) -> Box<dyn Process> {
         Box::new(JavaProcess { main: Box::new(main), invocation: invocation.clone() })
     }
@@ -374,7 +374,7 @@ impl JavaProcess {
         self.invocation.env.variables.get(name).map(String::as_str)
     }
 
-    /// Its Kafka clients.
+    /// The program's Kafka clients.
     pub fn clients(&self) -> Clients<'_> {
         self.main.kafka_clients()
     }

@@ -1,4 +1,4 @@
-//! Parts of Kafka's distribution that Ottla lacks. Calling one prints a line that says what to do instead.
+//! Stubs for the parts of Kafka's distribution that Ottla does not support. Each prints a message that suggests an alternative.
 
 use super::tool::{JavaProcess, Main, Tool};
 use crate::{Cause, messages::msg};
@@ -10,7 +10,7 @@ use ottla_world::{Fd, Input, Time};
 const CONNECT: &[&str] = &["connect-distributed", "connect-plugin-path", "connect-standalone"];
 const MIRRORING: &[&str] = &["connect-mirror-maker", "kafka-mirror-maker"];
 
-/// The program that explains an unsupported command; `None` for any other command.
+/// Creates the stub for an unsupported command, or returns `None` for any other command.
 pub fn program(version: KafkaVersion, name: &str, invocation: &Invocation) -> Option<Program> {
     let has_argument = |prefix: &str| invocation.args.iter().any(|arg| arg.starts_with(prefix));
     let runs_class = |package: &str| name == "kafka-run-class" && has_argument(package);
@@ -30,7 +30,8 @@ pub fn program(version: KafkaVersion, name: &str, invocation: &Invocation) -> Op
     Some(Program { process: JavaProcess::boxed(Notice(line), invocation), reads_stdin: false, startup_us: 1000 })
 }
 
-/// The script in a Windows path. Bash drops unquoted backslashes, so `bin\windows\kafka-topics` arrives as `binwindowskafka-topics`.
+/// Extracts the script name from a Windows path. Bash drops unquoted backslashes, so `bin\windows\kafka-topics` arrives as
+/// `binwindowskafka-topics`.
 fn script_name(path: &str) -> Option<&str> {
     let start = ["kafka-", "zookeeper-", "connect-"].into_iter().filter_map(|prefix| path.rfind(prefix)).max()?;
     Some(&path[start..])

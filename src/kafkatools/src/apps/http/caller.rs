@@ -11,7 +11,7 @@ const RETRY_BACKOFF_MS: u64 = 1000;
 /// The result of an attempt.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AttemptResult {
-    /// The service answered.
+    /// The service responded.
     Responded(Response),
     /// The attempt failed and will be retried in a second.
     Failed(Failure),

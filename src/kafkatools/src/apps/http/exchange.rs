@@ -6,17 +6,17 @@ use bytes::Bytes;
 use ottla_world::{ConnectError, ConnectionId, Context, Input, Time};
 use std::fmt;
 
-/// Where a service listens.
+/// The address of an HTTP service.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Address {
-    /// The host's name.
+    /// The host name.
     pub host: String,
     /// The port.
     pub port: u16,
 }
 
 impl Address {
-    /// Reads `host:port`.
+    /// Parses `host:port`.
     pub fn parse(text: &str) -> Option<Address> {
         let (host, port) = text.rsplit_once(':')?;
         let port = port.parse().ok().filter(|port| *port > 0)?;
@@ -66,7 +66,7 @@ pub struct Exchange {
 }
 
 impl Exchange {
-    /// Connects and sends.
+    /// Opens a connection. The request is sent once the connection is established.
     pub fn begin(cx: &mut Context<'_>, to: &Address, request: &Request, timeout_ms: u64) -> Exchange {
         let connection = cx.connect(&to.host, to.port);
         Exchange { connection, frame: request.to_frame(), deadline: cx.now().plus_millis(timeout_ms) }

@@ -5,10 +5,10 @@ use bytes::Bytes;
 /// The maximum size of the start line and headers.
 const MAX_HEAD_BYTES: usize = 16_384;
 
-/// A request.
+/// An HTTP request.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Request {
-    /// `GET`, `POST`, ….
+    /// The method, such as `GET`.
     pub method: String,
     /// Path and query, as sent.
     pub target: String,
@@ -18,10 +18,10 @@ pub struct Request {
     pub body: Bytes,
 }
 
-/// A response.
+/// An HTTP response.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Response {
-    /// 200, 404, ….
+    /// The status code, such as 200.
     pub status: u16,
     /// Headers, as sent, without `Content-Length`.
     pub headers: Vec<(String, String)>,
@@ -65,7 +65,7 @@ fn frame(first: &str, headers: &[(String, String)], body: &[u8]) -> Bytes {
 }
 
 impl Request {
-    /// A request with a JSON body, or with none.
+    /// Creates a request with a JSON body. If `body` is empty, `Content-Type` is omitted.
     pub fn json(method: &str, target: &str, body: impl Into<Bytes>) -> Request {
         let body = body.into();
         let kind = ("Content-Type".to_owned(), "application/json".to_owned());
@@ -95,7 +95,7 @@ impl Request {
         path.split('/').filter(|part| !part.is_empty()).map(percent_decode).collect()
     }
 
-    /// A parameter of its query.
+    /// Returns the decoded value of a query parameter.
     pub fn parameter(&self, name: &str) -> Option<String> {
         let (_, query) = self.target.split_once('?')?;
         let pairs = query.split('&').map(|pair| pair.split_once('=').unwrap_or((pair, "")));
@@ -123,7 +123,7 @@ impl Response {
         frame(&self.status_line(), &self.headers, &self.body)
     }
 
-    /// `HTTP/1.1 200 OK`.
+    /// Returns the status line, such as `HTTP/1.1 200 OK`.
     pub fn status_line(&self) -> String {
         let reason = match self.status {
             200 => "OK",

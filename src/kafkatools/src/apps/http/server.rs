@@ -19,7 +19,7 @@ pub trait Resource: Clone + Debug + Default + 'static {
     fn replay(&mut self, line: &str);
 }
 
-/// A service as a process.
+/// A process that serves a [`Resource`] over HTTP.
 #[derive(Clone, Debug)]
 pub struct Server<R> {
     port: u16,
@@ -28,7 +28,7 @@ pub struct Server<R> {
 }
 
 impl<R: Resource> Server<R> {
-    /// A service that will listen on this port.
+    /// Creates a server that will listen on `port`.
     pub fn new(port: u16) -> Server<R> {
         Server { port, resource: Arc::default() }
     }
@@ -38,7 +38,7 @@ impl<R: Resource> Server<R> {
         &self.resource
     }
 
-    /// Its port.
+    /// The port that the server listens on.
     pub fn port(&self) -> u16 {
         self.port
     }

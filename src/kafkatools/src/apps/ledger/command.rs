@@ -82,7 +82,7 @@ impl LedgerCommand {
     }
 }
 
-/// The address in the options.
+/// Parses the address given with `--ledger`.
 ///
 /// # Errors
 /// The address is invalid.

@@ -1,4 +1,4 @@
-//! The append-only order ledger and its REST API.
+//! The order ledger and its REST API.
 
 use crate::{
     apps::http::{Request, Resource, Response},
@@ -18,17 +18,17 @@ pub struct Entry {
     pub customer: String,
     /// The amount charged.
     pub amount: i64,
-    /// The record that it was booked for, as `orders-0@3`.
+    /// The topic, partition and offset of the source record, such as `orders-0@3`.
     pub record: String,
-    /// The consumer group of the processor that booked it.
+    /// The consumer group of the processor that booked the order.
     pub by: String,
 }
 
-/// All entries, in order.
+/// The ledger's entries, in booking order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct OrderLedger {
     entries: Vec<Entry>,
-    /// How often each order is booked.
+    /// The number of entries per order.
     times: BTreeMap<String, u32>,
     /// The number of ignored duplicates per order.
     ignored: BTreeMap<String, u32>,
@@ -36,7 +36,7 @@ pub struct OrderLedger {
     keys: BTreeSet<String>,
 }
 
-/// A line of the file.
+/// A line of the change log.
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 enum Line {
@@ -62,7 +62,7 @@ impl OrderLedger {
         self.times.len() as u64
     }
 
-    /// The orders that are booked more than once, and how often.
+    /// The orders that are booked more than once, each with its number of entries.
     pub fn repeated(&self) -> impl Iterator<Item = (&str, u32)> {
         self.times.iter().filter(|(_, times)| **times > 1).map(|(order, times)| (order.as_str(), *times))
     }
@@ -95,13 +95,13 @@ impl OrderLedger {
             Some(key) => Line::AddOnce(key, entry),
             None => Line::Add(entry),
         };
-        let line = serde_json::to_string(&line).expect("plain text and numbers");
+        let line = serde_json::to_string(&line).expect("a log line serializes to JSON");
         (Response::json(201, json!({ "entry": self.entries.len() + 1, "new": true }).to_string()), vec![line])
     }
 }
 
 fn ignored(order: String) -> (Response, Vec<String>) {
-    let line = serde_json::to_string(&Line::Ignore(order)).expect("plain text");
+    let line = serde_json::to_string(&Line::Ignore(order)).expect("a log line serializes to JSON");
     (Response::json(200, r#"{"new":false}"#), vec![line])
 }
 
@@ -120,7 +120,7 @@ impl Resource for OrderLedger {
         match (request.method.as_str(), &path[..]) {
             ("GET", ["entries"]) => (Response::json(200, json!(self.entries).to_string()), Vec::new()),
             ("DELETE", ["entries"]) => {
-                let line = serde_json::to_string(&Line::Clear).expect("a word");
+                let line = serde_json::to_string(&Line::Clear).expect("a log line serializes to JSON");
                 (Response::json(200, r#"{"cleared":true}"#), vec![line])
             }
             ("POST", ["entries"]) => entry().map_or_else(

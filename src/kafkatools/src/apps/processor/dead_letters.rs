@@ -8,7 +8,7 @@ use crate::{
 use ottla_client::{ConsumerRecord, Producer, ProducerEvent, ProducerRecord};
 use ottla_world::{Input, Time};
 
-/// Writes dead letters.
+/// The producer for the dead-letter topic.
 #[derive(Clone, Debug)]
 pub(super) struct DeadLetters {
     producer: Producer,

@@ -10,7 +10,7 @@ use crate::{
 use ottla_client::ConsumerRecord;
 use std::fmt::Debug;
 
-/// The work of one kind of processor.
+/// The application-specific logic of a processor.
 pub trait Job: Clone + Debug + 'static {
     /// The main class.
     const CLASS: &'static str;

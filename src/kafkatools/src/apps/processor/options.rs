@@ -22,22 +22,22 @@ pub(super) const DEAD_LETTERS: OptionSpec = required_arg("dead-letters", Kind::S
 /// `--count`.
 pub(super) const COUNT: OptionSpec = required_arg("count", Kind::Long, "N", msg!(app_count));
 
-/// When offsets are committed.
+/// The offset commit strategy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum CommitStrategy {
-    /// After processing each polled batch.
+    /// Commit after processing each polled batch.
     After,
-    /// After each record.
+    /// Commit after each request to the service, and after each skipped or dead-lettered record.
     Each,
-    /// Before processing each polled batch.
+    /// Commit before processing each polled batch.
     Before,
-    /// Periodically, with `enable.auto.commit`.
+    /// Commit periodically, with `enable.auto.commit`.
     Auto,
-    /// Not at all.
+    /// Never commit.
     Never,
 }
 
-/// How to handle a malformed record.
+/// The policy for malformed records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum OnError {
     Stop,

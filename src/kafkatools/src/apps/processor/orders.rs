@@ -39,7 +39,7 @@ const ABOUT: AppInfo = AppInfo {
     operands: &[],
 };
 
-/// Books orders.
+/// The job that books orders in the ledger.
 #[derive(Clone, Debug)]
 pub struct Orders {
     group: String,
@@ -61,7 +61,7 @@ impl Job for Orders {
 
     fn request(&self, records: &[ConsumerRecord]) -> Request {
         let entry = records.first().and_then(|record| self.entry(record).ok()).unwrap_or_default();
-        let body = serde_json::to_vec(&entry).expect("plain text and numbers");
+        let body = serde_json::to_vec(&entry).expect("an entry serializes to JSON");
         match self.idempotent {
             true => Request::json("PUT", &Request::target_of(&["entries", &entry.order]), body),
             false => Request::json("POST", "/entries", body),

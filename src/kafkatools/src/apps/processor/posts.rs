@@ -40,7 +40,7 @@ const ABOUT: AppInfo = AppInfo {
     operands: &[],
 };
 
-/// Where documents get their ids.
+/// The source of document IDs (`--ids`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Ids {
     Post,
@@ -48,7 +48,7 @@ enum Ids {
     None,
 }
 
-/// Indexes posts.
+/// The job that writes posts to the search index.
 #[derive(Clone, Debug)]
 pub struct Posts {
     index: String,

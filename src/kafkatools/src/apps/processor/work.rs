@@ -39,13 +39,13 @@ enum Stage {
     AwaitingResponse,
     /// A dead letter is being written.
     DeadLettering,
-    /// A commit is under way.
+    /// An offset commit is in flight.
     Committing,
     /// Closing the consumer before exiting with this code.
     Closing(u8),
 }
 
-/// A processor with a job.
+/// A consumer application that runs the job `J` on the records it polls.
 #[derive(Clone, Debug)]
 pub struct Processor<J> {
     job: J,
@@ -54,7 +54,7 @@ pub struct Processor<J> {
     service: RetryingClient,
     dead_letters: Option<DeadLetters>,
     stage: Stage,
-    /// The rest of the last poll.
+    /// The records from the last poll that are still waiting to be processed.
     batch: VecDeque<ConsumerRecord>,
     /// The records being processed, all in one request.
     current: Vec<ConsumerRecord>,
@@ -282,7 +282,8 @@ impl<J: Job> Processor<J> {
         }
     }
 
-    /// Marks the current records as processed.
+    /// Marks the current records as processed and applies the commit strategy. Returns false if `--crash-at after-processing`
+    /// crashed the program.
     fn mark_processed(&mut self, tool: &mut Tool<'_, '_>) -> bool {
         self.stage = Stage::Next;
         if Crash::crash_if_due(self.options.crash, tool, CrashPoint::AfterProcessing, self.current_range()) {

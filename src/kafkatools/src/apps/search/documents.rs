@@ -7,13 +7,13 @@ use std::collections::BTreeMap;
 /// A document: a JSON object.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Document {
-    /// Its fields.
+    /// The document's fields.
     pub source: Map<String, Value>,
     /// The fields as JSON text, used to detect duplicates.
     pub text: String,
-    /// How often it was written, from 1.
+    /// The version, which starts at 1 and increases with each write.
     pub version: u64,
-    /// The server-wide sequence number of its last write.
+    /// The server-wide sequence number of the document's last write.
     pub sequence: u64,
 }
 
@@ -24,11 +24,11 @@ pub type Index = BTreeMap<String, Document>;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Documents {
     indices: BTreeMap<String, Index>,
-    /// How many writes there were.
+    /// The number of document writes and deletions so far.
     written: u64,
 }
 
-/// A change, as a line of the file.
+/// An entry in the change log.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(super) enum Change {

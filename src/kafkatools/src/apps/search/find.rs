@@ -7,14 +7,14 @@ use serde_json::{Map, Value};
 /// A search query.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Query {
-    /// Everything.
+    /// Matches all documents.
     All,
-    /// Any of these words, each in one field or in all.
+    /// Matches documents that contain any of these words. Each word may be restricted to one field.
     Words(Vec<(Option<String>, String)>),
 }
 
 impl Query {
-    /// Reads `kafka`, `two words` or `lang:en` (the query string of `?q=`).
+    /// Parses the `q` parameter, such as `kafka`, `two words` or `lang:en`.
     pub(super) fn parse(text: &str) -> Query {
         let mut terms = Vec::new();
         for word in text.split_whitespace().filter(|word| !matches!(*word, "*" | "OR")) {
@@ -27,7 +27,7 @@ impl Query {
         if terms.is_empty() { Query::All } else { Query::Words(terms) }
     }
 
-    /// Reads the body of a search: `match_all`, `match`, `term` or `query_string`.
+    /// Parses the body of a search request. Supports `match_all`, `match`, `term` and `query_string`.
     ///
     /// # Errors
     /// The query is malformed or unsupported.
@@ -48,7 +48,7 @@ impl Query {
         }
     }
 
-    /// The number of matching words; 0 means no match.
+    /// Returns the number of matching words, or 1 for [`Query::All`]. A score of 0 means no match.
     fn score(&self, document: &Document) -> u64 {
         let Query::Words(terms) = self else { return 1 };
         let has = |(field, word): &&(Option<String>, String)| {

@@ -11,7 +11,7 @@ pub use documents::{Document, Documents, Index};
 
 use super::http::Server;
 
-/// Where it listens: Elasticsearch's port.
+/// The port of the search index, which is also Elasticsearch's default.
 pub const PORT: u16 = 9200;
 
 /// The index's process.

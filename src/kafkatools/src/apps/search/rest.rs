@@ -33,10 +33,10 @@ impl Resource for Documents {
             (status, json!({ "error": { "type": "illegal_argument", "reason": reason }, "status": status }), Vec::new())
         });
         let text = match request.parameter("pretty") {
-            Some(_) => serde_json::to_string_pretty(&value).expect("names are text"),
+            Some(_) => serde_json::to_string_pretty(&value).expect("JSON keys are strings"),
             None => value.to_string(),
         };
-        let lines = changes.iter().map(|change| serde_json::to_string(change).expect("names are text"));
+        let lines = changes.iter().map(|change| serde_json::to_string(change).expect("JSON keys are strings"));
         (Response::json(status, text + "\n"), lines.collect())
     }
 
@@ -155,7 +155,7 @@ mod tests {
                         {\"index\":{\"_id\":\"2\"}}\n{\"text\":\"Ein Log\",\"lang\":\"de\"}\n{\"index\":{}}\n{\"text\":\n";
 
     #[test]
-    fn written_in_bulk_and_found() {
+    fn bulk_indexed_documents_are_searchable() {
         let mut documents = Documents::default();
         let (status, response_json) = send(&mut documents, BULK);
         assert_eq!(
@@ -177,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn one_by_one() {
+    fn single_documents_can_be_written_read_and_deleted() {
         let mut documents = Documents::default();
         assert_eq!(send(&mut documents, "PUT /posts/_doc/7\n{\"text\":\"a\"}").0, 201);
         assert_eq!(send(&mut documents, "PUT /posts/_doc/7\n{\"text\":\"b\"}").1["result"], "updated");

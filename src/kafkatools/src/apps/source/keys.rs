@@ -7,7 +7,7 @@ const NAMES: [&str; 12] = ["ada", "bob", "cleo", "dan", "eva", "finn", "gil", "h
 /// The maximum number of distinct keys.
 const MAX_KEYS: u64 = 1_000_000;
 
-/// How keys are chosen.
+/// The key distribution (`--keys`).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Keys {
     /// Null keys.
@@ -21,7 +21,7 @@ pub enum Keys {
 }
 
 impl Keys {
-    /// Reads `none`, `random:20`, `skewed:20` or `ada,bob`.
+    /// Parses `none`, `random:20`, `skewed:20` or `ada,bob`.
     ///
     /// # Errors
     /// The text matches none of these forms.
@@ -41,7 +41,7 @@ impl Keys {
         }
     }
 
-    /// The key of the `n`-th record, from 0.
+    /// Returns the key of record `n`, counted from 0.
     pub fn key(&self, n: u64, rng: &mut Rng) -> Option<String> {
         match self {
             Keys::None => None,
@@ -52,7 +52,7 @@ impl Keys {
     }
 }
 
-/// The name of a customer, from 0.
+/// Returns the name of customer `n`, counted from 0.
 fn name(n: u64) -> String {
     let known = usize::try_from(n).ok().and_then(|n| NAMES.get(n));
     known.map_or_else(|| format!("customer-{}", n + 1), |name| (*name).to_owned())
@@ -71,7 +71,7 @@ mod tests {
     }
 
     #[test]
-    fn kinds_of_keys() {
+    fn keys_follow_the_chosen_distribution() {
         assert!(key_counts("none").is_empty());
         assert_eq!(key_counts("x, y"), BTreeMap::from([("x".into(), 500), ("y".into(), 500)]));
         let random = key_counts("random:13");

@@ -91,7 +91,7 @@ mod tests {
     }
 
     #[test]
-    fn values() {
+    fn options_control_keys_and_values() {
         let plain = generate_records("--first 7");
         assert_eq!(plain[0].key.as_deref(), Some("ada"));
         assert!(plain[0].value.starts_with("order=7 customer=ada amount="), "{}", plain[0].value);

@@ -98,7 +98,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     #[test]
-    fn posts() {
+    fn generates_valid_and_malformed_posts() {
         let (mut posts, mut rng) = (Posts { first: 5, malformed: 4 }, Rng::new(1));
         let records: Vec<GeneratedRecord> = (0..40).map(|n| posts.generate(n, &mut rng)).collect();
         let read: Vec<serde_json::Value> = records.iter().filter_map(|m| serde_json::from_str(&m.value).ok()).collect();

@@ -24,12 +24,12 @@ pub const QUIET: OptionSpec = flag("quiet", msg!(app_quiet));
 /// The maximum number of records per burst, and the pause after a full burst in microseconds.
 const BURST: (u64, u64) = (100, 10_000);
 
-/// A record to be written.
+/// A record to produce.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GeneratedRecord {
-    /// Its key.
+    /// The record key.
     pub key: Option<String>,
-    /// Its value.
+    /// The record value.
     pub value: String,
 }
 
@@ -44,7 +44,7 @@ pub trait Generator: Clone + Debug + 'static {
     /// # Errors
     /// An option is invalid.
     fn read(parsed: &Parsed) -> Result<Self, String>;
-    /// The `n`-th record, from 0.
+    /// Generates record `n`, counted from 0.
     fn generate(&mut self, n: u64, rng: &mut Rng) -> GeneratedRecord;
 }
 

@@ -85,7 +85,7 @@ impl Options {
         })
     }
 
-    /// The topic that keeps the counts.
+    /// The name of the changelog topic that stores the counts.
     pub(super) fn changelog(&self) -> String {
         format!("{}-counts-changelog", self.id)
     }

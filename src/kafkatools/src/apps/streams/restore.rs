@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(super) struct Counts(BTreeMap<i32, BTreeMap<Vec<u8>, u64>>);
 
 impl Counts {
-    /// Counts one more record of a key.
+    /// Increments the count for `key` and returns the new count.
     pub(super) fn add(&mut self, partition: i32, key: &[u8]) -> u64 {
         let count = self.0.entry(partition).or_default().entry(key.to_vec()).or_default();
         *count += 1;

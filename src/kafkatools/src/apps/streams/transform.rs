@@ -14,11 +14,11 @@ struct Condition {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Transform {
     conditions: Vec<Condition>,
-    /// The fields to write; the whole value if there are none.
+    /// The fields to output. If the list is empty, the whole value is output.
     select: Vec<String>,
 }
 
-/// Longer ones first.
+/// The comparison operators, longest first.
 const OPERATORS: [&str; 5] = ["!=", "=", "<", ">", "~"];
 
 impl Condition {

@@ -3,17 +3,17 @@
 use super::super::options::OptionSpec;
 use std::collections::BTreeMap;
 
-/// The options of a command line.
+/// The parsed options of a command line.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Arguments {
-    /// The command; empty for a tool without any.
+    /// The subcommand, or an empty string if the tool has no subcommands.
     pub command: &'static str,
     found: BTreeMap<&'static str, Vec<String>>,
     defaults: BTreeMap<&'static str, &'static str>,
 }
 
 impl Arguments {
-    /// Notes the defaults of a command's options.
+    /// Registers the default values of `options`.
     pub(super) fn add_defaults(&mut self, options: &'static [OptionSpec]) {
         let with_default = options.iter().filter(|option| !option.default.is_empty());
         self.defaults.extend(with_default.map(|option| (option.name, option.default)));
@@ -39,7 +39,7 @@ impl Arguments {
         self.found.get(name).map(Vec::as_slice).unwrap_or_default()
     }
 
-    /// An option's value as a number of its kind.
+    /// Parses an option's value, or its default, as a number.
     pub fn number<T: std::str::FromStr>(&self, name: &str) -> Option<T> {
         self.text(name)?.parse().ok()
     }

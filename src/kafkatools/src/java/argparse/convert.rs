@@ -2,7 +2,7 @@
 
 use super::super::options::{Kind, OptionSpec};
 
-/// Checks a value.
+/// Checks a value against the option's type and allowed choices.
 ///
 /// # Errors
 /// The error message, without the option's name.

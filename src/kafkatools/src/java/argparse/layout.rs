@@ -11,7 +11,7 @@ use super::{
 const WIDTH: usize = 75;
 /// The column where descriptions start.
 const COLUMN: usize = 25;
-/// A longer `usage: NAME` prefix gets its own line.
+/// The maximum width of the `usage: NAME` prefix. A longer prefix gets its own line.
 const MAX_PREFIX_WIDTH: usize = 30;
 
 /// The metavar for an option's value.
@@ -61,13 +61,13 @@ fn independent_options(command: &'static CommandSpec) -> impl Iterator<Item = &'
     command.options.iter().filter(|option| !command.group_of(option.name).is_some_and(GroupSpec::is_exclusive))
 }
 
-/// The commands in a usage.
+/// Formats the subcommand list, or its placeholder, for the usage line.
 fn choices(tool: &CommandSpec) -> String {
     let names: Vec<&str> = tool.commands.iter().map(|command| command.name).collect();
     if tool.placeholder.is_empty() { format!("{{{}}}", names.join(",")) } else { tool.placeholder.to_owned() }
 }
 
-/// The usage of a tool, or of one of its commands.
+/// Formats the usage line of a tool or subcommand.
 pub fn usage(tool: &'static CommandSpec, command: Option<&'static CommandSpec>) -> String {
     let mut words = Vec::new();
     if let Some(command) = command {
@@ -101,7 +101,7 @@ pub fn usage(tool: &'static CommandSpec, command: Option<&'static CommandSpec>) 
     out + "\n"
 }
 
-/// The help of a tool, or of one of its commands.
+/// Formats the help text of a tool or subcommand.
 pub fn help(tool: &'static CommandSpec, command: Option<&'static CommandSpec>) -> String {
     let spec = command.unwrap_or(tool);
     let mut out = usage(tool, command);

@@ -15,19 +15,19 @@ pub use parse::{EarlyExit, parse, usage_error};
 
 use super::options::{OptionSpec, flag};
 
-/// The option that every command has.
+/// The `--help` option.
 pub const HELP: OptionSpec = flag("help", "Show this help message and exit.").letter("h");
 
-/// A tool, or one of its commands.
+/// The definition of a tool or subcommand.
 #[derive(Clone, Copy, Debug)]
 pub struct CommandSpec {
     /// The name. A tool's name also appears in its error messages.
     pub name: &'static str,
     /// The description.
     pub about: &'static str,
-    /// Its options, in the order of its usage.
+    /// The options, in the order of the usage line.
     pub options: &'static [OptionSpec],
-    /// Options that belong together.
+    /// The option groups.
     pub groups: &'static [GroupSpec],
     /// The subcommands.
     pub commands: &'static [CommandSpec],
@@ -35,25 +35,25 @@ pub struct CommandSpec {
     pub placeholder: &'static str,
 }
 
-/// Options that belong together.
+/// A group of related or mutually exclusive options.
 #[derive(Clone, Copy, Debug)]
 pub struct GroupSpec {
     /// The heading in the help.
     pub title: &'static str,
-    /// Their names.
+    /// The names of the options in the group.
     pub options: &'static [&'static str],
-    /// How many of them may be used.
+    /// The limit on how many of the options may be given.
     pub rule: Rule,
 }
 
-/// How many options of a group may be used.
+/// A limit on how many options of a group may be given.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Rule {
-    /// Any.
+    /// Any number of options may be given.
     Any,
-    /// None or one.
+    /// At most one option may be given.
     AtMostOne,
-    /// One.
+    /// Exactly one option must be given.
     ExactlyOne,
 }
 
@@ -83,19 +83,19 @@ impl CommandSpec {
         CommandSpec { commands, ..self }
     }
 
-    /// The group that an option is in.
+    /// Returns the group that contains the option `name`.
     fn group_of(&self, name: &str) -> Option<&'static GroupSpec> {
         self.groups.iter().find(|group| group.options.contains(&name))
     }
 
-    /// An option by its name.
+    /// Looks up an option by name.
     fn option(&self, name: &str) -> Option<&'static OptionSpec> {
         self.options.iter().find(|option| option.name == name)
     }
 }
 
 impl GroupSpec {
-    /// Whether its options exclude each other.
+    /// Whether the group's options are mutually exclusive.
     fn is_exclusive(&self) -> bool {
         self.rule != Rule::Any
     }

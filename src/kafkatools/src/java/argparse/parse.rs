@@ -24,7 +24,7 @@ pub enum EarlyExit {
     },
 }
 
-/// Reads a command line.
+/// Parses a command line.
 ///
 /// # Errors
 /// Help or the version was requested, or the arguments are invalid.
@@ -58,14 +58,14 @@ struct Parser<'a> {
     tool: &'static CommandSpec,
     args: &'a [String],
     at: usize,
-    /// Whether `--` was met: nothing after it is an option.
+    /// Whether `--` has been seen. Later arguments are not treated as options.
     after_double_dash: bool,
     /// The first missing-option error, deferred until the subcommand has been parsed.
     missing: Option<EarlyExit>,
     arguments: Arguments,
 }
 
-/// Options as written: `--id/-i`.
+/// Formats an option's flags for error messages, such as `--id/-i`.
 fn display_name(option: &OptionSpec) -> String {
     option.flags().join("/")
 }
@@ -191,7 +191,7 @@ impl Parser<'_> {
         Err(self.error(command, &format!("unrecognized arguments: '{word}'")).with_suggestions(&hint))
     }
 
-    /// Takes an option with its values.
+    /// Consumes and validates an option and its values.
     fn consume_option(
         &mut self,
         command: Option<&'static CommandSpec>,

@@ -4,7 +4,7 @@ use super::VALUES;
 use ottla_client::JavaError;
 use ottla_wire::KafkaVersion::{self, V2_8, V3_9, V4_3};
 
-/// Jackson 2.10 quotes this many characters of the document in a location.
+/// The maximum number of document characters that Jackson 2.10 quotes in an error location.
 const MAX_QUOTED_SOURCE: usize = 500;
 
 /// A position in the document, counted from 1.
@@ -18,27 +18,27 @@ pub struct Position {
 
 #[derive(Clone, Debug)]
 pub(super) enum Problem {
-    /// The message about the character that was read last.
+    /// The last character read is invalid. Holds the error message.
     Character(String),
-    /// The message about a word, and the word's length.
+    /// An unrecognized token. Holds the error message and the token's length.
     Token(String, usize),
     /// `NaN` or an infinity.
     NonStandardToken(String),
-    /// A sign, and the description of the character that follows it.
+    /// An invalid use of `+` or `-`. Holds the sign and a description of the last character read.
     Sign(char, String),
-    /// A closing bracket, and the kind and start of the container that is open.
+    /// A mismatched closing bracket. Also holds the kind and start position of the open container, if any.
     CloseMarker(char, Option<(&'static str, Position)>),
-    /// The document ends inside a container of this kind and start.
+    /// The document ends inside an array or object. Holds the container's kind and start position.
     Unclosed(&'static str, Position),
-    /// The document ends. This is the rest of the message.
+    /// The document ends unexpectedly. Holds the text that follows "Unexpected end-of-input".
     EndOfInput(&'static str),
     EndAfterMinus,
-    /// What is too large, its size, and the name of the limit.
+    /// A size limit is exceeded. Holds the name of the measured quantity, its value and the name of the limit.
     Limit(&'static str, usize, &'static str),
     Other(String),
 }
 
-/// Why a text is not valid JSON.
+/// A JSON syntax error.
 #[derive(Clone, Debug)]
 pub struct SyntaxError {
     pub(super) problem: Problem,
@@ -47,7 +47,7 @@ pub struct SyntaxError {
 }
 
 impl SyntaxError {
-    /// The position that a version reports. Older ones point behind the offending character or word.
+    /// Returns the error position that `version` reports. Versions before 4.3 point just past the offending character or token.
     pub fn position(&self, version: KafkaVersion) -> Position {
         let back = match &self.problem {
             _ if version < V4_3 => 0,
@@ -123,7 +123,7 @@ impl SyntaxError {
     }
 }
 
-/// How a location names the document. Only Jackson 2.10 quotes it.
+/// Formats the `Source:` part of an error location. Only Jackson 2.10 quotes the document.
 fn source(version: KafkaVersion, text: &str) -> String {
     if version > V2_8 {
         return "REDACTED (`StreamReadFeature.INCLUDE_SOURCE_IN_LOCATION` disabled)".to_owned();

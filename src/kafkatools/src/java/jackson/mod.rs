@@ -16,7 +16,7 @@ use serde_json::{Map, Value};
 const MAX_DEPTH: usize = 1000;
 const VALUES: &str = "(JSON String, Number, Array, Object or token 'null', 'true' or 'false')";
 
-/// The first value in `text`, or `None` if there is only whitespace. What follows that value is ignored.
+/// Parses the first value in `text` and ignores any trailing text. Returns `None` if `text` is blank.
 ///
 /// # Errors
 /// The first syntax error.
@@ -40,7 +40,7 @@ impl Container {
 }
 
 struct Parser {
-    /// Java counts columns in UTF-16 code units.
+    /// The document as UTF-16 code units, which is how Java counts columns.
     units: Vec<u16>,
     next: usize,
     line: usize,
@@ -78,7 +78,8 @@ impl Parser {
         }
     }
 
-    /// Reads an item or a field with the comma before it. Returns `None` if its value is a container.
+    /// Reads an array item, an object field or the root value, with any preceding comma. Returns `None` if the value opens a
+    /// new array or object.
     fn entry(&mut self, mut first: char) -> Result<Option<Value>, SyntaxError> {
         let Some(open) = self.open.last_mut() else { return self.value(first) };
         let (kind, is_object) = (open.kind(), open.value.is_object());
@@ -157,7 +158,7 @@ impl Parser {
         self.peek().inspect(|_| self.next += 1)
     }
 
-    /// Describes `c`, which was read last.
+    /// Describes `c`, the last character read, for an error message.
     fn describe(&self, c: char) -> String {
         let code = if c == '?' { u32::from(self.units[self.next - 1]) } else { u32::from(c) };
         match code {

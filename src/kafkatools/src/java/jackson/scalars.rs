@@ -153,7 +153,7 @@ impl Parser {
         Err(SyntaxError { at: fast_path.filter(|_| found.is_some()).unwrap_or(error.at), ..error })
     }
 
-    /// A plus sign, or a minus sign that no digit follows. This always fails.
+    /// Returns the error for a plus sign, or for a minus sign that is not followed by a digit.
     fn bad_sign(&mut self, sign: char) -> Result<Value, SyntaxError> {
         let start = self.next - 1;
         let at_end = if sign == '+' { Problem::EndOfInput(" in a Number value") } else { Problem::EndAfterMinus };

@@ -6,7 +6,7 @@ use ottla_zookeeper::{Answer, ZkError};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-/// A topic.
+/// A topic's assignment, configs and partition states.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Topic {
     pub(super) name: String,
@@ -52,7 +52,7 @@ impl Topic {
         }
     }
 
-    /// The rows that the options ask for.
+    /// Formats the `--describe` rows that match the filter options.
     pub(super) fn rows(&self, parsed: &Parsed, live: &[i32]) -> Vec<String> {
         let reports = ["unavailable-partitions", "under-replicated-partitions"];
         let is_unfiltered = !reports.iter().any(|report| parsed.has(report));

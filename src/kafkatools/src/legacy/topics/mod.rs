@@ -24,7 +24,7 @@ pub(super) const LOGGER: &str = "kafka.admin.TopicCommand$";
 const ADD_PARTITIONS_WARNING: &str = "WARNING: If partitions are increased for a topic that has a key, the partition logic or ordering of the messages will be affected";
 const ALTER_CONFIG_WARNING: &str = "WARNING: Altering topic configuration from this script has been deprecated and may be removed in future releases.\n         Going forward, please use kafka-configs.sh for this functionality";
 
-/// kafka-topics with ZooKeeper.
+/// The `kafka-topics --zookeeper` command.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Topics {
     parsed: Parsed,

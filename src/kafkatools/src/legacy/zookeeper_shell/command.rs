@@ -71,7 +71,7 @@ pub(super) fn split_words(line: &str) -> Vec<String> {
 }
 
 impl ZooKeeperShell {
-    /// Takes a command's first step.
+    /// Parses a command and returns its first action.
     pub(super) fn start_command(&mut self, tool: &mut Tool<'_, '_>, words: &[String]) -> Result<Next, Failure> {
         let name = words.first().map_or("", String::as_str);
         if !table::has(name, self.version) {
@@ -297,7 +297,7 @@ mod tests {
     use super::split_words;
 
     #[test]
-    fn quotes_hold_words_together() {
+    fn quoted_text_is_one_word() {
         assert_eq!(split_words(" create /a \"two words\" 'x y'"), ["create", "/a", "two words", "x y"]);
         assert_eq!(split_words("set /a {\"a\":1}"), ["set", "/a", "{\"a\":1}"]);
     }

@@ -17,7 +17,7 @@ use std::collections::VecDeque;
 const TIMEOUT_MS: u32 = 30_000;
 const USAGE: &str = "USAGE: zookeeper-shell.sh zookeeper_host:port[/path] [-zk-tls-config-file file] [args...]";
 
-/// The shell.
+/// The `zookeeper-shell` tool.
 #[derive(Clone, Debug)]
 pub struct ZooKeeperShell {
     version: KafkaVersion,
@@ -36,7 +36,7 @@ pub struct ZooKeeperShell {
 }
 
 impl ZooKeeperShell {
-    /// A shell of a version, not started yet.
+    /// Creates the shell that ships with Kafka `version`.
     pub fn new(version: KafkaVersion) -> ZooKeeperShell {
         ZooKeeperShell {
             version,
@@ -107,7 +107,7 @@ impl ZooKeeperShell {
         self.advance(tool, next);
     }
 
-    /// Sends the command's next request, or finishes the command.
+    /// Applies a command's next action: sends a request, waits for the session to close, or finishes the command.
     fn advance(&mut self, tool: &mut Tool<'_, '_>, next: Result<Next, Failure>) {
         match next {
             Ok(Next::Send(request, step)) => {
@@ -150,7 +150,7 @@ impl ZooKeeperShell {
             SessionEvent::Expired => self.print_watch_event(tool, "Expired", "None", "null"),
             SessionEvent::Closed => {
                 self.print_watch_event(tool, "Closed", "None", "null");
-                // `quit` and `close` wait for this.
+                // This event completes a pending `quit` or `close`.
                 if let Some(pending) = self.pending.take() {
                     match pending.step {
                         command::Step::Quit => self.exit(tool),

@@ -25,7 +25,7 @@ const fn since_3_9(name: &'static str, usage: &'static str, flags: &'static str,
     Command { name, usages: [None, Some(usage)], flags, values }
 }
 
-/// Sorted like Java strings, with upper case first.
+/// The commands, in Java's string order (upper case first).
 const COMMANDS: &[Command] = &[
     since_3_9(
         "addWatch",
@@ -82,7 +82,7 @@ fn find(name: &str, version: KafkaVersion) -> Option<&'static Command> {
     COMMANDS.iter().find(|command| command.name == name && usage_in(command, version).is_some())
 }
 
-/// The list of all commands.
+/// Formats the help text, which lists the commands available in `version`.
 pub(super) fn help(version: KafkaVersion) -> String {
     let mut text = "ZooKeeper -server host:port [-zk-tls-config-file <file>] cmd args\n".to_owned();
     for command in COMMANDS {

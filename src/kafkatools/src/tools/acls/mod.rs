@@ -70,12 +70,12 @@ const RESOURCES: [Resource; 6] = [
     Resource { option: "delegation-token", code: 6, name: "DELEGATION_TOKEN", operations: &["Describe"] },
     Resource { option: "user-principal", code: 7, name: "USER", operations: &["CreateTokens", "DescribeTokens"] },
 ];
-/// `PatternType`, from code 1 on.
+/// The names of the `PatternType` values, starting at code 1.
 const PATTERNS: [&str; 4] = ["ANY", "MATCH", "LITERAL", "PREFIXED"];
 const DENY: i8 = 2;
 const ALLOW: i8 = 3;
 
-/// kafka-acls.
+/// The `kafka-acls` tool.
 #[derive(Clone, Debug, Default)]
 pub struct Acls {
     /// The request to send after DescribeAcls or the user's confirmation.
@@ -104,7 +104,7 @@ fn resource_names(parsed: &Parsed, resource: &Resource) -> Vec<String> {
     }
 }
 
-/// The operations implied by `--producer` and `--consumer`, or given with `--operation`.
+/// The operations implied by `--producer` and `--consumer`, or else those given with `--operation` (`All` by default).
 fn operations(parsed: &Parsed, resource: &Resource) -> Vec<String> {
     let mut implied: Vec<&str> = Vec::new();
     if parsed.has("producer") {

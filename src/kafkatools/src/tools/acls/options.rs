@@ -5,7 +5,7 @@ use crate::{
     messages::msg,
 };
 
-/// The options.
+/// The tool's command-line options.
 pub const TABLE: &[OptionSpec] = &[
     flag("add", msg!(acls_add)),
     required_arg("allow-host", Kind::String, "allow-host", msg!(acls_allow_host)),

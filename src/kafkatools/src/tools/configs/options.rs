@@ -7,7 +7,7 @@ use crate::{
 use ottla_wire::topic_name_fault;
 use std::collections::BTreeMap;
 
-/// The options.
+/// The tool's command-line options.
 pub const TABLE: &[OptionSpec] = &[
     required_arg("add-config", Kind::String, "", msg!(configs_add_config)),
     required_arg("add-config-file", Kind::String, "", msg!(configs_add_config_file)),
@@ -55,13 +55,13 @@ const DEFAULT_FLAGS: [(&str, &str); 4] = [
     ("broker-defaults", "brokers"),
     ("ip-defaults", "ips"),
 ];
-/// Types that have defaults.
+/// The entity types that support `--entity-default`.
 const WITH_DEFAULTS: [&str; 4] = ["users", "clients", "brokers", "ips"];
 
 /// The selected entities. Types and names are paired by position, and an empty name means the type's default entity.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Entities {
-    /// `topics`, `brokers`, …: at least one.
+    /// The entity types, such as `topics` or `brokers`. [`check`] requires at least one.
     pub kinds: Vec<String>,
     /// The entity names. If there are none, all entities of the type are selected.
     pub names: Vec<String>,
@@ -235,7 +235,7 @@ fn split(text: &str, separator: char) -> Vec<String> {
     parts
 }
 
-/// The settings of `--add-config`.
+/// Parses the key-value pairs given with `--add-config`.
 pub fn added(parsed: &Parsed) -> Result<BTreeMap<String, String>, CommandError> {
     let mut configs = BTreeMap::new();
     for word in value(parsed, "add-config")?.iter().flat_map(|text| split(text, ',')) {
@@ -250,7 +250,7 @@ pub fn added(parsed: &Parsed) -> Result<BTreeMap<String, String>, CommandError> 
     Ok(configs)
 }
 
-/// The settings of `--delete-config`.
+/// Parses the config names given with `--delete-config`.
 pub fn deleted(parsed: &Parsed) -> Result<Vec<String>, CommandError> {
     let text = value(parsed, "delete-config")?.unwrap_or_default();
     Ok(text.split(',').map(str::trim).filter(|name| !name.is_empty()).map(str::to_owned).collect())
@@ -266,7 +266,7 @@ mod tests {
     }
 
     #[test]
-    fn brackets_keep_commas() {
+    fn bracketed_values_may_contain_commas() {
         let pair = |k: &str, v: &str| (k.to_owned(), v.to_owned());
         let both = add("cleanup.policy=[compact,delete],retention.ms=1").unwrap();
         assert_eq!(both, [pair("cleanup.policy", "compact,delete"), pair("retention.ms", "1")]);

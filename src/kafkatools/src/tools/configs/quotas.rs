@@ -50,7 +50,7 @@ impl QuotaCommand {
         Step::Send(AdminRequest::DescribeClientQuotas { components, strict: true })
     }
 
-    /// Checks the names of settings.
+    /// Validates the names of the configs to add and delete.
     ///
     /// # Errors
     /// A config name is invalid for the entity type.
@@ -59,7 +59,8 @@ impl QuotaCommand {
         check_names(kind, self.parts.len(), added, deleted)
     }
 
-    /// The user name, if the entity is only a user and so can have SCRAM credentials. Empty for the default user.
+    /// Returns the user name if the entity is a user without a client ID, and can therefore have SCRAM credentials. The name is
+    /// empty for the default user, or if no name was given.
     pub fn user(&self) -> Option<&str> {
         match self.parts.as_slice() {
             [(kind, name)] if kind == "users" => Some(name.as_deref().unwrap_or_default()),
@@ -67,7 +68,8 @@ impl QuotaCommand {
         }
     }
 
-    /// The users whose SCRAM credentials are also described. `None` for other entity types and the default user.
+    /// Returns the users whose SCRAM credentials are also described; an empty list means all users. Returns `None` for other
+    /// entity types and for the default user.
     pub fn users(&self) -> Option<Vec<String>> {
         match self.parts.as_slice() {
             [(kind, name)] if kind == "users" && name.as_deref() != Some("") => Some(name.iter().cloned().collect()),
@@ -169,7 +171,7 @@ pub fn rows(entries: &[QuotaEntry]) -> Vec<String> {
     entries.into_iter().map(row).collect()
 }
 
-/// `ClientQuotaEntity.hashCode`: that of a map from types to names, where a default's name is null.
+/// Java's `ClientQuotaEntity.hashCode`, which hashes a map from entity types to names. A default entity's name is null.
 fn entity_hash(entry: &QuotaEntry) -> i32 {
     let part = |(kind, name): &(String, Option<String>)| string_hash(kind) ^ name.as_deref().map_or(0, string_hash);
     entry.entity.iter().map(part).fold(31, i32::wrapping_add)

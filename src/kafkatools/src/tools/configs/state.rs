@@ -18,7 +18,7 @@ use ottla_client::{
 use ottla_wire::{KafkaVersion, config::described_place, java::unsized_hash_map_order};
 use std::collections::BTreeMap;
 
-/// kafka-configs.
+/// The `kafka-configs` tool.
 #[derive(Clone, Debug, Default)]
 pub struct Configs {
     parsed: Parsed,

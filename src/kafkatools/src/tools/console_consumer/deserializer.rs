@@ -23,12 +23,12 @@ pub enum Deserializer {
     Integer(&'static str, usize),
     /// A floating-point number, with the class name and size in bytes.
     Float(&'static str, usize),
-    /// One byte: true or false.
+    /// A boolean encoded as one byte.
     Boolean,
 }
 
 impl Deserializer {
-    /// The deserializer of a class; `None` if there is no such class.
+    /// Looks up a deserializer by its fully qualified class name.
     pub fn from_class(class: &str) -> Option<Deserializer> {
         Some(match class.strip_prefix(PACKAGE)? {
             "StringDeserializer" => Deserializer::Text,
@@ -133,7 +133,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers() {
+    fn deserializes_standard_types() {
         let by_name = |name: &str| Deserializer::from_class(&format!("{PACKAGE}{name}")).unwrap();
         assert_eq!(by_name("LongDeserializer").text(&[255; 8]).unwrap(), "-1");
         assert_eq!(by_name("IntegerDeserializer").text(&[0, 0, 0, 21]).unwrap(), "21");

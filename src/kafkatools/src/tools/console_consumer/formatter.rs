@@ -21,11 +21,11 @@ const UNSUPPORTED: &[&str] = &[
 /// A message formatter.
 #[derive(Clone, Debug)]
 pub enum Formatter {
-    /// Fields with separators.
+    /// `DefaultMessageFormatter`, which prints the selected fields with separators.
     Fields(Box<Fields>),
-    /// Coordinator records with these key types, as JSON.
+    /// Prints coordinator records that have one of these key types as JSON.
     Coordinator(CoordinatorLog, &'static [i16]),
-    /// One line per offset commit, as before Kafka 4.
+    /// Prints one line per offset commit, in the format used before Kafka 4.
     LegacyOffsets,
     /// `NoOpMessageFormatter`.
     NoOp,
@@ -51,7 +51,7 @@ pub struct Fields {
 }
 
 impl Formatter {
-    /// The formatter of a class.
+    /// Creates the formatter with the given class name.
     pub fn new(
         tool: &mut Tool<'_, '_>,
         class: &str,
@@ -129,7 +129,8 @@ fn current_class_name(tool: &mut Tool<'_, '_>, class: &str) -> String {
     current
 }
 
-/// A commit as `GroupMetadataManager.OffsetsMessageFormatter` prints it; nothing for other records.
+/// Formats an offset commit like `GroupMetadataManager.OffsetsMessageFormatter`. Returns `None` for other record types and
+/// undecodable records.
 fn commit_line(record: &ConsumerRecord) -> Option<String> {
     let json = |text: &str| serde_json::from_str::<serde_json::Value>(text).ok();
     let (kind, key) = coordinator_key(CoordinatorLog::OpaqueGroups, record.key.as_deref()?).ok()?;

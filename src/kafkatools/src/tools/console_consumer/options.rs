@@ -12,7 +12,7 @@ use crate::{
 use ottla_wire::KafkaVersion;
 use std::collections::BTreeMap;
 
-/// The options.
+/// The tool's command-line options.
 pub const TABLE: &[OptionSpec] = &[
     required_arg("bootstrap-server", Kind::String, "server to connect to", msg!(console_consumer_bootstrap_server)),
     required_arg("command-config", Kind::String, "config file", msg!(option_consumer_config)),
@@ -44,11 +44,11 @@ pub const TABLE: &[OptionSpec] = &[
 /// The starting position for `--partition`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StartOffset {
-    /// Its first record.
+    /// The beginning of the partition.
     Earliest,
-    /// Its end.
+    /// The end of the partition.
     Latest,
-    /// This offset.
+    /// A specific offset.
     At(i64),
 }
 
@@ -57,11 +57,11 @@ pub enum StartOffset {
 pub struct Settings {
     /// The raw options. Some are converted only when needed.
     pub parsed: Parsed,
-    /// Settings of the consumer.
+    /// The consumer configuration.
     pub consumer: BTreeMap<String, String>,
     /// The starting position for `--partition`.
     pub from: StartOffset,
-    /// How long to wait for a record.
+    /// The maximum time to wait for a record (`--timeout-ms`).
     pub timeout_ms: Option<u64>,
     /// The message formatter.
     pub formatter: Formatter,
@@ -139,7 +139,7 @@ fn offset(parsed: &Parsed) -> Result<StartOffset, EarlyExit> {
     }
 }
 
-/// Reads the command line.
+/// Parses and validates the command line.
 pub fn read(tool: &mut Tool<'_, '_>) -> Result<Settings, EarlyExit> {
     let about = "This tool helps to read data from Kafka topics and outputs it to standard output.";
     let parsed = parse(tool, TABLE, about)?;

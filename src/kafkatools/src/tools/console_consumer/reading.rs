@@ -10,16 +10,17 @@ use ottla_client::{ConsumerRecord, JavaError, LogLine};
 use ottla_world::{Context, Input, Signal, Sink, Time};
 use std::{collections::VecDeque, fmt::Debug};
 
-/// How long a write to a pipe takes, in microseconds.
+/// The duration of a write to a pipe, in microseconds.
 const PIPE_WRITE_US: u64 = 20;
-/// A write to a pipe holds one record, plus this fraction of those printed so far. Long topics therefore need few events.
+/// Each write to a pipe holds up to `1 + count / PIPE_CHUNK_DIVISOR` records, where `count` is the number processed so far. The
+/// growing chunks keep the number of simulation events low for large topics.
 const PIPE_CHUNK_DIVISOR: u64 = 32;
 
 /// A consumer or share consumer.
 pub trait Source: Clone + Debug + 'static {
     /// The main class.
     const CLASS: &'static str;
-    /// The class's name in log lines.
+    /// The logger name.
     const LOGGER: &'static str;
     /// The verb logged for a record that cannot be formatted: "skipping" or "rejecting".
     const ERROR_ACTION: &'static str;
@@ -39,15 +40,15 @@ pub trait Source: Clone + Debug + 'static {
     /// # Errors
     /// A fatal consumer error.
     fn acknowledge_record(&mut self, record: &ConsumerRecord, printed: bool) -> Result<(), JavaError>;
-    /// Returns polled but unprocessed records, so that they are delivered again.
+    /// Hands polled but unprocessed records back to the consumer, so that they are delivered again.
     fn return_unprocessed(&mut self, records: &[ConsumerRecord]);
     /// Drains the client's log lines.
     fn take_log(&mut self) -> Vec<LogLine>;
     /// Takes the first error since the last call.
     fn take_failure(&mut self) -> Option<JavaError>;
-    /// Begins to close.
+    /// Starts closing the consumer.
     fn close(&mut self, cx: &mut Context<'_>);
-    /// Whether it is closed.
+    /// Whether the consumer has finished closing.
     fn is_closed(&self) -> bool;
     /// The next wakeup time.
     fn next_wakeup(&self) -> Option<Time>;
@@ -161,7 +162,7 @@ impl<S: Source> PollLoop<S> {
             return;
         }
         self.resume_at = None;
-        // Like Java, it does not poll, and so does not commit, while records of the last poll are pending.
+        // As in Java, the consumer is not polled, and so does not commit, while records from the last poll are pending.
         match self.pending.is_empty() {
             true => self.source.drive(tool.cx),
             false => self.print(tool),
@@ -186,7 +187,8 @@ impl<S: Source> PollLoop<S> {
         self.exit_if_closed(tool);
     }
 
-    /// Prints pending records. Into a pipe it prints only a few and then pauses, so that it notices when the reader has exited.
+    /// Prints pending records. If standard output is a pipe, prints one chunk and then pauses, so that a broken pipe is
+    /// detected early.
     fn print(&mut self, tool: &mut Tool<'_, '_>) {
         let is_piped = matches!(tool.cx.stdio().stdout, Sink::Pipe(_));
         let limit = if is_piped { 1 + self.count / PIPE_CHUNK_DIVISOR } else { u64::MAX };
@@ -222,7 +224,7 @@ impl<S: Source> PollLoop<S> {
         }
     }
 
-    /// Ends the tool once the source is closed.
+    /// Prints the message count and exits once the consumer is closed.
     fn exit_if_closed(&mut self, tool: &mut Tool<'_, '_>) {
         if self.closing.is_none() || !self.source.is_closed() {
             return;

@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 
 const NOTICE: &str = "The consumer rebalance protocol (KIP-848) is production-ready! Set group.protocol=consumer to try it out. See https://kafka.apache.org/documentation/#consumer_rebalance_protocol";
 
-/// kafka-console-consumer.
+/// The `kafka-console-consumer` tool.
 pub type ConsoleConsumer = ConsoleReader<Consumer>;
 
 fn open(tool: &mut Tool<'_, '_>, settings: &Settings) -> Result<Consumer, JavaError> {

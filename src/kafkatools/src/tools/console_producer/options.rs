@@ -1,5 +1,4 @@
-//! The options of `kafka-console-producer` (`ConsoleProducerOptions`). An explicit option overrides a property, which overrides
-//! the option's default.
+//! The options of `kafka-console-producer` (`ConsoleProducerOptions`).
 
 use crate::{
     java::{Kind, OptionSpec, Parsed, flag, not_both, optional, parse_key_values, required, required_arg},
@@ -9,7 +8,7 @@ use crate::{
 use ottla_client::JavaError;
 use std::collections::BTreeMap;
 
-/// The options.
+/// The tool's command-line options.
 pub const TABLE: &[OptionSpec] = &[
     required_arg("batch-size", Kind::Integer, "size", msg!(console_producer_batch_size)).or("16384"),
     required_arg("bootstrap-server", Kind::String, "server to connect to", msg!(option_bootstrap_required)),
@@ -54,14 +53,15 @@ pub const TABLE: &[OptionSpec] = &[
     flag("version", msg!(option_version)),
 ];
 
-/// New and old spellings.
+/// Renamed options, as pairs of new and old names.
 const RENAMED: &[(&str, &str)] = &[
     ("command-property", "producer-property"),
     ("command-config", "producer.config"),
     ("reader-property", "property"),
 ];
 
-/// Which option controls which setting.
+/// Producer configs, each with the option that sets it and the option's type. An explicit option overrides the property, which
+/// overrides the option's default.
 const OPTION_CONFIGS: &[(&str, &str, Kind)] = &[
     ("linger.ms", "timeout", Kind::Long),
     ("acks", "request-required-acks", Kind::String),
@@ -127,7 +127,7 @@ fn used_name<'a>(parsed: &Parsed, new: &'a str, old: &'a str) -> &'a str {
     if parsed.has(old) { old } else { new }
 }
 
-/// The settings of the line reader.
+/// Builds the line reader's properties.
 pub fn reader_properties(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<BTreeMap<String, String>, JavaError> {
     let mut properties = BTreeMap::new();
     if let Some(path) = parsed.value("reader-config")? {
@@ -139,7 +139,7 @@ pub fn reader_properties(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<BTr
     Ok(properties)
 }
 
-/// The settings of the producer.
+/// Builds the producer configuration.
 pub fn producer_properties(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<BTreeMap<String, String>, JavaError> {
     let mut properties = BTreeMap::new();
     if let Some(path) = parsed.value(used_name(parsed, "command-config", "producer.config"))? {

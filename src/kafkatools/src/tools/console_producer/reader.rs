@@ -32,7 +32,7 @@ impl LineReader {
         &self.topic
     }
 
-    /// A reader with these settings.
+    /// Creates a reader from its properties. Fails if the separators or the null marker conflict.
     pub fn new(properties: &BTreeMap<String, String>) -> Result<LineReader, JavaError> {
         let is_true = |name: &str| properties.get(name).is_some_and(|v| v.trim().eq_ignore_ascii_case("true"));
         let text = |name: &str, default: &str| properties.get(name).cloned().unwrap_or_else(|| default.to_owned());
@@ -174,7 +174,7 @@ mod tests {
     }
 
     #[test]
-    fn lines() {
+    fn parses_keys_headers_and_values() {
         let key = [("parse.key", "true"), ("key.separator", ":")];
         let both = [("parse.key", "true"), ("parse.headers", "true")];
         type Case<'a> = (&'a [(&'a str, &'a str)], &'a str, &'a str);

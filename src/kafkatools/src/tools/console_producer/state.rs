@@ -12,7 +12,7 @@ use ottla_world::{Input, Signal, Time};
 
 const CALLBACK: &str = "org.apache.kafka.clients.producer.internals.ErrorLoggingCallback";
 
-/// kafka-console-producer.
+/// The `kafka-console-producer` tool.
 #[derive(Clone, Debug, Default)]
 pub struct ConsoleProducer {
     running: Option<Running>,
@@ -117,7 +117,7 @@ impl ConsoleProducer {
         }
     }
 
-    /// The next line, if there is a whole one or the input has ended.
+    /// Takes the next complete line from the input buffer. At end of input, the last line does not need a newline.
     fn next_line(&mut self) -> Option<String> {
         let end = self.stdin_buffer.iter().position(|b| *b == b'\n');
         let line: Vec<u8> = match end {
@@ -151,7 +151,7 @@ impl ConsoleProducer {
 }
 
 impl Running {
-    /// Whether the tool would read its next line.
+    /// Whether the tool is ready to read the next line.
     fn is_ready(&self) -> bool {
         self.closing.is_none() && self.awaited.is_none() && !self.producer.is_blocked()
     }
@@ -177,7 +177,7 @@ impl Running {
         }
     }
 
-    /// Polls the producer and reports failed sends.
+    /// Polls the producer, reports failed sends, and exits once the producer is closed.
     fn poll(&mut self, tool: &mut Tool<'_, '_>) {
         self.producer.poll(tool.cx);
         self.producer.take_log().iter().for_each(|line| tool.log(line));

@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 /// The default group ID.
 const DEFAULT_GROUP: &str = "console-share-consumer";
 
-/// The options.
+/// The tool's command-line options.
 pub const TABLE: &[OptionSpec] = &[
     required_arg("bootstrap-server", Kind::String, "server to connect to", msg!(option_bootstrap_required)),
     required_arg("command-config", Kind::String, "config file", msg!(option_consumer_config)),
@@ -48,11 +48,11 @@ pub const TABLE: &[OptionSpec] = &[
 pub struct Settings {
     /// The raw options.
     pub parsed: Parsed,
-    /// Settings of the consumer.
+    /// The share consumer configuration.
     pub consumer: BTreeMap<String, String>,
     /// The acknowledgement type for printed records.
     pub acknowledge: AcknowledgeType,
-    /// How long to wait for a record.
+    /// The maximum time to wait for a record (`--timeout-ms`).
     pub timeout_ms: Option<u64>,
     /// The message formatter.
     pub formatter: Formatter,
@@ -78,7 +78,7 @@ fn consumer_settings(tool: &mut Tool<'_, '_>, parsed: &Parsed) -> Result<BTreeMa
     Ok(settings)
 }
 
-/// Reads the command line.
+/// Parses and validates the command line.
 pub fn read(tool: &mut Tool<'_, '_>) -> Result<Settings, EarlyExit> {
     let about = "This tool helps to read data from Kafka topics using share groups and outputs it to standard output.";
     let parsed = parse(tool, TABLE, about)?;

@@ -11,7 +11,7 @@ use crate::tools::{
 use ottla_client::{AcknowledgeType, ConsumerRecord, JavaError, LogLine, ShareConsumer, ShareConsumerEvent};
 use ottla_world::{Context, Input, Time};
 
-/// kafka-console-share-consumer.
+/// The `kafka-console-share-consumer` tool.
 pub type ConsoleShareConsumer = ConsoleReader<ShareSource>;
 
 /// A share consumer and the acknowledgement type for printed records.

@@ -122,7 +122,7 @@ pub struct ParsedCsv {
     pub logged_errors: Vec<JavaError>,
 }
 
-/// Reads a file for these options.
+/// Parses the file. The group column may be omitted only if exactly one `--group` is given.
 pub fn read(text: &str, parsed: &Parsed) -> ParsedCsv {
     let lines: Vec<&str> = text.trim_end_matches('\n').split('\n').collect();
     let format_error = lines.first().and_then(|line| WITHOUT_GROUP.read(line).err());

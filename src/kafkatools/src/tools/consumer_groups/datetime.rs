@@ -84,7 +84,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn times() {
+    fn parses_datetimes() {
         assert_eq!(parse_datetime("1970-01-02T00:00:00.001").unwrap(), 86_400_001);
         assert_eq!(parse_datetime("2000-02-29T12:00:00.000+02:00").unwrap(), 951_818_400_000);
         for invalid in ["2001-02-29T12:00:00.000", "2001-02-28T12:00:00", "2001-13-01T00:00:00.000", "yesterday"] {
@@ -97,7 +97,7 @@ mod tests {
     }
 
     #[test]
-    fn durations() {
+    fn parses_durations() {
         let cases =
             [("PT1H", 3_600_000), ("P1DT2M", 86_520_000), ("pt0.5s", 500), ("-PT1S", -1000), ("PT-1.5S", -1500)];
         for (text, ms) in cases {

@@ -39,13 +39,13 @@ pub struct Offsets {
     pub end_offsets: BTreeMap<TopicPartition, ListedOffset>,
 }
 
-/// All partitions the offsets view shows.
+/// Returns the partitions that are assigned to a member or have a committed offset.
 pub fn partitions(group: &GroupDescription, offsets: &Offsets) -> BTreeSet<TopicPartition> {
     let owned = group.members.iter().flat_map(|member| member.assignment.iter());
     owned.chain(offsets.committed.keys()).cloned().collect()
 }
 
-/// The offsets view; nothing if there are no rows.
+/// Formats the `--offsets` table. Returns no lines if the table has no rows.
 pub fn offsets(group: &GroupDescription, offsets: &Offsets, verbose: bool) -> Vec<String> {
     let row = |partition: &TopicPartition, member: Option<&MemberDescription>| {
         let committed = offsets.committed.get(partition);
@@ -100,7 +100,7 @@ pub fn by_topic(partitions: &BTreeSet<TopicPartition>, text: &dyn Fn(&str, &str)
     topics.into_iter().map(|(topic, list)| text(topic, &list.join(","))).collect::<Vec<_>>().join(separator)
 }
 
-/// The columns that the members view always has, and the cells of each member.
+/// Builds the columns and rows of the `--members` table, without the `--verbose` columns.
 pub fn member_table(group: &GroupDescription) -> (Vec<Column>, Vec<Vec<String>>) {
     let members = &group.members;
     let instances = members.iter().any(|member| member.group_instance_id.as_ref().is_some_and(|id| !id.is_empty()));
@@ -120,7 +120,7 @@ pub fn member_table(group: &GroupDescription) -> (Vec<Column>, Vec<Vec<String>>)
     (columns, members.iter().map(row).collect())
 }
 
-/// The members view.
+/// Formats the `--members` table.
 pub fn members(group: &GroupDescription, verbose: bool) -> Vec<String> {
     let (mut columns, mut rows) = member_table(group);
     if !verbose {
@@ -140,7 +140,7 @@ pub fn members(group: &GroupDescription, verbose: bool) -> Vec<String> {
     lines(&columns, &rows, "")
 }
 
-/// The state view.
+/// Formats the `--state` table.
 pub fn state(group: &GroupDescription, verbose: bool) -> Vec<String> {
     let node = &group.coordinator;
     let assignor = if group.assignor.is_empty() { NONE } else { &group.assignor };

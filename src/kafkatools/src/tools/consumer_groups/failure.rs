@@ -8,12 +8,12 @@ use crate::{
 };
 use ottla_client::JavaError;
 
-/// Why an action could not be done.
+/// The reason that an action failed.
 #[derive(Clone, Debug)]
 pub enum Failure {
-    /// Wrong arguments (`IllegalArgumentException`): the message and the help.
+    /// The arguments are invalid (`IllegalArgumentException`). The message is printed with the help.
     Usage(String),
-    /// Anything else that was thrown.
+    /// Any other exception.
     Exception(JavaError),
 }
 
@@ -24,12 +24,12 @@ impl From<JavaError> for Failure {
 }
 
 impl Failure {
-    /// Prints the failure and exits.
+    /// Prints the failure for `kafka-consumer-groups` and returns the exit step.
     pub fn report(&self, io: &mut AdminTool<'_, '_, '_>) -> Step {
         self.report_for(io, "consumer", TABLE)
     }
 
-    /// Prints the failure and exits, for the tool with this group type and option table.
+    /// Prints the failure and returns the exit step. `kind` is the group type, and `table` holds the tool's options.
     pub fn report_for(&self, io: &mut AdminTool<'_, '_, '_>, kind: &str, table: &[OptionSpec]) -> Step {
         match self {
             Failure::Usage(message) => {
@@ -49,7 +49,7 @@ pub fn unexpected() -> Failure {
     JavaError::new("java.lang.IllegalStateException", "unexpected answer").into()
 }
 
-/// Prints an exception of the tool for this group type, with its stack trace.
+/// Prints an exception with its stack trace. `kind` is the group type to name in the message.
 pub fn print_exception(io: &mut AdminTool<'_, '_, '_>, kind: &str, error: &JavaError) {
     let text = error.message.as_deref().unwrap_or("null");
     print_error(io, &format!("Executing {kind} group command failed due to {text}"));

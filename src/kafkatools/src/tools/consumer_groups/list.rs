@@ -1,4 +1,4 @@
-//! `--list`. State and type filters are case-insensitive and are applied by the brokers.
+//! `kafka-consumer-groups --list`. State and type filters are case-insensitive and are applied by the brokers.
 
 use super::failure::Failure;
 use crate::java::Parsed;
@@ -50,7 +50,7 @@ pub fn request(parsed: &Parsed, version: KafkaVersion) -> Result<AdminRequest, F
     Ok(AdminRequest::ListGroups { states, types, protocol_types: to_strings(&["", "consumer"]) })
 }
 
-/// The lines to print.
+/// Formats the group IDs, as a table if `--type` or `--state` is given.
 pub fn rows(parsed: &Parsed, groups: &[GroupListing], version: KafkaVersion) -> Vec<String> {
     let (with_type, with_state) = (parsed.has("type"), parsed.has("state"));
     if !with_type && !with_state {

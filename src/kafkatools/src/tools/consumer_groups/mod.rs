@@ -1,5 +1,5 @@
 //! `kafka-consumer-groups` (`ConsumerGroupCommand`). As in Kafka, failed operations are reported on standard output with exit
-//! code 0; only invalid arguments exit with code 1.
+//! code 0, while usage errors exit with code 1.
 
 mod by_version;
 pub mod connect;

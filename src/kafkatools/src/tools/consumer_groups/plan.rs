@@ -32,15 +32,15 @@ pub struct ResetInputs {
 /// A lookup that fills one field of [`ResetInputs`].
 #[derive(Clone, Debug)]
 pub enum Lookup {
-    /// [`ResetInputs::committed`].
+    /// Fetches [`ResetInputs::committed`].
     Committed,
-    /// [`ResetInputs::topics`].
+    /// Fetches [`ResetInputs::topics`].
     Topics(Vec<String>),
-    /// [`ResetInputs::start_offsets`].
+    /// Fetches [`ResetInputs::start_offsets`].
     StartOffsets(Vec<TopicPartition>),
-    /// [`ResetInputs::end_offsets`].
+    /// Fetches [`ResetInputs::end_offsets`].
     EndOffsets(Vec<TopicPartition>),
-    /// [`ResetInputs::at_time`].
+    /// Fetches [`ResetInputs::at_time`].
     OffsetsForTime(Vec<TopicPartition>, i64),
 }
 
@@ -69,7 +69,7 @@ pub fn committed_request(group: &str) -> AdminRequest {
 /// The new offsets of one group.
 #[derive(Clone, Debug, Default)]
 pub struct Plan {
-    /// The offsets.
+    /// The new offset of each partition.
     pub offsets: OffsetsByPartition,
     /// Messages to print on standard output first.
     pub notices: Vec<String>,
@@ -95,9 +95,9 @@ pub struct FilePlan(pub BTreeMap<String, OffsetsByPartition>);
 pub struct Reset<'a> {
     /// The options.
     pub parsed: &'a Parsed,
-    /// The group.
+    /// The group ID.
     pub group: &'a str,
-    /// The host's clock, milliseconds since 1970.
+    /// The host's wall-clock time, in epoch milliseconds.
     pub now_ms: i64,
     /// The text of `--from-file`, if it can be read.
     pub file: Option<&'a str>,
@@ -123,10 +123,11 @@ pub fn parse_topic(word: &str) -> Result<(&str, Option<Vec<i32>>), Failure> {
 }
 
 impl Reset<'_> {
-    /// The next step.
+    /// Returns the next lookup to perform, or the plan if `inputs` has all the required data.
     ///
     /// # Errors
-    /// The options are invalid, or a partition is missing or has no leader.
+    /// The options or the CSV file are invalid, a partition is missing or has no leader, or `--shift-by` finds no committed
+    /// offset.
     pub fn decide(&self, inputs: &ResetInputs) -> Result<Decision, Failure> {
         let partitions = match self.partitions(inputs)? {
             Ok(partitions) => partitions,

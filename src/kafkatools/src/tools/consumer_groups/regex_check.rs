@@ -66,7 +66,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn errors_by_their_names_in_re2() {
+    fn error_messages_match_re2j() {
         let cases = [
             ("orders-.*", "valid."),
             ("orders-[", "invalid: missing closing ]."),

@@ -38,7 +38,7 @@ pub struct OffsetReset {
     completed: BTreeMap<String, OffsetsByPartition>,
 }
 
-/// What a reset does next.
+/// A reset's next action.
 #[derive(Clone, Debug)]
 pub enum Next {
     /// Send this request.
@@ -78,7 +78,7 @@ impl OffsetReset {
         OffsetReset { kind: Kind::Share, groups, ..OffsetReset::default() }
     }
 
-    /// Moves on to the next group.
+    /// Starts resetting the next inactive group, or prints the new offsets if no group is left.
     ///
     /// # Errors
     /// The reset cannot be planned.
@@ -165,7 +165,7 @@ impl OffsetReset {
         parsed: &Parsed,
         response: Result<AdminResponse, JavaError>,
     ) -> Result<Next, Failure> {
-        // Kafka unwraps exceptions only when describing topics and altering offsets.
+        // Kafka 4.3 unwraps exceptions only when describing topics and altering offsets.
         let is_caught = matches!(self.lookup, None | Some(Lookup::Topics(_)));
         let version = io.tool.version();
         let wrap_error = |error| match version {
@@ -237,7 +237,7 @@ pub fn new_offsets(completed: &BTreeMap<String, OffsetsByPartition>) -> Vec<Stri
     if completed.is_empty() {
         return vec![String::new()];
     }
-    // A group without rows makes its column wider too.
+    // Groups without rows also count towards the width of the GROUP column.
     let widest = completed.keys().map(|group| group.chars().count()).max().unwrap_or(0).max(15);
     let columns = [growing("GROUP", widest), growing("TOPIC", 15), fixed("PARTITION", 10), fixed("NEW-OFFSET", 0)];
     let cells = |(group, p, offset): (String, TopicPartition, i64)| {

@@ -22,7 +22,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 const USAGE: &str = "This tool helps to list all consumer groups, describe a consumer group, delete consumer group info, or reset consumer group offsets.";
 
-/// kafka-consumer-groups.
+/// The `kafka-consumer-groups` tool.
 #[derive(Clone, Debug, Default)]
 pub struct ConsumerGroups {
     parsed: Parsed,
@@ -400,7 +400,7 @@ fn group_listings(response: AdminResult) -> Result<Vec<ottla_client::GroupListin
     }
 }
 
-/// Prints any message about the group's state. Returns whether to print its table.
+/// Prints any message about the group's state. Returns false if the group is dead.
 fn print_notice(io: &mut AdminTool<'_, '_, '_>, group: &GroupDescription) -> bool {
     match describe::notice(group) {
         Some(Notice::Dead(text)) => {

@@ -9,7 +9,7 @@ pub struct Column {
     pub header: &'static str,
     /// The minimum width; 0 means no padding.
     pub min_width: usize,
-    /// Whether longer cells make it wider.
+    /// Whether the column widens to fit its longest cell.
     pub grows: bool,
 }
 
@@ -23,7 +23,7 @@ pub const fn fixed(header: &'static str, min_width: usize) -> Column {
     Column { header, min_width, grows: false }
 }
 
-/// An empty line, the header and the rows; each line with `tail` at its end.
+/// Formats a table as an empty line, the header and the rows. `tail` is appended to the header and to each row.
 pub fn lines(columns: &[Column], rows: &[Vec<String>], tail: &str) -> Vec<String> {
     let width = |(at, column): (usize, &Column)| {
         let longest = rows.iter().filter_map(|row| row.get(at)).map(|cell| cell.chars().count()).max().unwrap_or(0);

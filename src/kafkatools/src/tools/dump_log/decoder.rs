@@ -22,9 +22,9 @@ pub enum Class {
 pub enum Decoder {
     /// Separate decoder classes for keys and values.
     Plain {
-        /// For keys.
+        /// The decoder for keys.
         key: Class,
-        /// For values.
+        /// The decoder for values.
         value: Class,
     },
     /// `__consumer_offsets`, `__transaction_state` or `__share_group_state`.
@@ -71,7 +71,7 @@ impl Decoder {
     /// Selects the decoder. If several flags are given, the first in `FLAGS` wins.
     ///
     /// # Errors
-    /// `ClassNotFoundException`, or an option given twice.
+    /// A decoder class is unknown, or its option is repeated.
     pub fn from_options(parsed: &Parsed) -> Result<Decoder, JavaError> {
         Ok(match FLAGS.iter().position(|flag| parsed.has(flag)) {
             Some(0) => Decoder::Coordinator(CoordinatorLog::Groups),
@@ -95,7 +95,7 @@ impl Decoder {
     /// Decodes a record's key and value.
     ///
     /// # Errors
-    /// A coordinator record has no key, or a number is too short.
+    /// A coordinator record has no key, or a key or value has too few bytes for its numeric decoder.
     pub fn parse(self, record: &Record) -> Result<(Option<String>, Option<String>), JavaError> {
         match self {
             Decoder::Plain { key, value } => {

@@ -168,7 +168,7 @@ impl Dump {
     }
 }
 
-/// The file position of the last index entry at or before `offset`.
+/// Returns the log position of the last index entry at or before `offset`, or 0 if there is none.
 fn position_of(offsets: &Bytes, base: i64, offset: i64) -> i32 {
     let mut rest = offsets.clone();
     let mut position = 0;
@@ -182,7 +182,7 @@ fn position_of(offsets: &Bytes, base: i64, offset: i64) -> i32 {
     position
 }
 
-/// A `.snapshot` file: the producers of a partition (Kafka: `ProducerStateManager.readSnapshot`).
+/// Dumps the producer state in a `.snapshot` file (`ProducerStateManager.readSnapshot`).
 pub fn producer_snapshot(tool: &mut Tool<'_, '_>, file_name: FileName<'_>) -> Result<(), JavaError> {
     const ENTRY: usize = 8 + 2 + 4 + 8 + 4 + 8 + 4 + 8;
     let mut rest = read(tool, file_name.argument)?;
@@ -220,7 +220,7 @@ pub fn producer_snapshot(tool: &mut Tool<'_, '_>, file_name: FileName<'_>) -> Re
     Ok(())
 }
 
-/// A `.txnindex` file: the aborted transactions of a segment.
+/// Dumps the aborted transactions in a `.txnindex` file.
 pub fn transaction_index(tool: &mut Tool<'_, '_>, file_name: FileName<'_>) -> Result<(), JavaError> {
     const ENTRY: usize = 2 + 4 * 8;
     let mut rest = read(tool, file_name.argument)?;

@@ -16,7 +16,7 @@ use ottla_command::files::{Files, resolve};
 use ottla_world::{Input, Signal, Time};
 use std::collections::BTreeMap;
 
-/// kafka-dump-log.
+/// The `kafka-dump-log` tool.
 #[derive(Clone, Debug, Default)]
 pub struct DumpLog;
 

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 
 const STRING_DECODER: &str = "org.apache.kafka.tools.api.StringDecoder";
 
-/// The options.
+/// The tool's command-line options.
 pub const TABLE: &[OptionSpec] = &[
     flag("cluster-metadata-decoder", msg!(dump_log_cluster_metadata_decoder)),
     flag("deep-iteration", msg!(dump_log_deep_iteration)),
@@ -31,7 +31,7 @@ pub const TABLE: &[OptionSpec] = &[
     flag("version", msg!(option_version)),
 ];
 
-/// The usage message, if help was requested or `--files` is missing.
+/// Returns the usage message if help was requested, or if neither `--files` nor `--version` is given.
 pub fn usage_error(parsed: &Parsed) -> Option<&'static str> {
     if parsed.is_empty || parsed.has("help") {
         return Some(

@@ -11,7 +11,7 @@ const fn number(name: &'static str, shown: &'static str, description: &'static s
     OptionSpec { kind: Kind::Integer, ..optional(name, shown, description) }.or("0")
 }
 
-/// The options.
+/// The tool's command-line options.
 pub const TABLE: &[OptionSpec] = &[
     required_arg("bootstrap-server", Kind::String, "bootstrap-server", msg!(option_bootstrap_required)),
     optional("command-config", "config-file", msg!(e2e_latency_command_config)),
@@ -40,7 +40,7 @@ pub struct Options {
     pub topic: String,
     /// The number of records to send.
     pub records: u64,
-    /// `1` or `all`.
+    /// The producer's `acks` setting: `1` or `all`.
     pub acks: String,
     /// The value size.
     pub value_bytes: usize,

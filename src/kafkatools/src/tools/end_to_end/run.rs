@@ -19,7 +19,7 @@ const TIMEOUT_MS: u64 = 60_000;
 /// The number of records between progress lines.
 const REPORT_INTERVAL: u64 = 1000;
 
-/// kafka-e2e-latency.
+/// The `kafka-e2e-latency` tool.
 #[derive(Clone, Debug, Default)]
 pub struct EndToEnd {
     running: Option<Box<Running>>,

@@ -18,7 +18,7 @@ const UPGRADE: i8 = 1;
 const SAFE_DOWNGRADE: i8 = 2;
 const UNSAFE_DOWNGRADE: i8 = 3;
 
-/// kafka-features.
+/// The `kafka-features` tool.
 #[derive(Clone, Debug, Default)]
 pub struct Features {
     arguments: Arguments,

@@ -16,7 +16,7 @@ const UNSAFE: OptionSpec = flag("unsafe", msg!(features_unsafe));
 const DRY_RUN: OptionSpec = flag("dry-run", msg!(features_dry_run));
 const MAPPING: &str = msg!(features_version_mapping);
 
-/// Commands and options.
+/// The tool's subcommands and options.
 pub const TOOL: CommandSpec = command(
     "kafka-features",
     "This tool manages feature flags in Kafka.",

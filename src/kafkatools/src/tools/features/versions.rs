@@ -3,7 +3,7 @@
 /// The feature that versions the metadata log's format.
 pub const METADATA_VERSION: &str = "metadata.version";
 
-/// Names of the levels of `metadata.version`, from level 1 on.
+/// The names of the `metadata.version` levels, starting at level 1.
 const METADATA_VERSIONS: &[&str] = &[
     "3.0-IV1", "3.1-IV0", "3.2-IV0", "3.3-IV0", "3.3-IV1", "3.3-IV2", "3.3-IV3", "3.4-IV0", "3.5-IV0", "3.5-IV1",
     "3.5-IV2", "3.6-IV0", "3.6-IV1", "3.6-IV2", "3.7-IV0", "3.7-IV1", "3.7-IV2", "3.7-IV3", "3.7-IV4", "3.8-IV0",
@@ -34,7 +34,7 @@ pub fn metadata_name(level: i16) -> Option<&'static str> {
 /// The level of a release (`4.0`) or version (`4.0-IV2`). The error message lists levels up to `max_listed`.
 ///
 /// # Errors
-/// The version is unknown or unreleased.
+/// The version is unknown, no longer supported or not yet released.
 pub fn metadata_level(name: &str, max_listed: i16) -> Result<i16, String> {
     let name_of = |level: &i16| metadata_name(*level);
     let matches_name = |level: &i16| {
@@ -64,7 +64,7 @@ pub fn is_level(feature: &str, level: i16) -> bool {
     }
 }
 
-/// The feature levels that this one depends on.
+/// Returns the feature levels that `feature` requires at `level`.
 pub fn dependencies(feature: &str, level: i16) -> &'static [(&'static str, i16)] {
     match (feature, level) {
         ("eligible.leader.replicas.version", 1) => &[(METADATA_VERSION, 23)],

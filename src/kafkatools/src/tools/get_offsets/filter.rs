@@ -42,7 +42,7 @@ impl From<JavaError> for FilterError {
 }
 
 impl Filter {
-    /// From `--topic` and `--partitions`.
+    /// Builds a filter from `--topic` and `--partitions`.
     ///
     /// # Errors
     /// A partition number or the regular expression is invalid.
@@ -60,7 +60,7 @@ impl Filter {
         Ok(Filter(vec![(IncludeList::new(topic.unwrap_or(".*"))?, partitions)]))
     }
 
-    /// From `--topic-partitions`.
+    /// Builds a filter from `--topic-partitions`.
     ///
     /// # Errors
     /// A rule or its regular expression is invalid.
@@ -105,7 +105,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn rules() {
+    fn rules_select_topics_and_partition_ranges() {
         let allowed = |rules: &str| {
             let filter = Filter::from_rules(rules).unwrap();
             let names = ["orders", "payments"].into_iter().flat_map(|t| (0..3).map(move |p| (t, p)));

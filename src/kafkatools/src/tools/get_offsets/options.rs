@@ -7,7 +7,7 @@ use crate::{
 use ottla_client::OffsetSpec;
 use ottla_wire::KafkaVersion;
 
-/// The options.
+/// The tool's command-line options.
 pub const TABLE: &[OptionSpec] = &[
     required_arg("bootstrap-server", Kind::String, "HOST1:PORT1,...,HOST3:PORT3", msg!(option_bootstrap_required)),
     required_arg("command-config", Kind::String, "config file", msg!(option_admin_config)),

@@ -15,7 +15,7 @@ use std::collections::BTreeMap;
 
 const USAGE: &str = "An interactive shell for getting topic-partition offsets.";
 
-/// kafka-get-offsets.
+/// The `kafka-get-offsets` tool.
 #[derive(Clone, Debug, Default)]
 pub struct GetOffsets {
     filter: Filter,

@@ -11,9 +11,9 @@ const PROTOCOLS: [&str; 4] = ["plaintext", "ssl", "sasl_plaintext", "sasl_ssl"];
 /// A bootstrap server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Server {
-    /// Its host.
+    /// The host name or IP address.
     pub host: String,
-    /// Its port.
+    /// The port number.
     pub port: u16,
 }
 
@@ -26,7 +26,7 @@ impl fmt::Display for Server {
 /// A parsed bootstrap list.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Servers {
-    /// The valid addresses.
+    /// The distinct addresses that precede the first invalid one.
     pub all: Vec<Server>,
     /// The error for the first invalid address.
     pub complaint: Option<String>,
@@ -41,7 +41,7 @@ impl fmt::Display for Servers {
 }
 
 impl Servers {
-    /// Reads a list for a client with this `security.protocol`.
+    /// Parses a comma-separated bootstrap list. An address's scheme, if any, must match `protocol` (`security.protocol`).
     pub fn read(list: &str, protocol: &str) -> Servers {
         let mut servers = Servers { is_given: !list.is_empty(), ..Servers::default() };
         let mut rest = list.trim_start_matches([',', ' ']);
@@ -100,7 +100,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_list_is_read_as_librdkafka_reads_it() {
+    fn parses_bootstrap_lists_like_librdkafka() {
         for (list, read) in [
             ("localhost", "localhost:9092"),
             ("localhost:9093,", "localhost:9093"),
@@ -141,7 +141,7 @@ mod tests {
     }
 
     #[test]
-    fn numbers_end_where_digits_end() {
+    fn atoi_ignores_trailing_text() {
         [("12x", 12), (" -3", -3), ("x", 0), ("", 0), ("+4", 4)].iter().for_each(|(t, n)| assert_eq!(atoi(t), *n));
     }
 }

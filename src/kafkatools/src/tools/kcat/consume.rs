@@ -21,7 +21,7 @@ pub struct Bounds {
     pub start: i64,
     /// The end offset.
     pub end: i64,
-    /// The first record at or after the time; -1 if there is none.
+    /// The offset of the first record at or after the `-o s@…` timestamp, or -1 if there is none.
     pub at_time: i64,
 }
 
@@ -30,7 +30,7 @@ pub struct Bounds {
 pub struct KcatConsumer {
     consumer: Consumer,
     group: Option<String>,
-    /// Leaders, for `-J`.
+    /// The leader ID of each partition, for the `-J` output.
     leaders: BTreeMap<TopicPartition, i32>,
     /// The last reported end offset of each partition.
     reported_ends: BTreeMap<TopicPartition, i64>,
@@ -124,7 +124,7 @@ impl KcatConsumer {
         Ok(KcatConsumer { leaders, ..KcatConsumer::from_consumer(consumer, None) })
     }
 
-    /// Reads topics as a member of a group.
+    /// Subscribes to the topics as a member of `group`.
     ///
     /// # Errors
     /// The configuration or subscription is invalid.
@@ -150,7 +150,7 @@ impl KcatConsumer {
         &self.consumer
     }
 
-    /// Commits and closes the consumer, then exits with `code`.
+    /// Starts closing the consumer, with `code` as the exit code. A group member commits its offsets first.
     pub fn close(&mut self, tool: &mut Tool<'_, '_>, code: u8) {
         if self.code.is_some() {
             return;
@@ -164,12 +164,13 @@ impl KcatConsumer {
         self.consumer.close(tool.cx);
     }
 
-    /// Applies `-o` to the partitions of each rebalance, in place of the committed offsets.
+    /// Seeks newly assigned partitions if `-o` is `beginning`, `end` or an absolute offset. This overrides the committed
+    /// offsets.
     fn seek_assigned(&mut self, tool: &mut Tool<'_, '_>, options: &Options, partitions: &[TopicPartition]) {
         match options.from {
             StartOffset::Beginning if options.has_offset => self.consumer.seek_to_beginning(partitions),
             StartOffset::End => self.consumer.seek_to_end(partitions),
-            // A partition that was revoked meanwhile has no position.
+            // The seek fails harmlessly if the partition has already been revoked.
             StartOffset::At(offset) => {
                 partitions.iter().for_each(|partition| _ = self.consumer.seek(partition, offset))
             }
@@ -211,7 +212,7 @@ impl KcatConsumer {
             if tool.has_exited() {
                 return self.code;
             }
-            // The pipe's reader runs between two polls, and may exit.
+            // Yield between polls, so that the process reading the pipe can run and possibly exit.
             if matches!(tool.cx.stdio().stdout, Sink::Pipe(_)) {
                 break;
             }
@@ -280,7 +281,7 @@ impl KcatConsumer {
         }
     }
 
-    /// Exits at once. Unlike Kafka's console consumer, kcat neither commits nor leaves its group.
+    /// Reports a broken pipe and exits immediately. Unlike Kafka's console consumer, kcat neither commits nor leaves its group.
     fn abort_on_broken_pipe(&mut self, tool: &mut Tool<'_, '_>, options: &Options, record: &ConsumerRecord) {
         let ConsumerRecord { topic, partition, offset, value, .. } = record;
         let bytes = value.as_ref().map_or(0, bytes::Bytes::len);

@@ -178,7 +178,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn text_between_fields() {
+    fn unescapes_literal_text() {
         for (text, bytes) in [
             (r"a\n\tb\r", "a\n\tb\r"),
             (r"\x41b\q", "\u{1b}q"),

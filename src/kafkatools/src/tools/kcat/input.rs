@@ -9,7 +9,7 @@ pub const READ_BYTES: usize = 1024;
 /// The input for one record.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RawRecord {
-    /// Its bytes.
+    /// The input bytes, before they are split into key and value.
     pub bytes: Vec<u8>,
     /// Whether this is a whole file, which is not split into key and value.
     pub is_file: bool,
@@ -18,7 +18,7 @@ pub struct RawRecord {
 /// Buffered input.
 #[derive(Clone, Debug, Default)]
 pub struct InputBuffer {
-    /// Whole files, the next one first.
+    /// The queue of files, each of which becomes one record.
     files: VecDeque<Vec<u8>>,
     unread: Vec<u8>,
     /// Bytes returned by `fread` but not yet split into records.
@@ -36,12 +36,12 @@ impl InputBuffer {
         InputBuffer { is_terminal, ..InputBuffer::default() }
     }
 
-    /// The lines of a file.
+    /// Creates a buffer that splits a file's contents at the delimiter (`-l`).
     pub fn lines(read: Vec<u8>) -> InputBuffer {
         InputBuffer { read, has_ended: true, ..InputBuffer::default() }
     }
 
-    /// One record per file. Empty files are skipped.
+    /// Creates a buffer that yields one record per file. Empty files are skipped.
     pub fn files(files: impl IntoIterator<Item = Vec<u8>>) -> InputBuffer {
         let files = files.into_iter().filter(|file| !file.is_empty()).collect();
         InputBuffer { files, has_ended: true, ..InputBuffer::default() }
@@ -71,7 +71,8 @@ impl InputBuffer {
         self.read.len()
     }
 
-    /// If more than `buffered_bytes` are buffered, discards those and returns the next record's input.
+    /// Discards the first `buffered_bytes` bytes and takes the next record's input. Does nothing if the buffer holds no more
+    /// than that.
     pub fn next_record_after(&mut self, buffered_bytes: usize, delimiter: &[u8]) -> Option<RawRecord> {
         if self.read.len() <= buffered_bytes {
             return None;
@@ -85,7 +86,7 @@ impl InputBuffer {
         self.has_ended && self.read.is_empty() && self.files.is_empty()
     }
 
-    /// The next file, or the bytes up to the next delimiter. Empty pieces are skipped.
+    /// Takes the next file, or the bytes up to the next delimiter or the end of input. Empty records are skipped.
     pub fn next_record(&mut self, delimiter: &[u8]) -> Option<RawRecord> {
         if let Some(bytes) = self.files.pop_front() {
             return Some(RawRecord { bytes, is_file: true });
@@ -119,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn lines_stay_until_ctrl_d_and_then_come_at_once() {
+    fn terminal_input_is_buffered_until_the_first_ctrl_d() {
         let mut typed = InputBuffer::new(true);
         typed.push(b"one\n");
         assert_eq!((drain_records(&mut typed).len(), typed.has_data_or_eof()), (0, false));
@@ -132,7 +133,7 @@ mod tests {
     }
 
     #[test]
-    fn a_pipe_gives_whole_pieces_and_the_rest_at_its_end() {
+    fn piped_input_is_read_in_blocks_and_flushed_at_eof() {
         let mut piped = InputBuffer::new(false);
         piped.push("123\n".repeat(300).as_bytes());
         assert_eq!(drain_records(&mut piped).len(), 256);

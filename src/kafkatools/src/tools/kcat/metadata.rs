@@ -36,7 +36,7 @@ fn partition_line(p: &MetadataResponsePartition) -> String {
     )
 }
 
-/// The lines of `-L`.
+/// Formats the text output of `-L`.
 pub fn lines(reply: &MetadataReply, topic: Option<&str>) -> Vec<String> {
     let metadata = &reply.metadata;
     let (id, name) = origin(reply);
@@ -101,7 +101,7 @@ pub fn json(reply: &MetadataReply, topic: Option<&str>) -> String {
     )
 }
 
-/// A topic's error code.
+/// Returns a topic's error code, or `UNKNOWN_TOPIC_OR_PARTITION` if the response does not list the topic.
 pub fn error(metadata: &MetadataResponse, topic: &str) -> i16 {
     let is_topic = |name: Option<&ottla_wire::TopicName>| name.is_some_and(|name| ***name == *topic);
     let found = metadata.topics.iter().find(|found| is_topic(found.name.as_ref()));

@@ -12,7 +12,7 @@ use std::net::IpAddr;
 
 /// A request version that old brokers also support.
 const VERSION: i16 = 11;
-/// Pause before the next server is tried, in milliseconds.
+/// The delay before trying the next server, in milliseconds.
 const RETRY_MS: u64 = 1000;
 
 /// A metadata lookup in progress.
@@ -37,7 +37,7 @@ pub struct MetadataLookup {
 pub struct MetadataReply {
     /// The metadata.
     pub metadata: MetadataResponse,
-    /// The server as given: `localhost:9092`.
+    /// The bootstrap server's address, such as `localhost:9092`.
     pub server: String,
 }
 
@@ -48,7 +48,7 @@ pub enum Outcome {
     Waiting,
     /// A server responded.
     Received(Box<MetadataReply>),
-    /// No server answered in time.
+    /// No server responded before the deadline.
     TimedOut,
 }
 
@@ -136,7 +136,7 @@ impl MetadataLookup {
         self.report_failure(tool, 3, kind, &reason, "CONNECT");
     }
 
-    /// The server closed the connection without a response, as ZooKeeper does.
+    /// Handles a connection that the server closed without responding. This happens if `-b` points at ZooKeeper, for example.
     fn on_disconnected(&mut self, tool: &mut Tool<'_, '_>) {
         let reason = "Disconnected while requesting ApiVersion: might be caused by incorrect security.protocol configuration \
                    (connecting to a SSL listener?) or broker version is < 0.10 (see api.version.request)";

@@ -16,7 +16,7 @@ pub struct MissingTopic {
     expires_at: Option<Time>,
     /// The expiry time, while it is in the future.
     pub wakes_at: Option<Time>,
-    /// How much of the input came before the topic was known to be missing.
+    /// The number of input bytes that were buffered before the topic was known to be missing.
     buffered_bytes: usize,
 }
 

@@ -15,26 +15,26 @@ use std::collections::BTreeMap;
 /// The operating mode.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Mode {
-    /// `-P`.
+    /// Produce records (`-P`).
     Produce,
-    /// `-C`.
+    /// Consume a topic without joining a group (`-C`).
     Consume,
-    /// `-G`, with the group.
+    /// Consume as a member of this group (`-G`).
     Group(String),
-    /// `-L`.
+    /// List metadata (`-L`).
     List,
-    /// `-Q`.
+    /// Query offsets by timestamp (`-Q`).
     Query,
 }
 
-/// Where a consumer begins (`-o`).
+/// The consumer's starting position (`-o`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StartOffset {
     /// At the first record.
     Beginning,
     /// At the end.
     End,
-    /// At the group's committed offset.
+    /// `-o stored`. With `-G`, the consumer resumes from the committed offset. With `-C`, it starts at the end.
     Stored,
     /// At this offset.
     At(i64),
@@ -44,62 +44,62 @@ pub enum StartOffset {
     Time(i64),
 }
 
-/// The options.
+/// The parsed options.
 #[derive(Clone, Debug)]
 pub struct Options {
     /// The operating mode.
     pub mode: Mode,
     /// The bootstrap servers.
     pub servers: Servers,
-    /// `-t`.
+    /// The topic (`-t`).
     pub topic: Option<String>,
-    /// Each `-t` after `-Q`.
+    /// The partitions and timestamps to look up, from each `-t` that follows `-Q`.
     pub queries: Vec<(TopicPartition, i64)>,
-    /// `-p`.
+    /// The partition (`-p`).
     pub partition: Option<i32>,
-    /// `-o`.
+    /// The starting position (`-o`).
     pub from: StartOffset,
     /// Whether `-o` was given. Without it, a group member resumes from its committed offsets.
     pub has_offset: bool,
-    /// `-o e@…`: ends at the first record at or after this time.
+    /// The stop timestamp (`-o e@…`). Consumption stops before the first record at or after this time.
     pub until_ms: Option<i64>,
-    /// `-c`.
+    /// The maximum number of records (`-c`).
     pub count: Option<u64>,
-    /// `-e`.
+    /// Whether to exit once all partitions have reached their end (`-e`).
     pub exits_at_end: bool,
-    /// `-q`.
+    /// Whether the verbosity is 0 (`-q`).
     pub quiet: bool,
-    /// `-J`.
+    /// Whether to print JSON (`-J`).
     pub json: bool,
-    /// `-u`: standard output is not buffered.
+    /// Whether standard output is unbuffered (`-u`).
     pub unbuffered: bool,
-    /// `-f`.
+    /// The output format string (`-f`).
     pub format: Option<String>,
-    /// `-D`.
+    /// The record delimiter (`-D`).
     pub delimiter: Vec<u8>,
-    /// `-K`.
+    /// The delimiter between key and value (`-K`).
     pub key_delimiter: Option<Vec<u8>>,
-    /// `-k`.
+    /// The default key for produced records (`-k`).
     pub key: Option<Vec<u8>>,
     /// The headers from `-H`.
     pub headers: Vec<(String, Option<Vec<u8>>)>,
-    /// `-Z`.
+    /// Whether empty keys and values are treated as null (`-Z`).
     pub nulls: bool,
-    /// `-T`.
+    /// Whether produced input is echoed to standard output (`-T`).
     pub tee: bool,
-    /// `-l`.
+    /// Whether the input file is split into records at the delimiter (`-l`).
     pub by_lines: bool,
-    /// `-m`, in milliseconds.
+    /// The metadata timeout (`-m`), in milliseconds.
     pub timeout_ms: u64,
     /// The properties from `-X` and `-F`.
     pub settings: Settings,
-    /// `-s`.
+    /// The pack strings for decoding keys and values (`-s`).
     pub pack_formats: PackFormats,
-    /// `-E`.
+    /// Whether to continue after non-fatal errors (`-E`).
     pub continues_on_error: bool,
-    /// Starts at 1. `-q` sets it to 0, and each `-v` adds 1.
+    /// The verbosity, 1 by default. `-q` sets it to 0, and each `-v` adds 1.
     pub verbosity: u32,
-    /// Files, or a group's topics.
+    /// The positional arguments: input files for `-P`, or topics for `-G`.
     pub operands: Vec<String>,
 }
 
@@ -110,9 +110,9 @@ pub enum EarlyExit {
     Usage(&'static str),
     /// An error message.
     Line(String),
-    /// `-V`.
+    /// The version was requested (`-V`).
     Version,
-    /// `-h`.
+    /// Help was requested (`-h`).
     Help,
     /// The output of `-X list` or `-X dump`.
     Output(String),
@@ -294,7 +294,7 @@ impl PartialOptions {
         }
     }
 
-    /// Reads a config file and adds a startup notice.
+    /// Reads a config file, and adds a startup notice unless the verbosity is 0.
     fn read_file(&mut self, path: &str, startup: &mut StartupContext<'_>) -> Result<(), EarlyExit> {
         let missing = || EarlyExit::Line(format!("% ERROR: Failed to open {path}: No such file or directory"));
         let text = (startup.file)(path).ok_or_else(missing)?;
@@ -339,7 +339,8 @@ impl PartialOptions {
         (startup.file)(&path).map_or(Ok(()), |text| self.read_lines(&path, &text))
     }
 
-    /// The requested mode. The default is to consume if standard input is a terminal, and to produce otherwise.
+    /// Returns the requested mode. By default, kcat consumes if standard input is a terminal and produces otherwise, and
+    /// announces its choice in a startup notice unless the verbosity is 0.
     fn mode(&self, startup: &mut StartupContext<'_>) -> Mode {
         self.mode.clone().unwrap_or_else(|| {
             let (mode, name) = match startup.is_terminal {
@@ -397,7 +398,7 @@ impl Options {
         matches!(self.mode, Mode::Consume | Mode::Group(_))
     }
 
-    /// Reads the command line.
+    /// Parses and validates the command line.
     ///
     /// # Errors
     /// An option is invalid or requests an immediate exit.
@@ -471,7 +472,7 @@ mod tests {
     }
 
     #[test]
-    fn missing_options_are_reported() {
+    fn missing_and_unknown_options_are_reported() {
         let parse_error = |line: &str| read(line).map(|_| ()).unwrap_err();
         assert_eq!(parse_error("-C -t x"), EarlyExit::Usage("-b <broker,..> missing"));
         assert_eq!(parse_error("-b h:1"), EarlyExit::Usage("-t <topic> missing"));
@@ -511,7 +512,7 @@ mod tests {
         let expected = "% ERROR: -t: expected \"topic:partition:offset_or_timestamp\"";
         assert_eq!(parse_error("-Q -t x -V"), EarlyExit::Line(expected.into()));
         assert_eq!(parse_error("-V -Q -t x"), EarlyExit::Version);
-        assert!(read("-b h:1 -L").unwrap().settings.dump().contains("client.id = mine\n"), "the file at home");
+        assert!(read("-b h:1 -L").unwrap().settings.dump().contains("client.id = mine\n"), "reads kcat.conf");
         assert!(read("-b h:1 -L -F none").unwrap().settings.dump().contains("client.id = rdkafka\n"));
         let unknown = "% ERROR: bad:3: No such configuration property: \"group.id \"\n";
         assert_eq!(parse_error("-b h:1 -L -F bad"), EarlyExit::Line(unknown.into()));

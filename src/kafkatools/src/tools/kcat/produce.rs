@@ -41,7 +41,7 @@ fn split(raw: RawRecord, options: &Options) -> (Option<Vec<u8>>, Option<Vec<u8>>
 }
 
 impl KcatProducer {
-    /// A producer for a topic with these partitions, each with its leader.
+    /// Creates the producer. `leaders` lists the topic's partitions with their leader IDs.
     ///
     /// # Errors
     /// The configuration is invalid.
@@ -126,7 +126,7 @@ impl KcatProducer {
         self.producer.close(tool.cx);
     }
 
-    /// Whether `-c` is reached.
+    /// Whether the record limit (`-c`) has been reached.
     pub fn reached_count(&self, options: &Options) -> bool {
         options.count.is_some_and(|count| self.sent >= count)
     }

@@ -33,12 +33,12 @@ enum Kind {
     Internal,
 }
 
-/// One setting.
+/// A librdkafka configuration property.
 #[derive(Clone, Copy, Debug)]
 pub struct Property {
-    /// Its name.
+    /// The property name.
     pub name: &'static str,
-    /// The client types that it applies to.
+    /// The client types that the property applies to.
     pub side: Side,
     kind: Kind,
     /// The default value, if any.
@@ -89,7 +89,7 @@ const fn internal(name: &'static str) -> Property {
     property(name, Both, Kind::Internal, None)
 }
 
-/// The settings of a client, in librdkafka's order.
+/// The global (client-level) properties, in librdkafka's order.
 pub const GLOBAL: &[Property] = &[
     flags(
         "builtin.features",
@@ -295,7 +295,7 @@ pub const GLOBAL: &[Property] = &[
     number("sticky.partitioning.linger.ms", Producer, 0, 900_000, "10"),
 ];
 
-/// The settings of a topic, in librdkafka's order.
+/// The topic-level properties, in librdkafka's order.
 pub const TOPIC: &[Property] = &[
     number("request.required.acks", Producer, -1, 1000, "-1"),
     alias("acks", "request.required.acks"),
@@ -430,7 +430,7 @@ fn find_ignoring_case(choices: &[&'static str], text: &str) -> Option<&'static s
 }
 
 impl Property {
-    /// Whether it stores a value. Aliases, callbacks and internal properties do not.
+    /// Whether the property stores a value. Aliases, callbacks and internal properties do not.
     pub fn has_value(&self) -> bool {
         !matches!(self.kind, Kind::Alias(_) | Kind::Pointer | Kind::Internal)
     }

@@ -9,8 +9,8 @@ use ottla_client::{Admin, AdminRequest, AdminResponse, CallId, JavaError, Offset
 use ottla_world::{Input, Time};
 use std::collections::{BTreeMap, VecDeque};
 
-/// An unanswered request is repeated after this time. Java's admin client keeps waiting for a leader that has died, while
-/// librdkafka looks the leader up again.
+/// The minimum time before a request without a response is resent. The retry is needed because Java's admin client keeps
+/// waiting for a failed leader, whereas librdkafka looks the leader up again.
 const RETRY_MS: u64 = 2_000;
 
 /// Offsets by partition.
@@ -22,7 +22,7 @@ pub struct Query {
     admin: Admin,
     queue: VecDeque<BTreeMap<TopicPartition, OffsetSpec>>,
     responses: Vec<Offsets>,
-    /// The first call for the request at the front of `queue`, and the time of the latest call.
+    /// The call ID of the first attempt and the time of the latest attempt, for the request at the front of `queue`.
     pending: Option<(CallId, Time)>,
     /// Whether the latest offset is the last stable offset.
     read_committed: bool,

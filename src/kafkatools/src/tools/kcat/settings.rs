@@ -158,7 +158,7 @@ impl Settings {
         self.value("isolation.level") != Some("read_uncommitted")
     }
 
-    /// The brokers, if they were set.
+    /// The value of `metadata.broker.list` (`bootstrap.servers`), if set.
     pub fn brokers(&self) -> Option<String> {
         self.value("metadata.broker.list").map(str::to_owned)
     }
@@ -173,7 +173,7 @@ impl Settings {
         self.value("security.protocol").unwrap_or("plaintext")
     }
 
-    /// How long to wait for a new topic to appear in metadata.
+    /// The time to wait for a new topic to appear in metadata (`topic.metadata.propagation.max.ms`).
     pub fn propagation_ms(&self) -> u64 {
         self.number("topic.metadata.propagation.max.ms").and_then(|ms| u64::try_from(ms).ok()).unwrap_or(30_000)
     }
@@ -337,7 +337,7 @@ mod tests {
     }
 
     #[test]
-    fn topic_properties_take_precedence() {
+    fn properties_are_normalized_and_translated_for_java() {
         let both = settings(&["auto.offset.reset=beginning", "linger.ms=2.5", "topic.acks=all"]).unwrap();
         let dump = both.dump();
         ["auto.offset.reset = smallest\n", "queue.buffering.max.ms = 2.5\n", "request.required.acks = -1\n"]
@@ -358,7 +358,7 @@ mod tests {
         assert!(settings(&["enable.idempotence=true", "acks=1"]).unwrap().topic_refusal().is_some());
         let ignored = settings(&["group.id=g"]).unwrap().ignored(false, false);
         assert_eq!(ignored.len(), 1);
-        // Java's client would refuse these.
+        // Java's clients would reject these timeouts unless the related defaults are lowered.
         let config = settings(&["message.timeout.ms=2000", "session.timeout.ms=1000"]).unwrap().client("h:1", &[]);
         assert_eq!((config["request.timeout.ms"].as_str(), config["heartbeat.interval.ms"].as_str()), ("1995", "333"));
     }

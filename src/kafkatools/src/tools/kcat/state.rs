@@ -21,7 +21,7 @@ const METADATA_RETRY_MS: u64 = 100;
 /// The metadata timeout for `-P` and `-G`, which ignore `-m`.
 const UNLIMITED_TIMEOUT_MS: u64 = 86_400_000;
 
-/// kcat.
+/// The `kcat` tool.
 #[derive(Clone, Debug, Default)]
 pub struct Kcat {
     options: Option<Options>,
@@ -41,9 +41,9 @@ enum Phase {
     FetchingMetadata(MetadataLookup),
     /// Waiting for topic auto-creation. Metadata is requested again at this time.
     AwaitingTopic(Time),
-    /// `-Q`, with the partitions in output order.
+    /// Looking up offsets for `-Q`. Holds the partitions in output order.
     Querying(Box<Query>, Vec<TopicPartition>),
-    /// `-C`: leaders of the partitions to read.
+    /// Looking up the starting offsets for `-C`. Holds the leader ID of each partition.
     ListingOffsets(Box<Query>, BTreeMap<TopicPartition, i32>),
     Produce(Box<KcatProducer>),
     Consume(Box<KcatConsumer>),
@@ -498,7 +498,7 @@ impl Kcat {
         Ok(())
     }
 
-    /// Gives a producer its input.
+    /// Passes buffered input to the producer, and stops producing at end of input or at the `-c` limit.
     fn feed(&mut self, tool: &mut Tool<'_, '_>, options: &Options, producing: &mut KcatProducer) {
         producing.take_input(tool, options, &mut self.input, self.interrupted);
         if self.input.has_ended || producing.reached_count(options) {

@@ -10,7 +10,7 @@ const BLOCK_BYTES: usize = 4096;
 #[derive(Clone, Copy, Debug)]
 pub struct BrokenPipe;
 
-/// Consumed records that have not been written yet.
+/// Buffered output that has not been written yet.
 #[derive(Clone, Debug, Default)]
 pub struct Stdout(Vec<u8>);
 
@@ -18,7 +18,7 @@ impl Stdout {
     /// Appends `data` and writes the full blocks, or everything if the stream is not buffered.
     ///
     /// # Errors
-    /// Something had to be written, and the pipe has no reader.
+    /// Data was written to a pipe whose reader has exited.
     pub fn write(&mut self, tool: &mut Tool<'_, '_>, data: &[u8], unbuffered: bool) -> Result<(), BrokenPipe> {
         self.0.extend_from_slice(data);
         let is_terminal = matches!(tool.cx.stdio().stdout, Sink::Terminal(_)) || tool.has_console();
@@ -29,7 +29,7 @@ impl Stdout {
         if due > 0 && tool.cx.is_stdout_broken() { Err(BrokenPipe) } else { Ok(()) }
     }
 
-    /// Writes the rest, as `exit` does.
+    /// Flushes the buffer, as C's `exit` does.
     pub fn flush(&mut self, tool: &mut Tool<'_, '_>) {
         tool.print(&std::mem::take(&mut self.0));
     }

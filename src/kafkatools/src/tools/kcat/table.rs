@@ -13,7 +13,7 @@ const fn with_arg(letter: &'static str, shown: &'static str, description: &'stat
     required_arg("", Kind::String, shown, description).letter(letter)
 }
 
-/// The options.
+/// The tool's command-line options.
 pub const TABLE: &[OptionSpec] = &[
     letter("P", msg!(kcat_upper_p)),
     letter("C", msg!(kcat_upper_c)),
@@ -52,7 +52,7 @@ pub const TABLE: &[OptionSpec] = &[
     letter("u", msg!(kcat_u)),
 ];
 
-/// The option letters that take a value, or those that do not.
+/// Returns the letters of the options that take a value if `with_value` is true, and the letters of the flags otherwise.
 pub fn letters(with_value: bool) -> String {
     let takes = |option: &&OptionSpec| (option.argument != crate::java::Argument::None) == with_value;
     TABLE.iter().filter(takes).map(|option| option.letter).collect()

@@ -44,7 +44,7 @@ impl PackFormats {
 /// Decodes bytes to text, keeping partial output on error. `field` names the key or value in error messages.
 ///
 /// # Errors
-/// Too few bytes, or too many before `$`.
+/// The input is too short for the pack string, or bytes remain at a `$` token.
 pub fn unpack(pack: &str, bytes: &[u8], field: &str, out: &mut Vec<u8>) -> Result<(), String> {
     let (mut rest, mut big_endian) = (bytes, true);
     for token in pack.chars() {
@@ -89,7 +89,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_and_text() {
+    fn unpacks_numbers_and_text() {
         let bytes = [0, 0, 0, 7, 0xff, 0xff, b'h', b'i'];
         let read = |pack: &str| {
             let mut out = Vec::new();

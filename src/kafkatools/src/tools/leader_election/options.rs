@@ -7,7 +7,7 @@ use crate::{
 use ottla_client::{JavaError, TopicPartition};
 use serde_json::Value;
 
-/// The options.
+/// The tool's command-line options.
 pub const TABLE: &[OptionSpec] = &[
     required_arg("admin.config", Kind::String, "config file", msg!(leader_election_admin_config)),
     flag("all-topic-partitions", msg!(leader_election_all_topic_partitions)),

@@ -13,7 +13,7 @@ const USAGE: &str = msg!(leader_election_about);
 const TYPES: [&str; 2] = ["PREFERRED", "UNCLEAN"];
 const TIMEOUT_MS: u64 = 30_000;
 
-/// kafka-leader-election.
+/// The `kafka-leader-election` tool.
 #[derive(Clone, Debug, Default)]
 pub struct LeaderElection {
     election_type: &'static str,
@@ -62,7 +62,7 @@ impl AdminCommand for LeaderElection {
 }
 
 impl LeaderElection {
-    /// `PREFERRED` or `UNCLEAN`, once the command line was read.
+    /// The election type, `PREFERRED` or `UNCLEAN`. It is empty until the command line has been parsed.
     pub fn election_type(&self) -> &'static str {
         self.election_type
     }

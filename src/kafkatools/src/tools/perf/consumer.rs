@@ -14,7 +14,7 @@ use ottla_wire::KafkaVersion;
 use ottla_world::{Input, Signal, Time};
 use std::collections::BTreeMap;
 
-/// The options.
+/// The tool's command-line options.
 pub const TABLE: &[OptionSpec] = &[
     required_arg("bootstrap-server", Kind::String, "server to connect to", msg!(option_bootstrap_required)),
     required_arg("command-config", Kind::String, "config file", msg!(option_consumer_config)),
@@ -46,7 +46,7 @@ const HEADER: &str = "start.time, end.time, data.consumed.in.MB, MB.sec, data.co
 const DETAILED_HEADER: &str = "time, threadId, data.consumed.in.MB, MB.sec, data.consumed.in.nMsg, nMsg.sec, rebalance.time.ms, fetch.time.ms, fetch.MB.sec, fetch.nMsg.sec";
 const MIB: f64 = 1024.0 * 1024.0;
 
-/// kafka-consumer-perf-test.
+/// The `kafka-consumer-perf-test` tool.
 #[derive(Clone, Debug, Default)]
 pub struct ConsumerPerf {
     running: Option<Box<Running>>,
@@ -66,7 +66,7 @@ struct Running {
     last: Time,
     reported: (Time, u64, u64),
     date_format: String,
-    /// Present with `--print-metrics`.
+    /// The metrics report, if `--print-metrics` is given.
     metrics: Option<Report>,
     join_started: Time,
     join_ms: u64,
@@ -266,7 +266,7 @@ impl Running {
         }
     }
 
-    /// Processing takes no virtual time, so the tool spends all of its time idle in `poll`.
+    /// Records the metrics for a poll. The idle ratio is 1, because processing takes no virtual time.
     fn record_poll(&mut self, now: Time) {
         let since_last_ms = self.consumer.polled_at().map_or(0, |at| now.millis_since(at));
         self.consumer.sensors_mut().record(Sensor::TimeBetweenPolls, since_last_ms as f64);

@@ -9,31 +9,32 @@ use ottla_world::Time;
 #[allow(clippy::enum_glob_use, reason = "the tables below name every variant")]
 use {Sensor::*, Stat::*};
 
-/// How metrics are computed from a sensor. The first four yield two metrics each, whose names have these suffixes.
+/// A statistic computed from a sensor. The first four variants yield two metrics each, distinguished by a name suffix.
 #[derive(Clone, Copy, Debug)]
 enum Stat {
-    /// `-rate` and `-total` of the values.
+    /// The rate (`-rate`) and sum (`-total`) of the recorded values.
     Meter,
-    /// `-rate` and `-total` of the number of values.
+    /// The rate (`-rate`) and count (`-total`) of events.
     Events,
-    /// `-rate-per-hour` and `-total` of the number of values.
+    /// The hourly rate (`-rate-per-hour`) and count (`-total`) of events.
     HourlyEvents,
-    /// `-avg` and `-max`.
+    /// The average (`-avg`) and maximum (`-max`) of the recent values.
     AvgMax,
     Avg,
     Max,
     Min,
     Sum,
-    /// The share of time that these nanoseconds take up.
+    /// The recorded durations, in nanoseconds, as a fraction of the elapsed time.
     Ratio,
     Last,
-    /// The latest value as an integer, or -1.
+    /// The latest value as an integer, or -1 if none was recorded.
     LastId,
-    /// Whole seconds since the latest value, or -1.
+    /// The number of whole seconds since the latest value, or -1 if none was recorded.
     Age,
 }
 
-/// A name, its sensor and its statistic. There is no sensor for what never happens or takes no virtual time.
+/// A metric's name, sensor and statistic. The sensor is `None` for operations that are not measured, such as those that take no
+/// virtual time.
 type Metric = (&'static str, Option<Sensor>, Stat);
 
 const TRAFFIC: &[Metric] = &[
@@ -144,14 +145,15 @@ const PARTITION: &[Metric] = &[
     ("records-lead-avg", Some(RecordsLead), Avg),
 ];
 
-/// The kind of client, which decides the groups of metrics.
+/// The client type, which determines the metric groups.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Client {
     /// A producer.
     Producer,
     /// A consumer.
     Consumer,
-    /// A consumer after `close`, which removes the groups of its network client. Older tools print this one.
+    /// A closed consumer, which no longer has its network client's metric groups. Tools before Kafka 4.3 print their metrics in
+    /// this state.
     ClosedConsumer,
 }
 
@@ -207,7 +209,7 @@ fn values(stat: Stat, series: &Series, now: Time) -> Vec<(&'static str, f64)> {
     vec![("", value)]
 }
 
-/// The tags after `client-id`. Kafka replaces the dots in a topic's name.
+/// Formats the metric tags that follow `client-id`. As in Kafka, dots in topic names become underscores.
 pub fn tags(scope: &Scope) -> String {
     match scope {
         Scope::Client => String::new(),
@@ -248,7 +250,7 @@ pub fn measure(client: Client, version: KafkaVersion, sensors: &Sensors, now: Ti
     measurements
 }
 
-/// A client whose metrics are to be printed.
+/// The `--print-metrics` report for one client.
 #[derive(Clone, Debug)]
 pub struct Report {
     client_id: String,

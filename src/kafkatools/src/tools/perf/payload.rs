@@ -11,7 +11,7 @@ use ottla_command::files::resolve;
 /// The maximum generated value size, equal to the default `socket.request.max.bytes`.
 const MAX_RECORD_BYTES: u64 = 104_857_600;
 
-/// The values of the records.
+/// The source of record values.
 #[derive(Clone, Debug)]
 pub enum Payload {
     /// This many random upper-case letters.
@@ -30,13 +30,13 @@ impl Payload {
     /// Creates the payload source, reading and reporting on `--payload-file` if given.
     ///
     /// # Errors
-    /// `IllegalArgumentException` for a file that is missing or empty.
+    /// `IllegalArgumentException` if the file is missing or contains no payloads.
     pub fn new(tool: &mut Tool<'_, '_>, arguments: &Arguments) -> Result<Payload, JavaError> {
         let Some(path) = arguments.text("payload-file") else {
             let size = arguments.number("record-size").unwrap_or(0).min(MAX_RECORD_BYTES);
             return Ok(if arguments.has("payload-monotonic") { Payload::Monotonic } else { Payload::Random(size) });
         };
-        // `toAbsolutePath` leaves dots in the path alone.
+        // Java's `toAbsolutePath` does not normalise `.` and `..`.
         let cwd = resolve("", &tool.invocation.cwd);
         let folder = if cwd.is_empty() { String::new() } else { format!("/{cwd}") };
         let absolute = if path.starts_with('/') { path.to_owned() } else { format!("{folder}/{path}") };
@@ -52,7 +52,7 @@ impl Payload {
         }
     }
 
-    /// The value of the record with this number.
+    /// Generates the value of record `number`.
     pub fn next(&self, random: &mut SplittableRandom, number: u64) -> Bytes {
         match self {
             Payload::Monotonic => Bytes::from(number.to_string()),

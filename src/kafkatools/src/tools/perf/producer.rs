@@ -23,12 +23,12 @@ use ottla_wire::KafkaVersion;
 use ottla_world::{Input, Signal, Time};
 use std::collections::BTreeMap;
 
-/// The maximum number of records sent at one virtual instant.
+/// The maximum number of records sent in one burst.
 const BURST: u64 = 500;
 /// The virtual time that a full burst takes.
 const BURST_MS: u64 = 5;
 
-/// kafka-producer-perf-test.
+/// The `kafka-producer-perf-test` tool.
 #[derive(Clone, Debug, Default)]
 pub struct ProducerPerf {
     running: Option<Box<Running>>,
@@ -57,9 +57,9 @@ struct Running {
     stats: Stats,
     /// Statistics without the warm-up records.
     steady: Option<Stats>,
-    /// Present with `--print-metrics`.
+    /// The metrics report, if `--print-metrics` is given.
     report: Option<Report>,
-    /// When the latest blocking call was made: the start of transactions, a commit or the final flush.
+    /// The start time of the latest blocking call: `initTransactions`, `commitTransaction` or the final `flush`.
     blocked_since: Time,
     code: Option<u8>,
 }
@@ -71,7 +71,8 @@ struct Sent {
     steady: bool,
 }
 
-/// Each transaction is committed after `duration_ms`, and the next record starts a new one.
+/// The transaction state. A transaction is committed after the first send at which it is at least `duration_ms` old, and the
+/// next record starts a new one.
 #[derive(Clone, Debug)]
 struct Transactions {
     duration_ms: u64,

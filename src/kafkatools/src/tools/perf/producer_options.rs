@@ -20,7 +20,7 @@ const fn number(name: &'static str, shown: &'static str, description: &'static s
     required_arg(name, Kind::Long, shown, description)
 }
 
-/// Its options.
+/// The tool's command-line definition.
 pub const TOOL: CommandSpec = command(
     "kafka-producer-perf-test",
     ABOUT,

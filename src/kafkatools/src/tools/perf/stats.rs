@@ -1,7 +1,7 @@
 //! Producer throughput and latency statistics (`ProducerPerformance.Stats`), overall and per reporting window. Percentiles use
 //! a bounded sample.
 
-/// The approximate limit on latency samples.
+/// The target number of latency samples. Rounding can make the actual number up to twice as large.
 const SAMPLES: u64 = 500_000;
 const MIB: f64 = 1024.0 * 1024.0;
 
@@ -113,7 +113,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_thousand_records() {
+    fn formats_the_summary_and_window_reports() {
         let mut stats = Stats::new(1001, 5000, false, 0);
         assert!((0..1000).all(|ms| stats.record(ms, 100, 2000).is_none()));
         assert_eq!(
@@ -127,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn steady_state_and_few_samples() {
+    fn reports_steady_state_and_samples_latencies() {
         let mut stats = Stats::new(2_000_000, 10, true, 0);
         let first = stats.record(4, 1, 10).unwrap();
         assert!(first.starts_with("In steady state.\n1 records sent, 100.0 records/sec"), "{first}");

@@ -18,12 +18,12 @@ pub struct Throttler {
 }
 
 impl Throttler {
-    /// A throttler for sends from `started` on.
+    /// Creates a throttler that measures the send rate from `started`.
     pub fn new(rate: f64, started: Time) -> Throttler {
         Throttler { rate, started, deficit_us: 0 }
     }
 
-    /// The earliest time for the next send, after sending record `number`.
+    /// Updates the accumulated delay after record `number` is sent, and returns the earliest time for the next send.
     pub fn next_send_time(&mut self, number: u64, now: Time) -> Time {
         // Sending takes no virtual time, so assume that at least a millisecond has passed.
         let elapsed_ms = now.millis_since(self.started).max(1);
@@ -55,7 +55,7 @@ mod tests {
     }
 
     #[test]
-    fn two_at_once_then_one_at_a_time() {
+    fn throttling_starts_after_the_second_record() {
         assert_eq!(send_times(1.0, 4), [0, 0, 1000, 2000]);
         assert_eq!(send_times(-1.0, 3), [0, 0, 0]);
         let fast = send_times(1000.0, 1001);

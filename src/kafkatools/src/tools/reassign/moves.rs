@@ -14,14 +14,14 @@ pub type Dirs = BTreeMap<Replica, String>;
 pub struct Moves {
     /// The target directory of each replica.
     pub requested: Dirs,
-    /// The brokers still to ask in this round.
+    /// The brokers that have not been sent a request in this round.
     round: BTreeSet<i32>,
     started: BTreeSet<Replica>,
     current_broker: i32,
 }
 
 impl Moves {
-    /// The next request, or `None` at the end of a round.
+    /// Advances to the next broker and returns its request, or `None` at the end of a round.
     pub fn next_request(&mut self) -> Option<AdminRequest> {
         self.current_broker = self.round.pop_first()?;
         let for_broker = self.requested.iter().filter(|((broker, _), _)| *broker == self.current_broker);

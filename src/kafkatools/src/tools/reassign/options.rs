@@ -5,7 +5,7 @@ use crate::{
     messages::msg,
 };
 
-/// The options.
+/// The tool's command-line options.
 pub const TABLE: &[OptionSpec] = &[
     flag("additional", msg!(reassign_additional)),
     optional("bootstrap-controller", "bootstrap controller to connect to", msg!(option_bootstrap_controller)),

@@ -90,7 +90,7 @@ pub fn check(list: &Rows) -> Result<(), JavaError> {
     Ok(())
 }
 
-/// The topics of a `--topics-to-move-json-file`.
+/// Parses the topic names in a `--topics-to-move-json-file`. Duplicates are an error.
 pub fn topics(text: &str) -> Result<Vec<String>, JavaError> {
     let value: Value = parse(text).ok_or_else(|| {
         JavaError::new("org.apache.kafka.tools.AdminOperationException", "The input string is not a valid JSON")
@@ -109,7 +109,7 @@ pub fn topics(text: &str) -> Result<Vec<String>, JavaError> {
     }
 }
 
-/// The brokers of a `--broker-list`.
+/// Parses the broker IDs in `--broker-list`. Duplicates are an error.
 pub fn brokers(text: &str) -> Result<Vec<i32>, JavaError> {
     let mut ids = Vec::new();
     for word in text.split(',') {
@@ -123,7 +123,7 @@ pub fn brokers(text: &str) -> Result<Vec<i32>, JavaError> {
     }
 }
 
-/// Writes a plan; `dir` gives the directory of a replica.
+/// Formats a plan as JSON. `dir` returns the log directory of a replica.
 pub fn write(plan: &Plan, dir: &dyn Fn(&TopicPartition, i32) -> String) -> String {
     let row = |(partition, replicas): (&TopicPartition, &Vec<i32>)| {
         let ids: Vec<String> = replicas.iter().map(i32::to_string).collect();

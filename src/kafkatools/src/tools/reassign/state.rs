@@ -19,7 +19,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 const EXISTING: &str = "Cannot execute because there is an existing partition assignment.  Use --additional to override this and create a new partition assignment in addition to the existing one. The --additional flag can also be used to change the throttle by resubmitting the current reassignment.";
 
-/// kafka-reassign-partitions.
+/// The `kafka-reassign-partitions` tool.
 #[derive(Clone, Debug, Default)]
 pub struct Reassign {
     parsed: Parsed,
@@ -405,7 +405,8 @@ impl Reassign {
         self.moves.next_request().map_or(Step::Exit(0), Step::Send)
     }
 
-    /// Prints the log directory throttle. It is not configured on the brokers.
+    /// Prints the `--replica-alter-log-dirs-throttle` value, if set. Unlike in Kafka, the throttle is not applied to the
+    /// brokers.
     fn print_dirs_throttle(&self, io: &mut AdminTool<'_, '_, '_>) -> Result<(), JavaError> {
         let rate = self.parsed.long("replica-alter-log-dirs-throttle")?.unwrap_or(-1);
         if rate >= 0 {

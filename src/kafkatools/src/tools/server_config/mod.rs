@@ -1,6 +1,7 @@
-//! Validates a server's properties as Kafka's `KafkaConfig` does, for `kafka-server-start` and `kafka-storage`.
+//! Validates a server's properties for `kafka-server-start` and `kafka-storage`. The checks follow Kafka's `KafkaConfig`,
+//! except that listeners with SSL or SASL are rejected as unsupported.
 //!
-//! The rules about roles, voters and `meta.properties` are checked by the lab when it starts the server.
+//! The lab checks that the roles, voters and `meta.properties` are consistent when it starts the server.
 
 mod listeners;
 #[cfg(test)]
@@ -21,10 +22,10 @@ struct Config<'a> {
     properties: &'a BTreeMap<String, String>,
 }
 
-/// Checks each value, and the rules between values.
+/// Validates each property and the constraints between properties.
 ///
 /// # Errors
-/// The exception that this version of Kafka throws.
+/// The exception that this version of Kafka throws, or a `ConfigException` for a listener that uses SSL or SASL.
 pub fn validate_server(version: KafkaVersion, properties: &BTreeMap<String, String>) -> Result<(), JavaError> {
     let config = Config { version, properties };
     config.check_values()?;
@@ -53,7 +54,7 @@ impl Config<'_> {
         self.properties.get(name).map(|value| value.trim())
     }
 
-    /// The given value or the default.
+    /// Parses a property's configured or default value as a number.
     fn number(&self, name: &str) -> Option<i64> {
         self.value(name).or_else(|| config_key_in(self.version, ConfigKind::Broker, name)?.default)?.parse().ok()
     }
@@ -75,7 +76,7 @@ impl Config<'_> {
                 let message = format!("{name} : {value} is not valid. Valid options are {options}");
                 require(items(options).any(|option| option == value), &message)?;
             }
-            // Before 4.0, empty lists and items pass this stage.
+            // Before Kafka 4.0, these lists may be empty or contain empty items at this stage.
             let is_exempt = is_required_list && self.version.has_zookeeper();
             if let Some(key) = config_key_in(self.version, ConfigKind::Broker, name).filter(|_| !is_exempt) {
                 validate(key, value).map_err(|error| JavaError::config(error.to_string()))?;

@@ -8,7 +8,7 @@ fn or_none(value: Option<impl ToString>) -> String {
     value.map_or("-".to_owned(), |value| value.to_string())
 }
 
-/// The offsets view: each partition's start offset and lag.
+/// Formats the `--offsets` table, with each partition's start offset and lag.
 pub fn offsets(group: &str, positions: &BTreeMap<TopicPartition, Option<SharePosition>>, verbose: bool) -> Vec<String> {
     if positions.is_empty() {
         return vec![format!("\nShare group '{group}' has no offset information.")];
@@ -31,7 +31,7 @@ pub fn offsets(group: &str, positions: &BTreeMap<TopicPartition, Option<SharePos
     lines(&columns, &rows, "")
 }
 
-/// The state view.
+/// Formats the `--state` table.
 pub fn state(group: &GroupDescription, verbose: bool) -> Vec<String> {
     let node = &group.coordinator;
     let mut columns = vec![growing("GROUP", 15), growing("COORDINATOR (ID)", 25), fixed("STATE", 15)];
@@ -55,7 +55,7 @@ fn assignment_text(partitions: &BTreeSet<TopicPartition>) -> String {
     texts.join(";")
 }
 
-/// The members view.
+/// Formats the `--members` table.
 pub fn members(group: &GroupDescription, verbose: bool) -> Vec<String> {
     let mut members: Vec<&MemberDescription> = group.members.iter().collect();
     if members.is_empty() {

@@ -10,7 +10,7 @@ const ACTIONS: [&str; 5] = ["list", "describe", "delete", "reset-offsets", "dele
 /// The reset scenarios.
 const SCENARIOS: [&str; 3] = ["to-datetime", "to-earliest", "to-latest"];
 
-/// The options.
+/// The tool's command-line options.
 pub const TABLE: &[OptionSpec] = &[
     flag("all-groups", msg!(share_groups_all_groups)),
     flag("all-topics", msg!(share_groups_all_topics)),

@@ -26,7 +26,7 @@ const STATES: [&str; 3] = ["Stable", "Empty", "Dead"];
 
 type GroupResults = BTreeMap<String, Result<(), JavaError>>;
 
-/// kafka-share-groups.
+/// The `kafka-share-groups` tool.
 #[derive(Clone, Debug, Default)]
 pub struct ShareGroups {
     parsed: Parsed,

@@ -15,7 +15,7 @@ pub(super) fn meta_text(cluster_id: &str, directory_id: Uuid, node_id: &str) -> 
 /// A new cluster's bootstrap metadata records.
 pub(super) struct BootstrapRecords {
     pub(super) metadata_level: i16,
-    /// The other features by name.
+    /// The levels of the features other than `metadata.version`, by name.
     pub(super) levels: BTreeMap<String, i16>,
     pub(super) users: Vec<BootstrapUser>,
 }
@@ -57,7 +57,7 @@ impl BootstrapRecords {
     }
 }
 
-/// Frame version 1, FeatureLevelRecord (12) in version 0.
+/// Encodes a `FeatureLevelRecord` (frame version 1, record type 12, version 0).
 fn level_record((name, level): (&str, i16)) -> Vec<u8> {
     let mut record = vec![1, 12, 0];
     put_compact_bytes(&mut record, name.as_bytes());
@@ -66,7 +66,7 @@ fn level_record((name, level): (&str, i16)) -> Vec<u8> {
     record
 }
 
-/// Frame version 1, UserScramCredentialRecord (11) in version 0.
+/// Encodes a `UserScramCredentialRecord` (frame version 1, record type 11, version 0).
 fn user_record(user: &BootstrapUser) -> Vec<u8> {
     let credential = &user.credential;
     let ScramKeys { stored, server } = credential.mechanism.keys(&credential.salted_password);

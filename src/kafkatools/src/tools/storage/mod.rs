@@ -31,7 +31,7 @@ const RELEASE: OptionSpec =
     required_arg("release-version", Kind::String, "", msg!(storage_release_version)).letter("r");
 const FEATURE: OptionSpec = required_arg("feature", Kind::String, "", msg!(storage_feature)).letter("f");
 
-/// Commands and options.
+/// The tool's subcommands and options.
 pub const TOOL: CommandSpec = command("kafka-storage", "The Kafka storage tool.", &[HELP]).commands(&[
     command("info", msg!(storage_info), &[HELP, CONFIG]),
     FORMAT,
@@ -58,7 +58,7 @@ const FORMAT: CommandSpec = command(
 )
 .groups(&[at_most_one(&["standalone", "no-initial-controllers", "initial-controllers"])]);
 
-/// kafka-storage.
+/// The `kafka-storage` tool.
 #[derive(Clone, Debug, Default)]
 pub struct Storage;
 
@@ -123,7 +123,8 @@ fn run(tool: &mut Tool<'_, '_>) -> Result<u8, CommandError> {
     }
 }
 
-/// Tutorials begin by formatting storage. At a terminal, explains why that fails for a node of a running cluster.
+/// If `format` failed on a directory that belongs to one of the lab's nodes, and standard error is a terminal, prints the
+/// failure and returns an explanatory hint in its place. Users often hit this, because tutorials begin by formatting storage.
 fn with_hint(tool: &mut Tool<'_, '_>, arguments: &Arguments, failure: CommandError) -> CommandError {
     let Ok(properties) = server_properties(tool, arguments.text("config").unwrap_or_default()) else { return failure };
     let directory = resolve(&tool.invocation.cwd, &Directories::from_properties(&properties).metadata);
@@ -369,7 +370,7 @@ impl Voter {
         Voter { id, host: host.to_owned(), port: port.parse().unwrap_or(9093), directory }
     }
 
-    /// Reads `id@host:port:directory` (`DynamicVoter.parse`).
+    /// Parses `id@host:port:directory` (`DynamicVoter.parse`).
     fn parse(text: &str) -> Result<Voter, CommandError> {
         let illegal_argument =
             |text: &str| CommandError::Exception(JavaError::new("java.lang.IllegalArgumentException", text));

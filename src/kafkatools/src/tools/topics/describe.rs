@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 pub struct DescribeData {
     /// The topics, in the order they are printed.
     pub topics: Vec<TopicDescription>,
-    /// Settings by topic.
+    /// The configs of each topic.
     pub configs: BTreeMap<String, Vec<ConfigEntry>>,
     /// The IDs of live brokers.
     pub live: BTreeSet<i32>,
@@ -39,7 +39,7 @@ impl DescribeData {
         self.reassignments.get(&TopicPartition::new(topic, partition))
     }
 
-    /// All rows the options ask for.
+    /// Formats the rows that match the filter options.
     pub fn rows(&self, parsed: &Parsed, version: KafkaVersion) -> Vec<String> {
         let reports = [
             "unavailable-partitions",

@@ -16,7 +16,7 @@ pub fn is_internal(topic: &str) -> bool {
 pub struct IncludeList(Regex);
 
 impl IncludeList {
-    /// A filter from the text on the command line.
+    /// Parses a filter from its command-line form.
     ///
     /// # Errors
     /// `RuntimeException` for an invalid regular expression.

@@ -9,7 +9,7 @@ use ottla_wire::KafkaVersion;
 const USE_KAFKA_CONFIGS: &str = " (To alter topic configurations, the kafka-configs tool can be used.)";
 const ACTIONS: [&str; 5] = ["create", "list", "alter", "describe", "delete"];
 
-/// The options.
+/// The tool's command-line options.
 pub const TABLE: &[OptionSpec] = &[
     flag("alter", msg!(topics_alter)),
     flag("at-min-isr-partitions", msg!(topics_at_min_isr_partitions)),
@@ -94,7 +94,7 @@ pub fn check(parsed: &Parsed, version: KafkaVersion) -> Result<(), String> {
     invalid_with(parsed, "exclude-internal", &actions_except(&["list", "describe"]))
 }
 
-/// How many actions were asked for.
+/// Counts the action options, such as `--create`, on the command line.
 pub fn actions(parsed: &Parsed) -> usize {
     ACTIONS.into_iter().filter(|action| parsed.has(action)).count()
 }

@@ -20,7 +20,7 @@ use std::collections::BTreeMap;
 const LOGGER: &str = "org.apache.kafka.tools.TopicCommand";
 const ILLEGAL_ARGUMENT: &str = "java.lang.IllegalArgumentException";
 
-/// kafka-topics.
+/// The `kafka-topics` tool.
 #[derive(Clone, Debug, Default)]
 pub struct Topics {
     parsed: Parsed,
@@ -338,7 +338,7 @@ impl Topics {
         }
     }
 
-    /// The selected topics, sorted.
+    /// Filters `existing` by `--topic` and `--exclude-internal`, preserving its order.
     fn selected(&self, existing: Vec<String>) -> Result<Vec<String>, JavaError> {
         let exclude_internal = self.parsed.has("exclude-internal");
         match self.parsed.value("topic")? {

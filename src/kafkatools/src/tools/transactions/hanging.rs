@@ -69,7 +69,7 @@ impl Search {
                 }
             }
             AdminResponse::Producers(results) => {
-                // As Java prints an `Optional`.
+                // Format the broker ID like Java's `Optional.toString`.
                 let broker = self.broker.map_or("Optional.empty".to_owned(), |id| format!("Optional[{id}]"));
                 let context =
                     format!("Failed to describe producers for {} partitions on broker {broker}", results.len());

@@ -18,7 +18,7 @@ use std::collections::BTreeMap;
 const MISSING_START: &str = "The transaction to abort must be identified either with --start-offset (for brokers on 3.0 or above) or with \
                              --producer-id, --producer-epoch, and --coordinator-epoch (for older brokers)";
 
-/// kafka-transactions.
+/// The `kafka-transactions` tool.
 #[derive(Clone, Debug, Default)]
 pub struct Transactions {
     arguments: Arguments,

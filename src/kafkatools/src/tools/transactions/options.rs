@@ -15,7 +15,7 @@ const BROKER: OptionSpec = required_arg("broker-id", Kind::Integer, "", msg!(tra
 const ABOUT: &str = "This tool is used to analyze the transactional state of producers in the cluster. It can be used to detect and \
                      recover from hanging transactions.";
 
-/// Commands and options.
+/// The tool's subcommands and options.
 pub const TOOL: CommandSpec = CommandSpec {
     placeholder: "COMMAND",
     ..command(

@@ -1,5 +1,5 @@
-//! `kafka-verifiable-consumer` (`VerifiableConsumer`): reports consumed records and commits as JSON. It takes no records while
-//! a manual commit is in flight.
+//! `kafka-verifiable-consumer` (`VerifiableConsumer`): reports consumed records and commits as JSON. It does not process
+//! records while a manual commit is in flight.
 
 use super::{CommandError, fail_startup, print_event, read, settings, text};
 use crate::{
@@ -16,7 +16,7 @@ use ottla_wire::schema::quoted;
 use ottla_world::{Input, Signal, Time};
 use std::collections::BTreeMap;
 
-/// Its options.
+/// The tool's command-line definition.
 pub const TOOL: CommandSpec = command(
     "verifiable-consumer",
     msg!(verifiable_consumer_about),
@@ -64,7 +64,7 @@ pub const TOOL: CommandSpec = command(
 )
 .groups(&[GroupSpec { title: "Connection Group", options: &["bootstrap-server"], rule: Rule::Any }]);
 
-/// kafka-verifiable-consumer.
+/// The `kafka-verifiable-consumer` tool.
 #[derive(Clone, Debug, Default)]
 pub struct VerifiableConsumer {
     running: Option<Box<Running>>,

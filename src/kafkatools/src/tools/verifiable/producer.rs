@@ -16,7 +16,7 @@ use ottla_wire::schema::quoted;
 use ottla_world::{Input, Signal, Time};
 use std::collections::BTreeMap;
 
-/// Its options.
+/// The tool's command-line definition.
 pub const TOOL: CommandSpec = command(
     "verifiable-producer",
     msg!(verifiable_producer_about),
@@ -41,10 +41,10 @@ pub const TOOL: CommandSpec = command(
     ],
 )
 .groups(&[GroupSpec { title: "Connection Group", options: &["bootstrap-server"], rule: Rule::ExactlyOne }]);
-/// The maximum number of records per burst, and a burst's duration in milliseconds.
+/// The maximum number of records per burst, and the interval between unthrottled bursts in milliseconds.
 const BURST: (i64, u64) = (100, 10);
 
-/// kafka-verifiable-producer.
+/// The `kafka-verifiable-producer` tool.
 #[derive(Clone, Debug, Default)]
 pub struct VerifiableProducer {
     running: Option<Box<Running>>,
