@@ -1,5 +1,7 @@
-//! Embeds the site for `ottla page` if `OTTLA_SITE` names the output folder of `cargo xtask build`. Without that variable, the build
-//! does not depend on the site.
+//! Generates the message catalogue and embeds the console's files.
+//!
+//! Also embeds the site for `ottla page` if `OTTLA_SITE` names the output folder of `cargo xtask build`. Without that variable,
+//! the build does not depend on the built site.
 
 use std::{
     env,
@@ -60,7 +62,7 @@ fn embed_console() -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-/// All files except compressed copies and TypeScript declarations.
+/// Lists a folder's files recursively, except compressed copies and TypeScript declarations.
 fn files(folder: &Path) -> Result<Vec<PathBuf>, Box<dyn Error>> {
     let mut found = Vec::new();
     for entry in fs::read_dir(folder)? {

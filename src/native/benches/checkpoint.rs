@@ -1,6 +1,6 @@
 //! Measures the cost of a checkpoint: the time to clone a world, and a whole lab, with up to a million records. The timings are
 //! printed, not asserted.
-#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "a bench measures itself")]
+#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "a benchmark needs the real clock")]
 
 use ottla_lab::{Lab, LabConfig, load::Load, protocol::LabInput};
 use std::{collections::BTreeMap, time::Instant};

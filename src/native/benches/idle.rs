@@ -1,5 +1,5 @@
 //! Measures how fast virtual time runs in an idle cluster. The timings are printed, not asserted.
-#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "a bench measures itself")]
+#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "a benchmark needs the real clock")]
 
 use ottla_lab::{Lab, LabConfig};
 use std::time::Instant;

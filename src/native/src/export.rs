@@ -13,10 +13,10 @@ use std::{
 /// The virtual time that restarted brokers need to load their groups and advance their high watermarks.
 const WARM_UP_MS: u64 = 5_000;
 
-/// A kept lab for a real cluster.
+/// Export a saved lab for a real cluster.
 ///
-/// The folder holds docker-compose.yml with the same brokers, and a script that makes the same topics, records, settings and
-/// committed offsets there, or on any other Kafka cluster. Its README.txt says how, and what differs.
+/// The folder contains a docker-compose.yml with the same brokers, and a script that creates the same topics, records, configs
+/// and committed offsets on those brokers or on any other Kafka cluster. Its README.txt has the steps and the differences.
 #[derive(Debug, clap::Args)]
 pub struct Options {
     #[arg(value_name = "DIR|JOURNAL", help = msg!(cli_export_from))]

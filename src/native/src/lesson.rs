@@ -1,4 +1,4 @@
-//! `ottla lesson check`: plays lessons and prints where they do not do what their text says.
+//! `ottla lesson check`: runs lessons and reports where their behaviour differs from their text.
 
 use crate::{files, messages::msg};
 use ottla_lesson::{CheckOptions, ErrorIndex, Lesson, LessonError, check_with_options, glossary, parse_glossary};
@@ -19,12 +19,12 @@ pub struct Options {
     quick: bool,
 }
 
-/// Parses a number of runs, or a seed.
+/// Parses a positive number, for `--runs` or `--seed`.
 pub fn runs(text: &str) -> Result<u32, &'static str> {
     text.parse().ok().filter(|runs| *runs > 0).ok_or(msg!(cli_positive_number))
 }
 
-/// Reads a lesson file, or the lesson of the course with this ID.
+/// Loads a lesson from a file. If there is no such file, `name` may be the ID of a built-in lesson.
 pub fn load(name: &Path) -> Result<Lesson, LessonError> {
     match name.to_str() {
         Some(id) if !name.is_file() && ottla_lesson::lesson_text(id).is_some() => Lesson::by_id(id),
@@ -69,7 +69,7 @@ fn read_error_index(path: &Path) -> Result<ErrorIndex, String> {
 }
 
 fn findings(path: &Path, options: CheckOptions<'_>) -> Vec<String> {
-    // An author's glossary applies without a rebuild.
+    // Prefer the glossary in the lesson's folder, so that an author's edits apply without a rebuild.
     let glossary_path = path.with_file_name("glossary.toml");
     let terms = if glossary_path.is_file() {
         files::read(&glossary_path).map_err(|error| error.to_string()).and_then(|text| parse_glossary(&text))

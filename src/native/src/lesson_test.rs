@@ -59,7 +59,10 @@ fn test(options: &Options) -> Result<TestReport, String> {
     Ok(report)
 }
 
-/// The solution, with each argument applied in turn: a version replaces all files, and a file replaces the one of its name.
+/// Returns the source files to test. Starts from the lesson's solution and applies each argument in order.
+///
+/// A version name replaces all files. A path replaces the lesson's file of the same name, or its only file, and adds the files
+/// that it imports.
 fn code(lesson: &Lesson, arguments: &[PathBuf]) -> Result<BTreeMap<String, String>, String> {
     let mut sources = lesson.code.version("solution");
     let imported: Vec<_> = arguments.iter().flat_map(|path| imported_by(path)).collect();
@@ -84,7 +87,7 @@ fn code(lesson: &Lesson, arguments: &[PathBuf]) -> Result<BTreeMap<String, Strin
     Ok(imported.into_iter().chain(sources).collect())
 }
 
-/// The files beside a program that it needs.
+/// Reads the files that a program imports from its own folder.
 fn imported_by(path: &Path) -> BTreeMap<String, String> {
     let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
     let read = |path: &Path| path.is_file().then(|| files::read(path).ok()).flatten();
@@ -94,7 +97,7 @@ fn imported_by(path: &Path) -> BTreeMap<String, String> {
     sources
 }
 
-/// Shards the seeds. The report does not depend on the number of processors.
+/// Runs the test with its seeds divided among threads. The report does not depend on the number of threads.
 fn run_in_parallel(plan: &TestPlan) -> TestReport {
     let count = (files::processors() as u32).min(plan.spec.runs);
     let mut test = FaultTest::new(plan.clone());

@@ -27,12 +27,12 @@ use crate::messages::msg;
 use clap::{Parser, Subcommand};
 use std::process::ExitCode;
 
-/// Simulations spend much of their time allocating.
+/// Uses mimalloc, because simulations spend much of their time allocating.
 #[cfg(not(feature = "python"))]
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
-/// Allocations are counted only in a child process that runs Python.
+/// Wraps mimalloc to count allocations. Counting is enabled only in a child process that runs Python.
 #[cfg(feature = "python")]
 #[global_allocator]
 static ALLOCATOR: ottla_monty::host::CountingAllocator<mimalloc::MiMalloc> =

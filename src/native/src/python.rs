@@ -1,6 +1,7 @@
-//! Runs Python programs in child processes, so that one that aborts or hangs ends alone.
+//! Runs Python programs in child processes, so that a program that aborts or hangs does not take down the lab.
 //!
-//! A child is this binary with a hidden subcommand. Requests and responses cross its stdin and stdout, each after its length.
+//! A child runs this binary with a hidden subcommand. It reads length-prefixed requests from stdin and writes length-prefixed
+//! responses to stdout.
 
 use ottla_interpreter::{Backend, Failure, Instance};
 use ottla_monty::host::{Server, start_counting};
@@ -14,29 +15,31 @@ use std::{
     time::Duration,
 };
 
-/// The hidden subcommand.
+/// The hidden subcommand that starts an interpreter process.
 pub const SUBCOMMAND: &str = "python-interpreter";
-/// The variable that overrides [`DEFAULT_TIMEOUT_SECONDS`].
+/// The environment variable that overrides [`DEFAULT_TIMEOUT_SECONDS`].
 const TIMEOUT_VARIABLE: &str = "OTTLA_PYTHON_TIMEOUT";
-/// How long one request may take. Monty's instruction limit ends a loop in Python code much earlier, so this only ends a built-in.
+/// The time limit for one request. It exists for slow built-in functions, because Monty's instruction limit stops a loop in
+/// Python code much earlier.
 const DEFAULT_TIMEOUT_SECONDS: u32 = 20;
-/// The watchdog counts its own wakeups instead of reading a clock, so time during which the machine is suspended does not count.
+/// The watchdog's wakeup rate. It counts wakeups instead of reading a clock, so time during which the machine is suspended does
+/// not count.
 const TICKS_PER_SECOND: u32 = 10;
 /// The exit status of a child that has timed out.
 const TIMED_OUT: i32 = 124;
 const STACK_BYTES: usize = 64 << 20;
 
-/// Whether the child is handling a request, and for how many ticks it has done so.
+/// Whether the child is handling a request.
 static IS_BUSY: AtomicBool = AtomicBool::new(false);
 static BUSY_TICKS: AtomicU32 = AtomicU32::new(0);
 
-/// The backend of the `ottla` binary.
+/// An interpreter backend that runs each instance in a child process.
 pub struct ChildProcesses;
 
 impl Backend for ChildProcesses {
     fn spawn(&self) -> Result<Box<dyn Instance>, Failure> {
         let mut child = spawn_child().map_err(|error| Failure::NotStarted(error.to_string()))?;
-        let (requests, responses) = child.stdin.take().zip(child.stdout.take()).expect("both are pipes");
+        let (requests, responses) = child.stdin.take().zip(child.stdout.take()).expect("stdin and stdout are piped");
         Ok(Box::new(ChildProcess { child, requests, responses: BufReader::new(responses) }))
     }
 }
@@ -78,7 +81,7 @@ impl Instance for ChildProcess {
 
 impl Drop for ChildProcess {
     fn drop(&mut self) {
-        // Neither fails, unless the child is already gone.
+        // Errors are ignored, because they mean that the child has already exited.
         drop(self.child.kill());
         drop(self.child.wait());
     }
@@ -97,10 +100,10 @@ fn read_message(pipe: &mut impl Read) -> io::Result<Vec<u8>> {
     Ok(message)
 }
 
-/// The child: answers requests until its stdin is closed, which happens at the latest when the parent ends.
+/// The child's entry point. Handles requests until stdin is closed, which happens at the latest when the parent exits.
 pub fn main() -> ExitCode {
     start_counting();
-    // Running out of memory aborts, and is not worth a core file.
+    // Disable core dumps, because a program that runs out of memory aborts the process.
     #[cfg(unix)]
     let _ = rustix::process::setrlimit(
         rustix::process::Resource::Core,

@@ -1,4 +1,5 @@
-//! `ottla replay`: replays a journal or link, and prints its state hash and any guarantee that it violates.
+//! `ottla replay`: replays a journal or link, and prints its state hash and the first violation of a guarantee, if there is
+//! one.
 
 use crate::{
     files,

@@ -1,9 +1,10 @@
-//! The transcripts of real Kafka and the lessons, checked with the commands that their authors use.
+//! Runs `ottla transcript check` on the transcripts of real Kafka, and `ottla lesson check` on the course.
 #![allow(clippy::disallowed_methods, reason = "runs the real binary")]
 
 use std::{path::Path, process::Command};
 
-/// Both commands also fail if they find no files.
+/// Runs `ottla` in the repository root and asserts that it succeeds. The transcript and lesson checks fail if they find no
+/// files.
 fn assert_passes(args: &str) {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let output = Command::new(env!("CARGO_BIN_EXE_ottla")).args(args.split(' ')).current_dir(root).output().unwrap();
@@ -13,12 +14,12 @@ fn assert_passes(args: &str) {
 }
 
 #[test]
-fn tools_print_what_kafka_printed() {
+fn tool_output_matches_the_kafka_transcripts() {
     assert_passes("transcript check tests/transcripts");
 }
 
 #[cfg(feature = "python")]
 #[test]
-fn every_lesson_is_won_by_its_solution() {
+fn all_lessons_pass_the_quick_check() {
     assert_passes("lesson check --errors lessons/errors.toml --runs 10 --quick lessons");
 }

@@ -1,7 +1,7 @@
 //! Runs the script from `Lab::export` in real bash, with stubs for Kafka's tools. Names and values must reach the tools
 //! unchanged, and must never be executed.
 #![cfg(unix)]
-#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "a real shell in a real folder")]
+#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "runs real bash on real files")]
 
 use ottla_lab::{Lab, LabConfig, LabJournal, protocol::LabInput};
 use ottla_wire::KafkaVersion;
@@ -107,9 +107,9 @@ fn export_matches_the_golden_file() {
     if std::env::var_os("OTTLA_BLESS").is_some() {
         fs::write(&golden, &actual).unwrap();
     }
-    assert_eq!(actual, fs::read_to_string(golden).unwrap(), "with OTTLA_BLESS=1 this test writes the file anew");
+    assert_eq!(actual, fs::read_to_string(golden).unwrap(), "run with OTTLA_BLESS=1 to update the golden file");
     let replayed = Lab::replay(&LabJournal::parse(&lab.journal().to_text()).unwrap()).unwrap();
-    assert!(replayed.export() == lab.export(), "the same run gives another folder");
+    assert!(replayed.export() == lab.export(), "the replay's export differs");
 }
 
 #[test]

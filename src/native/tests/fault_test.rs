@@ -1,4 +1,4 @@
-//! Test under faults with real programs, through `ottla lesson test` and `ottla lesson check`.
+//! Tests the "Test under faults" feature with Python programs, through `ottla lesson test` and `ottla lesson check`.
 
 use std::{
     fs,
@@ -8,7 +8,7 @@ use std::{
 
 const LESSON: &str = include_str!("../../../tests/fault-test/charges.md");
 
-/// A folder with the sample lesson, after these replacements.
+/// Writes the sample lesson, with the given text replacements, to a folder and returns the folder.
 fn lesson(name: &str, changes: &[(&str, &str)]) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("fault-test-{name}"));
     fs::create_dir_all(&folder).unwrap();
@@ -20,14 +20,14 @@ fn lesson(name: &str, changes: &[(&str, &str)]) -> PathBuf {
     folder
 }
 
-/// The exit status, and everything that was printed.
+/// Runs `ottla`, and returns its exit status and its standard output followed by its standard error.
 fn ottla(folder: &Path, arguments: &str) -> (i32, String) {
     let output =
         Command::new(env!("CARGO_BIN_EXE_ottla")).current_dir(folder).args(arguments.split(' ')).output().unwrap();
     (output.status.code().unwrap(), String::from_utf8([output.stdout, output.stderr].concat()).unwrap())
 }
 
-/// Tests a program, which must fail with a report that has these parts in this order.
+/// Tests a program, and asserts that it fails with a report that contains `parts` in order.
 fn assert_fails(folder: &Path, source: &str, parts: &[&str]) {
     fs::write(folder.join("mine.py"), source).unwrap();
     let (code, report) = ottla(folder, "lesson test charges.md mine.py");
@@ -38,7 +38,7 @@ fn assert_fails(folder: &Path, source: &str, parts: &[&str]) {
 fn assert_in_order(report: &str, parts: &[&str]) {
     let mut rest = report;
     for part in parts {
-        rest = rest.split_once(part).unwrap_or_else(|| panic!("no {part:?} in its place in:\n{report}")).1;
+        rest = rest.split_once(part).unwrap_or_else(|| panic!("{part:?} is missing or out of order in:\n{report}")).1;
     }
 }
 
@@ -65,7 +65,7 @@ fn a_loss_is_shrunk_to_one_fault_and_explained() {
 }
 
 #[test]
-fn a_program_that_cannot_work_gets_its_own_reason() {
+fn broken_programs_and_setups_get_specific_reports() {
     let folder = lesson("broken", &[]);
     let consumer = "from confluent_kafka import Consumer\n\
                     c = Consumer({'bootstrap.servers': 'localhost:9092', 'group.id': 'billing'})\nc.subscribe(['orders'])\n";
@@ -86,7 +86,7 @@ fn a_program_that_cannot_work_gets_its_own_reason() {
 }
 
 #[test]
-fn a_producer_must_flush_and_may_only_lose_what_it_reports() {
+fn producer_must_flush_report_failures_and_avoid_duplicates() {
     let changes = [
         ("runs = 12", "runs = 10\noutage_seconds = 3\nfailure_file = \"failed\""),
         ("[\"crash\"]", "[\"outage\"]"),
@@ -122,7 +122,7 @@ fn a_producer_must_flush_and_may_only_lose_what_it_reports() {
 }
 
 #[test]
-fn the_check_runs_every_version() {
+fn lesson_check_tests_wrong_versions_unless_quick() {
     let findings = |name, changes| ottla(&lesson(name, changes), "lesson check --runs 3 charges.md").1;
     let expected = "FAIL charges.md\n       the course has no lesson charges\n0 passed, 1 failed\n";
     assert_eq!(findings("check", &[]), expected);
@@ -142,7 +142,7 @@ fn the_check_runs_every_version() {
     assert!(!quick.contains("wrong/no-commit"), "{quick}");
 }
 
-/// Tests a version of a course lesson's code, or a case in `tests/fault-test`, with one seed after run 1.
+/// Runs a course lesson's test with `--seed`. `code` names a case in `tests/fault-test` or a version of the lesson's code.
 fn course_run(lesson: &str, code: &str, seed: u32) -> (i32, String) {
     let cases = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/fault-test");
     let case = format!("python-{lesson}/{code}");
@@ -175,7 +175,7 @@ fn a_program_may_use_kafka_python() {
 }
 
 #[test]
-fn each_scenario_finds_its_mistake() {
+fn incorrect_programs_fail_with_the_expected_report() {
     for (lesson, code, seed, expected_parts) in [
         ("commit", "fail-default-auto-commit", 2, ["1 record lost", "offset moves to 1", "before the slow charge()"]),
         ("payments", "fail-no-key", 2, ["2 of 2 runs", "0 faults", "in different partitions"]),

@@ -1,8 +1,8 @@
-//! Checks that every option of every Kafka tool has an effect. `tests/options` has a command line and the expected output for
-//! each.
+//! Checks that the options of Kafka's tools have an effect. `tests/options` has a command line and the expected output for each
+//! option. Options marked `missing` are not implemented yet, and are expected to fail.
 //!
-//! Each line is rerun without its option and must then fail the check, which catches options that are accepted but ignored.
-//! `TOOL=kafka-topics` tests one tool.
+//! Unless it is marked `quiet`, a line is rerun without its option and must then fail the check. This catches options that are
+//! accepted but ignored. `TOOL=kafka-topics` tests one tool.
 
 use ottla_lab::{Lab, LabConfig, manual};
 use serde::Deserialize;
@@ -172,7 +172,7 @@ fn output_excerpt(outcome: &Outcome) -> String {
     lines.join("\n      ")
 }
 
-/// Runs a line with its option, and without.
+/// Checks that a case passes with its option and, unless it is marked `quiet`, fails without it.
 fn check_case(
     lab: &Lab,
     words: &Abbreviations,
@@ -193,7 +193,7 @@ fn check_case(
     let line = case.without.as_ref().map_or_else(|| without(&line, flag, has_value), |text| words.line(tool, text));
     match mismatch(case, &run(lab, &line)) {
         Some(_) => Ok(()),
-        None => Err(format!("the same comes without it\n      {line}")),
+        None => Err(format!("also passes without the option\n      {line}")),
     }
 }
 
@@ -213,12 +213,12 @@ fn check_tool(lab: &Lab, words: &Abbreviations, page: &manual::Page) -> Vec<Stri
     );
     for (name, case) in &cases.options {
         let Some(has_value) = known.get(name) else {
-            failures.push(format!("{name}: the tool does not know it"));
+            failures.push(format!("{name}: the tool has no such option"));
             continue;
         };
         match (check_case(lab, words, page.name, name, case, *has_value), &case.missing) {
             (Ok(()), None) | (Err(_), Some(_)) => {}
-            (Ok(()), Some(_)) => failures.push(format!("{name}: works now, take `missing` off")),
+            (Ok(()), Some(_)) => failures.push(format!("{name}: passes now, remove `missing`")),
             (Err(why), None) => failures.push(format!("{name}: {why}")),
         }
     }
@@ -233,7 +233,7 @@ fn check_tool(lab: &Lab, words: &Abbreviations, page: &manual::Page) -> Vec<Stri
 }
 
 #[test]
-fn every_option_has_an_effect() {
+fn options_behave_as_their_cases_specify() {
     let words = Abbreviations::new();
     let lab = prepare_lab(&words);
     let wanted = std::env::var("TOOL").ok();
@@ -249,7 +249,7 @@ fn every_option_has_an_effect() {
 }
 
 #[test]
-fn examples_of_the_reference_run() {
+fn manual_page_examples_run() {
     let lab = prepare_lab(&Abbreviations::new());
     for page in manual::pages() {
         for example in page.examples {

@@ -1,4 +1,4 @@
-//! `confluent_kafka.Consumer` in the lab: the scenarios that were recorded with the real library, and behavior under faults.
+//! Tests `confluent_kafka.Consumer` in the lab, against recordings of the real library and under faults.
 #![cfg(feature = "python")]
 #![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "runs the binary")]
 
@@ -13,7 +13,7 @@ use std::{
 const FILL: &str = "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t --partitions 1 > /dev/null; \
                     printf 'a\\nb\\nc\\n' | kcat -P -b localhost:9092 -t t";
 
-/// Saves `source` as `p.py` in a new lab and types the lines. Returns what the terminals show, without the typed lines.
+/// Saves `source` as `p.py` in a new lab and types the lines. Returns the terminals' standard output without the prompt lines.
 fn run(brokers: u32, source: &str, lines: &[&str]) -> String {
     let escape = |chunk: &[u8]| chunk.iter().map(|byte| format!("\\x{byte:02x}")).collect::<Vec<_>>().concat();
     let saves = source.as_bytes().chunks(4000).map(|chunk| format!("printf '{}' >> p.py", escape(chunk)));
@@ -42,7 +42,7 @@ fn assert_as_recorded(name: &str) {
     let line = format!("echo; echo START; python3 p.py {name} 2> log; echo END $?; cat log");
     let output = run(1, &read("scenarios.py"), &[&line, "@ sleep 70"]);
     let printed = output.split_once("START\n").and_then(|(_, rest)| rest.split_once("END 0\n"));
-    let (printed, _) = printed.unwrap_or_else(|| panic!("it failed or did not end:\n{output}"));
+    let (printed, _) = printed.unwrap_or_else(|| panic!("the program failed or did not exit:\n{output}"));
     let expected = read(&format!("{name}.out"));
     printed.lines().zip(expected.lines()).for_each(|(line, expected)| assert_eq!(line, expected, "\n{output}"));
     assert_eq!(printed, expected);
@@ -60,7 +60,8 @@ macro_rules! recorded {
 recorded!(auto_commit, commit_forms, store_offsets, seek, errors, callbacks, rebalance, late_commit);
 recorded!(max_poll, max_poll_consumer_protocol, static_member, transactions);
 
-/// A consumer with these extra settings that prints its callbacks, and runs `body` for each record `m`.
+/// Returns the source of a consumer with these extra settings, which prints its rebalance callbacks and runs `body` for each
+/// record `m`.
 fn consumer_loop(settings: &str, body: &str) -> String {
     format!(
         "import sys, time

@@ -1,9 +1,9 @@
-//! Hosting Python: replay, clones, limits, and the child processes of the `ottla` binary.
+//! Tests how Python is hosted: replay, cloning, resource limits, and the child processes of the `ottla` binary.
 //!
 //! `tests/journals/python.journal` is a run with Python, and `python.hash` has its state hash and its history hash.
 //! `tests/e2e/python-host.test.mjs` replays the same file in Chromium. `UPDATE=1` rewrites both after an intended change.
 #![cfg(feature = "python")]
-#![allow(clippy::disallowed_methods, reason = "real processes in real time")]
+#![allow(clippy::disallowed_methods, reason = "runs child processes in real time")]
 
 use ottla_interpreter::{Backend, Failure, Instance};
 use ottla_lab::{Lab, LabConfig, LabJournal, protocol::LabInput};
@@ -103,7 +103,7 @@ fn hashes(lab: &Lab) -> String {
 }
 
 #[test]
-fn the_pinned_journal_ends_in_the_pinned_state_in_child_processes_too() {
+fn pinned_journal_replays_to_the_pinned_hash_on_both_backends() {
     let mut lab = run(|_| {});
     let printed: String = lab.take_chunks().into_iter().map(|chunk| chunk.text).collect();
     for text in ["order 0 ", "order 11 ", "unsent: 0", "interrupted with 4 totals"] {
@@ -146,7 +146,7 @@ fn a_clone_continues_like_its_original_and_does_not_disturb_it() {
     assert_eq!(hashes(&run(|lab| lab.clone().run_for_ms(1_500))), expected);
 }
 
-/// Starts `ottla sh` and gives it all its input.
+/// Starts `ottla sh`, writes `lines` to its standard input, and closes the pipe.
 fn shell(lines: &str, timeout_seconds: Option<&str>) -> Child {
     let mut command = Command::new(env!("CARGO_BIN_EXE_ottla"));
     command.args(["sh", "--brokers", "1", "--controllers", "1"]).env_remove("OTTLA_PYTHON_TIMEOUT");
@@ -163,7 +163,7 @@ fn printed(shell: Child) -> String {
 }
 
 #[test]
-fn a_program_that_exceeds_a_limit_ends_alone() {
+fn exceeding_a_limit_ends_the_program_but_not_the_lab() {
     let crashed = Failure::Crashed.to_string();
     for (code, message) in [
         ("while True: pass", "Check for an endless loop"),

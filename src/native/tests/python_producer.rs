@@ -1,4 +1,4 @@
-//! The `python3` process and the producing half of `confluent_kafka`.
+//! Tests the `python3` process, `confluent_kafka.Producer`, and the `ledger` and `search` modules.
 #![cfg(feature = "python")]
 #![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "runs the binary")]
 
@@ -39,8 +39,8 @@ fn assert_shows(lines: &[&str], parts: &[&str]) {
     }
 }
 
-/// `expected` is what the program prints with CPython and confluent-kafka 2.16.2, against
-/// `ottla serve --brokers 1 --config auto.create.topics.enable=false`.
+/// Asserts that a program prints `expected`, which was recorded with CPython and confluent-kafka 2.16.2 against `ottla serve
+/// --brokers 1 --config auto.create.topics.enable=false`.
 fn assert_prints_as_recorded(source: &str, expected: &str) {
     let scenario = json!({
         "lab": { "brokers": 1, "controllers": 1, "settings": { "auto.create.topics.enable": "false" } },
@@ -72,7 +72,7 @@ fn delivery_reports_and_transactions_match_the_real_library() {
 }
 
 #[test]
-fn the_command_line_selects_the_source_or_explains_itself() {
+fn command_line_runs_scripts_and_reports_unsupported_usage() {
     assert_shows(
         &[
             "python3; python -m pip install x; pip install x; python3 -m venv; python3 none.py; echo status $?",
@@ -94,7 +94,7 @@ fn the_command_line_selects_the_source_or_explains_itself() {
 }
 
 #[test]
-fn pip_says_which_packages_are_built_in() {
+fn pip_reports_which_packages_are_built_in() {
     assert_shows(
         &[
             "pip3 install -U confluent_kafka; echo status $?",

@@ -1,4 +1,5 @@
-//! Runs the programs of `tests/python/programs` in the lab. Each must behave as recorded on Apache Kafka, or be refused clearly.
+//! Runs the programs of `tests/python/programs` in the lab. Each must behave as recorded on Apache Kafka, or fail with an
+//! `[ottla]` message that names the unsupported feature.
 #![cfg(feature = "python")]
 #![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "runs the binary, in several threads")]
 
@@ -27,7 +28,7 @@ struct Case {
     refused: Option<String>,
 }
 
-/// What a program did, in the form of `recorded.json`.
+/// A program's output and its effects on the cluster, in the format of `recorded.json`.
 #[derive(Debug, Deserialize)]
 struct Behaviour {
     stdout: Vec<String>,
@@ -46,9 +47,9 @@ struct Recording {
 #[derive(Debug)]
 enum Verdict {
     Same,
-    /// The `[ottla]` message.
+    /// The program uses an unsupported feature. Holds the `[ottla]` message.
     Refused(String),
-    /// The differences.
+    /// The program behaves differently than on Kafka. Holds a description of the differences.
     Differs(String),
 }
 
@@ -60,7 +61,7 @@ fn read(path: &str) -> String {
     fs::read_to_string(folder().join(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
 }
 
-/// The output of `ottla outcome` for a case, on a cluster like the rig's.
+/// Runs a case with `ottla outcome` on a cluster like the one used for the recordings, and returns the JSON output.
 fn outcome(name: &str, case: &Case) -> Value {
     let create = |(topic, partitions)| {
         format!(
@@ -104,7 +105,7 @@ fn behaviour(outcome: &Value, case: &Case) -> Behaviour {
     }
 }
 
-/// A record as `describe` in `record_programs.py` prints it.
+/// Formats a record as `describe` in `record_programs.py` does.
 fn describe(record: &Value) -> String {
     let text = |value: &Value| value.as_str().unwrap_or("NULL").to_owned();
     let pair = |name: &Value, value: &Value| format!("{}={}", text(name), text(value));
@@ -124,7 +125,7 @@ fn comparable(stderr: &[String]) -> Vec<&String> {
 fn classify(name: &str, case: &Case, real: &Behaviour) -> Verdict {
     let outcome = outcome(name, case);
     let lab = behaviour(&outcome, case);
-    // What a program printed before it was refused must be right too.
+    // The output before an unsupported feature is reached must also match the recording.
     let is_right_so_far = if case.unordered {
         lab.stdout.iter().all(|l| real.stdout.contains(l))
     } else {

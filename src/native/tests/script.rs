@@ -1,7 +1,7 @@
 //! Runs the output of "Copy as bash" in real bash, with stubs for Kafka's tools. The tools must receive exactly what was typed.
 //! Program input, file contents and invalid lines must never be executed.
 #![cfg(unix)]
-#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "a real shell in a real folder")]
+#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "runs real bash on real files")]
 
 use ottla_lab::{Lab, LabConfig, protocol::LabInput};
 use std::{
@@ -38,7 +38,7 @@ impl Session {
     /// Saves a file in the editor.
     fn edit(&mut self, file: &str, text: &str) {
         self.type_line(&format!("nano {file}"));
-        let pid = self.0.take_editing().pop().expect("an editor").pid;
+        let pid = self.0.take_editing().pop().expect("nano opens an editor").pid;
         self.0.apply(&LabInput::Edited { pid, text: Some(text.to_owned()) });
         self.0.run_for_ms(1_000);
     }
@@ -94,7 +94,7 @@ fn records_are_read_as_they_were_typed() {
 }
 
 #[test]
-fn arguments_files_and_comments_hold_what_was_typed() {
+fn arguments_and_files_are_preserved_and_invalid_lines_do_not_run() {
     let mut session = Session::new();
     session.type_line(
         r#"kafka-topics.sh --topic 'a$(touch ran)`touch ran`' "b \"'\" localhost:9092" $'it\'s' -- '#' a\ "#,

@@ -1,6 +1,6 @@
 //! End-to-end tests of `ottla serve`: ports, malformed input, restarts and invalid data directories.
 
-#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "a real server on real sockets")]
+#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "the tests use real sockets and real time")]
 
 #[path = "serve/client.rs"]
 mod client;
@@ -40,7 +40,7 @@ fn command(port: u16, dir: Option<&Path>) -> Command {
     command
 }
 
-/// Uses the shell's built-in, because minimal systems have no `kill` program.
+/// Sends SIGINT with the shell's `kill` builtin, because minimal systems have no `kill` program.
 fn interrupt(child: &Child) {
     assert!(Command::new("sh").arg("-c").arg(format!("kill -INT {}", child.id())).status().unwrap().success());
 }
@@ -112,7 +112,7 @@ impl Drop for Folder {
 }
 
 #[test]
-fn a_server_outlives_the_readers_of_its_output() {
+fn server_shuts_down_cleanly_after_its_output_is_closed() {
     let mut child = command(free_port(), None).spawn().unwrap();
     let mut lines = BufReader::new(child.stdout.take().unwrap()).lines();
     assert!(lines.any(|line| line.unwrap() == "ready"));
@@ -166,7 +166,7 @@ fn malformed_input_closes_only_its_connection() {
         assert_eq!(stream.read(&mut [0; 9]).unwrap_or(0), 0, "{bytes:?}");
     }
     let ResponseKind::ApiVersions(response) = server.request(0, ApiVersionsRequest::default()) else {
-        panic!("another answer")
+        panic!("unexpected response type")
     };
     assert_eq!(response.error_code, 0);
     if TcpListener::bind("[::1]:0").is_ok() {
@@ -188,7 +188,7 @@ fn restart_restores_topics_from_the_data_directory() {
     assert!(server.stop());
     let server = Server::start(Some(&folder.0));
     let ResponseKind::Metadata(metadata) = server.request(4, MetadataRequest::default().with_topics(None)) else {
-        panic!("another answer")
+        panic!("unexpected response type")
     };
     let topics: Vec<_> =
         metadata.topics.iter().map(|t| (t.name.as_ref().unwrap().to_string(), t.partitions.len())).collect();
@@ -220,7 +220,7 @@ fn zookeeper_answers_four_letter_words_and_survives_a_restart() {
     assert!(server.stop());
     let server = Server::start_with_args(&["--version", "2.8"], Some(&folder.0));
     let ResponseKind::Metadata(metadata) = server.request(4, MetadataRequest::default().with_topics(None)) else {
-        panic!("another answer")
+        panic!("unexpected response type")
     };
     assert_eq!(metadata.topics.len(), 1);
     assert!(server.stop());
@@ -234,7 +234,7 @@ fn each_listener_answers_with_its_own_advertised_address() {
     for (port, host) in [(main, "localhost"), (external, "kafka.example")] {
         server.port = port;
         let ResponseKind::Metadata(metadata) = server.request(4, MetadataRequest::default()) else {
-            panic!("another answer")
+            panic!("unexpected response type")
         };
         let addresses: Vec<_> = metadata.brokers.iter().map(|broker| (broker.host.as_str(), broker.port)).collect();
         assert_eq!(addresses, [(host, i32::from(port))]);
@@ -243,7 +243,7 @@ fn each_listener_answers_with_its_own_advertised_address() {
 }
 
 #[test]
-fn invalid_data_directories_are_rejected_and_unchanged() {
+fn invalid_data_directories_are_rejected() {
     let folder = Folder::new("strange");
     let startup_error = |args: &[&str]| {
         let out = command(free_port(), Some(&folder.0)).args(args).output().unwrap();

@@ -77,10 +77,10 @@ impl SettingsTable {
     fn problems(&self, known: &BTreeSet<String>) -> Vec<String> {
         let mut seen = BTreeSet::new();
         let duplicates =
-            self.names().filter(|name| !seen.insert(name.to_string())).map(|name| format!("{name}: there twice"));
+            self.names().filter(|name| !seen.insert(name.to_string())).map(|name| format!("{name}: listed twice"));
         let mut errors: Vec<String> = duplicates.collect();
         errors.extend(known.difference(&seen).map(|name| format!("{name}: not in the table")));
-        errors.extend(seen.difference(known).map(|name| format!("{name}: nobody knows it")));
+        errors.extend(seen.difference(known).map(|name| format!("{name}: unknown name")));
         errors.extend(self.acts.keys().filter(|test| !is_test(test)).map(|test| format!("{test}: no such test")));
         errors
     }
@@ -246,7 +246,7 @@ fn effective_settings_change_the_trace() {
     }
     cases.retain(|(_, _, name, _)| wanted.as_ref().is_none_or(|wanted| wanted == name));
     let baseline = [&NO_FAULTS, &WITH_FAULTS].map(|scenario| scenario.trace_hash(None, None));
-    assert_eq!(baseline[0], NO_FAULTS.trace_hash(None, None), "the same twice");
+    assert_eq!(baseline[0], NO_FAULTS.trace_hash(None, None), "the trace must be deterministic");
     let (queue, ineffective) = (Mutex::new(cases), Mutex::new(Vec::new()));
     let work = || {
         while let Some((kind, scenario, name, value)) = { queue.lock().unwrap().pop() } {
@@ -262,5 +262,5 @@ fn effective_settings_change_the_trace() {
     thread::scope(|scope| (0..4).for_each(|_| drop(scope.spawn(work))));
     let mut ineffective = ineffective.into_inner().unwrap();
     ineffective.sort();
-    assert!(ineffective.is_empty(), "nothing changes with\n{}", ineffective.join("\n"));
+    assert!(ineffective.is_empty(), "these settings had no effect:\n{}", ineffective.join("\n"));
 }

@@ -19,7 +19,7 @@ pub enum Case {
 
 /// A user's action at a terminal.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the names say it")]
+#[allow(missing_docs, reason = "the variant names are self-explanatory")]
 pub enum Key {
     Line(String),
     Interrupt,

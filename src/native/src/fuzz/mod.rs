@@ -22,12 +22,12 @@ use std::{
 const STACK_BYTES: usize = if cfg!(debug_assertions) { 8 << 20 } else { 1 << 20 };
 /// A line that uses more CPU time than this counts as hung. Wall time would be unreliable on a busy machine.
 const MAX_CPU_TIME: Duration = Duration::from_secs(30);
-/// How much of a failing line is printed. `--verbose` prints all of it.
+/// The number of characters of a failing line that are printed. `--verbose` prints the whole line.
 const MAX_SHOWN_CHARS: usize = 1500;
 /// The number of lines between progress messages.
 const PROGRESS_INTERVAL: u64 = 100_000;
 
-/// What was asked for.
+/// The command-line options of `ottla fuzz-lines`.
 #[derive(Clone, Copy, Debug, clap::Args)]
 pub struct Options {
     #[arg(long, value_name = "N", default_value_t = 10_000, value_parser = crate::positive_count, help = msg!(cli_fuzz_runs))]
@@ -43,22 +43,18 @@ pub struct Options {
 }
 
 pub fn main(options: Options) -> ExitCode {
-    #[allow(
-        clippy::disallowed_methods,
-        clippy::disallowed_types,
-        reason = "a tool for developers may look at the clock"
-    )]
+    #[allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "the summary reports the elapsed real time")]
     let start = std::time::Instant::now();
     let failures = run_with_watchdog(options);
     println!("{} lines, seed {}, {} s: {failures} failed", options.runs, options.seed, start.elapsed().as_secs());
     if failures == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
-/// Runs the lines and returns how many failed.
+/// Runs the lines and returns how many failed. If a line hangs, a watchdog thread exits the process with status 3.
 fn run_with_watchdog(options: Options) -> u64 {
     let current_line = Arc::new(AtomicU64::new(options.from));
     let watched_line = current_line.clone();
-    #[allow(clippy::disallowed_methods, reason = "somebody must notice a line that never ends")]
+    #[allow(clippy::disallowed_methods, reason = "the watchdog needs its own thread and real time")]
     std::thread::spawn(move || {
         loop {
             let (before, cpu_time) = (watched_line.load(Ordering::Relaxed), cpu_time());

@@ -15,7 +15,8 @@ const SCRIPT_MS: u64 = 100_000;
 const MAX_EVENTS: u64 = 1500;
 /// A script is stopped after about this many bytes of output. Endless output is not a failure either.
 const MAX_PRINTED: usize = 8 << 20;
-/// Virtual time counts as stuck after this many events at one instant in a script, or ten times as many in a lab.
+/// The basis of the check for stuck virtual time. A case in a lab fails after ten times this many events at one instant. A
+/// script is checked against this value, but reaches `MAX_EVENTS` first.
 const MAX_EVENTS_PER_INSTANT: u64 = 10_000;
 /// The text that is echoed after a case, to check that the shell still responds.
 const MARKER: &str = "still-here";
@@ -162,7 +163,7 @@ fn advance(lab: &mut Lab, ms: u64) -> Result<(), String> {
     Ok(())
 }
 
-/// A small cluster with a topic, and a terminal.
+/// Creates a lab with one broker, one controller, a topic and a terminal.
 fn small_lab() -> Lab {
     let config = LabConfig { brokers: 1, controllers: 1, ..LabConfig::default() };
     let mut lab = Lab::new(config).expect("a small lab is within its bounds");

@@ -11,7 +11,8 @@ use state::State;
 use std::{path::PathBuf, process::ExitCode};
 use thiserror::Error;
 
-/// The virtual time after which a program that is still running gets Ctrl-C, and again after which it counts as hung.
+/// How long to wait for programs to exit, in virtual time. A program that is still running gets Ctrl-C, and counts as hung
+/// after a second wait of the same length.
 const LIMIT_MS: u64 = 30_000;
 
 #[derive(Debug, clap::Args)]
@@ -41,7 +42,7 @@ struct Outcome {
     initial: State,
     /// The state just before Ctrl-C.
     idle: State,
-    /// The state after all programs have exited.
+    /// The final state, after the programs have exited or timed out.
     last: State,
     programs: Vec<ProgramOutcome>,
 }
@@ -51,7 +52,7 @@ struct ProgramOutcome {
     stdout: String,
     stderr: String,
     was_interrupted: bool,
-    /// `None` if the program did not exit.
+    /// The exit status, or `None` if the program did not exit.
     status: Option<u8>,
 }
 

@@ -13,13 +13,13 @@ const PROPAGATION_MS: u64 = 500;
 pub struct State {
     /// The topics that are not internal.
     topics: BTreeMap<String, Topic>,
-    /// Their committed records, by topic, partition and offset.
+    /// The committed records of those topics, sorted by topic, partition and offset.
     records: Vec<Record>,
-    /// Sorted lines of `GROUP TOPIC PARTITION OFFSET`.
+    /// The committed offsets, as sorted lines of `GROUP TOPIC PARTITION OFFSET`.
     committed: Vec<String>,
     /// The ledger's entries, oldest first: order, amount, customer.
     charges: Vec<(String, i64, String)>,
-    /// The search index: index, id, document.
+    /// The documents in the search service, as index name, document ID and source.
     documents: Vec<(String, String, Map<String, Value>)>,
 }
 
@@ -40,7 +40,7 @@ struct Record {
     key: Option<String>,
     #[serde(rename(deserialize = "payload"))]
     value: Option<String>,
-    /// Names and values in turn.
+    /// The record's headers, as alternating names and values.
     #[serde(default)]
     headers: Vec<Option<String>>,
 }

@@ -1,4 +1,4 @@
-//! The subset of HTTP/1.1 that the static file server needs.
+//! The subset of HTTP/1.1 that the static file server and the console's web server need.
 
 use std::{
     borrow::Cow,
@@ -20,7 +20,7 @@ impl Request {
         Request::read_buffered(&mut BufReader::new(from))
     }
 
-    /// As [`Request::read`], and leaves the body in `from`.
+    /// Reads a request up to the end of its headers, and leaves the body unread in `from`.
     pub fn read_buffered(from: &mut impl BufRead) -> io::Result<Request> {
         let lines = from.take(MAX_REQUEST_BYTES).lines();
         let head: io::Result<_> = lines.take_while(|line| line.as_ref().is_ok_and(|line| !line.is_empty())).collect();
@@ -37,7 +37,8 @@ impl Request {
         matches!(self.method(), "GET" | "HEAD")
     }
 
-    /// The requested path, unless it leaves the site. It is not percent-decoded, because no file name needs that.
+    /// Returns the path of the requested file, or `None` if it could escape the site's root. The path is not percent-decoded,
+    /// because no file name needs that.
     pub fn file(&self) -> Option<String> {
         let path = self.word(1).split(['?', '#']).next().unwrap_or("");
         let mut path = path.trim_start_matches('/').to_owned();
@@ -72,14 +73,15 @@ impl Request {
 pub struct Response {
     /// The status code and reason phrase.
     pub status: &'static str,
-    /// Names and values.
+    /// The header names and values.
     pub headers: Vec<(&'static str, Cow<'static, str>)>,
     /// The body. A HEAD request gets only its length.
     pub body: Cow<'static, [u8]>,
 }
 
 impl Response {
-    /// A file. Browsers cache it indefinitely if its name contains a hash, and revalidate it otherwise.
+    /// Builds the response for a file. Browsers cache the file for a year if its name contains a hash, and revalidate it
+    /// otherwise.
     pub fn file(request: &Request, name: &str, encoding: Option<&'static str>, body: Cow<'static, [u8]>) -> Response {
         let mut headers = vec![("Content-Type", content_type(name).into()), ("Vary", "Accept-Encoding".into())];
         headers.extend(encoding.map(|encoding| ("Content-Encoding", encoding.into())));
@@ -96,7 +98,7 @@ impl Response {
         }
     }
 
-    /// An error, with its status as the body.
+    /// Builds an error response whose body is the status text.
     pub fn error(status: &'static str) -> Response {
         Response { status, headers: vec![("Content-Type", "text/plain".into())], body: status.as_bytes().into() }
     }

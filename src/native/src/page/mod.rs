@@ -1,6 +1,6 @@
 //! `ottla page`: serves the site that is embedded in the binary, on loopback only.
 
-#![allow(clippy::disallowed_methods, reason = "a server works on its connections side by side")]
+#![allow(clippy::disallowed_methods, reason = "the server uses one thread per connection")]
 
 pub mod embedded;
 pub mod http;

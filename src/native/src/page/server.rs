@@ -18,7 +18,8 @@ pub trait Files: Sync {
     /// Returns a file, in an encoding that the request accepts.
     fn content(&self, name: &str, request: &Request) -> Option<Content>;
 
-    /// Handles a request that is not for a file, such as an event stream. Returns `None` for any other request.
+    /// Lets an implementation handle a request itself, for example to send an event stream. Returns `None`, the default, to
+    /// leave the request to [`Files::respond`].
     fn intercept(&self, _request: &Request, _stream: &TcpStream) -> Option<io::Result<()>> {
         None
     }

@@ -8,7 +8,7 @@ use std::{
     time::{Duration, Instant, SystemTime, UNIX_EPOCH},
 };
 
-/// Milliseconds since 1970.
+/// Returns the system time in milliseconds since the Unix epoch.
 pub fn wall_ms() -> i64 {
     let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
     i64::try_from(since.as_millis()).unwrap_or(i64::MAX)
@@ -25,9 +25,10 @@ pub fn random_seed() -> u64 {
     RandomState::new().hash_one(wall_ms())
 }
 
-/// A larger lag means that the machine was suspended or the process was stopped.
+/// The largest lag that the lab catches up on. A larger lag is skipped, because it suggests that the machine was suspended or
+/// the process was stopped.
 const MAX_LAG_US: u64 = 5_000_000;
-/// The skew between the system clock and the lab's wall clocks at which the lab's are corrected.
+/// The lab's wall clocks are corrected once they differ from the system clock by this much.
 const MAX_CLOCK_SKEW_MS: u64 = 1_000;
 
 /// Maps the monotonic clock to virtual time.
@@ -58,7 +59,8 @@ impl Clock {
         self.start_time = self.start_time + time.since(self.now());
     }
 
-    /// Returns how far the lab's wall clocks must jump to match the system clock, given the lab's virtual and wall time.
+    /// Returns how far the lab's wall clocks must jump to match the system clock, or `None` if the skew is small. If the lab's
+    /// virtual time lags by more than `MAX_LAG_US`, also sets this clock back to the lab's time.
     ///
     /// While a machine is suspended, the timers of Kafka and its clients pause, and only the wall clock advances. The lab does
     /// the same, so no timeout expires on resume, and new records do not appear to be from the future.

@@ -1,4 +1,5 @@
-//! Executes the lines of standard input: faults, and queries that wait for the cluster. Each line gets one reply, in order.
+//! Executes the control lines on standard input: faults, and queries that wait for the cluster. Each non-empty line gets one
+//! reply, in order.
 
 use crate::messages::msg;
 use ottla_lab::{FaultTarget, Lab};
@@ -9,10 +10,11 @@ use std::{
 
 const DEFAULT_TIMEOUT_S: u64 = 60;
 const MAX_TIMEOUT_S: u64 = 86_400;
-/// A health check visits every partition, so it does not run after every request.
+/// The interval between checks of a pending query. A health check visits every partition, so it is too slow to run after every
+/// request.
 const CHECK_INTERVAL: Duration = Duration::from_millis(20);
 
-/// The result of a line.
+/// The reply to a control line.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Reply {
     Done(String),
@@ -34,7 +36,7 @@ struct PendingQuery {
     next_check: Instant,
 }
 
-/// The lines that have no reply yet.
+/// The queue of control lines that have no reply yet.
 #[derive(Default)]
 pub(super) struct Control {
     lines: VecDeque<String>,
@@ -47,12 +49,12 @@ impl Control {
         self.lines.extend((!line.is_empty()).then(|| line.to_owned()));
     }
 
-    /// When [`Control::poll`] has work to do.
+    /// Returns the time at which to call [`Control::poll`] next, or `None` if no line is waiting.
     pub(super) fn next_poll(&self) -> Option<Instant> {
         self.pending.as_ref().map(|pending| pending.next_check).or_else(|| self.lines.front().map(|_| Instant::now()))
     }
 
-    /// Works on the oldest line, and returns its reply if it is finished.
+    /// Executes the next line or checks the pending query. Returns the reply once it is available.
     pub(super) fn poll(&mut self, lab: &mut Lab) -> Option<Reply> {
         if self.pending.is_none() {
             let line = self.lines.pop_front()?;

@@ -21,7 +21,7 @@ const TEMP_SUFFIX: &str = ".ottla-unfinished";
 /// The stored name of the file `.`, with which the shell marks a directory.
 pub(super) const DIRECTORY_MARKER: &str = ".ottla-directory";
 
-/// Why a directory can't be used.
+/// An error in opening or writing a data directory.
 #[derive(Debug, Error)]
 pub enum DataError {
     /// An I/O error.
@@ -73,7 +73,7 @@ impl DataDir {
     /// Opens or creates a directory. `configure` gets the stored configuration, if there is one, and returns the one to use.
     ///
     /// # Errors
-    /// See [`DataError`]. Stored data is then unchanged.
+    /// See [`DataError`]. An error leaves existing data unchanged.
     pub fn open(
         dir: &Path,
         configure: impl FnOnce(Option<LabConfig>) -> Result<LabConfig, String>,
@@ -134,7 +134,7 @@ fn create(dir: &Path, config: &LabConfig) -> Result<File, DataError> {
     if with_path(dir, fs::read_dir(dir))?.flatten().any(|entry| entry.path() != temporary) && !file.exists() {
         return Err(DataError::NotDataDir(dir.to_owned()));
     }
-    // The lock follows the file to its final name, so only one of two servers that start together gets past this.
+    // The lock survives the rename, so if two servers start at the same time, only one creates the cluster.
     let new = lock(dir, &temporary)?;
     if file.exists() {
         fs::remove_file(&temporary).ok();
@@ -147,7 +147,7 @@ fn create(dir: &Path, config: &LabConfig) -> Result<File, DataError> {
 }
 
 fn lock(dir: &Path, path: &Path) -> Result<File, DataError> {
-    // Network file systems lock only what is open for writing.
+    // Network file systems can lock a file only if it is open for writing.
     let file = with_path(path, File::options().read(true).write(true).create(true).truncate(false).open(path))?;
     if let Some(warning) = warning(dir, file.try_lock())? {
         eprintln!("ottla serve: {warning}");
@@ -198,7 +198,7 @@ fn read_tree(dir: &Path, prefix: &str, files: &mut BTreeMap<Arc<str>, Content>) 
     Ok(())
 }
 
-/// Reads a file one extent at a time, so that replicas share their memory from the start.
+/// Reads a file one extent at a time, so that identical extents of different replicas share memory as they are loaded.
 fn read_content(path: &Path) -> io::Result<Content> {
     let (mut reader, mut content) =
         (BufReader::with_capacity(EXTENT_BYTES as usize, File::open(path)?), Content::default());
@@ -213,10 +213,10 @@ fn read_content(path: &Path) -> io::Result<Content> {
 fn replace_durably(mut new: &File, file: &Path, data: &[u8], sync: impl Fn(&File) -> io::Result<()>) -> io::Result<()> {
     new.set_len(0)?;
     new.write_all(data)?;
-    // Otherwise the name could refer to a file that is still empty.
+    // Sync before the rename, or a power failure could leave an empty file under the final name.
     sync(new)?;
     fs::rename(temp_path(file), file)?;
-    // Some systems can't open a folder, or sync one.
+    // Errors are ignored, because some systems cannot open or sync a directory.
     file.parent().and_then(|dir| File::open(dir).ok()).map(|dir| sync(&dir)).transpose().ok();
     Ok(())
 }

@@ -17,7 +17,7 @@ const MAX_ATTEMPTS: usize = 200;
 pub(super) struct Reservation(Vec<(u16, TcpSocket)>);
 
 impl Reservation {
-    /// Moves the cluster to free ports.
+    /// Picks a random base port at which the cluster's ports are free, stores it in `config`, and reserves the ports.
     pub(super) fn choose(config: &mut LabConfig) -> io::Result<Reservation> {
         let mut result = Err(io::ErrorKind::AddrInUse.into());
         for _ in 0..MAX_ATTEMPTS {

@@ -53,7 +53,7 @@ pub(super) fn on_localhost<T>(
     available(v4, v6)
 }
 
-/// The IPv4 socket, and the IPv6 socket if the machine has IPv6.
+/// Returns the IPv4 socket, and the IPv6 socket if the machine has IPv6.
 ///
 /// Fails if either address is in use, because a client of `localhost` could then reach the other program.
 fn available<T>(v4: io::Result<T>, v6: io::Result<T>) -> io::Result<impl Iterator<Item = T>> {

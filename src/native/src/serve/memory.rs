@@ -6,15 +6,16 @@ use bytesize::ByteSize;
 use ottla_lab::Lab;
 use ottla_world::Time;
 
-/// Measuring visits every extent, so the files must grow by this fraction of the limit between two measurements.
+/// Limits how often memory is measured, because a measurement visits every extent. Below the memory limit, the files must grow
+/// by at least `limit / MEASUREMENTS_PER_LIMIT` between two measurements.
 const MEASUREMENTS_PER_LIMIT: u64 = 128;
-/// At the limit, the interval between two searches for deleted logs. Each lists every file.
+/// The interval between scans for deleted logs while the limit is reached. Each scan lists every file.
 const SWEEP_INTERVAL_MS: u64 = 100;
 
-/// Makes the brokers reject records while the disks use more than the limit.
+/// Makes the brokers reject records while the disks' memory use is at or above the limit.
 pub(super) struct MemoryLimit {
     limit: ByteSize,
-    /// The total size of all files at the last check. Every replica counts.
+    /// The total size of all files at the last check, with each replica counted separately.
     file_bytes: u64,
     /// How much the files may grow before the next measurement.
     headroom_bytes: u64,

@@ -1,7 +1,7 @@
-//! Repeats the writes of the simulated disks on real files.
+//! Mirrors the writes of the simulated disks to real files.
 //!
-//! Writes are repeated in their original order across all nodes. Wherever the process ends, the files are therefore those of a
-//! cluster whose nodes were all killed at one instant, which Kafka's recovery handles.
+//! Writes are applied in their original order across all nodes. If the process dies at any point, the files therefore look as
+//! if all nodes had been killed at the same instant, which Kafka's log recovery handles.
 
 use super::data::{DIRECTORY_MARKER, DataError, temp_path};
 use ottla_world::{DiskChange, Extent};
@@ -13,7 +13,8 @@ use std::{
     sync::Arc,
 };
 
-/// Leaves descriptors for connections under the smallest common limit, which is 256 on macOS.
+/// The maximum number of files that stay open. This leaves file descriptors for connections even under macOS's default limit of
+/// 256.
 const MAX_OPEN_FILES: usize = 96;
 
 /// A host's name, and a path on its disk.
@@ -38,7 +39,7 @@ impl Mirror {
         Mirror { dir: dir.to_owned(), open: HashMap::new() }
     }
 
-    /// Returns once the operating system has the change.
+    /// Applies a change to the real files. The data is passed to the operating system, but not synced.
     pub(super) fn apply(&mut self, host: String, change: &DiskChange) -> Result<(), DataError> {
         let key = (host, change.path().clone());
         let result = match change {
@@ -50,7 +51,7 @@ impl Mirror {
         result.map_err(|error| DataError::Write(self.close(&key), error))
     }
 
-    /// Replaces everything from `start` on.
+    /// Truncates the file to `start` bytes and appends `parts`.
     fn write<'a>(&mut self, key: &FileKey, start: u64, parts: impl Iterator<Item = &'a [u8]>) -> io::Result<()> {
         let open = match self.open.get_mut(key) {
             Some(open) => open,

@@ -1,10 +1,6 @@
 //! `ottla serve`: serves a lab's brokers to real Kafka clients over TCP.
 
-#![allow(
-    clippy::disallowed_methods,
-    clippy::disallowed_types,
-    reason = "this host lives on real time and real sockets"
-)]
+#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "the server uses real time and real sockets")]
 
 mod clock;
 mod connection;
@@ -33,7 +29,7 @@ use server::Server;
 use std::{io, path::Path, process::ExitCode};
 use thiserror::Error;
 
-/// Why the server could not start or continue.
+/// An error that prevents the server from starting or continuing.
 #[derive(Debug, Error)]
 enum ServeError {
     #[error("{0}")]
@@ -96,7 +92,7 @@ fn run(options: &Options) -> Result<(), ServeError> {
     // The time between two runs counts, for example toward retention.
     let start = clock::since_ms(config.start_ms);
     let mut lab = Lab::reopen(config, disks, start)?;
-    // At this budget a broker would exit. `--max-memory` rejects records instead.
+    // Disable the disk budget, because a broker exits when it is exceeded. `--max-memory` rejects records instead.
     lab.set_disk_budget(None);
     lab.stop_hashing_inputs();
     // A broker handles one request per connection at a time, so a simulated LAN's round trips would cap acks=all throughput.

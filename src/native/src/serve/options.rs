@@ -13,7 +13,7 @@ use std::path::PathBuf;
 /// The help text on standard input and keys.
 const INPUT_HELP: &str = msg!(cli_serve_input);
 
-/// What was asked for; what was not keeps the value of an earlier run, or the lab's default.
+/// The command-line options of `ottla serve`. Omitted cluster options use the stored value or the lab's default.
 #[derive(Clone, Debug, Default, PartialEq, Eq, clap::Args)]
 #[command(after_help = INPUT_HELP)]
 pub struct Options {

@@ -1,4 +1,5 @@
-//! The server's messages. Unlike `println!`, these ignore a closed stream: a server must outlive whatever reads its output.
+//! Prints the server's messages. Unlike `println!`, these functions ignore write errors, so the server keeps running if its
+//! output is closed.
 
 use super::control::Reply;
 use ottla_lab::LabConfig;
@@ -12,12 +13,13 @@ use std::{
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Output {
     Text,
-    /// Only the ready line and the replies, so that a program can read one line for each that it writes.
+    /// Prints only the ready line and the replies, as JSON, so that a program reads one reply for each control line that it
+    /// writes.
     Json,
 }
 
 impl Output {
-    /// Reports a change that no control line is waiting for.
+    /// Prints a status message, such as a port opening. Does nothing in JSON mode.
     pub(super) fn status(self, line: impl Display) {
         if self == Output::Text {
             print(line);

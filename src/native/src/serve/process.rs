@@ -17,11 +17,12 @@ pub(super) enum ProcessEvent {
     Line(String),
     /// Ctrl-C or SIGTERM.
     Interrupt,
-    /// The terminal closed or the parent exited. Closing a terminal can send SIGHUP twice, so the server ignores a repeat.
+    /// The terminal closed or the parent exited. Closing a terminal can send SIGHUP twice, so the server ignores this event
+    /// during shutdown.
     HangUp,
 }
 
-/// Reports events until the process exits. Must be called inside the Tokio runtime.
+/// Starts reporting events in the background. Must be called inside the Tokio runtime.
 pub(super) fn watch(parent: Option<Parent>, report: impl Fn(ProcessEvent) + Clone + Send + 'static) -> io::Result<()> {
     system::watch(parent, report.clone())?;
     // Reading standard input cannot be cancelled, so it needs a thread.
@@ -89,7 +90,7 @@ mod system {
         }
         if let Some(parent) = parent {
             tokio::spawn(async move {
-                // An orphan gets a new parent.
+                // When the parent exits, this process is reparented and its parent PID changes.
                 while Parent::current() == parent {
                     tokio::time::sleep(POLL_INTERVAL).await;
                 }

@@ -33,13 +33,13 @@ use tokio::{
 
 /// The maximum virtual time between two polls of the sockets, in microseconds.
 const MAX_STEP_US: u64 = 20_000;
-/// How far the lab may run ahead of the clock, in microseconds. This is the resolution of Tokio's timers.
+/// Events that are due within this many microseconds run early. This is the resolution of Tokio's timers.
 const AHEAD_US: u64 = 1000;
 /// Events that are at most this far apart run together, so that the followers have a record before its response is sent.
 const BURST_GAP_US: u64 = 50;
 /// The maximum time between two checks of the machine's clocks.
 const MAX_WAIT: Duration = Duration::from_secs(1);
-/// How long nodes may take to stop.
+/// The time limit for each phase of shutdown.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// An input of the event loop.
@@ -143,7 +143,7 @@ impl Server {
         Ok(port)
     }
 
-    /// In JSON, the ready line must be the first.
+    /// Whether control lines may be executed now. In JSON mode they wait for the ready line, which must be printed first.
     fn accepts_lines(&self) -> bool {
         self.stopping.is_none() && (self.is_ready || self.output == Output::Text)
     }
@@ -156,7 +156,8 @@ impl Server {
         }
     }
 
-    /// Runs the lab up to the current time, saves its disk changes and sends its responses.
+    /// Runs the lab toward the current time, by at most `MAX_STEP_US` of events. Saves its disk changes and sends its
+    /// responses.
     fn advance(&mut self) -> Result<(), ServeError> {
         self.pass_idle_time();
         let (now, latest) = (self.clock.now() + AHEAD_US, self.lab.now() + MAX_STEP_US);
@@ -334,7 +335,8 @@ impl Server {
     }
 }
 
-/// Saves the writes so far, and then runs the next event if it is due by `limit`. Once this returns `false`, everything is saved.
+/// Saves pending writes, and then runs the next event if it is due by `limit`. Returns `false` if no event was due, in which
+/// case all writes have been saved.
 fn step(lab: &mut Lab, data: &mut Option<DataDir>, limit: Time) -> Result<bool, ServeError> {
     if let Some(data) = data {
         data.save(lab)?;

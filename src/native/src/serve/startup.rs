@@ -20,7 +20,7 @@ const MAX_SESSION_TIMEOUT_MS: u64 = 3_600_000;
 const CHECK_INTERVAL_MS: u64 = 20;
 /// The maximum number of partitions that a KRaft controller creates in one request.
 const MAX_PARTITIONS: i16 = 10_000;
-/// Kafka 2.8 and later support it.
+/// The CreateTopics version to send. Kafka 2.8 and later support this version.
 const CREATE_TOPICS_VERSION: i16 = 7;
 
 /// A value of `--topic`. As in CreateTopics, -1 selects the broker's default.
@@ -49,7 +49,8 @@ impl FromStr for TopicSpec {
 
 /// Runs the lab until it is healthy and has the topics. `run_for_ms` advances it and saves its writes.
 ///
-/// A cluster that does not become healthy is served if it has a broker, so that it can be repaired.
+/// If the cluster does not become healthy but at least one broker is ready, startup continues, so that the user can repair the
+/// cluster.
 pub(super) fn start(
     lab: &mut Lab,
     topics: &[TopicSpec],
@@ -70,7 +71,8 @@ pub(super) fn start(
         Ok::<(), ServeError>(())
     };
     run_until(lab, &mut |lab| {
-        // A broker exits if the session of its killed predecessor outlasts its attempts to register.
+        // Restart brokers that have exited. After a kill, registration can time out before the previous incarnation's session
+        // expires.
         for node in lab.config().broker_ids() {
             if !lab.node_is_alive(node) {
                 lab.apply(&LabInput::Node { node, action: NodeAction::Start });

@@ -1,5 +1,5 @@
-//! Random admin operations, run with Kafka's tools during the fault phase. The choice depends only on the seed and the current
-//! metadata.
+//! Random admin operations, run with Kafka's tools during the fault phase. The choice of operations is deterministic for a
+//! given seed.
 
 use super::{
     inspect::{self, OUTPUT_TOPIC, TOPIC},
@@ -14,11 +14,11 @@ use ottla_world::{Rng, Time};
 pub(super) struct Actions {
     rng: Rng,
     next_at: Time,
-    /// Topics created so far.
+    /// The number of topic creations attempted so far.
     created: u64,
 }
 
-/// The maximum number of topics besides the test topic.
+/// The maximum number of spare topics that a run creates.
 const MAX_TOPICS: u64 = 3;
 /// The maximum partition count of the test topic.
 const MAX_PARTITIONS: i32 = 5;
@@ -36,7 +36,8 @@ impl Actions {
         self.next_at
     }
 
-    /// Returns the next operation if it is due.
+    /// If an operation is due, schedules the following one and returns the input that runs this one. Returns `None` if none is
+    /// due, or if it would exceed `MAX_TOPICS` or `MAX_PARTITIONS`.
     pub(super) fn due(&mut self, lab: &Lab, knobs: &Knobs) -> Option<LabInput> {
         if self.next_at > lab.now() {
             return None;
@@ -121,7 +122,7 @@ fn run(script: String) -> LabInput {
     LabInput::Run { script, stdin: None }
 }
 
-/// Creates the test topic.
+/// Returns the input that creates the test topic.
 pub(super) fn create_topic(knobs: &Knobs) -> LabInput {
     let configs: String = knobs.topic.iter().map(|(name, value)| format!(" --config {name}={value}")).collect();
     let arguments =
@@ -129,7 +130,7 @@ pub(super) fn create_topic(knobs: &Knobs) -> LabInput {
     run(tool("topics", &arguments))
 }
 
-/// Creates the copiers' output topic.
+/// Returns the input that creates the copiers' output topic.
 pub(super) fn create_output_topic(knobs: &Knobs) -> LabInput {
     let min_isr = format!("min.insync.replicas={}", knobs.min_isr().min(2));
     let arguments = format!("--create --topic {OUTPUT_TOPIC} --partitions 2 --replication-factor 3 --config {min_isr}");

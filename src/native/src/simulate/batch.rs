@@ -1,4 +1,4 @@
-//! Runs a range of seeds in parallel. The summary does not depend on the order in which the threads finish.
+//! Runs a range of seeds in parallel and summarizes the results, sorted by seed.
 
 use super::{
     class,
@@ -24,7 +24,7 @@ use std::{
 
 /// The number of runs between progress messages.
 const PROGRESS_RUNS: u64 = 5000;
-/// A batch fails if a larger share of its runs cannot be judged.
+/// The maximum percentage of a batch's runs that may be unjudged, which means that their final checks were not completed.
 pub(super) const MAX_UNJUDGED_PERCENT: u64 = 2;
 
 /// A range of seeds and the options for running them.
@@ -35,7 +35,7 @@ pub(super) struct Batch {
     /// A time limit, after which no new run starts.
     pub(super) minutes: Option<u64>,
     pub(super) verbose: bool,
-    /// A deliberate bug that is enabled in all runs. With one, the batch stops at the first failure.
+    /// A deliberate bug to enable in all runs. If it is set, no new run starts after the first failure.
     pub(super) mutation: Option<Mutation>,
 }
 
@@ -54,12 +54,12 @@ pub(super) struct Summary {
 
 /// Measures elapsed real time.
 #[derive(Clone, Copy)]
-#[allow(clippy::disallowed_types, reason = "a host may measure itself")]
+#[allow(clippy::disallowed_types, reason = "measures elapsed real time")]
 struct Clock(std::time::Instant);
 
 impl Clock {
     fn start() -> Clock {
-        #[allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "a host may measure itself")]
+        #[allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "measures elapsed real time")]
         let now = std::time::Instant::now();
         Clock(now)
     }
@@ -185,7 +185,8 @@ impl Summary {
         self.passed + (self.unjudged.len() + self.failed.len()) as u64
     }
 
-    /// A batch too small for the percentage may have one unjudged run, provided that another run passed.
+    /// Whether more than [`MAX_UNJUDGED_PERCENT`] percent of the runs are unjudged. One unjudged run is allowed in any batch in
+    /// which another run passed.
     pub(super) fn has_too_many_unjudged(&self) -> bool {
         let allowed = (self.runs() * MAX_UNJUDGED_PERCENT / 100).max(self.passed.min(1));
         self.unjudged.len() as u64 > allowed

@@ -17,8 +17,8 @@ pub(crate) struct Detection {
     pub(crate) violation: Violation,
 }
 
-/// Replays a journal. If it has clients and all faults are healed at its end, also waits for quiescence and runs the final
-/// checks.
+/// Replays a journal and returns the first violation, if any. If the journal has clients and the cluster is healed at its end
+/// (see `is_healed`), also waits for quiescence and runs the final checks.
 ///
 /// # Errors
 /// The journal cannot be replayed.

@@ -1,6 +1,6 @@
 //! Cluster classes: the fixed set of cluster configurations that runs choose from.
 //!
-//! Each class is booted once per thread. A run clones the booted cluster and reseeds its random streams.
+//! Each thread boots a class on first use and caches it. A run clones the booted cluster and reseeds its random streams.
 
 use super::{inspect, violation::Violation};
 use ottla_lab::{Lab, LabConfig};
@@ -26,7 +26,7 @@ pub(super) fn set_version(version: KafkaVersion) {
     VERSION.get_or_init(|| version);
 }
 
-/// The version of the clusters.
+/// Returns the Kafka version of all runs.
 pub(super) fn version() -> KafkaVersion {
     VERSION.get().copied().unwrap_or_default()
 }
@@ -43,7 +43,7 @@ pub(super) fn config(class: u64) -> LabConfig {
     let brokers = *pick(rng, &[3, 3, 3, 4]);
     let mut settings = settings(rng);
     if version().has_zookeeper() {
-        // ZooKeeper's minimum session timeout.
+        // Use ZooKeeper's minimum session timeout.
         settings.insert("zookeeper.session.timeout.ms".to_owned(), "6000".to_owned());
     }
     LabConfig { brokers, controllers, seed: class, settings, ..LabConfig::for_version(version()) }

@@ -65,7 +65,7 @@ impl Faults {
         self.recoveries.keys().next().map_or(self.next_at, |(at, _)| self.next_at.min(*at))
     }
 
-    /// Returns the inputs that are due: recoveries first, then the next fault.
+    /// Advances the schedule and returns the inputs that are due: recoveries first, then the next fault.
     pub(super) fn due(&mut self, lab: &Lab, knobs: &Knobs, power_losses: &PowerLosses) -> Vec<LabInput> {
         let now = lab.now();
         let mut inputs = Vec::new();
@@ -210,8 +210,8 @@ impl Faults {
         vec![signal_client("STOP", pid)]
     }
 
-    /// The load that restarts a transactional client. It keeps its IDs, as a real service would, but labels its records with a
-    /// new name.
+    /// Returns the load that restarts a transactional client, or `None` if the client is not transactional or was already
+    /// replaced. The new instance keeps its IDs, as a real service would, but labels its records with a new name.
     fn restart_load(&self, lab: &Lab, pid: u32) -> Option<Load> {
         if self.replaced.contains(&pid) {
             return None;
@@ -291,7 +291,7 @@ pub(super) fn signal_client(signal: &str, pid: u32) -> LabInput {
     LabInput::Run { script: format!("kill -{signal} {pid}"), stdin: None }
 }
 
-/// Adds the run's base latency to every link.
+/// Returns the inputs that add the run's base latency to every link.
 pub(super) fn base_latency_inputs(lab: &Lab, knobs: &Knobs) -> Vec<LabInput> {
     if knobs.latency_ms == 0 {
         return Vec::new();

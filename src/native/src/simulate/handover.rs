@@ -1,5 +1,6 @@
-//! A fault that random timing almost never produces: a copier is paused between `TxnOffsetCommit` and `EndTxn`, until the group gives
-//! its partitions to another copier. The new owner must wait for the pending offsets (KIP-447), or it copies the record again.
+//! Injects a fault that random timing almost never produces. A copier (a consume-transform-produce client) is paused between
+//! `TxnOffsetCommit` and `EndTxn`, until the group reassigns its partitions. The new owner must wait for the pending offsets
+//! (KIP-447), or it copies the record again.
 
 use super::{
     faults::signal_client,
@@ -13,19 +14,20 @@ use ottla_world::Pid;
 
 /// How long to wait for a copier to send its offsets.
 const COMMIT_LIMIT_MS: u64 = 3000;
-/// Longer than any session timeout of the copiers, and shorter than their longest `transaction.timeout.ms`.
+/// The duration of the pause. It exceeds the copiers' session timeouts, but not their longest `transaction.timeout.ms`.
 const PAUSE_MS: u64 = 4500;
 
 fn copiers(lab: &Lab) -> impl Iterator<Item = (Pid, &LoadCopier)> {
     lab.world().processes().filter_map(|info| Some((info.pid, lab.world().process(info.pid)?)))
 }
 
-/// Whether the run has a second copier to take over, and still has to copy exactly once.
+/// Whether the run has a second copier to take over, and no earlier fault may have left a transaction hanging.
 pub(super) fn is_possible(harness: &Harness<'_>) -> bool {
     copiers(&harness.lab).count() > 1 && !harness.watch.may_hang()
 }
 
-/// Pauses the next copier whose offsets reach `__consumer_offsets`, and resumes it after [`PAUSE_MS`].
+/// Waits up to [`COMMIT_LIMIT_MS`] for pending offsets in `__consumer_offsets`, and then pauses a copier that is in a
+/// transaction for [`PAUSE_MS`].
 pub(super) fn pause_next_commit(harness: &mut Harness<'_>) -> Result<(), Violation> {
     let limit = harness.lab.now().plus_millis(COMMIT_LIMIT_MS);
     while harness.step(limit)? {

@@ -9,7 +9,7 @@ use std::{collections::BTreeSet, sync::Arc};
 /// Partitions, by topic id and number.
 pub(super) type Partitions = BTreeSet<(Uuid, i32)>;
 
-/// The test topic, which all producers write to.
+/// The test topic, which the workload produces to and consumes from.
 pub(super) const TOPIC: &str = "orders";
 
 /// The output topic of the copiers, which are consume-transform-produce clients.
@@ -35,8 +35,8 @@ pub(super) fn nodes(lab: &Lab) -> Vec<i32> {
     lab.cluster().ids(NodeKind::Broker).chain(lab.cluster().ids(metadata_node_kind(lab))).collect()
 }
 
-/// The newest committed metadata image of any running controller. In ZooKeeper mode, the image of the controller with the
-/// highest epoch.
+/// Returns the newest committed metadata image of any live controller. In ZooKeeper mode, returns the image of the controller
+/// with the highest epoch.
 pub(super) fn metadata(lab: &Lab) -> Option<&Arc<MetadataImage>> {
     if lab.cluster().version().has_zookeeper() {
         let brokers = lab.cluster().ids(NodeKind::Broker).filter_map(|id| lab.cluster().broker(lab.world(), id));
@@ -53,7 +53,8 @@ fn has_active_controller(lab: &Lab) -> bool {
     controllers(lab).any(|(_, node)| node.raft().is_some_and(|raft| matches!(raft.role(), Role::Leader(_))))
 }
 
-/// Returns `None` if all nodes are running and all replicas are in sync, and otherwise the first problem.
+/// Describes the first problem that keeps the cluster from being fully in sync: a node that is not running, no active
+/// controller, a fenced broker, or a partition without a leader or a full ISR. Returns `None` if there is no such problem.
 pub(super) fn why_not_in_sync(lab: &Lab) -> Option<String> {
     why_not_in_sync_except(lab, &Partitions::new())
 }
@@ -133,7 +134,8 @@ pub(super) fn partitions(lab: &Lab) -> i32 {
     metadata(lab).and_then(|image| image.topic(TOPIC)).map_or(0, |topic| topic.partitions.len() as i32)
 }
 
-/// The leader, high watermark and log end offset of each partition of the test topic. `None` if any has no leader.
+/// Returns the leader, high watermark and log end offset of each partition of the test topic. Returns `None` if the topic is
+/// unknown or a partition has no live leader.
 pub(super) fn end_offsets(lab: &Lab) -> Option<Vec<(i32, i64, i64)>> {
     let topic = metadata(lab)?.topic(TOPIC)?;
     let leader_offsets = |(partition, state): (&i32, &PartitionState)| {
@@ -163,7 +165,7 @@ mod tests {
         lab.run_for_ms(5_000);
         assert_eq!(why_not_in_sync(&lab), None);
 
-        // Broker 2 keeps its heartbeats but cannot fetch, so it leaves the ISR of both partitions.
+        // Broker 2 still sends heartbeats but cannot fetch, so it leaves the ISR of both partitions.
         lab.apply(&LabInput::Link { from: 2, to: 1, action: LinkAction::Cut });
         lab.spawn_script("for p in 0 1; do echo x | kcat -P -b localhost:9092 -t t -p $p -X acks=1; done", None);
         lab.run_for_ms(60_000);

@@ -11,7 +11,7 @@ pub(super) enum FaultKind {
     StopBroker,
     /// Pauses a broker with SIGSTOP.
     PauseBroker,
-    /// A broker's host loses power for a while.
+    /// Cuts the power of a broker's host and restarts the broker later.
     PowerCutBroker,
     /// Sends SIGKILL to a controller and restarts it later.
     KillController,
@@ -19,7 +19,7 @@ pub(super) enum FaultKind {
     StopController,
     /// Pauses a controller with SIGSTOP.
     PauseController,
-    /// A controller's host loses power for a while.
+    /// Cuts the power of a controller's host and restarts the controller later.
     PowerCutController,
     /// Cuts a link in one direction.
     CutOneWay,
@@ -31,7 +31,7 @@ pub(super) enum FaultKind {
     SlowLink,
     /// Adds packet loss to a link.
     LossyLink,
-    /// A node's disk flushes slowly for a while.
+    /// Adds latency to a node's disk flushes.
     SlowDisk,
     /// Fills a node's disk. The node exits and is restarted later.
     FullDisk,
@@ -39,7 +39,7 @@ pub(super) enum FaultKind {
     FailDisk,
     /// Skews a node's clock.
     SkewClock,
-    /// A client is killed.
+    /// Kills a client.
     KillClient,
     /// Pauses a client with SIGSTOP.
     PauseClient,

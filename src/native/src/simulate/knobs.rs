@@ -61,7 +61,8 @@ pub(super) struct Knobs {
     pub(super) latency_ms: u64,
     /// Allows faults that may lose acknowledged records, such as overlapping power cuts. The other guarantees must still hold.
     pub(super) allows_risky_faults: bool,
-    /// Heals only a majority of the nodes at first, which must then serve requests alone.
+    /// Whether to keep a broker and a controller down at the start of healing, to check that the other nodes serve requests
+    /// alone.
     pub(super) heals_majority_first: bool,
 }
 
@@ -197,9 +198,10 @@ fn producer(rng: &mut Rng, compacted: bool) -> ProducerKnobs {
     ProducerKnobs { keys, rate: *pick(rng, &[3, 10, 25, 60]), settings }
 }
 
-/// If a JoinGroup request gets no response, for example after the coordinator lost power, the member retries only after
-/// `max.poll.interval.ms` plus five seconds (`AbstractCoordinator.sendJoinGroupRequest`), and sends no heartbeats meanwhile.
-/// The default would exceed the run's timeouts.
+/// The group members' `max.poll.interval.ms`. The default would exceed the run's timeouts.
+///
+/// If a JoinGroup request gets no response, for example after the coordinator lost power, the member retries only after this
+/// interval plus five seconds (`AbstractCoordinator.sendJoinGroupRequest`), and sends no heartbeats meanwhile.
 const MAX_POLL_INTERVAL_MS: &str = "5000";
 
 fn consumer_group(rng: &mut Rng) -> Settings {

@@ -1,6 +1,6 @@
 //! `ottla simulate`: runs random clusters under random faults and checks Kafka's guarantees.
 //!
-//! A run is determined by its seed, so the seed is enough to reproduce a failure.
+//! A run is deterministic, so the same seed and options reproduce a failure.
 
 mod actions;
 mod batch;
@@ -100,7 +100,7 @@ fn simulate(options: Options) -> Result<bool, String> {
     Ok(summary.failed.is_empty() && !summary.has_too_many_unjudged())
 }
 
-/// Runs each mutation until a check fails, and prints which check detected it in which run.
+/// Runs the batch with each mutation, and prints which check detected it in which run. Returns whether all were detected.
 fn test_mutations(batch: Batch, mutations: &[(&str, Mutation)]) -> bool {
     let mut missed = 0;
     println!("| mutation | detected by | in run |\n|---|---|---|");
@@ -204,8 +204,8 @@ mod tests {
             (Err(violation), Some(journal)) => Some((violation, journal)),
             _ => None,
         });
-        let (violation, journal) = found.expect("one of fifty runs sees it");
-        let (shrunk, same) = shrink::shrink(&journal, &violation, 60).expect("the journal shows it");
+        let (violation, journal) = found.expect("a seed below 50 detects the mutation");
+        let (shrunk, same) = shrink::shrink(&journal, &violation, 60).expect("the journal reproduces the violation");
         assert!(shrunk.entries.len() < journal.entries.len(), "{} inputs", shrunk.entries.len());
         assert_eq!(same.name(), violation.name());
         mutation::set(None);

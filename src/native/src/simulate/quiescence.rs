@@ -8,9 +8,9 @@ use ottla_lab::{
 };
 use std::collections::BTreeMap;
 
-/// How long quiescence must last. This is longer than `replica.fetch.wait.max.ms`.
+/// The delay before quiescence is checked again. It is longer than `replica.fetch.wait.max.ms`.
 const CONFIRM_MS: u64 = 600;
-/// How many times quiescence may be lost before the run fails.
+/// The number of attempts to confirm quiescence before the run fails.
 const MAX_SETTLE_ATTEMPTS: u32 = 10;
 
 fn loads<'a, T: 'static>(lab: &'a Lab, name: &'static str) -> impl Iterator<Item = &'a T> {
@@ -26,7 +26,7 @@ pub(super) fn why_not_drained(lab: &Lab) -> Option<String> {
         .or_else(|| open.map(|program| format!("{} has not ended its transaction", program.load_name())))
 }
 
-/// Describes a high watermark or a consumer that has not reached the log end offset, if there is one.
+/// Describes why the high watermarks, consumers or copiers have not reached the log end offsets. Returns `None` if they have.
 ///
 /// With `allows_loss`, a position may be beyond the end. With `may_be_stuck`, copiers, `read_committed` consumers and members that
 /// lost their group are exempt.
@@ -107,7 +107,7 @@ pub(super) fn wait_for_quiescence(harness: &mut Harness<'_>, limit_ms: u64) -> R
             return Ok(());
         }
     }
-    Err(Violation::Liveness("it does not stay at rest".to_owned()))
+    Err(Violation::Liveness("the cluster does not stay stable".to_owned()))
 }
 
 /// Keeps `nodes` down, and restarts any other node that is down, such as one whose shutdown has just finished.

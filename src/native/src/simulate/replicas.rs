@@ -1,4 +1,4 @@
-//! Reads replica logs for the final checks. It parses the segment files directly instead of relying on the brokers.
+//! Reads replica logs for the simulator's checks. It parses the segment files directly instead of relying on the brokers.
 
 use super::inspect::{self, TOPIC};
 use bytes::Bytes;

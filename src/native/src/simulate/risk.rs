@@ -34,7 +34,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Tracks the brokers that lost power.
 #[derive(Clone, Debug, Default)]
 pub(super) struct PowerLosses {
-    /// The brokers that have not registered again since, with their old broker epochs.
+    /// The brokers that lost power and have not registered again, with their old broker epochs.
     pending: BTreeMap<i32, i64>,
     /// Every broker that lost power during the run.
     ever: BTreeSet<i32>,

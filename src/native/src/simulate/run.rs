@@ -34,16 +34,17 @@ pub(super) struct RunStats {
     pub(super) delivered: u64,
     /// How long the cluster took to heal, in milliseconds.
     pub(super) healed_ms: u64,
-    /// Replicas diverged in a way that Kafka with ZooKeeper permits (see `risk`), so the final checks did not run.
+    /// Whether replicas diverged in a way that Kafka with ZooKeeper permits (see `risk`), so the final checks were not
+    /// completed.
     pub(super) is_unjudged: bool,
     pub(super) hash: u64,
 }
 
 /// The timeout for all replicas to get in sync after the faults are healed.
 const HEAL_LIMIT_MS: u64 = 60_000;
-/// The timeout for producers to get a result for every record after that.
+/// The timeout for producers to get a result for every record, once the cluster has healed.
 const DRAIN_LIMIT_MS: u64 = 30_000;
-/// The timeout for consumers to reach the log end offsets after that.
+/// The timeout for consumers to reach the log end offsets, once the producers have finished.
 const READ_LIMIT_MS: u64 = 60_000;
 /// The record count and the records per second of the probe producer, which runs after healing.
 const PROBE: (u64, u64) = (5, 50);
@@ -57,7 +58,7 @@ pub(super) struct Run<'a> {
 }
 
 impl<'a> Run<'a> {
-    /// Runs all phases, stopping at the first violation. On failure, also returns the journal.
+    /// Runs all phases, stopping at the first violation. If a phase fails, also returns the journal.
     pub(super) fn execute(
         knobs: Knobs,
         tail: Option<&'a RefCell<EventLogTail>>,
@@ -181,8 +182,10 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// Heals all faults, and returns how long the replicas took to get in sync. With `heals_majority_first`, a majority of the
-    /// nodes must first serve alone. Returns `None` if only partitions that may diverge fail to recover.
+    /// Heals all faults, and returns how long the replicas took to get in sync. Returns `None` if the only partitions that fail
+    /// to recover are those that are allowed to diverge.
+    ///
+    /// With `heals_majority_first`, first checks that the cluster serves requests while `nodes_to_keep_down` are still down.
     fn heal(&mut self) -> Result<Option<u64>, Violation> {
         for input in self.faults.resume_clients() {
             self.harness.apply(input)?;
@@ -310,7 +313,7 @@ impl<'a> Run<'a> {
         quiescence::wait_for_quiescence(&mut self.harness, READ_LIMIT_MS)
     }
 
-    /// Produces one more record, and pauses the copier that commits it; see [`handover`].
+    /// If the run allows a [`handover`], produces one more record and pauses the copier that commits it.
     fn hand_over(&mut self) -> Result<(), Violation> {
         if !handover::is_possible(&self.harness) {
             return Ok(());

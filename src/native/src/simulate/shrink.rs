@@ -15,7 +15,7 @@ struct Shrinker {
 }
 
 /// Removes inputs and shortens delays while the violation still reproduces, using at most `tries` attempts. Returns `None` if
-/// the original journal does not reproduce it.
+/// the original or the truncated journal does not reproduce it.
 pub(super) fn shrink(journal: &LabJournal, violation: &Violation, tries: u64) -> Option<(LabJournal, Violation)> {
     let mut shrinker = Shrinker { journal: journal.clone(), name: violation.name(), tries };
     let entries = shrinker.truncate(journal.entries.clone())?;
@@ -52,7 +52,8 @@ impl Shrinker {
         found.ok()?.filter(|found| found.violation.name() == self.name).map(|found| found.at)
     }
 
-    /// Removes the inputs after the violation, and adds a mark so that a replay reaches it.
+    /// Removes the inputs after the violation, and ends the journal with a mark at that time. Returns `None` unless the
+    /// violation reproduces both before and after.
     fn truncate(&mut self, entries: Entries) -> Option<Entries> {
         let at = self.reproduce(&entries)?;
         let mut retained: Entries = entries.into_iter().filter(|entry| entry.at <= at).collect();

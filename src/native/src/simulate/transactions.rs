@@ -40,7 +40,8 @@ pub(super) struct Transactions {
     pub(super) committed: bool,
 }
 
-/// Picks the clients. Half of the runs without compaction or short retention have some.
+/// Picks the transactional clients. Unless they are disabled, half of the runs without compaction or short retention get at
+/// least one.
 pub(super) fn draw(seed: u64, retains_records: bool) -> Transactions {
     let rng = &mut Rng::stream(seed, "simulate-transactions", 0);
     if !retains_records || rng.chance(1, 2) || DISABLED.load(Ordering::Relaxed) {

@@ -16,7 +16,7 @@ pub fn without_colours(text: &str) -> Cow<'_, str> {
     Cow::Owned(out + rest)
 }
 
-/// The length of an escape sequence after its ESC byte, or `None` if it is not recognized.
+/// Returns the length of an escape sequence after its ESC byte, or `None` if the sequence is unknown or unterminated.
 fn escape_length(after: &str) -> Option<usize> {
     let kind = after.chars().next()?;
     match kind {

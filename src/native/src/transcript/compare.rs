@@ -1,5 +1,5 @@
-//! Compares a step's output with the recording. Text, line order, stream and exit code must match, unless the step's flags
-//! relax that.
+//! Compares a step's output with the recording, after applying the masks and removing colours and help descriptions. Text, line
+//! order, stream and exit code must match, unless the step's flags relax that.
 
 use super::{
     Masks,
@@ -8,7 +8,7 @@ use super::{
     script::{Flags, Step},
 };
 
-/// Returns a diff, or `None` if the output matches.
+/// Returns a diff, or `None` if the output matches or the step has the `skip` flag.
 pub fn compare(step: &Step, actual: &[String], masks: &Masks) -> Option<String> {
     if step.flags.skip {
         return None;

@@ -26,7 +26,7 @@ struct Table<'a> {
     /// The terminal and stream prefix of each line.
     prefix: &'a str,
     width: usize,
-    /// Where the second column begins.
+    /// The position at which the description column begins.
     column: usize,
 }
 

@@ -22,7 +22,7 @@ impl KnownFailures {
         self.0.iter().find(|(known, _)| path.ends_with(known)).map(|(_, reason)| reason.as_str())
     }
 
-    /// All entries.
+    /// Returns the path and reason of each entry.
     pub fn entries(&self) -> impl Iterator<Item = (&str, &str)> {
         self.0.iter().map(|(path, reason)| (path.as_str(), reason.as_str()))
     }

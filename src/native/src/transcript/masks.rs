@@ -40,7 +40,7 @@ struct Mask {
     drop_line_if_empty: bool,
 }
 
-/// All masks.
+/// The compiled masks, in file order.
 pub struct Masks(Vec<Mask>);
 
 impl Masks {

@@ -57,8 +57,8 @@ pub fn main(options: &Options) -> ExitCode {
 
 /// Checks every transcript and returns the number of unexpected results.
 ///
-/// Known failures do not apply when Kafka's own tools are used. `strict` ignores the comparison flags, which shows where they
-/// are unnecessary.
+/// Known failures do not apply when Kafka's own tools are used. `strict` ignores the `unordered`, `partial` and `skip` flags,
+/// which shows where they are unnecessary.
 fn check_all(paths: &[PathBuf], known: &KnownFailures, tools: Option<&Path>, strict: bool) -> Result<usize, String> {
     let masks_path = Path::new(FOLDER).join("masks.toml");
     let masks = fs::read_to_string(&masks_path).map_err(|e| format!("{}: {e}", masks_path.display()))?;
@@ -66,7 +66,7 @@ fn check_all(paths: &[PathBuf], known: &KnownFailures, tools: Option<&Path>, str
     let (mut passed, mut failed, mut expected) = (0, 0, 0);
     let files = files::find(paths, "transcript").map_err(|e| e.to_string())?;
     if files.is_empty() {
-        return Err("no recording there".to_owned());
+        return Err("no recordings found".to_owned());
     }
     // Kafka's tools run in real time, so run one transcript at a time.
     let threads = if tools.is_some() { 1 } else { files::processors() };

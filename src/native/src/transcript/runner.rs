@@ -14,7 +14,7 @@ use ottla_lab::{
 };
 use ottla_wire::config::{ConfigKind, config_key_in, server_absences_in, validate};
 
-/// The default quiet period, and its minimum after a command starts.
+/// The default quiet period: the time without output after which a terminal's output counts as complete.
 pub(super) const QUIET_MS: u64 = 2500;
 pub(super) const QUIET_AFTER_START_MS: u64 = 4000;
 /// The timeout for a terminal to settle, or for its program to exit.
@@ -53,7 +53,7 @@ pub fn run(script: &Script, masks: &Masks) -> Result<(), String> {
     if differences.is_empty() { Ok(()) } else { Err(differences) }
 }
 
-/// Refuses a `# config:` line whose value is invalid, or that a lab would accept without implementing it.
+/// Rejects a `# config:` line that has an invalid value or enables a feature that the lab does not implement.
 fn check_settings(script: &Script) -> Result<(), String> {
     for (name, value) in &script.settings {
         if let Some(key) = config_key_in(script.version, ConfigKind::Broker, name) {

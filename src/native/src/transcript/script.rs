@@ -25,9 +25,9 @@ pub enum Action {
     Start { terminal: String, command: String },
     /// Type a line.
     Type { terminal: String, text: String },
-    /// Ctrl-D.
+    /// Send Ctrl-D to a terminal.
     EndOfInput { terminal: String },
-    /// Ctrl-C.
+    /// Send Ctrl-C to a terminal.
     Interrupt { terminal: String },
     /// Kill, stop, start, pause or resume nodes.
     Nodes { verb: String, nodes: Vec<i32> },
@@ -39,7 +39,7 @@ pub enum Action {
     Look,
 }
 
-/// How a step is compared.
+/// The flags of a `#~` line, which control how a step's output is collected and compared.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Flags {
     pub unordered: bool,

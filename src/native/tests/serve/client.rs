@@ -20,14 +20,15 @@ use std::{
     time::{Duration, Instant, UNIX_EPOCH},
 };
 
-/// The group ID and the transactional ID.
+/// The name that the client uses as both its group ID and its transactional ID.
 const ID: &str = "billing";
 const TIMEOUT_MS: i32 = 120_000;
 const TIMEOUT: Duration = Duration::from_millis(TIMEOUT_MS as u64);
 
 pub struct Client(Vec<TcpStream>);
 
-/// Sends a request until a broker accepts it, and returns the response. The closure reads the error code.
+/// Sends a request to each broker in turn until it succeeds or fails with `POLICY_VIOLATION`, and returns the response. The
+/// closure extracts the error code.
 macro_rules! call {
     ($client:expr, $api:ident, $version:expr, $request:expr, |$response:ident| $code:expr) => {
         $client.call($version, &$request.into(), |response| match response {
@@ -66,7 +67,7 @@ impl Client {
         }
     }
 
-    /// Produces a record whose key is a number. A rejection is an error with the broker's message.
+    /// Produces a record with a numeric key. A `POLICY_VIOLATION` is returned as an error with the broker's message.
     pub fn produce(&mut self, topic: &str, key: i64, value: &[u8], acks: i16) -> io::Result<()> {
         self.send_batch(topic, &batch(key, value), ProduceRequest::default().with_acks(acks))
     }
@@ -125,7 +126,7 @@ impl Client {
             let topic = FetchTopic::default().with_topic(topic_name(topic)).with_partitions(vec![partition]);
             let request =
                 FetchRequest::default().with_replica_id((-1).into()).with_isolation_level(1).with_topics(vec![topic]);
-            // Followers refuse this version.
+            // Followers reject a consumer's Fetch v10, so the response comes from the leader.
             let mut response = call!(self, Fetch, 10, request, |r| r.responses[0].partitions[0].error_code).unwrap();
             let data = response.responses[0].partitions.remove(0);
             let first = offset;

@@ -1,4 +1,4 @@
-//! With `--data`, whatever was acknowledged survives the end of the process.
+//! Tests the durability of `ottla serve --data` across kills, full disks, simulated power cuts and upgrades.
 
 use super::{
     Folder,
@@ -8,7 +8,7 @@ use super::{
 use ottla_world::Rng;
 use std::{collections::BTreeSet, fs, io, path::Path, process::Command, sync::mpsc, thread, time::Duration};
 
-/// Segments roll and are compacted all the time, so that kills also interrupt renames.
+/// Server options that roll and compact segments constantly, so that kills also interrupt file renames.
 const BUSY_CLUSTER: &str = "--topic orders:1:3 --topic payments:1:3 --config min.insync.replicas=2 \
     --config log.cleanup.policy=compact --config log.roll.ms=50 --config log.cleaner.backoff.ms=50 \
     --config log.cleaner.min.cleanable.ratio=0 --config metadata.log.max.record.bytes.between.snapshots=5000";
@@ -43,12 +43,12 @@ impl Operation {
     }
 }
 
-/// Runs every kind of operation at once, and kills the server at a moment that `rng` chooses. Returns what was acknowledged.
+/// Runs all kinds of operations concurrently, and kills the server at a random time. Returns the acknowledged operations.
 fn kill_under_load(server: JsonServer, first: i64, rng: &mut Rng) -> BTreeSet<(Operation, i64)> {
     let (sender, acknowledgements) = mpsc::channel();
     for operation in Operation::ALL {
         let (mut client, sender) = (server.client(), sender.clone());
-        // Every topic slows down the following starts.
+        // Create only a few topics, because each one slows down later restarts.
         let numbers = (first..).take(if operation == Operation::NewTopic { 8 } else { 100_000 });
         thread::spawn(move || {
             numbers.take_while(|n| operation.run(&mut client, *n).is_ok()).try_for_each(|n| sender.send((operation, n)))
@@ -93,7 +93,7 @@ fn acknowledged_work_survives_kills_under_load() {
         server.client().init().unwrap();
         for round in 1..=KILLS_PER_DIRECTORY as i64 {
             acknowledged.extend(kill_under_load(server, round * 1_000_000, &mut rng));
-            // The recovery is interrupted too.
+            // Also kill the server at a random time during startup, to interrupt recovery.
             let mut recovering = serve(&options, Some(&folder.0)).spawn().unwrap();
             thread::sleep(Duration::from_millis(rng.below(300)));
             recovering.kill().and_then(|()| recovering.wait()).unwrap();
@@ -114,7 +114,7 @@ fn a_record_with_acks_1_survives_a_kill() {
     }
 }
 
-/// A file size limit cuts a write short as a full disk does, and needs no root.
+/// Uses a file size limit, which causes a partial write as a full disk does, but needs no root privileges.
 #[test]
 fn a_full_disk_stops_the_server_before_it_acknowledges() {
     let folder = Folder::new("full-disk");
@@ -135,7 +135,7 @@ fn a_full_disk_stops_the_server_before_it_acknowledges() {
 
 #[test]
 fn a_simulated_power_cut_removes_unflushed_records_from_the_files_too() {
-    // The simulated write-back can come between the record and the power cut.
+    // Try several times, because the simulated page cache may be flushed between the produce request and the power cut.
     let is_lost = |_| {
         let folder = Folder::new("power-cut");
         let mut server = JsonServer::start("--brokers 1 --topic orders", Some(&folder.0));
@@ -170,7 +170,7 @@ fn directories_of_earlier_releases_keep_their_records_and_accept_more() {
 }
 
 #[test]
-fn a_restart_outlasts_the_long_sessions_of_killed_brokers() {
+fn restart_after_a_kill_succeeds_with_long_session_timeouts() {
     for options in
         ["--config broker.session.timeout.ms=90000", "--version 3.9 --config zookeeper.session.timeout.ms=30000"]
     {

@@ -1,4 +1,4 @@
-//! The options and control lines for tests: free ports, topics, JSON and the memory limit.
+//! Tests `ottla serve` as a test fixture: free ports, `--topic`, `--json`, control lines and `--max-memory`.
 
 use super::{
     Folder,
@@ -58,7 +58,7 @@ fn each_line_gets_one_reply_in_order() {
 }
 
 #[test]
-fn topics_are_created_in_every_version_or_the_reason_is_given() {
+fn topic_option_creates_topics_or_reports_the_error_in_every_version() {
     for version in ["2.8", "3.9", "4.3"] {
         let server = JsonServer::start(
             &format!("--version {version} --config num.partitions=4 --topic a --topic b:2 --topic c:5:3"),

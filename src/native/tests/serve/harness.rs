@@ -8,14 +8,14 @@ use std::{
     process::{Child, ChildStdout, Command, Stdio},
 };
 
-/// A server, which is killed when this is dropped.
+/// A running `ottla serve --json`. Dropping it kills the child process.
 pub struct JsonServer {
     pub child: Child,
     pub ready: Value,
     pub lines: Lines<BufReader<ChildStdout>>,
 }
 
-/// A shell script in which `"$@"` is the server's command line.
+/// Builds a command that runs `script` in `sh`, with the server's command line as `"$@"`.
 pub fn in_shell(script: &str, options: &str, data: Option<&Path>) -> Command {
     let mut command = Command::new("sh");
     command.args(["-c", script, "sh", env!("CARGO_BIN_EXE_ottla"), "serve", "--json", "--base-port=0"]);
@@ -74,7 +74,7 @@ impl JsonServer {
         );
     }
 
-    /// Waits for the exit code and standard error.
+    /// Waits for the server to exit, and returns its exit code and standard error.
     pub fn exit(&mut self) -> (Option<i32>, String) {
         let log = io::read_to_string(self.child.stderr.take().unwrap()).unwrap();
         (self.child.wait().unwrap().code(), log)

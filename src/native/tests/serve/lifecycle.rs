@@ -1,4 +1,4 @@
-//! How the server reacts to its terminal, its parent and a second server.
+//! Tests how the server handles signals, its parent's exit, and other servers that use the same data directory.
 #![cfg(unix)]
 
 use super::{
@@ -45,7 +45,7 @@ fn a_background_job_under_nohup_keeps_serving() {
 }
 
 #[test]
-fn the_server_ends_with_its_parent_if_asked() {
+fn exit_with_parent_shuts_down_cleanly() {
     let folder = Folder::new("parent");
     let mut server = JsonServer::spawn(&mut in_shell(r#""$@" & wait"#, "--exit-with-parent", Some(&folder.0)));
     server.child.kill().unwrap();

@@ -20,7 +20,7 @@ const KINDS: [(&str, ConfigKind); 5] = [
 ];
 
 #[test]
-fn each_version_has_the_settings_and_defaults_of_the_real_one() {
+fn older_versions_match_kafkas_settings_and_defaults() {
     let mut report = Vec::new();
     for version in OLDER {
         let text = fs::read_to_string(root().join(format!("tests/settings/kafka-{version}.txt"))).unwrap();

@@ -6,7 +6,7 @@ use thiserror::Error;
 
 const LOOPBACK_NAMES: [&str; 3] = ["localhost", "127.0.0.1", "[::1]"];
 
-/// Why a request is forbidden.
+/// The reason why a request is rejected with 403 Forbidden.
 #[derive(Debug, PartialEq, Eq, Error)]
 pub enum Forbidden {
     #[error("{}", msg!(cli_serve_foreign_host))]
@@ -15,7 +15,8 @@ pub enum Forbidden {
     Origin,
 }
 
-/// Checks that a request is addressed to this machine by a loopback name, and comes from the console's own page or from no page.
+/// Checks that a request's `Host` is a loopback name, and that the request comes from the console's own page, a link to that
+/// page, or a client that is not a browser.
 ///
 /// The `Host` check defeats DNS rebinding. Any port is accepted, so that an SSH tunnel works. The metrics may also be read
 /// under the external listener's name, which a Prometheus in a container has to use.

@@ -1,13 +1,13 @@
-//! Lets the web server's threads use the lab, which belongs to the server's loop.
+//! Gives the web server's threads access to the lab, which the server's event loop owns.
 
 use ottla_lab::Lab;
 use std::{fmt, sync::mpsc};
 
-/// Work for the server's loop to do between two events.
+/// A closure that the event loop runs on the lab between two events.
 pub struct Job(Box<dyn FnOnce(&mut Lab) + Send>);
 
 impl Job {
-    /// Does the work.
+    /// Runs the closure on the lab.
     pub fn run(self, lab: &mut Lab) {
         (self.0)(lab);
     }
@@ -19,11 +19,11 @@ impl fmt::Debug for Job {
     }
 }
 
-/// Sends jobs to the server's loop.
+/// Sends jobs to the server's event loop.
 pub struct LabHandle(Box<dyn Fn(Job) + Send + Sync>);
 
 impl LabHandle {
-    /// A handle that passes each job to `send`.
+    /// Creates a handle that passes each job to `send`.
     pub fn new(send: impl Fn(Job) + Send + Sync + 'static) -> LabHandle {
         LabHandle(Box::new(send))
     }

@@ -28,9 +28,9 @@ const JSON: &str = "application/json";
 const PROMETHEUS: &str = "text/plain; version=0.0.4; charset=utf-8";
 /// The size limit of a request's body. A command can contain a record of a megabyte, in which every byte is escaped.
 const MAX_BODY_BYTES: u64 = 8 << 20;
-/// The port of kafbat UI and Redpanda Console.
+/// The default port, which kafbat UI and Redpanda Console also use.
 const DEFAULT_PORT: u16 = 8080;
-/// How long a connection may stay silent.
+/// The read timeout of a connection.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(30);
 /// Headers of every response. No other page may frame the console, because its buttons change the cluster.
 const SECURITY_HEADERS: [(&str, &str); 2] = [
@@ -84,7 +84,7 @@ impl Web {
         response.write(&request, io::BufWriter::new(stream))
     }
 
-    /// Returns `None` if the cluster has stopped.
+    /// Dispatches a request by method and path. Returns `None` if the request needs the lab and the server has stopped.
     fn route(&self, request: &Request, body: String) -> Option<Response> {
         match (request.method(), request.file().unwrap_or_default().as_str()) {
             // An HTML form cannot send this content type.
@@ -103,7 +103,7 @@ impl Web {
     }
 }
 
-/// Reads the body that `Content-Length` announces. An error is an HTTP status.
+/// Reads a request body of up to `Content-Length` bytes. On failure, returns the HTTP status to respond with.
 fn read_body(request: &Request, reader: impl Read) -> Result<String, &'static str> {
     let length = request.items("content-length").next().map_or(Ok(0), str::parse).map_err(|_| "400 Bad Request")?;
     if length > MAX_BODY_BYTES {
@@ -112,7 +112,7 @@ fn read_body(request: &Request, reader: impl Read) -> Result<String, &'static st
     io::read_to_string(reader.take(length)).map_err(|_| "400 Bad Request")
 }
 
-/// A response that must not be cached.
+/// Builds a 200 response with `Cache-Control: no-store`.
 fn text(content_type: &'static str, body: String) -> Response {
     let headers = vec![("Content-Type", content_type.into()), ("Cache-Control", "no-store".into())];
     Response { status: "200 OK", headers, body: body.into_bytes().into() }

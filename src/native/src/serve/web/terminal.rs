@@ -10,7 +10,7 @@ use std::{
     sync::{Arc, Mutex, MutexGuard, PoisonError},
 };
 
-/// How much output is stored for pages that have not fetched it yet.
+/// The number of output chunks that the scrollback retains.
 const MAX_CHUNKS: usize = 1000;
 const MAX_CHUNK_BYTES: usize = 16 << 10;
 
@@ -55,7 +55,7 @@ struct Scrollback {
 pub struct Terminal(Arc<Mutex<Scrollback>>);
 
 impl Terminal {
-    /// Moves new output from the lab to the bounded scrollback.
+    /// Moves new output from the lab to the bounded scrollback, and cancels any request to open an editor.
     pub fn collect(&self, lab: &mut Lab) {
         drop(lab.take_marks());
         for editing in lab.take_editing() {

@@ -16,7 +16,7 @@ use ottla_wire::schema::{CoordinatorLog, coordinator_value};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
-/// `PrepareCommit` and `PrepareAbort`.
+/// The status codes of `PrepareCommit` and `PrepareAbort`.
 const DECISIONS: [i8; 2] = [2, 3];
 
 #[derive(Debug, Deserialize)]

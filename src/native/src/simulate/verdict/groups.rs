@@ -1,4 +1,4 @@
-//! Checks that committed offsets are not lost and do not go back, by reading `__consumer_offsets` from the leaders' disks.
+//! Checks that committed offsets are not lost and do not decrease, by reading `__consumer_offsets` from the leaders' disks.
 //!
 //! In a new generation, no commit may be lower than the last one before it. With the consumer protocol, the same holds once a
 //! partition has a new owner. Until then a delayed request may overwrite a later commit of the same member, as in Kafka.
@@ -38,7 +38,7 @@ struct TopicPartitions {
 #[derive(Debug, Default)]
 struct Group {
     generation: i32,
-    /// For each partition, the latest committed offset and the last one before this generation.
+    /// For each partition, the latest committed offset and the lower bound for new commits.
     offsets: BTreeMap<(String, i32), (i64, i64)>,
     /// The member that owns each partition, with the consumer protocol.
     owners: BTreeMap<i32, String>,
@@ -88,7 +88,7 @@ pub(super) fn check_offsets(lab: &Lab, clients: &Clients) -> Result<(), Violatio
     Ok(())
 }
 
-/// Returns `None` for a type of record that has no schema.
+/// Decodes a record's key and value. Returns `None` for a record type that has no schema.
 fn decode(entry: &Entry) -> Result<Option<Record>, Box<dyn Error>> {
     let key = coordinator_key(CoordinatorLog::Groups, entry.key.as_deref().unwrap_or_default())?;
     let (kind, Some(key)) = key else { return Ok(None) };

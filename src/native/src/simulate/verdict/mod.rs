@@ -32,10 +32,10 @@ use ottla_controller::{MetadataImage, image::ConfigResource};
 use ottla_lab::{Lab, load::Outcome};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The final logs, by partition: value at each offset.
+/// The test topic's logs at the end of a run. Each vector is indexed by partition, and each map is keyed by offset.
 struct Logs {
     values: Vec<BTreeMap<i64, bytes::Bytes>>,
-    /// The producer of each record: id and epoch.
+    /// The producer ID and epoch of each record.
     producers: Vec<BTreeMap<i64, (i64, i16)>>,
     /// Producers whose first batch of an epoch has a sequence above 0. A leader with no state for a producer accepts any
     /// sequence (`ProducerAppendInfo.checkSequence`), so a batch can overtake one that was sent to the previous leader.
@@ -164,7 +164,7 @@ impl Logs {
             }
             let image = inspect::metadata(lab);
             let Some(state) = image.and_then(|image| image.partition(TOPIC, partition)) else { continue };
-            // One replica is enough.
+            // Read only the first replica.
             let Some(id) = state.replicas.first().copied() else { continue };
             let records = replicas::records(lab, id, (TOPIC, partition))
                 .map_err(|error| Violation::Unreadable(format!("{TOPIC}-{partition} of broker {id}: {error}")))?;
@@ -237,7 +237,7 @@ impl Logs {
                 let known = parsed.and_then(|(name, n)| Some((*producers.get(name)?, n)));
                 let Some((producer, n)) = known.filter(|(producer, n)| *n < producer.sent) else {
                     return Err(Violation::PhantomRecord(format!(
-                        "{TOPIC}-{partition}@{offset} is {text}, which nobody sent"
+                        "{TOPIC}-{partition}@{offset} is {text}, which no producer sent"
                     )));
                 };
                 let order = orders.entry(&producer.name).or_default();
@@ -280,8 +280,8 @@ impl Logs {
         Ok(())
     }
 
-    /// Checks that a consumer received records in offset order without gaps. With `must_finish`, the final consumers must reach the
-    /// end.
+    /// Checks that a consumer received records in offset order without gaps. With `must_finish`, a final consumer must also
+    /// reach the end of each partition from which it received a record.
     ///
     /// A consumer may restart from the beginning (`auto.offset.reset`) after fetching from a fenced leader with a shorter log.
     /// A client that lost the topic's metadata accepts that leader's stale epoch (`Metadata.updateLatestMetadata`).
@@ -378,7 +378,7 @@ fn check_send_errors(producer: &ProducerHistory, allows_loss: bool) -> Result<()
     }
 }
 
-/// Checks that the producer threw no `IllegalStateException`. No fault may cause one when the API is used correctly.
+/// Checks that the producer threw no `IllegalStateException`, apart from the case in [`risk::awaits_epoch_bump`].
 fn check_no_illegal_state(name: &str, thrown: &[ottla_client::JavaError]) -> Result<(), Violation> {
     let is_unexpected =
         |error: &&ottla_client::JavaError| error.is("IllegalStateException") && !risk::awaits_epoch_bump(error);

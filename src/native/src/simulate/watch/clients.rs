@@ -31,15 +31,15 @@ pub(in crate::simulate) struct ConsumerHistory {
     pub(in crate::simulate) name: String,
     pub(in crate::simulate) topic: String,
     pub(in crate::simulate) grouped: bool,
-    /// `group.id`.
+    /// The consumer's `group.id`.
     pub(in crate::simulate) group: Option<String>,
     /// Whether the consumer started in a healthy cluster, with no fault since.
     is_fault_free: bool,
     /// Whether the consumer uses `read_committed`.
     pub(in crate::simulate) committed: bool,
-    /// Whether its position was reset after going out of range.
+    /// Whether the consumer's position was reset after going out of range.
     pub(in crate::simulate) was_reset: bool,
-    /// Whether it failed because its group was lost.
+    /// Whether the consumer failed because its group was lost.
     pub(in crate::simulate) lost_group: bool,
     pub(in crate::simulate) received: Vec<Received>,
 }
@@ -100,7 +100,7 @@ impl Clients {
         history.record_acks(process.acked(), committed)
     }
 
-    /// Checks that no other member was assigned this member's partitions in the same generation.
+    /// Records a member's assignment, and checks that no other member owned those partitions in the same generation.
     pub(super) fn member(&mut self, pid: Pid, name: &str, membership: Option<Membership>) -> Result<(), Violation> {
         let Some(Membership { group, generation, partitions }) = membership else { return Ok(()) };
         for partition in partitions {

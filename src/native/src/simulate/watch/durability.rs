@@ -1,4 +1,4 @@
-//! Checks that the metadata quorum acts only on what a power cut would leave on its disks.
+//! Checks that the metadata quorum flushes votes and log records to disk before it relies on them.
 //!
 //! Random power cuts almost never hit a majority between a write and its flush, so these checks read the flushed files directly.
 
@@ -13,7 +13,7 @@ const METADATA_DIR: &str = "/__cluster_metadata-0/";
 /// Segments and snapshots are named by an offset of this many digits.
 const OFFSET_DIGITS: usize = 20;
 
-/// The file `quorum-state`.
+/// The fields of the `quorum-state` file that the checks use.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 struct QuorumState {
@@ -21,7 +21,7 @@ struct QuorumState {
     voted_id: i32,
 }
 
-/// Every voter that elected this leader has flushed its vote, or a later epoch.
+/// Checks that every voter that elected this leader has flushed its vote, or a later epoch.
 pub(super) fn check_votes(lab: &Lab, raft: &Raft) -> Result<(), Violation> {
     let (leader, epoch) = (raft.node_id(), raft.epoch());
     let has_flushed = |voter: i32| {
@@ -37,7 +37,7 @@ pub(super) fn check_votes(lab: &Lab, raft: &Raft) -> Result<(), Violation> {
     }
 }
 
-/// A majority of the voters has flushed the log up to this leader's high watermark.
+/// Checks that a majority of the voters has flushed the log up to this leader's high watermark.
 pub(super) fn check_high_watermark(lab: &Lab, raft: &Raft) -> Result<(), Violation> {
     let (voters, high_watermark) = (&raft.config().voters, raft.high_watermark());
     let mut flushed = voters.iter().filter(|voter| flushed_end_offset(lab, **voter) >= high_watermark);
@@ -48,7 +48,8 @@ pub(super) fn check_high_watermark(lab: &Lab, raft: &Raft) -> Result<(), Violati
     Err(Violation::Unflushed(format!("controller {leader} committed up to offset {high_watermark} without a majority")))
 }
 
-/// The end of the flushed metadata log. A new segment or a snapshot stands for everything before its offset.
+/// Returns the end offset of a voter's flushed metadata log. All offsets below the one in a segment's or snapshot's file name
+/// count as flushed.
 fn flushed_end_offset(lab: &Lab, voter: i32) -> i64 {
     let end_offset = |(name, file): (&str, Content)| {
         let base = name.get(..OFFSET_DIGITS)?.parse().ok()?;

@@ -1,6 +1,6 @@
 //! Checks the invariants that must hold after every event.
 //!
-//! The checks never modify the lab, and inspect only the processes that ran in the event.
+//! The checks do not modify the lab. After an event, they run for each process that took part in it.
 
 mod clients;
 mod durability;
@@ -41,7 +41,7 @@ enum ProcessRole {
     Other,
 }
 
-/// A partition: topic id and number.
+/// A topic ID and a partition index.
 type TopicIdPartition = (Uuid, i32);
 
 /// The invariant checker, with the state that it has observed so far.
@@ -57,7 +57,8 @@ pub(super) struct Watch {
     /// In ZooKeeper mode, the controller epoch of `image`.
     controller_epoch: i32,
     power_losses: PowerLosses,
-    /// With ZooKeeper: partitions whose leader lost power and resumed in the same epoch, possibly without the tail of its log.
+    /// In ZooKeeper mode, the partitions whose leader lost power and resumed in the same epoch, possibly without the tail of
+    /// its log.
     may_diverge: Partitions,
     /// Whether the faults have exceeded Kafka's guarantees, so that acknowledged records may be lost.
     allows_loss: bool,
@@ -106,8 +107,8 @@ impl Watch {
         partition_watches.any(|watched| watched.lost_producer_state.contains(&producer))
     }
 
-    /// Whether a transaction coordinator loaded records that were later truncated. It loads uncommitted records too
-    /// (`TransactionStateManager.loadTransactionMetadata`).
+    /// Whether a transaction coordinator may have loaded records that were later truncated. A coordinator also loads
+    /// uncommitted records (`TransactionStateManager.loadTransactionMetadata`).
     pub(super) fn has_reversed_decision(&self) -> bool {
         self.partition_watches.values().any(|watched| watched.topic == inspect::TRANSACTIONS && watched.lost_inherited)
     }
@@ -127,7 +128,7 @@ impl Watch {
         &self.may_diverge
     }
 
-    /// Brokers whose logs may lack what they had acknowledged.
+    /// Returns the brokers that lost power, and so may have lost acknowledged records.
     pub(super) fn power_losses(&self) -> &PowerLosses {
         &self.power_losses
     }
@@ -256,8 +257,8 @@ impl Watch {
             for (partition, state) in &topic.partitions {
                 let key = (topic.id, *partition);
                 let Some(watched) = self.partition_watches.get_mut(&key) else { continue };
-                // An unclean election: either the topic allows it, or the ISR and ELR were empty and the last known leader was
-                // elected.
+                // Data loss is allowed if the topic enables unclean leader election, or if a broker that lost power was elected
+                // as the last known leader because the ISR and ELR were empty.
                 if unclean || (state.leader_recovery_state == 1 && self.power_losses.ever_lost_power(state.leader)) {
                     watched.allow_data_loss();
                 }
@@ -344,7 +345,8 @@ fn committed(
         .map(|watched| watched.high_watermark)
 }
 
-/// Checks that an ISR or ELR member has all committed records.
+/// Checks that an ISR or ELR member has all committed records, unless data loss is allowed or the member has lost power and not
+/// yet registered again.
 fn check_caught_up(
     watched: &PartitionWatch,
     key: TopicIdPartition,

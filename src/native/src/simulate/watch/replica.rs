@@ -1,5 +1,5 @@
-//! Caches the state of each broker's replicas to detect what an event changed. A batch is read from disk only when it first
-//! appears.
+//! Caches the state of each broker's replicas to detect what an event changed. Cached batches are not read from disk again
+//! until the broker restarts.
 
 use super::TopicIdPartition;
 use ottla_broker::{BrokerNode, ReplicaMarks};
@@ -80,7 +80,7 @@ fn leading_epoch(marks: &ReplicaMarks<'_>) -> Option<i32> {
 }
 
 impl BrokerSnapshot {
-    /// Whether any replica differs from its cached state.
+    /// Whether the broker has restarted, or any replica differs from its cached state.
     pub(super) fn has_changed(&self, pid: Pid, node: &BrokerNode) -> bool {
         let mut known = self.replicas.iter();
         let is_unchanged = node.marks().all(|marks| {
@@ -136,7 +136,7 @@ impl BrokerSnapshot {
         self.replicas.iter().find(|snapshot| snapshot.key == key)
     }
 
-    /// A replica's log end offset, or `None` if its log is not open or the broker has exited.
+    /// Returns a replica's cached log end offset, or `None` if the replica is unknown or the broker exited during an event.
     pub(super) fn replica_end_offset(&self, key: TopicIdPartition) -> Option<i64> {
         self.replica(key).filter(|_| !self.has_exited).map(|snapshot| snapshot.end)
     }
@@ -185,7 +185,7 @@ fn update_replica(
     })
 }
 
-/// The batches of a log from one offset up to another.
+/// Reads the base offset and fingerprint of each batch in the offset range `from..end`.
 fn read(log: &PartitionLog, disk: &Disk, mut from: i64, end: i64) -> Vec<(i64, BatchFingerprint)> {
     let mut fingerprints = Vec::new();
     while from < end {

@@ -1,7 +1,7 @@
 //! Runs a transcript with Apache Kafka's own tools against `ottla serve`, in real time. This checks that the tools cannot tell
 //! Ottla's brokers from Kafka's.
 
-#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "real programs live on real time")]
+#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "Kafka's tools run in real time")]
 
 mod process;
 mod server;
@@ -25,12 +25,12 @@ use std::{
 
 struct Runner {
     server: Server,
-    /// The directory that has the tools in its `bin`.
+    /// The Kafka installation directory, which has the tools in `bin`.
     tools: PathBuf,
     terminals: IndexMap<String, Program>,
 }
 
-/// Runs all steps; the first difference ends the run.
+/// Runs the steps in order, and stops at the first difference.
 pub fn run(script: &Script, masks: &Masks, tools: &Path) -> Result<(), String> {
     if script.version != KafkaVersion::default() {
         return Err(format!("version {} is not run\n", script.version));
@@ -144,5 +144,5 @@ impl Runner {
     }
 }
 
-/// Ctrl-D.
+/// The byte that Ctrl-D sends.
 const END_OF_INPUT: u8 = 4;

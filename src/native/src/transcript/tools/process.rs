@@ -22,7 +22,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-/// How standard input and output are connected.
+/// The way in which a child's standard input and output are connected.
 pub enum Streams {
     /// Pipes; standard input holds this text, if any.
     Pipes(Option<String>),
@@ -86,7 +86,7 @@ impl Program {
                 let (mut stdin, text) = (child.stdin.take(), text.unwrap_or_default());
                 // Ignore the broken pipe if the child exits without reading all input.
                 thread::spawn(move || stdin.as_mut().map(|stdin| stdin.write_all(text.as_bytes())));
-                let stdout = Reader::new(child.stdout.take().expect("it is piped"));
+                let stdout = Reader::new(child.stdout.take().expect("the stream is piped"));
                 Ok(Program::new(child, None, stdout))
             }
             Streams::Terminal => {
@@ -101,7 +101,7 @@ impl Program {
     }
 
     fn new(mut child: Child, terminal: Option<File>, stdout: Reader) -> Program {
-        let stderr = Reader::new(child.stderr.take().expect("it is piped"));
+        let stderr = Reader::new(child.stderr.take().expect("the stream is piped"));
         Program { child, terminal, stdout, stderr }
     }
 

@@ -15,7 +15,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-/// How long a node may take to stop, and how long a recording waits after a start.
+/// The time limit for a node to stop.
 const STOP_LIMIT: Duration = Duration::from_secs(120);
 const AFTER_START: Duration = Duration::from_secs(3);
 
@@ -38,7 +38,7 @@ impl Server {
             command.args(["--config", &format!("{key}={value}")]);
         }
         let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
-        let mut lines = BufReader::new(child.stdout.take().expect("it is piped")).lines();
+        let mut lines = BufReader::new(child.stdout.take().expect("the stream is piped")).lines();
         let server = Server { child, dir };
         while lines.next().ok_or_else(|| io::Error::other("it ended before it was ready"))?? != "ready" {}
         thread::spawn(move || lines.for_each(drop));
@@ -48,14 +48,14 @@ impl Server {
         Ok(server)
     }
 
-    /// The directory with the nodes' files, and with `work`, where commands run.
+    /// Returns the temporary directory. It contains the nodes' files and `work`, the working directory of commands.
     pub fn dir(&self) -> &Path {
         &self.dir
     }
 
     /// Kills, stops, starts, pauses or resumes a node.
     pub fn node(&mut self, verb: &str, node: i32) -> Result<(), String> {
-        let stdin = self.child.stdin.as_mut().expect("it is piped");
+        let stdin = self.child.stdin.as_mut().expect("the stream is piped");
         writeln!(stdin, "{verb} {node}").map_err(|error| format!("the server: {error}\n"))?;
         let port = if node > 10 { 9181 + node } else { 9091 + node } as u16;
         let end = Instant::now() + STOP_LIMIT;
