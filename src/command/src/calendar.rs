@@ -9,26 +9,26 @@ use ottla_text::date::{from_days, to_days};
 pub struct DateTime {
     /// The year.
     pub year: i64,
-    /// 1 to 12.
+    /// The month, from 1 to 12.
     pub month: u32,
-    /// 1 to 31.
+    /// The day of the month, from 1 to 31.
     pub day: u32,
-    /// 0 to 23.
+    /// The hour, from 0 to 23.
     pub hour: u32,
-    /// 0 to 59.
+    /// The minute, from 0 to 59.
     pub minute: u32,
-    /// 0 to 59.
+    /// The second, from 0 to 59.
     pub second: u32,
-    /// 0 to 999.
+    /// The millisecond, from 0 to 999.
     pub millisecond: u32,
-    /// 0 is Sunday.
+    /// The day of the week, from 0 (Sunday) to 6.
     pub weekday: u32,
 }
 
 const DAY_MS: i64 = 86_400_000;
 
 impl DateTime {
-    /// Converts milliseconds since the Unix epoch.
+    /// Creates a date and time from milliseconds since the Unix epoch.
     pub fn from_millis(ms: i64) -> DateTime {
         let (days, rest) = (ms.div_euclid(DAY_MS), ms.rem_euclid(DAY_MS));
         let (year, month, day) = from_days(days);
@@ -49,7 +49,7 @@ impl DateTime {
         DateTime { hour: 0, minute: 0, second: 0, millisecond: 0, ..self }
     }
 
-    /// Milliseconds since 1970.
+    /// Converts the date and time to milliseconds since the Unix epoch.
     pub fn to_millis(self) -> i64 {
         let days = to_days(self.year, self.month, self.day);
         let seconds = i64::from(self.hour) * 3600 + i64::from(self.minute) * 60 + i64::from(self.second);
@@ -187,9 +187,9 @@ pub fn is_too_wide(format: &str) -> bool {
     })
 }
 
-/// The days of the week, from Sunday on; their first three letters are their short names.
+/// The weekday names, starting with Sunday. The first three letters of each are its abbreviation.
 pub const DAYS: [&str; 7] = ["Sunday", "Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday"];
-/// The months; their first three letters are their short names.
+/// The month names. The first three letters of each are its abbreviation.
 pub const MONTHS: [&str; 12] = [
     "January",
     "February",

@@ -2,10 +2,10 @@
 
 use crate::program::{Invocation, Program};
 
-/// One command, for completion and help.
+/// A command's metadata, for completion and help.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CommandInfo {
-    /// Its name, as typed.
+    /// The command's name.
     pub name: &'static str,
     /// A one-line description.
     pub summary: &'static str,
@@ -27,8 +27,8 @@ pub enum CommandKind {
 }
 
 impl CommandInfo {
-    /// Whether `name` refers to this command. Kafka's tools match with `.sh`, as in Apache's distribution, or without, as in
-    /// others.
+    /// Whether `name` refers to this command. Kafka's tools match with or without `.sh`, because Apache's distribution uses the
+    /// suffix and some others do not.
     pub fn is_called(&self, name: &str) -> bool {
         self.name == name || self.kind == CommandKind::Kafka && name.strip_suffix(".sh") == Some(self.name)
     }
@@ -54,12 +54,12 @@ pub struct Section {
 pub struct Catalogue(pub &'static [Section]);
 
 impl Catalogue {
-    /// The programs, section by section.
+    /// Returns the commands of all sections, in order.
     pub fn commands(self) -> impl Iterator<Item = &'static CommandInfo> {
         self.0.iter().flat_map(|section| section.commands)
     }
 
-    /// The version of the tools, if it is not the newest.
+    /// Returns the Kafka version of the tools, or `None` for the latest version.
     pub fn release(self) -> Option<&'static str> {
         self.0.iter().find_map(|section| section.release)
     }
@@ -100,13 +100,13 @@ pub fn path_of(name: &str) -> String {
 /// The standard directories for executables.
 pub const DIRECTORIES: &[&str] = &["/bin", "/sbin", "/usr/bin", "/usr/sbin", "/usr/local/bin", "/usr/local/sbin"];
 
-/// Whether `name` is a bare name or a path in a standard directory. Kafka's tools are exempt, as Kafka can be installed
-/// anywhere.
+/// Whether `name` is a bare name or a path in a standard directory. Only Unix utilities must meet this condition, because Kafka
+/// can be installed anywhere.
 fn is_on_system_path(name: &str) -> bool {
     name.rsplit_once('/').is_none_or(|(directory, _)| DIRECTORIES.contains(&directory))
 }
 
-/// The name without the directories before it: `bin/kafka-topics.sh` is `kafka-topics.sh`.
+/// Returns the last component of a path, such as `kafka-topics.sh` for `bin/kafka-topics.sh`.
 fn base_name(name: &str) -> &str {
     name.rsplit('/').next().unwrap_or(name)
 }

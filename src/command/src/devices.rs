@@ -47,7 +47,7 @@ pub fn forget_pipes(disk: &mut Disk, pipes: &[PipeId]) {
     }
 }
 
-/// Whether a path means standard input.
+/// Whether a path refers to standard input.
 pub fn is_stdin(path: &str) -> bool {
     matches!(path, "/dev/stdin" | "/dev/fd/0" | "/proc/self/fd/0")
 }

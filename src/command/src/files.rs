@@ -6,7 +6,8 @@
 use bytes::Bytes;
 use ottla_world::{Context, Disk, HostId, OtherDisks, World};
 
-/// The name of the marker file in an empty directory. A hidden directory with this name stores the modes of its sibling files.
+/// The name of the marker file that lets a directory exist while it is empty. A hidden directory with this name stores the
+/// modes of its sibling files.
 const MARKER: &str = ".";
 
 /// The default file mode.
@@ -32,12 +33,12 @@ pub struct Files<'a> {
 }
 
 impl<'a> Files<'a> {
-    /// The files a process can read.
+    /// Creates a view of the files that the calling process can read.
     pub fn new(cx: &'a Context<'_>) -> Files<'a> {
         Files { local: cx.own_disk(), others: cx.other_disks() }
     }
 
-    /// The files that a process on this host could read.
+    /// Creates a view of the files that a process on `host` can read.
     pub fn seen_from(world: &'a World, host: HostId) -> Files<'a> {
         let (local, others) = world.disks_from(host);
         Files { local, others }
@@ -58,7 +59,7 @@ impl<'a> Files<'a> {
         name == DEV_NULL || self.disk(name).exists(name)
     }
 
-    /// The mode of a file, as `chmod` takes it.
+    /// Returns a file's permission bits, or [`PLAIN_MODE`] if none are stored.
     pub fn mode(self, name: &str) -> u32 {
         let stored = self.disk(name).read_all(&mode_file(name));
         stored.and_then(|text| u32::from_str_radix(std::str::from_utf8(&text).ok()?, 8).ok()).unwrap_or(PLAIN_MODE)
@@ -87,7 +88,7 @@ impl<'a> Files<'a> {
         self.disk(name).read(name, offset, u64::MAX)
     }
 
-    /// Whether a file came with the machine and is unchanged.
+    /// Whether a local file is preinstalled and unmodified.
     pub fn is_preinstalled(self, name: &str) -> bool {
         self.local.is_preinstalled(name)
     }
@@ -100,14 +101,14 @@ impl<'a> Files<'a> {
         !name.contains('/') && files.peek().is_some() && files.all(|path| self.is_preinstalled(path))
     }
 
-    /// Like [`Files::all_entries`], without the [system directories](Files::is_system_directory).
+    /// Lists a directory as [`Files::all_entries`] does, but omits the [system directories](Files::is_system_directory).
     pub fn entries(self, name: &str) -> Vec<(String, bool)> {
         let mut found = self.all_entries(name);
         found.retain(|(entry, _)| !(name.is_empty() && self.is_system_directory(entry)));
         found
     }
 
-    /// The entries of a directory, sorted, each with whether it is a directory. The root has those of the other hosts' nodes too.
+    /// Lists a directory as sorted `(name, is_directory)` pairs. The root also includes the node directories of other hosts.
     pub fn all_entries(self, name: &str) -> Vec<(String, bool)> {
         let mut found = entries(self.disk(name), name);
         if name.is_empty() {
@@ -118,12 +119,14 @@ impl<'a> Files<'a> {
         found
     }
 
-    /// Lists files recursively, as sorted paths relative to the directory. For the root, only local files are included.
+    /// Lists files recursively, as sorted paths relative to the directory. For the root, preinstalled files and other hosts'
+    /// files are omitted.
     pub fn all_below(self, name: &str) -> Vec<String> {
         self.walk(name).filter(|path| !is_marker(path)).map(str::to_owned).collect()
     }
 
-    /// Lists the subdirectories that have a marker file, recursively. This includes all empty ones.
+    /// Recursively lists the subdirectories that have a marker file. These are not necessarily empty. For the root,
+    /// preinstalled directories and those of other hosts are omitted.
     pub fn empty_directories_below(self, name: &str) -> Vec<String> {
         self.walk(name).filter_map(|path| path.strip_suffix("/.")).map(str::to_owned).collect()
     }
@@ -163,7 +166,7 @@ fn mode_file(name: &str) -> String {
     }
 }
 
-/// A mode as `ls -l` shows it: `rw-r--r--`.
+/// Formats a mode as `ls -l` does, for example `rw-r--r--`.
 pub fn permissions(mode: u32) -> String {
     let symbol = |bit: u32| if mode & (1 << bit) == 0 { '-' } else { ['x', 'w', 'r'][bit as usize % 3] };
     (0..9).rev().map(symbol).collect()
@@ -180,18 +183,18 @@ pub fn set_mode(disk: &mut Disk, name: &str, mode: u32) {
     }
 }
 
-/// Adds an executable file that comes with the machine; see [`Disk::preinstall`].
+/// Adds a preinstalled executable file; see [`Disk::preinstall`].
 pub fn preinstall_script(disk: &mut Disk, name: &str, text: &str) {
     disk.preinstall(name, text.as_bytes());
     disk.preinstall(&mode_file(name), b"755");
 }
 
-/// Adds a directory that comes with the machine.
+/// Adds a preinstalled directory.
 pub fn preinstall_directory(disk: &mut Disk, name: &str) {
     disk.preinstall(&format!("{name}/{MARKER}"), b"");
 }
 
-/// The name on the disk for a path: [`normalize`], then follow the links in [`KAFKA_HOME`].
+/// Converts a path to its name on the disk: applies [`normalize`], and then follows the links in [`KAFKA_HOME`].
 pub fn resolve(cwd: &str, path: &str) -> String {
     let name = normalize(cwd, path);
     let relative = name.strip_prefix(KAFKA_HOME).and_then(|rest| rest.strip_prefix('/'));
@@ -201,7 +204,7 @@ pub fn resolve(cwd: &str, path: &str) -> String {
     }
 }
 
-/// A path from the root, without the leading slash: relative to `cwd` unless it begins with `/`; `.` and `..` are resolved.
+/// Makes a path absolute and resolves `.` and `..`. A relative path starts at `cwd`. The result has no leading slash.
 pub fn normalize(cwd: &str, path: &str) -> String {
     let mut names: Vec<&str> = match path.starts_with('/') {
         true => Vec::new(),
@@ -219,7 +222,7 @@ pub fn normalize(cwd: &str, path: &str) -> String {
     names.join("/")
 }
 
-/// Whether the name is a directory: the root, or a prefix of some file.
+/// Whether the name is a directory: the root, `tmp`, or an ancestor of a file.
 pub fn is_directory(disk: &Disk, name: &str) -> bool {
     matches!(name, "" | "tmp") || disk.list(&format!("{name}/")).next().is_some()
 }
@@ -236,7 +239,7 @@ pub fn make_directory(disk: &mut Disk, name: &str) {
     let _ = disk.replace(&format!("{name}/{MARKER}"), b"");
 }
 
-/// The entries of a directory, sorted, each with whether it is a directory.
+/// Lists a directory on one disk as sorted `(name, is_directory)` pairs.
 pub fn entries(disk: &Disk, name: &str) -> Vec<(String, bool)> {
     let prefix = if name.is_empty() { String::new() } else { format!("{name}/") };
     let mut entries: Vec<(String, bool)> = Vec::new();
@@ -247,7 +250,7 @@ pub fn entries(disk: &Disk, name: &str) -> Vec<(String, bool)> {
             entries.push((entry.to_owned(), directory));
         }
     }
-    // `a-0.x/…` comes before `a-0/…`, but `a-0` before `a-0.x`.
+    // Names sort differently from full paths: `a-0.x/…` comes before `a-0/…`, but `a-0` comes before `a-0.x`.
     entries.sort();
     entries
 }

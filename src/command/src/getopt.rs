@@ -1,13 +1,14 @@
-//! Option parsing in the style of `getopt`, for the non-Java programs. An unknown option is always an error.
+//! Option parsing in the style of `getopt`, for the non-Java programs. Unknown options are rejected.
 
 /// One option that a program takes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Flag {
     /// The short option letter, which is also the lookup key.
     pub letter: char,
-    /// Its long name; empty if it has none.
+    /// The long option name, or an empty string if there is none.
     pub long: &'static str,
-    /// The placeholder for the value, or empty if there is none. Brackets mark an optional value, which must follow `=`.
+    /// The placeholder for the value, or an empty string if there is none. Brackets make the value of the long option optional,
+    /// in which case it must follow `=`.
     pub value: &'static str,
     /// The help text.
     pub about: &'static str,
@@ -55,7 +56,8 @@ impl Args {
         Args::parse_with(tool, table, args, true, &Args::table_lookup(table))
     }
 
-    /// Reads the arguments of a tool without long options: `flags` are letters without a value, `valued` those with one.
+    /// Parses the arguments of a tool that has only short options. `flags` lists the letters that take no value, and `valued`
+    /// lists those that require one.
     ///
     /// # Errors
     /// Returns getopt's message for an invalid option or a missing value.
@@ -115,7 +117,7 @@ impl Args {
         self.flags.iter().any(|(f, _)| *f == flag)
     }
 
-    /// How often the flag was given.
+    /// Returns the number of times that the flag was given.
     pub fn count(&self, flag: char) -> usize {
         self.flags.iter().filter(|(f, _)| *f == flag).count()
     }

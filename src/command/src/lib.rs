@@ -1,6 +1,6 @@
-//! What all commands share: invocation, the catalogue type, files, dates and option parsing.
+//! Shared support for commands: invocation, the catalogue type, files, dates and option parsing.
 //!
-//! The shell and the tools depend on this crate instead of on each other. It knows no command by name.
+//! The bash crate and the tool crates depend on this crate instead of on each other. It implements no commands itself.
 
 pub mod calendar;
 pub mod catalogue;

@@ -1,7 +1,7 @@
 //! Resolves the descriptions in manual pages.
 //!
-//! The site's build compiles each message of a `manual.ftl` to a key, and ships the text with the engine's lazy chunk. Every other
-//! build compiles the text itself. Both print the same, so a run does not depend on the build.
+//! The site's build replaces each message of a `manual.ftl` with a key, and ships the text in the engine's lazily loaded chunk.
+//! Other builds embed the text directly. The output is identical, so a run does not depend on the build.
 
 use std::{borrow::Cow, sync::OnceLock};
 
@@ -12,10 +12,10 @@ pub fn register(lookup: fn(&str) -> String) {
     LOOKUP.get_or_init(|| lookup);
 }
 
-/// The text of a message from a `manual.ftl`.
+/// Returns the text of a `manual.ftl` message, looking it up if the message is a key.
 ///
 /// # Panics
-/// If the message is a key and no lookup is registered.
+/// Panics if the message is a key and no lookup function is registered.
 pub fn resolve(message: &str) -> Cow<'_, str> {
     match message.strip_prefix('\0') {
         Some(key) => LOOKUP.get().expect("the site registers the manual at startup")(key).into(),

@@ -29,7 +29,7 @@ impl fmt::Debug for Environment {
 pub struct Invocation {
     /// The command as typed.
     pub name: String,
-    /// Its arguments, without the name.
+    /// The arguments, without the command name.
     pub args: Vec<String>,
     /// The working directory.
     pub cwd: String,
@@ -40,19 +40,20 @@ pub struct Invocation {
 /// A program ready to start.
 #[derive(Clone, Debug)]
 pub struct Program {
-    /// The program.
+    /// The process to spawn.
     pub process: Box<dyn Process>,
-    /// Whether it reads its standard input.
+    /// Whether the program reads its standard input.
     pub reads_stdin: bool,
     /// The startup delay in microseconds.
     pub startup_us: u64,
 }
 
-/// The message to the host that a program with `JMX_PORT` is starting. It gets no answer.
+/// The request that tells the host that a program with `JMX_PORT` is starting. The host sends no response.
 pub const BIND_JMX_PORT: &str = "bind-jmx-port";
 
 impl Invocation {
-    /// Lets the host open the program's `JMX_PORT`, if it has one. Call it during the input that starts the program.
+    /// Asks the host to open the program's `JMX_PORT`, if that variable is set. Call this while handling the same input that
+    /// spawns the program.
     pub fn announce_jmx_port(&self, cx: &mut Context<'_>) {
         if self.env.variables.contains_key("JMX_PORT") {
             cx.ask_host(vec![BIND_JMX_PORT.to_owned()]);

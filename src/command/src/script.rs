@@ -33,7 +33,8 @@ fn find_script(files: Files<'_>, invocation: &Invocation) -> Option<String> {
     paths.filter(is_file).find(|path| files.mode(&resolve(&invocation.cwd, path)) & 0o111 != 0)
 }
 
-/// Resolves an invocation to a script. Returns `None` for a catalogue program or an unknown command.
+/// Resolves an invocation to a script. Returns `None` if no file is found, the file cannot be read, or it is an unmodified
+/// preinstalled script. The caller should then look in the catalogue.
 pub fn script_of(files: Files<'_>, invocation: &Invocation) -> Option<Script> {
     let path = find_script(files, invocation)?;
     let name = resolve(&invocation.cwd, &path);
