@@ -19,15 +19,15 @@ const MAX_COMPLETIONS: usize = 200;
 /// The lab state that completion uses.
 #[derive(Clone, Debug)]
 pub struct Candidates<'a> {
-    /// Files as the shell sees them.
+    /// The files that the shell can read.
     pub files: Files<'a>,
     /// The shell's working directory.
     pub cwd: &'a str,
-    /// Topics of the cluster.
+    /// The cluster's topic names.
     pub topics: Vec<String>,
-    /// Groups of the cluster.
+    /// The cluster's group IDs.
     pub groups: Vec<String>,
-    /// Brokers as `host:port`.
+    /// The brokers' addresses, as `host:port`.
     pub servers: Vec<String>,
     /// The keywords of the `fault` command.
     pub faults: Vec<String>,
@@ -36,7 +36,7 @@ pub struct Candidates<'a> {
 /// The completions for the word before the cursor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Completions {
-    /// Where the word begins, in bytes.
+    /// The byte offset at which the word begins.
     pub from: usize,
     /// The sorted replacements. A finished word ends with a space.
     pub words: Vec<String>,
@@ -234,7 +234,7 @@ impl Candidates<'_> {
             "command" | "man" | "type" | "which" => self.commands(catalogue, typed),
             "fault" => finished_words(self.faults.clone()),
             _ if subcommand.is_none() && !commands.is_empty() => finished_words(commands),
-            // Kafka's tools take no positional arguments.
+            // Most of Kafka's tools take only options, so offer those instead of paths.
             _ if typed.is_empty() && name.starts_with("kafka-") => finished_words(flags(name, subcommand)),
             _ => self.paths(typed, false),
         }
@@ -246,7 +246,7 @@ pub fn complete(before: &str, candidates: &Candidates<'_>) -> Completions {
     complete_in(CATALOGUE, before, candidates)
 }
 
-/// Like [`complete`], with the commands of another Kafka version.
+/// Completes the last word of `before`, using the commands in `catalogue`.
 pub fn complete_in(catalogue: Catalogue, before: &str, candidates: &Candidates<'_>) -> Completions {
     let words = words(before);
     let last = words.last().cloned().unwrap_or_default();

@@ -1,6 +1,6 @@
-//! The terminals' shell, which combines bash and the Unix tools with Kafka's tools and the sample applications.
+//! The terminals' shell, which combines bash and the Unix tools with Kafka's tools, the sample applications and Python.
 //!
-//! Tools reach a cluster only through Kafka's protocol.
+//! This crate does not depend on the broker crate. The tools' clients reach a cluster through Kafka's protocol.
 
 mod command_detection;
 mod compat;
@@ -23,7 +23,7 @@ pub use shell::{Shell, ShellOptions, commands, is_command, shell_beside, shell_p
 #[allow(deprecated)]
 pub use ottla_kafkatools::Book;
 
-/// The Kafka clients inside a process, or `None` if it is neither one of Kafka's tools, an application nor a Python program.
+/// Returns the Kafka clients in a process, or `None` if the process is not a simulated Java program or a Python program.
 pub fn clients_of(world: &ottla_world::World, pid: ottla_world::Pid) -> Option<Clients<'_>> {
     ottla_kafkatools::clients_of(world, pid).or_else(|| python::clients_of(world, pid))
 }

@@ -1,4 +1,4 @@
-//! The catalogue of all terminal programs. Execution and tab completion both use it, so they always agree.
+//! The catalogues of terminal programs, one for each Kafka version. Both command execution and tab completion use them.
 
 pub use ottla_command::{
     catalogue::{Catalogue, CommandInfo, CommandKind, path_of},

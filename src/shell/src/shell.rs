@@ -18,7 +18,7 @@ pub fn shell_beside(version: KafkaVersion, mut options: ShellOptions) -> Box<dyn
     ottla_bash::shell::shell_process(options)
 }
 
-/// All commands, for completion and help: builtins, Unix utilities, Kafka's tools and applications.
+/// Returns all commands of the latest Kafka version's shell, including builtins, for completion and help.
 pub fn commands() -> impl Iterator<Item = &'static CommandInfo> {
     ottla_bash::shell::commands(CATALOGUE)
 }

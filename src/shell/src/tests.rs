@@ -75,7 +75,7 @@ fn typos_get_suggestions() {
 }
 
 #[test]
-fn every_command_has_one_name_and_one_program() {
+fn command_names_are_unique_and_catalogue_entries_have_programs() {
     let mut names: Vec<&str> = crate::commands().map(|info| info.name).collect();
     names.sort_unstable();
     assert!(names.windows(2).all(|pair| pair[0] != pair[1]), "{names:?}");
